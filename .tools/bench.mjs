@@ -15,7 +15,7 @@ const simulatedBenches = new Map([
 const liveBenches = new Map([
   ['detector-live', 'e2e/dist/bench/detector/main.js'],
   ['relay', 'e2e/dist/bench/relay.js'],
-  ['back', 'e2e/dist/bench/back.js'],
+  ['seek', 'e2e/dist/bench/seek.js'],
   ['branches', 'e2e/dist/bench/branches.js'],
 ]);
 
@@ -23,9 +23,9 @@ await runTool(async () => {
   requireNode();
   await ensureDependencies();
   const args = process.argv.slice(2);
-  if (args[0] === 'campus') {
+  if (args[0] === 'server-cluster') {
     await compile('signaling-server', 'e2e');
-    return runInProcess('e2e/dist/bench/campus/main.js', args.slice(1));
+    return runInProcess('e2e/dist/bench/server-cluster/main.js', args.slice(1));
   }
   const simulated = simulatedBenches.get(args[0] ?? '');
   if (simulated !== undefined) {

@@ -41,7 +41,7 @@ describe('module boundaries', () => {
     [
       'from a room folder into a higher layer',
       'client/src/room/tabs/roster.ts',
-      "import { a } from '../orders/orders.js';",
+      "import { a } from '../remote-commands/remote-commands.js';",
     ],
   ])('are violated by an import %s', (_what, file, source) => {
     const faces = ['shared/src/core', 'shared/src/consensus/raft', 'client/src/room'];
@@ -55,7 +55,7 @@ describe('module boundaries', () => {
   it.each([
     ["through a folder's index.ts", 'shared/src/runtime/run.ts', "import { a } from '../core/index.js';"],
     ['within one folder', 'shared/src/core/quorum.ts', "import { a } from './ids.js';"],
-    ['in a test', 'shared/src/host/run.test.ts', "import { a } from '../core/ids.js';"],
+    ['in a test', 'shared/src/runtime/run.test.ts', "import { a } from '../core/ids.js';"],
     [
       'from a client folder into a lower layer',
       'client/src/views/app.ts',

@@ -58,12 +58,12 @@ export async function bundleClient({ keepPrevious = true } = {}) {
 /** @param {string} outDir */
 async function runVite(outDir) {
   log('building');
-  const alone = ['--config', 'vite.alone.config.ts'];
+  const playground = ['--config', 'vite.playground.config.ts'];
   // Four builds: the app, the playground, the playground as a single file, and the network check.
   for (const options of [
     ['--outDir', outDir],
-    [...alone, '--outDir', outDir],
-    [...alone, '--mode', 'file', '--outDir', path.join(outDir, 'file')],
+    [...playground, '--outDir', outDir],
+    [...playground, '--mode', 'file', '--outDir', path.join(outDir, 'file')],
     ['--config', 'vite.check.config.ts', '--outDir', outDir],
   ]) {
     const code = await runPackage('vite', 'vite', ['build', ...options, '--logLevel', 'warn'], {

@@ -9,7 +9,7 @@ it.each(runnableProtocols())(
   'restoring runtimes from checkpoints does not change the outcome of a thousand %s simulations',
   (protocol) => {
     const tool = path.join(root, '.tools', 'sim.mjs');
-    const args = [tool, '--protocol', protocol, '--seeds', '1000', '--steps', '1500', '--images'];
+    const args = [tool, '--protocol', protocol, '--seeds', '1000', '--steps', '1500', '--checkpoints'];
     const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8' });
     expect(status, `${stdout}\n${stderr}`).toBe(0);
   },

@@ -31,7 +31,7 @@ describe('npm run mutants', () => {
 
   it('prints the results as a table', () => {
     const { stdout } = mutants('--only', 'vote-twice');
-    expect(stdout).toMatch(/^\| `vote-twice` \| .+ \| `one-vote-a-term` \| \d+ \/ \d+ \| 3 \| [\d.]+ \|$/m);
+    expect(stdout).toMatch(/^\| `vote-twice` \| .+ \| `one-vote-per-term` \| \d+ \/ \d+ \| 3 \| [\d.]+ \|$/m);
   }, 60_000);
 
   it('lists the available mutants when given an unknown name', () => {

@@ -8,18 +8,18 @@ import { mutants } from './rooms/mutants.mjs';
 import { RoomWorkers } from './rooms/workers.mjs';
 import { ensureDependencies, requireNode } from './setup.mjs';
 
-const help = `npm run rooms -- [--seeds N] [--from N] [--tabs N] [--steps N] [--workers N] [--story] [--mutants [NAME]]
+const help = `npm run rooms -- [--seeds N] [--from N] [--tabs N] [--steps N] [--workers N] [--transcript] [--mutants [NAME]]
 
 Simulates one room per seed in virtual time, using the production code of room, mesh and node workers.
 Exits with 1 if an invariant is violated.
 
-  --seeds    number of seeds (default: 100, or each mutant's own limit)
-  --from     the first seed (default: 1)
-  --tabs     tabs per room (default: three to six, depending on the seed)
-  --steps    number of random actions before all faults are cleared (default: 40)
-  --workers  number of threads (default: one per core)
-  --story    print a line-by-line transcript
-  --mutants  inject deliberate bugs into room, mesh and document, all or the named one; each must be detected
+  --seeds       number of seeds (default: 100, or each mutant's own limit)
+  --from        the first seed (default: 1)
+  --tabs        tabs per room (default: three to six, depending on the seed)
+  --steps       number of random actions before all faults are cleared (default: 40)
+  --workers     number of threads (default: one per core)
+  --transcript  print a line-by-line transcript
+  --mutants     inject deliberate bugs into room, mesh and document, all or the named one; each must be detected
 `;
 
 await runTool(async () => {
@@ -38,7 +38,7 @@ function readArguments() {
     tabs: stringOption,
     steps: stringOption,
     workers: stringOption,
-    story: { type: 'boolean', default: false },
+    transcript: { type: 'boolean', default: false },
     mutants: { type: 'boolean', default: false },
     help: { type: 'boolean', short: 'h' },
   });
@@ -64,7 +64,7 @@ function readArguments() {
       tabs: number('tabs') ?? null,
       steps: number('steps') ?? 40,
       workers: number('workers'),
-      story: values.story,
+      transcript: values.transcript,
       mutants: values.mutants ? (name ?? 'all') : null,
     };
   } catch (error) {
@@ -78,9 +78,9 @@ function readArguments() {
  * @param {Options} options
  * @returns {Promise<boolean>} whether all invariants held
  */
-async function runSeeds({ seeds, from, tabs, steps, workers, story }) {
+async function runSeeds({ seeds, from, tabs, steps, workers, transcript }) {
   const startedMs = performance.now();
-  let broken = 0;
+  let failed = 0;
   let played = 0;
   let virtualMs = 0;
   const cpu = process.cpuUsage();
@@ -88,21 +88,21 @@ async function runSeeds({ seeds, from, tabs, steps, workers, story }) {
   for await (const report of rooms.run({ from, seeds, tabs, steps })) {
     virtualMs += report.virtualMs;
     played += 1;
-    if (played % 1_000 === 0 && played < seeds) log(`${played} rooms, ${broken} failed so far`);
-    if (story) for (const line of report.story) log(line);
-    if (report.broken === null) continue;
-    broken += 1;
-    log(`seed ${report.seed}: ${report.broken.rule}: ${report.broken.why}`);
+    if (played % 1_000 === 0 && played < seeds) log(`${played} rooms, ${failed} failed so far`);
+    if (transcript) for (const line of report.transcript) log(line);
+    if (report.violation === null) continue;
+    failed += 1;
+    log(`seed ${report.seed}: ${report.violation.invariant}: ${report.violation.reason}`);
   }
   await rooms.close();
   const seconds = (performance.now() - startedMs) / 1000;
   const { user, system } = process.cpuUsage(cpu);
   const cpuMs = (user + system) / 1000;
   log(
-    `${seeds} rooms, ${broken} failed; ${(virtualMs / 1000).toFixed(0)} s of virtual time in ${seconds.toFixed(1)} s, ` +
+    `${seeds} rooms, ${failed} failed; ${(virtualMs / 1000).toFixed(0)} s of virtual time in ${seconds.toFixed(1)} s, ` +
       `${(virtualMs / cpuMs).toFixed(0)} times real time on one core`,
   );
-  return broken === 0;
+  return failed === 0;
 }
 
 /**
@@ -115,18 +115,18 @@ async function runMutants({ mutants: wanted, seeds, tabs, steps, workers }) {
     const startedMs = performance.now();
     const rooms = new RoomWorkers(await bundleRooms(mutant), workers);
     let found = null;
-    for await (const report of rooms.run({ from: 1, seeds: Math.min(seeds, mutant.seedsMax), tabs, steps })) {
-      if (report.broken === null) continue;
-      found = { seed: report.seed, ...report.broken };
+    for await (const report of rooms.run({ from: 1, seeds: Math.min(seeds, mutant.maxSeeds), tabs, steps })) {
+      if (report.violation === null) continue;
+      found = { seed: report.seed, ...report.violation };
       break;
     }
     await rooms.close();
-    const isRight = found !== null && mutant.foundBy.includes(found.rule);
+    const isRight = found !== null && mutant.foundBy.includes(found.invariant);
     if (!isRight) missed += 1;
     const how =
       found === null
         ? 'NOT FOUND'
-        : `${found.rule}, seed ${found.seed}${isRight ? '' : ', BY AN UNEXPECTED INVARIANT'}`;
+        : `${found.invariant}, seed ${found.seed}${isRight ? '' : ', BY AN UNEXPECTED INVARIANT'}`;
     log(`${mutant.name}: ${how} (${((performance.now() - startedMs) / 1000).toFixed(1)} s)`);
   }
   return missed === 0;

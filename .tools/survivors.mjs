@@ -25,7 +25,7 @@ const folders = {
   runtime: 'shared/src/runtime',
 };
 
-const help = `npm run survivors -- --folder NAME [--files NAME,NAME] [--texts] [--workers N]
+const help = `npm run survivors -- --folder NAME [--files NAME,NAME] [--strings] [--workers N]
 
 Mutation testing: changes a folder's code in one place at a time (negating a condition, emptying a block, moving a
 bound by one) and runs the folder's unit tests on each mutant. Prints the share of killed mutants per file, and the
@@ -33,7 +33,7 @@ location, original code and replacement of each survivor.
 
   --folder   ${Object.keys(folders).join(', ')}
   --files    mutate only these files, such as leader,lease
-  --texts    mutate string literals too
+  --strings  mutate string literals too
   --workers  number of processes (default: one per core)
 
 The first run installs Stryker (.tools/survivors/package.json). If several tests cover a line, the fastest run first.
@@ -44,14 +44,14 @@ The first run installs Stryker (.tools/survivors/package.json). If several tests
  * simulator and the UI, and lists of names.
  */
 const excludedFiles =
-  /(^|\/)(testing|scenarios|bench)\/|\.test\.ts$|(^|\/)(index|protocol|observe|describe|sayings|report-rules|rules|mirror|(forge|invariants|judged|seen|draw)[^/]*|[^/]*(-watch|-acceptance))\.ts$/;
+  /(^|\/)(testing|scenarios|bench)\/|\.test\.ts$|(^|\/)(index|protocol|observe|describe|claims|trace-invariants|sample-options|(disk-)?mirror|(mutat|invariant|checker-)[^/]*|[^/]*-(tracker|checker|acceptance))\.ts$/;
 
 await runTool(async () => {
-  const { folder, files, texts, workers } = readArguments();
+  const { folder, files, strings, workers } = readArguments();
   requireNode();
   await ensureDependencies();
   await installPackages(path.join(root, '.tools', 'survivors'));
-  const report = await runStryker(folder, findSources(folder, files), texts, workers);
+  const report = await runStryker(folder, findSources(folder, files), strings, workers);
   process.stdout.write(`${describeSurvivors(report)}\n\n${describeFiles(report)}\n`);
 });
 
@@ -59,7 +59,7 @@ function readArguments() {
   const options = /** @type {const} */ ({
     folder: { type: 'string' },
     files: { type: 'string' },
-    texts: { type: 'boolean', default: false },
+    strings: { type: 'boolean', default: false },
     workers: { type: 'string', default: String(availableParallelism()) },
     help: { type: 'boolean', short: 'h' },
   });
@@ -73,7 +73,7 @@ function readArguments() {
     if (folder === undefined) throw new Error(`--folder must be one of ${Object.keys(folders).join(', ')}`);
     const workers = Number(values.workers);
     if (!Number.isInteger(workers) || workers < 1) throw new Error('--workers must be a positive integer');
-    return { folder, files: values.files?.split(','), texts: values.texts, workers };
+    return { folder, files: values.files?.split(','), strings: values.strings, workers };
   } catch (error) {
     throw new ToolError(error instanceof Error ? error.message : String(error));
   }
@@ -99,11 +99,11 @@ function findSources(folder, names) {
  * Runs Stryker on these files, in a copy of the sources, and returns its report.
  * @param {string} folder
  * @param {readonly string[]} sources
- * @param {boolean} texts
+ * @param {boolean} strings
  * @param {number} workers
  * @returns {Promise<import('./survivors/report.mjs').Report>}
  */
-async function runStryker(folder, sources, texts, workers) {
+async function runStryker(folder, sources, strings, workers) {
   const cache = path.join('.cache', 'survivors');
   const report = path.join(cache, 'report.json');
   const config = path.join(cache, 'stryker.json');
@@ -111,7 +111,7 @@ async function runStryker(folder, sources, texts, workers) {
   rmSync(path.join(root, report), { force: true });
   const options = {
     mutate: sources,
-    mutator: { excludedMutations: texts ? [] : ['StringLiteral'] },
+    mutator: { excludedMutations: strings ? [] : ['StringLiteral'] },
     testRunner: 'folder',
     plugins: [path.join(root, '.tools', 'survivors', 'runner.mjs')],
     survivors: { folder },

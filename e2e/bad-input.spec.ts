@@ -44,7 +44,7 @@ test.describe('a page that has not joined a room', () => {
       await page.goto(`${server.url}/?${search}`);
       await expect(page.getByRole('alert'), search).toContainText(message);
       expect(await new Tab(page).errorCodeOf('quorate.room()')).toBe('not-in-room');
-      await page.getByRole('link', { name: 'To the front page' }).click();
+      await page.getByRole('link', { name: 'Home page' }).click();
       await expect(page.getByRole('heading', { name: 'Join a room' })).toBeVisible();
     }
   });
@@ -207,8 +207,8 @@ test.describe('invalid input in a room', () => {
         [`faults.set([{ kind: 'melt', from: '*', to: '*' }])`, 'bad-fault'],
         [`faults.set([{ kind: 'cut', from: '*', to: '*' }, { kind: 'cut' }])`, 'bad-fault'],
         [`faults.set(Array.from({ length: 129 }, () => ({ kind: 'cut', from: 'a', to: 'b' })))`, 'bad-fault'],
-        [`lies.add('a', 'boasting')`, 'bad-fault'],
-        [`lies.remove('a')`, 'unknown-node'],
+        [`byzantine.add('a', 'boasting')`, 'bad-fault'],
+        [`byzantine.remove('a')`, 'unknown-node'],
         [`faults.add({ kind: 'drop', from: '*', to: '*', rate: 2 })`, 'bad-fault'],
         [`faults.add({ kind: 'delay', from: '*', to: '*', ms: -1 })`, 'bad-fault'],
         [`faults.remove('nope')`, 'bad-fault'],
@@ -236,10 +236,10 @@ test.describe('invalid input in a room', () => {
         'stop()',
         'pause()',
         'resume()',
-        'calm()',
+        'clearFaults()',
         'pace.set(0.5)',
         `faults.set([{ kind: 'cut', from: '*', to: '*' }])`,
-        `lies.add('${other}', 'silent')`,
+        `byzantine.add('${other}', 'silent')`,
         `faults.add({ kind: 'cut', from: '*', to: '*' })`,
         `faults.remove('x')`,
         'faults.clear()',

@@ -131,9 +131,9 @@ test('a browser that blocks storage can join as a spectator, and explains what t
   await page.locator('#join-name').fill('ada');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('alert')).toContainText('Allow site data (cookies) for this address');
-  await page.getByRole('link', { name: 'To the front page' }).click();
+  await page.getByRole('link', { name: 'Home page' }).click();
   await page.getByLabel('Code or link').fill(await host.code());
-  await page.getByRole('button', { name: 'Only watch' }).click();
+  await page.getByRole('button', { name: 'Watch only' }).click();
   await waitForJoin(page);
   await blocked.close();
 });

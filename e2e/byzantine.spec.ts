@@ -101,7 +101,7 @@ async function waitForProof(among: readonly Tab[], byzantineNode: string): Promi
   await expect(async () => {
     const known = await Promise.all(among.map(proved));
     if (known.some((byzantineNodes) => !byzantineNodes.includes(byzantineNode)))
-      await commit(among, 'until it comes out');
+      await commit(among, 'until it is detected');
     for (const tab of among) expect(await proved(tab)).toEqual([byzantineNode]);
   }).toPass();
 }
@@ -118,7 +118,7 @@ test('with an equivocating primary, correct nodes agree and obtain evidence, and
   const [, jun = ''] = voters;
   await startAs('primary', jun);
   await makeByzantine({ node: jun, strategy: 'equivocating' }, { node: jun, strategy: 'replay' });
-  await commit(tabsExcept(tabs, tabOf(jun)), 'under two lies');
+  await commit(tabsExcept(tabs, tabOf(jun)), 'under two strategies');
   await waitForProof(tabsExcept(tabs, tabOf(jun)), jun);
   const secret = [
     [jun, 'equivocating', false],
@@ -131,8 +131,8 @@ test('with an equivocating primary, correct nodes agree and obtain evidence, and
   expect(visibleData).not.toContain('equivocating');
   for (const tab of tabs) {
     await expect(tab.page.locator('.ring .disc')).not.toHaveCount(0);
-    await expect(tab.page.locator('.lying, .lie-ring')).toHaveCount(0);
-    expect(await tab.page.locator('body').innerText()).not.toContain('Two stories');
+    await expect(tab.page.locator('.byzantine, .byzantine-ring')).toHaveCount(0);
+    expect(await tab.page.locator('body').innerText()).not.toContain('Equivocate');
   }
 
   // The Byzantine tab and the host both remember the secret across a reload.
@@ -149,15 +149,15 @@ test('with an equivocating primary, correct nodes agree and obtain evidence, and
   await hostTab(tabs).page.evaluate((node) => window.quorate.reveal(node), jun);
   for (const tab of tabs)
     await expect.poll(() => byzantineNodesKnownTo(tab)).toEqual([[jun, 'equivocating', true]]);
-  for (const tab of tabs) await expect(tab.page.locator('.ring .disc.lying')).toHaveCount(1);
+  for (const tab of tabs) await expect(tab.page.locator('.ring .disc.byzantine')).toHaveCount(1);
   await hostTab(tabs).page.evaluate((node) => window.quorate.byzantine.remove(node), jun);
   for (const tab of tabs) {
     await expect
       .poll(async () => (await tab.room()).byzantineNodes)
       .toMatchObject([{ node: jun, ended: true }]);
-    await expect(tab.page.locator('.ring .disc.lying')).toHaveCount(0);
+    await expect(tab.page.locator('.ring .disc.byzantine')).toHaveCount(0);
   }
-  await commit(tabs, 'the truth');
+  await commit(tabs, 'correct again');
 
   // The host has selected no protocol since the reload, so the lobby preselects the one that ran last.
   await hostTab(tabs).page.evaluate(() => window.quorate.stop());
@@ -188,7 +188,7 @@ test('reliable broadcast: an equivocating sender causes two payloads for one mes
     await page.waitForFunction(() =>
       window.quorate
         .safety()
-        ?.rules.some(({ rule, verdict }) => rule === 'integrity' && verdict === 'broken'),
+        ?.invariants.some(({ invariant, verdict }) => invariant === 'integrity' && verdict === 'violated'),
     );
     await page.waitForFunction(
       (byzantineNode) =>
@@ -198,7 +198,7 @@ test('reliable broadcast: an equivocating sender causes two payloads for one mes
   }
   const { page } = hostTab(tabs);
   await openPanel(page, 'Safety');
-  await expect(page.getByRole('region', { name: 'Safety' })).toContainText('Integrity is broken');
+  await expect(page.getByRole('region', { name: 'Safety' })).toContainText('Integrity (violated)');
   await page.getByRole('region', { name: 'Evidence' }).getByRole('button', { name: 'Show who' }).click();
   await expect(page.getByRole('dialog')).toContainText('the content of its broadcast 1');
 });
@@ -219,12 +219,12 @@ test('a student can make their own node Byzantine while permitted, but no other 
   expect(await Promise.all(tabs.map(byzantineNodesKnownTo))).toEqual([[], [[jun, 'silent', false]], [], []]);
   expect(await student.errorCodeOf(`quorate.reveal('${jun}')`)).toBe('ok');
   await expect.poll(() => byzantineNodesKnownTo(tabOf(minji))).toEqual([[jun, 'silent', true]]);
-  expect(await student.errorCodeOf(`quorate.lies.remove('${jun}')`)).toBe('ok');
+  expect(await student.errorCodeOf(`quorate.byzantine.remove('${jun}')`)).toBe('ok');
   expect(await hostTab(tabs).errorCodeOf(set('nobody', 'silent'))).toBe('unknown-node');
   await tabOf(minji).close();
   await expect.poll(async () => (await hostTab(tabs).tabInfo(minji))?.presence).toBe('crashed');
   expect(await hostTab(tabs).errorCodeOf(set(minji, 'silent'))).toBe('unreachable');
-  expect(await hostTab(tabs).errorCodeOf(`quorate.permit('nothing')`)).toBe('ok');
+  expect(await hostTab(tabs).errorCodeOf(`quorate.setStudentPermissions('nothing')`)).toBe('ok');
   await expect.poll(async () => (await student.room()).studentPermissions).toBe('nothing');
   expect(await student.errorCodeOf(set(jun, 'silent'))).toBe('not-allowed');
   expect(ada).not.toBe(jun);
@@ -238,21 +238,21 @@ test('a student selects Byzantine strategies, reveals them, stops them and can s
   await start(voters);
   const { page } = nth(tabs, 1);
   await page.getByRole('button', { name: 'My node' }).click();
-  await page.getByRole('button', { name: 'Lie…' }).click();
-  const way = page.getByRole('checkbox', { name: /^Two stories/ });
+  await page.getByRole('button', { name: 'Become Byzantine…' }).click();
+  const way = page.getByRole('checkbox', { name: /^Equivocate/ });
   await way.check();
-  await page.getByRole('checkbox', { name: /^Silent/ }).check();
-  await expect(page.getByText('It lies now: Two stories, Silent. That is a secret.')).toBeVisible();
+  await page.getByRole('checkbox', { name: /^Stay silent/ }).check();
+  await expect(page.getByText('This node is Byzantine (Equivocate, Stay silent). This is still secret.')).toBeVisible();
   await page.getByRole('button', { name: 'Reveal' }).click();
-  await expect(page.getByText('Everybody sees it.')).toBeVisible();
-  await page.getByRole('button', { name: 'Tell the truth' }).click();
+  await expect(page.getByText('This is visible to everyone.')).toBeVisible();
+  await page.getByRole('button', { name: 'Follow protocol' }).click();
   const disc = hostTab(tabs).page.getByRole('button', {
-    name: /^jun, lied before · .*lied: Two stories, Silent/,
+    name: /^jun, was Byzantine · .*was Byzantine: Equivocate, Stay silent/,
   });
   await expect(disc).toBeVisible();
   await expect(way).not.toBeChecked();
   await way.check();
-  await expect(page.getByText('It lies now: Two stories. That is a secret.')).toBeVisible();
+  await expect(page.getByText('This node is Byzantine (Equivocate). This is still secret.')).toBeVisible();
   await expect(disc).toBeVisible();
 });
 
@@ -265,9 +265,9 @@ test('isolating the primary from the UI leaves a secret Byzantine node active, s
   const [, jun = ''] = voters;
   await makeByzantine({ node: jun, strategy: 'replay' });
   const { page } = hostTab(tabs);
-  await page.getByRole('button', { name: 'Stage', exact: true }).click();
-  await page.getByText('Try something else').click();
-  await page.getByRole('button', { name: 'Cut the primary off' }).click();
+  await page.getByRole('button', { name: 'Cluster', exact: true }).click();
+  await page.getByText('Scenarios', { exact: true }).click();
+  await page.getByRole('button', { name: 'Isolate the primary' }).click();
   await openNodeInspector(page, 'ada');
   await expect(page.locator('.active-faults li')).toHaveCount(1);
   expect(await hostTab(tabs).errorCodeOf(`quorate.reveal('${jun}')`)).toBe('ok');
@@ -305,8 +305,8 @@ test('a silent Byzantine node stays silent after a restart, and a spectator tab 
   await expect.poll(() => count('delivered')).toBeGreaterThan(10);
   expect(await count('sent')).toBe(0);
   expect(await byzantineNodesKnownTo(watcher)).toEqual([]);
-  await expect(watcher.page.locator('.lying, .lie-ring, .lies')).toHaveCount(0);
-  expect(await hostTab(tabs).errorCodeOf(`quorate.calm()`)).toBe('ok');
+  await expect(watcher.page.locator('.byzantine, .byzantine-ring, .byzantine-controls')).toHaveCount(0);
+  expect(await hostTab(tabs).errorCodeOf(`quorate.clearFaults()`)).toBe('ok');
   await expect.poll(() => count('sent')).toBeGreaterThan(0);
   await commit(tabs, 'with it');
 });
@@ -349,7 +349,7 @@ test('with the primary closed and another node Byzantine, the cluster commits an
   await open(await browser.newContext(reducedMotionOptions), server.url, seven);
   const [ada = '', jun = '', minji = '', sora = '', theo = '', uma = '', vera = ''] = voters;
   await startAs('primary', jun);
-  await makeByzantine({ node: minji, strategy: 'lie-in-view-change' });
+  await makeByzantine({ node: minji, strategy: 'corrupt-view-change' });
   const url = tabOf(jun).page.url();
   await tabOf(jun).close();
   const correct = [ada, sora, theo, uma, vera].map(tabOf);
@@ -376,7 +376,7 @@ test('five correct nodes out of seven keep agreeing with two Byzantine nodes whi
   await open(recorded, server.url, seven);
   const [ada = '', jun = '', minji = '', sora = '', theo = '', uma = '', vera = ''] = voters;
   await startAs('primary', jun);
-  await makeByzantine({ node: jun, strategy: 'equivocating' }, { node: minji, strategy: 'lie-to-clients' });
+  await makeByzantine({ node: jun, strategy: 'equivocating' }, { node: minji, strategy: 'corrupt-replies' });
   const correct = [ada, sora, theo, uma, vera].map(tabOf);
   await waitForProof(correct, jun);
   const [one, other] = [tabOf(theo), tabOf(uma)];

@@ -44,24 +44,24 @@ test('two students who collude on their phones violate agreement, and the projec
   await laptop.evaluate(() => window.quorate.pace.set(1));
 
   for (const page of [ben, ana]) {
-    await page.getByRole('button', { name: 'Lie…' }).click();
-    await page.getByText(/more ways$/).click();
-    await page.getByRole('checkbox', { name: /^Conspires/ }).check();
-    await expect(page.getByText(/^It lies now/)).toBeVisible();
+    await page.getByRole('button', { name: 'Become Byzantine…' }).click();
+    await page.getByText(/more behaviours$/).click();
+    await page.getByRole('checkbox', { name: /^Collude/ }).check();
+    await expect(page.getByText(/^This node is Byzantine/)).toBeVisible();
   }
   for (const page of [laptop, cho, projector])
     expect(await page.evaluate(() => window.quorate.room().byzantineNodes)).toEqual([]);
 
   const expectViolation = async (page: Page): Promise<void> => {
     await expect(page.getByRole('heading', { level: 1 })).toHaveText('Agreement violated.');
-    await expect(page.locator('.headline-words')).toContainText(/has “pizza” but .+ Byzantine: Ana and Ben/);
-    await expect(page.locator('.disc.lying')).toHaveCount(2);
+    await expect(page.locator('.headline-text')).toContainText(/has “pizza” but .+ Byzantine: Ana and Ben/);
+    await expect(page.locator('.disc.byzantine')).toHaveCount(2);
   };
   await cho.getByRole('button', { name: 'pizza', exact: true }).click();
   await expectViolation(projector);
   await expectViolation(laptop);
   await ana.getByRole('button', { name: 'kimbap', exact: true }).click();
-  await expect(ana.getByText('Your kimbap is decided.')).toBeVisible();
+  await expect(ana.getByText('Your kimbap is committed.')).toBeVisible();
   await projector.reload();
   await waitForJoin(projector);
   await expectViolation(projector);

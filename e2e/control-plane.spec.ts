@@ -42,7 +42,7 @@ test.describe('the host', () => {
     await startRaft(tabs);
     expect(await jun.errorCodeOf('quorate.pause()')).toBe('not-host');
     await ada.page.getByRole('button', { name: 'Room', exact: true }).click();
-    await ada.page.getByRole('button', { name: 'More for jun' }).click();
+    await ada.page.getByRole('button', { name: 'Actions for jun' }).click();
     await ada.page.getByRole('button', { name: 'Make co-host' }).click();
     await expect.poll(async () => (await jun.room()).coHost).toBe(true);
     const adaId = await ada.id();
@@ -51,7 +51,7 @@ test.describe('the host', () => {
     await expectCallSucceeds(jun, 'pause()');
     await expectCallSucceeds(jun, 'pace.set(1 / 2)');
     await expectCallSucceeds(jun, 'resume()');
-    await expectCallSucceeds(jun, `permit('nothing')`);
+    await expectCallSucceeds(jun, `setStudentPermissions('nothing')`);
     await expect.poll(async () => mia.status()).toMatchObject({ pace: 0.5, paused: false });
     await expect.poll(async () => (await mia.room()).studentPermissions).toBe('nothing');
     for (const call of [`members.appoint('${await mia.id()}')`, 'endRoom()'])
@@ -83,20 +83,20 @@ test('student permissions are enforced both in the UI and by the tab that receiv
   const adaId = await ada.id();
 
   await ada.page.getByRole('button', { name: 'Room', exact: true }).click();
-  await ada.page.getByRole('radio', { name: 'touch no node' }).click();
+  await ada.page.getByRole('radio', { name: 'not control any node' }).click();
   await expect.poll(async () => (await eve.tab.room()).studentPermissions).toBe('nothing');
   expect(await eve.tab.errorCodeOf('quorate.crash()')).toBe('not-allowed');
   await eve.page.getByRole('button', { name: 'My node' }).click();
   await expect(eve.page.getByRole('button', { name: 'Crash' })).toHaveAttribute('aria-disabled', 'true');
-  await expect(eve.page.getByText('The host lets nobody crash their node now.').first()).toBeVisible();
+  await expect(eve.page.getByText('The host does not allow students to crash their nodes.').first()).toBeVisible();
   // Bypass the sender's own check: the receiving tab must check the permission too.
-  const permit = { type: 'change', change: { kind: 'permit', studentPermissions: 'everything' } };
-  await eve.sendControlMessage({ type: 'order', id: 1, order: permit });
-  await eve.sendControlMessage({ type: 'order', id: 2, order: { type: 'node', action: 'crash' } });
+  const permit = { type: 'change', change: { kind: 'setStudentPermissions', permissions: 'everything' } };
+  await eve.sendControlMessage({ type: 'command', id: 1, command: permit });
+  await eve.sendControlMessage({ type: 'command', id: 2, command: { type: 'node', action: 'crash' } });
   // The warning about this malformed command proves that the earlier ones have been processed.
-  await eve.sendControlMessage({ type: 'order', id: 3, order: { type: 'node', action: 'melt' } });
+  await eve.sendControlMessage({ type: 'command', id: 3, command: { type: 'node', action: 'melt' } });
   await expect
-    .poll(() => eve.consoleLines.filter((line) => line.includes('(system, malformed)')))
+    .poll(() => eve.consoleLines.filter((line) => line.includes('(control, malformed)')))
     .not.toEqual([]);
   expect(await nth(tabs, 1).errorCodeOf(`quorate.crash('${adaId}')`)).toBe('not-host');
   expect((await ada.room()).studentPermissions).toBe('nothing');
@@ -115,11 +115,11 @@ test('student permissions are enforced both in the UI and by the tab that receiv
   await expectCallSucceeds(eve.tab, 'resume()');
   await expectCallSucceeds(eve.tab, `crash('${adaId}')`);
   await expect.poll(async () => (await ada.tabInfo(adaId))?.nodeState).toBe('crashed');
-  await expectCallSucceeds(eve.tab, 'calm()');
+  await expectCallSucceeds(eve.tab, 'clearFaults()');
   await expectCallSucceeds(eve.tab, 'stop()');
   expect((await eve.tab.status()).run).toBeNull();
   await expectCallSucceeds(eve.tab, `start({ protocol: 'raft' })`);
-  for (const call of [`members.remove('${adaId}')`, `permit('nothing')`, 'endRoom()'])
+  for (const call of [`members.remove('${adaId}')`, `setStudentPermissions('nothing')`, 'endRoom()'])
     expect(await eve.tab.errorCodeOf(`quorate.${call}`), call).toBe('not-host');
   expect(await ada.room()).toMatchObject({ studentPermissions: 'everything', rejectedUpdates: [] });
 });
@@ -134,7 +134,7 @@ test('forged, foreign and replayed room documents are rejected, shown in the UI 
   const eve = await HostileTab.open(context, `${await inviteLink(ada, server.url)}&name=eve`);
   await waitForFullMesh([...tabs, eve.tab]);
   const first = await readStoredDocument(eve);
-  await expectCallSucceeds(ada, `permit('nothing')`);
+  await expectCallSucceeds(ada, `setStudentPermissions('nothing')`);
   await expect.poll(async () => (await eve.tab.room()).studentPermissions).toBe('nothing');
   const current = await readStoredDocument(eve);
   const { version } = await ada.room();
@@ -159,9 +159,9 @@ test('forged, foreign and replayed room documents are rejected, shown in the UI 
       .poll(() => eve.consoleLines.filter((line) => line.includes(`(document, ${kind})`)))
       .not.toEqual([]);
   for (const tab of tabs) expect(await tab.room()).toMatchObject({ version, studentPermissions: 'nothing' });
-  await jun.page.getByRole('button', { name: /^\d+ refused$/ }).click();
-  await expect(jun.page.getByText('eve sent a forged change of the room.')).toBeVisible();
-  await expect(jun.page.getByText('eve sent an older state of the room again.')).toBeVisible();
+  await jun.page.getByRole('button', { name: /^\d+ rejected$/ }).click();
+  await expect(jun.page.getByText('eve sent a forged change to the room.')).toBeVisible();
+  await expect(jun.page.getByText('eve resent an outdated version of the room.')).toBeVisible();
 });
 
 test.describe('the invite link', () => {
@@ -174,15 +174,15 @@ test.describe('the invite link', () => {
     const link = await inviteLink(ada, server.url);
     const byLink = await openTab(context, `${link}&name=mia`);
     await expect.poll(async () => (await byLink.room()).trust).toBe('link');
-    await expect(byLink.page.getByText('The link named this host.')).toBeVisible();
+    await expect(byLink.page.getByText('This key matches the one in your link.')).toBeVisible();
     await expect.poll(async () => (await nth(tabs, 1).room()).trust).toBe('first-use');
-    await expect(nth(tabs, 1).page.getByText('this tab has trusted the first host it met')).toBeVisible();
+    await expect(nth(tabs, 1).page.getByText('this tab trusted the first host key it received')).toBeVisible();
     const qr = ada.page.getByRole('img', { name: /key=/ });
     await expect(qr).toHaveAttribute('aria-label', new RegExp(`key=${(await ada.room()).hostKey}$`));
 
     const misled = await openTab(context, `${link.slice(0, -4)}aaaa&name=lea`);
-    await expect(misled.page.getByRole('heading', { name: 'The server lied' })).toBeVisible();
-    await expect(misled.page.getByRole('alert')).toContainText('another host');
+    await expect(misled.page.getByRole('heading', { name: 'Host key mismatch' })).toBeVisible();
+    await expect(misled.page.getByRole('alert')).toContainText('whose host differs');
     expect(await misled.room()).toMatchObject({ version: 0, trust: null, hostMismatch: true });
     expect(await rejectionKinds(misled)).toContain('other-host');
     const misledId = await misled.id();
@@ -198,7 +198,7 @@ test.describe('the invite link', () => {
   }) => {
     const page = await context.newPage();
     await page.goto(`${server.url}/?room=maple-otter-42&name=lea&key=abcd`);
-    await expect(page.getByRole('alert')).toContainText('not whole');
+    await expect(page.getByRole('alert')).toContainText('host key in this link is incomplete');
   });
 });
 
@@ -214,7 +214,7 @@ test('a room that the host has ended stays ended for all tabs, including those t
   await mia.close();
   await ada.page.getByRole('button', { name: 'Room', exact: true }).click();
   await ada.page.getByRole('button', { name: 'End the room…' }).click();
-  await ada.page.getByRole('button', { name: 'End it for good' }).click();
+  await ada.page.getByRole('button', { name: 'End room' }).click();
   for (const { page } of [ada, jun]) await expectRoomEnded(page);
   await jun.page.reload();
   await expectRoomEnded(jun.page);
@@ -246,19 +246,19 @@ test('a removed tab shows a notice, leaves the room and can rejoin once the host
   const [ada, jun, mia] = [nth(tabs, 0), nth(tabs, 1), nth(tabs, 2)];
   const id = await mia.id();
   const address = mia.page.url();
-  await ada.page.getByRole('button', { name: 'More for mia' }).click();
+  await ada.page.getByRole('button', { name: 'Actions for mia' }).click();
   await ada.page.getByRole('button', { name: 'Remove' }).click();
-  await expect(mia.page.getByRole('alert')).toContainText('The host has removed this tab');
+  await expect(mia.page.getByRole('alert')).toContainText('The host removed this tab');
   for (const tab of [ada, jun]) await expect.poll(() => tab.tabInfo(id)).toBeUndefined();
   await mia.page.reload();
-  await expect(mia.page.getByRole('alert')).toContainText('The host has removed this tab');
+  await expect(mia.page.getByRole('alert')).toContainText('The host removed this tab');
   // A tab that has lost its record of the removal is removed again.
   await clearStoredRooms(mia.page);
   await mia.page.goto(address);
-  await expect(mia.page.getByRole('alert')).toContainText('The host has removed this tab');
+  await expect(mia.page.getByRole('alert')).toContainText('The host removed this tab');
   for (const tab of [ada, jun]) expect(await tab.tabInfo(id)).toBeUndefined();
-  await ada.page.getByRole('button', { name: 'Let mia in again' }).click();
-  await expect(ada.page.getByRole('button', { name: 'Let mia in again' })).toHaveCount(0);
+  await ada.page.getByRole('button', { name: 'Readmit mia' }).click();
+  await expect(ada.page.getByRole('button', { name: 'Readmit mia' })).toHaveCount(0);
   await mia.page.getByRole('link', { name: 'Try again' }).click();
   await waitForFullMesh([ada, jun, mia]);
   expect(await mia.id()).toBe(id);
@@ -275,13 +275,13 @@ test.describe('a stored room', () => {
     const code = await ada.code();
     for (const tab of tabs) await tab.close();
     const back = await openTab(context, addresses[0] ?? '');
-    await expect(back.page.getByText(/You come back to a room of .*20\d\d/)).toBeVisible();
+    await expect(back.page.getByText(/You have reopened a room from .*20\d\d/)).toBeVisible();
     // The room works in the meantime, and the prompt disappears once another tab joins.
     expect(await back.room()).toMatchObject({ code, host: true });
     const junAgain = await openTab(context, addresses[1] ?? '');
     await waitForFullMesh([back, junAgain]);
-    await expect(back.page.getByText('You come back to a room')).toHaveCount(0);
-    await expect(junAgain.page.getByText('You come back to a room')).toHaveCount(0);
+    await expect(back.page.getByText('You have reopened a room')).toHaveCount(0);
+    await expect(junAgain.page.getByText('You have reopened a room')).toHaveCount(0);
     await junAgain.close();
     await back.page.reload();
     await back.page.getByRole('button', { name: 'Open a new room' }).click();
@@ -294,7 +294,7 @@ test.describe('a stored room', () => {
 });
 
 async function expectRoomEnded(page: Page): Promise<void> {
-  await expect(page.getByRole('alert')).toContainText('The host has ended this room for good.');
+  await expect(page.getByRole('alert')).toContainText('The host has ended this room.');
   await expect(page.getByText(/It ended on .*20\d\d/)).toBeVisible();
 }
 

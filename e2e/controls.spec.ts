@@ -210,8 +210,8 @@ for (const kind of ['drop', 'delay', 'duplicate'] as const) {
         (id) =>
           window.quorate
             .trace()
-            .filter((event) => event.type === 'touched' && event.fault === id)
-            .map((event) => (event.type === 'touched' ? event.by : '')),
+            .filter((event) => event.type === 'faultApplied' && event.fault === id)
+            .map((event) => (event.type === 'faultApplied' ? event.by : '')),
         faultId,
       );
     await expect

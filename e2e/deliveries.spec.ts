@@ -38,8 +38,8 @@ function column(page: Page, name: string): Promise<string[]> {
 }
 
 async function sendMessage(page: Page, text: string): Promise<void> {
-  await page.getByPlaceholder('Hello everybody').fill(text);
-  await page.getByRole('button', { name: 'Send' }).click();
+  await page.getByPlaceholder('Hello everyone').fill(text);
+  await page.getByRole('button', { name: 'Submit', exact: true }).click();
 }
 
 test('best-effort broadcast: when the sender crashes midway, the cluster view shows which node missed the message @full', async () => {
@@ -47,9 +47,9 @@ test('best-effort broadcast: when the sender crashes midway, the cluster view sh
   await sendMessage(page, 'good morning');
   for (const name of ['ada', 'jun', 'minji', 'sora'])
     await expect.poll(() => column(page, name)).toEqual(['good morning']);
-  await expect(page.getByText('the same everywhere')).toBeVisible();
-  await page.getByRole('button', { name: 'Crash half way' }).click();
-  await expect(page.getByRole('button', { name: 'Come back' })).toBeVisible();
+  await expect(page.getByText('same on every node')).toBeVisible();
+  await page.getByRole('button', { name: 'Crash sender mid-broadcast' }).click();
+  await expect(page.getByRole('button', { name: 'Restart', exact: true })).toBeVisible();
   await expect(page.getByText('1 not delivered')).toBeVisible();
   const lacking = page.locator('.delivery-column ul');
   await expect(lacking).toHaveCount(1);
@@ -58,8 +58,8 @@ test('best-effort broadcast: when the sender crashes midway, the cluster view sh
 
 test('reliable broadcast: when the sender crashes midway, a receiver relays the message to the others @full', async () => {
   const page = await startFromLobby('Reliable broadcast');
-  await page.getByRole('button', { name: 'Crash half way' }).click();
-  await expect(page.getByRole('button', { name: 'Come back' })).toBeVisible();
+  await page.getByRole('button', { name: 'Crash sender mid-broadcast' }).click();
+  await expect(page.getByRole('button', { name: 'Restart', exact: true })).toBeVisible();
   // The run pauses automatically while a node lacks the message, so that the class can be polled.
   const resumeIfPaused = async (): Promise<void> => {
     const { paused } = await page.evaluate(() => window.quorate.status());
@@ -85,25 +85,25 @@ test('best-effort broadcast: a node with a delayed link delivers two messages in
   await expect.poll(() => column(page, 'sora')).toEqual(['two', 'one']);
   for (const name of ['ada', 'jun', 'minji'])
     await expect.poll(() => column(page, name)).toEqual(['one', 'two']);
-  await expect(page.getByText('1 in another order')).toBeVisible();
+  await expect(page.getByText('1 in a different order')).toBeVisible();
 });
 
 test('broadcasts through Raft appear in the same order on every node, without duplicates after a restart @full', async () => {
   const page = await startFromLobby('Raft');
   await expect.poll(() => page.evaluate(() => window.quorate.status().leader)).not.toBeNull();
-  await page.getByText('Type it yourself').click();
+  await page.getByText('Type a command').click();
   const field = page.getByPlaceholder('put /class/a 42');
   await field.fill('say good morning');
   await field.press('Enter');
   await Promise.all(
     tabs.slice(1).map((tab, i) => tab.page.evaluate((text) => window.quorate.broadcast(text), `word ${i}`)),
   );
-  await page.getByRole('button', { name: 'What was said' }).click();
+  await page.getByRole('button', { name: 'Deliveries' }).click();
   await expect.poll(async () => (await column(page, 'ada')).length).toBe(4);
   const order = await column(page, 'ada');
   expect(order).toContain('good morning');
   for (const name of ['jun', 'minji', 'sora']) await expect.poll(() => column(page, name)).toEqual(order);
-  await expect(page.getByText('the same everywhere')).toBeVisible();
+  await expect(page.getByText('same on every node')).toBeVisible();
   const back = nth(tabs, 2);
   await back.page.evaluate(() => window.quorate.crash());
   await back.page.evaluate(() => window.quorate.restart());

@@ -56,7 +56,7 @@ test('falls back to the IndexedDB disk on plain HTTP, where it passes the accept
   try {
     const page = await browser.newPage();
     await page.goto(server.plainUrl);
-    expect(await createHarnessCaller<DiskHarness>(page)('hold', 1, 'any', 'node', null)).toBe(
+    expect(await createHarnessCaller<DiskHarness>(page)('open', 1, 'any', 'node', null)).toBe(
       'indexeddb created',
     );
     expect(await runAll(page, 'indexeddb')).toEqual([]);
@@ -83,18 +83,18 @@ test('creates the disk in OPFS in a secure context and finds it again after a re
   page,
 }) => {
   expect(await call('hasDisk', 'node')).toBe(false);
-  expect(await call('hold', 1, 'any', 'node', null)).toBe('opfs created');
+  expect(await call('open', 1, 'any', 'node', null)).toBe('opfs created');
   expect(await call('set', 1, 'k')).toBe('ok');
   expect(await call('hasDisk', 'node')).toBe(true);
   await page.reload();
-  expect(await call('hold', 1, 'any', 'node', null, true)).toBe('opfs found');
+  expect(await call('open', 1, 'any', 'node', null, true)).toBe('opfs found');
   expect(await call('keys', 1)).toEqual(['k']);
 });
 
 test('keeps using IndexedDB for a node whose disk was created there', async ({ call }) => {
-  expect(await call('hold', 1, 'indexeddb', 'node', null)).toBe('indexeddb created');
+  expect(await call('open', 1, 'indexeddb', 'node', null)).toBe('indexeddb created');
   await call('close', 1);
-  expect(await call('hold', 2, 'any', 'node', null)).toBe('indexeddb found');
+  expect(await call('open', 2, 'any', 'node', null)).toBe('indexeddb found');
 });
 
 test('treats an IndexedDB disk in an older format as absent', async ({ call, page }) => {
@@ -117,20 +117,20 @@ test('treats an IndexedDB disk in an older format as absent', async ({ call, pag
       }),
   );
   expect(await call('hasDisk', 'node')).toBe(false);
-  expect(await call('hold', 1, 'indexeddb', 'node', null)).toBe('indexeddb created');
+  expect(await call('open', 1, 'indexeddb', 'node', null)).toBe('indexeddb created');
 });
 
 test('reports a required disk as lost when it is missing, and does not create a new one', async ({
   call,
 }) => {
   for (const kind of ['opfs', 'indexeddb'] as const) {
-    expect(await call('hold', 1, kind, 'node', null, true)).toBe('lost');
+    expect(await call('open', 1, kind, 'node', null, true)).toBe('lost');
     expect(await call('hasDisk', 'node')).toBe(false);
   }
 });
 
 test('removes an OPFS disk only after its holder has closed it', async ({ call }) => {
-  await call('hold', 1, 'opfs', 'node', null);
+  await call('open', 1, 'opfs', 'node', null);
   expect(await call('removeDisk', 'node')).toBe('held');
   expect(await call('set', 1, 'k')).toBe('ok');
   await call('close', 1);
@@ -140,15 +140,15 @@ test('removes an OPFS disk only after its holder has closed it', async ({ call }
 });
 
 test('the next write to an IndexedDB disk that was removed while open fails as lost', async ({ call }) => {
-  await call('hold', 1, 'indexeddb', 'node', null);
+  await call('open', 1, 'indexeddb', 'node', null);
   expect(await call('removeDisk', 'node')).toBe('ok');
   expect(await call('set', 1, 'k')).toBe('lost');
 });
 
 test('an OPFS disk stays locked until the worker that opened it is killed', async ({ call }) => {
-  expect(await call('hold', 1, 'opfs', 'node', null)).toBe('opfs created');
-  expect(await call('hold', 2, 'opfs', 'node', null)).toBe('held');
-  const waiting = call('hold', 3, 'opfs', 'node', null);
+  expect(await call('open', 1, 'opfs', 'node', null)).toBe('opfs created');
+  expect(await call('open', 2, 'opfs', 'node', null)).toBe('held');
+  const waiting = call('open', 3, 'opfs', 'node', null);
   await call('kill', 1);
   expect(await waiting).toBe('opfs found');
 });
@@ -156,19 +156,19 @@ test('an OPFS disk stays locked until the worker that opened it is killed', asyn
 test('an IndexedDB disk rejects writes from a holder that a newer generation has replaced', async ({
   call,
 }) => {
-  expect(await call('hold', 1, 'indexeddb', 'node', 4)).toBe('indexeddb created');
+  expect(await call('open', 1, 'indexeddb', 'node', 4)).toBe('indexeddb created');
   expect(await call('set', 1, 'before')).toBe('ok');
-  expect(await call('hold', 2, 'indexeddb', 'node', 5)).toBe('indexeddb found');
+  expect(await call('open', 2, 'indexeddb', 'node', 5)).toBe('indexeddb found');
   expect(await call('set', 1, 'late')).toBe('superseded');
   expect(await call('set', 1, 'later')).toBe('broken');
-  expect(await call('hold', 3, 'indexeddb', 'node', 4)).toBe('superseded');
+  expect(await call('open', 3, 'indexeddb', 'node', 4)).toBe('superseded');
   expect(await call('set', 2, 'after')).toBe('ok');
   expect(await call('keys', 2)).toEqual(['before', 'after']);
 });
 
 test('an IndexedDB disk rejects writes from a replaced worker of the same generation', async ({ call }) => {
-  await call('hold', 1, 'indexeddb', 'node', 4);
-  await call('hold', 2, 'indexeddb', 'node', 4);
+  await call('open', 1, 'indexeddb', 'node', 4);
+  await call('open', 2, 'indexeddb', 'node', 4);
   expect(await call('set', 1, 'late')).toBe('superseded');
   expect(await call('set', 2, 'k')).toBe('ok');
 });

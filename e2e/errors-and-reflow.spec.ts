@@ -5,11 +5,11 @@ import { repositoryRoot } from './support/root.js';
 import { useSimulatedRoom } from './support/simulated-room.js';
 
 const open = useSimulatedRoom();
-const offlineFile = pathToFileURL(path.join(repositoryRoot, 'client/dist/file/alone/index.html')).href;
+const offlineFile = pathToFileURL(path.join(repositoryRoot, 'client/dist/file/playground/index.html')).href;
 
 test('a failed action shows its reason on every screen and above a dialog', async ({ page }) => {
-  await open(page, 'tabs=3&case=leads');
-  await page.locator('body[data-case=played]').waitFor();
+  await open(page, 'tabs=3&fixture=leader-elected');
+  await page.locator('body[data-fixture=ready]').waitFor();
   await page.evaluate(() => {
     window.quorate.resume = () => Promise.reject(new Error('The test refuses to resume.'));
   });
@@ -38,10 +38,10 @@ test.describe('at a width of 320 px', () => {
   test.use({ viewport: { width: 320, height: 568 } });
 
   test('the home page and the challenges do not scroll sideways', async ({ page }) => {
-    await open(page, 'page=front');
+    await open(page, 'page=home');
     expect(await overflowPx(page)).toBe(0);
-    await page.goto(`${offlineFile}?exercise=nobodyWins`);
-    await page.getByRole('button', { name: /^Go on/ }).waitFor();
+    await page.goto(`${offlineFile}?challenge=splitVote`);
+    await page.getByRole('button', { name: /^Resume/ }).waitFor();
     expect(await overflowPx(page)).toBe(0);
   });
 
@@ -55,17 +55,17 @@ test.describe('at a width of 320 px', () => {
           const px = await overflowPx(page);
           if (px > 0) overflows.push(`${name}: ${px} px`);
         };
-        for (const query of ['page=front', 'page=error', 'page=lobby', 'page=lobby&host=0']) {
+        for (const query of ['page=home', 'page=error', 'page=lobby', 'page=lobby&host=0']) {
           await open(page, query);
           await measure(query);
         }
-        for (const name of ['long-names', 'two-lead', 'pbft', 'paxos', 'half-way', 'question'])
-          for (const seat of ['host=1', 'host=0']) {
-            await open(page, `tabs=9&case=${name}&${seat}`);
-            await page.locator('body[data-case=played]').waitFor();
-            await measure(`${name}, ${seat}`);
+        for (const name of ['long-names', 'two-leaders', 'pbft', 'paxos', 'partial-broadcast', 'poll'])
+          for (const role of ['host=1', 'host=0']) {
+            await open(page, `tabs=9&fixture=${name}&${role}`);
+            await page.locator('body[data-fixture=ready]').waitFor();
+            await measure(`${name}, ${role}`);
           }
-        for (const query of ['exercise=nobodyWins', 'free', 'recorded']) {
+        for (const query of ['challenge=splitVote', 'tabs', 'recording']) {
           await page.goto(`${offlineFile}?${query}`);
           await page.locator('main :is(button, a, input)').first().waitFor({ state: 'attached' });
           await measure(query);

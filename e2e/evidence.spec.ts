@@ -96,11 +96,11 @@ test('PBFT: every tab obtains verifiable signed evidence against an equivocating
   const { page } = hostTab(tabs);
   await openPanel(page, 'Safety');
   const panel = page.getByRole('region', { name: 'Evidence' });
-  await expect(panel).toContainText('Somebody’s own signatures prove a lie');
+  await expect(panel).toContainText('Signatures prove that a node is Byzantine');
   await expect(panel).not.toContainText('jun');
   await panel.getByRole('button', { name: 'Show who' }).click();
   const dialog = page.getByRole('dialog');
-  await expect(dialog).toContainText('Both signed by jun: anyone can verify it.');
+  await expect(dialog).toContainText('jun signed both, so any node can verify this.');
   await expect(dialog.locator('tr.differs')).toHaveCount(1);
   const saving = page.waitForEvent('download');
   await dialog.getByRole('button', { name: 'Save' }).click();
@@ -136,7 +136,7 @@ test("Raft: an equivocating leader is detected from two followers' unsigned clai
   const { page } = hostTab(tabs);
   await openPanel(page, 'Safety');
   const panel = page.getByRole('region', { name: 'Evidence' });
-  await expect(panel).toContainText('Somebody told two nodes different things');
+  await expect(panel).toContainText('A node reportedly sent conflicting messages');
   await panel.getByRole('button', { name: 'Show who' }).click();
-  await expect(page.getByRole('dialog')).toContainText('provable by nobody');
+  await expect(page.getByRole('dialog')).toContainText('prove nothing');
 });

@@ -25,14 +25,14 @@ test('a phone joins a room within the size budget and without the lazily loaded 
   await page.goto(`${server.url}/?room=${await host.code()}&name=Jun`);
   await waitForJoin(page);
   // The measured assets include the node worker.
-  expect([...sizes.keys()].filter((url) => url.includes('/assets/lab-'))).toHaveLength(1);
+  expect([...sizes.keys()].filter((url) => url.includes('/assets/node-worker-'))).toHaveLength(1);
   const bytes = [...sizes.values()].reduce((sum, size) => sum + size);
   console.log(`first load: ${bytes} bytes`);
   expect(bytes).toBeLessThan(maxFirstLoadBytes);
 
-  await page.getByRole('button', { name: 'Stage' }).click();
+  await page.getByRole('button', { name: 'Cluster', exact: true }).click();
   await expect(page.getByRole('main').getByRole('alert')).toContainText('reload this tab');
   await page.unroute(lazyChunks);
   await page.reload();
-  await expect(page.getByRole('heading', { name: 'Cluster' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Cluster', exact: true })).toBeVisible();
 });

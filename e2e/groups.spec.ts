@@ -36,7 +36,7 @@ async function checkGroupPlanner({ page }: Tab): Promise<void> {
   const lines = page.getByRole('region', { name: 'Groups' }).getByRole('listitem');
   await page.getByRole('button', { name: 'Groups of 3' }).click();
   await expect(lines).toHaveText([/^Group 1ada/, /^Group 2/]);
-  await page.getByLabel('ada’s group').selectOption('watches');
+  await page.getByLabel('ada’s group').selectOption('watching');
   await expect(lines).toHaveText([/^Group 1(?!.*ada)/, /^Group 2/, /^Watchada$/]);
   const start = page.getByRole('button', { name: /^Start Raft in 2 groups/ });
   await expect(start).toHaveAttribute('aria-disabled', 'true');
@@ -47,7 +47,7 @@ async function checkGroupPlanner({ page }: Tab): Promise<void> {
 
 /** Checks the overview of all groups, then opens the second group's cluster view. */
 async function checkOverview({ page }: Tab, stranger: string): Promise<void> {
-  await page.getByRole('button', { name: 'Stage', exact: true }).click();
+  await page.getByRole('button', { name: 'Cluster', exact: true }).click();
   await expect(page.getByRole('button', { name: /^Group 1 yours/ })).toHaveAttribute('aria-current', 'true');
   await page.getByRole('button', { name: 'Overview' }).click();
   const cards = page.getByRole('article');
@@ -55,7 +55,7 @@ async function checkOverview({ page }: Tab, stranger: string): Promise<void> {
   for (const number of [1, 2]) {
     const card = cards.nth(number - 1);
     await expect(card).toContainText(`Group ${number}`);
-    await expect(card).toContainText(/leads, term \d+/);
+    await expect(card).toContainText(/leader \w+, term \d+/);
     await expect(card).toContainText(/[1-9]\d* committed/);
   }
   await cards.nth(1).getByRole('button', { name: 'Group 2', exact: true }).click();

@@ -42,13 +42,13 @@ test('the sender of an invalid data plane frame receives the reason, and a versi
 }) => {
   const { eve } = await openWithHostile(context, server.url);
   await eve.send('protocol', new Uint8Array([frameVersion, 0xc1]));
-  await expectRejectionLogged(eve, 'lab', 'malformed');
+  await expectRejectionLogged(eve, 'data', 'malformed');
   await eve.send('protocol', new Uint8Array(maxFrameBytes + 1).fill(1));
-  await expectRejectionLogged(eve, 'lab', 'oversized');
+  await expectRejectionLogged(eve, 'data', 'oversized');
   await expect(eve.page.getByRole('alert')).toHaveCount(0);
   await eve.send('protocol', new Uint8Array([frameVersion + 1, ...encodeFrame(message).subarray(1)]));
-  await expectRejectionLogged(eve, 'lab', 'wrong-version');
-  await expect(eve.page.getByRole('alert')).toContainText('older or newer');
+  await expectRejectionLogged(eve, 'data', 'wrong-version');
+  await expect(eve.page.getByRole('alert')).toContainText('runs a different version');
 });
 
 test('the sender of an invalid control plane message receives the reason, and a version mismatch is shown on its screen @full', async ({
@@ -57,16 +57,16 @@ test('the sender of an invalid control plane message receives the reason, and a 
 }) => {
   const { eve } = await openWithHostile(context, server.url);
   await eve.sendControlMessage({ type: 'explode' });
-  await expectRejectionLogged(eve, 'system', 'malformed');
+  await expectRejectionLogged(eve, 'control', 'malformed');
   await eve.send(
     'control',
     encodeValue([controlPlaneVersion, { type: 'commandReply', id: 1, error: 'x'.repeat(300_000) }]),
   );
-  await expectRejectionLogged(eve, 'system', 'oversized');
+  await expectRejectionLogged(eve, 'control', 'oversized');
   await expect(eve.page.getByRole('alert')).toHaveCount(0);
-  await eve.sendControlMessage({ type: 'wantSummaries' }, controlPlaneVersion - 1);
-  await expectRejectionLogged(eve, 'system', 'wrong-version');
-  await expect(eve.page.getByRole('alert')).toContainText('older or newer');
+  await eve.sendControlMessage({ type: 'requestSummaries' }, controlPlaneVersion - 1);
+  await expectRejectionLogged(eve, 'control', 'wrong-version');
+  await expect(eve.page.getByRole('alert')).toContainText('runs a different version');
 });
 
 test('invalid events in a trace batch are dropped individually, and the cluster view keeps working @full', async ({
@@ -77,7 +77,7 @@ test('invalid events in a trace batch are dropped individually, and the cluster 
   await startRaft(tabs);
   const { run } = await correct.status();
   const node = await eve.tab.id();
-  await correct.page.getByRole('button', { name: 'Stage' }).click();
+  await correct.page.getByRole('button', { name: 'Cluster', exact: true }).click();
   const envelope = {
     node,
     incarnation: 1,
@@ -110,13 +110,13 @@ test('invalid events in a trace batch are dropped individually, and the cluster 
     await eve.sendTrace(events);
     await expect(correct.page.getByText('still-shown')).toBeVisible({ timeout: 1_000 });
   }).toPass();
-  await expectRejectionLogged(eve, 'system', 'malformed');
+  await expectRejectionLogged(eve, 'control', 'malformed');
   await expect
     .poll(() => eve.consoleLines.filter((line) => line.includes('5 of 7 trace events')).length)
     .toBeGreaterThanOrEqual(2);
   expect(await correct.submit({ op: 'put', path: '/a', value: 1 })).toMatchObject({ ok: true });
   // The event after the invalid ones was rendered, and new events still are.
-  await expect(correct.page.getByRole('heading', { name: 'What just happened' })).toBeVisible();
+  await expect(correct.page.getByRole('heading', { name: 'Events', exact: true })).toBeVisible();
   await expect.poll(() => appliedOf(correct)).toBeGreaterThan(0);
 });
 
@@ -133,7 +133,7 @@ test('a frame with the maximum logical clock value does not stop nodes from send
     body: { type: 'requestVoteResponse', term: 0, voteGranted: false },
   };
   await eve.send('protocol', encodeFrame({ ...late, clock: hugeNumber }));
-  await expectRejectionLogged(eve, 'lab', 'malformed');
+  await expectRejectionLogged(eve, 'data', 'malformed');
   await eve.send('protocol', encodeFrame({ ...late, clock: maxCounter }));
   const latestClock = () =>
     correct.page.evaluate(() => window.quorate.trace().findLast(({ clock }) => clock > 0)?.clock ?? 0);

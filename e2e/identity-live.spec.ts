@@ -54,7 +54,7 @@ test('the home page offers to rejoin under the names stored in this browser', as
   await second.close();
   const page = await context.newPage();
   await page.goto(server.url);
-  const kept = page.getByRole('region', { name: 'Come back' });
+  const kept = page.getByRole('region', { name: 'Rejoin' });
   await expect(kept.getByRole('button')).toHaveCount(2);
   await kept.getByRole('button', { name: `jun in ${code}` }).click();
   const back = await waitForJoin(page);

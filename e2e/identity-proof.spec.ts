@@ -26,16 +26,16 @@ test('a man-in-the-middle attack by the server is detected and reported, and the
     [jun, adaId],
   ] as const) {
     await expect
-      .poll(() => unprovenOf(tab))
+      .poll(() => authFailuresOf(tab))
       .toMatchObject([{ node: other, problem: 'fingerprint-swapped', via: null }]);
-    await expect(alertOf(tab.page)).toContainText('would have read along');
+    await expect(alertOf(tab.page)).toContainText('could have intercepted the link');
     await expect(alertOf(tab.page)).toContainText('the signaling server');
   }
   // The attacker did terminate both data channels, but could not forge the tabs' signatures.
   expect(await middle.countForwarded()).toBeGreaterThan(3);
   const tabs = [...correct, jun];
   await waitForFullMesh(tabs);
-  expect(await Promise.all(correct.slice(1).map(unprovenOf))).toEqual([[]]);
+  expect(await Promise.all(correct.slice(1).map(authFailuresOf))).toEqual([[]]);
   await ada.page.getByRole('alert').getByRole('button').click();
   await expect(alertOf(ada.page)).toHaveCount(0);
 });
@@ -60,13 +60,13 @@ test('both tabs detect and report a server that substitutes one tab for another 
   const ada = await waitForJoin(page);
   const eve = await openTab(context, `${server.url}/?room=${await ada.code()}&name=eve`);
   await expect
-    .poll(() => unprovenOf(ada))
+    .poll(() => authFailuresOf(ada))
     .toMatchObject([{ node: ids.made, problem: 'identity-mismatch', via: null }]);
-  await expect(alertOf(ada.page)).toContainText('somebody with another key');
+  await expect(alertOf(ada.page)).toContainText('has a different key');
   await expect
-    .poll(() => unprovenOf(eve))
+    .poll(() => authFailuresOf(eve))
     .toMatchObject([{ node: await ada.id(), problem: 'proof-refused', via: null }]);
-  await expect(alertOf(eve.page)).toContainText('did not believe who this tab is');
+  await expect(alertOf(eve.page)).toContainText('rejected this tab’s identity proof');
   expect((await ada.room()).tabs.map(({ name }) => name)).toEqual(['ada']);
 });
 
@@ -79,7 +79,7 @@ test('tabs with and without WebCrypto authenticate each other @full', async ({ p
   const hasSubtle = (tab: Tab) => tab.page.evaluate(() => 'subtle' in crypto);
   expect([await hasSubtle(ada), await hasSubtle(jun)]).toEqual([true, false]);
   await waitForFullMesh([ada, jun, lea]);
-  for (const tab of [ada, jun, lea]) expect(await unprovenOf(tab)).toEqual([]);
+  for (const tab of [ada, jun, lea]) expect(await authFailuresOf(tab)).toEqual([]);
 });
 
 /**
@@ -110,15 +110,15 @@ test('Firefox tabs authenticate with Chromium tabs and with each other @full', a
       const page = await browser.newPage();
       await page.goto(`${server.url}/?room=${code}&name=${name}`);
       await expect.poll(() => page.evaluate(linked)).toBe(count);
-      expect(await page.evaluate('quorate.room().unproven')).toEqual([]);
+      expect(await page.evaluate('quorate.room().authFailures')).toEqual([]);
     }
-    expect(await unprovenOf(ada)).toEqual([]);
+    expect(await authFailuresOf(ada)).toEqual([]);
   } finally {
     await browser.close();
   }
 });
 
-async function unprovenOf(tab: Tab) {
+async function authFailuresOf(tab: Tab) {
   return (await tab.room()).authFailures;
 }
 

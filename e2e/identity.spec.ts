@@ -35,10 +35,10 @@ const addressOf = (origin: Origin, room: string, name: string): string =>
 async function open(context: BrowserContext, origin: Origin, name: string, room = 'maple-otter-42') {
   const page = await context.newPage();
   await page.goto(addressOf(origin, room, name));
-  return { page, me: await createHarnessCaller<IdentityHarness>(page)('me') };
+  return { page, me: await createHarnessCaller<IdentityHarness>(page)('claimFromUrl') };
 }
 
-const meOf = (page: Page) => createHarnessCaller<IdentityHarness>(page)('me');
+const identityOf = (page: Page) => createHarnessCaller<IdentityHarness>(page)('claimFromUrl');
 
 for (const origin of origins) {
   /**
@@ -52,13 +52,13 @@ for (const origin of origins) {
       expect(me).toMatchObject({ name: 'tiger', origin: 'new', disk: expect.stringContaining('created') });
       expect(me.nodeId).toMatch(/^[a-z2-7]{26}$/);
       expect(await createHarnessCaller<IdentityHarness>(page)('hasLocks')).toBe(origin === 'a secure origin');
-      expect(await createHarnessCaller<IdentityHarness>(page)('signs')).toBe(true);
+      expect(await createHarnessCaller<IdentityHarness>(page)('canSign')).toBe(true);
       await page.reload();
-      const again = await meOf(page);
+      const again = await identityOf(page);
       expect(again).toMatchObject({ nodeId: me.nodeId, name: 'tiger', origin: 'returning', waited: 0 });
       expect(again.disk).toContain('found');
       expect(again.generation).toBeGreaterThan(me.generation);
-      expect(await createHarnessCaller<IdentityHarness>(page)('signs')).toBe(true);
+      expect(await createHarnessCaller<IdentityHarness>(page)('canSign')).toBe(true);
     });
 
     test(`a second or duplicated tab with the same name becomes a new node with a numbered name${slow}`, async ({
@@ -73,7 +73,7 @@ for (const origin of origins) {
       await first.page.evaluate(() => window.open(location.href));
       const duplicate = await opening;
       await duplicate.waitForLoadState();
-      const third = await meOf(duplicate);
+      const third = await identityOf(duplicate);
       expect(third).toMatchObject({ name: 'tiger 3', origin: 'new', waited: 0 });
       expect(new Set([first.me.nodeId, second.me.nodeId, third.nodeId]).size).toBe(3);
       const elsewhere = await open(context, origin, 'tiger', 'another-room-7');
@@ -129,7 +129,7 @@ for (const origin of origins) {
       await createHarnessCaller<IdentityHarness>(page)('leave');
       await createHarnessCaller<IdentityHarness>(page)('removeDisk', me.nodeId);
       await page.reload();
-      const back = await meOf(page);
+      const back = await identityOf(page);
       expect(back).toMatchObject({
         name: 'tiger',
         origin: 'disk-lost',
@@ -137,7 +137,7 @@ for (const origin of origins) {
       });
       expect(back.nodeId).not.toBe(me.nodeId);
       await page.reload();
-      expect(await meOf(page)).toMatchObject({ nodeId: back.nodeId, origin: 'returning' });
+      expect(await identityOf(page)).toMatchObject({ nodeId: back.nodeId, origin: 'returning' });
     });
 
     test('the link of a newly opened room restores the node that opened it @full', async ({ profile }) => {
@@ -147,7 +147,7 @@ for (const origin of origins) {
       const opened = await createHarnessCaller<IdentityHarness>(page)('open', 'maple-otter-42', 'teacher');
       expect(opened).toMatchObject({ name: 'teacher', origin: 'new', nodeId: opened.fresh });
       await page.goto(addressOf(origin, 'maple-otter-42', 'teacher'));
-      expect(await meOf(page)).toMatchObject({ nodeId: opened.nodeId, origin: 'returning' });
+      expect(await identityOf(page)).toMatchObject({ nodeId: opened.nodeId, origin: 'returning' });
     });
 
     test(`stored identities are listed most recently used first, and can be deleted with their disks${slow}`, async ({
@@ -157,13 +157,13 @@ for (const origin of origins) {
       const tiger = await open(context, origin, 'tiger');
       const otter = await open(context, origin, 'otter');
       const call = createHarnessCaller<IdentityHarness>(otter.page);
-      expect((await call('kept')).map(({ name }) => name)).toEqual(['otter', 'tiger']);
+      expect((await call('listStored')).map(({ name }) => name)).toEqual(['otter', 'tiger']);
       expect(await call('forget', 'maple-otter-42', 'tiger')).toBe('held');
       await createHarnessCaller<IdentityHarness>(tiger.page)('leave');
       expect(await call('forget', 'maple-otter-42', 'tiger')).toBe('ok');
-      expect((await call('kept')).map(({ name }) => name)).toEqual(['otter']);
+      expect((await call('listStored')).map(({ name }) => name)).toEqual(['otter']);
       await tiger.page.reload();
-      const again = await meOf(tiger.page);
+      const again = await identityOf(tiger.page);
       expect(again).toMatchObject({ name: 'tiger', origin: 'new' });
       expect(again.nodeId).not.toBe(tiger.me.nodeId);
     });
@@ -177,19 +177,19 @@ test('on plain HTTP, a frozen tab loses its identity to a new tab and cannot wri
   try {
     const former = await browser.newPage();
     await former.goto(addressOf('plain http', 'maple-otter-42', 'tiger'));
-    const me = await createHarnessCaller<IdentityHarness>(former)('me');
+    const me = await createHarnessCaller<IdentityHarness>(former)('claimFromUrl');
     expect(await createHarnessCaller<IdentityHarness>(former)('write')).toBe('null');
     const page = await browser.newPage();
     await page.bringToFront();
     await former.waitForFunction(() => document.visibilityState === 'hidden', { polling: 50 });
     const thaw = await freezePage(former);
     await page.goto(addressOf('plain http', 'maple-otter-42', 'tiger'));
-    const successor = await createHarnessCaller<IdentityHarness>(page)('me');
+    const successor = await createHarnessCaller<IdentityHarness>(page)('claimFromUrl');
     expect(successor).toMatchObject({ nodeId: me.nodeId, name: 'tiger', origin: 'returning' });
     expect(successor.waited).toBeGreaterThan(0);
     await thaw();
     expect(await createHarnessCaller<IdentityHarness>(former)('write')).toBe('superseded');
-    await expect.poll(() => createHarnessCaller<IdentityHarness>(former)('takenOver')).toBe(true);
+    await expect.poll(() => createHarnessCaller<IdentityHarness>(former)('isSuperseded')).toBe(true);
     expect(await createHarnessCaller<IdentityHarness>(page)('write')).toBe('null');
   } finally {
     await browser.close();

@@ -10,18 +10,18 @@ test('Multi-Paxos: a leader with a slow clock serves a stale read, which trigger
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji']);
   const holder = await startRun(tabs, 'multi-paxos', tolerantTimeouts);
   const { page } = hostTab(tabs);
-  await page.getByRole('button', { name: 'Stage', exact: true }).click();
-  await page.getByText('Try something else').click();
+  await page.getByRole('button', { name: 'Cluster', exact: true }).click();
+  await page.getByText('Scenarios', { exact: true }).click();
   await page.getByRole('button', { name: 'Slow the leader’s clock' }).click();
-  await page.getByRole('button', { name: /^Ask the class: What does .* read/ }).click({ timeout: 60_000 });
-  await page.getByRole('button', { name: 'Go on, and see' }).click();
+  await page.getByRole('button', { name: /^Poll: What does .* read/ }).click({ timeout: 60_000 });
+  await page.getByRole('button', { name: 'Resume and reveal' }).click();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/ read\? pizza\.$/);
   expect(await holder.submit({ op: 'get', path: '/lunch' })).toMatchObject({ value: 'pizza' });
   await openPanel(page, 'Safety');
   const safety = page.getByRole('region', { name: 'Safety' });
-  await expect(safety).toContainText(/Fresh reads is broken/i);
-  await expect(safety).toContainText(/by its lease/);
-  await page.getByRole('button', { name: 'Repair all', exact: true }).click();
+  await expect(safety).toContainText(/Fresh reads \(violated\)/i);
+  await expect(safety).toContainText(/used its lease/);
+  await page.getByRole('button', { name: 'Heal all', exact: true }).click();
   await expect(async () => {
     expect(await holder.submit({ op: 'get', path: '/lunch' })).toMatchObject({ value: 'bulgogi' });
   }).toPass();

@@ -13,19 +13,19 @@ for (const [protocol, options] of Object.entries(timeouts))
     await startRun(tabs, protocol, options);
     const [{ page: sharedScreen }, holder, next] = [nth(tabs, 0), nth(tabs, 2), nth(tabs, 3)];
     // The shared screen only observes and does not join the queue.
-    await sharedScreen.getByRole('button', { name: 'Stage', exact: true }).click();
-    await sharedScreen.getByRole('button', { name: 'Together', exact: true }).click();
+    await sharedScreen.getByRole('button', { name: 'Cluster', exact: true }).click();
+    await sharedScreen.getByRole('button', { name: 'Presence and locks', exact: true }).click();
     for (const { page } of [holder, next]) {
       await page.getByRole('button', { name: 'My node', exact: true }).click();
-      await page.getByRole('button', { name: 'I’m here' }).click();
-      await page.getByRole('button', { name: 'I want the chalk' }).click();
-      await expect(page.getByRole('button', { name: /Leave the queue|Pass the chalk on/ })).toBeVisible();
+      await page.getByRole('button', { name: 'Check in' }).click();
+      await page.getByRole('button', { name: 'Request lock' }).click();
+      await expect(page.getByRole('button', { name: /Leave queue|Release lock/ })).toBeVisible();
     }
     const fencingToken = async (of: typeof next): Promise<number> =>
-      Number(/number (\d+)/.exec(await of.page.getByText(/You have the chalk/).innerText())?.[1]);
+      Number(/ticket (\d+)/.exec(await of.page.getByText(/You hold the lock/).innerText())?.[1]);
     const before = await fencingToken(holder);
-    await expect(sharedScreen.getByText('2 are here')).toBeVisible();
+    await expect(sharedScreen.getByText('2 present')).toBeVisible();
     await holder.close();
-    await expect(sharedScreen.getByText('1 is here')).toBeVisible();
+    await expect(sharedScreen.getByText('1 present')).toBeVisible();
     expect(await fencingToken(next)).toBeGreaterThan(before);
   });

@@ -109,7 +109,7 @@ test('after the permanent loss of a majority, unsafe recovery starts a new run f
   await startRaft(tabs);
   for (let i = 0; i < 5; i += 1) await hostTab(tabs).submit({ op: 'put', path: `/kept/${i}`, value: i });
   await waitForAgreement(tabs);
-  expect(await hostTab(tabs).errorCodeOf('quorate.salvage()')).toBe('majority-present');
+  expect(await hostTab(tabs).errorCodeOf('quorate.unsafeRecovery()')).toBe('majority-present');
 
   const left = tabs.slice(0, 2);
   await Promise.all(tabs.slice(2).map((tab) => tab.close()));
@@ -128,7 +128,7 @@ test('after the permanent loss of a majority, unsafe recovery starts a new run f
       expect(await tab.submit({ op: 'get', path: `/kept/${i}` })).toMatchObject({ value: i });
   }
   expect(await hostTab(tabs).submit({ op: 'put', path: '/new', value: 1 })).toMatchObject({ ok: true });
-  await expect(hostTab(tabs).page.getByText('Unsafe: this run goes on from the log of')).toBeVisible();
+  await expect(hostTab(tabs).page.getByText('Unsafe recovery: this run continues from')).toBeVisible();
 
   // A survivor that restarts now continues the new run and does not recover from the old log again.
   for (const tab of left) {

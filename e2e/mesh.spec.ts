@@ -12,7 +12,7 @@ test.afterAll(() => server.close());
 
 async function openMesh(context: BrowserContext, ids: readonly string[]): Promise<readonly MeshTab[]> {
   const tabs = await Promise.all(ids.map((id) => MeshTab.open(context, server.url, id)));
-  await Promise.all(tabs.map((tab) => tab.call('want', ids)));
+  await Promise.all(tabs.map((tab) => tab.call('connect', ids)));
   for (const tab of tabs) await expectLinks(tab, ids);
   return tabs;
 }
@@ -46,7 +46,7 @@ test('a link opens when either side requests it and closes when it is released',
   const tabs = await Promise.all(['a', 'b', 'c'].map((id) => MeshTab.open(context, server.url, id)));
   const [a, b, c] = tabs;
   if (a === undefined || b === undefined || c === undefined) throw new Error('three tabs');
-  await b.call('want', ['a', 'c']);
+  await b.call('connect', ['a', 'c']);
   await expectLinks(b, ['a', 'c']);
   await expectLinks(a, ['b']);
   await b.call('release', 'a');
@@ -120,7 +120,7 @@ test('a tab that sends goodbye is reported as left, and can request its links ag
   const [a, b] = await openPair(context);
   await b.call('goodbye');
   await expect.poll(() => a.entries('down')).toMatchObject([{ peer: 'b', reason: 'left' }]);
-  await b.call('want', ['a']);
+  await b.call('connect', ['a']);
   await expectLinks(a, ['b']);
 });
 
@@ -132,7 +132,7 @@ test('a reloaded tab is reported as crashed and reconnects as soon as it request
   // Reload once as the initiator of a link and once as the responder.
   for (const again of [tabs[0], tabs[2]]) {
     await again?.page.reload();
-    await again?.call('want', ids);
+    await again?.call('connect', ids);
     for (const tab of tabs) await expectLinks(tab, ids);
   }
   const reasons = (await tabs[1]?.entries('down'))?.map(({ peer, reason }) => ({ peer, reason }));
@@ -166,7 +166,7 @@ test('malformed messages are dropped and reported to both sides, and the link st
   // Each message was sent on both channels.
   const codes = ['malformed', 'malformed', 'not-binary', 'not-binary', 'wrong-version', 'wrong-version'];
   await expect.poll(async () => (await b.entries('violation')).map(({ code }) => code).sort()).toEqual(codes);
-  await expect.poll(async () => (await a.entries('accused')).map(({ code }) => code).sort()).toEqual(codes);
+  await expect.poll(async () => (await a.entries('violation-reported')).map(({ code }) => code).sort()).toEqual(codes);
   await a.call('send', 'b', 'protocol', 5, 20_000);
   await expect.poll(() => frames(b)).toEqual([{ lane: 'protocol', name: 5, bytes: 20_000, whole: true }]);
   expect(await b.entries('down')).toEqual([]);

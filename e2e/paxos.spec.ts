@@ -30,29 +30,29 @@ test('concurrent proposers get the same chosen value, a restarted node learns it
   const away = nth(tabs, 3);
   await away.page.evaluate(() => window.quorate.crash());
   const asking = tabs.slice(0, 3);
-  const answers = await Promise.all(asking.map((tab, i) => propose(tab, `wish ${i}`)));
+  const answers = await Promise.all(asking.map((tab, i) => propose(tab, `value ${i}`)));
   const [chosen] = answers;
   expect(new Set(answers.map((answer) => JSON.stringify(answer))).size).toBe(1);
   const ids = await Promise.all(asking.map((tab) => tab.id()));
-  expect(chosen?.value).toBe(`wish ${ids.indexOf(chosen?.by ?? '')}`);
+  expect(chosen?.value).toBe(`value ${ids.indexOf(chosen?.by ?? '')}`);
   await away.page.evaluate(() => window.quorate.restart());
   await expect.poll(() => propose(away, 'too late').catch(String)).toEqual(chosen);
   expect(await away.errorCodeOf("quorate.submit({ op: 'get', path: '/x' })")).toBe('unsupported');
   expect(await away.errorCodeOf("quorate.broadcast('x')")).toBe('unsupported');
 
   const { page } = hostTab(tabs);
-  await page.getByRole('button', { name: 'Stage', exact: true }).click();
+  await page.getByRole('button', { name: 'Cluster', exact: true }).click();
   const panel = page.getByRole('region', { name: 'Ballots' });
   await expect(panel.getByRole('status')).toHaveText(
-    /^“wish \d” is chosen, proposed by .*everybody knows it\.$/,
+    /^.+’s “value \d” is chosen\. Every node has learned it\.$/,
   );
   await page.getByPlaceholder('pizza').fill('something else');
-  await page.getByRole('button', { name: 'Send' }).click();
-  const answer = page.getByRole('status').filter({ hasText: 'Nothing else can be chosen any more.' });
-  await expect(answer).toHaveText(/^“wish \d”.* is chosen\./);
+  await page.getByRole('button', { name: 'Submit', exact: true }).click();
+  const answer = page.getByRole('status').filter({ hasText: 'No other value can be chosen now.' });
+  await expect(answer).toHaveText(/^(\w+’s )?“value \d” is chosen[.,]/);
   await openPanel(page, 'Safety');
   const safety = page.getByRole('region', { name: 'Safety' });
-  await expect(safety.getByRole('status')).toHaveText(/All 3 rules hold/);
+  await expect(safety.getByRole('status')).toHaveText(/All 3 invariants hold/);
 });
 
 test('an equivocating proposer gets two values chosen, and correct nodes detect the equivocation @full', async ({
@@ -70,9 +70,9 @@ test('an equivocating proposer gets two values chosen, and correct nodes detect 
   const { page } = hostTab(tabs);
   await openPanel(page, 'Safety');
   const broken = page.getByRole('region', { name: 'Safety' }).getByRole('listitem');
-  await expect(broken.filter({ hasText: 'One value chosen is broken' })).toBeVisible();
+  await expect(broken.filter({ hasText: 'One value chosen (violated)' })).toBeVisible();
   await expect(page.getByRole('region', { name: 'Ballots' }).getByRole('status')).toHaveText(
-    /^Two values are taken for chosen/,
+    /^Nodes have learned two different values/,
   );
   await expect.poll(() => page.evaluate(() => window.quorate.evidence().length)).toBeGreaterThan(0);
 });

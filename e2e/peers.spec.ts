@@ -46,13 +46,13 @@ test('with signaling stopped, commits continue, lost links are restored and page
   await recordConnections(context);
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji']);
   await startRaft(tabs);
-  expect(await nth(tabs, 1).errorCodeOf('quorate.stopIntroductions()')).toBe('not-host');
-  const stop = hostTab(tabs).page.getByRole('button', { name: 'Unplug the server' });
-  await hostTab(tabs).page.getByText('Try something else').click();
+  expect(await nth(tabs, 1).errorCodeOf('quorate.stopSignaling()')).toBe('not-host');
+  const stop = hostTab(tabs).page.getByRole('button', { name: 'Disconnect server' });
+  await hostTab(tabs).page.getByText('Scenarios', { exact: true }).click();
   await stop.click();
   for (const tab of tabs) {
     await expect.poll(() => tab.room()).toMatchObject({ server: 'offline', signalingEnabled: false });
-    await expect(tab.page.getByText('The server introduces nobody now; the cluster goes on.')).toBeVisible();
+    await expect(tab.page.getByText('Signaling is off, so new tabs can’t connect. The cluster keeps running.')).toBeVisible();
   }
   const newcomer = await openTab(context, `${server.url}/?room=${await hostTab(tabs).code()}&name=lea`);
   const { page } = nth(tabs, 2);
@@ -68,13 +68,13 @@ test('with signaling stopped, commits continue, lost links are restored and page
   await waitForAgreement(tabs);
   expect(await newcomer.room()).toMatchObject({ server: 'online', tabs: [{ self: true }] });
 
-  expect(await nth(tabs, 1).errorCodeOf('quorate.resumeIntroductions()')).toBe('not-host');
-  await hostTab(tabs).page.getByText('Try something else').click();
-  await hostTab(tabs).page.getByRole('button', { name: 'Plug the server in' }).click();
+  expect(await nth(tabs, 1).errorCodeOf('quorate.resumeSignaling()')).toBe('not-host');
+  await hostTab(tabs).page.getByText('Scenarios', { exact: true }).click();
+  await hostTab(tabs).page.getByRole('button', { name: 'Reconnect server' }).click();
   await waitForFullMesh([...tabs, newcomer]);
   for (const tab of [...tabs, newcomer])
     await expect.poll(() => tab.room()).toMatchObject({ server: 'online', signalingEnabled: true });
-  await expect(hostTab(tabs).page.getByText('The server introduces nobody now')).toHaveCount(0);
+  await expect(hostTab(tabs).page.getByText('Signaling is off')).toHaveCount(0);
 });
 
 test('@full with signaling stopped, a host that closed its tab can rejoin its room', async ({

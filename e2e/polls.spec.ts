@@ -14,7 +14,7 @@ const phone = { width: 390, height: 844 };
  * with two nodes in slow motion.
  */
 const expectLeaderHeadline = async (page: Page): Promise<void> =>
-  expect(headingOf(page)).toHaveText(/^(?!Nobody).* leads\.$/, { timeout: 60_000 });
+  expect(headingOf(page)).toHaveText(/ is the leader\.$/, { timeout: 60_000 });
 const headingOf = (page: Page) => page.getByRole('heading', { level: 1 });
 
 /**
@@ -27,7 +27,7 @@ async function press(page: Page, name: string | RegExp, exact = false): Promise<
 }
 
 /** Matches the headline just after the leader has crashed, when a node may already be requesting votes. */
-const crashed = / and nobody leads\.$| for votes\.$/;
+const crashed = /^The leader, .+, has crashed\.$| started PreVote\.$| became (a candidate|candidates)\.$/;
 
 test('after the leader crashes, the run pauses for a poll on the next leader, and the election reveals the answer', async ({
   context,
@@ -41,9 +41,9 @@ test('after the leader crashes, the run pauses for a poll on the next leader, an
   const projector = await openTab(context, `${server.url}/?room=${code}&watch=1`);
 
   // A warm-up poll tests every phone and whether the last row can read the projector.
-  await press(host.page, 'Ask something…');
-  await press(host.page, 'Which word is on the wall?');
-  const word = await projector.page.locator('.on-the-wall').innerText();
+  await press(host.page, 'New poll…');
+  await press(host.page, 'Which word is on the projector?');
+  const word = await projector.page.locator('.projector-value').innerText();
   for (const each of students) await press(each.page, word);
   await expect(projector.page.getByText(`${students.length} / ${students.length}`)).toBeVisible();
   await press(host.page, 'Close', true);
@@ -52,27 +52,27 @@ test('after the leader crashes, the run pauses for a poll on the next leader, an
   const { page } = host;
   await press(page, 'Start Raft');
   await expectLeaderHeadline(page);
-  const oldLeader = (await headingOf(page).innerText()).replace(/ leads\.$/, '');
+  const oldLeader = (await headingOf(page).innerText()).replace(/ is the leader\.$/, '');
 
   await press(page, 'Crash the leader');
-  await expect(headingOf(page)).toHaveText(`${oldLeader} has crashed, and nobody leads.`);
-  await press(page, 'Ask the class: Who leads next?');
+  await expect(headingOf(page)).toHaveText(`The leader, ${oldLeader}, has crashed.`);
+  await press(page, 'Poll: Who is the next leader?');
 
-  await expect(headingOf(projector.page)).toHaveText('Who leads next?');
+  await expect(headingOf(projector.page)).toHaveText('Who is the next leader?');
   for (const each of students) {
-    await expect(headingOf(each.page)).toHaveText('Who leads next?');
+    await expect(headingOf(each.page)).toHaveText('Who is the next leader?');
     await press(each.page, /^A/);
   }
   await expect(projector.page.getByText(`${students.length} / ${students.length}`)).toBeVisible();
-  await press(page, 'Let them talk');
+  await press(page, 'Discuss');
   const { page: first } = nth(students, 0);
   await press(first, /^B/);
   await expect(first.getByRole('button', { name: /^B/ })).toHaveAttribute('aria-pressed', 'true');
-  await press(page, 'Go on, and see');
+  await press(page, 'Resume and reveal');
 
   // Two remaining nodes can split the vote repeatedly, which takes a long time in slow motion.
   await expect(headingOf(projector.page)).toHaveText(
-    new RegExp(`^Who leads next\\? (?!${oldLeader}).+\\.$`),
+    new RegExp(`^Who is the next leader\\? (?!${oldLeader}).+\\.$`),
     {
       timeout: 60_000,
     },
@@ -86,17 +86,17 @@ test('after the leader crashes, the run pauses for a poll on the next leader, an
   // The replay of a long election shows only its end.
   await expect(headingOf(projector.page)).toHaveText(crashed);
   for (const each of students)
-    await expect(each.page.getByText('The wall shows what was before.')).toBeVisible();
+    await expect(each.page.getByText('The projector is showing the past.')).toBeVisible();
   await press(page, 'Back to now', true);
   await expectLeaderHeadline(projector.page);
 
   // It also follows a co-host's phone that acts as a remote control.
   const remote = first;
   await press(page, 'Room', true);
-  await press(page, `More for ${names[1]}`);
+  await press(page, `Actions for ${names[1]}`);
   await press(page, 'Make co-host');
-  await press(page, 'Stage', true);
-  await press(remote, 'Stage', true);
+  await press(page, 'Cluster', true);
+  await press(remote, 'Cluster', true);
   // Retry, because the phone learns of its new permission a moment later.
   await expect(async () => {
     await press(remote, `${oldLeader} crashed`, true);
@@ -116,7 +116,7 @@ test('after the leader crashes, the run pauses for a poll on the next leader, an
 
   // A tab that joins now can still go back to the crash.
   const late = await openTab(context, `${server.url}/?room=${code}&name=late`);
-  await press(late.page, 'Stage', true);
+  await press(late.page, 'Cluster', true);
   await expectLeaderHeadline(late.page);
   // Retry, because the new tab fetches the earlier trace one node at a time.
   await expect(async () => {

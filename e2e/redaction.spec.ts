@@ -20,16 +20,16 @@ const userTexts = [
 ];
 
 /** Matches the app's own input hint, which contains one of those texts but is not user content. */
-const helpText = /say hello(?=: to all|$)/;
+const helpText = /say hello(?=: atomic broadcast|$)/;
 
 /** Hides all user-supplied texts and waits until this page has received the change. */
 async function hideAll(page: Page): Promise<void> {
   await page.evaluate(async (words) => {
-    const { sim } = window.solo;
+    const { sim } = window.dev;
     for (const word of words) await sim.waitFor(sim.host.quorate.hideWord(word));
   }, userTexts);
   await page.waitForFunction(
-    (count) => window.solo.room.value?.hiddenWords.length === count,
+    (count) => window.dev.room.value?.hiddenWords.length === count,
     userTexts.length,
   );
 }
@@ -71,13 +71,13 @@ async function visitAllScreens(page: Page): Promise<void> {
     await page.keyboard.press(key);
     await waitForRender(page);
   }
-  const ways = page.locator('.record .views button, .panel-buttons button');
+  const ways = page.locator('.results-pane .views button, .panel-buttons button');
   for (const way of await ways.all()) {
     await way.click();
     await waitForRender(page);
   }
   await page.keyboard.press('Escape');
-  const ask = page.getByRole('button', { name: /^Ask the class/ });
+  const ask = page.getByRole('button', { name: /^Poll: / });
   if ((await ask.count()) === 0) return;
   await ask.click();
   await page.keyboard.press('w');
@@ -100,49 +100,49 @@ async function findLeaks(page: Page, name: string, roles: readonly ViewerRole[])
 }
 
 test('the host can hide a word and show it again, with the pointer or the keyboard', async ({ page }) => {
-  await openCase(open, page, 'two-lead', 'host');
-  const history = page.getByRole('region', { name: 'History' });
+  await openCase(open, page, 'two-leaders', 'host');
+  const history = page.getByRole('region', { name: 'Replicated log' });
   const word = history.getByRole('button', { name: 'bulgogi' });
   await word.click();
   await expect(page.getByText('bulgogi')).toHaveCount(0);
   await expect(page.getByTitle(/bulgogi/)).toHaveCount(0);
   const covered = history.getByRole('button', { name: '***' });
-  await expect(covered).toHaveAttribute('title', /Show it again/);
+  await expect(covered).toHaveAttribute('title', /Unhide/);
   await covered.press('Enter');
   await expect(word).toBeVisible();
   // A hidden word that is no longer on screen must still be restorable.
   await word.click();
   await page.keyboard.press('1');
-  await page.getByRole('button', { name: 'Words to say…' }).click();
-  await page.getByRole('button', { name: 'Show it again: bulgogi' }).click();
-  await expect(page.getByRole('button', { name: /^Show it again/ })).toHaveCount(0);
+  await page.getByRole('button', { name: 'Preset words…' }).click();
+  await page.getByRole('button', { name: 'Unhide: bulgogi' }).click();
+  await expect(page.getByRole('button', { name: /^Unhide/ })).toHaveCount(0);
   await page.keyboard.press('2');
   await expect(word).toBeVisible();
 });
 
 test("only user-supplied text can be hidden, not the app's own text or a poll's answer", async ({ page }) => {
-  await openCase(open, page, 'question', 'host');
+  await openCase(open, page, 'poll', 'host');
   await page.evaluate(async () => {
-    const { sim } = window.solo;
+    const { sim } = window.dev;
     const { quorate } = sim.host;
-    await sim.waitFor(quorate.hideWord('nobody'));
+    await sim.waitFor(quorate.hideWord('no leader'));
     await sim.waitFor(quorate.polls.close());
     await sim.waitFor(quorate.polls.reveal(4));
   });
   const heading = page.locator('.headline h1');
-  await expect(heading).toContainText(/nobody\.$/i);
+  await expect(heading).toContainText(/no leader\.$/i);
   await expect(heading.getByRole('button')).toHaveCount(0);
 });
 
 test("hidden words appear on none of the host's screens in the case with two leaders", async ({ page }) => {
-  expect(await findLeaks(page, 'two-lead', ['host'])).toEqual([]);
+  expect(await findLeaks(page, 'two-leaders', ['host'])).toEqual([]);
 });
 
 test('hidden words appear on no screen in any demo case @full', async ({ page }) => {
   test.setTimeout(0);
-  await open(page, 'page=front');
+  await open(page, 'page=home');
   const leaks: string[] = [];
-  for (const name of await page.evaluate(() => window.soloCases))
+  for (const name of await page.evaluate(() => window.uiFixtures))
     leaks.push(...(await findLeaks(page, name, ['host', 'voter', 'client'])));
   expect(leaks).toEqual([]);
 });

@@ -68,7 +68,7 @@ test('a relayed link survives a server restart and stopped signaling, and closes
     server = await startServer(server.port);
     expect(await written).toMatchObject({ ok: true });
 
-    expect(await ada.errorCodeOf('quorate.stopIntroductions()')).toBe('ok');
+    expect(await ada.errorCodeOf('quorate.stopSignaling()')).toBe('ok');
     await expect.poll(async () => (await jun.room()).signalingEnabled).toBe(false);
     expect(await jun.submit({ op: 'put', path: '/a', value: 2 })).toMatchObject({ ok: true });
     expect([(await jun.room()).server, (await jun.room()).authFailures]).toEqual(['online', []]);
@@ -101,10 +101,10 @@ const tamperings: readonly (readonly [
   alertText: string,
 ])[] = [
   ['drops', () => [], null, ''],
-  ['changes', ({ from, bytes }) => [{ from, bytes: flipped(bytes) }], 'changed', 'has changed what'],
-  ['replays', (packet) => [packet, packet], 'late', 'has repeated what'],
-  ['swaps', (packet, { held }) => held.splice(0, 0, packet), 'late', 'swapped its order'],
-  ['misdirects', ({ bytes }, { third }) => [{ from: third, bytes }], 'misdirected', 'not for this link'],
+  ['changes', ({ from, bytes }) => [{ from, bytes: flipped(bytes) }], 'changed', 'modified a packet'],
+  ['replays', (packet) => [packet, packet], 'late', 'replayed or reordered'],
+  ['swaps', (packet, { held }) => held.splice(0, 0, packet), 'late', 'replayed or reordered'],
+  ['misdirects', ({ bytes }, { third }) => [{ from: third, bytes }], 'misdirected', 'from another link'],
 ];
 
 for (const [action, tamper, problem, alertText] of tamperings) {

@@ -11,7 +11,7 @@ const phone = { width: 390, height: 844 };
 test("no chunk imports the node worker's entry script, which WebKit would execute twice", () => {
   const folder = path.join(repositoryRoot, 'client/dist/assets');
   const scripts = readdirSync(folder).filter((name) => name.endsWith('.js'));
-  const [workerScript, ...others] = scripts.filter((name) => /^lab-.{8}\.js$/.test(name));
+  const [workerScript, ...others] = scripts.filter((name) => /^node-worker-.{8}\.js$/.test(name));
   expect([workerScript, others]).toEqual([expect.any(String), []]);
   expect(
     scripts.filter((name) => readFileSync(path.join(folder, name), 'utf8').includes(`./${workerScript}`)),

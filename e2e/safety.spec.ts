@@ -37,15 +37,15 @@ test('without Byzantine nodes, every tab reports that all Raft invariants hold @
     await page.evaluate((n) => window.quorate.submit({ op: 'put', path: `/x${n}`, value: n }), i);
   for (const { page } of tabs) {
     await page.waitForFunction(() => {
-      const { rules, missing } = window.quorate.safety() ?? { rules: [], missing: 1 };
-      const holding = rules.filter(({ verdict }) => verdict === 'holds');
+      const { invariants, missing } = window.quorate.safety() ?? { invariants: [], missing: 1 };
+      const holding = invariants.filter(({ verdict }) => verdict === 'holds');
       return missing === 0 && holding.length === 5;
     });
   }
   const { page } = hostTab(tabs);
   await openPanel(page, 'Safety');
   const panel = page.getByRole('region', { name: 'Safety' });
-  await expect(panel.getByRole('status')).toHaveText(/All 5 rules hold/);
+  await expect(panel.getByRole('status')).toHaveText(/All 5 invariants hold/);
   await expect(panel.getByRole('listitem')).toHaveCount(5);
 });
 
@@ -92,18 +92,18 @@ test('when two of four PBFT replicas collude, each correct tab shows the violati
   await makeByzantine(byzantineNodes, 'colluding');
   const ids = await Promise.all(tabs.map((tab) => tab.id()));
   const correct = tabs.filter((_, i) => !byzantineNodes.includes(nth(ids, i)));
-  await expectFindingEverywhere(correct, /Agreement is broken: 2 of 4 are known to lie; PBFT survives 1/);
+  await expectFindingEverywhere(correct, /Agreement \(violated\): 2 of 4 nodes are known to be Byzantine; PBFT tolerates f = 1/);
   const { page } = nth(correct, 0);
   const safety = await page.evaluate(() => window.quorate.safety());
   expect([...(safety?.excluded ?? [])].sort()).toEqual([...byzantineNodes].sort());
   // Diverging slots are marked in the text colour. Red would suggest that the deceived nodes are at fault.
-  const apart = page.getByRole('region', { name: 'Sequence numbers' }).locator('.slot.apart').first();
+  const apart = page.getByRole('region', { name: 'Sequence numbers' }).locator('.slot.divergent').first();
   const ink = await page.evaluate(() => getComputedStyle(document.body).color);
   await expect(apart).toHaveCSS('border-top-color', ink);
   // The violation is visible even if the panel is closed.
-  await expect(page.getByRole('button', { name: /rules? broken$/ })).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('button', { name: /invariants? violated$/ })).toBeInViewport({ ratio: 1 });
   await page.getByRole('button', { name: 'Show who' }).click({ trial: true });
-  const show = page.getByRole('region', { name: 'Safety' }).getByRole('button', { name: /^Show at/ });
+  const show = page.getByRole('region', { name: 'Safety' }).getByRole('button', { name: /^Show on/ });
   await expect(show.last()).toBeInViewport({ ratio: 1 });
   await show.first().click();
   await expect(page.getByRole('button', { name: 'Back to now' }).first()).toBeVisible();
@@ -120,11 +120,11 @@ test('an equivocating Raft leader violates state machine safety, and followers s
   const followers = tabsExcept(tabs, leader);
   await expectFindingEverywhere(
     followers,
-    /State machine safety is broken: a node lied to others, or .+ reports are false/,
+    /State machine safety \(violated\): either a Byzantine node misled the others, or .+ reports are false/,
   );
   await hostTab(tabs).page.evaluate((node) => window.quorate.reveal(node), byzantineNode);
   await expectFindingEverywhere(
     followers,
-    /State machine safety is broken: 1 of 3 is known to lie; Raft survives none/,
+    /State machine safety \(violated\): 1 of 3 nodes is known to be Byzantine; Raft tolerates none/,
   );
 });

@@ -32,7 +32,7 @@ function smallText(page: Page, leastPx: number): Promise<readonly string[]> {
         continue;
       // Text for screen readers has no visible size.
       const { width, height } = element.getBoundingClientRect();
-      if (width <= 1 || height <= 1 || element.closest('.unseen, [hidden]') !== null) continue;
+      if (width <= 1 || height <= 1 || element.closest('.visually-hidden, [hidden]') !== null) continue;
       // An SVG may be rendered at a different scale than its font size suggests.
       const scale = element instanceof SVGGraphicsElement ? (element.getScreenCTM()?.a ?? 1) : 1;
       const px = Math.round(Number.parseFloat(getComputedStyle(element).fontSize) * scale * 10) / 10;
@@ -71,12 +71,12 @@ async function problemsInCase(page: Page, name: string, isThorough: boolean): Pr
         await page.keyboard.press('t');
       }
     }
-    const heading = page.locator('.wall h1');
+    const heading = page.locator('.projector h1');
     if (role !== 'projector' || (await heading.count()) === 0) continue;
     const px = await heading.evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize));
     if (px < viewerRoles.projector.sizes[0].height * minHeadlineFraction)
       problems.add(`${name}: the headline is only ${px} px`);
-    const words = (await page.locator('.headline-words').innerText()).split(/\s+/);
+    const words = (await page.locator('.headline-text').innerText()).split(/\s+/);
     if (words.length > maxHeadlineWords) problems.add(`${name}: ${words.length} words: ${words.join(' ')}`);
   }
   return [...problems];
@@ -85,14 +85,14 @@ async function problemsInCase(page: Page, name: string, isThorough: boolean): Pr
 test('the case with two leaders is accessible and legible on a phone, a laptop and the projector', async ({
   page,
 }) => {
-  expect(await problemsInCase(page, 'two-lead', false)).toEqual([]);
+  expect(await problemsInCase(page, 'two-leaders', false)).toEqual([]);
 });
 
 test('every demo case is accessible and legible at all sizes and in both themes @full', async ({ page }) => {
   test.setTimeout(0);
-  await open(page, 'page=front');
+  await open(page, 'page=home');
   const problems: string[] = [];
-  for (const name of await page.evaluate(() => window.soloCases))
+  for (const name of await page.evaluate(() => window.uiFixtures))
     problems.push(...(await problemsInCase(page, name, true)));
   expect(problems).toEqual([]);
 });

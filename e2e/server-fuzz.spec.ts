@@ -148,7 +148,7 @@ test('a room keeps committing while tabs reload and join and the server is fuzze
   const eventually = (read: () => Promise<number>) => expect.poll(read, { timeout: 90_000 });
   await eventually(() => metric(request, target, 'quorate_connections')).toBe(tabs.length);
   await eventually(() => metric(request, target, 'quorate_members')).toBe(tabs.length);
-  await eventually(() => metric(request, target, 'quorate_waiting_bytes')).toBe(0);
+  await eventually(() => metric(request, target, 'quorate_queued_bytes')).toBe(0);
   // One more descriptor is for the connection that reads the metrics, and libuv opens a few on demand.
   await eventually(() => target.openFiles()).toBeLessThanOrEqual(idleFiles + tabs.length + 4);
 });

@@ -71,7 +71,7 @@ test('step() fires exactly one timer or delivers exactly one message', async () 
   await expect.poll(() => pendingMessages(node, 'RequestPreVoteResponse')).toHaveLength(1);
   expect(await pendingMessages(await leader.id(), 'RequestPreVote')).toHaveLength(1);
   expect((await leader.status()).role).toBe('leader');
-  expect(await codeOfStep(hostTab(tabs), { node: at, deliver: message })).toBe('nothing-waits');
+  expect(await codeOfStep(hostTab(tabs), { node: at, deliver: message })).toBe('not-pending');
 });
 
 test('step() runs until the next commit and pauses again, and no command is lost after resuming', async () => {
@@ -90,7 +90,7 @@ test('step() is rejected for guests, while the run is not paused, and for events
   const node = await student.id();
   expect(await codeOfStep(student, { until: 'vote' })).toBe('not-host');
   expect(await codeOfStep(first, { until: 'lunch' })).toBe('bad-step');
-  expect(await codeOfStep(first, { node, fire: 'lunch' })).toBe('nothing-waits');
+  expect(await codeOfStep(first, { node, fire: 'lunch' })).toBe('not-pending');
   expect(await codeOfStep(first, { node: 'nobody', fire: 'election' })).toBe('unknown-node');
   await first.page.evaluate(() => window.quorate.resume());
   expect(await codeOfStep(first, { node, fire: 'election' })).toBe('not-paused');
@@ -100,12 +100,12 @@ test('clicking a pending timer in the cluster view fires it @full', async () => 
   const { page } = hostTab(tabs);
   const [candidate] = tabsExcept(tabs, leader);
   if (candidate === undefined) throw new Error('Expected three tabs.');
-  await page.getByRole('button', { name: 'Stage', exact: true }).click();
+  await page.getByRole('button', { name: 'Cluster', exact: true }).click();
   await page.locator(`g[data-node='${await candidate.id()}'] .fill`).click();
-  await page.getByTitle('Let the election fire now').click();
+  await page.getByTitle('Fire the election timeout now').click();
   await candidate.page.waitForFunction(() => window.quorate.status().role === 'pre-candidate');
   // No command has been submitted, so the run continues until it is paused by hand.
-  const stopWhen = page.getByRole('combobox', { name: 'Stop when' });
+  const stopWhen = page.getByRole('combobox', { name: 'Pause when' });
   await stopWhen.selectOption('commit');
   await expect(stopWhen).toHaveValue('commit');
   expect(await page.evaluate(() => window.quorate.status())).toMatchObject({

@@ -2,7 +2,7 @@ import { expect, type Page, test } from '@playwright/test';
 import { byzantineStrategies } from '@quorate/shared/faults';
 import { byzantineEn } from '../client/src/strings/byzantine.en.js';
 import { byzantineKo } from '../client/src/strings/byzantine.ko.js';
-import { openNodeInspector } from './support/cluster-view.js';
+import { openNodeInspector, resumeButton } from './support/cluster-view.js';
 import { useSimulatedRoom } from './support/simulated-room.js';
 
 const open = useSimulatedRoom();
@@ -22,13 +22,13 @@ test('the cluster view shows the leader, a crash, and the recovery after faults 
   await expect(table.getByRole('row', { name: /^Ada leader/ })).toBeAttached();
   await page.getByRole('button', { name: 'Crash the leader' }).click();
   await expect(table.getByRole('row', { name: /^Ada .*crashed/ })).toBeAttached();
-  await page.getByRole('button', { name: /^Resume/ }).click();
+  await resumeButton(page).click();
   const next = table.getByRole('row', { name: /^(?!Ada).* leader/ });
   await expect(next).toBeAttached();
   const [name, , term] = await next.locator('th, td').allInnerTexts();
   await page.getByRole('button', { name: 'Events', exact: true }).click();
-  await expect(page.getByRole('listitem').filter({ hasText: `${name} leads term ${term}.` })).toBeVisible();
-  await page.getByRole('button', { name: 'Repair all' }).click();
+  await expect(page.getByRole('listitem').filter({ hasText: `${name} became the leader of term ${term}.` })).toBeVisible();
+  await page.getByRole('button', { name: 'Heal all' }).click();
   await expect(table.getByRole('row', { name: /^Ada .*follower/ })).toBeAttached();
 });
 
@@ -43,14 +43,14 @@ test("the gossip overlay shows its links, the selected node's passive view and a
     .getByRole('definition');
   for (const name of ['Ada', 'Jun']) {
     await page.getByRole('button', { name: new RegExp(`^${name}, `) }).press('Enter');
-    await expect(legend.getByText(`passive view of ${name}`)).toBeVisible();
+    await expect(legend.getByText(`${name}’s passive view`)).toBeVisible();
     // Retry, because the passive view changes from time to time.
     await expect(async () => {
       const known = (await passiveView.innerText()).split(', ');
       expect(await page.locator('.ring .passive-view circle').count()).toBe(known.length);
     }).toPass();
   }
-  const spread = await page.getByText(/“good morning”: at 9 nodes, .* copies; redundancy/).innerText();
+  const spread = await page.getByText(/“good morning”: 9 nodes, .* copies; redundancy/).innerText();
   const [, copies, redundancy] = /(\d+) copies; redundancy (.+)/.exec(spread) ?? [];
   expect(redundancy).toBe(String(Math.round((Number(copies) / 8 - 1) * 100) / 100));
 });
@@ -60,10 +60,10 @@ test('a cut is listed with the number of affected messages and can be removed fr
 }) => {
   await open(page, 'slow=5');
   await openNodeInspector(page, 'Ada');
-  await page.getByRole('button', { name: 'Cut off', exact: true }).click();
+  await page.getByRole('button', { name: 'Isolate', exact: true }).click();
   await expect(page.getByText('Cut: Ada ↔ all')).toBeVisible();
-  await expect(page.getByText(/touched \d+ messages/)).toBeVisible();
-  await page.getByRole('button', { name: 'End', exact: true }).click();
+  await expect(page.getByText(/\d+ messages affected/)).toBeVisible();
+  await page.getByRole('button', { name: 'Clear', exact: true }).click();
   await expect(page.getByText('Cut: Ada ↔ all')).toBeHidden();
 });
 
@@ -83,14 +83,14 @@ test('keyboard shortcuts pause the run and change the selected node, the languag
 }) => {
   await open(page, 'slow=5');
   await page.keyboard.press(' ');
-  await expect(page.getByRole('button', { name: /Resume/ })).toBeVisible();
+  await expect(resumeButton(page)).toBeVisible();
   await page.locator('.disc[aria-label^="Ada, "] .fill').click();
   await page.keyboard.press('ArrowRight');
   await expect(
     page.getByRole('complementary').getByRole('heading', { name: 'Jun', exact: true }),
   ).toBeVisible();
   await page.keyboard.press('l');
-  await expect(page.getByRole('heading', { name: '클러스터' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: '클러스터', exact: true })).toBeVisible();
   const before = await page.locator('html').getAttribute('data-theme');
   await page.keyboard.press('t');
   await expect(page.locator('html')).not.toHaveAttribute('data-theme', before ?? '');
@@ -106,7 +106,7 @@ test('keyboard shortcuts pause the run and change the selected node, the languag
   expect(await isUnhandled('l', true)).toBe(true);
   // macOS reports this character for the same key when Korean input is active.
   expect(await isUnhandled('ㅣ', false)).toBe(false);
-  await expect(page.getByRole('heading', { name: 'Cluster' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Cluster', exact: true })).toBeVisible();
 });
 
 test('Space pauses after a click, activates a button focused with Tab, and types into a text field', async ({
@@ -115,7 +115,7 @@ test('Space pauses after a click, activates a button focused with Tab, and types
   // Slow motion gives a busy machine time to pause before a new leader is elected.
   await open(page, 'slow=10');
   const pause = page.getByRole('button', { name: /Pause/ });
-  const resume = page.getByRole('button', { name: /Resume/ });
+  const resume = resumeButton(page);
   await page.getByRole('button', { name: 'Crash the leader' }).click();
   // The run pauses automatically once the crashed node's last messages have arrived.
   await expect(resume).toBeVisible();
@@ -148,7 +148,7 @@ test('Space pauses after a click, activates a button focused with Tab, and types
   await expect(jun).toBeVisible();
   await page.keyboard.press('c');
   await page.keyboard.type('put /a b');
-  await expect(page.getByRole('textbox', { name: /Command/ })).toHaveValue('put /a b');
+  await expect(page.getByRole('textbox', { name: /^Submit a command/ })).toHaveValue('put /a b');
   expect(await page.evaluate(() => window.quorate.status().paused)).toBe(true);
 });
 
@@ -169,16 +169,16 @@ test('a held key triggers its shortcut only once, except for the arrow keys @ful
     await page.keyboard.up(key);
   };
   await hold(' ');
-  await expect(page.getByRole('button', { name: /Resume/ })).toBeVisible();
+  await expect(resumeButton(page)).toBeVisible();
   await page.keyboard.press(' ');
   await expect(page.getByRole('button', { name: /Pause/ })).toBeVisible();
   expect(await countPauses(page)).toBe(1);
   await hold('ArrowRight');
   await expect(page.getByRole('button', { name: /^Lea, / })).toHaveAttribute('aria-pressed', 'true');
-  await page.getByTitle('Language, theme, keys').click();
+  await page.getByTitle('Language, theme, shortcuts').click();
   await page.getByRole('button', { name: '한국어' }).focus();
   await hold('Enter');
-  await expect(page.getByRole('heading', { name: '클러스터' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: '클러스터', exact: true })).toBeVisible();
   await hold('c');
   await expect(page.locator('#command')).toBeFocused();
   await expect(page.locator('#command')).toHaveValue('');
@@ -188,13 +188,13 @@ test('shortcuts are disabled while a dialog is open, except for the one that clo
   await open(page, 'slow=5');
   await page.keyboard.press('?');
   const dialog = page.getByRole('dialog');
-  await dialog.getByRole('heading', { name: 'Keys' }).click();
+  await dialog.getByRole('heading', { name: 'Keyboard shortcuts' }).click();
   const theme = await page.locator('html').getAttribute('data-theme');
   for (const key of [' ', 't', 'l', 'q', 'c', '1']) await page.keyboard.press(key);
-  await expect(dialog.getByRole('heading', { name: 'Keys' })).toBeVisible();
+  await expect(dialog.getByRole('heading', { name: 'Keyboard shortcuts' })).toBeVisible();
   await page.keyboard.press('?');
   await expect(dialog).toBeHidden();
-  await expect(page.getByRole('button', { name: 'Stage', exact: true })).toHaveAttribute(
+  await expect(page.getByRole('button', { name: 'Cluster', exact: true })).toHaveAttribute(
     'aria-current',
     'page',
   );
@@ -207,9 +207,9 @@ test('a guest sees why buttons are disabled and can crash their own node', async
   await open(page, 'host=0&slow=5');
   await expect(page.getByRole('heading', { name: 'You are a follower' })).toBeVisible();
   await expect(page.getByText('Only Ada, the host, can do this.').last()).toBeVisible();
-  await expect(page.getByRole('button', { name: 'Cut off' })).toHaveAttribute('aria-disabled', 'true');
+  await expect(page.getByRole('button', { name: 'Isolate' })).toHaveAttribute('aria-disabled', 'true');
   await page.getByRole('button', { name: 'Crash', exact: true }).click();
-  await expect(page.getByRole('heading', { name: 'You have crashed' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Your node has crashed' })).toBeVisible();
   await page.getByRole('button', { name: 'Restart' }).click();
   await expect(page.getByRole('heading', { name: 'You are a follower' })).toBeVisible();
 });
@@ -220,8 +220,8 @@ test('the command box and the buttons do not move while messages are in flight @
   await page.keyboard.press('c');
   await page.locator('#command').blur();
   await openNodeInspector(page, 'Ada');
-  const box = page.getByRole('textbox', { name: /Command/ });
-  const cutOff = page.getByRole('button', { name: 'Cut off', exact: true });
+  const box = page.getByRole('textbox', { name: /^Submit a command/ });
+  const cutOff = page.getByRole('button', { name: 'Isolate', exact: true });
   const tops = () =>
     page.evaluate(
       async (selectors) => {
@@ -254,10 +254,10 @@ test('the command box and the buttons do not move while messages are in flight @
 });
 
 test("a crashed node's screen says so, and the top bar still shows the room", async ({ page }) => {
-  await open(page, 'slow=5#mine');
+  await open(page, 'slow=5#my-node');
   await page.getByRole('button', { name: 'Crash', exact: true }).click();
-  await expect(page.getByRole('heading', { name: 'You have crashed' })).toBeVisible();
-  await expect(page.getByText('Your disk keeps what was written.', { exact: false })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Your node has crashed' })).toBeVisible();
+  await expect(page.getByText('its disk is intact', { exact: false })).toBeVisible();
   await expect(page.getByText('5 voters')).toBeVisible();
   await expect(page.getByRole('button', { name: /Pause/ })).toBeVisible();
 });
@@ -266,54 +266,54 @@ test("a non-voter's phone shows the voters, submits a value with one tap and sho
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await open(page, 'host=0&page=lobby&tabs=6#mine');
+  await open(page, 'host=0&page=lobby&tabs=6#my-node');
   await page.evaluate(async () => {
-    const { host, tabs } = window.solo.sim;
+    const { host, tabs } = window.dev.sim;
     const others = tabs.flatMap(({ id }) => (id === window.quorate.nodeId() ? [] : [id]));
     await host.quorate.start({ protocol: 'raft', voters: others.slice(0, 3) });
   });
   await expect(page.getByRole('heading', { name: 'You are a client' })).toBeVisible();
   await expect(page.getByRole('img', { name: /leader/ })).toBeVisible();
   await page.getByRole('button', { name: 'bulgogi' }).click();
-  await expect(page.getByRole('status').filter({ hasText: 'Your bulgogi is decided.' })).toBeInViewport();
-  await expect(page.getByRole('region', { name: 'Everybody’s last word' })).toContainText('bulgogi 1');
+  await expect(page.getByRole('status').filter({ hasText: 'Your bulgogi is committed.' })).toBeInViewport();
+  await expect(page.getByRole('region', { name: 'Latest choices' })).toContainText('bulgogi 1');
   await page.evaluate(async () => {
     const [alone = '', ...others] = window.quorate.status().voters;
     const cuts = others.flatMap((other) =>
       [alone, window.quorate.nodeId() ?? ''].map((from) => ({ kind: 'cut', from, to: other }) as const),
     );
     const back = others.map((from) => ({ kind: 'cut', from, to: alone }) as const);
-    await window.solo.sim.host.quorate.faults.set([...cuts, ...back]);
+    await window.dev.sim.host.quorate.faults.set([...cuts, ...back]);
   });
-  await expect(page.getByText(/^You are on .*: 1 of 3\. Your words wait\.$/)).toBeVisible();
-  await page.evaluate(() => window.solo.sim.host.quorate.stop());
-  await expect(page.getByRole('heading', { name: 'Nothing runs now' })).toBeVisible();
+  await expect(page.getByText(/^You are in .*: 1 of 3 nodes\. Without a quorum/)).toBeVisible();
+  await page.evaluate(() => window.dev.sim.host.quorate.stop());
+  await expect(page.getByRole('heading', { name: 'Nothing is running' })).toBeVisible();
   await expect(page.getByRole('button', { name: 'bulgogi' })).toBeHidden();
 });
 
 test('a tab that loses the lock is shown which fencing token has expired @full', async ({ page }) => {
-  await open(page, 'tabs=3#mine');
-  await page.getByRole('button', { name: 'I want the chalk' }).click();
-  const held = page.getByText(/You have the chalk/);
+  await open(page, 'tabs=3#my-node');
+  await page.getByRole('button', { name: 'Request lock' }).click();
+  const held = page.getByText(/You hold the lock/);
   const number = /\d+/.exec(await held.innerText())?.[0];
   await page.getByRole('button', { name: 'Crash', exact: true }).click();
   await page.getByRole('button', { name: 'Restart', exact: true }).click();
-  await expect(page.getByText(`This tab was away. Number ${number} is not yours any more.`)).toBeVisible();
+  await expect(page.getByText(`this tab was away, so you lost ticket ${number}.`)).toBeVisible();
 });
 
 test('the button that clears faults lists the closed tabs that it cannot restart @full', async ({ page }) => {
   await open(page, 'slow=5&closed=2');
-  const clearFaultsButton = page.getByRole('button', { name: 'Repair all' });
-  await expect(clearFaultsButton).toHaveAttribute('title', /Gone: Tomás, Lea/);
+  const clearFaultsButton = page.getByRole('button', { name: 'Heal all' });
+  await expect(clearFaultsButton).toHaveAttribute('title', /Offline: Tomás, Lea/);
   await openNodeInspector(page, 'Ada');
-  await expect(page.getByRole('complementary').getByText(/Gone: Tomás, Lea/)).toBeVisible();
+  await expect(page.getByRole('complementary').getByText(/Offline: Tomás, Lea/)).toBeVisible();
 });
 
 test('one button replaces a voter whose tab has closed @full', async ({ page }) => {
   await open(page, 'tabs=5&voters=3&closed=1&slow=5&commands=0');
-  await page.getByRole('button', { name: 'Who votes' }).click();
-  await page.getByRole('button', { name: /^Replace .* by Tomás$/ }).click();
-  await expect(page.getByRole('button', { name: 'Take Tomás’s vote' })).toBeVisible();
+  await page.getByRole('button', { name: 'Membership', exact: true }).click();
+  await page.getByRole('button', { name: /^Replace .* with Tomás$/ }).click();
+  await expect(page.getByRole('button', { name: 'Remove voter Tomás' })).toBeVisible();
   await expect(page.getByRole('button', { name: /^Replace/ })).toHaveCount(0);
 });
 
@@ -321,33 +321,33 @@ test("guests see that the host is gone, and a guest with the host's name sees wh
   page,
 }) => {
   await open(page, 'page=lobby&host=0');
-  await page.evaluate(() => window.solo.sim.host.close());
-  await expect(page.getByText('Ada, the host, is gone.')).toBeVisible({ timeout: 30_000 });
-  await page.evaluate(() => window.solo.sim.host.open());
-  await expect(page.getByText('Ada, the host, is gone.')).toHaveCount(0);
+  await page.evaluate(() => window.dev.sim.host.close());
+  await expect(page.getByText('The host, Ada, is offline.')).toBeVisible({ timeout: 30_000 });
+  await page.evaluate(() => window.dev.sim.host.open());
+  await expect(page.getByText('The host, Ada, is offline.')).toHaveCount(0);
   await page.evaluate(async () => {
-    const { host } = window.solo.sim;
+    const { host } = window.dev.sim;
     await host.quorate.members.rename(
       host.id,
-      window.solo.quorate.room().tabs.find((tab) => tab.self)?.name ?? '',
+      window.dev.quorate.room().tabs.find((tab) => tab.self)?.name ?? '',
     );
     host.close();
   });
-  await expect(page.getByText('did not keep the host’s key')).toBeVisible({ timeout: 30_000 });
+  await expect(page.getByText('did not store the host key')).toBeVisible({ timeout: 30_000 });
   await expect(page.getByRole('button', { name: 'Open a new room' })).toBeVisible();
 });
 
 test('the buttons for delay and link faults toggle their fault', async ({ page }) => {
   await open(page, 'slow=5');
   await openNodeInspector(page, 'Ada');
-  const slow = page.getByRole('button', { name: 'Slow 120 ms' });
+  const slow = page.getByRole('button', { name: 'Delay 120 ms' });
   await slow.click();
   await expect(slow).toHaveAttribute('aria-pressed', 'true');
-  await expect(page.getByText('Slow 120 ms: Ada ↔ all')).toHaveCount(1);
+  await expect(page.getByText('Delay 120 ms: Ada ↔ all')).toHaveCount(1);
   await expect(page.locator('.fault-mark')).toHaveCount(4);
   await slow.click();
   await expect(slow).toHaveAttribute('aria-pressed', 'false');
-  await expect(page.getByText('Slow 120 ms: Ada ↔ all')).toHaveCount(0);
+  await expect(page.getByText('Delay 120 ms: Ada ↔ all')).toHaveCount(0);
   await page.getByRole('button', { name: 'Cut a link…' }).click();
   const link = page.getByRole('group', { name: 'Link to' }).getByRole('button', { name: 'Jun' });
   await link.click();
@@ -377,7 +377,7 @@ test("each Byzantine strategy's name is shown in full beside its node, in both l
     for (const names of [byzantineEn.strategies, byzantineKo.strategies]) {
       // The label may wrap onto several lines.
       const words = new RegExp(names[strategy].name.replaceAll(' ', ' ?'));
-      await expect(page.locator('.ring .lying .label').filter({ hasText: words })).toHaveCount(4);
+      await expect(page.locator('.ring .byzantine .label').filter({ hasText: words })).toHaveCount(4);
       await page.keyboard.press('l');
     }
   }
@@ -391,10 +391,10 @@ for (const [width, height, tag] of [
     page,
   }) => {
     await page.setViewportSize({ width, height });
-    await open(page, 'slow=5#mine');
+    await open(page, 'slow=5#my-node');
     // Wait for the first log entry, which makes the log above the list grow.
     await expect(page.getByRole('region', { name: 'My log' }).getByRole('listitem').first()).toBeVisible();
-    await page.getByRole('button', { name: 'Lie…' }).click();
+    await page.getByRole('button', { name: 'Become Byzantine…' }).click();
     await expect(page.getByRole('button', { name: 'Reveal' })).toBeInViewport({ ratio: 1 });
   });
 }
@@ -406,12 +406,12 @@ test('a side panel does not shift the layout, stays open after a reload, and clo
   await open(page, 'slow=5');
   const places = () =>
     page.evaluate(() =>
-      ['.ring', '.record', '#command', '.panel-buttons'].map((selector) =>
+      ['.ring', '.results-pane', '#command', '.panel-buttons'].map((selector) =>
         JSON.stringify(document.querySelector(selector)?.getBoundingClientRect()),
       ),
     );
   const rules = page.getByRole('region', { name: 'Safety' });
-  const button = page.getByRole('button', { name: '5 rules hold' });
+  const button = page.getByRole('button', { name: '5 invariants hold' });
   await expect(button).toBeVisible();
   const before = await places();
   await button.click();
@@ -438,7 +438,7 @@ test('following a log entry by its index shows the command that this tab submitt
   const done = page.getByText(/put \/class\/a 42.*entry \d+/);
   await expect(done).toBeVisible();
   const index = /entry (\d+)/.exec((await done.textContent()) ?? '')?.[1] ?? '';
-  await page.getByRole('button', { name: 'Each node' }).click();
+  await page.getByRole('button', { name: 'Logs by node' }).click();
   await page.getByRole('button', { name: `Follow entry ${index}`, exact: true }).click();
   await expect(page.getByRole('status').filter({ hasText: `Entry ${index}` })).toContainText(
     'put /class/a 42',
@@ -447,7 +447,7 @@ test('following a log entry by its index shows the command that this tab submitt
 
 test('each arrow key press moves the speed slider by one named step', async ({ page }) => {
   await open(page, 'slow=20');
-  const slider = page.getByRole('slider', { name: 'Pace' });
+  const slider = page.getByRole('slider', { name: 'Speed' });
   await slider.focus();
   for (const words of ['40× slower', '80× slower', '160× slower', '320× slower', '1,000× slower']) {
     await page.keyboard.press('ArrowRight');
@@ -460,29 +460,29 @@ test('each arrow key press moves the speed slider by one named step', async ({ p
 
 test('the lobby starts the selected protocol with the selected voters', async ({ page }) => {
   await open(page, 'page=lobby&tabs=6');
-  await expect(page.getByText('survives 2 crashes')).toBeVisible();
-  await page.getByRole('checkbox', { name: 'Lea votes' }).uncheck();
-  await page.getByRole('checkbox', { name: 'Tomás votes' }).uncheck();
-  await expect(page.getByText('survives 1 crash', { exact: false })).toBeVisible();
-  await page.getByRole('checkbox', { name: '민지 Minji votes' }).uncheck();
-  await expect(page.getByText('Two voters survive no crash', { exact: false }).last()).toBeVisible();
-  await page.getByRole('checkbox', { name: 'Lea votes' }).check();
+  await expect(page.getByText('tolerates 2 crashes')).toBeVisible();
+  await page.getByRole('checkbox', { name: 'Lea is a voter' }).uncheck();
+  await page.getByRole('checkbox', { name: 'Tomás is a voter' }).uncheck();
+  await expect(page.getByText('tolerates 1 crash', { exact: false })).toBeVisible();
+  await page.getByRole('checkbox', { name: '민지 Minji is a voter' }).uncheck();
+  await expect(page.getByText('Two voters tolerate no crashes', { exact: false }).last()).toBeVisible();
+  await page.getByRole('checkbox', { name: 'Lea is a voter' }).check();
   await page.getByRole('button', { name: 'Start Raft' }).click();
   await expect(page.getByText('Raft 3 voters')).toBeVisible();
 });
 
 test('the home page says what is missing, and joins with a pasted link and Enter', async ({ page }) => {
-  await open(page, 'page=front');
-  await expect(page.getByText('Write the code first.').first()).toBeVisible();
+  await open(page, 'page=home');
+  await expect(page.getByText('Enter the code first.').first()).toBeVisible();
   await page.getByLabel('Code or link').fill('http://192.168.1.20:3000/?room=maple-otter-42');
   await page.locator('#join-name').fill('Minji');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('heading', { name: 'Scan to join' })).toBeVisible();
 });
 
-test('"Where am I?" highlights the tab\'s own node in the cluster view', async ({ page }) => {
-  await open(page, 'host=0&slow=5#mine');
-  await page.getByRole('button', { name: 'Where am I?' }).click();
+test('"Find my node" highlights the tab\'s own node in the cluster view', async ({ page }) => {
+  await open(page, 'host=0&slow=5#my-node');
+  await page.getByRole('button', { name: 'Find my node' }).click();
   await page.keyboard.press('2');
   await expect(page.getByRole('button', { name: /^민지 Minji, / }).locator('.flash')).toBeAttached();
 });
@@ -495,10 +495,10 @@ for (const [width, height, tag] of [
   test(`no screen scrolls sideways at ${width} by ${height}${tag}`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     for (const query of [
-      'page=front',
+      'page=home',
       'page=lobby&tabs=12',
       'slow=40',
-      'slow=40#mine',
+      'slow=40#my-node',
       'watch=1',
       'page=error',
     ]) {
@@ -532,5 +532,5 @@ test('shows a warning when the browser translates the page, because translated t
       }
     }
   });
-  await expect(page.getByRole('alert')).toContainText('Your browser translates this page');
+  await expect(page.getByRole('alert')).toContainText('Browser translation stops this page');
 });

@@ -21,6 +21,6 @@ test("an equivocating ZAB leader violates agreement, and the followers' claims r
   const { page } = nth(others, 1);
   await openPanel(page, 'Safety');
   const safety = page.getByRole('region', { name: 'Safety' });
-  await expect(safety.getByRole('listitem').filter({ hasText: 'Agreement is broken' })).toBeVisible();
+  await expect(safety.getByRole('listitem').filter({ hasText: 'Agreement (violated)' })).toBeVisible();
   await expect.poll(() => page.evaluate(() => window.quorate.evidence().length)).toBeGreaterThan(0);
 });

@@ -14,7 +14,7 @@ export async function bundleRooms(mutant) {
   const edited = mutant === null ? null : path.join(root, 'client', 'src', `${mutant.file}.ts`);
   return bundleForNode(
     'simulated-room/swarm/run-room.ts',
-    path.join('rooms', mutant?.name ?? 'unbroken'),
+    path.join('rooms', mutant?.name ?? 'original'),
     (code, id) => (mutant !== null && id === edited ? applyMutant(code, mutant) : null),
   );
 }

@@ -3,8 +3,8 @@ import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
 
 /**
- * @typedef {{ readonly rule: string, readonly why: string }} Broken
- * @typedef {{ readonly seed: number, readonly broken: Broken | null, readonly virtualMs: number, readonly story: readonly string[] }} Report
+ * @typedef {{ readonly invariant: string, readonly reason: string }} Violation
+ * @typedef {{ readonly seed: number, readonly violation: Violation | null, readonly virtualMs: number, readonly transcript: readonly string[] }} Report
  * @typedef {{ readonly from: number, readonly seeds: number, readonly tabs: number | null, readonly steps: number }} Rooms
  */
 

@@ -16,7 +16,7 @@ baseline is a reload, which replays the whole run.
   --minutes  duration of the run (default: 10)
   --slow     slowdown relative to real time (default: 20)`;
 
-const file = pathToFileURL(path.join(repositoryRoot, 'client/dist/file/alone/index.html')).href;
+const file = pathToFileURL(path.join(repositoryRoot, 'client/dist/file/playground/index.html')).href;
 const sampleCount = 20;
 /** Pause between actions. A user would not act any faster. */
 const thinkTimeMs = 5_000;
@@ -62,19 +62,19 @@ function branchAt(
       while (!isShown());
       return performance.now() - startMs;
     };
-    const slider = document.querySelector<HTMLInputElement>('.moments input');
+    const slider = document.querySelector<HTMLInputElement>('.timeline input');
     if (slider === null) throw new Error('The timeline slider was not found.');
     const backMs = await timed(
       () => {
         slider.valueAsNumber = Number(slider.min) + (Number(slider.max) - Number(slider.min)) * of;
         slider.dispatchEvent(new Event('input', { bubbles: true }));
       },
-      () => button('Go on from here') !== undefined,
+      () => button('Branch from here') !== undefined,
     );
     const branchMs = await timed(
-      () => button('Go on from here')?.click(),
+      () => button('Branch from here')?.click(),
       () =>
-        button('Another way')?.ariaCurrent === 'true' && document.querySelector('.moments input') !== null,
+        button('New branch')?.ariaCurrent === 'true' && document.querySelector('.timeline input') !== null,
     );
     return { backMs, branchMs };
   }, share);
@@ -82,7 +82,7 @@ function branchAt(
 
 async function reload(page: Page): Promise<number> {
   await page.reload();
-  await page.locator('.moments input').waitFor({ state: 'attached', timeout: 0 });
+  await page.locator('.timeline input').waitFor({ state: 'attached', timeout: 0 });
   return page.evaluate(() => performance.now());
 }
 
@@ -109,7 +109,7 @@ async function main(args: readonly string[]): Promise<void> {
     const context = await profile.context();
     const machine = await describeMachine(context);
     const page = await context.newPage();
-    await page.goto(`${file}?free=5`);
+    await page.goto(`${file}?tabs=5`);
     await page.waitForFunction(() => window.quorate !== undefined);
     await runWorkload(page, minutes, slow);
     const taken = [];
@@ -118,7 +118,7 @@ async function main(args: readonly string[]): Promise<void> {
       // Spread the positions, alternating between early and late ones.
       taken.push(await branchAt(page, (0.97 + i * 0.377) % 1));
       await page.waitForTimeout(thinkTimeMs);
-      await page.getByRole('button', { name: 'First way' }).click();
+      await page.getByRole('button', { name: 'First branch' }).click();
     }
     await page.waitForTimeout(thinkTimeMs);
     const session = await context.newCDPSession(page);

@@ -7,7 +7,7 @@ import { Cluster } from './cluster.js';
 import { measureLatency, measureThroughput, warmUp } from './commits.js';
 import { measureCpuCost } from './cost.js';
 import { formatCostReport } from './cost-report.js';
-import { formatRenderingReport, measureRendering } from './drawing.js';
+import { formatRenderingReport, measureRendering } from './rendering.js';
 import { measureFailovers } from './failover.js';
 import {
   type BenchOptions,
@@ -68,7 +68,7 @@ async function report(
     const figures = { machine, states: await measureCpuCost(server.url, options, log) };
     return options.json ? JSON.stringify(figures, null, 2) : formatCostReport(figures);
   }
-  if (options.what === 'drawing') {
+  if (options.what === 'rendering') {
     const machine = await describeMachine(context);
     const figures = { machine, ...(await measureRendering(context, options, log)) };
     return options.json ? JSON.stringify(figures, null, 2) : formatRenderingReport(figures);

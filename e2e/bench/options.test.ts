@@ -14,8 +14,8 @@ test('flags select JSON output, fewer samples and the number of tabs', () => {
 });
 
 test('telemetry defaults to five tabs and twenty spectators', () => {
-  expect(parseOptions(['telemetry'])).toMatchObject({ what: 'telemetry', tabs: 5, watchers: 20 });
-  expect(parseOptions(['telemetry', '--watchers', '8'])).toMatchObject({ watchers: 8 });
+  expect(parseOptions(['telemetry'])).toMatchObject({ what: 'telemetry', tabs: 5, spectators: 20 });
+  expect(parseOptions(['telemetry', '--spectators', '8'])).toMatchObject({ spectators: 8 });
 });
 
 test('protocols defaults to clusters of four and seven tabs, unless --tabs is given', () => {
@@ -28,8 +28,8 @@ test('cost defaults to five tabs', () => {
   expect(parseOptions(['cost'])).toMatchObject({ what: 'cost', tabs: 5 });
 });
 
-test('drawing accepts --quick', () => {
-  expect(parseOptions(['drawing', '--quick'])).toMatchObject({ what: 'drawing', size: { name: 'quick' } });
+test('rendering accepts --quick', () => {
+  expect(parseOptions(['rendering', '--quick'])).toMatchObject({ what: 'rendering', size: { name: 'quick' } });
 });
 
 test('--peers defaults to five nodes per system, unless --tabs is given', () => {
@@ -53,7 +53,7 @@ test.each([
   [['raft', '--tabs', '2'], 'expected 3 to 9'],
   [['raft', '--tabs', 'many'], 'expected 3 to 9'],
   [['protocols', '--tabs', '3'], 'expected 4 to 9'],
-  [['telemetry', '--watchers', '41'], 'expected 1 to 40'],
+  [['telemetry', '--spectators', '41'], 'expected 1 to 40'],
   [['raft', '--fast'], '--fast'],
 ])('rejects %j with a usage error', (args, message) => {
   expect(() => parseOptions(args)).toThrow(UsageError);

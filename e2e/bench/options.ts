@@ -18,16 +18,16 @@ export type ProtocolsOptions = Common & {
   readonly isSecureOnly: boolean;
 };
 
-/** Options of the telemetry benchmark. `watchers` is the number of spectator tabs. */
+/** Options of the telemetry benchmark. `spectators` is the number of spectator tabs. */
 export type TelemetryOptions = Common & {
   readonly what: 'telemetry';
   readonly tabs: number;
-  readonly watchers: number;
+  readonly spectators: number;
 };
 
 export type CostOptions = Common & { readonly what: 'cost'; readonly tabs: number };
 
-export type DrawingOptions = Common & { readonly what: 'drawing' };
+export type RenderingOptions = Common & { readonly what: 'rendering' };
 
 export type PeersOptions = Common & { readonly what: 'peers'; readonly tabs: number };
 
@@ -36,7 +36,7 @@ export type BenchOptions =
   | ProtocolsOptions
   | TelemetryOptions
   | CostOptions
-  | DrawingOptions
+  | RenderingOptions
   | PeersOptions;
 
 export type BenchSize = {
@@ -79,7 +79,7 @@ npm run bench -- relay [--json]
 
 Compares commits through the server's relay with commits over direct links.
 
-npm run bench -- telemetry [--tabs N] [--watchers N] [--quick] [--json]
+npm run bench -- telemetry [--tabs N] [--spectators N] [--quick] [--json]
 
 Measures how spectator tabs (default 20) affect a cluster's commit latency.
 
@@ -88,7 +88,7 @@ npm run bench -- cost [--tabs N] [--quick] [--json]
 Measures the CPU time per thread of N tabs (3 to 9, default 5), with one or all of them visible, when idle and at
 100 commands per second. Linux only.
 
-npm run bench -- drawing [--quick] [--json]
+npm run bench -- rendering [--quick] [--json]
 
 Measures the main-thread time per frame of the cluster view, on a recorded trace of 30 gossip nodes.
 
@@ -99,8 +99,9 @@ Requires the Debian packages etcd-server and zookeeper; their services do not ne
 
 npm run bench -- detector [--help]: the failure detector, in virtual time
 npm run bench -- detector-live [--help]: the failure detector, in real browsers
-npm run bench -- back [--help]: seeking within the last ten minutes of a run
-npm run bench -- campus [--help]: 200 rooms of 25 tabs on two servers with Redis, one of which is killed
+npm run bench -- seek [--help]: seeking within the last ten minutes of a run
+npm run bench -- branches [--help]: seeking and branching in the playground
+npm run bench -- server-cluster [--help]: 200 rooms of 25 tabs on two servers with Redis, one of which is killed
 npm run bench -- gossip [--help]: gossip broadcast with up to 10,000 nodes, in virtual time
 npm run bench -- figure-16 [--help]: how long Raft has no leader after a crash, in virtual time`;
 
@@ -143,7 +144,7 @@ export function parseOptions(args: readonly string[]): BenchOptions | null {
   if (others.length === 0) {
     if (what === 'raft' || what === 'cost' || what === 'peers')
       return { ...common, what, tabs: parseInteger('tabs', values.tabs ?? '5', 3, 9) };
-    if (what === 'drawing') return { ...common, what };
+    if (what === 'rendering') return { ...common, what };
     if (what === 'protocols') {
       // PBFT needs four replicas to tolerate a Byzantine one.
       const clusters = values.tabs === undefined ? [4, 7] : [parseInteger('tabs', values.tabs, 4, 9)];
@@ -151,11 +152,11 @@ export function parseOptions(args: readonly string[]): BenchOptions | null {
     }
     if (what === 'telemetry') {
       const tabs = parseInteger('tabs', values.tabs ?? '5', 3, 9);
-      return { ...common, what, tabs, watchers: parseInteger('watchers', values.watchers, 1, 40) };
+      return { ...common, what, tabs, spectators: parseInteger('spectators', values.spectators, 1, 40) };
     }
   }
   throw new UsageError(
-    `Specify a benchmark: raft, protocols, telemetry, cost, drawing, --peers, detector or gossip\n\n${usage}`,
+    `Specify a benchmark: raft, protocols, telemetry, cost, rendering, --peers, detector or gossip\n\n${usage}`,
   );
 }
 
@@ -178,7 +179,7 @@ function parse(args: readonly string[]) {
         secure: { type: 'boolean', default: false },
         help: { type: 'boolean', short: 'h', default: false },
         tabs: { type: 'string' },
-        watchers: { type: 'string', default: '20' },
+        spectators: { type: 'string', default: '20' },
       },
     });
   } catch (error) {

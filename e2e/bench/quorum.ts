@@ -75,7 +75,7 @@ export async function withRawMesh<Page extends RawPage, Result>(
       await page.goto(`${server.url}?id=${id}`);
     }
     const calls = pages.map((page) => createHarnessCaller<QuorumHarness>(page));
-    await Promise.all(calls.map((call) => call('want', ids)));
+    await Promise.all(calls.map((call) => call('connect', ids)));
     for (const call of calls)
       await waitUntil(async () => (await call('linksUp')) === tabs - 1, 'the links are up');
     const [first] = calls;

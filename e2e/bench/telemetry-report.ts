@@ -9,7 +9,7 @@ import type { TelemetryResult } from './telemetry.js';
 export function formatTelemetryReport({
   machine,
   tabs,
-  watchers,
+  spectators,
   size,
   states,
 }: TelemetryResult & { readonly machine: MachineInfo }): string {
@@ -41,7 +41,7 @@ export function formatTelemetryReport({
     traffic(other),
   ]);
   return [
-    `Raft on ${tabs} tabs, ${watchers} watching, ${size} run, ${machine.date}`,
+    `Raft on ${tabs} tabs, ${spectators} watching, ${size} run, ${machine.date}`,
     formatMachine(machine),
     '',
     ...alignColumns([header, ...rows]),

@@ -26,7 +26,7 @@ export type TelemetryStateResult = {
 
 export type TelemetryResult = {
   readonly tabs: number;
-  readonly watchers: number;
+  readonly spectators: number;
   readonly size: string;
   readonly states: readonly TelemetryStateResult[];
 };
@@ -53,7 +53,7 @@ const leaderTimeoutMs = 240_000;
 export async function measureTelemetry(
   context: BrowserContext,
   url: string,
-  { tabs, watchers, size }: TelemetryOptions,
+  { tabs, spectators, size }: TelemetryOptions,
   log: Logger,
 ): Promise<TelemetryResult> {
   await collectConnections(context);
@@ -69,30 +69,30 @@ export async function measureTelemetry(
   await measure('no spectators');
 
   const elsewhere = await openTab(context, `${url}/?host=1&name=elsewhere`);
-  const strangers = await openWatchers(context, url, await elsewhere.code(), watchers);
+  const strangers = await openSpectators(context, url, await elsewhere.code(), spectators);
   await elsewhere.page.waitForTimeout(settleMs);
-  await measure(`${watchers} spectators in another room`);
+  await measure(`${spectators} spectators in another room`);
   await Promise.all([elsewhere, ...strangers].map((tab) => tab.close()));
 
-  const watching = await openWatchers(context, url, await leader.code(), watchers);
-  log(`${watchers} spectators are open`);
+  const watching = await openSpectators(context, url, await leader.code(), spectators);
+  log(`${spectators} spectators are open`);
   const timeout = leaderTimeoutMs;
   for (const { page } of watching)
     await page.waitForFunction(() => window.quorate.status().leader !== null, undefined, { timeout });
   await leader.page.waitForTimeout(settleMs);
-  await measure(`${watchers} spectators`);
+  await measure(`${spectators} spectators`);
 
   for (const { page } of watching) await stopDrawing(page);
-  await measure(`${watchers} spectators, not rendering`);
+  await measure(`${spectators} spectators, not rendering`);
 
   await Promise.all(watching.map((tab) => tab.close()));
   await leader.page.waitForTimeout(settleMs);
   await measure('no spectators again');
   await cluster.close();
-  return { tabs, watchers, size: size.name, states };
+  return { tabs, spectators, size: size.name, states };
 }
 
-async function openWatchers(
+async function openSpectators(
   context: BrowserContext,
   url: string,
   code: string,

@@ -70,7 +70,7 @@ async function isolate({ namespaces, addressOf, drop }: Classroom): Promise<void
 }
 
 const twice = (line: string): string[] => [line, line];
-const sheet = (host: Page) => host.locator('.check-sheet');
+const sheet = (host: Page) => host.locator('.check-report');
 
 // Network namespaces need root.
 if (canCreateNetworkNamespaces()) {
@@ -80,26 +80,26 @@ if (canCreateNetworkNamespaces()) {
     await classroom.namespaces.filterMulticast();
     const { host, phone } = await classroom.check();
     await expectCheckResult(phone, 'Ready for class', 'Keep the screen on');
-    await expect(phone.getByText('It reaches other devices by itself.')).toBeVisible();
-    await expectDeviceList(host, twice('ready | yes | yes | not set up | yes | yes | right | may lock'));
+    await expect(phone.getByText('Connects directly to other devices.')).toBeVisible();
+    await expectDeviceList(host, twice('ready | yes | yes | not set up | yes | yes | in sync | may lock'));
     await expectCheckResult(host, 'Both devices are ready', 'keep their screens on');
-    await expect(sheet(host)).not.toContainText('Not all of them reach each other');
+    await expect(sheet(host)).not.toContainText('Some devices can’t reach each other');
   });
 
   test('the network check reports relayed links under client isolation @full', async ({ classroom }) => {
     await isolate(classroom);
     const { host, phone } = await classroom.check();
-    await expectCheckResult(phone, 'Ready, by way of the server', 'only through the server');
+    await expectCheckResult(phone, 'Ready, via the server', 'only through the server');
     await expectDeviceList(
       host,
-      twice('ready, relayed | yes | no | not set up | yes | yes | right | may lock'),
+      twice('ready, relayed | yes | no | not set up | yes | yes | in sync | may lock'),
     );
-    await expectCheckResult(host, 'Both devices are ready', 'leave the server running');
+    await expectCheckResult(host, 'Both devices are ready', 'if the server stays running');
     await expect(sheet(host)).toContainText('The usual causes are client isolation');
     await expect(sheet(host)).toContainText(
       `1${classroom.namespaces.address}TCP ${new URL(host.url()).port}`,
     );
-    await expect(sheet(host)).toContainText('A lesson needs only rule 1');
+    await expect(sheet(host)).toContainText('Rule 1 is enough for a lesson');
   });
 
   test("the second phone's check detects that phones can reach the laptop but not each other @full", async ({
@@ -109,9 +109,9 @@ if (canCreateNetworkNamespaces()) {
     await classroom.drop(phones, `ip saddr { ${await Promise.all(phones.map(classroom.addressOf))} }`);
     await classroom.drop(phones, 'meta nfproto ipv6');
     const { host, phone } = await classroom.check();
-    await expectCheckResult(phone, 'Ready, by way of the server', 'only through the server');
-    await expect(phone.getByText('Not to another device of the class.')).toBeVisible();
-    await expectCheckResult(host, 'Both devices are ready', 'Not all reach each other directly');
+    await expectCheckResult(phone, 'Ready, via the server', 'only through the server');
+    await expect(phone.getByText('Can’t connect to another student’s device.')).toBeVisible();
+    await expectCheckResult(host, 'Both devices are ready', 'Some devices can’t connect directly');
   });
 
   test('the teacher still receives the results under client isolation with the relay off @full', async ({
@@ -119,12 +119,12 @@ if (canCreateNetworkNamespaces()) {
   }) => {
     await isolate(classroom);
     const { host, phone } = await classroom.check('--relay', 'off');
-    await expectCheckResult(phone, 'This device can’t take part yet', 'switch the server’s relay on');
+    await expectCheckResult(phone, 'This device can’t join yet', 'turn on the server’s relay');
     await expectDeviceList(
       host,
-      twice('can’t take part | yes | no | not set up | switched off | yes | right | may lock'),
+      twice('can’t join | yes | no | not set up | off | yes | in sync | may lock'),
     );
-    await expectCheckResult(host, '2 of 2 devices can’t take part', 'Start the server without --relay off');
+    await expectCheckResult(host, '2 of 2 devices can’t join', 'Start the server without --relay off');
     await expect(sheet(host)).toContainText('The server’s relay is off.');
     expect(await countPrintedPages(host, 'Letter')).toBe(1);
   });
@@ -139,16 +139,16 @@ if (canCreateNetworkNamespaces()) {
     process.env['QUORATE_TURN_SECRET'] = coturn.secret;
     try {
       const { host, phone } = await classroom.check('--turn', coturn.address);
-      await expectCheckResult(phone, 'Ready, by way of TURN', 'through the TURN server');
-      await expectDeviceList(host, twice('ready, by TURN | yes | no | yes | yes | yes | right | may lock'));
-      await expectCheckResult(host, 'Both devices are ready', 'TURN gets through');
+      await expectCheckResult(phone, 'Ready, via TURN', 'through the TURN server');
+      await expectDeviceList(host, twice('ready, via TURN | yes | no | yes | yes | yes | in sync | may lock'));
+      await expectCheckResult(host, 'Both devices are ready', 'TURN works');
       await expect(sheet(host)).toContainText(`${coturn.address}UDP 3478 TCP 443 TCP 443 (TLS)`);
       expect(await countPrintedPages(host, 'Letter')).toBe(1);
 
       await coturn.stop();
       await phone.reload();
-      await expectCheckResult(phone, 'Ready, by way of the server', 'only through the server');
-      await expect(phone.getByText('Nothing got through by the TURN server.')).toBeVisible();
+      await expectCheckResult(phone, 'Ready, via the server', 'only through the server');
+      await expect(phone.getByText('Can’t connect through the TURN server.')).toBeVisible();
     } finally {
       delete process.env['QUORATE_TURN_SECRET'];
       await coturn.stop();

@@ -29,9 +29,9 @@ test("a teacher opens the network check from the home page, sees a phone's resul
   const { pathname, search } = await readQrLink(host);
   const student = await browser.newContext({ ...phone, permissions: ['screen-wake-lock'] });
   const page = await openPage(student, `${server.url}${pathname}${search}`);
-  await expectCheckResult(page, 'Ready for class', 'There is nothing to do.');
-  await expectDeviceList(host, ['ready | yes | yes | not set up | yes | yes | right | stays on']);
-  await expectCheckResult(host, 'This device is ready', 'The lesson works.');
+  await expectCheckResult(page, 'Ready for class', 'No action is needed.');
+  await expectDeviceList(host, ['ready | yes | yes | not set up | yes | yes | in sync | stays on']);
+  await expectCheckResult(host, 'This device is ready', 'The lesson will work.');
   expect(await countPrintedPages(host, 'A4')).toBe(1);
   await student.close();
 });
@@ -55,7 +55,7 @@ test('on plain HTTP, the network check reports each problem of a phone, and all 
   const fast = await browser.newContext(phone);
   await fast.clock.setSystemTime(Date.now() + 7 * 60_000);
   const typing = await openPage(fast, `${server.plainUrl}/${link.search}&name=Jun`);
-  await expect(typing.getByRole('alert')).toContainText('with /check at its end');
+  await expect(typing.getByRole('alert')).toContainText('Add /check to the address');
   await typing.goto(`${server.plainUrl}/check`);
   await expectAccessible(typing);
   const type = async (code: string): Promise<void> => {
@@ -63,12 +63,12 @@ test('on plain HTTP, the network check reports each problem of a phone, and all 
     await typing.getByRole('button', { name: 'Check', exact: true }).click();
   };
   await type(await lobby.code());
-  await expectCheckResult(typing, 'There is no check under this code', 'Scan the code');
-  await typing.getByRole('link', { name: 'Type a code' }).click();
+  await expectCheckResult(typing, 'There is no check with this code', 'Scan the code');
+  await typing.getByRole('link', { name: 'Enter a code' }).click();
   await type(link.searchParams.get('room') ?? '');
-  await expectCheckResult(typing, 'Ready for class', 'Set its date and time');
+  await expectCheckResult(typing, 'Ready for class', 'Set the date and time');
   await typing.getByRole('button', { name: 'Check again' }).click();
-  await expectCheckResult(typing, 'Ready for class', 'Set its date and time');
+  await expectCheckResult(typing, 'Ready for class', 'Set the date and time');
 
   const proxied = await browser.newContext(phone);
   await proxied.addInitScript(blockWebSocket);
@@ -81,14 +81,14 @@ test('on plain HTTP, the network check reports each problem of a phone, and all 
     await route.fulfill({ contentType: 'text/javascript', body: full + (await response.text()) });
   });
   const out = await openPage(refusing, link.href);
-  await expectCheckResult(out, 'This device can’t take part yet', 'Allow this site to store data');
+  await expectCheckResult(out, 'This device can’t join yet', 'Allow this site to store data');
 
   await expectDeviceList(host, [
-    'can’t take part | yes | yes | not set up | yes | no | right | may lock',
+    'can’t join | yes | yes | not set up | yes | no | in sync | may lock',
     'ready | yes | yes | not set up | yes | yes | +7 min | may lock',
-    'ready | polling | yes | not set up | yes | yes | right | may lock',
+    'ready | polling | yes | not set up | yes | yes | in sync | may lock',
   ]);
-  await expectCheckResult(host, '1 of 3 devices can’t take part', 'Allow site data');
+  await expectCheckResult(host, '1 of 3 devices can’t join', 'Allow site data');
   await expectAccessible(out);
   await expectAccessible(host);
   await host.setViewportSize(phone.viewport);
@@ -97,7 +97,7 @@ test('on plain HTTP, the network check reports each problem of a phone, and all 
   const cutOff = await browser.newContext(phone);
   await cutOff.routeWebSocket(/socket\.io/, (socket) => socket.close());
   await cutOff.route(/socket\.io/, (route) => route.abort());
-  await expectCheckResult(await openPage(cutOff, link.href), 'The server does not answer', 'turn off a VPN');
+  await expectCheckResult(await openPage(cutOff, link.href), 'The server is not responding', 'turn off any VPN');
   await browser.close();
 });
 
@@ -114,7 +114,7 @@ test('the network check retries a link that fails once @full', async ({ context,
     };
   });
   await page.goto(`${server.url}/check/${(await readQrLink(host)).search}`);
-  await expect(page.getByText('It reaches the teacher’s computer.')).toBeVisible(networkCheckTimeout);
+  await expect(page.getByText('Connects directly to the teacher’s computer.')).toBeVisible(networkCheckTimeout);
 });
 
 test("the network check passes Firefox, and passes WebKit only while the server's relay is on @full", async ({
@@ -130,14 +130,14 @@ test("the network check passes Firefox, and passes WebKit only while the server'
     await fox.goto(link);
     await expect.poll(() => fox.evaluate(heading), networkCheckTimeout).toBe('Ready for class');
     await safari.goto(link);
-    await expect.poll(() => safari.run(heading), networkCheckTimeout).toBe('Ready, by way of the server');
+    await expect.poll(() => safari.run(heading), networkCheckTimeout).toBe('Ready, via the server');
     await expectCheckResult(host, 'Both devices are ready', 'A browser has no WebRTC');
 
     await server.stop();
-    await expectCheckResult(host, 'The server does not answer', 'See that it still runs');
+    await expectCheckResult(host, 'The server is not responding', 'Check that the server is running');
     server = await startServer(server.port, '--relay', 'off');
-    await expect.poll(() => safari.run(heading), networkCheckTimeout).toBe('This device can’t take part yet');
-    await expectCheckResult(host, '1 of 2 devices can’t take part', 'Start the server without --relay off');
+    await expect.poll(() => safari.run(heading), networkCheckTimeout).toBe('This device can’t join yet');
+    await expectCheckResult(host, '1 of 2 devices can’t join', 'Start the server without --relay off');
   } finally {
     await safari.close();
     await firefox.close();

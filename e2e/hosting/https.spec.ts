@@ -107,7 +107,7 @@ test('a phone shows the hint to keep its screen on only while it holds no wake l
   await student.addInitScript(recordWakeLocks);
   const { page } = await openTab(student, `${server.url}/?room=${await host.code()}&name=Jun`);
   await expect.poll(() => page.evaluate(heldLocks)).toBe(1);
-  await expect(page.getByText('You are in')).toBeVisible();
+  await expect(page.getByText('You have joined')).toBeVisible();
   await expect(page.getByText(keepOn)).toBeHidden();
 
   // Browsers release the lock when the battery runs low.

@@ -13,7 +13,7 @@ async function expectInvitation(page: Page, prefix: string): Promise<void> {
 
 async function openProjector(host: Page): Promise<Page> {
   const opened = host.context().waitForEvent('page');
-  await host.getByRole('button', { name: 'The wall' }).click();
+  await host.getByRole('button', { name: 'Projector' }).click();
   return (await waitForJoin(await opened)).page;
 }
 
@@ -73,7 +73,7 @@ for (const [prefix, options, tag] of [
           'Ready for class',
           'screen on',
         );
-        await phone.goto(`${base}/alone`);
+        await phone.goto(`${base}/playground`);
         await expect(phone.getByRole('heading').first()).toBeVisible();
         await phone.goto(`${base}/no/such/page`);
         await expect(phone).toHaveURL(`${base}/`);

@@ -72,12 +72,12 @@ test('a static copy in a subfolder uses its configured signaling server, and its
     await ada.page.reload();
     expect(await (await waitForJoin(ada.page)).id()).toBe(id);
     const projector = context.waitForEvent('page');
-    await ada.page.getByRole('button', { name: 'The wall' }).click();
+    await ada.page.getByRole('button', { name: 'Projector' }).click();
     expect((await waitForJoin(await projector)).page.url()).toContain(copy.url);
 
     await phone.goto(copy.url);
-    await phone.locator('a[href="alone/"]').click();
-    await expect(phone).toHaveURL(new RegExp(`^${copy.url}alone/`));
+    await phone.locator('a[href="playground/"]').click();
+    await expect(phone).toHaveURL(new RegExp(`^${copy.url}playground/`));
     await expect(phone.getByRole('heading').first()).toBeVisible();
     expect(missed).toEqual([]);
   } finally {
@@ -89,7 +89,7 @@ test('a misconfigured static copy explains what to fix @full', async ({ profile,
   const page = await (await profile.context()).newPage();
   const expectSetupError = async (what: string): Promise<void> => {
     await page.goto(`${copy.url}?host=1&name=Ada`);
-    await expect(page.getByRole('alert')).toContainText('has no server');
+    await expect(page.getByRole('alert')).toContainText('has no usable server');
     await expect(page.getByText(what)).toBeVisible();
   };
   await expectSetupError(`${copy.url}config.json must contain`);
@@ -97,7 +97,7 @@ test('a misconfigured static copy explains what to fix @full', async ({ profile,
   await expectSetupError('config.json must contain');
   await copy.configure(JSON.stringify({ server: server.url }));
   await expectSetupError(`must be started with --origin ${copy.origin}`);
-  await page.getByRole('link', { name: 'front page' }).click();
+  await page.getByRole('link', { name: 'Home page' }).click();
   await expect(page).toHaveURL(copy.url);
 });
 
@@ -110,14 +110,14 @@ test('the network check works from a static copy, and its printout names both th
     const context = await profile.context();
     const host = await openPage(context, copy.url);
     await host.getByRole('link', { name: 'Before class' }).click();
-    await expectCheckResult(host, 'This copy of the page is set up wrongly', 'what to mend');
+    await expectCheckResult(host, 'This copy of the page is misconfigured', 'what needs fixing');
     await copy.configure(JSON.stringify({ server: server.url }));
     await host.reload();
     const { href } = await readQrLink(host);
     expect(href).toContain(`${copy.url}check/?room=`);
     await expectCheckResult(await openPage(context, href), 'Ready for class', 'Keep the screen on');
     for (const port of [server.port, new URL(copy.origin).port])
-      await expect(host.locator('.check-sheet')).toContainText(`TCP ${port}`);
+      await expect(host.locator('.check-report')).toContainText(`TCP ${port}`);
   } finally {
     await server.stop();
   }

@@ -51,8 +51,8 @@ test('after an upgrade, a tab on the home page joins and an old tab restarts its
   await startRaft([ada]);
   await ada.submit({ op: 'put', path: '/a', value: 1 });
   await ada.page.waitForFunction(hasPreloaded, undefined, { polling: 50 });
-  const front = await openPage(context, `${site.url}/?room=${await ada.code()}`);
-  await front.locator('#join-name').fill('Jun');
+  const home = await openPage(context, `${site.url}/?room=${await ada.code()}`);
+  await home.locator('#join-name').fill('Jun');
 
   await site.upgrade();
   await expect.poll(async () => (await ada.room()).server).toBe('online');
@@ -60,15 +60,15 @@ test('after an upgrade, a tab on the home page joins and an old tab restarts its
   await ada.page.evaluate(() => window.quorate.restart());
   expect(await ada.submit({ op: 'get', path: '/a' })).toMatchObject({ value: 1 });
 
-  await Promise.all([front.waitForEvent('load'), front.keyboard.press('Enter')]);
-  const jun = await waitForJoin(front);
+  await Promise.all([home.waitForEvent('load'), home.keyboard.press('Enter')]);
+  const jun = await waitForJoin(home);
   await waitForFullMesh([ada, jun]);
   await expect(async () =>
     expect(await jun.submit({ op: 'get', path: '/a' })).toMatchObject({ value: 1 }),
   ).toPass();
   await ada.page.keyboard.press('l');
   await expect(ada.page.locator('html')).toHaveAttribute('lang', 'ko');
-  await expect(ada.page.locator('.trouble.notice')).toBeHidden();
+  await expect(ada.page.locator('.error.notice')).toBeHidden();
 });
 
 test('after an upgrade, an open network check does not blame the disk @full', async ({ context, site }) => {
@@ -79,7 +79,7 @@ test('after an upgrade, an open network check does not blame the disk @full', as
   await expectCheckResult(phone, 'Ready for class', '');
 });
 
-for (const chunk of ['lab', 'registry', 'browser-relay', 'qr-drawing', 'korean', 'run-screens']) {
+for (const chunk of ['node-worker', 'registry', 'browser-relay', 'qr-drawing', 'korean', 'run-screens']) {
   test(`asks for a reload when the ${chunk} chunk is missing @full`, async ({ context, page, server }) => {
     await context.route(`**/assets/${chunk}-*`, (route) => route.fulfill({ status: 404 }));
     await page.goto(`${server.url}/?host=1&name=Ada`);

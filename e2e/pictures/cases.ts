@@ -28,21 +28,21 @@ export async function screenshotCases(
   only: readonly string[],
 ): Promise<void> {
   await mkdir(folder, { recursive: true });
-  const front = await context.newPage();
-  await openSimulatedRoom(server, front, 'page=front');
-  const all = await front.evaluate(() => window.soloCases);
+  const home = await context.newPage();
+  await openSimulatedRoom(server, home, 'page=home');
+  const all = await home.evaluate(() => window.uiFixtures);
   const unknown = only.filter((name) => !all.includes(name));
   if (unknown.length > 0)
     throw new Error(`Unknown case: ${unknown.join(', ')}. Available cases: ${all.join(', ')}.`);
   const taken: string[] = [];
   for (const name of only.length > 0 ? only : all)
-    for (const seat of Object.keys(viewerRoles) as ViewerRole[]) {
+    for (const role of Object.keys(viewerRoles) as ViewerRole[]) {
       const page = await context.newPage();
-      await openCase((to, query) => openSimulatedRoom(server, to, query), page, name, seat);
-      for (const size of viewerRoles[seat].sizes) {
+      await openCase((to, query) => openSimulatedRoom(server, to, query), page, name, role);
+      for (const size of viewerRoles[role].sizes) {
         await page.setViewportSize(size);
         for (const [look, key] of variants) {
-          const file = `${[name, seat, size.width, look].join('-')}.png`;
+          const file = `${[name, role, size.width, look].join('-')}.png`;
           await page.waitForTimeout(settleMs);
           await writeFile(path.join(folder, file), await page.screenshot());
           taken.push(file);

@@ -5,6 +5,7 @@ import { parseArgs } from 'node:util';
 import { chromium, type Page } from '@playwright/test';
 import UPNG from 'upng-js';
 import { browserOptions } from '../bench/browser.js';
+import { resumeButton } from '../support/cluster-view.js';
 import { repositoryRoot } from '../support/root.js';
 import { openSimulatedRoom, serveSimulatedRoom } from '../support/simulated-room.js';
 import { screenshotCases } from './cases.js';
@@ -38,7 +39,7 @@ const browser = await chromium.launch(browserOptions());
 async function open(viewport: typeof laptop, colorScheme: 'light' | 'dark', query: string): Promise<Page> {
   const page = await browser.newPage({ viewport, colorScheme });
   await openSimulatedRoom(server, page, `tabs=9&voters=5&slow=20&commands=0&${query}`);
-  await page.locator('.headline h1, .mine').first().waitFor();
+  await page.locator('.headline h1, .my-node').first().waitFor();
   await submitValue(page, 1, 'kimbap');
   await submitValue(page, 3, 'tea');
   await page.waitForTimeout(7_000);
@@ -48,13 +49,13 @@ async function open(viewport: typeof laptop, colorScheme: 'light' | 'dark', quer
 const submitValue = (page: Page, tab: number, word: string): Promise<void> =>
   page.evaluate(
     ([at, value]) => {
-      const { quorate } = window.solo.sim.tab(at);
+      const { quorate } = window.dev.sim.tab(at);
       quorate.submit({ op: 'put', path: `/words/${at}`, value }).catch(console.warn);
     },
     [tab, word] as const,
   );
 
-const isPaused = (): boolean => window.solo.sim.host.quorate.status().paused;
+const isPaused = (): boolean => window.dev.sim.host.quorate.status().paused;
 
 async function recordElection(): Promise<void> {
   const page = await open(film.size, 'light', 'watch=1');
@@ -68,7 +69,7 @@ async function recordElection(): Promise<void> {
   };
   await take(1_500);
   await page.evaluate(() => {
-    const { quorate } = window.solo.sim.host;
+    const { quorate } = window.dev.sim.host;
     const { leader } = quorate.status();
     if (leader !== null) quorate.crash(leader).catch(console.warn);
   });
@@ -77,9 +78,9 @@ async function recordElection(): Promise<void> {
   for (let i = 0; i < film.frames; i++) {
     await take(film.everyMs);
     const headlineText = await headline.innerText();
-    const isNobody = / nobody leads\.$/.test(headlineText);
-    if (hasCrashed && !isNobody && / leads\.$/.test(headlineText)) break;
-    hasCrashed ||= isNobody;
+    const isCrashHeadline = /^The leader, .+, has crashed\.$/.test(headlineText);
+    if (hasCrashed && / is the leader\.$/.test(headlineText)) break;
+    hasCrashed ||= isCrashHeadline;
   }
   await take(4_000);
   const { width, height } = film.size;
@@ -90,21 +91,21 @@ async function recordElection(): Promise<void> {
 /** Takes a screenshot of a partition that leaves the leader in the minority, with one write on each side. */
 async function screenshotPartition(): Promise<void> {
   const page = await open(laptop, 'light', '');
-  await page.getByText('Try something else').click();
-  await page.getByRole('button', { name: 'Leave the leader in a minority' }).click();
+  await page.getByText('Scenarios', { exact: true }).click();
+  await page.getByRole('button', { name: 'Partition the leader into a minority' }).click();
   await submitValue(page, 0, 'pizza');
   await submitValue(page, 4, 'bulgogi');
   // The run pauses whenever a poll is available, so resume it until the majority side has committed.
   const headline = page.getByRole('heading', { level: 1 });
-  while (!/bulgogi.* is decided/.test(await headline.innerText())) {
-    if (await page.evaluate(isPaused)) await page.getByRole('button', { name: /^Resume/ }).click();
+  while (!/bulgogi.* is committed/.test(await headline.innerText())) {
+    if (await page.evaluate(isPaused)) await resumeButton(page).click();
     await page.waitForTimeout(200);
   }
   await page
     .getByRole('button', { name: /^Pause|^Resume/ })
     .first()
     .click();
-  await save('stage', await page.screenshot());
+  await save('cluster-view', await page.screenshot());
   await page.close();
 }
 
@@ -116,11 +117,11 @@ async function screenshotPoll(
 ): Promise<void> {
   const page = await open(size, theme, query);
   await page.evaluate(async () => {
-    const { sim } = window.solo;
+    const { sim } = window.dev;
     const { quorate } = sim.host;
     const { voters } = quorate.status();
     await quorate.polls.open({
-      topic: 'who-leads',
+      topic: 'next-leader',
       about: [voters[4] ?? '', '3'],
       choices: [...voters.slice(0, 4), 'nobody'],
       nodeStates: voters.map((node, i) => ({
@@ -153,8 +154,8 @@ try {
   } else {
     await recordElection();
     await screenshotPartition();
-    await screenshotPoll('question-wall', projector, 'dark', 'watch=1');
-    await screenshotPoll('question-phone', phone, 'light', 'host=0');
+    await screenshotPoll('poll-projector', projector, 'dark', 'watch=1');
+    await screenshotPoll('poll-phone', phone, 'light', 'host=0');
   }
 } catch (error) {
   process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);

@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test';
 
 declare global {
   interface Window {
-    readonly soloCases: readonly string[];
+    readonly uiFixtures: readonly string[];
   }
 }
 
@@ -22,7 +22,7 @@ export const viewerRoles = {
   },
   projector: { query: 'host=1', sizes: [{ width: 1920, height: 1080 }] },
   voter: { query: 'host=0', sizes: [phone] },
-  client: { query: 'host=0&seat=8', sizes: [phone] },
+  client: { query: 'host=0&tab=8', sizes: [phone] },
 } as const;
 export type ViewerRole = keyof typeof viewerRoles;
 
@@ -34,7 +34,7 @@ export async function openCase(
   role: ViewerRole,
 ): Promise<void> {
   await page.setViewportSize(viewerRoles[role].sizes[0]);
-  await open(page, `tabs=9&case=${name}&${viewerRoles[role].query}`);
-  await page.locator('body[data-case=played]').waitFor();
+  await open(page, `tabs=9&fixture=${name}&${viewerRoles[role].query}`);
+  await page.locator('body[data-fixture=ready]').waitFor();
   if (role === 'projector') await page.keyboard.press('w');
 }

@@ -10,13 +10,13 @@ import { repositoryRoot } from './root.js';
 
 declare global {
   interface Window {
-    readonly solo: SimulatedApp;
+    readonly dev: SimulatedApp;
   }
 }
 
 /**
- * The client package. Its `solo.html` runs the real UI on a simulated room in one page. See
- * client/src/solo-main.ts for its URL parameters.
+ * The client package. Its `dev.html` runs the real UI on a simulated room in one page. See
+ * client/src/dev-main.ts for its URL parameters.
  */
 const client = path.join(repositoryRoot, 'client');
 
@@ -29,7 +29,7 @@ let built: Promise<string> | undefined;
 async function buildSimulatedRoomPage(): Promise<string> {
   const folder = await mkdtemp(path.join(tmpdir(), 'quorate-views-'));
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
-  const input = path.join(client, 'solo.html');
+  const input = path.join(client, 'dev.html');
   await build({
     root: client,
     logLevel: 'error',
@@ -49,7 +49,7 @@ export async function serveSimulatedRoom(): Promise<SimulatedRoomServer> {
     preview: { port: 0, host: '127.0.0.1' },
   });
   return {
-    address: `${server.resolvedUrls?.local[0] ?? ''}solo.html`,
+    address: `${server.resolvedUrls?.local[0] ?? ''}dev.html`,
     close: () => server.close(),
   };
 }
@@ -65,7 +65,7 @@ export async function openSimulatedRoom(
 ): Promise<void> {
   await page.goto(`${address}?${query}`);
   await page.locator('main').waitFor();
-  await expect(page.locator('main > .what[role=status]')).toHaveCount(0);
+  await expect(page.locator('main > .intro[role=status]')).toHaveCount(0);
 }
 
 /**

@@ -236,7 +236,7 @@ export async function waitForAgreement(tabs: readonly Tab[]): Promise<string> {
 /** Page script that returns whether the page has loaded all the chunks that it preloads after joining. */
 export function hasPreloaded(): boolean {
   const names = performance.getEntries().map(({ name }) => name);
-  return ['worker kept', '/korean-', '/qr-drawing-'].every((part) =>
+  return ['worker cached', '/korean-', '/qr-drawing-'].every((part) =>
     names.some((name) => name.includes(part)),
   );
 }

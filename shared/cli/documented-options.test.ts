@@ -16,7 +16,7 @@ describe.each(folders)('the README of %s', (protocolName, folder) => {
   const rows = readOptionTable(folder, defaults);
 
   test('lists every option with its default', () => {
-    const listed = Object.fromEntries(rows.map(({ name, byDefault }) => [name, byDefault]));
+    const listed = Object.fromEntries(rows.map(({ name, defaultValue }) => [name, defaultValue]));
     // Options of an underlying protocol are documented in that protocol's README.
     const known = Object.entries(defaults).map(([name, value]) => [
       name,
@@ -36,7 +36,7 @@ describe.each(folders)('the README of %s', (protocolName, folder) => {
   );
 });
 
-type Row = { readonly name: string; readonly byDefault: string; readonly range: string };
+type Row = { readonly name: string; readonly defaultValue: string; readonly range: string };
 
 /** Parses the table of options in a protocol's README. */
 function readOptionTable(folder: string, defaults: { readonly [name: string]: unknown }): Row[] {
@@ -44,8 +44,8 @@ function readOptionTable(folder: string, defaults: { readonly [name: string]: un
   return readFileSync(readme, 'utf8')
     .split('\n')
     .flatMap((line) => {
-      const [, name = '', byDefault = '', range = ''] = line.split('|').map((cell) => cell.trim());
+      const [, name = '', defaultValue = '', range = ''] = line.split('|').map((cell) => cell.trim());
       const option = name.replaceAll('`', '');
-      return option in defaults ? [{ name: option, byDefault, range }] : [];
+      return option in defaults ? [{ name: option, defaultValue, range }] : [];
     });
 }

@@ -11,11 +11,11 @@ export function formatMutantsTable(mutants: readonly Mutant[], findings: readonl
   return [columns, columns.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
 }
 
-function rowOf({ name, breaks, maxSeeds, nodes }: Mutant, { rule, seed, seconds }: MutantResult): string[] {
+function rowOf({ name, description, maxSeeds, nodes }: Mutant, { invariant, seed, seconds }: MutantResult): string[] {
   return [
     `\`${name}\``,
-    breaks,
-    rule === null ? 'nothing' : `\`${rule}\``,
+    description,
+    invariant === null ? 'nothing' : `\`${invariant}\``,
     `${seed ?? '-'} / ${maxSeeds}`,
     String(nodes),
     seconds.toFixed(1),
@@ -27,13 +27,13 @@ export function describeUnexpectedResult(
   { maxSeeds, foundBy }: Mutant,
   finding: MutantResult,
 ): string | null {
-  const { name, verdict, rule, seed, why } = finding;
+  const { name, verdict, invariant, seed, reason } = finding;
   switch (verdict) {
     case 'found':
       return null;
     case 'not-found':
       return `${name}: no violation in ${maxSeeds} seeds; expected ${foundBy.join(' or ')}`;
     case 'wrong-invariant':
-      return `${name}: seed ${seed} violated ${rule} instead of ${foundBy.join(' or ')}: ${why}`;
+      return `${name}: seed ${seed} violated ${invariant} instead of ${foundBy.join(' or ')}: ${reason}`;
   }
 }

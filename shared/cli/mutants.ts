@@ -55,7 +55,7 @@ async function runOriginal(nodes: number, count: number): Promise<boolean> {
   const summary = new SeedSummary();
   const task = { protocol, nodes, steps: stepsPerSeed, until: maxFaultyMs, faults: new Set(faultKinds) };
   const threads = new SeedWorkerPool(
-    { ...task, byzantineNodes: 'drawn', actions: null, checkpoints: false },
+    { ...task, byzantineNodes: 'sampled', actions: null, checkpoints: false },
     workers,
   );
   try {
@@ -63,9 +63,9 @@ async function runOriginal(nodes: number, count: number): Promise<boolean> {
     for await (const report of runSeedsInOrder(seeds, threads.runners)) {
       summary.add(report);
       showProgress(`${summary.seeds} of ${count} seeds of the original ${protocol}`);
-      const { verdict, seed, why } = report;
+      const { verdict, seed, reason } = report;
       if (verdict !== 'violated' && verdict !== 'undecided') continue;
-      console.error(`original protocol, ${nodes} nodes, seed ${seed}: ${verdict}: ${why}`);
+      console.error(`original protocol, ${nodes} nodes, seed ${seed}: ${verdict}: ${reason}`);
     }
   } finally {
     await threads.close();

@@ -31,7 +31,7 @@ describe("the simulator's command line", () => {
     [['--nodes', '3', '--steps', '900', '--until', '3000', '--faults', 'none']],
     [['--faults', 'crashes,torn', '--seed', '7', '--actions', 'crashes-1,crashes-12']],
     [['--seed', '7', '--actions', 'none']],
-    [['--seed', '7', '--liars', 'beyond']],
+    [['--seed', '7', '--byzantine', 'beyond']],
   ])('prints a command that reproduces a seed run with %j', (argv) => {
     const options = parseSimArguments(argv);
     const again = parseSimArguments(words(formatReproCommand(options, 7)));

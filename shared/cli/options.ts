@@ -10,10 +10,10 @@ import {
 import { integerOption } from './numbers.js';
 
 /**
- * How Byzantine nodes are selected. `drawn`: each seed samples them, if Byzantine faults are enabled.
+ * How Byzantine nodes are selected. `sampled`: each seed samples them, if Byzantine faults are enabled.
  * `beyond`: every seed has one more than the protocol tolerates.
  */
-export type ByzantineSelection = 'drawn' | 'beyond';
+export type ByzantineSelection = 'sampled' | 'beyond';
 
 export type SimCliOptions = {
   readonly protocol: string;
@@ -43,9 +43,9 @@ type Given = {
   readonly steps: number;
   readonly until: number;
   readonly faults: ReadonlySet<FaultKind>;
-  readonly liars: ByzantineSelection;
+  readonly byzantine: ByzantineSelection;
   readonly actions?: ReadonlySet<string>;
-  readonly images: boolean;
+  readonly checkpoints: boolean;
   readonly workers?: number;
   readonly json: boolean;
   readonly shrink: boolean;
@@ -64,8 +64,8 @@ export function parseSimArguments(argv: readonly string[], program = createSimPr
     from,
     seeds: count,
     actions = null,
-    liars: byzantineNodes,
-    images: checkpoints,
+    byzantine: byzantineNodes,
+    checkpoints,
     ...rest
   } = given;
   if (seed === undefined) {
@@ -101,8 +101,8 @@ export function formatReproCommand(
   const words = ['npm run sim --', `--protocol ${protocol} --nodes ${nodes} --seed ${seed} --steps ${steps}`];
   if (until < maxFaultyMs) words.push(`--until ${until}`);
   if (faults.size < faultKinds.length) words.push(`--faults ${listOf(faults)}`);
-  if (byzantineNodes === 'beyond') words.push('--liars beyond');
-  if (checkpoints) words.push('--images');
+  if (byzantineNodes === 'beyond') words.push('--byzantine beyond');
+  if (checkpoints) words.push('--checkpoints');
   if (actions !== null) words.push(`--actions ${listOf(actions)}`);
   return words.join(' ');
 }
@@ -157,12 +157,12 @@ export function createSimProgram(): Command {
     )
     .addOption(
       new Option(
-        '--liars <who>',
-        'drawn: each seed samples Byzantine nodes, if that fault is enabled; beyond: every seed has one more colluding node ' +
+        '--byzantine <selection>',
+        'sampled: each seed samples Byzantine nodes, if that fault is enabled; beyond: every seed has one more colluding node ' +
           'than the protocol tolerates, to show which invariants are violated, which does not count as a failure',
       )
-        .choices(['drawn', 'beyond'])
-        .default('drawn'),
+        .choices(['sampled', 'beyond'])
+        .default('sampled'),
     )
     .option(
       '--actions <list>',
@@ -171,12 +171,12 @@ export function createSimProgram(): Command {
     )
     .addOption(
       new Option(
-        '--images',
+        '--checkpoints',
         'run each seed twice with a pause in the middle, restoring all runtimes from checkpoints the second time, and check ' +
           'that both runs are identical; disables Byzantine nodes',
       )
         .default(false)
-        .conflicts(['liars', 'transcript']),
+        .conflicts(['byzantine', 'transcript']),
     )
     .option(
       '--workers <n>',

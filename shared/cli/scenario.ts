@@ -54,8 +54,8 @@ async function playFile(file: string, { rewrite }: Options): Promise<boolean> {
 function replayUrlOf(script: readonly ScriptStep[]): string {
   const scenario = formatScript(script.map(({ step }) => step));
   const query = new URLSearchParams({ scenario, version: quorateVersion }).toString();
-  const page = 'http://localhost:3000/alone/';
-  return query.length <= maxQueryLength ? `${page}?${query}` : `${page}?recorded and drop the file there`;
+  const page = 'http://localhost:3000/playground/';
+  return query.length <= maxQueryLength ? `${page}?${query}` : `${page}?recording and drop the file there`;
 }
 
 async function main(): Promise<number> {

@@ -58,7 +58,7 @@ function printReport(report: SeedReport): void {
     return;
   }
   clearProgress();
-  console.error(`seed ${report.seed}: ${report.verdict}: ${report.why}`);
+  console.error(`seed ${report.seed}: ${report.verdict}: ${report.reason}`);
   const byzantineNodes = Object.entries(report.byzantineNodes).map(
     ([node, strategies]) => `${node} (${strategies.join(', ')})`,
   );
@@ -76,7 +76,7 @@ function printReport(report: SeedReport): void {
 function printReplayUrl(task: SeedTask, report: SeedReport): void {
   if (task.checkpoints || findProtocol(task.protocol) === null) return;
   console.error(
-    `to view it: npm start, then open http://localhost:3000/alone/?${formatSeedQuery(task, report)}`,
+    `to view it: npm start, then open http://localhost:3000/playground/?${formatSeedQuery(task, report)}`,
   );
 }
 
@@ -84,7 +84,7 @@ function printJson({ schedule, ...report }: SeedReport, shrunk: ShrinkResult | n
   const smaller =
     shrunk === null
       ? {}
-      : { result: { repeat: shrunkCommand(shrunk), faults: [...shrunk.faults], actions: shrunk.actions } };
+      : { shrunk: { repeat: shrunkCommand(shrunk), faults: [...shrunk.faults], actions: shrunk.actions } };
   console.log(JSON.stringify({ ...report, actions: schedule.length, ...smaller }));
 }
 
@@ -95,7 +95,7 @@ function printShrunk(shrunk: ShrinkResult, { schedule }: SeedReport): void {
   );
   for (const action of actions)
     console.error(`  ${action.atMs.toFixed(3).padStart(10)} ms  ${formatFaultAction(action)}`);
-  console.error(`  then: ${report.why}`);
+  console.error(`  then: ${report.reason}`);
   console.error(`repeat: ${shrunkCommand(shrunk)}`);
 }
 

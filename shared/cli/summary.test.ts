@@ -6,10 +6,10 @@ function report(verdict: SeedVerdict): SeedReport {
   return {
     seed: 1,
     verdict,
-    rule: null,
+    invariant: null,
     violation: null,
     violatedInvariants: [],
-    why: '',
+    reason: '',
     steps: 4_000,
     virtualMs: 10_000,
     faultyMs: 9_000,
@@ -52,7 +52,7 @@ describe('the summary of a batch of seeds', () => {
 
   test('counts runs with clocks beyond the drift bound separately, and how many had stale reads', () => {
     const summary = summaryOf('clean', 'beyond-clock-bound');
-    summary.add({ ...report('beyond-clock-bound'), rule: 'linearizability' });
+    summary.add({ ...report('beyond-clock-bound'), invariant: 'linearizability' });
     expect(summary.format(1, 1)).toContain(
       '1 clean, 0 violated, 0 undecided, 2 with clocks beyond the bound, 1 of them with stale reads;',
     );
@@ -61,7 +61,7 @@ describe('the summary of a batch of seeds', () => {
 
   test('counts runs with too many Byzantine nodes separately, and how many violated an invariant', () => {
     const summary = summaryOf('clean', 'too-many-byzantine');
-    const violated = { ...report('too-many-byzantine'), rule: 'one-prepared' };
+    const violated = { ...report('too-many-byzantine'), invariant: 'one-prepared' };
     summary.add({ ...violated, violatedInvariants: ['one-prepared'] });
     summary.add({ ...violated, violatedInvariants: ['one-prepared', 'agreement'] });
     expect(summary.format(1, 1)).toContain(

@@ -25,7 +25,7 @@ export class SeedSummary {
 
   add({
     verdict,
-    rule,
+    invariant,
     violatedInvariants,
     steps,
     acknowledged,
@@ -34,8 +34,8 @@ export class SeedSummary {
     checkpoints,
   }: SeedReport): void {
     this.#verdicts.set(verdict, this.#count(verdict) + 1);
-    if (verdict === 'beyond-clock-bound' && rule !== null) this.#stale += 1;
-    if (verdict === 'too-many-byzantine' && rule !== null) this.#countViolations(violatedInvariants);
+    if (verdict === 'beyond-clock-bound' && invariant !== null) this.#stale += 1;
+    if (verdict === 'too-many-byzantine' && invariant !== null) this.#countViolations(violatedInvariants);
     this.#seeds += 1;
     this.#steps += steps;
     this.#acknowledged += acknowledged;
@@ -68,15 +68,15 @@ export class SeedSummary {
     );
   }
 
-  #countViolations(rules: readonly string[]): void {
+  #countViolations(invariants: readonly string[]): void {
     this.#violatedBeyondBound += 1;
-    for (const rule of rules) this.#violationCounts.set(rule, (this.#violationCounts.get(rule) ?? 0) + 1);
+    for (const invariant of invariants) this.#violationCounts.set(invariant, (this.#violationCounts.get(invariant) ?? 0) + 1);
   }
 
   #formatViolations(): string {
     const counts = [...this.#violationCounts]
       .sort(([, a], [, b]) => b - a)
-      .map(([rule, count]) => `${rule} ${count}`);
+      .map(([invariant, count]) => `${invariant} ${count}`);
     return counts.length === 0 ? '' : ` (${counts.join(', ')})`;
   }
 

@@ -52,12 +52,12 @@ const hostileId: NodeId = 'n4';
 /**
  * What the hostile voter sends.
  * - `bytes`: malformed frames and replays of its own messages, which every protocol must tolerate.
- * - `lies`: also well-formed forged messages, to a protocol that does not tolerate them. Its nodes may halt
+ * - `forged`: also well-formed forged messages, to a protocol that does not tolerate them. Its nodes may halt
  *   on an assertion and restart.
- * - `lies-borne`: also forged messages, to a protocol that tolerates Byzantine nodes, so all checks must
+ * - `forged-tolerated`: also forged messages, to a protocol that tolerates Byzantine nodes, so all checks must
  *   pass.
  */
-export type FloodKind = 'bytes' | 'lies' | 'lies-borne';
+export type FloodKind = 'bytes' | 'forged' | 'forged-tolerated';
 
 /**
  * A cluster of four voters in which `n4` first behaves correctly, to collect valid frames, and then floods
@@ -134,7 +134,7 @@ export class FloodedCluster {
     const refused = this.#refused;
     const faults = this.#faults.found;
     return {
-      target: this.#flood === 'lies' ? `${name}-lies` : name,
+      target: this.#flood === 'forged' ? `${name}-forged` : name,
       inputs: count,
       accepted: count - refused,
       refused,
@@ -182,7 +182,7 @@ export class FloodedCluster {
   #onHalt(why: string, cause: Error): void {
     this.#haltCount += 1;
     const isAssertion = cause.name === 'AssertionFailed';
-    if (this.#flood !== 'lies' || !isAssertion) this.#faults.add(`a node halted: ${why}: ${cause.stack}`);
+    if (this.#flood !== 'forged' || !isAssertion) this.#faults.add(`a node halted: ${why}: ${cause.stack}`);
   }
 
   /** Restarts the nodes whose runtime has halted and closed itself. */
@@ -321,7 +321,7 @@ export class FloodedCluster {
   }
 
   #checkRecovery(): void {
-    if (this.#flood === 'lies' || this.#faults.found.length > 0) return;
+    if (this.#flood === 'forged' || this.#faults.found.length > 0) return;
     this.#harness.run(10_000);
     const before = this.#indicated;
     const answers = this.#harness.node(1).request('propose', this.#payload());

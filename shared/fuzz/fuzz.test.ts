@@ -14,7 +14,7 @@ function countFor(target: string): number {
 
 // Even the shortest flood simulates minutes on three runtimes. The short suite skips forged messages for
 // protocols that promise little under them.
-describe.each(fuzzTargets.filter((target) => full || !target.endsWith('-lies')))(
+describe.each(fuzzTargets.filter((target) => full || !target.endsWith('-forged')))(
   'fuzzing %s',
   { timeout: full ? 900_000 : 120_000 },
   (target) => {
@@ -27,7 +27,7 @@ describe.each(fuzzTargets.filter((target) => full || !target.endsWith('-lies')))
       // A flood would test little if nothing were rejected or nothing were accepted.
       expect(refused).toBeGreaterThan(count / 10);
       expect(accepted).toBeGreaterThan(count / 50);
-      if (!target.endsWith('-lies')) expect(haltedNodes).toBe(0);
+      if (!target.endsWith('-forged')) expect(haltedNodes).toBe(0);
     });
   },
 );

@@ -8,10 +8,10 @@ type Target = readonly [name: string, target: readonly [protocol: string, flood:
 /** A protocol that tolerates Byzantine nodes has one target; any other has one for malformed and one for forged messages. */
 function targetsOf(protocol: string): readonly Target[] {
   if (findManifest(protocol)?.faultModel.maxByzantineNodes !== undefined)
-    return [[protocol, [protocol, 'lies-borne']]];
+    return [[protocol, [protocol, 'forged-tolerated']]];
   return [
     [protocol, [protocol, 'bytes']],
-    [`${protocol}-lies`, [protocol, 'lies']],
+    [`${protocol}-forged`, [protocol, 'forged']],
   ];
 }
 

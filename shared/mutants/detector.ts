@@ -6,7 +6,7 @@ export const detectorMutants: MutantList = {
   mutants: [
     {
       name: 'forget-incarnation-on-restart',
-      breaks: 'After a restart, a node uses an incarnation number above all its earlier ones.',
+      description: 'After a restart, a node uses an incarnation number above all its earlier ones.',
       edits: [
         {
           file: 'detector/incarnation',
@@ -20,7 +20,7 @@ export const detectorMutants: MutantList = {
     },
     {
       name: 'use-incarnation-before-durable',
-      breaks: 'A node uses an incarnation number only after reserving it on disk.',
+      description: 'A node uses an incarnation number only after reserving it on disk.',
       edits: [
         {
           file: 'detector/detector',
@@ -35,7 +35,7 @@ export const detectorMutants: MutantList = {
     },
     {
       name: 'older-suspicion-overrides',
-      breaks: 'A suspicion at an older incarnation number never overrides a newer status (SWIM 4.2).',
+      description: 'A suspicion at an older incarnation number never overrides a newer status (SWIM 4.2).',
       edits: [
         {
           file: 'detector/members',
@@ -46,11 +46,11 @@ export const detectorMutants: MutantList = {
       ],
       nodes: 5,
       maxSeeds: 20,
-      foundBy: ['newest-verdict-wins'],
+      foundBy: ['status-monotonic'],
     },
     {
       name: 'never-recover-confirmed-node',
-      breaks: 'A node that is confirmed as failed can return with a higher incarnation number.',
+      description: 'A node that is confirmed as failed can return with a higher incarnation number.',
       edits: [
         {
           file: 'detector/members',
@@ -64,7 +64,7 @@ export const detectorMutants: MutantList = {
     },
     {
       name: 'accused-does-not-refute',
-      breaks: 'A running node refutes a suspicion with a higher incarnation number (SWIM 4.2).',
+      description: 'A running node refutes a suspicion with a higher incarnation number (SWIM 4.2).',
       edits: [
         {
           file: 'detector/incarnation',
@@ -78,7 +78,7 @@ export const detectorMutants: MutantList = {
     },
     {
       name: 'raise-the-incarnation-of-others',
-      breaks: 'Only a node itself raises its incarnation number (SWIM 4.2).',
+      description: 'Only a node itself raises its incarnation number (SWIM 4.2).',
       edits: [
         {
           file: 'detector/suspicion',
@@ -92,7 +92,7 @@ export const detectorMutants: MutantList = {
     },
     {
       name: 'suspect-without-helpers',
-      breaks: 'A node is probed indirectly before it is suspected (SWIM 3.1).',
+      description: 'A node is probed indirectly before it is suspected (SWIM 3.1).',
       edits: [
         {
           file: 'detector/suspicion',
@@ -106,7 +106,7 @@ export const detectorMutants: MutantList = {
     },
     {
       name: 'suspect-after-first-helper-failure',
-      breaks: 'An indirect probe ends early only if all helpers report failure.',
+      description: 'An indirect probe ends early only if all helpers report failure.',
       edits: [
         {
           file: 'detector/suspicion',
@@ -120,7 +120,7 @@ export const detectorMutants: MutantList = {
     },
     {
       name: 'count-slept-time',
-      breaks: 'Time for which a node was paused does not count as its peers’ silence.',
+      description: 'Time for which a node was paused does not count as its peers’ silence.',
       edits: [
         { file: 'detector/awake-time', find: 'if (now <= latest) return now;', replace: 'return now;' },
       ],
@@ -130,7 +130,7 @@ export const detectorMutants: MutantList = {
     },
     {
       name: 'suspect-at-the-lower-threshold',
-      breaks: 'A node is suspected only when phi reaches the suspect threshold (Hayashibara 4).',
+      description: 'A node is suspected only when phi reaches the suspect threshold (Hayashibara 4).',
       edits: [
         {
           file: 'detector/state',
@@ -144,7 +144,7 @@ export const detectorMutants: MutantList = {
     },
     {
       name: 'confirm-at-once',
-      breaks: 'A suspicion is confirmed only after the time allowed for refuting it (SWIM 4.2).',
+      description: 'A suspicion is confirmed only after the time allowed for refuting it (SWIM 4.2).',
       edits: [
         {
           file: 'detector/suspicion',
@@ -158,7 +158,7 @@ export const detectorMutants: MutantList = {
     },
     {
       name: 'trust-reported-suspicion',
-      breaks: 'Another node’s suspicion is indicated only if the suspect is also silent locally.',
+      description: 'Another node’s suspicion is indicated only if the suspect is also silent locally.',
       edits: [
         {
           file: 'detector/members',
@@ -172,7 +172,7 @@ export const detectorMutants: MutantList = {
     },
     {
       name: 'spread-for-ever',
-      breaks: 'An update is piggybacked on a limited number of messages (SWIM 4.1).',
+      description: 'An update is piggybacked on a limited number of messages (SWIM 4.1).',
       edits: [{ file: 'detector/step', find: 'member.toSend -= 1;', replace: '' }],
       nodes: 5,
       maxSeeds: 20,
@@ -180,12 +180,12 @@ export const detectorMutants: MutantList = {
     },
     {
       name: 'omit-suspicion-from-messages',
-      breaks: 'Every message to a suspected node carries the suspicion until the node refutes it.',
+      description: 'Every message to a suspected node carries the suspicion until the node refutes it.',
       edits: [
         {
           file: 'detector/step',
-          find: 'accuses: suspectedIncarnation(state.members[to]),',
-          replace: 'accuses: null,',
+          find: 'suspectedIncarnation: suspectedIncarnation(state.members[to]),',
+          replace: 'suspectedIncarnation: null,',
         },
       ],
       nodes: 3,
@@ -194,7 +194,7 @@ export const detectorMutants: MutantList = {
     },
     {
       name: 'watch-all-nodes',
-      breaks: 'The number of watched nodes stays within its limit.',
+      description: 'The number of watched nodes stays within its limit.',
       edits: [
         {
           file: 'detector/watching',
@@ -204,11 +204,11 @@ export const detectorMutants: MutantList = {
       ],
       nodes: 5,
       maxSeeds: 20,
-      foundBy: ['caps'],
+      foundBy: ['within-limits'],
     },
     {
       name: 'keep-all-intervals',
-      breaks: 'The sampling window keeps only the newest intervals (Hayashibara 5.1).',
+      description: 'The sampling window keeps only the newest intervals (Hayashibara 5.1).',
       edits: [
         {
           file: 'detector/phi',
@@ -218,11 +218,11 @@ export const detectorMutants: MutantList = {
       ],
       nodes: 3,
       maxSeeds: 20,
-      foundBy: ['caps'],
+      foundBy: ['within-limits'],
     },
     {
       name: 'repeat-suspect-indication',
-      breaks: 'A suspicion is indicated once.',
+      description: 'A suspicion is indicated once.',
       edits: [
         {
           file: 'detector/members',
@@ -236,7 +236,7 @@ export const detectorMutants: MutantList = {
     },
     {
       name: 'reset-confirmed-to-suspect',
-      breaks: 'A confirmed failure remains until the node refutes it. Another report does not reset it.',
+      description: 'A confirmed failure remains until the node refutes it. Another report does not reset it.',
       edits: [
         {
           file: 'detector/members',
@@ -246,7 +246,7 @@ export const detectorMutants: MutantList = {
       ],
       nodes: 5,
       maxSeeds: 20,
-      foundBy: ['newest-verdict-wins'],
+      foundBy: ['status-monotonic'],
     },
   ],
 };

@@ -7,19 +7,19 @@ const search = { nodes: 3, maxSeeds: 3000, foundBy: ['lease-exclusivity', 'fresh
 export const leaseControlMutants: readonly Mutant[] = [
   {
     name: 'grant-ignores-leader-speed',
-    breaks: "A grant lasts an election timeout at the leader's speed, even on a faster clock.",
+    description: "A grant lasts an election timeout at the leader's speed, even on a faster clock.",
     edits: [{ file, find: 'Math.max(1, speed.factor / leaderSpeed.factor)', replace: '1' }],
     ...search,
   },
   {
     name: 'restart-forgets-leader-speed',
-    breaks: 'A restarted follower waits for any lease that it granted to expire at the leader’s speed.',
+    description: 'A restarted follower waits for any lease that it granted to expire at the leader’s speed.',
     edits: [{ file, find: 'if (stored !== undefined)', replace: 'if (false)' }],
     ...search,
   },
   {
     name: 'lease-read-while-paused',
-    breaks: 'A paused leader serves no read from its lease.',
+    description: 'A paused leader serves no read from its lease.',
     edits: [{ file, find: '!isPaused && holdsLease(lease, now)', replace: 'holdsLease(lease, now)' }],
     ...search,
   },

@@ -13,7 +13,7 @@ const server = 'consensus/multi-paxos/multi-paxos';
 const preparing: readonly Mutant[] = [
   {
     name: 'leave-out-chosen-slots',
-    breaks: 'A leader that is missing chosen values fetches them and does not propose in their slots.',
+    description: 'A leader that is missing chosen values fetches them and does not propose in their slots.',
     edits: [
       {
         file: proposer,
@@ -27,7 +27,7 @@ const preparing: readonly Mutant[] = [
   },
   {
     name: 'no-op-over-what-was-accepted',
-    breaks: 'A no-op fills a slot only if no promise reports an accepted value for it.',
+    description: 'A no-op fills a slot only if no promise reports an accepted value for it.',
     edits: [
       { file: proposer, find: 'return highestProposals.get(slot)?.value ?? null;', replace: 'return null;' },
     ],
@@ -37,7 +37,7 @@ const preparing: readonly Mutant[] = [
   },
   {
     name: 'bound-by-the-lowest-ballot',
-    breaks: 'The leader re-proposes the accepted value with the highest ballot.',
+    description: 'The leader re-proposes the accepted value with the highest ballot.',
     edits: [
       {
         file: proposer,
@@ -51,7 +51,7 @@ const preparing: readonly Mutant[] = [
   },
   {
     name: 'lead-by-half',
-    breaks: 'Phase 2 requires promises from a majority.',
+    description: 'Phase 2 requires promises from a majority.',
     edits: [
       {
         file: proposer,
@@ -65,7 +65,7 @@ const preparing: readonly Mutant[] = [
   },
   {
     name: 'count-incomplete-promise',
-    breaks: 'A promise counts only once all its accepted values have been received.',
+    description: 'A promise counts only once all its accepted values have been received.',
     edits: [{ file: proposer, find: 'filter(([, { isWhole }]) => isWhole)', replace: 'filter(() => true)' }],
     nodes: 3,
     maxSeeds: 2000,
@@ -73,7 +73,7 @@ const preparing: readonly Mutant[] = [
   },
   {
     name: 'promise-leaves-out-a-slot',
-    breaks: 'A promise reports every slot that has an accepted value.',
+    description: 'A promise reports every slot that has an accepted value.',
     edits: [
       { file: acceptor, find: 'if (slot <= after) continue;', replace: 'if (slot <= after + 1) continue;' },
     ],
@@ -83,7 +83,7 @@ const preparing: readonly Mutant[] = [
   },
   {
     name: 'promise-forgotten-at-once',
-    breaks: 'An acceptor that has promised a ballot accepts no lower ballot.',
+    description: 'An acceptor that has promised a ballot accepts no lower ballot.',
     edits: [
       {
         file: acceptor,
@@ -93,11 +93,11 @@ const preparing: readonly Mutant[] = [
     ],
     nodes: 3,
     maxSeeds: 2000,
-    foundBy: ['promise-needs-disk', 'promise-kept', 'one-value-chosen'],
+    foundBy: ['durable-before-send', 'promise-kept', 'one-value-chosen'],
   },
   {
     name: 'ballot-not-on-disk',
-    breaks: 'A proposer persists a new ballot before sending it.',
+    description: 'A proposer persists a new ballot before sending it.',
     edits: [
       {
         file: proposer,
@@ -107,7 +107,7 @@ const preparing: readonly Mutant[] = [
     ],
     nodes: 3,
     maxSeeds: 2000,
-    foundBy: ['promise-needs-disk', 'new-ballot'],
+    foundBy: ['durable-before-send', 'new-ballot'],
   },
 ];
 
@@ -115,7 +115,7 @@ const preparing: readonly Mutant[] = [
 const accepting: readonly Mutant[] = [
   {
     name: 'accept-below-the-promise',
-    breaks: 'An acceptor rejects proposals with a ballot below its promise.',
+    description: 'An acceptor rejects proposals with a ballot below its promise.',
     edits: [{ file: acceptor, find: 'if (ballot < state.promised) {', replace: 'if (false) {' }],
     nodes: 3,
     maxSeeds: 2000,
@@ -123,7 +123,7 @@ const accepting: readonly Mutant[] = [
   },
   {
     name: 'accepted-before-it-is-written',
-    breaks: 'An acceptor persists a value before it acknowledges it.',
+    description: 'An acceptor persists a value before it acknowledges it.',
     edits: [
       {
         file: acceptor,
@@ -133,11 +133,11 @@ const accepting: readonly Mutant[] = [
     ],
     nodes: 3,
     maxSeeds: 2000,
-    foundBy: ['promise-needs-disk'],
+    foundBy: ['durable-before-send'],
   },
   {
     name: 'keep-the-first-value',
-    breaks: 'A proposal with a higher ballot replaces the previously accepted value.',
+    description: 'A proposal with a higher ballot replaces the previously accepted value.',
     edits: [
       {
         file: acceptor,
@@ -147,11 +147,11 @@ const accepting: readonly Mutant[] = [
     ],
     nodes: 3,
     maxSeeds: 2000,
-    foundBy: ['promise-needs-disk', 'agreement', 'chosen-needs-majority'],
+    foundBy: ['durable-before-send', 'agreement', 'chosen-needs-majority'],
   },
   {
     name: 'accept-beyond-the-window',
-    breaks: 'A slot’s place on disk is reused only after its value is in the log.',
+    description: 'A slot’s place on disk is reused only after its value is in the log.',
     edits: [
       {
         file: acceptor,
@@ -163,11 +163,11 @@ const accepting: readonly Mutant[] = [
     maxSeeds: 2000,
     // After a restart, no node may have a copy of the overwritten value, and later slots are then never
     // applied.
-    foundBy: ['promise-needs-disk', 'one-value-chosen', 'agreement', 'fresh-reads', 'progress'],
+    foundBy: ['durable-before-send', 'one-value-chosen', 'agreement', 'fresh-reads', 'progress'],
   },
   {
     name: 'chosen-by-half',
-    breaks: 'A value is chosen once a majority has accepted it.',
+    description: 'A value is chosen once a majority has accepted it.',
     edits: [
       {
         file: leader,
@@ -181,7 +181,7 @@ const accepting: readonly Mutant[] = [
   },
   {
     name: 'count-an-acceptor-twice',
-    breaks: 'Each acceptor counts once, however often it repeats its acknowledgement.',
+    description: 'Each acceptor counts once, however often it repeats its acknowledgement.',
     edits: [{ file: leader, find: 'open.votes.includes(from)', replace: 'false' }],
     nodes: 5,
     maxSeeds: 2000,
@@ -189,7 +189,7 @@ const accepting: readonly Mutant[] = [
   },
   {
     name: 'count-accepts-from-earlier-ballot',
-    breaks: 'An acknowledgement for another ballot of the same leader does not count for the current ballot.',
+    description: 'An acknowledgement for another ballot of the same leader does not count for the current ballot.',
     edits: [
       {
         file: leader,
@@ -203,7 +203,7 @@ const accepting: readonly Mutant[] = [
   },
   {
     name: 'learn-from-another-ballot',
-    breaks:
+    description:
       'A follower learns its accepted value as chosen only if the value is from the announcing leader’s ballot.',
     edits: [
       {
@@ -218,7 +218,7 @@ const accepting: readonly Mutant[] = [
   },
   {
     name: 'learn-over-a-gap',
-    breaks: 'Slots are applied in order, without gaps.',
+    description: 'Slots are applied in order, without gaps.',
     edits: [
       {
         file: learner,
@@ -236,7 +236,7 @@ const accepting: readonly Mutant[] = [
 const restarts: readonly Mutant[] = [
   {
     name: 'restart-without-the-promise',
-    breaks: 'A promise survives a crash.',
+    description: 'A promise survives a crash.',
     edits: [
       {
         file: recovery,
@@ -246,11 +246,11 @@ const restarts: readonly Mutant[] = [
     ],
     nodes: 3,
     maxSeeds: 500,
-    foundBy: ['promise-kept', 'new-ballot', 'promise-needs-disk'],
+    foundBy: ['promise-kept', 'new-ballot', 'durable-before-send'],
   },
   {
     name: 'restart-without-what-was-accepted',
-    breaks: 'An accepted value survives a crash.',
+    description: 'An accepted value survives a crash.',
     edits: [
       {
         file: recovery,
@@ -268,7 +268,7 @@ const restarts: readonly Mutant[] = [
 const reads: readonly Mutant[] = [
   {
     name: 'read-before-recovered-slots-are-chosen',
-    breaks:
+    description:
       'No read is answered while a slot with a value found in phase 1 is still open, because that value may be chosen.',
     edits: [
       { file: leader, find: 'return lastIndex(state.log) >= lastRecoveredSlot;', replace: 'return true;' },
@@ -279,7 +279,7 @@ const reads: readonly Mutant[] = [
   },
   {
     name: 'read-without-a-round',
-    breaks:
+    description:
       'Without a lease, a read waits until a majority has answered a heartbeat round that started after the read arrived.',
     edits: [{ file: leader, find: '|| confirmed < role.readRound) return;', replace: ') return;' }],
     nodes: 5,
@@ -288,7 +288,7 @@ const reads: readonly Mutant[] = [
   },
   {
     name: 'restarted-granter-forgets',
-    breaks: 'A restarted node waits for a full lease period before it supports any leader.',
+    description: 'A restarted node waits for a full lease period before it supports any leader.',
     edits: [{ file: server, find: 'waitOutLease(state, event.now, null);', replace: '' }],
     nodes: 3,
     maxSeeds: 3000,
@@ -296,7 +296,7 @@ const reads: readonly Mutant[] = [
   },
   {
     name: 'grant-two-leases',
-    breaks: 'A node that has granted a lease supports no other leader until the lease expires.',
+    description: 'A node that has granted a lease supports no other leader until the lease expires.',
     edits: [{ file: lease, find: 'isBlockedByGrant(candidate, grant, now)', replace: 'false' }],
     nodes: 3,
     maxSeeds: 2000,
@@ -304,7 +304,7 @@ const reads: readonly Mutant[] = [
   },
   {
     name: 'lost-link-ends-the-lease',
-    breaks: 'A lease does not end when the link to its holder closes.',
+    description: 'A lease does not end when the link to its holder closes.',
     edits: [
       { file: lease, find: 'if (!state.options.leaseReads && state.grant', replace: 'if (state.grant' },
     ],
@@ -314,7 +314,7 @@ const reads: readonly Mutant[] = [
   },
   {
     name: 'lease-without-a-majority',
-    breaks: 'A lease starts only once a majority has answered the leader’s heartbeat.',
+    description: 'A lease starts only once a majority has answered the leader’s heartbeat.',
     edits: [{ file: leader, find: '[majority(voters.length) - 1] ?? 0;', replace: '[0] ?? 0;' }],
     nodes: 5,
     maxSeeds: 2000,
@@ -322,7 +322,7 @@ const reads: readonly Mutant[] = [
   },
   {
     name: 'lease-longer-than-granted',
-    breaks: 'A lease is shorter than the granted period by the maximum clock drift.',
+    description: 'A lease is shorter than the granted period by the maximum clock drift.',
     edits: [
       {
         file: 'consensus/log/lease',
@@ -336,12 +336,12 @@ const reads: readonly Mutant[] = [
   },
   {
     name: 'grant-not-renewed',
-    breaks: 'Every reply to the leader extends a running grant.',
+    description: 'Every reply to the leader extends a running grant.',
     edits: [
       {
         file: 'consensus/multi-paxos/acceptor',
         find: 'grantLease(state, step.now, from);',
-        replace: 'if (step.now >= state.guard.until) grantLease(state, step.now, from);',
+        replace: 'if (step.now >= state.grant.until) grantLease(state, step.now, from);',
       },
     ],
     nodes: 3,
@@ -351,7 +351,7 @@ const reads: readonly Mutant[] = [
   ...leaseControlMutants,
   {
     name: 'keep-lease-after-clock-stop',
-    breaks: 'A leader whose clock has stopped gives up its lease.',
+    description: 'A leader whose clock has stopped gives up its lease.',
     edits: [{ file: server, find: 'endLease(role.lease);', replace: ';' }],
     nodes: 3,
     maxSeeds: 3000,

@@ -14,7 +14,7 @@ export type SourceEdit = {
 export type Mutant = {
   readonly name: string;
   /** One sentence that states the rule that this mutant breaks, with its source. */
-  readonly breaks: string;
+  readonly description: string;
   readonly edits: readonly SourceEdit[];
   readonly nodes: number;
   /**
@@ -39,10 +39,10 @@ export const simulatorInvariants: readonly string[] = [
   'administrators',
   'equal-stores',
   'progress',
-  'rest',
+  'quiescence',
   'no-quorum',
   'linearizability',
-  'client-order',
+  'sequential-consistency',
   'fresh-reads',
   'lease-exclusivity',
   'watch-before-read',

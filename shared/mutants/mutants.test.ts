@@ -40,9 +40,9 @@ describe.each(protocolsWithMutants())('the mutants of %s', (name) => {
   });
 
   test.each(mutants)('$name lists only invariants that exist', ({ foundBy }) => {
-    const rules = findSimulatedProtocol(name)?.invariants.createChecker(['node1'], {}).invariants ?? [];
-    const known = [...rules.map((rule) => rule.name), ...simulatorInvariants];
+    const invariants = findSimulatedProtocol(name)?.invariants.createChecker(['node1'], {}).invariants ?? [];
+    const known = [...invariants.map((invariant) => invariant.name), ...simulatorInvariants];
     expect(foundBy.length).toBeGreaterThan(0);
-    for (const rule of foundBy) expect(known).toContain(rule);
+    for (const invariant of foundBy) expect(known).toContain(invariant);
   });
 });

@@ -9,7 +9,7 @@ const learner = `${folder}/learner`;
 const acceptors: readonly Mutant[] = [
   {
     name: 'accept-below-promise',
-    breaks: 'An acceptor that has promised a ballot accepts no lower ballot (P1a).',
+    description: 'An acceptor that has promised a ballot accepts no lower ballot (P1a).',
     edits: [
       {
         file: acceptor,
@@ -23,11 +23,11 @@ const acceptors: readonly Mutant[] = [
   },
   {
     name: 'promise-goes-back',
-    breaks: 'An acceptor does not promise a lower ballot after a higher one (phase 1b).',
+    description: 'An acceptor does not promise a lower ballot after a higher one (phase 1b).',
     edits: [
       {
         file: acceptor,
-        find: 'if (ballot < acceptor.promised) return refuse(step, from, ballot); // The same promise is given again where it was lost; the disk has it already. if (ballot > acceptor.promised) {',
+        find: 'if (ballot < acceptor.promised) return refuse(step, from, ballot); // A repeated Prepare gets the same promise again, without another disk write. if (ballot > acceptor.promised) {',
         replace: 'if (ballot !== acceptor.promised) {',
       },
     ],
@@ -37,7 +37,7 @@ const acceptors: readonly Mutant[] = [
   },
   {
     name: 'accepting-promises-nothing',
-    breaks: 'Accepting a ballot also promises it, so the accepted ballot never decreases.',
+    description: 'Accepting a ballot also promises it, so the accepted ballot never decreases.',
     edits: [
       { file: acceptor, find: 'acceptor.promised = ballot; acceptor.accepted', replace: 'acceptor.accepted' },
     ],
@@ -47,7 +47,7 @@ const acceptors: readonly Mutant[] = [
   },
   {
     name: 'promise-omits-accepted',
-    breaks: 'A promise reports the accepted proposal (phase 1b).',
+    description: 'A promise reports the accepted proposal (phase 1b).',
     edits: [
       { file: acceptor, find: 'ballot, accepted: acceptor.accepted }', replace: 'ballot, accepted: null }' },
     ],
@@ -57,7 +57,7 @@ const acceptors: readonly Mutant[] = [
   },
   {
     name: 'promise-reports-first-accepted',
-    breaks: 'A promise reports the highest accepted proposal, not the one that an earlier promise reported.',
+    description: 'A promise reports the highest accepted proposal, not the one that an earlier promise reported.',
     edits: [
       {
         file: acceptor,
@@ -71,7 +71,7 @@ const acceptors: readonly Mutant[] = [
   },
   {
     name: 'promise-before-durable',
-    breaks: 'An acceptor persists a promise before sending it.',
+    description: 'An acceptor persists a promise before sending it.',
     edits: [
       {
         file: acceptor,
@@ -85,7 +85,7 @@ const acceptors: readonly Mutant[] = [
   },
   {
     name: 'accept-before-durable',
-    breaks: 'An acceptor persists an accepted proposal before notifying any learner.',
+    description: 'An acceptor persists an accepted proposal before notifying any learner.',
     edits: [
       {
         file: acceptor,
@@ -99,7 +99,7 @@ const acceptors: readonly Mutant[] = [
   },
   {
     name: 'forget-promise-on-restart',
-    breaks: 'A restarted acceptor keeps its promises.',
+    description: 'A restarted acceptor keeps its promises.',
     edits: [
       {
         file: `${folder}/recovery`,
@@ -113,7 +113,7 @@ const acceptors: readonly Mutant[] = [
   },
   {
     name: 'forget-accepted-on-restart',
-    breaks: 'A restarted acceptor remembers its accepted proposal.',
+    description: 'A restarted acceptor remembers its accepted proposal.',
     edits: [
       {
         file: `${folder}/recovery`,
@@ -131,7 +131,7 @@ const acceptors: readonly Mutant[] = [
 const proposers: readonly Mutant[] = [
   {
     name: 'propose-own-value',
-    breaks: 'If any promise reports an accepted value, the proposer proposes that value (P2c).',
+    description: 'If any promise reports an accepted value, the proposer proposes that value (P2c).',
     edits: [
       {
         file: proposer,
@@ -145,7 +145,7 @@ const proposers: readonly Mutant[] = [
   },
   {
     name: 'adopt-the-lowest',
-    breaks: 'The proposer adopts the accepted proposal with the highest ballot (P2c).',
+    description: 'The proposer adopts the accepted proposal with the highest ballot (P2c).',
     edits: [
       {
         file: proposer,
@@ -159,7 +159,7 @@ const proposers: readonly Mutant[] = [
   },
   {
     name: 'propose-at-half',
-    breaks: 'A value is proposed only after a majority has promised.',
+    description: 'A value is proposed only after a majority has promised.',
     edits: [
       {
         file: proposer,
@@ -173,7 +173,7 @@ const proposers: readonly Mutant[] = [
   },
   {
     name: 'count-stale-promises',
-    breaks: 'A promise counts only for the ballot for which it was made.',
+    description: 'A promise counts only for the ballot for which it was made.',
     edits: [
       {
         file: proposer,
@@ -187,7 +187,7 @@ const proposers: readonly Mutant[] = [
   },
   {
     name: 'count-promises-twice',
-    breaks: 'An acceptor that promises twice counts once.',
+    description: 'An acceptor that promises twice counts once.',
     edits: [
       {
         file: proposer,
@@ -201,7 +201,7 @@ const proposers: readonly Mutant[] = [
   },
   {
     name: 'reuse-ballot-after-restart',
-    breaks: 'A ballot number is never reused, even after a crash.',
+    description: 'A ballot number is never reused, even after a crash.',
     edits: [
       {
         file: `${folder}/recovery`,
@@ -215,7 +215,7 @@ const proposers: readonly Mutant[] = [
   },
   {
     name: 'ballot-before-durable',
-    breaks: 'A proposer persists a ballot number before sending it.',
+    description: 'A proposer persists a ballot number before sending it.',
     edits: [
       {
         file: proposer,
@@ -229,7 +229,7 @@ const proposers: readonly Mutant[] = [
   },
   {
     name: 'ask-once',
-    breaks: 'A proposer retransmits to the acceptors that have not answered.',
+    description: 'A proposer retransmits to the acceptors that have not answered.',
     edits: [
       {
         file: proposer,
@@ -247,7 +247,7 @@ const proposers: readonly Mutant[] = [
 const learners: readonly Mutant[] = [
   {
     name: 'learn-at-half',
-    breaks: 'A value is chosen only after a majority has accepted it.',
+    description: 'A value is chosen only after a majority has accepted it.',
     edits: [
       {
         file: learner,
@@ -261,7 +261,7 @@ const learners: readonly Mutant[] = [
   },
   {
     name: 'learn-across-ballots',
-    breaks: 'A value is chosen only if a majority has accepted it in the same ballot.',
+    description: 'A value is chosen only if a majority has accepted it in the same ballot.',
     edits: [
       {
         file: learner,
@@ -275,7 +275,7 @@ const learners: readonly Mutant[] = [
   },
   {
     name: 'report-accepted-as-chosen',
-    breaks: 'A node reports a value as chosen only once it has learnt that it is chosen.',
+    description: 'A node reports a value as chosen only once it has learnt that it is chosen.',
     edits: [
       {
         file: learner,
@@ -290,7 +290,7 @@ const learners: readonly Mutant[] = [
   },
   {
     name: 'never-catch-up',
-    breaks: 'A node that has missed the chosen value asks for it.',
+    description: 'A node that has missed the chosen value asks for it.',
     edits: [
       { file: learner, find: "send(step, pick(random, known), { type: 'ask' })", replace: 'void known' },
     ],
@@ -300,7 +300,7 @@ const learners: readonly Mutant[] = [
   },
   {
     name: 'leave-it-unfinished',
-    breaks: 'Another proposer completes an accepted proposal whose proposer has crashed.',
+    description: 'Another proposer completes an accepted proposal whose proposer has crashed.',
     edits: [
       {
         file: learner,
@@ -314,7 +314,7 @@ const learners: readonly Mutant[] = [
   },
   {
     name: 'reply-with-own-value',
-    breaks: 'The user receives the chosen value, which may be another node’s proposal.',
+    description: 'The user receives the chosen value, which may be another node’s proposal.',
     edits: [
       {
         file: learner,
@@ -329,7 +329,7 @@ const learners: readonly Mutant[] = [
   },
   {
     name: 'forward-only-once',
-    breaks: 'A value forwarded to another proposer is sent again, because that proposer may have crashed.',
+    description: 'A value forwarded to another proposer is sent again, because that proposer may have crashed.',
     edits: [
       {
         file: `${folder}/requests`,

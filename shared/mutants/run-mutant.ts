@@ -11,9 +11,9 @@ export type MutantResult = {
    * that the mutant lists.
    */
   readonly verdict: 'found' | 'wrong-invariant' | 'not-found';
-  /** The name of the violated invariant, or null if there was no violation. `why` describes the violation. */
-  readonly rule: string | null;
-  readonly why: string;
+  /** The name of the violated invariant, or null if there was no violation. `reason` describes the violation. */
+  readonly invariant: string | null;
+  readonly reason: string;
   /** The first seed with a violation, which is also the number of seeds needed, or null if there was none. */
   readonly seed: number | null;
   readonly seconds: number;
@@ -42,7 +42,7 @@ export async function runMutant(protocolName: string, mutant: Mutant): Promise<M
     for (let seed = 1; seed <= maxSeeds; seed++) {
       const byzantineNodes =
         byzantineStrategy === undefined ? undefined : pickByzantineNode(byzantineStrategy, nodes, seed);
-      const { verdict, rule, why } = runSeed({
+      const { verdict, invariant, reason } = runSeed({
         protocol,
         nodes,
         seed,
@@ -50,11 +50,11 @@ export async function runMutant(protocolName: string, mutant: Mutant): Promise<M
         faults,
         byzantineNodes,
       });
-      if (verdict !== 'violated' || rule === null) continue;
-      const isExpected = foundBy.includes(rule);
-      return { name, verdict: isExpected ? 'found' : 'wrong-invariant', rule, why, seed, seconds: seconds() };
+      if (verdict !== 'violated' || invariant === null) continue;
+      const isExpected = foundBy.includes(invariant);
+      return { name, verdict: isExpected ? 'found' : 'wrong-invariant', invariant, reason, seed, seconds: seconds() };
     }
-    return { name, verdict: 'not-found', rule: null, why: '', seed: null, seconds: seconds() };
+    return { name, verdict: 'not-found', invariant: null, reason: '', seed: null, seconds: seconds() };
   } finally {
     copy.remove();
   }

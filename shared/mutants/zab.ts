@@ -20,15 +20,15 @@ const requests = 'consensus/zab/requests';
 const mutants: readonly Mutant[] = [
   {
     name: 'promise-an-epoch-twice',
-    breaks: 'A server promises an epoch to at most one leader (phase 1: e > f.p).',
+    description: 'A server promises an epoch to at most one leader (phase 1: e > f.p).',
     edits: [{ file: follower, find: 'if (epoch > acceptedEpoch)', replace: 'if (epoch >= acceptedEpoch)' }],
     nodes: 5,
     maxSeeds: 2000,
-    foundBy: ['one-promise-an-epoch'],
+    foundBy: ['one-promise-per-epoch'],
   },
   {
     name: 'follow-into-an-earlier-epoch',
-    breaks: 'A server that has promised an epoch follows no leader of an earlier epoch (phase 1).',
+    description: 'A server that has promised an epoch follows no leader of an earlier epoch (phase 1).',
     edits: [{ file: follower, find: 'if (epoch < acceptedEpoch) {', replace: 'if (false) {' }],
     nodes: 5,
     maxSeeds: 2000,
@@ -36,7 +36,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'count-a-promise-to-another',
-    breaks: 'A promise made to one leader does not count for another (phase 1).',
+    description: 'A promise made to one leader does not count for another (phase 1).',
     edits: [
       {
         file: follower,
@@ -46,11 +46,11 @@ const mutants: readonly Mutant[] = [
     ],
     nodes: 5,
     maxSeeds: 5000,
-    foundBy: ['one-promise-an-epoch'],
+    foundBy: ['one-promise-per-epoch'],
   },
   {
     name: 'lead-by-half',
-    breaks: 'An epoch requires promises from a quorum (phase 1).',
+    description: 'An epoch requires promises from a quorum (phase 1).',
     edits: [
       {
         file: leader,
@@ -64,7 +64,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'newest-by-transaction-alone',
-    breaks: 'The history with the later epoch is the newer one, whatever its last zxid (phase 1).',
+    description: 'The history with the later epoch is the newer one, whatever its last zxid (phase 1).',
     edits: [
       {
         file: history,
@@ -78,7 +78,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'newest-by-epoch-alone',
-    breaks: 'Of two histories with the same epoch, the longer one is the newer (phase 1).',
+    description: 'Of two histories with the same epoch, the longer one is the newer (phase 1).',
     edits: [
       {
         file: history,
@@ -92,7 +92,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'take-an-epoch-too-soon',
-    breaks: 'A follower adopts an epoch only once it has the epoch’s whole initial history (phase 2).',
+    description: 'A follower adopts an epoch only once it has the epoch’s whole initial history (phase 2).',
     edits: [{ file: follower, find: 'lastIndex(history) >= index &&', replace: '' }],
     nodes: 5,
     maxSeeds: 3000,
@@ -100,7 +100,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'establish-too-soon',
-    breaks: 'A leader proposes only after a quorum has adopted its epoch (phase 2).',
+    description: 'A leader proposes only after a quorum has adopted its epoch (phase 2).',
     edits: [{ file: broadcast, find: 'if (index < role.initialIndex) return;', replace: '' }],
     nodes: 5,
     maxSeeds: 200,
@@ -108,7 +108,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'count-follower-before-epoch-adopted',
-    breaks:
+    description:
       'A follower’s copies count only after it has adopted the epoch. Otherwise the next leader could be elected without them (phase 3).',
     edits: [{ file: broadcast, find: 'follower?.follows === true', replace: 'follower !== undefined' }],
     nodes: 5,
@@ -117,7 +117,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'keep-what-the-leader-lacks',
-    breaks: 'A follower discards the transactions that its leader does not have (phase 2, TRUNC).',
+    description: 'A follower discards the transactions that its leader does not have (phase 2, TRUNC).',
     edits: [{ file: follower, find: 'truncateAndPersist(step, history, index + 1);', replace: '' }],
     nodes: 5,
     maxSeeds: 2000,
@@ -131,7 +131,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'truncate-one-too-few',
-    breaks: 'A follower keeps only transactions that the leader also has (phase 2, TRUNC).',
+    description: 'A follower keeps only transactions that the leader also has (phase 2, TRUNC).',
     edits: [
       {
         file: history,
@@ -145,7 +145,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'truncate-on-stale-message',
-    breaks:
+    description:
       'A truncation applies only if the history is unchanged, so that a late message cannot remove newer transactions.',
     edits: [
       {
@@ -156,11 +156,11 @@ const mutants: readonly Mutant[] = [
     ],
     nodes: 5,
     maxSeeds: 2000,
-    foundBy: ['agreement', 'commit-needs-quorum', 'promise-needs-disk', 'node-assertion'],
+    foundBy: ['agreement', 'commit-needs-quorum', 'durable-before-send', 'node-assertion'],
   },
   {
     name: 'commit-one-copy-short',
-    breaks: 'A transaction is committed once a quorum has it on disk (phase 3).',
+    description: 'A transaction is committed once a quorum has it on disk (phase 3).',
     edits: [
       {
         file: broadcast,
@@ -174,7 +174,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'count-own-unwritten-transactions',
-    breaks: 'The leader’s own copy counts once it is on its own disk.',
+    description: 'The leader’s own copy counts once it is on its own disk.',
     edits: [
       {
         file: broadcast,
@@ -188,23 +188,23 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'acknowledge-before-durable',
-    breaks: 'A follower acknowledges a transaction once it is on disk (phase 3).',
+    description: 'A follower acknowledges a transaction once it is on disk (phase 3).',
     edits: [{ file: durability, find: 'Math.max(write, hardStateWrite)', replace: 'hardStateWrite' }],
     nodes: 3,
     maxSeeds: 200,
-    foundBy: ['promise-needs-disk'],
+    foundBy: ['durable-before-send'],
   },
   {
     name: 'promise-before-durable',
-    breaks: 'A server persists a promised or adopted epoch before announcing it.',
+    description: 'A server persists a promised or adopted epoch before announcing it.',
     edits: [{ file: durability, find: 'Math.max(write, hardStateWrite)', replace: 'write' }],
     nodes: 3,
     maxSeeds: 200,
-    foundBy: ['promise-needs-disk'],
+    foundBy: ['durable-before-send'],
   },
   {
     name: 'forget-the-promise-on-restart',
-    breaks: 'A restarted server remembers its promised epoch (f.p is on stable storage).',
+    description: 'A restarted server remembers its promised epoch (f.p is on stable storage).',
     edits: [
       {
         file: 'consensus/zab/recovery',
@@ -219,7 +219,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'forget-the-epoch-on-restart',
-    breaks: 'A restarted server remembers its adopted epoch (f.a is on stable storage).',
+    description: 'A restarted server remembers its adopted epoch (f.a is on stable storage).',
     edits: [
       {
         file: 'consensus/zab/recovery',
@@ -234,7 +234,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'accept-out-of-order',
-    breaks: 'A follower accepts transactions in the order of their zxids (phase 3).',
+    description: 'A follower accepts transactions in the order of their zxids (phase 3).',
     edits: [{ file: follower, find: '|| index > next) return;', replace: ') return;' }],
     nodes: 3,
     maxSeeds: 200,
@@ -242,7 +242,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'count-on-across-epochs',
-    breaks: 'Each epoch numbers its transactions from 1.',
+    description: 'Each epoch numbers its transactions from 1.',
     edits: [
       {
         file: requests,
@@ -256,7 +256,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'never-send-again',
-    breaks: 'Lost messages are retransmitted.',
+    description: 'Lost messages are retransmitted.',
     edits: [
       {
         file: replication,
@@ -270,7 +270,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'vote-for-the-highest-id',
-    breaks:
+    description:
       'A server does not vote for a candidate with an older history, because that candidate cannot lead (phase 0).',
     edits: [
       { file: election, find: 'compareHistories(history, own) <= 0', replace: 'true' },
@@ -283,7 +283,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'keep-following-silent-leader',
-    breaks: 'A follower that receives nothing from its leader starts a new election.',
+    description: 'A follower that receives nothing from its leader starts a new election.',
     edits: [{ file: follower, find: 'now - lastMessageAt > ticks * tickMs', replace: 'false' }],
     nodes: 3,
     maxSeeds: 2000,
@@ -291,7 +291,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'read-without-a-round',
-    breaks: 'A read waits until a quorum has confirmed that it still follows the leader.',
+    description: 'A read waits until a quorum has confirmed that it still follows the leader.',
     edits: [{ file: reads, find: 'follows && round >= role.readRound', replace: 'follows' }],
     nodes: 3,
     maxSeeds: 2000,
@@ -299,7 +299,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'keep-history-before-a-snapshot',
-    breaks: 'A follower that installs a snapshot continues its history from the snapshot (SNAP).',
+    description: 'A follower that installs a snapshot continues its history from the snapshot (SNAP).',
     edits: [
       {
         file: follower,
@@ -313,7 +313,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'campaign-over-one-way-links',
-    breaks:
+    description:
       'A server becomes a candidate only if a majority also receives its messages, because links can fail in one direction (phase 0).',
     edits: [{ file: election, find: '.filter(([, { acked }]) => acked)', replace: '' }],
     nodes: 5,
@@ -322,7 +322,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'count-an-observer',
-    breaks: 'An observer does not count towards the quorum of voters that confirms a read.',
+    description: 'An observer does not count towards the quorum of voters that confirms a read.',
     edits: [
       {
         file: observers,
@@ -332,19 +332,19 @@ const mutants: readonly Mutant[] = [
     ],
     nodes: 5,
     maxSeeds: 1000,
-    foundBy: ['client-order', 'progress', 'node-assertion'],
+    foundBy: ['sequential-consistency', 'progress', 'node-assertion'],
   },
   {
     name: 'answer-from-an-older-state',
-    breaks: 'A server never answers a local read from an older state than the client has seen.',
+    description: 'A server never answers a local read from an older state than the client has seen.',
     edits: [{ file: reads, find: 'if (appliedIndex < seen)', replace: 'if (false)' }],
     nodes: 3,
     maxSeeds: 200,
-    foundBy: ['client-order'],
+    foundBy: ['sequential-consistency'],
   },
   {
     name: 'forget-own-writes',
-    breaks: 'A client’s own writes count as state that it has seen.',
+    description: 'A client’s own writes count as state that it has seen.',
     edits: [
       {
         file: client,
@@ -354,25 +354,25 @@ const mutants: readonly Mutant[] = [
     ],
     nodes: 3,
     maxSeeds: 200,
-    foundBy: ['client-order'],
+    foundBy: ['sequential-consistency'],
   },
   {
     name: 'begin-with-a-local-read',
-    breaks:
+    description:
       'A client’s first read after a restart is linearizable, because it may have seen newer state before.',
     edits: [{ file: localReads, find: 'seen > 0 &&', replace: '' }],
     nodes: 3,
     maxSeeds: 600,
-    foundBy: ['client-order'],
+    foundBy: ['sequential-consistency'],
   },
   {
     name: 'sync-with-the-nearest',
-    breaks:
+    description:
       'A `sync` goes to the leader, so that a later local read reflects everything committed before it.',
     edits: [{ file: localReads, find: "tryDecodeOperation(operation)?.op !== 'sync'", replace: 'true' }],
     nodes: 3,
     maxSeeds: 200,
-    foundBy: ['client-order'],
+    foundBy: ['sequential-consistency'],
   },
 ];
 

@@ -18,7 +18,7 @@ it('closes a connection that opens a second socket, and releases its queued byte
   const body = Array(1000).fill(`40{"version":${signalingVersion}}`).join('\x1e');
   await fetch(`${server.url}${polling}&sid=${sid}`, { method: 'POST', body });
   await eventually(async () => expect(await readMetric(server, 'quorate_connections')).toBe(0));
-  expect(await readMetric(server, 'quorate_waiting_bytes')).toBe(0);
+  expect(await readMetric(server, 'quorate_queued_bytes')).toBe(0);
 });
 
 it.each(['j=0', '%6a=0', 'j'])(

@@ -86,7 +86,7 @@ export class MessageRouter {
 
   #send(location: Membership['location'], message: RoutedMessage): void {
     if (typeof location === 'string')
-      this.cluster.broadcast({ kind: 'mail', server: location, mail: message });
+      this.cluster.broadcast({ kind: 'routed', server: location, routed: message });
     else this.#deliver(location, message);
   }
 

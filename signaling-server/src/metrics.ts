@@ -63,14 +63,14 @@ export function formatMetrics({
     ...formatMetric('quorate_signals_relayed_total', 'Signals forwarded.', router.signalsRelayed),
     ...formatMetric('quorate_refusals_total', 'Refused requests, by reason.', refusals.counts),
     ...formatMetric(
-      'quorate_attempts_slowed_total',
+      'quorate_attempts_delayed_total',
       'Open and join attempts delayed by the per-address limit.',
       roomService.attempts.delayedCount,
     ),
     ...formatMetric('quorate_relay_packets_total', 'Relay packets forwarded.', relay.forwarded.packets),
     ...formatMetric('quorate_relay_bytes_total', 'Bytes of relay packets forwarded.', relay.forwarded.bytes),
     ...formatMetric('quorate_relay_dropped_total', 'Relay packets dropped, by reason.', relay.dropped),
-    ...formatMetric('quorate_waiting_bytes', 'Bytes queued for sending to clients.', backlog.bytes),
+    ...formatMetric('quorate_queued_bytes', 'Bytes queued for sending to clients.', backlog.bytes),
     ...formatMetric('process_cpu_seconds_total', 'User and system CPU time.', (user + system) / 1e6),
     ...formatMetric(
       'process_resident_memory_bytes',

@@ -53,7 +53,7 @@ it('accepts its own origin when a proxy adds the default port to Host', () => {
 
 it.each([
   ['check?host=1', 'check/?host=1'],
-  ['alone', 'alone/'],
+  ['playground', 'playground/'],
   ['some/page/?room=a', '?room=a'],
 ])('keeps a proxy’s path prefix when it redirects /%s', async (path, expected) => {
   const { headers } = await fetch(`${(await startServer({ staticDir: clientDir })).url}/${path}`, {

@@ -1,5 +1,5 @@
 import { generateKeyPairSync, sign } from 'node:crypto';
-import { membershipStatement, nodeIdOf as seatIdOf, signalingLimits } from '@quorate/shared/wire';
+import { membershipStatement, nodeIdOf as nodeIdOfKey, signalingLimits, signalingVersion } from '@quorate/shared/wire';
 import { describe, expect, it, vi } from 'vitest';
 import {
   createSocket,
@@ -60,7 +60,7 @@ describe('rooms', () => {
     const keys = generateKeyPairSync('ed25519');
     const x = keys.publicKey.export({ format: 'jwk' }).x ?? '';
     const publicKey = Buffer.from(x, 'base64url').toString('hex');
-    const nodeId = seatIdOf(Buffer.from(x, 'base64url'));
+    const nodeId = nodeIdOfKey(Buffer.from(x, 'base64url'));
     const proofOf = ({ socket }: TestTab) => ({
       publicKey,
       signature: sign(null, membershipStatement(socket.id ?? ''), keys.privateKey).toString('hex'),
@@ -77,7 +77,7 @@ describe('rooms', () => {
     const noPoint = { publicKey: 'ff'.repeat(32), signature: '00'.repeat(64) };
     for (const proof of [undefined, proofOf(ben), noPoint])
       expect(await other.request('join', { ...request, ...(proof && { proof }) })).toEqual(
-        refusal('not-your-seat'),
+        refusal('membership-proof-required'),
       );
     expect(ben.socket.connected).toBe(true);
     expect(await again.request('join', { ...request, proof: proofOf(again) })).toMatchObject({ ok: true });
@@ -261,7 +261,7 @@ describe('invalid requests', () => {
 
   it('rejects a handshake with a different protocol version', async () => {
     const server = await startServer();
-    for (const auth of [{ version: 2 }, {}]) {
+    for (const auth of [{ version: signalingVersion - 1 }, { version: signalingVersion + 1 }, {}]) {
       const error = await waitForConnection(createSocket(server.url, auth)).catch(
         (reason: unknown) => reason,
       );

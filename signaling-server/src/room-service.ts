@@ -97,13 +97,13 @@ export class RoomService {
     const isProven = verifyMembershipProof(member.nodeId, proof, client.socket.id);
     if (existing?.claim.isProven && !isProven && existing.location !== client)
       return createRefusal(
-        'not-your-seat',
+        'membership-proof-required',
         'Another tab has already joined as this node and has proved its identity.',
       );
 
     const claim = this.rooms.createClaim(code, member, isProven);
     const room = this.rooms.applyClaim(claim, client);
-    this.cluster.broadcast({ kind: 'sat', claim });
+    this.cluster.broadcast({ kind: 'joined', claim });
     this.log.info({ socket: client.socket.id, members: room.memberships.size }, 'member joined');
     // Two servers can admit the last member concurrently, and clients reject a member list that exceeds the
     // protocol's limit.
@@ -118,7 +118,7 @@ export class RoomService {
     client.membership = undefined;
     const { room, nodeId } = membership;
     if (!this.rooms.removeMember(room.code, { nodeId, reason }, client)) return false;
-    this.cluster.broadcast({ kind: 'stood', code: room.code, nodeId, reason });
+    this.cluster.broadcast({ kind: 'left', code: room.code, nodeId, reason });
     this.log.info({ socket: client.socket.id, reason, members: room.memberships.size }, 'member left');
     return true;
   }

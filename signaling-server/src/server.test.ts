@@ -2,6 +2,7 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
+import { signalingVersion } from '@quorate/shared/wire';
 import { pino } from 'pino';
 import { expect, it, onTestFinished } from 'vitest';
 import {
@@ -58,10 +59,10 @@ it('reports rooms, members, signals and refusals in the Prometheus text format',
     'quorate_refusals_total{reason="unknown-member"} 1',
     'quorate_refusals_total{reason="bad-message"} 2',
     'quorate_refusals_total{reason="foreign-origin"} 1',
-    'quorate_attempts_slowed_total 0',
+    'quorate_attempts_delayed_total 0',
     'quorate_relay_packets_total 0',
     'quorate_relay_bytes_total 0',
-    'quorate_waiting_bytes 0',
+    'quorate_queued_bytes 0',
   ]);
   expect(text).toMatch(/^process_resident_memory_bytes [1-9]\d+\n$/m);
 });
@@ -70,13 +71,13 @@ it('includes the LAN addresses but no ICE servers in the public config.json', as
   const iceServers = [{ urls: 'stun:10.0.0.1' }];
   const everywhere = await startServer({ host: '0.0.0.0', iceServers, stunPort: 'off' });
   expect(await (await fetch(`${everywhere.url}/config.json`)).json()).toEqual({
-    version: 1,
+    version: signalingVersion,
     relay: true,
     lanAddresses: everywhere.lanAddresses(),
   });
   const here = await startServer();
   expect(await (await fetch(`${here.url}/config.json`)).json()).toEqual({
-    version: 1,
+    version: signalingVersion,
     relay: true,
     lanAddresses: [],
   });

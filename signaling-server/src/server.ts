@@ -1,4 +1,4 @@
-import { createServer, type Server as HttpServer } from 'node:http';
+import { createServer, type Server as HttpServer, type RequestListener } from 'node:http';
 import { createServer as createHttpsServer } from 'node:https';
 import type { AddressInfo, Socket as NetSocket } from 'node:net';
 import type { IceServer } from '@quorate/shared/wire';
@@ -85,6 +85,12 @@ const closeGraceMs = 250;
 /** Timeout for idle HTTP connections. Long-polling requests receive a ping well before it expires. */
 const idleMs = 60_000;
 
+function createHttpServer(certificate: Certificate | undefined, handler: RequestListener): HttpServer {
+  const http = certificate ? createHttpsServer(certificate, handler) : createServer(handler);
+  http.timeout = idleMs;
+  return http;
+}
+
 function listen(http: HttpServer, port: number, host: string): Promise<number> {
   return new Promise((resolve, reject) => {
     http.once('error', reject);
@@ -111,6 +117,24 @@ async function listenForStun(
   const onError = throttledErrorLog(log, 'could not answer a STUN request');
   if (stunPort !== undefined) return createStunServer(stunPort, host, onError);
   return createStunServer(port, host, onError).catch(() => createStunServer(0, host, onError));
+}
+
+/** Returns the URL at which a page can reach the built-in STUN server, or null if there is none. */
+function stunUrl(stun: StunServer | null, pageHost: string | undefined, lanUrls: string[]): string | null {
+  const stunHost = reachableHost(pageHost, lanUrls);
+  return stun === null || stunHost === null ? null : `stun:${stunHost}:${stun.port}`;
+}
+
+/** Logs a warning if the STUN server fell back to a port that the operator has probably not opened. */
+function warnIfStunPortDiffers(
+  options: SignalingServerOptions,
+  stun: StunServer | null,
+  port: number,
+  log: Logger,
+): void {
+  // With port 0 the operator has not opened a specific firewall port, so no warning is needed.
+  if (stun !== null && options.stunPort === undefined && options.port !== 0 && stun.port !== port)
+    log.warn(`STUN is listening on UDP port ${stun.port}, not ${port}: allow this port in the firewall`);
 }
 
 /**
@@ -146,15 +170,8 @@ function createClose(io: SocketServer, http: HttpServer, beforeClose: () => void
  * listen.
  */
 export async function createSignalingServer(options: SignalingServerOptions = {}): Promise<SignalingServer> {
-  const {
-    host = '0.0.0.0',
-    iceServers = [],
-    relay = true,
-    origins = [],
-    staticDir,
-    certificate,
-    redis,
-  } = options;
+  const { host = '0.0.0.0', iceServers = [], relay = true, origins = [] } = options;
+  const { staticDir, certificate, redis } = options;
   const log = options.logger ?? pino({ level: 'silent' });
   const limits: ServerLimits = { ...defaultServerLimits, ...options.limits };
   let isStopping = false;
@@ -166,10 +183,7 @@ export async function createSignalingServer(options: SignalingServerOptions = {}
     ice.refreshAll();
     options.onAddressChange?.();
   });
-  const stunUrlFor = (pageHost: string | undefined): string | null => {
-    const stunHost = reachableHost(pageHost, addresses.list());
-    return stun === null || stunHost === null ? null : `stun:${stunHost}:${stun.port}`;
-  };
+  const stunUrlFor = (pageHost: string | undefined) => stunUrl(stun, pageHost, addresses.list());
   const ice = new IceServerProvider(iceServers, stunUrlFor, options.turn, limits.turnCredentialsTtlMs);
   const identifyCaller = createCallerResolver(options.trustedProxies ?? []);
   const refusals = new RefusalLog(limits, log);
@@ -186,15 +200,9 @@ export async function createSignalingServer(options: SignalingServerOptions = {}
     metrics: () => formatMetrics({ io, rooms, cluster, roomService, router, backlog, refusals }),
     onError: throttledErrorLog(log, 'could not answer an HTTP request'),
   });
-  const http = certificate ? createHttpsServer(certificate, requestHandler) : createServer(requestHandler);
-  http.timeout = idleMs;
-  const io = createSocketServer(http, {
-    limits,
-    origins,
-    refusals,
-    identifyCaller,
-    isLoadBalanced: redis !== undefined,
-  });
+  const http = createHttpServer(certificate, requestHandler);
+  const isLoadBalanced = redis !== undefined;
+  const io = createSocketServer(http, { limits, origins, refusals, identifyCaller, isLoadBalanced });
   limitHttpConnections(http, io.path(), limits);
   const close = createClose(io, http, () => {
     // Clear the rooms first, so that the shutdown sends no `memberLeft` events for clients that are about to
@@ -210,7 +218,7 @@ export async function createSignalingServer(options: SignalingServerOptions = {}
   };
   if (redis !== undefined) {
     const link = await connectRedis(io, redis, log).catch(closeAndThrow);
-    cluster = new RedisServerCluster(io, link, rooms, (mail, server) => router.receive(mail, server), log);
+    cluster = new RedisServerCluster(io, link, rooms, (routed, from) => router.receive(routed, from), log);
   }
   const roomService = new RoomService(rooms, cluster, limits, ice, relay, log);
   const router = new MessageRouter(rooms, cluster, new RelayLimiter(limits, relay));
@@ -225,9 +233,7 @@ export async function createSignalingServer(options: SignalingServerOptions = {}
   port = await listen(http, port, host).catch(closeAndThrow);
   http.on('error', throttledErrorLog(log, 'could not accept a connection'));
   log.info({ port }, 'listening');
-  // With port 0 the operator has not opened a specific firewall port, so no warning is needed.
-  if (stun !== null && options.stunPort === undefined && options.port !== 0 && stun.port !== port)
-    log.warn(`STUN is listening on UDP port ${stun.port}, not ${port}: allow this port in the firewall`);
+  warnIfStunPortDiffers(options, stun, port, log);
   return {
     port,
     url: localUrl(listenAddress()),

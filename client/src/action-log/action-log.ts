@@ -10,7 +10,7 @@ export type RecordedAction = {
   /** Virtual time of the call. */
   readonly atMs: number;
   readonly action: string;
-  readonly given: readonly unknown[];
+  readonly args: readonly unknown[];
 };
 
 /**
@@ -33,7 +33,7 @@ const passiveActions: ReadonlySet<string> = new Set([
 /**
  * Whether an action changes the outcome of the run, as opposed to only pausing, advancing or displaying it.
  */
-export function changesOutcome({ action, given: [first] }: RecordedAction): boolean {
+export function changesOutcome({ action, args: [first] }: RecordedAction): boolean {
   const isRunUntil = action === 'step' && typeof first === 'object' && first !== null && 'until' in first;
   return !isRunUntil && !passiveActions.has(action);
 }
@@ -70,7 +70,13 @@ export const maxActionLogMs = 3_600_000;
  */
 const maxDecodedBytes = 64 * 1024;
 
+/** Version of the encoding. Increase it when the name or the arguments of a recorded action change. */
+const formatVersion = 2;
+
+/** Matches an action log of any format. Format 1 had no `format` field. */
+const AnyFormatSchema = v.object({ format: v.optional(v.number(), 1), nowMs: v.number() });
 const ActionLogSchema = v.object({
+  format: v.literal(formatVersion),
   nowMs: v.pipe(v.number(), v.minValue(0), v.maxValue(maxActionLogMs)),
   actions: v.array(
     v.tuple([
@@ -88,10 +94,11 @@ const ActionLogSchema = v.object({
 /** Encodes an action log as compressed, URL-safe Base64. The log is truncated to `maxActionLogMs`. */
 export function encodeActionLog({ actions, nowMs }: ActionLog): string {
   const value = {
+    format: formatVersion,
     nowMs: Math.min(nowMs, maxActionLogMs),
     actions: actions
       .filter(({ atMs }) => atMs <= maxActionLogMs)
-      .map(({ atMs, action, given }) => [atMs, action, { ...given }]),
+      .map(({ atMs, action, args }) => [atMs, action, { ...args }]),
   };
   const encoded = btoa(String.fromCharCode(...deflate(encodeValue(value))));
   return encoded.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
@@ -99,16 +106,27 @@ export function encodeActionLog({ actions, nowMs }: ActionLog): string {
 
 /** Decodes the output of `encodeActionLog`. Returns null if the text is not a valid action log. */
 export function decodeActionLog(encoded: string): ActionLog | null {
+  const read = v.safeParse(ActionLogSchema, decodePayload(encoded));
+  if (!read.success) return null;
+  const { actions, nowMs } = read.output;
+  return {
+    nowMs,
+    actions: actions.map(([atMs, action, args]) => ({ atMs, action, args: Object.assign([], args) })),
+  };
+}
+
+/** Whether the text is an intact action log in a format that this version cannot replay. */
+export function hasOtherFormat(encoded: string): boolean {
+  const read = v.safeParse(AnyFormatSchema, decodePayload(encoded));
+  return read.success && read.output.format !== formatVersion;
+}
+
+/** Reverses the Base64 encoding and the compression. Returns null if the text is corrupt. */
+function decodePayload(encoded: string): unknown {
   try {
     const binary = atob(encoded.replaceAll('-', '+').replaceAll('_', '/'));
     const bytes = Uint8Array.from(binary, (letter) => letter.charCodeAt(0));
-    const read = v.safeParse(ActionLogSchema, decodeValue(inflate(bytes, maxDecodedBytes)));
-    if (!read.success) return null;
-    const { actions, nowMs } = read.output;
-    return {
-      nowMs,
-      actions: actions.map(([atMs, action, given]) => ({ atMs, action, given: Object.assign([], given) })),
-    };
+    return decodeValue(inflate(bytes, maxDecodedBytes));
   } catch (error) {
     if (error instanceof WireError || error instanceof DOMException) return null;
     throw error;

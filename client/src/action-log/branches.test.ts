@@ -83,7 +83,7 @@ test('evicts the simulations of old branches and replays them when they are show
   expect(others).toHaveLength(4);
   expect(old).toMatchObject({ simulation: null });
   const change = old && branches.divergingAction(old);
-  expect(change).toMatchObject({ action: 'submit', given: [{ value: 0 }] });
+  expect(change).toMatchObject({ action: 'submit', args: [{ value: 0 }] });
   await branches.show(old?.id ?? 0);
   expect(branches.simulation?.actions).toContain(change);
   expect(branches.simulation?.quorate.status().paused).toBe(true);

@@ -3,7 +3,7 @@ import { createSimulatedRoom } from '../simulated-room/simulated-room.js';
 import type { ActionLog, RecordedAction } from './action-log.js';
 import { ReplayCheckpoints } from './replay-checkpoints.js';
 
-const clearFaults: RecordedAction = { atMs: 30_000, action: 'calm', given: [] };
+const clearFaults: RecordedAction = { atMs: 30_000, action: 'clearFaults', args: [] };
 const first: ActionLog = { actions: [], nowMs: 100_000 };
 
 function createCheckpoints() {

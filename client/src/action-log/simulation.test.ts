@@ -10,9 +10,9 @@ const pace = 1 / 10;
 
 /** Collects all trace events of a simulation from now on. */
 function collectEvents({ sim }: Simulation): readonly TraceEvent[] {
-  const heard: TraceEvent[] = [];
-  sim.host.room.trace.telemetry.on((events) => heard.push(...events));
-  return heard;
+  const events: TraceEvent[] = [];
+  sim.host.room.trace.telemetry.on((batch) => events.push(...batch));
+  return events;
 }
 
 /** Runs a simulation with several actions, while polling the trace as the UI would. */
@@ -82,7 +82,7 @@ test('a simulation that skipped detailed events recovers the full trace, without
     checkpoint.recordTrace(simulation);
     await checkpoint.replay(simulation.actions, simulation.nowMs);
     expect(checkpoint.trace.all).toEqual(simulation.trace.all);
-    expect(checkpoint.quorate.safety()?.rules).toEqual(simulation.quorate.safety()?.rules);
+    expect(checkpoint.quorate.safety()?.invariants).toEqual(simulation.quorate.safety()?.invariants);
   }
 });
 
@@ -90,7 +90,7 @@ test('round-trips a valid action log and decodes invalid text as null', () => {
   const createAction = (action: string): RecordedAction => ({
     atMs: 5,
     action,
-    given: ['a', undefined, { b: 1 }],
+    args: ['a', undefined, { b: 1 }],
   });
   const log = { actions: [createAction('crash')], nowMs: 10 };
   expect(decodeActionLog(encodeActionLog(log))).toEqual(log);
@@ -119,7 +119,7 @@ test('every API method is either recorded or read-only', () => {
 
 test('truncates an action log that exceeds the maximum duration when encoding it', () => {
   const [early, late] = [1_000, maxActionLogMs + 1].map(
-    (atMs): RecordedAction => ({ atMs, action: 'calm', given: [] }),
+    (atMs): RecordedAction => ({ atMs, action: 'clearFaults', args: [] }),
   );
   if (early === undefined || late === undefined) throw new Error('expected two actions');
   const written = encodeActionLog({ actions: [early, late], nowMs: maxActionLogMs + 2 });

@@ -30,10 +30,10 @@ export class Simulation {
     sim.clock.advanceTo(roundUpToStep(this.nowMs));
     // Traces share the links with protocol messages, so the subscription must not depend on the UI.
     sim.host.room.trace.setScope('run');
-    this.quorate = interceptActions(sim.host.quorate, (action, given, execute) => {
+    this.quorate = interceptActions(sim.host.quorate, (action, args, execute) => {
       // Callbacks cannot be serialised.
-      const plain = given.map((each) => (typeof each === 'function' ? null : each));
-      return this.#perform({ atMs: this.nowMs, action, given: plain }, execute);
+      const plain = args.map((each) => (typeof each === 'function' ? null : each));
+      return this.#perform({ atMs: this.nowMs, action, args: plain }, execute);
     });
   }
 
@@ -116,7 +116,7 @@ export class Simulation {
   /** Pauses all nodes at the current instant, and advances time until every tab has learnt of the pause. */
   async pauseNow(): Promise<void> {
     const { run, paused } = this.quorate.status();
-    if (run !== null && !paused) this.#replayAction({ atMs: this.nowMs, action: holdAction, given: [] });
+    if (run !== null && !paused) this.#replayAction({ atMs: this.nowMs, action: holdAction, args: [] });
     await this.#advanceTo(this.nowMs + pausePropagationMs);
   }
 
@@ -148,10 +148,10 @@ export class Simulation {
       if (action.action === holdAction) return pauseAllNodes(sim);
       const [name = '', part] = action.action.split('.').reverse();
       const api: object = part === undefined ? sim.host.quorate : Reflect.get(sim.host.quorate, part);
-      const given =
-        action.action === 'watch' ? [action.given[0], ignore, ...action.given.slice(2)] : action.given;
+      const args =
+        action.action === 'watch' ? [action.args[0], ignore, ...action.args.slice(2)] : action.args;
       try {
-        return Reflect.apply(Reflect.get(api, name), api, given);
+        return Reflect.apply(Reflect.get(api, name), api, args);
       } catch (error) {
         // `groups.show` throws synchronously, which would abort the replay of every later action.
         return Promise.reject(error);

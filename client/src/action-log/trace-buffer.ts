@@ -13,7 +13,7 @@ const messageEventTypes: ReadonlySet<TraceEvent['type']> = new Set([
   'sent',
   'arrived',
   'delivered',
-  'touched',
+  'faultApplied',
   'lost',
   'timerFired',
 ]);

@@ -41,9 +41,9 @@ export type PollInfo = Required<PollInput> & {
    * - `open`: participants are answering.
    * - `discuss`: participants are discussing and may change their answers.
    * - `closed`: no more answers are accepted and the run resumes.
-   * - `told`: the outcome has been revealed.
+   * - `revealed`: the outcome has been revealed.
    */
-  readonly phase: 'open' | 'discuss' | 'closed' | 'told';
+  readonly phase: 'open' | 'discuss' | 'closed' | 'revealed';
   /** The index of the choice that this tab selected, or null if it has not answered. */
   readonly ownAnswer: number | null;
   /** This tab's latest choice while the tab that opened the poll has not acknowledged it; otherwise null. */

@@ -62,14 +62,14 @@ export const errorCodes = [
   'bad-options',
   'bad-voters',
   'unsupported',
-  'another-under-way',
+  'change-in-progress',
   'not-caught-up',
   'not-transferred',
   'bad-fault',
   'bad-pace',
   'bad-step',
   'not-paused',
-  'nothing-waits',
+  'not-pending',
   'not-first',
   'unknown-node',
   'unknown-protocol',
@@ -81,7 +81,7 @@ export const errorCodes = [
   'version-mismatch',
   'superseded',
   'browser-refused',
-  'browser-silent',
+  'browser-timeout',
   'worker-failed',
   'load-failed',
   'internal',
@@ -155,11 +155,11 @@ export type RejectedUpdate = {
    * - `forged`: it has no valid signature from the host or a co-host.
    * - `other-host`: it belongs to a different host.
    * - `older`: it is a replay of an old version.
-   * - `overtaken`: a concurrent change superseded a change made in this tab.
+   * - `conflict`: a concurrent change superseded a change made in this tab.
    * - `lost`: the room does not have changes made by an earlier incarnation of this tab.
    */
-  readonly kind: 'forged' | 'other-host' | 'older' | 'overtaken' | 'lost';
-  /** The tab that sent the update. For `overtaken` and `lost`, the signer of the current version. */
+  readonly kind: 'forged' | 'other-host' | 'older' | 'conflict' | 'lost';
+  /** The tab that sent the update. For `conflict` and `lost`, the signer of the current version. */
   readonly from: string;
   /** The local time in ms since the Unix epoch. */
   readonly atMs: number;
@@ -204,7 +204,7 @@ export type AuthFailure = {
 };
 
 /** Why a scenario has paused a run: to ask a poll, or to collect a command from each side of a partition. */
-export type PauseReason = 'question' | 'words';
+export type PauseReason = 'poll' | 'commands';
 
 /** What students may do: nothing, crash and restart their own node, or use all the controls of a lesson. */
 export type StudentPermissions = 'nothing' | 'own-node' | 'everything';

@@ -1,7 +1,7 @@
 /** Thrown when a browser API that the page needs rejects a request or does not respond. */
 export class BrowserError extends Error {
   override readonly name = 'BrowserError';
-  readonly code: 'browser-refused' | 'browser-silent';
+  readonly code: 'browser-refused' | 'browser-timeout';
 
   constructor(code: BrowserError['code'], cause?: unknown) {
     super(
@@ -17,12 +17,12 @@ export class BrowserError extends Error {
 const defaultTimeoutMs = 10_000;
 
 /**
- * Rejects with `browser-silent` unless the promise settles in time. Use it only where there is a fallback: on a busy device any request
+ * Rejects with `browser-timeout` unless the promise settles in time. Use it only where there is a fallback: on a busy device any request
  * can take this long and still succeed.
  */
 export function withTimeout<Result>(promise: Promise<Result>, timeoutMs = defaultTimeoutMs): Promise<Result> {
   return new Promise((resolve, reject) => {
-    const timer = setTimeout(() => reject(new BrowserError('browser-silent')), timeoutMs);
+    const timer = setTimeout(() => reject(new BrowserError('browser-timeout')), timeoutMs);
     promise.then(resolve, reject).finally(() => clearTimeout(timer));
   });
 }

@@ -28,18 +28,18 @@ export const adoptedValueChallenge: Challenge = {
   },
   moves: [
     {
-      name: 'asksBlue',
+      name: 'proposeBlue',
       durationMs: 500,
-      play: (_lesson, [, one]) => fireAndForget(one?.quorate.propose('blue') ?? Promise.resolve()),
+      play: (_sim, [, one]) => fireAndForget(one?.quorate.propose('blue') ?? Promise.resolve()),
     },
     {
-      name: 'openAgain',
+      name: 'restart',
       durationMs: 100,
       play: (sim, [holder]) => sim.waitFor(sim.host.quorate.restart(holder?.id)),
     },
-    { name: 'cutOff', durationMs: 0, play: (sim, [, , other]) => isolateNode(sim, other) },
+    { name: 'isolate', durationMs: 0, play: (sim, [, , other]) => isolateNode(sim, other) },
     {
-      name: 'repair',
+      name: 'heal',
       durationMs: 100,
       play: (sim, [holder]) =>
         sim.waitFor(
@@ -52,9 +52,9 @@ export const adoptedValueChallenge: Challenge = {
     const chosen = events.find((event) => event.type === 'note' && event.code === 'chosen');
     if (chosen?.type !== 'note') {
       const isAsking = actors.some(({ quorate }) => quorate.status().role === 'preparing');
-      if (!isAsking) return { is: 'open', because: null };
-      const turn = findLastEvent(sim, (event) => event.type === 'note' && event.code === 'promised');
-      return { is: 'open', because: 'tooFew', turn };
+      if (!isAsking) return { state: 'open', reason: null };
+      const decisiveEvent = findLastEvent(sim, (event) => event.type === 'note' && event.code === 'promised');
+      return { state: 'open', reason: 'noQuorum', decisiveEvent };
     }
     const free = events.findLast(
       (event) =>
@@ -62,9 +62,9 @@ export const adoptedValueChallenge: Challenge = {
         (event.code === 'value-free' || event.code === 'value-bound') &&
         event.data['ballot'] === chosen.data['ballot'],
     );
-    const turn = free === undefined ? undefined : { event: free, nodes: [free.node] };
+    const decisiveEvent = free === undefined ? undefined : { event: free, nodes: [free.node] };
     return chosen.data['value'] === 'red'
-      ? { is: 'solved', because: 'bound', turn }
-      : { is: 'lost', because: 'free', turn };
+      ? { state: 'solved', reason: 'bound', decisiveEvent }
+      : { state: 'lost', reason: 'free', decisiveEvent };
   },
 };

@@ -11,16 +11,30 @@ import { underdogElectionChallenge } from './underdog-election.js';
 
 /** All challenges, easiest first. The keys are the ids used in URLs, answer lines and UI strings. */
 export const challenges = {
-  halfTheClass: partialBroadcastChallenge,
-  adaWins: underdogElectionChallenge,
-  nobodyWins: splitVoteChallenge,
-  lostWord: lostEntryChallenge,
-  savePizza: rescuedEntryChallenge,
-  rescueRed: adoptedValueChallenge,
-  lastInTurn: primaryRotationChallenge,
-  oldNews: staleReadChallenge,
-  threeHadIt: raftFigure8Challenge,
-  twoTruths: pbftDivergenceChallenge,
+  partialBroadcast: partialBroadcastChallenge,
+  underdogElection: underdogElectionChallenge,
+  splitVote: splitVoteChallenge,
+  lostEntry: lostEntryChallenge,
+  rescuedEntry: rescuedEntryChallenge,
+  adoptedValue: adoptedValueChallenge,
+  primaryRotation: primaryRotationChallenge,
+  staleRead: staleReadChallenge,
+  figureEight: raftFigure8Challenge,
+  pbftDivergence: pbftDivergenceChallenge,
 } as const;
 export type ChallengeName = keyof typeof challenges;
 export const challengeNames = Object.keys(challenges) as readonly ChallengeName[];
+
+/** The ids that earlier versions wrote in answer lines. */
+export const formerChallengeIds: { readonly [Name in ChallengeName]?: string } = {
+  partialBroadcast: 'halfTheClass',
+  underdogElection: 'adaWins',
+  splitVote: 'nobodyWins',
+  lostEntry: 'lostWord',
+  rescuedEntry: 'savePizza',
+  adoptedValue: 'rescueRed',
+  primaryRotation: 'lastInTurn',
+  staleRead: 'oldNews',
+  figureEight: 'threeHadIt',
+  pbftDivergence: 'twoTruths',
+};

@@ -10,7 +10,7 @@ import {
 } from './answers.js';
 
 const answer: ChallengeAnswer = {
-  challenge: 'lostWord',
+  challenge: 'lostEntry',
   moves: [0, 1, 3, 2],
   name: 'Minji',
   why: 'Only she had it.',
@@ -79,14 +79,15 @@ describe.each(['김민지', "Anne-Marie O'Brien", 'Tomás  Ruiz'])('an answer li
 
 test.each([
   [`${mark} constructor 0 | a | b |`, 'damaged'],
-  [`${mark} lostWord 9 | a | b |`, 'damaged'],
-  [`${mark} lostWord 0..1 | a | b |`, 'damaged'],
-  [`${mark} lostWord ${'0.'.repeat(60)}0 | a | b |`, 'damaged'],
+  [`${mark} lostEntry 9 | a | b |`, 'damaged'],
+  [`${mark} lostEntry 0..1 | a | b |`, 'damaged'],
+  [`${mark} lostEntry ${'0.'.repeat(60)}0 | a | b |`, 'damaged'],
   [`${mark} home-1x2y-3z AQAAAXZ9 | a | b |`, 'homework'],
   ['quorate-home-1 AQAAAXZ9 | a | b |', 'homework'],
-  ['quorate-1 lostWord 0 | a | b |', 'otherVersion'],
-  ['quorate-9.9.9 lostWord 0 | a | b |', 'otherVersion'],
-  [`${mark}1 lostWord 0 | a | b |`, 'otherVersion'],
+  ['quorate-1 lostEntry 0 | a | b |', 'otherVersion'],
+  ['quorate-9.9.9 lostEntry 0 | a | b |', 'otherVersion'],
+  [`${mark} lostWord 0 | a | b |`, 'otherVersion'],
+  [`${mark}1 lostEntry 0 | a | b |`, 'otherVersion'],
 ])('reports %s as %s', (line, problem) => {
   expect(read(line)).toEqual([{ problem, name: 'a', excerpt: line.slice(0, 80) }]);
 });
@@ -94,7 +95,7 @@ test.each([
 test('keeps real answer lines that follow thousands of junk lines, and counts the omitted lines', () => {
   const scraps = Array.from({ length: 5_000 }, (_, i) => `quorate-1 ${i}`);
   const { lines, omitted } = parseAnswerLines(
-    [...scraps, `${mark} lostWord 0.1 | Jun`, formatAnswerLine(answer)].join('\n'),
+    [...scraps, `${mark} lostEntry 0.1 | Jun`, formatAnswerLine(answer)].join('\n'),
   );
   expect(lines.slice(-2)).toMatchObject([{ problem: 'damaged', name: 'Jun' }, answer]);
   expect([lines.length, lines.length + omitted]).toEqual([maxAnswerLines, scraps.length + 2]);

@@ -1,5 +1,5 @@
 import { quorateVersion } from '@quorate/shared/core';
-import { type ChallengeName, challengeNames, challenges } from './all.js';
+import { type ChallengeName, challengeNames, challenges, formerChallengeIds } from './all.js';
 
 /** A student's solution to a challenge, with their explanation of why it worked. */
 export type ChallengeAnswer = {
@@ -102,6 +102,7 @@ function readHead(head: string): Pick<ChallengeAnswer, 'challenge' | 'moves'> | 
   if (!compact.startsWith(quorateVersion) || (version?.length ?? 0) > quorateVersion.length)
     return version === undefined ? 'damaged' : 'otherVersion';
   const [, task, done = ''] = /^([a-z]+)(\d(?:\.\d)*)$/.exec(compact.slice(quorateVersion.length)) ?? [];
+  if (Object.values(formerChallengeIds).some((id) => id.toLowerCase() === task)) return 'otherVersion';
   const challenge = challengeNames.find((name) => name.toLowerCase() === task);
   const moves = done.split('.').map(Number);
   if (challenge === undefined || moves.length > maxMoves) return 'damaged';

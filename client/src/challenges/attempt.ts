@@ -15,7 +15,7 @@ export class ChallengeAttempt {
   readonly sim: SimulatedRoom;
   readonly actors: ChallengeActors;
   readonly #moves: number[] = [];
-  #verdict: ChallengeVerdict = { is: 'open', because: null };
+  #verdict: ChallengeVerdict = { state: 'open', reason: null };
 
   private constructor(challenge: Challenge, sim: SimulatedRoom, actors: ChallengeActors) {
     this.challenge = challenge;

@@ -22,12 +22,12 @@ export type ChallengeMove = {
 export type DecisiveEvent = { readonly event: TraceEvent; readonly nodes: readonly NodeId[] };
 
 /**
- * The state of an attempt: `solved`, `open`, or `lost` if it can no longer be solved. `because` is the key of
+ * The state of an attempt: `solved`, `open`, or `lost` if it can no longer be solved. `reason` is the key of
  * the explanation in the UI strings.
  */
-export type ChallengeVerdict = { readonly turn?: DecisiveEvent | undefined } & (
-  | { readonly is: 'solved' | 'lost'; readonly because: string }
-  | { readonly is: 'open'; readonly because: string | null }
+export type ChallengeVerdict = { readonly decisiveEvent?: DecisiveEvent | undefined } & (
+  | { readonly state: 'solved' | 'lost'; readonly reason: string }
+  | { readonly state: 'open'; readonly reason: string | null }
 );
 
 /** A goal to reach in a simulated cluster, using a choice of at most four different moves. */
@@ -35,7 +35,7 @@ export type Challenge = {
   /** Number of tabs, including the host's, which usually only observes. */
   readonly tabs: number;
   /** An extra panel to display: which nodes hold a lease, or which messages each node has delivered. */
-  readonly shows?: 'leases' | 'heard';
+  readonly shows?: 'leases' | 'deliveries';
   /**
    * Brings the simulated room to the challenge's starting state and returns the actors. The caller then
    * pauses the cluster.

@@ -68,7 +68,7 @@ export const raftFigure8Challenge: Challenge = {
       play: (sim, [leader]) => sim.waitFor(sim.host.quorate.crash(leader?.id)),
     },
     {
-      name: 'openAgain',
+      name: 'restart',
       durationMs: 100,
       play: (sim, [, last]) => sim.waitFor(sim.host.quorate.restart(last?.id)),
     },
@@ -81,13 +81,13 @@ export const raftFigure8Challenge: Challenge = {
   ],
   evaluate: (sim, [, last]) => {
     const decided = findFirstDelivery(sim, 'pizza');
-    if (decided !== undefined) return { is: 'lost', because: 'decided', turn: { event: decided, nodes: [] } };
+    if (decided !== undefined) return { state: 'lost', reason: 'committed', decisiveEvent: { event: decided, nodes: [] } };
     const events = sim.host.quorate.trace();
     const index = events
-      .flatMap((event) => (event.type === 'written' ? event.entries : []))
+      .flatMap((event) => (event.type === 'entryText' ? event.entries : []))
       .find(([, , , words]) => words === 'pizza')?.[0];
     const over = events.find((event) => event.type === 'applied' && event.last >= (index ?? Infinity));
-    if (over !== undefined) return { is: 'solved', because: 'newerTerm', turn: { event: over, nodes: [] } };
+    if (over !== undefined) return { state: 'solved', reason: 'newerTerm', decisiveEvent: { event: over, nodes: [] } };
     const refused = events.findLast(
       (event) =>
         event.type === 'note' &&
@@ -95,8 +95,8 @@ export const raftFigure8Challenge: Challenge = {
         event.data['to'] === last?.id &&
         event.data['reason'] === 'already-voted',
     );
-    if (refused === undefined) return { is: 'open', because: null };
-    return { is: 'open', because: 'hasVoted', turn: { event: refused, nodes: [refused.node] } };
+    if (refused === undefined) return { state: 'open', reason: null };
+    return { state: 'open', reason: 'hasVoted', decisiveEvent: { event: refused, nodes: [refused.node] } };
   },
 };
 

@@ -83,9 +83,9 @@ export function findFirstDelivery({ host }: SimulatedRoom, message: string): Tra
 /** Returns the last trace event that matches the predicate, as the decisive event of an attempt. */
 export function findLastEvent(
   { host }: SimulatedRoom,
-  is: (event: TraceEvent) => boolean,
+  matches: (event: TraceEvent) => boolean,
 ): DecisiveEvent | undefined {
-  const event = host.quorate.trace().findLast(is);
+  const event = host.quorate.trace().findLast(matches);
   return event === undefined ? undefined : { event, nodes: [event.node] };
 }
 

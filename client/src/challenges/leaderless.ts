@@ -97,7 +97,7 @@ export async function forceElectionTimeout(sim: SimulatedRoom, tab: VirtualTab |
  */
 export function findNextElection(
   sim: SimulatedRoom,
-): { readonly winner: NodeId; readonly turn: DecisiveEvent } | null {
+): { readonly winner: NodeId; readonly decisiveEvent: DecisiveEvent } | null {
   const events = sim.host.quorate.trace();
   const down = new Set(sim.tabs.filter((tab) => !isNodeRunning(sim, tab)).map(({ id }) => id));
   const led = events.flatMap((event) => (event.type === 'role' && event.role === 'leader' ? [event] : []));
@@ -110,5 +110,5 @@ export function findNextElection(
   });
   // The last response before the role change is the one that completed the majority.
   const nodes = [won.node, answers.at(-1) ?? won.node];
-  return { winner: won.node, turn: { event: won, nodes } };
+  return { winner: won.node, decisiveEvent: { event: won, nodes } };
 }

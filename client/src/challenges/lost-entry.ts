@@ -22,7 +22,7 @@ export const lostEntryChallenge: Challenge = {
   },
   moves: [
     {
-      name: 'cutOff',
+      name: 'isolate',
       durationMs: 700,
       play: (sim, [leader]) => isolateNode(sim, leader),
     },
@@ -31,9 +31,9 @@ export const lostEntryChallenge: Challenge = {
       durationMs: 700,
       play: (sim, [leader]) => sim.waitFor(sim.host.quorate.crash(leader?.id)),
     },
-    { name: 'repair', durationMs: 700, play: (sim) => sim.waitFor(sim.host.quorate.faults.clear()) },
+    { name: 'heal', durationMs: 700, play: (sim) => sim.waitFor(sim.host.quorate.faults.clear()) },
     {
-      name: 'openAgain',
+      name: 'restart',
       durationMs: 700,
       play: (sim, [leader]) => sim.waitFor(sim.host.quorate.restart(leader?.id)),
     },
@@ -41,8 +41,8 @@ export const lostEntryChallenge: Challenge = {
   evaluate: (sim, actors) => {
     const decided = findFirstDelivery(sim, 'pizza');
     if (decided !== undefined) {
-      const because = termsContaining(sim, 'pizza').size > 1 ? 'askedAgain' : 'decided';
-      return { is: 'lost', because, turn: { event: decided, nodes: [] } };
+      const reason = termsContaining(sim, 'pizza').size > 1 ? 'retried' : 'committed';
+      return { state: 'lost', reason, decisiveEvent: { event: decided, nodes: [] } };
     }
     const ends = actors.map((tab) => {
       const { appliedIndex, lastIndex } = tab.quorate.status();
@@ -50,7 +50,7 @@ export const lostEntryChallenge: Challenge = {
     });
     const [end = 'down'] = ends;
     const isSame = end !== 'down' && ends.every((each) => each === end) && new Set(end.split(' ')).size === 1;
-    return isSame ? { is: 'solved', because: 'struck' } : { is: 'open', because: null };
+    return isSame ? { state: 'solved', reason: 'overwritten' } : { state: 'open', reason: null };
   },
 };
 
@@ -59,6 +59,6 @@ export const lostEntryChallenge: Challenge = {
  * leader.
  */
 function termsContaining({ host }: SimulatedRoom, message: string): ReadonlySet<number> {
-  const written = host.quorate.trace().flatMap((event) => (event.type === 'written' ? event.entries : []));
+  const written = host.quorate.trace().flatMap((event) => (event.type === 'entryText' ? event.entries : []));
   return new Set(written.filter(([, , , words]) => words === message).map(([, epoch]) => epoch));
 }

@@ -32,7 +32,7 @@ export const partialBroadcastChallenge: Challenge = {
         ),
     },
     {
-      name: 'saysHello',
+      name: 'broadcast',
       durationMs: 300,
       play: (sim, [sender]) =>
         sender !== undefined && isNodeRunning(sim, sender)
@@ -44,7 +44,7 @@ export const partialBroadcastChallenge: Challenge = {
       durationMs: 300,
       play: (sim, [sender]) => sim.waitFor(sim.host.quorate.crash(sender?.id)),
     },
-    { name: 'repair', durationMs: 600, play: (sim) => sim.waitFor(sim.host.quorate.faults.clear()) },
+    { name: 'heal', durationMs: 600, play: (sim) => sim.waitFor(sim.host.quorate.faults.clear()) },
   ],
   evaluate: (sim, [sender]) => {
     const all = sim.tabs.filter((tab) => tab !== sender);
@@ -53,13 +53,13 @@ export const partialBroadcastChallenge: Challenge = {
     );
     const isGone = sender === undefined || !isNodeRunning(sim, sender);
     if (isGone && have.some((count) => count > 0 && count < all.length))
-      return { is: 'solved', because: 'isGone' };
-    const turn = findLastDelivery(sim);
-    if (turn === undefined)
+      return { state: 'solved', reason: 'senderCrashed' };
+    const decisiveEvent = findLastDelivery(sim);
+    if (decisiveEvent === undefined)
       return isGone
-        ? { is: 'lost', because: 'nobodyHas', turn: findLastCrash(sim) }
-        : { is: 'open', because: null };
-    if (isGone) return { is: 'lost', because: 'allHave', turn };
-    return { is: 'open', because: have.some((count) => count < all.length) ? 'repeats' : 'allHave', turn };
+        ? { state: 'lost', reason: 'noneDelivered', decisiveEvent: findLastCrash(sim) }
+        : { state: 'open', reason: null };
+    if (isGone) return { state: 'lost', reason: 'allDelivered', decisiveEvent };
+    return { state: 'open', reason: have.some((count) => count < all.length) ? 'willRetransmit' : 'allDelivered', decisiveEvent };
   },
 };

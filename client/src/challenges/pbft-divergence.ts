@@ -16,7 +16,7 @@ import {
  */
 export const pbftDivergenceChallenge: Challenge = {
   tabs: 5,
-  shows: 'heard',
+  shows: 'deliveries',
   setUp: async (sim) => {
     const { host } = sim;
     const voters = await startProtocol(sim, 'pbft');
@@ -33,14 +33,14 @@ export const pbftDivergenceChallenge: Challenge = {
     { name: 'leaderEquivocates', durationMs: 0, play: (sim, [leader]) => makeEquivocate(sim, leader) },
     { name: 'otherEquivocates', durationMs: 0, play: (sim, [, other]) => makeEquivocate(sim, other) },
     {
-      name: 'openAgain',
+      name: 'restart',
       durationMs: 300,
       play: (sim, [, other]) => sim.waitFor(sim.host.quorate.restart(other?.id)),
     },
     {
-      name: 'twoWords',
+      name: 'submitTwo',
       durationMs: 1_000,
-      play: async (_lesson, [, , ...correct]) => {
+      play: async (_sim, [, , ...correct]) => {
         const words = ['tea', 'pizza'];
         for (const [i, { quorate }] of correct.entries())
           await fireAndForget(quorate.broadcast(words[i] ?? ''));
@@ -52,19 +52,19 @@ export const pbftDivergenceChallenge: Challenge = {
     const event = one.find(
       (delivery, i) => two[i] !== undefined && messageKey(two[i]) !== messageKey(delivery),
     );
-    if (event !== undefined) return { is: 'solved', because: 'twoLied', turn: { event, nodes: [] } };
+    if (event !== undefined) return { state: 'solved', reason: 'diverged', decisiveEvent: { event, nodes: [] } };
     const { byzantineNodes } = sim.host.quorate.room();
     const isDelivered = findFirstDelivery(sim, 'tea') !== undefined;
     // Making a node Byzantine produces no trace event, so there is nothing to point to before the first
     // delivery.
-    const turn = isDelivered ? findLastDelivery(sim) : undefined;
-    if (byzantineNodes.length === 1) return { is: 'open', because: 'oneLies', turn };
+    const decisiveEvent = isDelivered ? findLastDelivery(sim) : undefined;
+    if (byzantineNodes.length === 1) return { state: 'open', reason: 'oneByzantine', decisiveEvent };
     if (byzantineNodes.length === 2)
       return one.length === two.length
-        ? { is: 'open', because: 'twoLie' }
-        : { is: 'open', because: 'isBehind', turn: findLastDelivery(sim) };
-    if (isDelivered) return { is: 'open', because: 'nobodyLies', turn };
-    return { is: 'open', because: other !== undefined && isNodeRunning(sim, other) ? null : 'isDown' };
+        ? { state: 'open', reason: 'twoByzantine' }
+        : { state: 'open', reason: 'isBehind', decisiveEvent: findLastDelivery(sim) };
+    if (isDelivered) return { state: 'open', reason: 'noByzantine', decisiveEvent };
+    return { state: 'open', reason: other !== undefined && isNodeRunning(sim, other) ? null : 'isDown' };
   },
 };
 

@@ -35,14 +35,14 @@ export const primaryRotationChallenge: Challenge = {
       },
     },
     {
-      name: 'bringBack',
+      name: 'restart',
       durationMs: 500,
       play: async (sim, actors) => {
         for (const tab of actors)
           if (!isNodeRunning(sim, tab)) await sim.waitFor(sim.host.quorate.restart(tab.id));
       },
     },
-    { name: 'sayTea', durationMs: 2_000, play: ({ host }) => fireAndForget(host.quorate.broadcast('tea')) },
+    { name: 'submit', durationMs: 2_000, play: ({ host }) => fireAndForget(host.quorate.broadcast('tea')) },
   ],
   evaluate: (sim, actors) => {
     const last = actors.at(-1);
@@ -54,15 +54,15 @@ export const primaryRotationChallenge: Challenge = {
       if (event.type === 'role') isLeading = event.role === 'primary';
       if (event.type !== 'delivery') continue;
       // A restarted replica delivers earlier requests again, and those do not count.
-      if (isLeading && event.sequence > highestSequence) return { is: 'solved', because: 'byTurns' };
+      if (isLeading && event.sequence > highestSequence) return { state: 'solved', reason: 'rotated' };
       highestSequence = Math.max(highestSequence, event.sequence);
     }
     if (down === 0)
       return findFirstDelivery(sim, 'tea') === undefined
-        ? { is: 'open', because: null }
-        : { is: 'open', because: 'otherLed', turn: findLastDelivery(sim) };
+        ? { state: 'open', reason: null }
+        : { state: 'open', reason: 'otherPrimary', decisiveEvent: findLastDelivery(sim) };
     const isLed = actors.some((tab) => isNodeRunning(sim, tab) && isLeader(tab));
-    const because = down > faulty ? 'twoAreDown' : isLed ? 'toleratesOne' : 'nobodyMisses';
-    return { is: 'open', because, turn: findLastCrash(sim) };
+    const reason = down > faulty ? 'twoAreDown' : isLed ? 'toleratesOne' : 'noTimeoutYet';
+    return { state: 'open', reason, decisiveEvent: findLastCrash(sim) };
   },
 };

@@ -33,23 +33,23 @@ export const rescuedEntryChallenge: Challenge = {
   },
   moves: [
     {
-      name: 'openAgain',
+      name: 'restart',
       durationMs: 500,
       play: (sim, [leader]) => sim.waitFor(sim.host.quorate.restart(leader?.id)),
     },
-    { name: 'cutOne', durationMs: cutMs, play: (sim, [, one]) => isolateNode(sim, one) },
-    { name: 'cutOther', durationMs: cutMs, play: (sim, [, , other]) => isolateNode(sim, other) },
-    { name: 'repair', durationMs: 500, play: (sim) => sim.waitFor(sim.host.quorate.faults.clear()) },
+    { name: 'isolateOne', durationMs: cutMs, play: (sim, [, one]) => isolateNode(sim, one) },
+    { name: 'isolateOther', durationMs: cutMs, play: (sim, [, , other]) => isolateNode(sim, other) },
+    { name: 'heal', durationMs: 500, play: (sim) => sim.waitFor(sim.host.quorate.faults.clear()) },
   ],
   evaluate: (sim, [leader]) => {
     const decided = findFirstDelivery(sim, 'pizza');
     if (decided !== undefined)
-      return { is: 'solved', because: 'knewMost', turn: { event: decided, nodes: [] } };
+      return { state: 'solved', reason: 'newestHistory', decisiveEvent: { event: decided, nodes: [] } };
     const event = sim.host.quorate
       .trace()
       .findLast((each) => each.type === 'note' && each.code === 'established');
     return event === undefined || event.node === leader?.id
-      ? { is: 'open', because: null }
-      : { is: 'lost', because: 'newEpoch', turn: { event, nodes: [event.node] } };
+      ? { state: 'open', reason: null }
+      : { state: 'lost', reason: 'newEpoch', decisiveEvent: { event, nodes: [event.node] } };
   },
 };

@@ -25,7 +25,7 @@ export const splitVoteChallenge: Challenge = {
       play: (sim, [, other]) => forceElectionTimeout(sim, other),
     },
     {
-      name: 'crossed',
+      name: 'delayCrosswise',
       durationMs: 0,
       play: (sim, [a, b, c, d]) =>
         addFaults(sim, [
@@ -33,15 +33,15 @@ export const splitVoteChallenge: Challenge = {
           { kind: 'delay', from: b?.id ?? '', to: d?.id ?? '', ms: slowMs },
         ]),
     },
-    { name: 'goOn', durationMs: 200, play: () => fireAndForget(Promise.resolve()) },
+    { name: 'resume', durationMs: 200, play: () => fireAndForget(Promise.resolve()) },
   ],
   evaluate: (sim, actors) => {
     const up = actors.filter((tab) => isNodeRunning(sim, tab)).length;
-    if (hasSplit(sim, up)) return { is: 'solved', because: 'votesSplit' };
+    if (hasSplit(sim, up)) return { state: 'solved', reason: 'votesSplit' };
     const election = findNextElection(sim);
-    if (election === null) return { is: 'open', because: null };
+    if (election === null) return { state: 'open', reason: null };
     // The next election can still end in a split vote.
-    return { is: 'open', because: 'tookVote', turn: election.turn };
+    return { state: 'open', reason: 'tookVote', decisiveEvent: election.decisiveEvent };
   },
 };
 

@@ -37,20 +37,20 @@ export const staleReadChallenge: Challenge = {
       play: (sim, [leader]) => addFaults(sim, [{ kind: 'clock', node: leader?.id ?? '', rate: slowRate }]),
     },
     {
-      name: 'cutOff',
+      name: 'isolate',
       durationMs: 1_500,
       play: (sim, [leader]) => isolateNode(sim, leader),
     },
     {
-      name: 'changes',
+      name: 'write',
       durationMs: 500,
-      play: (_lesson, [, writer]) =>
+      play: (_sim, [, writer]) =>
         fireAndForget(writer?.quorate.submit({ op: 'put', path, value: after }) ?? Promise.resolve()),
     },
     {
-      name: 'reads',
+      name: 'read',
       durationMs: 500,
-      play: (_lesson, [leader]) =>
+      play: (_sim, [leader]) =>
         fireAndForget(leader?.quorate.submit({ op: 'get', path }) ?? Promise.resolve()),
     },
   ],
@@ -59,19 +59,19 @@ export const staleReadChallenge: Challenge = {
     const reads = leader?.quorate.history().filter(({ f }) => f === 'get') ?? [];
     const request = reads.findLast(({ type }) => type === 'invoke');
     const response = reads.findLast(({ type }) => type !== 'invoke');
-    if (request === undefined) return { is: 'open', because: null };
+    if (request === undefined) return { state: 'open', reason: null };
     // A lease read produces no trace event, so point to the leader's last relevant event instead.
-    const open = (because: string, type: TraceEvent['type']): ChallengeVerdict => ({
-      is: 'open',
-      because,
-      turn: findLastEvent(
+    const open = (reason: string, type: TraceEvent['type']): ChallengeVerdict => ({
+      state: 'open',
+      reason,
+      decisiveEvent: findLastEvent(
         sim,
         (event) => event.node === leader?.id && event.instance === 'server' && event.type === type,
       ),
     });
-    if (response?.op !== request.op || response.type !== 'ok') return open('noAnswer', 'role');
-    if (response.value !== before) return open('isTrue', 'applied');
+    if (response?.op !== request.op || response.type !== 'ok') return open('noReply', 'role');
+    if (response.value !== before) return open('freshRead', 'applied');
     const wasChanged = changed !== undefined && changed.timeMs <= request.timeMs;
-    return wasChanged ? { is: 'solved', because: 'believed' } : open('stillTrue', 'delivered');
+    return wasChanged ? { state: 'solved', reason: 'leaseAssumed' } : open('readBeforeWrite', 'delivered');
   },
 };

@@ -25,21 +25,21 @@ export const underdogElectionChallenge: Challenge = {
     return [last, rival];
   },
   moves: [
-    { name: 'stands', durationMs: 0, play: (sim, [underdog]) => forceElectionTimeout(sim, underdog) },
+    { name: 'timeOut', durationMs: 0, play: (sim, [underdog]) => forceElectionTimeout(sim, underdog) },
     {
       name: 'slowRival',
       durationMs: 0,
       play: (sim, [, rival]) =>
         addFaults(sim, [{ kind: 'delay', from: rival?.id ?? '', to: '*', ms: slowMs }]),
     },
-    { name: 'goOn', durationMs: 400, play: () => fireAndForget(Promise.resolve()) },
+    { name: 'resume', durationMs: 400, play: () => fireAndForget(Promise.resolve()) },
   ],
   evaluate: (sim, [underdog]): ChallengeVerdict => {
     const election = findNextElection(sim);
-    if (election === null) return { is: 'open', because: null };
-    const { winner, turn } = election;
+    if (election === null) return { state: 'open', reason: null };
+    const { winner, decisiveEvent } = election;
     return winner === underdog?.id
-      ? { is: 'solved', because: 'requestArrivedFirst', turn }
-      : { is: 'lost', because: 'tookVote', turn };
+      ? { state: 'solved', reason: 'requestArrivedFirst', decisiveEvent }
+      : { state: 'lost', reason: 'tookVote', decisiveEvent };
   },
 };

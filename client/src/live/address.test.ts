@@ -4,16 +4,16 @@ import { describeBrowser } from './browser-name.js';
 
 describe('page routes', () => {
   test.each([
-    ['', { page: 'front', room: null, key: null }],
+    ['', { page: 'home', room: null, key: null }],
     ['?host=1&name=Ada', { page: 'host', name: 'Ada', room: null }],
-    ['?host=1', { page: 'front', room: null, key: null }],
+    ['?host=1', { page: 'home', room: null, key: null }],
     [
       '?room=maple-otter-42&name=%EB%AF%BC%EC%A7%80',
       { page: 'join', room: 'maple-otter-42', name: '민지', key: null },
     ],
-    ['?room=maple-otter-42', { page: 'front', room: 'maple-otter-42', key: null }],
-    ['?room=maple-otter-42&key=abcd', { page: 'front', room: 'maple-otter-42', key: 'abcd' }],
-    ['?key=abcd', { page: 'front', room: null, key: null }],
+    ['?room=maple-otter-42', { page: 'home', room: 'maple-otter-42', key: null }],
+    ['?room=maple-otter-42&key=abcd', { page: 'home', room: 'maple-otter-42', key: 'abcd' }],
+    ['?key=abcd', { page: 'home', room: null, key: null }],
     ['?room=maple-otter-42&watch=1', { page: 'watch', room: 'maple-otter-42', key: null }],
   ])('parses the query string "%s" into a route', (search, address) => {
     expect(parseRoute(search)).toEqual(address);

@@ -3,7 +3,7 @@
  * home page. `key` is the prefix of the host's node id from an invitation link, or null if the link has none.
  */
 export type PageRoute =
-  | { readonly page: 'front'; readonly room: string | null; readonly key: string | null }
+  | { readonly page: 'home'; readonly room: string | null; readonly key: string | null }
   | { readonly page: 'host'; readonly name: string; readonly room: null }
   | { readonly page: 'join'; readonly room: string; readonly name: string; readonly key: string | null }
   | { readonly page: 'watch'; readonly room: string; readonly key: string | null };
@@ -16,7 +16,7 @@ export function parseRoute(search: string): PageRoute {
   if (params.get('host') === '1' && name !== null) return { page: 'host', name, room: null };
   if (room !== null && params.get('watch') === '1') return { page: 'watch', room, key };
   if (room !== null && name !== null) return { page: 'join', room, name, key };
-  return { page: 'front', room, key: room === null ? null : key };
+  return { page: 'home', room, key: room === null ? null : key };
 }
 
 /**
@@ -31,7 +31,7 @@ export function parseFullMeshLimit(search: string): number | undefined {
 
 /** Builds the query string with which a reload rejoins the room as the same node or watcher. */
 export function formatRoomQuery(
-  address: Exclude<PageRoute, { page: 'front' } | { page: 'host' }>,
+  address: Exclude<PageRoute, { page: 'home' } | { page: 'host' }>,
   fullMesh?: number,
 ): string {
   const params = new URLSearchParams({ room: address.room });

@@ -40,25 +40,25 @@ export class ChallengeApp extends SimulatedApp {
     this.#address = { ...address, name };
     this.playground = {
       ...playgroundNavigation,
-      open: (challenge) => navigateTo(`?${new URLSearchParams({ exercise: challenge, name })}`),
+      open: (challenge) => navigateTo(`?${new URLSearchParams({ challenge, name })}`),
       name,
       playAs: (typed) => {
         const other = savePlayerName(typed);
-        return this.#navigate({ challenge: address.challenge, name: other, moves: [], tries: 1 });
+        return this.#navigate({ challenge: address.challenge, name: other, moves: [], attempts: 1 });
       },
       challenge: this.#challengeState,
       playMove: (move) => this.#makeMove(move),
       undo: async () => {
-        const { moves, tries } = this.#address;
+        const { moves, attempts } = this.#address;
         if (moves.length === 0 || this.#challengeState.value?.isPlaying !== false) return;
-        const hasFailed = this.#attempt?.verdict.is === 'lost';
+        const hasFailed = this.#attempt?.verdict.state === 'lost';
         await this.#navigate({
           ...this.#address,
           moves: moves.slice(0, -1),
-          tries: hasFailed ? tries + 1 : tries,
+          attempts: hasFailed ? attempts + 1 : attempts,
         });
       },
-      restart: () => this.#navigate({ ...this.#address, moves: [], tries: this.#address.tries + 1 }),
+      restart: () => this.#navigate({ ...this.#address, moves: [], attempts: this.#address.attempts + 1 }),
       encodeSubmission: (why) => formatAnswerLine({ ...this.#address, why }),
       answers: address.isGrading ? this.#grader.table : null,
       readAnswers: (pasted) => this.#grader.grade(pasted),
@@ -116,7 +116,7 @@ export class ChallengeApp extends SimulatedApp {
   }
 
   #publishState(isPlaying: boolean): void {
-    const { challenge: name, tries } = this.#address;
+    const { challenge: name, attempts } = this.#address;
     const attempt = this.#attempt;
     if (attempt === null) return;
     this.#challengeState.value = {
@@ -128,7 +128,7 @@ export class ChallengeApp extends SimulatedApp {
       done: [...attempt.moves],
       isPlaying,
       verdict: attempt.verdict,
-      tries,
+      attempts,
     };
   }
 

@@ -24,7 +24,7 @@ const deviceKey = 'quorate.check-device';
 export async function openNetworkCheck(search: string): Promise<NetworkCheckPage> {
   const params = new URLSearchParams(search);
   const code = params.get('room');
-  if (code === null && params.get('host') !== '1') return { page: 'doors' };
+  if (code === null && params.get('host') !== '1') return { page: 'start' };
   const visitor = await createObserverIdentity();
   const signaling = new SignalingClient();
   signaling.setProver(createMembershipProver(visitor));

@@ -17,8 +17,8 @@ export function reloadOnHistoryNavigation(app: App): void {
  */
 function isDifferentPage(app: App): boolean {
   const address = parseRoute(window.location.search);
-  const isAtFront = app.page.peek() === 'front';
-  if (isAtFront !== (address.page === 'front')) return true;
+  const isAtFront = app.page.peek() === 'home';
+  if (isAtFront !== (address.page === 'home')) return true;
   const room = app.room.peek();
-  return room !== null && address.page !== 'front' && address.page !== 'host' && address.room !== room.code;
+  return room !== null && address.page !== 'home' && address.page !== 'host' && address.room !== room.code;
 }

@@ -6,14 +6,14 @@ import { ChallengeGrader } from './grader.js';
 
 afterEach(() => vi.restoreAllMocks());
 
-const challenge = 'nobodyWins';
+const challenge = 'splitVote';
 
 /** Returns the answer line of a student who solved the challenge and then made `extra` further moves. */
 function lineOf(name: string, extra = 0): string {
   const all: readonly string[] = createChallengeSetup(challenges[challenge], name).challenge.moves.map(
     (move) => move.name,
   );
-  const moves = [...referenceSolutions[challenge], ...Array<string>(extra).fill('crossed')].map((move) =>
+  const moves = [...referenceSolutions[challenge], ...Array<string>(extra).fill('delayCrosswise')].map((move) =>
     all.indexOf(move),
   );
   return formatAnswerLine({ challenge, moves, name, why: 'two of four' });

@@ -50,7 +50,7 @@ export class ChallengeGrader {
       }
       // The page produces an answer line only for a solved challenge, so any other result means that the line
       // was altered.
-      return attempt.verdict.is === 'solved' ? 'solved' : 'mismatch';
+      return attempt.verdict.state === 'solved' ? 'solved' : 'mismatch';
     } catch (cause) {
       console.warn('An answer could not be replayed:', cause);
       return 'error';
@@ -68,5 +68,5 @@ export class ChallengeGrader {
 }
 
 function linkTo(answer: ChallengeAnswer): string {
-  return formatChallengeQuery({ ...answer, tries: 1 });
+  return formatChallengeQuery({ ...answer, attempts: 1 });
 }

@@ -98,7 +98,7 @@ function createNodeHandle({ identity, origin }: IdentityClaim, listener: NodeLis
 
 /** The application for a real room, with WebRTC links and a node running in a Web Worker. */
 export class LiveApp extends RoomSignals implements App {
-  readonly page: Signal<'front' | 'joining' | 'room' | 'error'> = signal('front');
+  readonly page: Signal<'home' | 'joining' | 'room' | 'error'> = signal('home');
   readonly problem: Signal<AppError | null> = signal(null);
   /** What start-up is waiting for, if that is known. */
   readonly #waitingFor: Signal<string | null> = signal(null);
@@ -118,7 +118,7 @@ export class LiveApp extends RoomSignals implements App {
     if (this.room.value !== null && (this.#isChunkMissing.value || isWorkerMissing.value))
       return 'load-failed';
     if (typeof RTCPeerConnection === 'undefined' && !this.#signaling.hasRelay) return 'no-links';
-    if (this.#isUnsaved.value) return 'not-kept';
+    if (this.#isUnsaved.value) return 'not-persisted';
     if (this.isMixed.value) return 'mixed-versions';
     return this.#isPacketRefused.value ? 'packet-too-large' : null;
   });
@@ -130,7 +130,7 @@ export class LiveApp extends RoomSignals implements App {
   readonly #server = new ServerLocator(this.#signaling);
   readonly addresses = this.#server.pages;
   /** The home page may stay open across a server upgrade. Any other URL enters a room right after loading. */
-  readonly #mayBeOutdated = parseRoute(window.location.search).page === 'front';
+  readonly #mayBeOutdated = parseRoute(window.location.search).page === 'home';
   #watching = false;
   #claimed: IdentityClaim | null = null;
   #room: Room | null = null;

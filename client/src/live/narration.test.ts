@@ -69,12 +69,12 @@ test('the headline for an agreement violation names the commands and stays after
 test('the narration does not identify an equivocating primary while agreement holds', async () => {
   const { app, screen, leader } = await start('pbft', 4);
   await app.sim.waitFor(app.quorate.pace.set(1 / 20));
-  screen.act(() => startByzantineScenario(screen, 'liar', leader));
-  const moment = await advanceUntilFound('the equivocation is seen', () =>
+  screen.act(() => startByzantineScenario(screen, 'equivocation', leader));
+  const event = await advanceUntilFound('the equivocation is seen', () =>
     narrationOf(screen).events.find((each) => each.kind === 'equivocation'),
   );
-  const { text, why } = describeEquivocation(screen, moment);
-  expect(text).toMatch(/^Somebody told/);
+  const { text, why } = describeEquivocation(screen, event);
+  expect(text).toMatch(/^A node sent/);
   expect(why).not.toMatch(/leader|primary/);
   await advanceUntilFound('it is proven', () => screen.safety.value?.excluded.includes(leader));
   expect(clusterMembersOf(screen).filter(({ byzantineStrategies }) => byzantineStrategies !== null)).toEqual(
@@ -85,8 +85,8 @@ test('the narration does not identify an equivocating primary while agreement ho
 test('a PBFT commit is explained by its quorum and its fault assumption', async () => {
   const { screen } = await start('pbft', 4);
   screen.sendMessage('pizza');
-  await advanceUntilFound('it is committed', () => headline(screen).includes('is decided'));
-  expect(headline(screen)).toContain('A quorum (3 of 4) committed it. That is final if at most 1 replica');
+  await advanceUntilFound('it is committed', () => headline(screen).includes('is committed'));
+  expect(headline(screen)).toContain('A quorum (3 of 4) committed it. 3f + 1 replicas tolerate f Byzantine nodes; here f = 1.');
 });
 
 test.each(['best-effort', 'reliable'])(
@@ -94,12 +94,12 @@ test.each(['best-effort', 'reliable'])(
   async (protocol) => {
     const { app, screen } = await start(protocol, 5);
     await app.sim.waitFor(app.quorate.pace.set(1 / 20));
-    pauseForScenarioPolls(screen, 'half-way');
+    pauseForScenarioPolls(screen, 'mid-broadcast-crash');
     const others = screen.nodes.value.filter((node) => node !== screen.self?.id);
     screen.act(() => crashMidBroadcast(app.quorate, others, 'hello'));
     const seen = (await headlinesDuring(screen, 100)).join('\n');
     expect(seen).toMatch(/Ada (has )?crashed/);
-    expect(seen).not.toMatch(/never|nobody else|pass(es)? it on|go on|still comes/i);
+    expect(seen).not.toMatch(/never|relay|gossips|resume|can still arrive/i);
   },
 );
 
@@ -116,16 +116,16 @@ test('a command whose entry was overwritten is reported as committed by a retry'
   );
   await sim.waitFor(quorate.pace.set(1 / 20));
   await sim.waitFor(quorate.faults.clear());
-  await advanceUntilFound('the entry is overwritten', () => headline(screen).includes('struck'));
+  await advanceUntilFound('the entry is overwritten', () => headline(screen).includes('is overwritten'));
   expect(headline(screen)).not.toContain('never');
-  await advanceUntilFound('the retry is committed', () => headline(screen).includes('“bulgogi” is decided'));
+  await advanceUntilFound('the retry is committed', () => headline(screen).includes('“bulgogi” is committed'));
   expect(headline(screen)).toContain('The client retried');
 });
 
 test('hides the result of the last command while a past time is displayed', async () => {
   const { screen } = await start('raft', 3);
   screen.sendMessage('pizza');
-  await advanceUntilFound('it is committed', () => screen.visibleLastMessage?.outcome.type === 'said');
+  await advanceUntilFound('it is committed', () => screen.visibleLastMessage?.outcome.type === 'sent');
   await advanceUntilFound('there is an earlier timeline event', () => screen.previousEventIndex());
   screen.stepBack();
   expect(screen.visibleLastMessage).toBeNull();

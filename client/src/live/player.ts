@@ -2,7 +2,7 @@ import { normaliseStudentName } from '../challenges/index.js';
 import { loadPreference, savePreference } from '../preferences.js';
 
 /** The local storage key for the student's name in challenges. */
-const nameKey = 'quorate.alone.name';
+const nameKey = 'quorate.playground.name';
 
 export function loadPlayerName(): string {
   return loadPreference(nameKey) ?? '';

@@ -24,10 +24,10 @@ export class PlaygroundApp extends SimulatedApp {
    */
   #lagSamples: readonly { readonly fromMs: number; readonly ms: number }[] = [];
 
-  constructor(simulation: Simulation, lab: FreePlaygroundControls) {
+  constructor(simulation: Simulation, controls: FreePlaygroundControls) {
     super(simulation.sim.tabs.length, 0, simulation.quorate);
     this.simulation = simulation;
-    this.playground = lab;
+    this.playground = controls;
     super.setObserved('run');
     this.displayTab(simulation.sim, simulation.sim.host);
   }

@@ -1,4 +1,4 @@
-import { type ActionLog, decodeActionLog, encodeActionLog } from '../action-log/action-log.js';
+import { type ActionLog, decodeActionLog, encodeActionLog, hasOtherFormat } from '../action-log/action-log.js';
 import {
   type ChallengeName,
   challengeNames,
@@ -14,7 +14,7 @@ export const defaultTabCount = 5;
 const maxTabs = 40;
 
 /**
- * The state of a challenge page, as in `?exercise=lostWord&name=Minji&moves=0.2.1&tries=2`. `?answers` opens
+ * The state of a challenge page, as in `?challenge=lostEntry&name=Minji&moves=0.2.1&attempts=2`. `?grade` opens
  * the grading view.
  */
 export type ChallengeRoute = {
@@ -22,21 +22,21 @@ export type ChallengeRoute = {
   /** The student's name, which seeds their variant of the challenge. It is empty if none was given. */
   readonly name: string;
   readonly moves: readonly number[];
-  readonly tries: number;
+  readonly attempts: number;
   /** Whether the page shows the teacher's view for grading submitted answers. */
   readonly isGrading?: boolean;
 };
 
-/** The state of a playground page without a challenge. `?free=9` requests nine tabs. */
+/** The state of a playground page without a challenge. `?tabs=9` requests nine tabs. */
 export type PlaygroundRoute = { readonly tabs: number };
 
 /** Parses the query string of the playground page. Invalid values are dropped or replaced by defaults. */
 export function parsePlaygroundRoute(search: string): ChallengeRoute | PlaygroundRoute {
   const params = new URLSearchParams(search);
   const [first = null] = challengeNames;
-  const challenge = challengeNames.find((name) => name === params.get('exercise')) ?? first;
-  if (challenge === null || params.has('free')) {
-    const tabs = Math.trunc(Number(params.get('free')));
+  const challenge = challengeNames.find((name) => name === params.get('challenge')) ?? first;
+  if (challenge === null || params.has('tabs')) {
+    const tabs = Math.trunc(Number(params.get('tabs')));
     return { tabs: tabs >= 1 && tabs <= maxTabs ? tabs : defaultTabCount };
   }
   const known = challenges[challenge].moves.length;
@@ -48,29 +48,29 @@ export function parsePlaygroundRoute(search: string): ChallengeRoute | Playgroun
     challenge,
     name: normaliseStudentName(params.get('name') ?? ''),
     moves: moves.filter((move) => move < known).slice(0, maxMoves),
-    tries: Math.max(1, Math.trunc(Number(params.get('tries')) || 1)),
-    ...(params.has('answers') ? { isGrading: true } : {}),
+    attempts: Math.max(1, Math.trunc(Number(params.get('attempts')) || 1)),
+    ...(params.has('grade') ? { isGrading: true } : {}),
   };
 }
 
 /**
- * Parses a quiz URL such as `?node=raft&seed=3&given=yes.no`. Returns null if the URL does not request a
+ * Parses a quiz URL such as `?quiz=raft&seed=3&answers=yes.no`. Returns null if the URL does not request a
  * quiz.
  */
 export function parseQuizRoute(search: string): QuizState | null {
   const params = new URLSearchParams(search);
-  if (!params.has('node')) return null;
+  if (!params.has('quiz')) return null;
   const seed = Number(params.get('seed'));
   return {
-    protocol: params.get('node') === 'paxos' ? 'paxos' : 'raft',
+    protocol: params.get('quiz') === 'paxos' ? 'paxos' : 'raft',
     seed: Number.isSafeInteger(seed) && seed > 0 ? seed : 1,
-    given: /^[a-z]+(?:\.[a-z]+){0,7}$/.exec(params.get('given') ?? '')?.[0].split('.') ?? [],
+    answers: /^[a-z]+(?:\.[a-z]+){0,7}$/.exec(params.get('answers') ?? '')?.[0].split('.') ?? [],
   };
 }
 
 /** Builds the query string of a quiz, the inverse of `parseQuizRoute`. */
-export function formatQuizQuery({ protocol, seed, given }: QuizState): string {
-  return `?node=${protocol}&seed=${seed}${given.length === 0 ? '' : `&given=${given.join('.')}`}`;
+export function formatQuizQuery({ protocol, seed, answers }: QuizState): string {
+  return `?quiz=${protocol}&seed=${seed}${answers.length === 0 ? '' : `&answers=${answers.join('.')}`}`;
 }
 
 /**
@@ -105,6 +105,19 @@ export function parsePlaygroundHash(hash: string): PlaygroundUrlState | null {
 
 export const initialPlaygroundState: PlaygroundUrlState = { log: { actions: [], nowMs: 0 }, past: null };
 
+/** Query parameters that only links in format 1 have. */
+const formerParams = ['exercise', 'free', 'node', 'recorded'];
+
+/** Whether a link was made by a version of Quorate whose links this version cannot open. */
+export function isIncompatibleLink(search: string, hash: string): boolean {
+  const params = new URLSearchParams(search);
+  // Outside a quiz, `answers` used to open the grading view.
+  if (params.has('answers') && !params.has('quiz')) return true;
+  if (formerParams.some((name) => params.has(name))) return true;
+  const [, written = ''] = hash.split(actionLogSeparator);
+  return hasOtherFormat(written.replace(pastPositionPattern, ''));
+}
+
 /** Returns the removed feature that a link was made with, or null if there is none. */
 export function detectRemovedFeature(hash: string): 'savedRun' | 'earlierRun' | null {
   const [, written = '', savedRun] = hash.split(actionLogSeparator);
@@ -123,11 +136,11 @@ export function savePlaygroundToUrl({ log, past }: PlaygroundUrlState, savedBran
   history.replaceState(savedBranches, '', `${location.pathname}${withVersionParam(location.search)}${hash}`);
 }
 
-export function formatChallengeQuery({ challenge, name, moves, tries }: ChallengeRoute): string {
-  const params = new URLSearchParams({ exercise: challenge });
+export function formatChallengeQuery({ challenge, name, moves, attempts }: ChallengeRoute): string {
+  const params = new URLSearchParams({ challenge });
   if (name !== '') params.set('name', name);
   if (moves.length > 0) params.set('moves', moves.join('.'));
-  if (tries > 1) params.set('tries', String(tries));
+  if (attempts > 1) params.set('attempts', String(attempts));
   return `?${params}`;
 }
 
@@ -144,8 +157,8 @@ export async function navigateTo(search: string): Promise<void> {
 }
 
 export const playgroundNavigation: PlaygroundNavigation = {
-  open: (challenge) => navigateTo(`?${new URLSearchParams({ exercise: challenge })}`),
-  openAnswers: () => navigateTo('?answers'),
-  openPlayground: (tabs = defaultTabCount) => navigateTo(`?free=${tabs}`),
-  openQuiz: () => navigateTo('?node=raft'),
+  open: (challenge) => navigateTo(`?${new URLSearchParams({ challenge })}`),
+  openAnswers: () => navigateTo('?grade'),
+  openPlayground: (tabs = defaultTabCount) => navigateTo(`?tabs=${tabs}`),
+  openQuiz: () => navigateTo('?quiz=raft'),
 };

@@ -56,7 +56,7 @@ test('stores the actions and the elapsed time in the URL', async () => {
   const { now, pass } = await openPlayground(3);
   await Promise.all([now().quorate.start({ protocol: 'raft' }), pass(6_000)]);
   const log = parsePlaygroundHash(location.hash)?.log;
-  expect(log?.actions).toMatchObject([{ action: 'start', given: [{ protocol: 'raft' }] }]);
+  expect(log?.actions).toMatchObject([{ action: 'start', args: [{ protocol: 'raft' }] }]);
   expect(log?.nowMs).toBeGreaterThan(4_000);
 });
 
@@ -90,7 +90,7 @@ test('a new branch shows the same timeline as its parent, including crashes and 
   await Promise.all([now().controls.branchAt(Infinity), pass(500)]);
   const second = new Screen(now().app, signal(reducers));
   await pass(500);
-  expect(narrationOf(first)).toEqual(['leads', 'crashed', 'leads', 'back']);
+  expect(narrationOf(first)).toEqual(['elected', 'crashed', 'elected', 'restarted']);
   expect(narrationOf(second)).toEqual(narrationOf(first));
 });
 
@@ -106,7 +106,7 @@ test('pauses on the first invariant violation when asked to', async () => {
     quorate.submit({ op: 'put', path: '/a', value }).catch(() => undefined);
     await pass(1_000);
   }
-  expect(quorate.safety()?.rules.map(({ verdict }) => verdict)).toContain('broken');
+  expect(quorate.safety()?.invariants.map(({ verdict }) => verdict)).toContain('violated');
   expect(quorate.status().paused).toBe(true);
   expect(controls.pausesOnViolation.value).toBe(false);
 });
@@ -151,10 +151,10 @@ test('restores the viewed past position after a reload, even if the screen was c
   const shown = ({ store }: Screen) => store.past.shown.value?.view.narration.events.map(({ kind }) => kind);
   for (let back = 0; back < 3; back += 1) now().screen.stepBack();
   await pass(500);
-  expect(shown(now().screen)).toEqual(['leads', 'decided']);
-  now().screen.show('stage');
+  expect(shown(now().screen)).toEqual(['elected', 'committed']);
+  now().screen.show('cluster');
   vi.clearAllTimers();
-  expect(shown((await openPlayground(3)).now().screen)).toEqual(['leads', 'decided']);
+  expect(shown((await openPlayground(3)).now().screen)).toEqual(['elected', 'committed']);
 });
 
 test('dropping a past message creates a branch, which reports that the outcome is unchanged', async () => {
@@ -217,7 +217,7 @@ test('a new run inherits no branches, actions or timeline events, even after a r
     actions: controls.actions(),
     comparison: compareWithParentBranch(screen),
   });
-  const clean = { timeline: ['leads'], branches: ['First way'], actions: [], comparison: null };
+  const clean = { timeline: ['elected'], branches: ['First way'], actions: [], comparison: null };
   expect(summary(now())).toEqual(clean);
   await Promise.all([now().controls.undo(), pass(500)]);
   expect(now().quorate.status()).toMatchObject({ protocol: 'zab', paused: false });
@@ -245,8 +245,8 @@ test('neither the list of actions nor a branch name identifies a secret Byzantin
 
 test('continues replaying a link’s actions after one of them throws', async () => {
   const actions = [
-    { atMs: 1_000, action: 'groups.show', given: ['no such run'] },
-    { atMs: 1_500, action: 'start', given: [{ protocol: 'raft' }] },
+    { atMs: 1_000, action: 'groups.show', args: ['no such run'] },
+    { atMs: 1_500, action: 'start', args: [{ protocol: 'raft' }] },
   ];
   location.hash = `#~${encodeActionLog({ actions, nowMs: 2_000 })}`;
   expect((await openPlayground(3)).now().quorate.status().protocol).toBe('raft');

@@ -153,8 +153,8 @@ export class Playground {
   }
 
   #countViolations(): number {
-    const rules = this.#branches.simulation?.quorate.safety()?.rules ?? [];
-    return rules.filter(({ verdict }) => verdict === 'broken').length;
+    const invariants = this.#branches.simulation?.quorate.safety()?.invariants ?? [];
+    return invariants.filter(({ verdict }) => verdict === 'violated').length;
   }
 
   get #app(): PlaygroundApp | null {

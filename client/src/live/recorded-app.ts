@@ -18,7 +18,7 @@ export function createRecordedApp(recorded: RecordedRun | null): App {
           ...recorded,
           id: recorded.run,
           recoveredFrom: null,
-          events: recorded.heard.filter(isTraceEvent),
+          events: recorded.events.filter(isTraceEvent),
         });
   const status = signal(quorate.status());
   return {

@@ -46,7 +46,7 @@ export class LocalRecordingLoader implements RecordingLoader {
     // A URL cannot refer to a local file, so store the contents in a new history entry. Back returns to the
     // previous view.
     if (isOpen)
-      history.pushState({ file: source.length <= maxStoredFileLength ? source : null }, '', '?recorded');
+      history.pushState({ file: source.length <= maxStoredFileLength ? source : null }, '', '?recording');
     return isOpen;
   }
 

@@ -34,7 +34,7 @@ type Bar = { readonly element: Element; readonly progress: HTMLProgressElement; 
 
 function createBar(page: Element): Bar {
   const text = runStrings.peek().branches;
-  const element = Object.assign(document.createElement('div'), { className: 'on-the-way panel' });
+  const element = Object.assign(document.createElement('div'), { className: 'replay-progress panel' });
   const label = Object.assign(document.createElement('label'), { textContent: text.replaying });
   const progress = label.appendChild(document.createElement('progress'));
   const stop = Object.assign(document.createElement('button'), {

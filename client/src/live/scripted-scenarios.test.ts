@@ -94,7 +94,7 @@ async function expectTimeline(screen: Screen, ...kinds: readonly TimelineEvent['
 const othersOf = (screen: Screen, than: string | undefined) =>
   screen.nodes.value.filter((node) => node !== than);
 
-function draw(screen: Screen, scenario: ByzantineScenario, leader: string): void {
+function startScenario(screen: Screen, scenario: ByzantineScenario, leader: string): void {
   screen.act(async () => {
     await startByzantineScenario(screen, scenario, leader);
     pauseForScenarioPolls(screen, scenario);
@@ -104,8 +104,8 @@ function draw(screen: Screen, scenario: ByzantineScenario, leader: string): void
 test('the split-vote scenario shows the leader’s crash and then one new leader', async () => {
   const screen = await openHostScreen('raft', 5);
   screen.act(() => startSplitVoteScenario(screen));
-  await runPoll(screen, 'who-wins');
-  await expectTimeline(screen, 'leads', 'crashed', 'leads');
+  await runPoll(screen, 'split-vote-winner');
+  await expectTimeline(screen, 'elected', 'crashed', 'elected');
 });
 
 test('starting another scenario dismisses the previous poll result', async () => {
@@ -114,14 +114,14 @@ test('starting another scenario dismisses the previous poll result', async () =>
   const [leader = ''] = leadersOf(narrationOf(screen));
   pauseForScenarioPolls(screen, 'crash');
   screen.act(() => quorate.crash(leader));
-  await runPoll(screen, 'who-leads');
+  await runPoll(screen, 'next-leader');
   screen.act(() => quorate.polls.reveal(0));
-  await advanceUntilFound('the result is revealed', () => screen.poll.value?.phase === 'told');
+  await advanceUntilFound('the result is revealed', () => screen.poll.value?.phase === 'revealed');
   pauseForScenarioPolls(screen, 'minority');
   await advanceUntilFound('the poll is dismissed', () => screen.poll.value === null);
 });
 
-test('the headline reports a frozen leader as silent, then as gone, and the timeline shows its return', async () => {
+test('the headline reports a frozen leader as silent, then as offline, and the timeline shows its return', async () => {
   const screen = await openHostScreen('raft', 5);
   const { app } = screen;
   if (!(app instanceof SimulatedApp)) throw new Error('expected a simulated app');
@@ -136,53 +136,53 @@ test('the headline reports a frozen leader as silent, then as gone, and the time
   phone.freeze();
   await advanceUntilFound('another node is elected', () => leadersOf(narrationOf(screen)).length === 2);
   await advanceUntilFound('the headline reports the silence', () =>
-    describeCurrentState(screen)?.why.startsWith('Nothing is heard of '),
+    describeCurrentState(screen)?.why.endsWith(' is not responding.'),
   );
   phone.kill();
-  await advanceUntilFound('the phone is reported as gone', () =>
-    describeCurrentState(screen)?.text.endsWith(' is gone.'),
+  await advanceUntilFound('the phone is reported as offline', () =>
+    describeCurrentState(screen)?.text.endsWith(' went offline.'),
   );
   phone.open();
-  await advanceUntilFound('the phone is back', () => narrationOf(screen).events.at(-1)?.kind === 'back');
+  await advanceUntilFound('the phone is back', () => narrationOf(screen).events.at(-1)?.kind === 'restarted');
 });
 
 test('the slow-clock scenario makes the old leader serve a stale read', async () => {
   const screen = await openHostScreen('multi-paxos', 3);
   const [leader = ''] = leadersOf(narrationOf(screen));
   screen.act(() => startStaleReadScenario(screen, leader, othersOf(screen, leader)));
-  expect(await runPoll(screen, 'what-is-read')).toBe('pizza');
-  await expectTimeline(screen, 'leads', 'decided', 'cut', 'leads', 'decided');
+  expect(await runPoll(screen, 'stale-read')).toBe('pizza');
+  await expectTimeline(screen, 'elected', 'committed', 'cut', 'elected', 'committed');
 });
 
 test('the Byzantine scenario shows the primary’s equivocation, and the poll identifies it', async () => {
   const screen = await openHostScreen('pbft', 4);
   const [leader = ''] = leadersOf(narrationOf(screen));
-  draw(screen, 'liar', leader);
-  expect(await runPoll(screen, 'who-lies')).toBe(leader);
-  await expectTimeline(screen, 'leads', 'decided', 'equivocation', 'decided');
+  startScenario(screen, 'equivocation', leader);
+  expect(await runPoll(screen, 'who-is-byzantine')).toBe(leader);
+  await expectTimeline(screen, 'elected', 'committed', 'equivocation', 'committed');
 });
 
 test.each([
-  ['silent', 'is-next-decided', 'yes', ['decided']],
-  ['conspiracy', 'same-for-all', 'no', ['equivocation', 'decided']],
+  ['silent', 'next-commits', 'yes', ['committed']],
+  ['collusion', 'agreement-holds', 'no', ['equivocation', 'committed']],
 ] as const)(
   'the %s scenario produces the expected poll answer and timeline once commands are submitted',
-  async (scenario, topic, answer, moments) => {
+  async (scenario, topic, answer, events) => {
     const screen = await openHostScreen('pbft', 4);
     const [leader = ''] = leadersOf(narrationOf(screen));
-    draw(screen, scenario, leader);
+    startScenario(screen, scenario, leader);
     expect(await runPoll(screen, topic)).toBe(answer);
-    await expectTimeline(screen, 'leads', ...moments);
+    await expectTimeline(screen, 'elected', ...events);
   },
 );
 
-test.each(['silent', 'conspiracy'] as const)(
+test.each(['silent', 'collusion'] as const)(
   'shows a note for the secret %s scenario until its faults are cleared',
   async (scenario) => {
     const screen = await openHostScreen('pbft', 4);
     const [leader = ''] = leadersOf(narrationOf(screen));
     expect(activeSecretScenario(screen)).toBeNull();
-    draw(screen, scenario, leader);
+    startScenario(screen, scenario, leader);
     expect(await advanceUntilFound('the note appears', () => activeSecretScenario(screen))).toBe(scenario);
     screen.act(() => screen.app.quorate.clearFaults(screen.run));
     await advanceUntilFound('the note disappears', () => activeSecretScenario(screen) === null);
@@ -191,24 +191,24 @@ test.each(['silent', 'conspiracy'] as const)(
 
 test('best-effort broadcast never completes a broadcast whose sender crashed part-way, even after a restart', async () => {
   const screen = await openHostScreen('best-effort', 5);
-  pauseForScenarioPolls(screen, 'half-way');
+  pauseForScenarioPolls(screen, 'mid-broadcast-crash');
   screen.act(() => crashMidBroadcast(screen.app.quorate, othersOf(screen, screen.self?.id), 'hello'));
-  expect(await runPoll(screen, 'will-hear')).toBe('no');
-  await expectTimeline(screen, 'cut', 'said', 'crashed', 'back');
+  expect(await runPoll(screen, 'will-deliver')).toBe('no');
+  await expectTimeline(screen, 'cut', 'broadcast', 'crashed', 'restarted');
 });
 
 test('reliable broadcast delivers to all nodes even if the sender crashes part-way', async () => {
   const screen = await openHostScreen('reliable', 5);
-  pauseForScenarioPolls(screen, 'half-way');
+  pauseForScenarioPolls(screen, 'mid-broadcast-crash');
   screen.act(() => crashMidBroadcast(screen.app.quorate, othersOf(screen, screen.self?.id), 'hello'));
-  await expectTimeline(screen, 'cut', 'said', 'crashed', 'delivered-by-all');
+  await expectTimeline(screen, 'cut', 'broadcast', 'crashed', 'delivered-by-all');
 });
 
 test('Paxos chooses a crashed proposer’s value after a single acceptor has accepted it', async () => {
   const screen = await openHostScreen('paxos', 5);
-  pauseForScenarioPolls(screen, 'value');
+  pauseForScenarioPolls(screen, 'interrupted-proposal');
   screen.act(() => crashMidProposal(screen.app.quorate, othersOf(screen, screen.self?.id), 'red'));
-  await expectTimeline(screen, 'cut', 'asks', 'proposes', 'crashed');
+  await expectTimeline(screen, 'cut', 'prepare', 'proposes', 'crashed');
   const { sim, quorate } = screen.app as SimulatedApp;
   await advanceUntilFound('the run is paused', () => quorate.status().paused);
   sim
@@ -217,7 +217,7 @@ test('Paxos chooses a crashed proposer’s value after a single acceptor has acc
     .catch((cause: unknown) => expect.fail(String(cause)));
   await sim.waitFor(quorate.resume());
   expect(await runPoll(screen, 'which-value')).toBe('red');
-  await expectTimeline(screen, 'cut', 'asks', 'proposes', 'crashed', 'asks', 'proposes', 'chosen');
+  await expectTimeline(screen, 'cut', 'prepare', 'proposes', 'crashed', 'prepare', 'proposes', 'chosen');
 });
 
 /** Returns the screen of a non-voting phone that joins after the named fixture has run. */
@@ -230,18 +230,18 @@ async function lateJoinerScreen(name: string): Promise<Screen> {
 }
 
 test.each([
-  ['leader-crashed', ['decided', 'crashed']],
-  ['met-again', ['leads', 'decided']],
-  ['two-lead', ['cut', 'leads', 'decided']],
+  ['leader-crashed', ['committed', 'crashed']],
+  ['healed', ['elected', 'committed']],
+  ['two-leaders', ['cut', 'elected', 'committed']],
 ])(
   '%s: a late-joining phone sees a summary of earlier events although it traces only its own node',
   async (name, kinds) => {
     const screen = await lateJoinerScreen(name);
     const summary = await advanceUntilFound('the summary is available', () => {
       const { lateJoin } = screen;
-      const moments =
+      const events =
         lateJoin.value === null ? [] : recapForLateJoiner(narrationOf(screen), lateJoin.value.joinedMs);
-      return moments.length === kinds.length && moments;
+      return events.length === kinds.length && events;
     });
     expect(summary.map(({ kind }) => kind)).toEqual(kinds);
   },

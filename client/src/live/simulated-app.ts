@@ -51,7 +51,7 @@ export function createNamedRoom(
  * production room and node code, with virtual time that follows real time.
  */
 export class SimulatedApp extends RoomSignals implements App {
-  readonly page: Signal<'front' | 'joining' | 'room' | 'error'> = signal('front');
+  readonly page: Signal<'home' | 'joining' | 'room' | 'error'> = signal('home');
   readonly problem: Signal<AppError | null> = signal(null);
   readonly progress: Signal<string | null> = signal(null);
   readonly notice = signal(null);
@@ -160,7 +160,7 @@ export class SimulatedApp extends RoomSignals implements App {
   }
 
   async leave(): Promise<void> {
-    window.location.assign('?page=front');
+    window.location.assign('?page=home');
   }
 
   #find(typed: string): void {

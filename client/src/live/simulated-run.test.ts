@@ -11,13 +11,13 @@ const task = {
   steps: 600,
   until: 60_000,
   faults: new Set(['crashes'] as const),
-  byzantineNodes: 'drawn' as const,
+  byzantineNodes: 'sampled' as const,
   actions: null,
   checkpoints: false,
 };
 
 function inspect(recorded: RecordedRun) {
-  const events = recorded.heard.flatMap((each) => ('seq' in each ? [each] : []));
+  const events = recorded.events.flatMap((each) => ('seq' in each ? [each] : []));
   const quorate = new RecordedQuorate({ ...recorded, id: recorded.run, recoveredFrom: null, events });
   return { quorate, finished: finishedRunOf(recorded) };
 }
@@ -28,7 +28,7 @@ describe('simulateSeed', () => {
   it('reproduces the command-line simulator’s run for the same seed', () => {
     const { hashDiffers, recorded } = simulateSeed(new URLSearchParams(formatSeedQuery(task, report)));
     expect(hashDiffers).toBe(false);
-    expect(recorded.heard.length).toBeGreaterThan(1_000);
+    expect(recorded.events.length).toBeGreaterThan(1_000);
     expect(inspect(recorded).finished.view.nodes.size).toBe(3);
   });
 
@@ -47,12 +47,12 @@ run 2s
 restart down
 run 1s`);
     const { finished } = inspect(recorded);
-    expect(recorded.broken).toBeNull();
+    expect(recorded.failure).toBeNull();
     expect(finished.view.narration.events.map(({ kind }) => kind)).toEqual([
-      'leads',
+      'elected',
       'crashed',
-      'leads',
-      'back',
+      'elected',
+      'restarted',
     ]);
     const up = (localMs: number): number =>
       [...finished.recording.viewAt(finished.view.clock, localMs).nodes.values()].filter(
@@ -65,9 +65,9 @@ run 1s`);
     const recorded = await simulateScenario(
       'cluster 3 raft\nrun until leader\nexpect /lunch = "pizza" at all',
     );
-    expect(recorded.broken?.rule).toBeNull();
-    expect(recorded.broken?.sentence).toBe('expect /lunch = "pizza" at all');
-    expect(recorded.broken?.why).toContain('but');
+    expect(recorded.failure?.invariant).toBeNull();
+    expect(recorded.failure?.description).toBe('expect /lunch = "pizza" at all');
+    expect(recorded.failure?.reason).toContain('but');
   });
 
   it('rejects a scenario with an unknown protocol', async () => {
@@ -83,6 +83,6 @@ run 1s`);
 
 it('exposes a recorded scenario’s status and invariant results through the API', async () => {
   const { quorate } = inspect(await simulateScenario('cluster 3 raft\nrun until leader'));
-  expect(quorate.safety()?.rules.every(({ verdict }) => verdict !== 'broken')).toBe(true);
+  expect(quorate.safety()?.invariants.every(({ verdict }) => verdict !== 'violated')).toBe(true);
   expect(quorate.status()).toMatchObject({ protocol: 'raft', voters: ['n1', 'n2', 'n3'], epoch: 1 });
 });

@@ -58,7 +58,7 @@ class TraceRecorder {
   }
 
   /** Returns the events sorted by time, since nodes report them with a small delay. */
-  sortedEvents(): RecordedRun['heard'] {
+  sortedEvents(): RecordedRun['events'] {
     return this.#sortedEvents.toSorted((a, b) => a.wallMs - b.wallMs);
   }
 }
@@ -83,8 +83,8 @@ export function simulateSeed(params: URLSearchParams): SimulatedSeedResult {
     throw new RangeError(`${task.protocol} produced no trace events, so there is nothing to show`);
   const { voters, protocolOptions } = world.initialConfig;
   const { invariants } = options.protocol.invariants.createChecker(voters, protocolOptions);
-  const { violation, rule } = report;
-  const why = violation === null ? report.why : describeViolation(violation);
+  const { violation, invariant } = report;
+  const reason = violation === null ? report.reason : describeViolation(violation);
   return {
     hashDiffers: hash !== null && hash !== report.hash,
     recorded: {
@@ -96,11 +96,11 @@ export function simulateSeed(params: URLSearchParams): SimulatedSeedResult {
       names: namesOf(world.nodes.map(({ id }) => id)),
       byzantineNodes: Object.keys(report.byzantineNodes),
       hiddenWords: [],
-      broken:
-        rule === null
+      failure:
+        invariant === null
           ? null
-          : { rule, sentence: describeInvariant(invariants, rule), why, atMs: violation?.atMs ?? null },
-      heard: recorder.sortedEvents(),
+          : { invariant, description: describeInvariant(invariants, invariant), reason, atMs: violation?.atMs ?? null },
+      events: recorder.sortedEvents(),
     },
   };
 }
@@ -118,16 +118,16 @@ export async function simulateScenario(source: string): Promise<RecordedRun> {
   if (protocol === null || voters.length === 0)
     throw new ScenarioError(first?.line ?? 1, 1, failure?.why ?? 'there is no cluster');
   const failed = failure === null ? null : (steps[failure.step] ?? null);
-  const broken: RecordedFailure | null =
+  const recordedFailure: RecordedFailure | null =
     violation !== null
       ? {
-          rule: violation.rule,
-          sentence: violation.sentence,
-          why: describeViolation(violation),
+          invariant: violation.invariant,
+          description: violation.description,
+          reason: describeViolation(violation),
           atMs: violation.atMs,
         }
       : failure !== null && failed !== null
-        ? { rule: null, sentence: formatStep(failed), why: failure.why, atMs: driver.nowMs }
+        ? { invariant: null, description: formatStep(failed), reason: failure.why, atMs: driver.nowMs }
         : null;
   return {
     version: quorateVersion,
@@ -138,8 +138,8 @@ export async function simulateScenario(source: string): Promise<RecordedRun> {
     names: namesOf(voters),
     byzantineNodes: [],
     hiddenWords: [],
-    broken,
-    heard: recorder.sortedEvents(),
+    failure: recordedFailure,
+    events: recorder.sortedEvents(),
   };
 }
 
@@ -172,8 +172,8 @@ class RecordingDriver extends VirtualDriver {
   }
 }
 
-function describeViolation({ node, why }: Violation): string {
-  return why.startsWith(node) ? why : `${node}: ${why}`;
+function describeViolation({ node, reason }: Violation): string {
+  return reason.startsWith(node) ? reason : `${node}: ${reason}`;
 }
 
 /** Uses each node's id as its display name, as simulator transcripts do. */

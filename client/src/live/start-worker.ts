@@ -20,7 +20,7 @@ export function cacheWorkerScripts(): void {
     (address) => {
       copy = address;
       isWorkerMissing.value = false;
-      performance.mark('worker kept');
+      performance.mark('worker cached');
     },
     (cause: unknown) => {
       isWorkerMissing.value = true;

@@ -6,5 +6,5 @@ test.each(Object.keys(uiFixtures))('sets up the UI fixture %s without errors', a
   const sim = createSimulatedRoom(9, 1);
   await uiFixtures[name]?.(sim);
   const { protocol } = sim.host.quorate.status();
-  expect(protocol === null).toBe(name === 'nothing');
+  expect(protocol === null).toBe(name === 'lobby');
 });

@@ -13,10 +13,10 @@ const slow = 1 / 20;
 const voterCount = 5;
 
 export const uiFixtures: { readonly [name: string]: (sim: SimulatedRoom) => Promise<void> } = {
-  nothing: async () => {
+  lobby: async () => {
     // The lobby, with the invitation in the projector view.
   },
-  leads: async (sim) => {
+  'leader-elected': async (sim) => {
     await startProtocol(sim, 'raft');
     await broadcast(sim, 1, 'kimbap');
   },
@@ -33,16 +33,16 @@ export const uiFixtures: { readonly [name: string]: (sim: SimulatedRoom) => Prom
     for (const { id } of sim.tabs.slice(0, voterCount)) await sim.waitFor(sim.host.quorate.crash(id));
     sim.advance(1_000);
   },
-  'two-lead': async (sim) => {
+  'two-leaders': async (sim) => {
     await leaveInMinority(sim);
   },
-  'met-again': async (sim) => {
+  healed: async (sim) => {
     const stale = await leaveInMinority(sim);
     sim.advanceUntil(() => stale.quorate.status().role !== 'leader');
     await sim.waitFor(sim.host.quorate.clearFaults());
     sim.advance(3_000);
   },
-  'three-islands': async (sim) => {
+  'three-partitions': async (sim) => {
     await startProtocol(sim, 'raft');
     await broadcast(sim, 1, 'kimbap');
     const [a = '', b = '', c = '', d = '', e = ''] = sim.tabs.map(({ id }) => id);
@@ -64,7 +64,7 @@ export const uiFixtures: { readonly [name: string]: (sim: SimulatedRoom) => Prom
     await sim.waitFor(sim.host.quorate.faults.set(cutsBetween([away], rest)));
     for (const message of ['tea', 'pizza', 'bulgogi']) await broadcast(sim, 8, message);
   },
-  'many-moments': async (sim) => {
+  'long-timeline': async (sim) => {
     const { host } = sim;
     await startProtocol(sim, 'raft');
     for (const message of ['kimbap', 'tea', 'pizza', 'bulgogi', 'soup', 'rice']) {
@@ -117,7 +117,7 @@ export const uiFixtures: { readonly [name: string]: (sim: SimulatedRoom) => Prom
    * The proposer and one acceptor that promised have crashed, so the next proposer learns of the value that
    * another acceptor accepted.
    */
-  'paxos-half-way': async (sim) => {
+  'paxos-partial-accept': async (sim) => {
     await startProtocol(sim, 'paxos');
     const { quorate } = sim.host;
     const [, proposer, acceptor, promising, ...rest] = sim.tabs;
@@ -135,7 +135,7 @@ export const uiFixtures: { readonly [name: string]: (sim: SimulatedRoom) => Prom
     await sim.waitFor(quorate.faults.clear());
     sim.advance(1_500);
   },
-  'half-way': async (sim) => {
+  'partial-broadcast': async (sim) => {
     await startProtocol(sim, 'best-effort');
     const { quorate } = sim.host;
     const [, sender, , ...rest] = sim.tabs;
@@ -170,7 +170,7 @@ export const uiFixtures: { readonly [name: string]: (sim: SimulatedRoom) => Prom
     await write('bulgogi');
     await sim.waitFor(
       quorate.polls.open({
-        topic: 'what-is-read',
+        topic: 'stale-read',
         about: [stale.id, 'lunch', 'bulgogi', '5'],
         choices: ['pizza', 'bulgogi', 'no-answer'],
         nodeStates: [stale, ...rest].map(({ id }) => ({
@@ -183,7 +183,7 @@ export const uiFixtures: { readonly [name: string]: (sim: SimulatedRoom) => Prom
     );
     sim.advance(1_000);
   },
-  question: async (sim) => {
+  poll: async (sim) => {
     const { host, tabs } = sim;
     const leader = await startProtocol(sim, 'raft');
     await broadcast(sim, 1, 'kimbap');
@@ -191,7 +191,7 @@ export const uiFixtures: { readonly [name: string]: (sim: SimulatedRoom) => Prom
     const rest = others(sim, leader).map(({ id }) => id);
     await sim.waitFor(
       host.quorate.polls.open({
-        topic: 'who-leads',
+        topic: 'next-leader',
         about: [leader.id, '1'],
         choices: [...rest, 'nobody'],
         nodeStates: [leader.id, ...rest].map((node, i) => ({

@@ -8,7 +8,7 @@ import type { ProofProblem } from './types.js';
 
 const NONCE_BYTES = 32;
 
-export type HandshakeMessage = Extract<LinkMessage, { type: 'identity' | 'proof' | 'unproven' }>;
+export type HandshakeMessage = Extract<LinkMessage, { type: 'identity' | 'proof' | 'proofRejected' }>;
 type Identity = Extract<LinkMessage, { type: 'identity' }>;
 type Proof = Extract<LinkMessage, { type: 'proof' }>;
 
@@ -83,7 +83,7 @@ export class Handshake {
         return this.#onIdentity(message);
       case 'proof':
         return this.#onProof(message);
-      case 'unproven':
+      case 'proofRejected':
         this.#onAuthFailed();
         return null;
     }

@@ -4,7 +4,7 @@ import { MeshViolation, violationCodes } from '../framing/index.js';
 import { downReasons, proofProblems } from './types.js';
 
 /** The protocol version of the messages on the `link` lane and of the signed handshake statement. */
-export const LINK_VERSION = 4;
+export const LINK_VERSION = 5;
 
 /**
  * Maximum size of a handshake statement. Two 26-character ids, a room code and six 32-byte fields take about
@@ -29,7 +29,7 @@ const schema = v.variant('type', [
     statement: v.pipe(bytes, v.maxLength(MAX_STATEMENT_BYTES)),
   }),
   /** Informs the receiver that its proof was rejected and the link is closing. */
-  v.object({ type: v.literal('unproven'), problem: v.picklist(proofProblems) }),
+  v.object({ type: v.literal('proofRejected'), problem: v.picklist(proofProblems) }),
   /**
    * Informs the receiver that its proof was accepted, so it may send frames. `wanted` is true if an owner on
    * the sender's side requested the link.

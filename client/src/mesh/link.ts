@@ -260,7 +260,7 @@ export class Link {
   }
 
   #onAuthFailed(problem: ProofProblem, notifyPeer: boolean): void {
-    this.#abort(problem, notifyPeer ? { type: 'unproven', problem } : { type: 'goodbye', reason: 'lost' });
+    this.#abort(problem, notifyPeer ? { type: 'proofRejected', problem } : { type: 'goodbye', reason: 'lost' });
   }
 
   /**
@@ -315,7 +315,7 @@ export class Link {
     switch (message.type) {
       case 'identity':
       case 'proof':
-      case 'unproven':
+      case 'proofRejected':
         return this.#onHandshake(message);
       case 'hello':
         return this.#onHello(message.wanted);

@@ -15,8 +15,8 @@ describe('the mesh under a man-in-the-middle attack', () => {
     for (const page of [a, b, c]) for (const id of ['a', 'b', 'c']) page.mesh.want(id, 'test');
     clock.run();
     expect(attacker.passed).toBeGreaterThan(4);
-    expect(a.log).toEqual(['up c', 'unproven b fingerprint-swapped by server']);
-    expect([...b.log].sort()).toEqual(['unproven a fingerprint-swapped by server', 'up c']);
+    expect(a.log).toEqual(['up c', 'auth-failed b fingerprint-swapped by server']);
+    expect([...b.log].sort()).toEqual(['auth-failed a fingerprint-swapped by server', 'up c']);
     expect(c.log).toEqual(['up a', 'up b']);
     expect([...a.frames, ...b.frames]).toEqual([]);
     clock.advance(10_000);
@@ -40,8 +40,8 @@ describe('the mesh under a man-in-the-middle attack', () => {
     a.mesh.want('b', 'test');
     clock.advance(1_000);
     expect([a.log[0], b.log[0]]).toEqual([
-      `unproven b ${problem} by server`,
-      `unproven a ${problem} by server`,
+      `auth-failed b ${problem} by server`,
+      `auth-failed a ${problem} by server`,
     ]);
   });
 
@@ -70,7 +70,7 @@ describe('the mesh under a man-in-the-middle attack', () => {
     interceptLink(world, ['a', 'b']);
     for (const page of [a, b]) for (const id of ['a', 'b']) page.mesh.want(id, 'test');
     clock.advance(600_000);
-    const found = a.log.filter((line) => line.startsWith('unproven')).length;
+    const found = a.log.filter((line) => line.startsWith('auth-failed')).length;
     expect(found).toBeGreaterThan(20);
     expect(found).toBeLessThan(100);
     expect(network.connections.length).toBeLessThan(400);
@@ -116,7 +116,7 @@ describe('the mesh under a man-in-the-middle attack', () => {
     const made = network.connections.length - before - 100;
     expect(made).toBeGreaterThanOrEqual(9);
     expect(made).toBeLessThanOrEqual(11);
-    expect(b.log.every((line) => line === 'unproven a identity-mismatch by server')).toBe(true);
+    expect(b.log.every((line) => line === 'auth-failed a identity-mismatch by server')).toBe(true);
   });
 
   it('names the forwarding tab that impersonated the peer and signals through the server next', () => {
@@ -130,7 +130,7 @@ describe('the mesh under a man-in-the-middle attack', () => {
     clock.run();
     attacker.requestOfferAsB('a');
     clock.run();
-    expect(a.log).toEqual(['up c', 'unproven b identity-mismatch by c']);
+    expect(a.log).toEqual(['up c', 'auth-failed b identity-mismatch by c']);
     const sent = relay.sent.length;
     a.mesh.want('b', 'test');
     clock.advance(6_000);
@@ -151,9 +151,9 @@ describe('the mesh under a man-in-the-middle attack', () => {
     relay.isDown = true;
     a.mesh.want('b', 'test');
     clock.run();
-    expect(a.log).toContain('unproven b identity-mismatch by c');
+    expect(a.log).toContain('auth-failed b identity-mismatch by c');
     clock.advance(10_000);
-    expect(a.log.filter((line) => line.startsWith('unproven'))).toHaveLength(1);
+    expect(a.log.filter((line) => line.startsWith('auth-failed'))).toHaveLength(1);
     expect([linkStateOf(a, 'b'), linkStateOf(b, 'a')]).toEqual(['direct', 'direct']);
     expect(d.log).toHaveLength(2);
   });
@@ -167,7 +167,7 @@ describe('the mesh under a man-in-the-middle attack', () => {
     a.mesh.want('c', 'test');
     a.mesh.want('b', 'test');
     clock.run();
-    expect(a.log).toContain('unproven b fingerprint-swapped by server');
+    expect(a.log).toContain('auth-failed b fingerprint-swapped by server');
     relay.copies = () => 1;
     clock.advance(40_000);
     expect([linkStateOf(a, 'b'), linkStateOf(b, 'a')]).toEqual(['direct', 'direct']);
@@ -175,7 +175,7 @@ describe('the mesh under a man-in-the-middle attack', () => {
 
   it('does not let forged session ids bypass the backoff', () => {
     const { clock, relay, a, puppet } = createScriptedPair((made) => made.sendIdentity(virtualKeyOf('eve')));
-    expect(a.log).toEqual(['unproven b identity-mismatch by server']);
+    expect(a.log).toEqual(['auth-failed b identity-mismatch by server']);
     const sent = relay.sent.length;
     clock.advance(1_900);
     expect(relay.sent.length).toBe(sent);
@@ -198,8 +198,8 @@ describe('the mesh under a man-in-the-middle attack', () => {
     a.mesh.want('b', 'test');
     clock.advance(1_000);
     expect([a.log[0], b.log[0]].sort()).toEqual([
-      'unproven a fingerprint-swapped by server',
-      'unproven b fingerprint-swapped by server',
+      'auth-failed a fingerprint-swapped by server',
+      'auth-failed b fingerprint-swapped by server',
     ]);
   });
 });

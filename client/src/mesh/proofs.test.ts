@@ -119,9 +119,9 @@ describe('identity proof verification', () => {
     puppet.sendProof(changed(statement));
     puppet.sendLinkMessages({ type: 'hello', wanted: true });
     clock.run();
-    expect(a.log).toEqual([`unproven b ${problem} by server`]);
+    expect(a.log).toEqual([`auth-failed b ${problem} by server`]);
     expect(a.frames).toEqual([]);
-    expect(puppet.received.at(-1)).toEqual({ type: 'unproven', problem });
+    expect(puppet.received.at(-1)).toEqual({ type: 'proofRejected', problem });
     expect(linkInfoOf(a, 'b')).toMatchObject({ state: 'backoff', problem });
   });
 
@@ -139,7 +139,7 @@ describe('identity proof verification', () => {
       const { clock, puppet, a, statement } = createAfterIdentities();
       sendBadProof(puppet, statement);
       clock.run();
-      expect(a.log).toEqual(['unproven b proof-invalid by server']);
+      expect(a.log).toEqual(['auth-failed b proof-invalid by server']);
     }
   });
 
@@ -155,7 +155,7 @@ describe('identity proof verification', () => {
     expect(puppet.links).toBe(2);
     puppet.sendProof(statement);
     clock.run();
-    expect(a.log).toEqual(['up b', 'down b lost', 'unproven b proof-replayed by server']);
+    expect(a.log).toEqual(['up b', 'down b lost', 'auth-failed b proof-replayed by server']);
   });
 
   it("rejects a page's own reflected proof without verifying the signature", () => {
@@ -164,7 +164,7 @@ describe('identity proof verification', () => {
     if (own === undefined) throw new Error('a has not sent its proof');
     puppet.sendLinkMessages(own);
     clock.run();
-    expect(a.log).toEqual(['unproven b proof-replayed by server']);
+    expect(a.log).toEqual(['auth-failed b proof-replayed by server']);
     expect(cryptoOps).toEqual({ verified: 0, signed: 1 });
   });
 
@@ -173,8 +173,8 @@ describe('identity proof verification', () => {
       const { clock, puppet, a, cryptoOps } = createScriptedPair();
       puppet.sendIdentity(key);
       clock.run();
-      expect(a.log).toEqual(['unproven b identity-mismatch by server']);
-      expect(puppet.received.map(({ type }) => type)).toEqual(['identity', 'unproven']);
+      expect(a.log).toEqual(['auth-failed b identity-mismatch by server']);
+      expect(puppet.received.map(({ type }) => type)).toEqual(['identity', 'proofRejected']);
       expect(cryptoOps).toEqual({ verified: 0, signed: 0 });
     }
   });
@@ -220,9 +220,9 @@ describe('identity proof verification', () => {
     for (const problem of proofProblems) {
       const { clock, puppet, a, statement } = createAfterIdentities();
       puppet.sendProof(statement);
-      puppet.sendLinkMessages({ type: 'unproven', problem });
+      puppet.sendLinkMessages({ type: 'proofRejected', problem });
       clock.run();
-      expect(a.log).toEqual(['unproven b proof-refused by server']);
+      expect(a.log).toEqual(['auth-failed b proof-refused by server']);
     }
   });
 
@@ -230,15 +230,15 @@ describe('identity proof verification', () => {
     const { clock, puppet, a, statement } = createAfterIdentities();
     puppet.sendProof(statement);
     clock.run();
-    puppet.sendLinkMessages({ type: 'unproven', problem: 'proof-invalid' });
+    puppet.sendLinkMessages({ type: 'proofRejected', problem: 'proof-invalid' });
     clock.run();
-    expect(a.log).toEqual(['unproven b proof-refused by server']);
+    expect(a.log).toEqual(['auth-failed b proof-refused by server']);
   });
 
   it('treats a proof rejection on an established link as a violation and stays up', () => {
     const { a, clock, network } = createLinkedPair();
     const [mine] = network.connections;
-    const frame = encodeLinkMessage({ type: 'unproven', problem: 'proof-invalid' });
+    const frame = encodeLinkMessage({ type: 'proofRejected', problem: 'proof-invalid' });
     mine?.receive('main', Uint8Array.of(1, 0b1100, 0, frame.length, ...frame));
     clock.run();
     expect(a.log).toEqual(['up b', 'violation b out-of-sequence']);

@@ -222,7 +222,7 @@ describe('SignalForwarder', () => {
     for (let i = 0; i < 3_000; i += 1) sendAs(page('a'), 'b', pass('x', 'c', `id ${i}`, 'nonsense'));
     clock.run();
     expect(carried).toBe(500);
-    expect(page('a').log).toContain('accused b too-often');
+    expect(page('a').log).toContain('reported-by b too-often');
     expect(linkStateOf(page('a'), 'b')).toBe('direct');
     clock.advance(1_000);
     sendAs(page('a'), 'b', pass('x', 'c', 'one more', 'nonsense'));
@@ -246,7 +246,7 @@ describe('SignalForwarder', () => {
     const { clock, page } = createLinked(['a', 'b'], [['a', 'b']]);
     page('a').mesh.send('b', 'control', new Uint8Array(frame));
     clock.run();
-    expect(page('a').log).toEqual(['up b', 'accused b malformed']);
+    expect(page('a').log).toEqual(['up b', 'reported-by b malformed']);
     expect(page('b').log).toEqual(['up a', 'violation a malformed']);
     expect(page('b').frames).toEqual([]);
     for (let i = 1; i < 10; i += 1) page('a').mesh.send('b', 'control', new Uint8Array(frame));
@@ -265,7 +265,7 @@ describe('SignalForwarder', () => {
     sendAs(page('a'), 'b', { ...pass('a', 'c', 'bad', { kind: 'offer' }), hops: 0 } as ForwardingMessage);
     clock.run();
     expect(page('c').log).toContain('violation a bad-signal');
-    expect(page('a').log).toContain('accused c bad-signal');
+    expect(page('a').log).toContain('reported-by c bad-signal');
   });
 
   it('ignores forwarded signals from a peer whose direct link is responsive', () => {

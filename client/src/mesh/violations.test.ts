@@ -7,7 +7,7 @@ describe('the mesh: violations', () => {
     network.connections[1]?.receive('main', Uint8Array.of(77, 1, 2, 3, 4));
     clock.run();
     expect([a.log, b.log]).toEqual([
-      ['up b', 'accused b wrong-version'],
+      ['up b', 'reported-by b wrong-version'],
       ['up a', 'violation a wrong-version'],
     ]);
     a.mesh.send('b', 'control', Uint8Array.of(1));
@@ -35,12 +35,12 @@ describe('the mesh: violations', () => {
     bad('b', 'a', { kind: 'offer', session: 's', sdp: 'v=0' });
     bad('a', 'b', { kind: 'request-offer', session: 's', initiatorSession: null });
     clock.run();
-    expect(a.log).toEqual(['up b', 'violation b bad-signal', 'accused b bad-signal']);
+    expect(a.log).toEqual(['up b', 'violation b bad-signal', 'reported-by b bad-signal']);
     expect(b.log).toEqual([
       'up a',
       'violation a bad-signal',
       'violation a bad-signal',
-      'accused a bad-signal',
+      'reported-by a bad-signal',
     ]);
     expect([linkStateOf(a, 'b'), linkStateOf(b, 'a')]).toEqual(['direct', 'direct']);
   });
@@ -55,7 +55,7 @@ describe('the mesh: violations', () => {
     const [a, b] = [open('a'), open('b')];
     relay.deliver({ from: 'a', to: 'b', generation, data });
     clock.run();
-    expect([a.log, b.log]).toEqual([['accused b bad-signal'], ['violation a bad-signal']]);
+    expect([a.log, b.log]).toEqual([['reported-by b bad-signal'], ['violation a bad-signal']]);
   });
 
   it('sends at most one refusal per second and never refuses a refusal', () => {
@@ -64,13 +64,13 @@ describe('the mesh: violations', () => {
     for (let count = 0; count < 100; count += 1)
       relay.deliver({ from: 'a', to: 'b', generation: 1, data: 7 });
     clock.run();
-    expect(a.log).toEqual(['accused b bad-signal']);
+    expect(a.log).toEqual(['reported-by b bad-signal']);
     clock.advance(1_000);
     relay.deliver({ from: 'a', to: 'b', generation: 1, data: 7 });
     relay.deliver({ from: 'a', to: 'b', generation: -1, data: { kind: 'refused', of: 'what is to come' } });
     clock.run();
-    expect(a.log).toEqual(['accused b bad-signal', 'accused b bad-signal']);
-    expect(b.log.at(-1)).toBe('accused a bad-signal');
+    expect(a.log).toEqual(['reported-by b bad-signal', 'reported-by b bad-signal']);
+    expect(b.log.at(-1)).toBe('reported-by a bad-signal');
     expect(b.log.filter((line) => line.startsWith('violation'))).toHaveLength(101);
   });
 

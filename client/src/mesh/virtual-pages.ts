@@ -34,9 +34,9 @@ export function createMeshHarness() {
       onUp: (peer) => page.log.push(`up ${peer}`),
       onDown: (peer, reason: DownReason) => page.log.push(`down ${peer} ${reason}`),
       onViolation: (peer, { code }) => page.log.push(`violation ${peer} ${code}`),
-      onViolationReported: (peer, code: ViolationCode) => page.log.push(`accused ${peer} ${code}`),
+      onViolationReported: (peer, code: ViolationCode) => page.log.push(`reported-by ${peer} ${code}`),
       onAuthFailed: (peer, problem, route) =>
-        page.log.push(`unproven ${peer} ${problem} by ${route.by === 'tab' ? route.tab : route.by}`),
+        page.log.push(`auth-failed ${peer} ${problem} by ${route.by === 'tab' ? route.tab : route.by}`),
       onFrame: (peer, lane, frame) => page.frames.push({ peer, lane, frame }),
     });
     return page;

@@ -16,7 +16,7 @@ export function timelineEventOfPaxosNote(
     case 'ballot-begun':
       // Multi-Paxos emits the same note when a node tries to become leader, so ignore it there.
       return [...members.values()].some(({ observation }) => observation?.detail['quorum'] !== undefined)
-        ? { ...when, kind: 'asks', node, epoch }
+        ? { ...when, kind: 'prepare', node, epoch }
         : null;
     case 'value-free':
     case 'value-bound':

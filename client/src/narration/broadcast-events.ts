@@ -45,7 +45,7 @@ export function applyDelivery(
   const timelineEvent: TimelineEvent | null = isDeliveredByAll
     ? { ...when, kind: 'delivered-by-all', node: origin, text }
     : known === undefined
-      ? { ...when, kind: 'said', node: origin, text, count: 1 }
+      ? { ...when, kind: 'broadcast', node: origin, text, count: 1 }
       : null;
   return [{ ...narration, broadcasts: next }, timelineEvent];
 }

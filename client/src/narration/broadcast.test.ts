@@ -45,7 +45,7 @@ test.each(runnableProtocols('broadcast'))(
           );
       }
     });
-    for (const kind of ['spreads', 'delivered-by-all']) expect(headlineKinds).toContain(kind);
+    for (const kind of ['spreading', 'delivered-by-all']) expect(headlineKinds).toContain(kind);
     if (isFull) expect(never.size > 0).toBe(name === 'best-effort');
   },
 );
@@ -58,10 +58,10 @@ function isTrue(
 ): boolean {
   const running = [...nodes.values()].filter((state) => state !== null);
   switch (headline.kind) {
-    case 'nothing':
+    case 'idle':
       return running.every(({ detail }) => detail['delivered'] === 0);
     case 'crashed':
-    case 'back':
+    case 'restarted':
       return (
         headline.nodes.every((node) => (nodes.get(node) === null) === (headline.kind === 'crashed')) &&
         running.length === headline.up

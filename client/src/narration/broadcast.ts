@@ -8,18 +8,18 @@ import type { Narration } from './narration.js';
  * have delivered the message.
  */
 export type BroadcastHeadline =
-  | { readonly kind: 'nothing' }
+  | { readonly kind: 'idle' }
   | (Pick<TrackedBroadcast, 'origin' | 'text'> & { readonly has: number; readonly of: number } & (
         | { readonly kind: 'delivered-by-all' }
         /**
          * The message is still spreading. If `isSenderDown`, its sender has crashed, but some nodes may yet
          * receive it.
          */
-        | { readonly kind: 'spreads'; readonly isSenderDown: boolean }
+        | { readonly kind: 'spreading'; readonly isSenderDown: boolean }
         /**
          * The sender has crashed and no other node relays the message, so some nodes will never deliver it.
          */
-        | { readonly kind: 'half-way' }
+        | { readonly kind: 'partially-delivered' }
       ))
   | (NodeStatusChange & { readonly up: number });
 
@@ -61,7 +61,7 @@ export function broadcastHeadline(
     of: running.length,
   };
   if (last !== undefined && counted !== undefined && isPartiallyDelivered(narration, last, context, nowMs))
-    return { kind: 'half-way', ...counted };
+    return { kind: 'partially-delivered', ...counted };
   const isIncomplete = counted !== undefined && counted.has < counted.of;
   const lastEvent = events.at(-1);
   // With no node running, "all have delivered it" would be true only vacuously.
@@ -71,9 +71,9 @@ export function broadcastHeadline(
       : null;
   if (statusChange !== null && !(isIncomplete && statusChange.nodes.includes(counted.origin)))
     return { ...statusChange, up: running.length };
-  if (counted === undefined) return { kind: 'nothing' };
+  if (counted === undefined) return { kind: 'idle' };
   if (!isIncomplete) return { kind: 'delivered-by-all', ...counted };
-  return { kind: 'spreads', ...counted, isSenderDown: members.get(counted.origin)?.isUp === false };
+  return { kind: 'spreading', ...counted, isSenderDown: members.get(counted.origin)?.isUp === false };
 }
 
 /**

@@ -16,9 +16,9 @@ function cut(...what: readonly string[]): CutLinks {
 }
 
 test('classifies cut links as an isolated minority, several partitions, one link or several links', () => {
-  expect(classifyPartition(cut('ab cde'), voters)).toEqual({ kind: 'away', nodes: ['a', 'b'] });
-  expect(classifyPartition(cut('ab cde', 'cd e'), voters)).toEqual({ kind: 'parts', count: 3 });
-  expect(classifyPartition(cut('ab cd'), ['a', 'b', 'c', 'd'])).toEqual({ kind: 'parts', count: 2 });
+  expect(classifyPartition(cut('ab cde'), voters)).toEqual({ kind: 'minority', nodes: ['a', 'b'] });
+  expect(classifyPartition(cut('ab cde', 'cd e'), voters)).toEqual({ kind: 'split', count: 3 });
+  expect(classifyPartition(cut('ab cd'), ['a', 'b', 'c', 'd'])).toEqual({ kind: 'split', count: 2 });
   expect(classifyPartition(cut('b>a'), voters)).toEqual({
     kind: 'link',
     from: 'b',

@@ -53,9 +53,9 @@ export function areSameLinks(one: CutLinks, other: CutLinks): boolean {
 export type PartitionShape =
   | { readonly kind: 'none' }
   /** A minority of `nodes` is partitioned from the rest. */
-  | { readonly kind: 'away'; readonly nodes: readonly NodeId[] }
+  | { readonly kind: 'minority'; readonly nodes: readonly NodeId[] }
   /** The voters are split into `count` groups: either more than two, or two of equal size. */
-  | { readonly kind: 'parts'; readonly count: number }
+  | { readonly kind: 'split'; readonly count: number }
   /** A single link is cut, in one direction or both. */
   | { readonly kind: 'link'; readonly from: NodeId; readonly to: NodeId; readonly isBidirectional: boolean }
   /** Several links are cut, but all voters are still connected by some path. */
@@ -68,8 +68,8 @@ export function classifyPartition(links: CutLinks, voters: readonly NodeId[]): P
   );
   const [least = [], next = []] = groups;
   if (groups.length > 2 || (groups.length === 2 && least.length === next.length))
-    return { kind: 'parts', count: groups.length };
-  if (groups.length === 2) return { kind: 'away', nodes: least };
+    return { kind: 'split', count: groups.length };
+  if (groups.length === 2) return { kind: 'minority', nodes: least };
   const [first, ...others] = links.filter(([from, to]) => from < to || !isCut(to, from));
   if (first === undefined) return { kind: 'none' };
   const [from, to] = first;

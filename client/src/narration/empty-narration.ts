@@ -12,6 +12,8 @@ export const emptyNarration: Narration = {
   committed: new Map(),
   proposals: new Map(),
   votes: new Map(),
+  transfer: null,
+  stepDown: null,
   leaseReads: new Map(),
   broadcasts: new Map(),
   events: [],

@@ -1,8 +1,9 @@
 import type { NodeId } from '@quorate/shared/core';
 import { type CommandEntry, hasEntry, isSameRequest, type SubmittedCommand } from './command-entry.js';
-import { isEntryRetried, isLeading, type Narration } from './narration.js';
+import { isEntryRetried, isLeading, type MemberState, type Narration } from './narration.js';
 import { prepareProgressOf } from './prepare-progress.js';
 import type { ReceivedProposal } from './proposals.js';
+import { isViewChanging } from './protocol-phase.js';
 import type { TimelineEvent } from './timeline-events.js';
 
 /** The voters of a run and the number of them that form a quorum. */
@@ -13,16 +14,23 @@ export type QuorumConfig = { readonly voters: readonly NodeId[]; readonly needed
  * running voters, and `holders` counts the voters that store the entry.
  */
 export type Headline =
-  | { readonly kind: 'leads'; readonly node: NodeId; readonly epoch: number; readonly votes: number }
+  | { readonly kind: 'elected'; readonly node: NodeId; readonly epoch: number; readonly votes: number }
   /** Two nodes act as leader: `stale` is the old leader, which has not yet learned of the newer epoch. */
-  | { readonly kind: 'two-lead'; readonly node: NodeId; readonly epoch: number; readonly stale: NodeId }
-  | { readonly kind: 'too-few'; readonly up: number }
+  | { readonly kind: 'two-leaders'; readonly node: NodeId; readonly epoch: number; readonly stale: NodeId }
+  | { readonly kind: 'no-quorum'; readonly up: number }
   | { readonly kind: 'leaderless'; readonly crashed: NodeId | null }
+  /** `nodes` are at the same step of replacing the leader, in the same epoch. */
+  | {
+      readonly kind: 'succession';
+      readonly step: SuccessionStep;
+      readonly nodes: readonly NodeId[];
+      readonly epoch: number;
+    }
   /** Raft: `nodes` are candidates in the same term. */
-  | { readonly kind: 'asks'; readonly nodes: readonly NodeId[]; readonly epoch: number }
-  | { readonly kind: 'waits'; readonly entry: CommandEntry; readonly holders: number }
+  | { readonly kind: 'candidate'; readonly nodes: readonly NodeId[]; readonly epoch: number }
+  | { readonly kind: 'uncommitted'; readonly entry: CommandEntry; readonly holders: number }
   /** PBFT: a command is in the prepare phase and has `prepareCount` prepares. */
-  | { readonly kind: 'agreeing'; readonly entry: SubmittedCommand; readonly prepareCount: number }
+  | { readonly kind: 'preparing'; readonly entry: SubmittedCommand; readonly prepareCount: number }
   /** `node` has equivocated: it sent conflicting proposals to two other nodes. */
   | {
       readonly kind: 'equivocation';
@@ -31,22 +39,31 @@ export type Headline =
     }
   /** `isRetry`: an earlier entry with the same command was overwritten. */
   | {
-      readonly kind: 'decided';
+      readonly kind: 'committed';
       readonly entry: CommandEntry;
       readonly count: number;
       readonly holders: number;
       readonly isRetry: boolean;
     }
   | {
-      readonly kind: 'struck';
+      readonly kind: 'overwritten';
       readonly entry: CommandEntry;
       readonly node: NodeId;
       readonly isRetried: boolean;
     }
   | (NodeStatusChange & { readonly up: number });
 
+/** A step towards a new leader, other than a Raft election that follows a timeout. */
+export type SuccessionStep =
+  | 'pre-vote'
+  | 'transfer'
+  | 'phase-1'
+  | 'discovery'
+  | 'synchronization'
+  | 'view-change';
+
 /** A group of nodes that have crashed or restarted. */
-export type NodeStatusChange = { readonly kind: 'crashed' | 'back'; readonly nodes: readonly NodeId[] };
+export type NodeStatusChange = { readonly kind: 'crashed' | 'restarted'; readonly nodes: readonly NodeId[] };
 
 /**
  * How long an event such as a new leader stays in the headline, and how long an entry may be uncommitted
@@ -69,14 +86,18 @@ export function headlineOf(
   const narration = { ...fullNarration, members };
   const leaders = leadersOf(narration);
   const up = voters.filter((node) => narration.members.get(node)?.isUp).length;
-  const elected = narration.events.findLast((event) => event.kind === 'leads' && event.node === leaders[0]);
+  const elected = narration.events.findLast((event) => event.kind === 'elected' && event.node === leaders[0]);
   // Keep showing two rival leaders until one of them commits an entry.
-  const hasRivalLeaders = leaders.length > 1 && narration.events.at(-1)?.kind !== 'decided';
+  const hasRivalLeaders = leaders.length > 1 && narration.events.at(-1)?.kind !== 'committed';
   if (elected !== undefined && (hasRivalLeaders || nowMs - elected.seenMs < headlineHoldMs))
     return leaderHeadline(narration, leaders);
-  if (narration.members.size > 0 && up < needed) return { kind: 'too-few', up };
+  if (narration.members.size > 0 && up < needed) return { kind: 'no-quorum', up };
   const [leader] = leaders;
   if (leader === undefined) return leaderlessHeadline(narration);
+  // A Byzantine or partitioned primary still reports itself as the primary while it is being replaced.
+  const running = [...members.values()].flatMap(({ isUp, observation }) => (isUp ? (observation ?? []) : []));
+  const viewChange = isViewChanging(running) ? successionHeadline(narration) : null;
+  if (viewChange !== null) return viewChange;
   const election = electionHeadline(narration);
   // An election in a newer term overrides a node that still reports itself as leader, such as a locked phone.
   if (election !== null && election.epoch > (members.get(leader)?.epoch ?? 0)) return election;
@@ -86,27 +107,27 @@ export function headlineOf(
   const last = latestRelevantEvent(narration, leaders, nowMs);
   const preparing = prepareProgressOf(narration).find(({ seenMs }) => nowMs - seenMs >= headlineHoldMs);
   if (preparing !== undefined && preparing.seenMs + headlineHoldMs > (last?.seenMs ?? 0))
-    return { kind: 'agreeing', entry: preparing.command, prepareCount: preparing.prepareCount };
+    return { kind: 'preparing', entry: preparing.command, prepareCount: preparing.prepareCount };
   if (late !== undefined && late.seenMs + headlineHoldMs > (last?.seenMs ?? 0))
-    return { kind: 'waits', entry: late, holders: countHolders(narration, voters, late) };
+    return { kind: 'uncommitted', entry: late, holders: countHolders(narration, voters, late) };
   switch (last?.kind) {
-    case 'decided':
+    case 'committed':
       return {
-        kind: 'decided',
+        kind: 'committed',
         entry: last.entry,
         count: last.count,
         // A quorum has stored every committed entry, even if some of their reports have not arrived yet.
         holders: Math.max(needed, countHolders(narration, voters, last.entry)),
         isRetry: narration.events.some(
           (each) =>
-            each.kind === 'struck' &&
+            each.kind === 'overwritten' &&
             isSameRequest(each.entry, last.entry) &&
             isEntryRetried(narration, each.entry),
         ),
       };
-    case 'struck':
+    case 'overwritten':
       return {
-        kind: 'struck',
+        kind: 'overwritten',
         entry: last.entry,
         node: last.node,
         isRetried: isEntryRetried(narration, last.entry),
@@ -131,8 +152,8 @@ function latestRelevantEvent(
 ): TimelineEvent | undefined {
   const current = narration.events.filter((event) => isEventCurrent(narration, leaders, event));
   const [before, last] = [current.at(-2), current.at(-1)];
-  const isRecentOverwrite = before?.kind === 'struck' && nowMs - before.seenMs < headlineHoldMs;
-  return last?.kind === 'decided' && isRecentOverwrite ? before : last;
+  const isRecentOverwrite = before?.kind === 'overwritten' && nowMs - before.seenMs < headlineHoldMs;
+  return last?.kind === 'committed' && isRecentOverwrite ? before : last;
 }
 
 /** Returns the running nodes that consider themselves leader, newest epoch first. */
@@ -145,25 +166,68 @@ function leaderHeadline({ members, votes }: Narration, [node, stale]: readonly N
   if (node === undefined) return null;
   const epoch = members.get(node)?.epoch ?? 0;
   if (stale !== undefined && (members.get(stale)?.epoch ?? 0) < epoch)
-    return { kind: 'two-lead', node, epoch, stale };
+    return { kind: 'two-leaders', node, epoch, stale };
   // The trace does not record the leader's vote for itself, so add it here.
-  return { kind: 'leads', node, epoch, votes: new Set(votes.get(`${node}/${epoch}`)).add(node).size };
+  return { kind: 'elected', node, epoch, votes: new Set(votes.get(`${node}/${epoch}`)).add(node).size };
 }
 
-function electionHeadline({ members }: Narration): Extract<Headline, { readonly kind: 'asks' }> | null {
+function electionHeadline({ members, transfer }: Narration): Extract<Headline, { readonly kind: 'candidate' | 'succession' }> | null {
   const election = [...members].filter(([, { isUp, role }]) => isUp && role === 'candidate');
   const epoch = Math.max(0, ...election.map(([, member]) => member.epoch));
   const nodes = election.flatMap(([node, member]) => (member.epoch === epoch ? node : []));
-  return nodes.length === 0 ? null : { kind: 'asks', nodes, epoch };
+  if (transfer?.epoch === epoch && nodes.includes(transfer.node))
+    return { kind: 'succession', step: 'transfer', nodes: [transfer.node], epoch };
+  return nodes.length === 0 ? null : { kind: 'candidate', nodes, epoch };
+}
+
+function successionStepOf({ isUp, role, observation }: MemberState): SuccessionStep | null {
+  if (!isUp) return null;
+  switch (role) {
+    case 'pre-candidate':
+      return 'pre-vote';
+    case 'preparing':
+      return 'phase-1';
+    case 'prospective-leader':
+      return observation?.detail['phase'] === 'synchronization' ? 'synchronization' : 'discovery';
+    case 'view-change':
+      return role;
+    default:
+      return null;
+  }
+}
+
+/** Returns the step that is under way in the newest epoch, or null if no node is trying to replace the leader. */
+function successionHeadline({ members }: Narration): Headline | null {
+  const active = [...members].flatMap(([node, member]) => {
+    const step = successionStepOf(member);
+    return step === null ? [] : { node, step, epoch: member.epoch };
+  });
+  const [newest] = active.toSorted((a, b) => b.epoch - a.epoch);
+  if (newest === undefined) return null;
+  const { step, epoch } = newest;
+  const nodes = active.flatMap((each) => (each.step === step && each.epoch === epoch ? each.node : []));
+  // A ballot has one proposer, and an epoch one prospective leader.
+  const isShared = step === 'pre-vote' || step === 'view-change';
+  return { kind: 'succession', step, nodes: isShared ? nodes : [newest.node], epoch };
+}
+
+/**
+ * Returns the leader that has just stepped down for lack of a quorum, or null. A later election takes
+ * priority.
+ */
+export function recentStepDownOf({ stepDown, events }: Narration, nowMs: number): NodeId | null {
+  if (stepDown === null || nowMs - stepDown.seenMs >= headlineHoldMs) return null;
+  const elected = events.findLast(({ kind }) => kind === 'elected');
+  return elected !== undefined && elected.seenMs > stepDown.seenMs ? null : stepDown.node;
 }
 
 function leaderlessHeadline(narration: Narration): Headline | null {
   const { members, events } = narration;
   if (members.size === 0) return null;
-  const election = electionHeadline(narration);
+  const election = electionHeadline(narration) ?? successionHeadline(narration);
   if (election !== null) return election;
   const last = events.findLast(
-    (event) => event.kind === 'leads' || (event.kind === 'crashed' && event.leader !== null),
+    (event) => event.kind === 'elected' || (event.kind === 'crashed' && event.leader !== null),
   );
   const leader = last?.kind === 'crashed' ? last.leader : null;
   return { kind: 'leaderless', crashed: members.get(leader ?? '')?.isUp === false ? leader : null };
@@ -177,10 +241,10 @@ export function statusChangeOf(
   { members }: Narration,
   event: TimelineEvent | undefined,
 ): NodeStatusChange | null {
-  if (event?.kind !== 'crashed' && event?.kind !== 'back') return null;
+  if (event?.kind !== 'crashed' && event?.kind !== 'restarted') return null;
   const { kind } = event;
   const all = kind === 'crashed' ? event.nodes : [event.node];
-  const nodes = all.filter((node) => members.get(node)?.isUp === (kind === 'back'));
+  const nodes = all.filter((node) => members.get(node)?.isUp === (kind === 'restarted'));
   return nodes.length === 0 ? null : { kind, nodes };
 }
 
@@ -195,16 +259,16 @@ export function isEventCurrent(
 ): boolean {
   const { members } = narration;
   switch (event.kind) {
-    case 'leads':
+    case 'elected':
       return event.node === leader;
     case 'crashed':
-    case 'back':
+    case 'restarted':
       return statusChangeOf(narration, event) !== null;
-    case 'struck': {
+    case 'overwritten': {
       const observation = members.get(event.node)?.observation ?? null;
       return observation !== null && hasEntry(observation, event.entry) === false;
     }
-    case 'decided':
+    case 'committed':
     case 'equivocation':
       return true;
     default:

@@ -10,7 +10,7 @@ export { type BroadcastHeadline, broadcastHeadline, hasNoRelaying } from './broa
 export { type CommandEntry, hasEntry } from './command-entry.js';
 export { type CutLinks, classifyPartition, type PartitionShape } from './cuts.js';
 export { emptyNarration } from './empty-narration.js';
-export { type Headline, headlineHoldMs, headlineOf, leadersOf, type QuorumConfig } from './headline.js';
+export { type Headline, headlineHoldMs, headlineOf, leadersOf, type QuorumConfig, recentStepDownOf } from './headline.js';
 export { type LeadershipSpan, leadershipSpansOf } from './leadership-spans.js';
 export { type LogBranch, type LogSegment, type MergedLog, mergeLogs } from './merged-log.js';
 export {
@@ -34,6 +34,7 @@ export {
 } from './polls/index.js';
 export { type PrepareProgress, prepareProgressOf } from './prepare-progress.js';
 export { commandsOfProposal, type ReceivedProposal } from './proposals.js';
+export { clusterPhaseOf, nodePhaseOf, protocolPhases } from './protocol-phase.js';
 export { recapForLateJoiner } from './recap.js';
 export type { EventTime, TimelineEvent } from './timeline-events.js';
 export {

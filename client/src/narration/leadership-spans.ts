@@ -28,9 +28,9 @@ export function leadershipSpansOf(
   end: number,
 ): readonly LeadershipSpan[] {
   const led = events.flatMap((event, from) => {
-    if (event.kind !== 'leads' && event.kind !== 'asks') return [];
+    if (event.kind !== 'elected' && event.kind !== 'prepare') return [];
     const to =
-      event.kind === 'leads' ? endOf(events, event.untilMs, nowMs) : preemptedAt(events, from, event.epoch);
+      event.kind === 'elected' ? endOf(events, event.untilMs, nowMs) : preemptedAt(events, from, event.epoch);
     return to <= first || from >= end ? [] : [{ from, to, epoch: event.epoch }];
   });
   const within = (position: number): number => Math.min(end, Math.max(first, position));
@@ -45,14 +45,14 @@ export function leadershipSpansOf(
 
 /** Returns the timeline position at which a higher ballot began. */
 function preemptedAt(events: readonly TimelineEvent[], from: number, ballot: number): number {
-  const next = events.findIndex((each, i) => i > from && each.kind === 'asks' && each.epoch > ballot);
+  const next = events.findIndex((each, i) => i > from && each.kind === 'prepare' && each.epoch > ballot);
   return next < 0 ? events.length : next;
 }
 
 /** Returns the timeline position at which a leadership ended. */
 function endOf(events: readonly TimelineEvent[], untilMs: number | null, nowMs: number): number {
   if (untilMs === null) return events.length;
-  const next = events.findIndex(({ kind, atMs }) => kind === 'leads' && atMs >= untilMs);
+  const next = events.findIndex(({ kind, atMs }) => kind === 'elected' && atMs >= untilMs);
   const isHandedOver = (events[next]?.atMs ?? Infinity) - untilMs < maxHandoverMs;
   return isHandedOver ? next : timelinePositionAt(events, untilMs, nowMs);
 }

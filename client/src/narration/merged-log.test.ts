@@ -27,14 +27,14 @@ function narrationOf(
   const all = entries.map(
     ([index, epoch, text]): CommandEntry => ({ index, epoch, text, author: 'n', request: text, seenMs: 0 }),
   );
-  const isDecided = ({ index, epoch }: CommandEntry): boolean =>
+  const isCommitted = ({ index, epoch }: CommandEntry): boolean =>
     Object.values(nodes).some(({ log, commit }) => commit >= index && log[index - 1] === epoch);
   return {
     ...emptyNarration,
     members: new Map(members),
-    committed: new Map(all.filter(isDecided).map((entry) => [entry.index, entry])),
+    committed: new Map(all.filter(isCommitted).map((entry) => [entry.index, entry])),
     uncommitted: new Map(
-      all.filter((entry) => !isDecided(entry)).map((entry) => [`${entry.index}/${entry.epoch}`, entry]),
+      all.filter((entry) => !isCommitted(entry)).map((entry) => [`${entry.index}/${entry.epoch}`, entry]),
     ),
   };
 }
@@ -42,7 +42,7 @@ function narrationOf(
 const formatSegments = (pieces: readonly LogSegment[]): string =>
   pieces
     .map((piece) =>
-      piece.kind === 'wordless'
+      piece.kind === 'internal'
         ? '|'.repeat(piece.count)
         : `${piece.entry.text}${piece.isCommitted ? '✓' : '?'}`,
     )

@@ -7,8 +7,8 @@ import type { MemberState, Narration } from './narration.js';
  * such as a leader's no-op or the opening of a session.
  */
 export type LogSegment =
-  | { readonly kind: 'word'; readonly entry: CommandEntry; readonly isCommitted: boolean }
-  | { readonly kind: 'wordless'; readonly first: Index; readonly count: number };
+  | { readonly kind: 'command'; readonly entry: CommandEntry; readonly isCommitted: boolean }
+  | { readonly kind: 'internal'; readonly first: Index; readonly count: number };
 
 /** One of the suffixes that follow the point where the nodes' logs diverge. */
 export type LogBranch = {
@@ -77,8 +77,8 @@ export function mergeLogs(narration: Narration, nodes: readonly NodeId[]): Merge
   };
 }
 
-function isCommandSegment(piece: LogSegment): piece is Extract<LogSegment, { readonly kind: 'word' }> {
-  return piece.kind === 'word';
+function isCommandSegment(piece: LogSegment): piece is Extract<LogSegment, { readonly kind: 'command' }> {
+  return piece.kind === 'command';
 }
 
 function logOf(node: NodeId, member: MemberState | undefined): readonly Log[] {
@@ -128,14 +128,14 @@ function epochIn({ observation, last }: Log, index: Index): Epoch | null {
 
 /** Returns the command entry that the log holds at `index`, if any. */
 function entryAt(narration: Narration, log: Log, index: Index): CommandEntry | undefined {
-  const decided = narration.committed.get(index);
-  if (index <= log.observation.commitIndex) return decided;
+  const committed = narration.committed.get(index);
+  if (index <= log.observation.commitIndex) return committed;
   const epoch = epochIn(log, index);
-  if (epoch === null || decided?.epoch === epoch) return epoch === null ? undefined : decided;
+  if (epoch === null || committed?.epoch === epoch) return epoch === null ? undefined : committed;
   const entry = narration.uncommitted.get(`${index}/${epoch}`);
   // A new Multi-Paxos leader proposes the same command again under its own ballot.
-  const isReproposed = index > log.observation.lastIndex && entry !== undefined && decided !== undefined;
-  return isReproposed && isSameRequest(entry, decided) ? decided : entry;
+  const isReproposed = index > log.observation.lastIndex && entry !== undefined && committed !== undefined;
+  return isReproposed && isSameRequest(entry, committed) ? committed : entry;
 }
 
 /** Returns the segments of a log between the indexes `from` and `to`, inclusive. */
@@ -151,12 +151,12 @@ function segmentsOf(narration: Narration, log: Log, from: Index, to = log.last):
   const segments: LogSegment[] = [];
   let next = from;
   const passTo = (index: Index): void => {
-    if (index > next) segments.push({ kind: 'wordless', first: next, count: index - next });
+    if (index > next) segments.push({ kind: 'internal', first: next, count: index - next });
     next = index + 1;
   };
   for (const entry of entries) {
     passTo(entry.index);
-    segments.push({ kind: 'word', entry, isCommitted: narration.committed.get(entry.index) === entry });
+    segments.push({ kind: 'command', entry, isCommitted: narration.committed.get(entry.index) === entry });
   }
   passTo(Math.min(to, log.last) + 1);
   return segments;

@@ -2,7 +2,7 @@ import { majority, type NodeId, type Observation } from '@quorate/shared/core';
 import { runnableProtocols } from '@quorate/shared/manifest';
 import { expect, test } from 'vitest';
 import { type CommandEntry, hasEntry } from './command-entry.js';
-import { type Headline, headlineOf } from './headline.js';
+import { type Headline, headlineOf, type SuccessionStep } from './headline.js';
 import { type MergedLog, mergeLogs } from './merged-log.js';
 import { recapForLateJoiner } from './recap.js';
 import { type ActualNodeStates, narrateSeeds } from './testing/simulated.js';
@@ -29,7 +29,7 @@ test.each(runnableProtocols('log'))(
       if (!recent.some((truth) => isTrue(headline, truth)))
         expect({ seed, when, headline, recent }).toBe('true');
     });
-    for (const kind of ['leads', 'decided']) expect(headlineKinds).toContain(kind);
+    for (const kind of ['elected', 'committed']) expect(headlineKinds).toContain(kind);
     if (isFull && name === 'raft') expect(forks).toBeGreaterThan(0);
   },
 );
@@ -42,7 +42,7 @@ function matchesLogs({ branches }: MergedLog, { nodes }: ActualNodeStates): bool
   const states = [...nodes.values()].filter((state) => state !== null);
   return branches.every(({ segments, upToDate }) =>
     segments.every((piece) => {
-      if (piece.kind === 'wordless') return true;
+      if (piece.kind === 'internal') return true;
       const { entry, isCommitted } = piece;
       // In Multi-Paxos, each node may hold the command under a different ballot.
       const has = (state: Observation): boolean =>
@@ -59,13 +59,13 @@ function matchesLogs({ branches }: MergedLog, { nodes }: ActualNodeStates): bool
 
 function isStillTrue(event: TimelineEvent, truth: ActualNodeStates): boolean {
   switch (event.kind) {
-    case 'leads': {
+    case 'elected': {
       // The report that this leader stepped down may be delayed. Its successor gets a separate event.
       const isNext = (state: Observation | null): boolean =>
         state !== null && state.leader !== null && state.epoch > event.epoch;
       return isTrue({ ...event, votes: 0 }, truth) || ![...truth.nodes.values()].some(isNext);
     }
-    case 'decided':
+    case 'committed':
       // The commit was checked when it appeared as a headline. It remains true even if every node that stores
       // the entry is down.
       return true;
@@ -77,6 +77,20 @@ function isStillTrue(event: TimelineEvent, truth: ActualNodeStates): boolean {
   }
 }
 
+const successionRoles: { readonly [step in SuccessionStep]: string } = {
+  'pre-vote': 'pre-candidate',
+  transfer: 'candidate',
+  'phase-1': 'preparing',
+  discovery: 'prospective-leader',
+  synchronization: 'prospective-leader',
+  'view-change': 'view-change',
+};
+
+/** Only ZAB reports a phase besides its role. */
+function isInPhase({ detail }: Observation, step: SuccessionStep): boolean {
+  return (detail['phase'] ?? step) === step;
+}
+
 function isTrue(headline: Headline, { nodes }: ActualNodeStates): boolean {
   const states = [...nodes.values()].filter((state) => state !== null);
   const leads = (node: NodeId, epoch?: number): boolean => {
@@ -86,25 +100,30 @@ function isTrue(headline: Headline, { nodes }: ActualNodeStates): boolean {
     );
   };
   const has = (entry: CommandEntry): boolean => states.some((state) => hasEntry(state, entry) !== false);
-  const isDecided = (entry: CommandEntry): boolean =>
+  const isCommitted = (entry: CommandEntry): boolean =>
     states.some((state) => state.commitIndex >= entry.index && hasEntry(state, entry) === true);
   switch (headline.kind) {
-    case 'leads':
+    case 'elected':
       return leads(headline.node, headline.epoch);
-    case 'two-lead':
+    case 'two-leaders':
       return leads(headline.node, headline.epoch) && leads(headline.stale);
-    case 'asks':
+    case 'candidate':
       return headline.nodes.every((node) => {
         const state = nodes.get(node);
         return state?.role === 'candidate' && state.epoch === headline.epoch;
       });
+    case 'succession':
+      return headline.nodes.every((node) => {
+        const state = nodes.get(node);
+        return state?.role === successionRoles[headline.step] && state.epoch === headline.epoch && isInPhase(state, headline.step);
+      });
     case 'leaderless':
       return [...nodes.keys()].every((node) => !leads(node));
-    case 'too-few':
+    case 'no-quorum':
       return states.length === headline.up;
-    case 'waits':
-      return has(headline.entry) && !isDecided(headline.entry);
-    case 'agreeing': {
+    case 'uncommitted':
+      return has(headline.entry) && !isCommitted(headline.entry);
+    case 'preparing': {
       const executed = Math.max(...states.map(({ slots }) => slots?.executed ?? 0));
       const open = states.flatMap(({ slots }) => slots?.shown ?? []);
       return open.some(({ sequence, prepares }) => sequence > executed && prepares === headline.prepareCount);
@@ -112,15 +131,15 @@ function isTrue(headline: Headline, { nodes }: ActualNodeStates): boolean {
     // These runs have no Byzantine nodes.
     case 'equivocation':
       return false;
-    case 'decided':
+    case 'committed':
       return has(headline.entry);
-    case 'struck': {
+    case 'overwritten': {
       const state = nodes.get(headline.node) ?? null;
       return state !== null && hasEntry(state, headline.entry) === false;
     }
     case 'crashed':
       return headline.nodes.every((node) => nodes.get(node) === null) && states.length === headline.up;
-    case 'back':
+    case 'restarted':
       return headline.nodes.every((node) => nodes.get(node) !== null) && states.length === headline.up;
   }
 }

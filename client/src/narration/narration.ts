@@ -40,6 +40,10 @@ export type Narration = {
   readonly proposals: AcceptedProposals;
   /** The nodes that voted in each election, keyed by candidate and term. */
   readonly votes: ReadonlyMap<string, ReadonlySet<NodeId>>;
+  /** Raft: the node that last received TimeoutNow, and the term in which that made it a candidate. */
+  readonly transfer: { readonly node: NodeId; readonly epoch: Epoch } | null;
+  /** Raft: the leader that last stepped down because it had lost contact with a quorum. */
+  readonly stepDown: { readonly node: NodeId; readonly seenMs: number } | null;
   /**
    * For each node, the highest committed index known to this tab when the node last served a read from its
    * lease.
@@ -85,7 +89,7 @@ export function applyTraceEvent(narration: Narration, event: TraceEvent, when: E
       return applyState(narration, event, event.observation, when);
     case 'keyframe':
       return event.observation === null ? narration : applyState(narration, event, event.observation, when);
-    case 'written':
+    case 'entryText':
       return applyWrittenEntries(narration, event.entries, when);
     case 'proposed':
       return applyProposal(narration, event, when);
@@ -130,7 +134,7 @@ export function applyNodeReturn(narration: Narration, node: NodeId, when: EventT
   const member = narration.members.get(node);
   if (member === undefined || member.isUp) return narration;
   const back = withMember(narration, node, { ...member, isUp: true, role: '' }, when);
-  return withTimelineEvent(back, { ...when, kind: 'back', node });
+  return withTimelineEvent(back, { ...when, kind: 'restarted', node });
 }
 
 /** Returns whether the room has regained contact with the node but the node has not reported a role since. */
@@ -149,7 +153,7 @@ function applyStart(
   const fresh = { incarnation, isUp: true, role: '', epoch: 0, observation: null };
   const begun = withMember(narration, node, fresh, when);
   const isRestart = isRecovered && member !== undefined && !hasJustReturned(member);
-  return isRestart ? withTimelineEvent(begun, { ...when, kind: 'back', node }) : begun;
+  return isRestart ? withTimelineEvent(begun, { ...when, kind: 'restarted', node }) : begun;
 }
 
 function applyRole(
@@ -171,7 +175,7 @@ function applyRole(
   };
   const next = withMember(narration, node, now, when);
   return isLeading(now)
-    ? withTimelineEvent(next, { ...when, kind: 'leads', node, epoch, untilMs: null })
+    ? withTimelineEvent(next, { ...when, kind: 'elected', node, epoch, untilMs: null })
     : next;
 }
 
@@ -202,13 +206,13 @@ function detectOverwrites(
   for (const entry of narration.uncommitted.values()) {
     // Nothing is lost if the same request is already committed, after a client's retry or a Multi-Paxos
     // re-proposal.
-    const isDecided = [...narration.committed.values()].some((other) => isSameRequest(other, entry));
-    if (isDecided || hasEntry(before, entry) !== true || hasEntry(now, entry) !== false) continue;
+    const isAlreadyCommitted = [...narration.committed.values()].some((other) => isSameRequest(other, entry));
+    if (isAlreadyCommitted || hasEntry(before, entry) !== true || hasEntry(now, entry) !== false) continue;
     // Multi-Paxos accepts the same command again under a higher ballot, which overwrites nothing.
     const isAcceptedAgain = [...narration.uncommitted.values()].some(
       (other) => other.index === entry.index && isSameRequest(other, entry) && hasEntry(now, other) === true,
     );
-    if (!isAcceptedAgain) next = withTimelineEvent(next, { ...when, kind: 'struck', node, entry });
+    if (!isAcceptedAgain) next = withTimelineEvent(next, { ...when, kind: 'overwritten', node, entry });
   }
   return next;
 }
@@ -222,7 +226,7 @@ export function isEntryRetried({ uncommitted, committed }: Narration, entry: Com
 
 function applyWrittenEntries(
   narration: Narration,
-  entries: Extract<TraceEvent, { readonly type: 'written' }>['entries'],
+  entries: Extract<TraceEvent, { readonly type: 'entryText' }>['entries'],
   when: EventTime,
 ): Narration {
   const uncommitted = new Map(narration.uncommitted);
@@ -237,10 +241,10 @@ function applyWrittenEntries(
       request,
       seenMs,
     };
-    const decided = narration.committed.get(index);
+    const committed = narration.committed.get(index);
     // A partitioned leader may write a different entry at a committed index, and that entry stays
     // uncommitted. A committed entry may also be proposed again.
-    const isKnown = decided !== undefined && (decided.epoch === epoch || isSameRequest(decided, entry));
+    const isKnown = committed !== undefined && (committed.epoch === epoch || isSameRequest(committed, entry));
     if (!isKnown) uncommitted.set(`${index}/${epoch}`, entry);
   }
   evictOldest(uncommitted, maxUncommitted);
@@ -256,9 +260,9 @@ function applyProposal(
   const proposals = addProposal(narration.proposals, node, event, when.seenMs);
   const next = { ...narration, proposals };
   const led = narration.events.findLast(
-    (timelineEvent) => timelineEvent.kind === 'leads' && timelineEvent.epoch === epoch,
+    (timelineEvent) => timelineEvent.kind === 'elected' && timelineEvent.epoch === epoch,
   );
-  if (led?.kind !== 'leads') return next;
+  if (led?.kind !== 'elected') return next;
   const conflict = findEquivocation(proposals, epoch, led.node);
   return conflict === null
     ? next
@@ -271,7 +275,7 @@ function applyProposal(
 function detectCommits(narration: Narration, when: EventTime): Narration {
   let next = narration;
   for (const [place, entry] of narration.uncommitted) {
-    if (next.committed.has(entry.index) || !isDecided(narration, entry)) continue;
+    if (next.committed.has(entry.index) || !isCommittedEntry(narration, entry)) continue;
     const uncommitted = new Map(next.uncommitted);
     uncommitted.delete(place);
     // A retried request is executed only once.
@@ -283,14 +287,14 @@ function detectCommits(narration: Narration, when: EventTime): Narration {
     evictOldest(committed, maxCommitted);
     next = withTimelineEvent(
       { ...next, uncommitted, committed },
-      { ...when, kind: 'decided', entry, count: 1 },
+      { ...when, kind: 'committed', entry, count: 1 },
     );
   }
   return next;
 }
 
 /** Returns whether some node stores the entry at or below its commit index. */
-function isDecided({ members }: Narration, entry: CommandEntry): boolean {
+function isCommittedEntry({ members }: Narration, entry: CommandEntry): boolean {
   for (const { observation } of members.values())
     if (
       observation !== null &&
@@ -309,10 +313,16 @@ function applyNote(
   switch (event.code) {
     case 'vote-granted':
       return applyVote(narration, event.node, event.data);
+    case 'timeout-now':
+      return { ...narration, transfer: { node: event.node, epoch: Number(event.data['term']) + 1 } };
+    case 'stepped-down':
+      return event.data['reason'] === 'no-quorum'
+        ? { ...narration, stepDown: { node: event.node, seenMs: when.seenMs } }
+        : narration;
     case 'read-by-lease': {
-      const decided = Math.max(0, ...narration.committed.keys());
-      if (narration.leaseReads.get(event.node) === decided) return narration;
-      return { ...narration, leaseReads: new Map(narration.leaseReads).set(event.node, decided) };
+      const committed = Math.max(0, ...narration.committed.keys());
+      if (narration.leaseReads.get(event.node) === committed) return narration;
+      return { ...narration, leaseReads: new Map(narration.leaseReads).set(event.node, committed) };
     }
     default:
       return withTimelineEvent(narration, timelineEventOfPaxosNote(narration, event, when));

@@ -15,7 +15,7 @@ test('every Paxos headline matches the actual state of the simulated nodes', () 
     if (!recent.some((truth) => isTrue(headline, truth)))
       expect({ seed, when, headline, recent }).toBe('true');
   });
-  for (const kind of ['asks', 'proposes', 'chosen', 'crashed']) expect(headlineKinds).toContain(kind);
+  for (const kind of ['prepare', 'proposes', 'chosen', 'crashed']) expect(headlineKinds).toContain(kind);
 });
 
 function isTrue(headline: PaxosHeadline, { nodes }: ActualNodeStates): boolean {
@@ -30,11 +30,11 @@ function isTrue(headline: PaxosHeadline, { nodes }: ActualNodeStates): boolean {
   const isChosen = (text: string): boolean =>
     running.every(({ chosen }) => chosen === null || chosen.text === text);
   switch (headline.kind) {
-    case 'nothing':
+    case 'idle':
       return running.every(({ accepted, chosen }) => accepted === null && chosen === null);
-    case 'too-few':
+    case 'no-quorum':
       return acceptors.length === headline.up && headline.up < headline.needed;
-    case 'asks': {
+    case 'prepare': {
       const { node, ballot, promises } = headline;
       const promised = acceptors.filter((acceptor) => acceptor.promised === ballot).length;
       return does(node, 'preparing', ballot) && promised === promises;
@@ -53,7 +53,7 @@ function isTrue(headline: PaxosHeadline, { nodes }: ActualNodeStates): boolean {
     case 'chosen':
       return isChosen(headline.value) && headline.votes >= headline.needed;
     case 'crashed':
-    case 'back':
+    case 'restarted':
       return (
         headline.nodes.every((node) => (nodes.get(node) === null) === (headline.kind === 'crashed')) &&
         acceptors.length === headline.up &&

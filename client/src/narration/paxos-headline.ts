@@ -5,10 +5,10 @@ import type { Narration } from './narration.js';
 
 /** The progress of the highest ballot or, if no node is proposing, the value accepted so far (if any). */
 type BallotProgress =
-  | { readonly kind: 'nothing' }
+  | { readonly kind: 'idle' }
   /** Phase 1. `preempted` is the proposer whose lower ballot the acceptors now reject. */
   | {
-      readonly kind: 'asks';
+      readonly kind: 'prepare';
       readonly node: NodeId;
       readonly ballot: number;
       readonly promises: number;
@@ -34,7 +34,7 @@ type BallotProgress =
  */
 export type PaxosHeadline = { readonly of: number; readonly needed: number } & (
   | BallotProgress
-  | { readonly kind: 'too-few'; readonly up: number }
+  | { readonly kind: 'no-quorum'; readonly up: number }
   | { readonly kind: 'chosen'; readonly value: string; readonly by: NodeId; readonly votes: number }
   | (NodeStatusChange & { readonly up: number; readonly chosen: string | null })
 );
@@ -65,7 +65,7 @@ export function paxosHeadline(narration: Narration, quorum: QuorumConfig, nowMs:
     const votes = Math.max(needed, accepted.filter((each) => isSameValue(each.value, chosen)).length);
     return { ...counts, kind: 'chosen', value, by, votes };
   }
-  return up < needed || state === null ? { ...counts, kind: 'too-few', up } : { ...counts, ...state };
+  return up < needed || state === null ? { ...counts, kind: 'no-quorum', up } : { ...counts, ...state };
 }
 
 function ballotProgressOf(narration: Narration, quorum: QuorumConfig): BallotProgress {
@@ -75,7 +75,7 @@ function ballotProgressOf(narration: Narration, quorum: QuorumConfig): BallotPro
   const [newest, older] = proposersOf(narration);
   if (newest === undefined) {
     const [highest] = accepted.sort((a, b) => b.ballot - a.ballot);
-    if (highest === undefined) return { kind: 'nothing' };
+    if (highest === undefined) return { kind: 'idle' };
     return { kind: 'accepted', value: highest.value.text };
   }
   const { node, ballot, role } = newest;
@@ -87,7 +87,7 @@ function ballotProgressOf(narration: Narration, quorum: QuorumConfig): BallotPro
     return { kind: 'proposes', node, ballot, value, isBound, votes: votesUnder(ballot) };
   }
   const promises = running.filter(({ ballots }) => ballots.promised === ballot).length;
-  return { kind: 'asks', node, ballot, promises, preempted: older?.node ?? null };
+  return { kind: 'prepare', node, ballot, promises, preempted: older?.node ?? null };
 }
 
 /** Returns the chosen value if any node, running or crashed, has learned it. Returns null otherwise. */

@@ -5,9 +5,9 @@ import type { TimelineEvent } from './timeline-events.js';
 
 /** The event kinds of each recap topic: leadership, faults and outcomes. */
 const topics: readonly (readonly TimelineEvent['kind'][])[] = [
-  ['leads', 'proposes'],
+  ['elected', 'proposes'],
   ['crashed', 'cut', 'equivocation'],
-  ['decided', 'chosen', 'said', 'delivered-by-all'],
+  ['committed', 'chosen', 'broadcast', 'delivered-by-all'],
 ];
 
 /** Maximum delay with which an event from just before the user joined may be reported, in ms. */
@@ -39,7 +39,7 @@ function isStillRelevant(narration: Narration, event: TimelineEvent): boolean {
       return event.links.length > 0 && areSameLinks(event.links, narration.cut);
     case 'proposes':
     case 'chosen':
-    case 'said':
+    case 'broadcast':
     case 'delivered-by-all':
       return true;
     default:

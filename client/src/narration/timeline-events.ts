@@ -11,7 +11,7 @@ export type TimelineEvent = EventTime &
   /** A node became leader. `untilMs` is when its leadership ended, or null while it lasts. */
   (
     | {
-        readonly kind: 'leads';
+        readonly kind: 'elected';
         readonly node: NodeId;
         readonly epoch: number;
         readonly untilMs: number | null;
@@ -21,15 +21,15 @@ export type TimelineEvent = EventTime &
      * any.
      */
     | { readonly kind: 'crashed'; readonly nodes: readonly NodeId[]; readonly leader: NodeId | null }
-    | { readonly kind: 'back'; readonly node: NodeId }
+    | { readonly kind: 'restarted'; readonly node: NodeId }
     /** The set of cut links changed to `links`. */
     | { readonly kind: 'cut'; readonly links: CutLinks }
     /** `count` consecutive entries were committed, of which `entry` is the last. */
-    | { readonly kind: 'decided'; readonly entry: CommandEntry; readonly count: number }
+    | { readonly kind: 'committed'; readonly entry: CommandEntry; readonly count: number }
     /** `node` discarded an uncommitted entry, which another entry has replaced or will replace. */
-    | { readonly kind: 'struck'; readonly entry: CommandEntry; readonly node: NodeId }
+    | { readonly kind: 'overwritten'; readonly entry: CommandEntry; readonly node: NodeId }
     /** Paxos: `node` started a new ballot. */
-    | { readonly kind: 'asks'; readonly node: NodeId; readonly epoch: number }
+    | { readonly kind: 'prepare'; readonly node: NodeId; readonly epoch: number }
     /**
      * Paxos: `node` proposed a value. If `isBound`, it had to adopt a previously accepted value instead of
      * its own.
@@ -51,7 +51,7 @@ export type TimelineEvent = EventTime &
         readonly proposals: readonly [ReceivedProposal, ReceivedProposal];
       }
     /** `count` consecutive messages were broadcast. The last one is `text`, sent by `node`. */
-    | { readonly kind: 'said'; readonly node: NodeId; readonly text: string; readonly count: number }
+    | { readonly kind: 'broadcast'; readonly node: NodeId; readonly text: string; readonly count: number }
     /** Every running node has delivered the broadcast. */
     | { readonly kind: 'delivered-by-all'; readonly node: NodeId; readonly text: string }
   );
@@ -72,8 +72,8 @@ export function appendTimelineEvent(
 ): readonly TimelineEvent[] {
   const last = events.at(-1);
   if (
-    (event.kind === 'decided' && last?.kind === 'decided') ||
-    (event.kind === 'said' && last?.kind === 'said')
+    (event.kind === 'committed' && last?.kind === 'committed') ||
+    (event.kind === 'broadcast' && last?.kind === 'broadcast')
   )
     return [...events.slice(0, -1), { ...event, count: last.count + event.count }];
   // Sort the nodes, because each page learns of simultaneous crashes in a different order.
@@ -85,22 +85,22 @@ export function appendTimelineEvent(
     const nodes = [...new Set([...last.nodes, ...event.nodes])].sort();
     return [...events.slice(0, -1), { ...event, nodes, leader: last.leader ?? event.leader }];
   }
-  if (event.kind === 'leads') {
+  if (event.kind === 'elected') {
     // A node becomes leader at most once per epoch, so a second report is a late duplicate.
     const known = events.findLast(
-      (each) => each.kind === 'leads' && each.node === event.node && each.epoch === event.epoch,
+      (each) => each.kind === 'elected' && each.node === event.node && each.epoch === event.epoch,
     );
     if (known !== undefined)
       return events.map((each) => (each === known ? { ...known, untilMs: null } : each));
   }
   // Every node that stored the entry reports the overwrite. Keep only the first.
-  if (event.kind === 'struck') {
-    const row = events.slice(events.findLastIndex(({ kind }) => kind !== 'struck') + 1);
-    if (row.some((each) => each.kind === 'struck' && each.entry === event.entry)) return events;
+  if (event.kind === 'overwritten') {
+    const row = events.slice(events.findLastIndex(({ kind }) => kind !== 'overwritten') + 1);
+    if (row.some((each) => each.kind === 'overwritten' && each.entry === event.entry)) return events;
   }
   // Clock skew can exceed the time it takes to choose a value, so insert a ballot before its own outcome.
   const chosenIndex =
-    event.kind === 'asks' || event.kind === 'proposes'
+    event.kind === 'prepare' || event.kind === 'proposes'
       ? events.findIndex((each) => each.kind === 'chosen' && each.epoch >= event.epoch)
       : -1;
   const outcome = events[chosenIndex];
@@ -125,7 +125,7 @@ export function endLeadership(
   node: NodeId,
   untilMs: number,
 ): readonly TimelineEvent[] {
-  const last = events.findLast((event) => event.kind === 'leads' && event.node === node);
-  if (last?.kind !== 'leads' || last.untilMs !== null) return events;
+  const last = events.findLast((event) => event.kind === 'elected' && event.node === node);
+  if (last?.kind !== 'elected' || last.untilMs !== null) return events;
   return events.map((event) => (event === last ? { ...last, untilMs } : event));
 }

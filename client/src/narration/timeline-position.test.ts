@@ -3,7 +3,7 @@ import { leadershipSpansOf } from './leadership-spans.js';
 import type { TimelineEvent } from './timeline-events.js';
 import { eventToleranceMs, replayRangeOf, timeAtPosition, timelinePositionAt } from './timeline-position.js';
 
-const at = (atMs: number): TimelineEvent => ({ kind: 'back', node: 'n1', atMs, seenMs: 0 });
+const at = (atMs: number): TimelineEvent => ({ kind: 'restarted', node: 'n1', atMs, seenMs: 0 });
 const events = [at(100), at(101), at(900)];
 
 test('spaces timeline events evenly and places the present after the last event', () => {
@@ -32,7 +32,7 @@ test('replays the time since the previous event in 4 to 15 seconds', () => {
 
 test('shows two leaders until the old one steps down, and no leader after a crash', () => {
   const led = (epoch: number, atMs: number, untilMs: number | null): TimelineEvent => ({
-    kind: 'leads',
+    kind: 'elected',
     node: `n${epoch}`,
     epoch,
     untilMs,
@@ -52,7 +52,7 @@ test('shows two leaders until the old one steps down, and no leader after a cras
 
 test('shows the highest Paxos ballot on the timeline, even after its value is chosen', () => {
   const asks = (epoch: number): TimelineEvent => ({
-    kind: 'asks',
+    kind: 'prepare',
     node: 'n1',
     epoch,
     atMs: epoch,

@@ -36,7 +36,7 @@ export class HostNetworkCheck {
       if (message.kind !== 'report') return;
       const number = this.#list.recordReport(from, message);
       const neighbour = this.#list.neighbourOf(from);
-      messages.send(from, asked, { kind: 'noted', nowMs: Date.now(), number, neighbour });
+      messages.send(from, asked, { kind: 'ack', nowMs: Date.now(), number, neighbour });
     });
     signaling.onMembers((members) => this.#list.setMembers(members.map((member) => member.nodeId)));
     this.#open(signaling, nodeId, found).catch((cause: unknown) => {

@@ -47,7 +47,7 @@ export class LinkProber {
     private readonly iceServers: () => readonly IceServer[],
   ) {
     messages.on((from, number, message) => {
-      if (message.kind === 'calling' && hasWebRtc()) this.#answer(from, number, message);
+      if (message.kind === 'initiatorSignal' && hasWebRtc()) this.#answer(from, number, message);
     });
   }
 
@@ -76,13 +76,13 @@ export class LinkProber {
       };
       const timer = setTimeout(() => end(false), probeTimeoutMs);
       const connection = this.#connect(to, path, true, {
-        onSignal: (signal) => this.messages.send(to, number, { kind: 'calling', pathSchema: path, signal }),
+        onSignal: (signal) => this.messages.send(to, number, { kind: 'initiatorSignal', path, signal }),
         onReady: () => connection.send('main', sent),
         onMessage: (_channel, back) => end(isEchoOf(sent, back)),
         onEnd: () => end(false),
       });
       const stopListening = this.messages.on((from, of, message) => {
-        if (from !== to || of !== number || message.kind !== 'called') return;
+        if (from !== to || of !== number || message.kind !== 'responderSignal') return;
         isAnswered = true;
         const signal = parseConnectionSignal(message.signal);
         if (signal !== null) connection.signal(signal);
@@ -90,11 +90,11 @@ export class LinkProber {
     });
   }
 
-  #answer(from: string, number: number, message: Extract<CheckMessage, { kind: 'calling' }>): void {
+  #answer(from: string, number: number, message: Extract<CheckMessage, { kind: 'initiatorSignal' }>): void {
     const signal = parseConnectionSignal(message.signal);
     if (signal === null) return;
-    const key = `${from} ${message.pathSchema}`;
-    if (signal.type === 'offer') this.#accept(key, from, number, message.pathSchema);
+    const key = `${from} ${message.path}`;
+    if (signal.type === 'offer') this.#accept(key, from, number, message.path);
     const held = this.#answering.get(key);
     if (held?.number === number) held.connection.signal(signal);
   }
@@ -109,7 +109,7 @@ export class LinkProber {
       if (this.#answering.get(key)?.connection === connection) this.#answering.delete(key);
     };
     const connection = this.#connect(from, path, false, {
-      onSignal: (signal) => this.messages.send(from, number, { kind: 'called', signal }),
+      onSignal: (signal) => this.messages.send(from, number, { kind: 'responderSignal', signal }),
       onReady: () => undefined,
       onMessage: (channel, bytes) => {
         if (isEchoed || !(bytes instanceof Uint8Array)) return end();

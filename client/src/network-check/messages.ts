@@ -24,21 +24,21 @@ const MessageSchema = v.variant('kind', [
    * another phone to probe.
    */
   v.object({
-    kind: v.literal('noted'),
+    kind: v.literal('ack'),
     nowMs: v.pipe(v.number(), v.finite()),
     number: v.nullable(v.pipe(v.number(), v.safeInteger())),
     neighbour: v.nullable(NodeIdSchema),
   }),
   /**
-   * An SDP description or ICE candidate from the probe's initiator (`calling`) or from its peer (`called`).
+   * An SDP description or ICE candidate from the probe's initiator (`initiatorSignal`) or from its peer (`responderSignal`).
    */
-  v.object({ kind: v.literal('calling'), pathSchema, signal: v.unknown() }),
-  v.object({ kind: v.literal('called'), signal: v.unknown() }),
+  v.object({ kind: v.literal('initiatorSignal'), path: pathSchema, signal: v.unknown() }),
+  v.object({ kind: v.literal('responderSignal'), signal: v.unknown() }),
 ]);
 
 export type CheckMessage = v.InferOutput<typeof MessageSchema>;
 export type PhoneReport = Extract<CheckMessage, { kind: 'report' }>;
-export type ReportAck = Extract<CheckMessage, { kind: 'noted' }>;
+export type ReportAck = Extract<CheckMessage, { kind: 'ack' }>;
 
 /** Per-sender rate limit. A check needs about 20 messages, plus one for each ICE candidate. */
 const budget = { maxMessages: 200, messagesPerSecond: 10 };

@@ -156,7 +156,7 @@ export class PhoneNetworkCheck {
     let stopListening = (): void => undefined;
     const answer = new Promise<ReportAck>((resolve) => {
       stopListening = this.#messages.on((from, number, message) => {
-        if (from === host && number === asked && message.kind === 'noted') resolve(message);
+        if (from === host && number === asked && message.kind === 'ack') resolve(message);
       });
     });
     return withTimeout(answer).finally(stopListening);

@@ -29,7 +29,7 @@ describe('phoneVerdict', () => {
     ['a broken TURN server', { ...isolated, turn: 'failed' }, 'relayed', 'relayed'],
     ['client isolation with the relay off', unreachable, 'out', 'relay-off'],
     ['client isolation with TURN and the relay off', { ...unreachable, turn: 'ok' }, 'turn', 'turn'],
-    ['a network that blocks every path', { ...isolated, relay: 'failed' }, 'out', 'no-way'],
+    ['a network that blocks every path', { ...isolated, relay: 'failed' }, 'out', 'no-path'],
     ['no WebRTC', noWebRtc, 'relayed', 'relayed-browser'],
     ['no WebRTC with the relay off', { ...noWebRtc, relay: 'off' }, 'out', 'other-browser'],
     ['a host without WebRTC', { ...noWebRtc, direct: 'untried' }, 'relayed', 'relayed-browser'],

@@ -5,15 +5,15 @@ export const checkNames = ['page', 'server', 'direct', 'turn', 'relay', 'disk', 
 export type CheckName = (typeof checkNames)[number];
 
 /**
- * The displayed status of one check. `mind` is a warning that does not prevent a class, and `none` means that
+ * The displayed status of one check. A `warning` does not prevent a class, and `none` means that
  * the check does not apply.
  */
-export type CheckStatus = 'ok' | 'failed' | 'mind' | 'none' | 'trying';
+export type CheckStatus = 'ok' | 'failed' | 'warning' | 'none' | 'trying';
 
 /** The advice codes, most urgent first. The first four mean that the phone cannot take part. */
 const adviceByUrgency = [
   'relay-off',
-  'no-way',
+  'no-path',
   'other-browser',
   'disk',
   'relayed',
@@ -45,16 +45,16 @@ const statusByOutcome = {
   untried: 'none',
   'not-set-up': 'none',
   off: 'none',
-  refused: 'mind',
-  missing: 'mind',
-  'needs-https': 'mind',
+  refused: 'warning',
+  missing: 'warning',
+  'needs-https': 'warning',
 } as const;
 
 export function checkStatus(check: CheckName, found: PartialCheckResults): CheckStatus {
   if (check === 'page') return 'ok';
   if (check === 'clock') {
     if (found.clockAheadMs === undefined) return 'trying';
-    return Math.abs(found.clockAheadMs) < clockToleranceMs ? 'ok' : 'mind';
+    return Math.abs(found.clockAheadMs) < clockToleranceMs ? 'ok' : 'warning';
   }
   if (check === 'direct' && found.neighbour !== 'untried')
     return found.neighbour === undefined ? 'trying' : statusByOutcome[found.neighbour];
@@ -71,7 +71,7 @@ export function phoneVerdict(found: PartialCheckResults): PhoneVerdict | null {
   const hasWebRtc = found.direct !== 'no-webrtc';
   if (path === 'out') {
     if (found.relay === 'off') return { path, advice: hasWebRtc ? 'relay-off' : 'other-browser' };
-    return { path, advice: 'no-way' };
+    return { path, advice: 'no-path' };
   }
   if (found.disk === 'failed') return { path: 'out', advice: 'disk' };
   if (path === 'relayed')

@@ -41,7 +41,7 @@ function createIdleNode(onCrash: (nodeHandle: NodeHandle) => void = () => undefi
       },
       onMilestoneReached: () => undefined,
       onTrace: () => undefined,
-      onHeadlines: () => undefined,
+      onSummary: () => undefined,
       onCrash: () => onCrash(nodeHandle),
       onViolation: () => undefined,
     },

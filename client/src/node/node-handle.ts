@@ -63,7 +63,7 @@ export type NodeListener = {
   /** Called when the node has paused at the milestone that this run was asked to stop at. */
   onMilestoneReached(run: RunId): void;
   onTrace(chunk: TraceChunk): void;
-  onHeadlines(headlines: Extract<FromWorkerMessage, { type: 'headlines' }>): void;
+  onSummary(summary: Extract<FromWorkerMessage, { type: 'summary' }>): void;
   /**
    * Called when the worker has been terminated or has failed. The page keeps running and can report the
    * crash.
@@ -111,11 +111,11 @@ export class NodeHandle {
   readonly #steps = new Map<number, (outcome: StepOutcome) => void>();
   /** The watches that this tab's user has set on the stores of its runs. */
   readonly watches = new WatchRegistry();
-  #setTimeScale = { pace: 1, paused: false };
+  #timeScale = { pace: 1, paused: false };
   #hasTraceReaders = false;
   #administrators: readonly NodeId[] | null = [];
   #membership: Extract<ToWorkerMessage, { type: 'membership' }> | null = null;
-  #pausesAt: { readonly joinRun: RunId; readonly until: PauseCondition | null } | null = null;
+  #pausesAt: { readonly run: RunId; readonly until: PauseCondition | null } | null = null;
   /** This node's Byzantine behaviour in each run. It is sent to every new worker. */
   readonly #byzantineSpecs = new Map<RunId, ByzantineSpec>();
   #nextRequest = 1;
@@ -149,56 +149,56 @@ export class NodeHandle {
    * Joins a run, now and after each restart. If the node is already in the run, updates its faults and starts
    * any missing instances.
    */
-  joinRun(joinRun: RunConfig): void {
-    const current = this.#runs.get(joinRun.run);
-    this.#runs.set(joinRun.run, joinRun);
-    if (current === undefined) return this.#post({ type: 'run', joinRun });
-    if (joinRun.instances.some((name) => !current.instances.includes(name)))
-      this.#post({ type: 'extend', joinRun: joinRun.run, instances: joinRun.instances });
-    this.setFaults(joinRun.run, joinRun.faults);
+  joinRun(run: RunConfig): void {
+    const current = this.#runs.get(run.run);
+    this.#runs.set(run.run, run);
+    if (current === undefined) return this.#post({ type: 'run', run });
+    if (run.instances.some((name) => !current.instances.includes(name)))
+      this.#post({ type: 'extend', run: run.run, instances: run.instances });
+    this.setFaults(run.run, run.faults);
   }
 
   /** Stops taking part in every run except the given one. */
-  leaveRunsExcept(joinRun: RunId | null): void {
+  leaveRunsExcept(run: RunId | null): void {
     for (const id of [...this.#runs.keys()]) {
-      if (id === joinRun) continue;
+      if (id === run) continue;
       this.#runs.delete(id);
-      this.#post({ type: 'stop', joinRun: id });
+      this.#post({ type: 'stop', run: id });
       this.watches.cancelRun(id);
     }
   }
 
   /** Ends a run permanently and deletes its data from this node's disk. */
-  endRun(joinRun: RunId): void {
-    this.#runs.delete(joinRun);
-    this.#byzantineSpecs.delete(joinRun);
-    if (this.#ended.has(joinRun)) return;
-    this.#ended.add(joinRun);
-    this.#post({ type: 'end', joinRun });
-    this.watches.cancelRun(joinRun);
+  endRun(run: RunId): void {
+    this.#runs.delete(run);
+    this.#byzantineSpecs.delete(run);
+    if (this.#ended.has(run)) return;
+    this.#ended.add(run);
+    this.#post({ type: 'end', run });
+    this.watches.cancelRun(run);
   }
 
-  setFaults(joinRun: RunId, setFaults: readonly FaultEntry[]): void {
-    const current = this.#runs.get(joinRun);
+  setFaults(run: RunId, faults: readonly FaultEntry[]): void {
+    const current = this.#runs.get(run);
     if (current === undefined) return;
-    this.#runs.set(joinRun, { ...current, faults: setFaults });
-    this.#post({ type: 'faults', joinRun, faults: setFaults });
+    this.#runs.set(run, { ...current, faults });
+    this.#post({ type: 'faults', run, faults });
   }
 
   /**
    * Sets this node's Byzantine behaviour in a run, now and after each restart. Null makes the node correct
    * again.
    */
-  setByzantine(joinRun: RunId, spec: ByzantineSpec | null): void {
-    if (spec === null) this.#byzantineSpecs.delete(joinRun);
-    else this.#byzantineSpecs.set(joinRun, spec);
-    this.#post({ type: 'setByzantine', joinRun, spec });
+  setByzantine(run: RunId, spec: ByzantineSpec | null): void {
+    if (spec === null) this.#byzantineSpecs.delete(run);
+    else this.#byzantineSpecs.set(run, spec);
+    this.#post({ type: 'setByzantine', run, spec });
   }
 
-  setTimeScale(setTimeScale: number, paused: boolean): void {
-    if (this.#setTimeScale.pace === setTimeScale && this.#setTimeScale.paused === paused) return;
-    this.#setTimeScale = { pace: setTimeScale, paused };
-    this.#post({ type: 'pace', pace: setTimeScale, paused });
+  setTimeScale(pace: number, paused: boolean): void {
+    if (this.#timeScale.pace === pace && this.#timeScale.paused === paused) return;
+    this.#timeScale = { pace, paused };
+    this.#post({ type: 'pace', pace, paused });
   }
 
   /** Sets which nodes may request a membership change or a leadership transfer. Null allows every node. */
@@ -209,26 +209,26 @@ export class NodeHandle {
   }
 
   /** Sets who takes part in a run, now and after each restart. The runtime authorises every incoming frame against it. */
-  setMembership(joinRun: RunId, membership: Membership): void {
-    this.#membership = { type: 'membership', joinRun, membership };
+  setMembership(run: RunId, membership: Membership): void {
+    this.#membership = { type: 'membership', run, membership };
     this.#post(this.#membership);
   }
 
   /**
    * Makes the node pause itself at the given milestone; null cancels that. Call it before resuming the node.
    */
-  pauseAt(joinRun: RunId, until: PauseCondition | null): void {
-    if (this.#pausesAt?.joinRun === joinRun && this.#pausesAt.until?.milestone === until?.milestone) return;
-    this.#pausesAt = { joinRun, until };
-    this.#post({ type: 'pauseAt', joinRun, until });
+  pauseAt(run: RunId, until: PauseCondition | null): void {
+    if (this.#pausesAt?.run === run && this.#pausesAt.until?.milestone === until?.milestone) return;
+    this.#pausesAt = { run, until };
+    this.#post({ type: 'pauseAt', run, until });
   }
 
   /** Executes a single step on the paused node. */
-  step(joinRun: RunId, step: ManualStep, done: (outcome: StepOutcome) => void): void {
+  step(run: RunId, step: ManualStep, done: (outcome: StepOutcome) => void): void {
     if (this.#worker === null) return done('crashed');
     const id = this.#nextRequest++;
     this.#steps.set(id, done);
-    this.#post({ type: 'step', id, joinRun, step });
+    this.#post({ type: 'step', id, run, step });
   }
 
   peer(peer: NodeId, up: boolean): void {
@@ -302,10 +302,10 @@ export class NodeHandle {
    * Sets whether this node's trace has a live reader. Without one, the worker sends the trace only
    * occasionally.
    */
-  setTraceLive(isRead: boolean): void {
-    if (this.#hasTraceReaders === isRead) return;
-    this.#hasTraceReaders = isRead;
-    this.#post({ type: 'read', isRead });
+  setTraceLive(isLive: boolean): void {
+    if (this.#hasTraceReaders === isLive) return;
+    this.#hasTraceReaders = isLive;
+    this.#post({ type: 'traceLive', isLive });
   }
 
   requestKeyframe(): void {
@@ -314,7 +314,7 @@ export class NodeHandle {
 
   /** Submits a write (`propose`) or a read to the cluster. */
   request(
-    joinRun: RunId,
+    run: RunId,
     kind: 'propose' | 'read',
     operation: Uint8Array,
     done: (outcome: RequestOutcome) => void,
@@ -322,13 +322,13 @@ export class NodeHandle {
     const id = this.#registerRequest(done);
     if (id === null) return;
     if (this.#requestBatch.length === 0) this.#options.scheduler.soon(() => this.#postRequests());
-    this.#requestBatch.push({ id, run: joinRun, kind, operation });
+    this.#requestBatch.push({ id, run, kind, operation });
   }
 
   /** Requests a membership change or a leadership transfer. */
-  control(joinRun: RunId, action: ControlAction, done: (outcome: RequestOutcome) => void): void {
+  control(run: RunId, action: ControlAction, done: (outcome: RequestOutcome) => void): void {
     const id = this.#registerRequest(done);
-    if (id !== null) this.#post({ type: 'control', id, joinRun, action });
+    if (id !== null) this.#post({ type: 'control', id, run, action });
   }
 
   /**
@@ -348,11 +348,11 @@ export class NodeHandle {
   }
 
   /** Fetches a protocol instance's recorded inputs, as far back as they are retained. */
-  inputs(joinRun: RunId, instance: InstanceName, done: (outcome: InputsOutcome) => void): void {
+  inputs(run: RunId, instance: InstanceName, done: (outcome: InputsOutcome) => void): void {
     if (this.#worker === null) return done('crashed');
     const id = this.#nextRequest++;
     this.#pendingInputs.set(id, done);
-    this.#post({ type: 'inputs', id, joinRun, instance });
+    this.#post({ type: 'inputs', id, run, instance });
   }
 
   /** Terminates the worker immediately. It sends nothing more, and any state that was not durable is lost. */
@@ -404,16 +404,16 @@ export class NodeHandle {
     this.#worker = worker;
     this.#failure = null;
     this.#post(this.#createOpenMessage());
-    this.#post({ type: 'pace', ...this.#setTimeScale });
-    this.#post({ type: 'read', isRead: this.#hasTraceReaders });
+    this.#post({ type: 'pace', ...this.#timeScale });
+    this.#post({ type: 'traceLive', isLive: this.#hasTraceReaders });
     this.#post({ type: 'administrators', nodes: this.#administrators });
     if (this.#membership !== null) this.#post(this.#membership);
     for (const [node, publicKey] of this.#publicKeys) this.#post({ type: 'publicKey', node, publicKey });
     for (const peer of this.#peers) this.#post({ type: 'peer', peer, up: true });
-    for (const joinRun of this.#ended) this.#post({ type: 'end', joinRun });
+    for (const run of this.#ended) this.#post({ type: 'end', run });
     // Send the Byzantine behaviour before the run starts, so that it applies to the very first message.
-    for (const [joinRun, spec] of this.#byzantineSpecs) this.#post({ type: 'setByzantine', joinRun, spec });
-    for (const joinRun of this.#runs.values()) this.#post({ type: 'run', joinRun });
+    for (const [run, spec] of this.#byzantineSpecs) this.#post({ type: 'setByzantine', run, spec });
+    for (const run of this.#runs.values()) this.#post({ type: 'run', run });
     if (this.#pausesAt !== null) this.#post({ type: 'pauseAt', ...this.#pausesAt });
   }
 
@@ -471,12 +471,12 @@ export class NodeHandle {
       case 'reached':
         // The worker has paused itself. Record that, or `setTimeScale` would skip the command that resumes it
         // as a duplicate.
-        this.setTimeScale(this.#setTimeScale.pace, true);
+        this.setTimeScale(this.#timeScale.pace, true);
         return listener.onMilestoneReached(message.run);
       case 'trace':
         return listener.onTrace(message.chunk);
-      case 'headlines':
-        return listener.onHeadlines(message);
+      case 'summary':
+        return listener.onSummary(message);
       case 'failed':
         return this.#fail(message);
       case 'violation':

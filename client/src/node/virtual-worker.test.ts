@@ -62,7 +62,7 @@ class TestCluster {
         },
         onWantLink: () => undefined,
         onMilestoneReached: () => undefined,
-        onHeadlines: () => undefined,
+        onSummary: () => undefined,
         onTrace: ({ essential }) => {
           this.#events.push(...(decodeEvents(essential, 1_000_000) as readonly TraceEvent[]));
         },
@@ -247,11 +247,11 @@ test('emits nothing from a terminated worker and loses its pending writes', () =
   worker.post({ ...open, mustExist: false });
   time.advance(10);
   expect(received).toEqual(['opened']);
-  worker.post({ type: 'end', joinRun: 'run1' });
-  worker.post({ type: 'inputs', id: 1, joinRun: 'run1', instance: 'server' });
+  worker.post({ type: 'end', run: 'run1' });
+  worker.post({ type: 'inputs', id: 1, run: 'run1', instance: 'server' });
   time.advance(3);
   expect(received).toEqual(['opened', 'inputs']);
-  worker.post({ type: 'inputs', id: 2, joinRun: 'run1', instance: 'server' });
+  worker.post({ type: 'inputs', id: 2, run: 'run1', instance: 'server' });
   worker.terminate();
   time.advance(10_000);
   expect(received).toEqual(['opened', 'inputs']);

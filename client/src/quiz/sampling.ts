@@ -3,7 +3,7 @@ import { type RandomState, shuffled } from '@quorate/shared/core';
 /** Maximum number of questions whose answer is yes, and likewise no. */
 const questionsPerAnswer = 4;
 /** Example values, short enough that five fit side by side on a phone. */
-const words = 'tea rice soup pizza cake bread tofu corn jam milk plums beans pasta eggs honey salad'.split(
+const values = 'tea rice soup pizza cake bread tofu corn jam milk plums beans pasta eggs honey salad'.split(
   ' ',
 );
 
@@ -23,7 +23,7 @@ export function sampleScenarios<Scenario extends string>(
 
 /** Returns a function that cycles through the example values in a shuffled order. */
 export function createValueGenerator(random: RandomState): () => string {
-  const menu = shuffled(random, words);
+  const menu = shuffled(random, values);
   let count = 0;
   return () => menu[count++ % menu.length] ?? '';
 }

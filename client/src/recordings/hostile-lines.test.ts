@@ -12,7 +12,7 @@ const rounds = 80;
 
 /** Runs all the processing that a page does when it opens a recording. */
 function show(recorded: RecordedRun): void {
-  const events = recorded.heard.filter(isTraceEvent);
+  const events = recorded.events.filter(isTraceEvent);
   const quorate = new RecordedQuorate({ ...recorded, id: recorded.run, recoveredFrom: null, events });
   finishedRunOf(recorded);
   quorate.safety();

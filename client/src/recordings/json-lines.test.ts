@@ -40,22 +40,23 @@ describe('JSON Lines recordings', () => {
   });
 
   it('writes the format and application version in the header', () => {
-    expect(JSON.parse(lines[0] ?? '')).toMatchObject({ quorate: 'run', format: 1, version: run.version });
+    expect(JSON.parse(lines[0] ?? '')).toMatchObject({ quorate: 'run', format: 2, version: run.version });
   });
 
   it.each([
     ['is not JSON', '{"type":', 'not JSON'],
-    ['lacks a field', '{"type":"stopped"}', 'stopped whose node'],
-    ['belongs to another run', JSON.stringify({ ...run.heard[5], run: 'other' }), 'another run'],
+    ['lacks a field', '{"type":"stopped"}', 'stopped has an invalid field: node'],
+    ['belongs to another run', JSON.stringify({ ...run.events[5], run: 'other' }), 'another run'],
   ])('reports the number of a line that %s', (_what, line, why) => {
     expect(problemOf(7, line)).toEqual({ is: 'bad-line', line: 7, why: expect.stringContaining(why) });
   });
 
   it.each([
     ['has no header', '{"seq":1}', { is: 'no-recording' }],
+    ['has an older format', '{"quorate":"run","format":1,"version":"0.1.0"}', { is: 'older' }],
     [
       'has a newer format',
-      '{"quorate":"run","format":2,"version":"9.1.0"}',
+      '{"quorate":"run","format":3,"version":"9.1.0"}',
       { is: 'newer', version: '9.1.0' },
     ],
     [
@@ -68,7 +69,7 @@ describe('JSON Lines recordings', () => {
   });
 
   it('skips and counts events of unknown types', () => {
-    const sent = run.heard.find((each) => each.type === 'sent');
+    const sent = run.events.find((each) => each.type === 'sent');
     const source = [...lines, JSON.stringify({ ...sent, type: 'daydreamed' })].join('\n');
     expect(parseRecording(source)).toEqual({ recorded: run, skippedLines: 1 });
   });

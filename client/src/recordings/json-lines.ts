@@ -4,13 +4,13 @@ import { parseTraceEvent } from '@quorate/shared/trace';
 import * as v from 'valibot';
 import type { RecordedRun } from './recorded-run.js';
 
-type RecordingEntry = RecordedRun['heard'][number];
+type RecordingEntry = RecordedRun['events'][number];
 
 /**
  * Version of the file format. Increase it when an older reader would display a new file incorrectly. New
  * event types need no increase, because older readers skip them.
  */
-const formatVersion = 1;
+const formatVersion = 2;
 
 /**
  * Maximum size of a recording. It covers an hour of a class in slow motion, which is more than the cluster
@@ -27,6 +27,7 @@ export type RecordingProblem =
   | { readonly is: 'too-large' }
   | { readonly is: 'no-recording' }
   | { readonly is: 'web-page' }
+  | { readonly is: 'older' }
   | { readonly is: 'newer'; readonly version: string }
   | { readonly is: 'bad-line'; readonly line: number; readonly why: string };
 
@@ -59,12 +60,12 @@ const HeaderSchema = v.object({
   names: v.record(name, name),
   byzantineNodes: nodes,
   hiddenWords: v.pipe(v.array(text), v.maxLength(256)),
-  broken: v.nullable(v.object({ rule: v.nullable(name), sentence: text, why: text, atMs: v.nullable(ms) })),
+  failure: v.nullable(v.object({ invariant: v.nullable(name), description: text, reason: text, atMs: v.nullable(ms) })),
 });
 const PresenceSchema = v.object({ type: v.picklist(['gone', 'back']), node: name, wallMs: ms });
 
 /** Serialises a run as JSON Lines: a header, followed by one line per event. */
-export function serialiseRecording({ heard: events, ...run }: RecordedRun): readonly string[] {
+export function serialiseRecording({ events, ...run }: RecordedRun): readonly string[] {
   const header = { quorate: 'run', format: formatVersion, ...run };
   return [header, ...events].map((each) => JSON.stringify(each));
 }
@@ -90,14 +91,15 @@ export function parseRecording(source: string): ParsedRecording {
     if (read === null) skippedLines += 1;
     else events.push(read);
   }
-  return { recorded: { ...header, heard: events.sort((a, b) => a.wallMs - b.wallMs) }, skippedLines };
+  return { recorded: { ...header, events: events.sort((a, b) => a.wallMs - b.wallMs) }, skippedLines };
 }
 
-function readHeader(line: string): Omit<RecordedRun, 'heard'> {
+function readHeader(line: string): Omit<RecordedRun, 'events'> {
   const value = parse(line);
   const any = v.safeParse(AnyHeaderSchema, value);
   if (!any.success) throw new UnreadableRecordingError({ is: 'no-recording' });
   const { format, version } = any.output;
+  if (format < formatVersion) throw new UnreadableRecordingError({ is: 'older' });
   if (format > formatVersion) throw new UnreadableRecordingError({ is: 'newer', version });
   const header = v.safeParse(HeaderSchema, value, { abortEarly: true });
   if (!header.success) throw badLine(1, `its ${v.getDotPath(header.issues[0]) ?? 'header'} is invalid`);

@@ -17,10 +17,10 @@ export type PresenceEvent = {
  */
 export type RecordedFailure = {
   /** The name of the violated invariant, or null if a scenario's expectation failed. */
-  readonly rule: string | null;
+  readonly invariant: string | null;
   /** An English description of the invariant or expectation. */
-  readonly sentence: string;
-  readonly why: string;
+  readonly description: string;
+  readonly reason: string;
   readonly atMs: number | null;
 };
 
@@ -38,11 +38,11 @@ export type RecordedRun = {
   readonly names: { readonly [node: NodeId]: string };
   /** User-submitted words that must be redacted on screen. */
   readonly hiddenWords: readonly string[];
-  readonly broken: RecordedFailure | null;
+  readonly failure: RecordedFailure | null;
   /** The Byzantine nodes, whose reports are ignored when checking invariants. */
   readonly byzantineNodes: readonly NodeId[];
   /** All events, in chronological order. */
-  readonly heard: readonly (TraceEvent | PresenceEvent)[];
+  readonly events: readonly (TraceEvent | PresenceEvent)[];
 };
 
 /** Whether an entry is a node's own trace event rather than a presence event. */

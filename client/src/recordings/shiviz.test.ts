@@ -7,7 +7,7 @@ import { assignVectorClocks, type ClockedEvent } from './vector-clocks.js';
 const seeds = ['raft', 'pbft', 'gossip'].map((protocol) => {
   const params = { protocol, nodes: '4', seed: '3', steps: '200', until: '1500' };
   const { recorded } = simulateSeed(new URLSearchParams(params));
-  return [protocol, { ...recorded, heard: recorded.heard.slice(0, 800) }] as const;
+  return [protocol, { ...recorded, events: recorded.events.slice(0, 800) }] as const;
 });
 
 /**
@@ -31,7 +31,7 @@ function happenedBefore(events: readonly ClockedEvent[]): readonly ReadonlySet<C
 
 describe('vector clocks', () => {
   it.each(seeds)('order two events exactly when one happened before the other: %s', (_protocol, run) => {
-    const events = assignVectorClocks(run.heard);
+    const events = assignVectorClocks(run.events);
     expect(events.length).toBeGreaterThan(100);
     const before = happenedBefore(events);
     const isLess = (a: ClockedEvent, b: ClockedEvent): boolean =>
@@ -43,17 +43,17 @@ describe('vector clocks', () => {
   it('are unaffected by clock skew that makes a message appear to arrive before it was sent', () => {
     const [, run] = seeds[0] ?? [];
     if (run === undefined) throw new Error('expected a recorded run');
-    const slow = run.heard.map((each) =>
+    const slow = run.events.map((each) =>
       each.node === 'node1' ? { ...each, wallMs: each.wallMs + 5_000 } : each,
     );
     const sorted = slow.toSorted((a, b) => a.wallMs - b.wallMs);
-    const clocks = (events: RecordedRun['heard']) =>
+    const clocks = (events: RecordedRun['events']) =>
       new Set(
         assignVectorClocks(events).map(
           ({ event: { node }, text, clock }) => `${node} ${text} ${JSON.stringify([...clock].sort())}`,
         ),
       );
-    expect(clocks(sorted)).toEqual(clocks(run.heard));
+    expect(clocks(sorted)).toEqual(clocks(run.events));
   });
 });
 
@@ -83,8 +83,8 @@ describe('ShiViz export', () => {
     'escapes the line break %j in a broadcast',
     (lineBreak) => {
       const preview = `one${lineBreak}two {three}`;
-      const events = gossip.heard.map((event) => (event.type === 'delivery' ? { ...event, preview } : event));
-      const lines = toShiViz({ ...gossip, heard: events });
+      const events = gossip.events.map((event) => (event.type === 'delivery' ? { ...event, preview } : event));
+      const lines = toShiViz({ ...gossip, events });
       expect(lines.filter((line) => !/^.*$/.test(line))).toEqual([]);
       expect(lines.join()).toContain('one\\ntwo {three}');
     },

@@ -9,7 +9,7 @@ const header = ['(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})', ''];
 export function toShiViz(run: RecordedRun): readonly string[] {
   const hosts = hostNames(run);
   const hostOf = (node: NodeId): string => hosts.get(node) ?? node;
-  const lines = assignVectorClocks(run.heard).flatMap(({ event, text, clock }) => {
+  const lines = assignVectorClocks(run.events).flatMap(({ event, text, clock }) => {
     const counts = Object.fromEntries([...clock].map(([other, count]) => [hostOf(other), count]));
     const description = escapeLineBreaks(text.replace(/\w+/g, hostOf));
     return [description, `${hostOf(event.node)} ${JSON.stringify(counts)}`];
@@ -23,7 +23,7 @@ function escapeLineBreaks(text: string): string {
 }
 
 /** Returns a unique ShiViz host name for each node. */
-function hostNames({ names, heard: events }: RecordedRun): ReadonlyMap<NodeId, string> {
+function hostNames({ names, events }: RecordedRun): ReadonlyMap<NodeId, string> {
   const displayNames = new Map([
     ...events.map(({ node }) => [node, node] as const),
     ...Object.entries(names),

@@ -12,7 +12,7 @@ export type VectorClock = ReadonlyMap<NodeId, number>;
 /** An event with its description and vector clock. */
 export type ClockedEvent = DescribedEvent & { readonly clock: VectorClock };
 
-type DescribedEvent = { readonly event: RecordedRun['heard'][number]; readonly text: string };
+type DescribedEvent = { readonly event: RecordedRun['events'][number]; readonly text: string };
 
 /** One node's events in order, with its current vector clock and the index of the next event to process. */
 type NodeTimeline = {
@@ -26,7 +26,7 @@ type NodeTimeline = {
  * Assigns vector clocks that capture the happened-before relation, and returns the events in causal order. A
  * delivery merges the sender's clock, unless the matching send is missing from the trace.
  */
-export function assignVectorClocks(events: RecordedRun['heard']): readonly ClockedEvent[] {
+export function assignVectorClocks(events: RecordedRun['events']): readonly ClockedEvent[] {
   const timelines = groupByNode(events);
   const sent = new Map<MessageId, VectorClock>();
   /**
@@ -59,7 +59,7 @@ export function assignVectorClocks(events: RecordedRun['heard']): readonly Clock
 }
 
 /** Groups events by node, and drops those without a transcript line, such as state snapshots. */
-function groupByNode(events: RecordedRun['heard']): readonly NodeTimeline[] {
+function groupByNode(events: RecordedRun['events']): readonly NodeTimeline[] {
   const timelines = new Map<NodeId, NodeTimeline>();
   for (const each of events) {
     const text = isTraceEvent(each) ? transcriptText(each) : `is ${each.type}`;

@@ -133,18 +133,18 @@ describe('malicious input from another tab', () => {
     const random = seedRandom(4, 'system');
     const valid = [
       encodeControlMessage({ type: 'hello', document: null, tabs: [] }),
-      encodeControlMessage({ type: 'order', id: 1, sendToNode: { type: 'node', action: 'crash' } }),
+      encodeControlMessage({ type: 'command', id: 1, command: { type: 'node', action: 'crash' } }),
       encodeControlMessage({
-        type: 'order',
+        type: 'command',
         id: 2,
-        sendToNode: { type: 'change', change: { kind: 'pace', pace: 1 } },
+        command: { type: 'change', change: { kind: 'pace', pace: 1 } },
       }),
       encodeControlMessage({ type: 'summary', events: [{ type: 'note' }], touched: { fault: 1 } }),
       encodeControlMessage({ type: 'digest', document: 1, tabs: 2 }),
-      encodeControlMessage({ type: 'told', payload: zeros }),
+      encodeControlMessage({ type: 'broadcast', payload: zeros }),
       encodeControlMessage({ type: 'overlay', message: { kind: 'x' } }),
       encodeControlMessage({ type: 'reached', run: 'r', serial: 1 }),
-      encodeRefusal({ plane: 'lab', code: 'malformed', message: 'why' }),
+      encodeRefusal({ plane: 'data', code: 'malformed', message: 'why' }),
     ];
     const accepted = feed(() => {
       const bytes = fuzzBytes(random, valid);
@@ -160,7 +160,7 @@ describe('malicious input from another tab', () => {
     const random = seedRandom(5, 'trace');
     const envelope = {
       node: id,
-      zeros: 1,
+      incarnation: 1,
       seq: 2,
       count: 3,
       run: 'r',
@@ -218,7 +218,7 @@ function deflated(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
 }
 
 describe('a malicious trace', () => {
-  const event = { type: 'role', node: id, zeros: 1, seq: 2, count: 3, run: 'r', instance: 'server' };
+  const event = { type: 'role', node: id, incarnation: 1, seq: 2, count: 3, run: 'r', instance: 'server' };
   const story = encodeValue([event]);
 
   test('decodes or rejects mutated trace requests and responses without throwing', () => {
@@ -235,13 +235,13 @@ describe('a malicious trace', () => {
   test('reports the sending node for chunks that do not inflate to a list of events', () => {
     const random = seedRandom(8, 'chunks');
     const bad: string[] = [];
-    const told: unknown[] = [];
+    const received: unknown[] = [];
     const traces = new TraceStore();
     const reader = new TraceReader({
       traces,
       scheduler: new VirtualClock(),
       shown: () => new Set([id]),
-      onEvents: (_, events) => told.push(...events),
+      onEvents: (_, events) => received.push(...events),
       onInvalid: (node) => bad.push(node),
     });
     for (let number = 1; number <= count; number += 1) {
@@ -251,7 +251,7 @@ describe('a malicious trace', () => {
     }
     expect(bad.length).toBeGreaterThan(count / 10);
     expect(new Set(bad)).toEqual(new Set([id]));
-    const before = told.length;
+    const before = received.length;
     traces.add(id, {
       incarnation: 1,
       number: count + 1,
@@ -260,7 +260,7 @@ describe('a malicious trace', () => {
       detail: null,
     });
     reader.readNew();
-    expect(told.slice(before)).toEqual([event]);
+    expect(received.slice(before)).toEqual([event]);
   });
 
   test('rejects a decompression bomb', () => {

@@ -18,7 +18,7 @@ import {
   runInView,
   runOfNode,
 } from './document/document.js';
-import { hostKeyOf } from './document/host-key.js';
+import { describeHostTrust } from './document/host-key.js';
 import { checkControlPermission, isRemoved, roleOf } from './document/permissions.js';
 import { SharedDocument } from './document/shared-document.js';
 import type { RoomVersion } from './document/signed.js';
@@ -53,8 +53,8 @@ export class Room {
   readonly links: RoomLinks;
   /** The record that each tab publishes about itself. */
   readonly #presence: Presence;
-  /** Exchanges the nodes' trace events. */
-  readonly #trace: TraceExchange;
+  /** Exchanges the nodes' traces and summaries. */
+  readonly trace: TraceExchange;
   /** Connects this tab's own node to the room. */
   readonly #dataPlane: DataPlane;
   /** Sends and executes remote commands. */
@@ -94,14 +94,14 @@ export class Room {
     this.#controlPlane = this.#createControlPlane();
     this.links = this.#createLinks();
     this.#presence = this.#createPresence();
-    this.#trace = this.#createTrace();
+    this.trace = this.#createTrace();
     const shared = { document: this.#document, controlPlane: this.#controlPlane, links: this.links };
     this.#dataPlane = new DataPlane({
       ...shared,
       self,
       mesh,
       presence: this.#presence,
-      trace: this.#trace,
+      trace: this.trace,
       createNode: options.createNode,
     });
     this.#commands = new RemoteCommands({
@@ -110,7 +110,7 @@ export class Room {
       scheduler: page.scheduler,
       nodeHandle: this.nodeHandle,
       roster: this.#presence.roster,
-      executeByzantine: (by, sendCommand, done) => this.byzantine.execute(by, sendCommand, done),
+      executeByzantine: (by, command, done) => this.byzantine.execute(by, command, done),
       receiveAnswer: (from, answer, done) => this.answers.receiveAnswer(from, answer, done),
       run: () => this.run?.id ?? null,
       onRestart: () => {
@@ -156,7 +156,7 @@ export class Room {
       {
         onMessage: (from, message) => this.#receive(from, message),
         onDataFrame: (from, frame, isBulk) => this.#dataPlane.receive(from, frame, isBulk),
-        onTraceFrame: (from, frame) => this.#trace.receive(from, frame),
+        onTraceFrame: (from, frame) => this.trace.receive(from, frame),
         onPeer: (peer, up, left) => this.#linkChanged(peer, up, left),
         onBadMessage: (from, { plane, code, message }) =>
           console.warn(`Dropped an invalid message from ${from} (${plane}, ${code}): ${message}`),
@@ -200,7 +200,7 @@ export class Room {
       isPresent: (node) => this.links.isPresent(node),
       isConfirmed: (node) => this.links.isConfirmed(node),
       onForget: (node) => {
-        this.#trace.forget(node);
+        this.trace.forget(node);
         this.nodeHandle?.forgetKey(node);
       },
       sendToOwner: (tab) => this.#antiEntropy.sendRecord(tab),
@@ -240,7 +240,7 @@ export class Room {
       nodeHandle,
       isPresent: (node) => this.links.isPresent(node),
       change: (change, done) => this.change(change, done),
-      sendCommand: (node, sendCommand, done) => this.sendCommand(node, sendCommand, done),
+      sendCommand: (node, command, done) => this.sendCommand(node, command, done),
       onChange: () => this.#changed.emit(),
     });
   }
@@ -250,7 +250,7 @@ export class Room {
       self: this.self,
       stored: this.#secrets.answers,
       save: (answers, done) => this.#saveSecrets({ answers }, done),
-      poll: () => this.document?.question ?? null,
+      poll: () => this.document?.poll ?? null,
       isParticipant: (node) => this.#presence.roster.get(node)?.watching === false,
       isRemoved: (node) => this.#isRemoved(node),
       change: (change, done) => this.change(change, done),
@@ -264,37 +264,28 @@ export class Room {
     const { tabs, mesh, page } = this.#options;
     for (const tab of tabs) this.#learnKey(tab);
     // The tab may have closed before it could announce that it had answered.
-    this.#presence.write({
-      markLeft: false,
-      nodeState: 'idle',
-      answered: this.answers.lastAnswered,
-      projectorReplay: null,
-      projectorOverlay: null,
-    });
+    const answered = this.answers.lastAnswered;
+    const noProjector = { projectorReplay: null, projectorOverlay: null };
+    this.#presence.write({ left: false, nodeState: 'idle', answered, ...noProjector });
     this.#followDocument();
     mesh.on({ onChange: () => this.#changed.emit(), onPath: () => this.#presence.refreshPaths() });
     page.onVisibility(() => {
       this.#presence.write({});
-      this.#trace.follow();
+      this.trace.follow();
     });
-    this.#every(repairIntervalMs, () => this.#repair());
+    this.#scheduleRepair();
   }
 
-  #every(ms: number, run: () => void): void {
-    this.page.scheduler.after(ms, () => {
+  #scheduleRepair(): void {
+    this.page.scheduler.after(repairIntervalMs, () => {
       if (this.#halted) return;
-      run();
-      this.#every(ms, run);
+      this.#repair();
+      this.#scheduleRepair();
     });
   }
 
   get nodeHandle(): NodeHandle | null {
     return this.#dataPlane.nodeHandle;
-  }
-
-  /** The nodes' traces and summaries. */
-  get trace(): TraceExchange {
-    return this.#trace;
   }
 
   get document(): RoomDocument | null {
@@ -329,21 +320,18 @@ export class Room {
   /** Selects the run to view while it is active. Null selects the tab's own run or the first one. */
   show(run: RunId | null): void {
     this.#selectedRun = run;
-    this.#trace.follow();
+    this.trace.follow();
     this.#changed.emit();
   }
 
   info(): RoomInfo {
     const { version } = this.#document;
-    const host = version?.document.host ?? null;
-    const known = this.#options.hostKey === null ? 'first-use' : 'link';
     return {
       code: this.#options.code,
       host: this.isHost,
       coHost: roleOf(version, this.self) === 'co-host',
       canControl: this.canControl,
-      hostKey: host === null ? null : hostKeyOf(host),
-      trust: host === null ? null : this.isHost ? 'own' : known,
+      ...describeHostTrust(version?.document.host ?? null, this.self, this.#options.hostKey),
       hostMismatch: this.#document.hasHostMismatch,
       rejectedUpdates: this.#document.rejectedUpdates,
       authFailures: this.#authFailures.entries,
@@ -361,12 +349,8 @@ export class Room {
   /** Returns true if a node can take part in a run: its tab is present and it has not crashed. */
   isUp(node: NodeId): boolean {
     const record = this.#presence.roster.get(node);
-    return (
-      record !== undefined &&
-      record.nodeState !== 'crashed' &&
-      this.links.isPresent(node) &&
-      !this.#isRemoved(node)
-    );
+    if (record === undefined || record.nodeState === 'crashed') return false;
+    return this.links.isPresent(node) && !this.#isRemoved(node);
   }
 
   /** Applies the member list received from the signaling server. */
@@ -403,7 +387,7 @@ export class Room {
 
   /** Leaves the room permanently. Other tabs show this tab as having left rather than crashed. */
   leave(): void {
-    this.#presence.write({ markLeft: true });
+    this.#presence.write({ left: true });
     this.#presence.publishOwnRecord();
     this.nodeHandle?.crash(leftRoomReason);
     this.#controlPlane.overlay.stop();
@@ -427,19 +411,19 @@ export class Room {
       const document = this.#document.version?.signed ?? null;
       this.#controlPlane.send(peer, { type: 'hello', document, tabs: this.#presence.sharedRecords() });
       // Neighbours send their summaries unprompted, but most tabs may not be neighbours.
-      if (this.#controlPlane.peers.size === 1) this.#controlPlane.broadcast({ type: 'wantSummaries' });
+      if (this.#controlPlane.peers.size === 1) this.#controlPlane.broadcast({ type: 'requestSummaries' });
       this.links.linkUp(peer);
     } else {
       this.#otherVersions.delete(peer);
       this.#commands.linkLost(peer);
       this.#document.forget(peer);
-      this.#trace.linkLost(peer);
+      this.trace.linkLost(peer);
       // The roster normally triggers this cleanup, but this peer never sent a record.
-      if (this.#presence.roster.get(peer) === undefined) this.#trace.forget(peer);
+      if (this.#presence.roster.get(peer) === undefined) this.trace.forget(peer);
       if (hasLeft) this.#presence.markLeft(peer);
     }
     this.links.update();
-    this.#trace.follow();
+    this.trace.follow();
     this.#presence.write({});
   }
 
@@ -450,16 +434,16 @@ export class Room {
         this.byzantine.linkUp(from);
         this.#applyTabRecords(this.#presence.filterAcceptable(message.tabs, message.document), from);
         if (message.document !== null) this.#document.offer(from, message.document);
-        this.#trace.greet(from);
+        this.trace.greet(from);
         this.answers.sendPending();
         break;
       case 'overlay':
-      case 'told':
+      case 'broadcast':
         // Handled by the control plane itself.
         return;
       case 'digest':
         return this.#antiEntropy.compare(from, message);
-      case 'news':
+      case 'sync':
         this.#applyTabRecords(this.#presence.filterAcceptable(message.tabs, message.document), from);
         if (message.document !== null) this.#document.offer(from, message.document);
         if (message.wantsReply) this.#antiEntropy.sendState(from, false);
@@ -471,11 +455,11 @@ export class Room {
       case 'tab':
         if (message.tab.id === from) this.#applyTabRecords([message.tab], from);
         break;
-      case 'wantSummaries':
-        return this.#trace.repeatSummary();
+      case 'requestSummaries':
+        return this.trace.repeatSummary();
       case 'nodeChannel':
         return this.#dataPlane.peers.channels.receive(from, message.id);
-      case 'order':
+      case 'command':
       case 'commandReply':
         this.#commands.receive(from, message);
         break;
@@ -486,9 +470,9 @@ export class Room {
         if (message.node === from) this.#flashed.emit(from, message.serial);
         break;
       case 'proofs':
-        return this.#trace.receiveProofs(from, message.events);
+        return this.trace.receiveProofs(from, message.events);
       case 'summary':
-        if (this.#isKnown(from)) this.#trace.receiveSummary(from, message);
+        if (this.#isKnown(from)) this.trace.receiveSummary(from, message);
         return;
     }
     this.#changed.emit();
@@ -498,7 +482,7 @@ export class Room {
   #notifyRemoved(node: NodeId, { type }: ControlMessage): void {
     const document = this.#document.version?.signed ?? null;
     if (type === 'digest')
-      this.#controlPlane.send(node, { type: 'news', document, tabs: [], wantsReply: false });
+      this.#controlPlane.send(node, { type: 'sync', document, tabs: [], wantsReply: false });
   }
 
   #onRefused(by: NodeId, { plane, code, message }: Refusal): void {
@@ -548,9 +532,9 @@ export class Room {
     const { version } = this.#document;
     if (version === null) return;
     const { document } = version;
-    this.#trace.telemetry.followRuns(document.runs);
-    this.#trace.summaries.followRuns(document.runs);
-    this.#trace.follow();
+    this.trace.telemetry.followRuns(document.runs);
+    this.trace.summaries.followRuns(document.runs);
+    this.trace.follow();
     this.byzantine.follow(document);
     this.answers.sendPending();
     this.#dataPlane.applyVersion(version);
@@ -572,11 +556,8 @@ export class Room {
   }
 
   #updateSignaling(): void {
-    const { isStopped, isWithHost } = signalingConditions(
-      this.document,
-      this.#options.mesh.links(),
-      this.links,
-    );
+    const { mesh } = this.#options;
+    const { isStopped, isWithHost } = signalingConditions(this.document, mesh.links(), this.links);
     this.#signaling.updateConnection(isStopped, isWithHost);
   }
 
@@ -586,9 +567,9 @@ export class Room {
     this.#updateSignaling();
     this.#presence.refreshPaths();
     this.#antiEntropy.sendDigest();
-    this.#trace.follow();
+    this.trace.follow();
     // In a large room a summary may have been lost, and an idle cluster sends no new ones.
-    if (this.run !== null) this.#trace.repeatSummary();
+    if (this.run !== null) this.trace.repeatSummary();
     this.byzantine.resendToReturned();
     this.answers.sendPending();
     this.byzantine.refreshCollusion();

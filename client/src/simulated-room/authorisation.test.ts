@@ -166,7 +166,7 @@ test.each(['anti-entropy', 'gossip'])(
       ...{
         watching: false,
         hidden: false,
-        markLeft: false,
+        left: false,
         answered: 0,
         projectorReplay: null,
         projectorOverlay: null,
@@ -178,7 +178,7 @@ test.each(['anti-entropy', 'gossip'])(
     const message: ControlMessage =
       way === 'gossip'
         ? { type: 'overlay', message: { type: 'gossip', message: relayed, round: 1, isRepair: false } }
-        : { type: 'news', document: null, tabs: [tab], wantsReply: false };
+        : { type: 'sync', document: null, tabs: [tab], wantsReply: false };
     eve.mesh.send(host.id, 'control', encodeControlMessage(message));
     sim.advance(100);
     expect(host.quorate.room().tabs.find(({ id }) => id === ada.id)).toMatchObject({

@@ -83,7 +83,7 @@ test('a node that pauses at a step condition just as the run stops is not paused
   const sim = createSimulatedRoom(3, 3);
   const { host } = sim;
   await sim.waitFor(host.quorate.start({ protocol: 'raft' }));
-  await sim.waitFor(host.quorate.step({ until: 'stand' }));
+  await sim.waitFor(host.quorate.step({ until: 'candidacy' }));
   sim.advance(20);
   // The election timeout fires before the workers process the stop.
   const release = holdWorkerCommands();

@@ -144,21 +144,21 @@ test('a minority leader’s entry is overwritten after the partition heals, and 
   const pizza = leader.quorate.submit({ op: 'put', path: '/pizza', value: 'pizza' });
   const next = waitForLeader(sim, others);
   await sim.waitFor(next.quorate.submit({ op: 'put', path: '/tea', value: 'tea' }));
-  const overwritePoll = waitForPoll(sim, 'is-struck');
+  const overwritePoll = waitForPoll(sim, 'is-overwritten');
   sim.advance(traceDelayMs);
   await sim.waitFor(host.quorate.pace.set(1 / 20));
   await sim.waitFor(host.quorate.clearFaults());
-  expect(actualAnswer(sim, overwritePoll)).toBe('struck');
-  expect(actualAnswer(sim, waitForPoll(sim, 'is-lost'))).toBe('behind');
+  expect(actualAnswer(sim, overwritePoll)).toBe('overwritten');
+  expect(actualAnswer(sim, waitForPoll(sim, 'retry-outcome'))).toBe('behind');
   expect(await sim.waitFor(pizza)).toMatchObject({ ok: true });
   expect(currentNarration(sim).events.map(({ kind }) => kind)).toEqual([
-    'leads',
+    'elected',
     'cut',
-    'leads',
-    'decided',
+    'elected',
+    'committed',
     'cut',
-    'struck',
-    'decided',
+    'overwritten',
+    'committed',
   ]);
 });
 
@@ -179,18 +179,18 @@ test('narrates a leader’s crash, the new election and the restart in order', a
   };
   const asked = (isStuck: boolean) =>
     suggestPolls({ ...scene, sendersInFlight: new Set(), isStuck }).map(({ topic }) => topic);
-  expect(asked(false)).toContain('who-leads');
+  expect(asked(false)).toContain('next-leader');
   // The poll is not offered when a partition prevents any election.
-  expect(asked(true)).not.toContain('who-leads');
+  expect(asked(true)).not.toContain('next-leader');
   const next = waitForLeader(sim, tabsExcept(tabs, leader));
   await sim.waitFor(host.quorate.restart(leader.id));
   sim.advance(1_000);
   const [first, ...reported] = currentNarration(sim).events;
-  expect(first).toMatchObject({ kind: 'leads', node: leader.id });
+  expect(first).toMatchObject({ kind: 'elected', node: leader.id });
   expect(reported).toMatchObject([
     { kind: 'crashed', nodes: [leader.id], leader: leader.id },
-    { kind: 'leads', node: next.id },
-    { kind: 'back', node: leader.id },
+    { kind: 'elected', node: next.id },
+    { kind: 'restarted', node: leader.id },
   ]);
 });
 
@@ -205,9 +205,9 @@ test('a command stays uncommitted without a majority, and commits once a node re
   const gone = tabsExcept(tabs, leader).slice(0, 3);
   for (const { id } of gone) await sim.waitFor(host.quorate.crash(id));
   const pizza = leader.quorate.submit({ op: 'put', path: '/pizza', value: 'pizza' });
-  const question = waitForPoll(sim, 'when-decided');
+  const question = waitForPoll(sim, 'when-committed');
   await sim.waitFor(host.quorate.restart(gone[0]?.id));
-  expect(actualAnswer(sim, question)).toBe('when-back');
+  expect(actualAnswer(sim, question)).toBe('after-restart');
   expect(await sim.waitFor(pizza)).toMatchObject({ ok: true });
 });
 
@@ -232,7 +232,7 @@ test('PBFT exposes an equivocating primary and shows which request each backup r
   expect(currentNarration(sim).events.map(({ kind }) => kind)).not.toContain('equivocation');
   await sim.waitFor(sim.host.quorate.byzantine.add(leader.id, 'equivocating'));
   const submitted = submitFromClients('pizza');
-  const question = waitForPoll(sim, 'who-lies');
+  const question = waitForPoll(sim, 'who-is-byzantine');
   expect(question.choices[0]).toBe(leader.id);
   expect(actualAnswer(sim, question)).toBe(leader.id);
   await sim.waitFor(submitted);
@@ -255,8 +255,8 @@ test('Raft cannot identify an equivocating leader, because its messages are unsi
   await sim.waitFor(host.quorate.byzantine.add(leader.id, 'equivocating'));
   for (const value of ['tea', 'pizza'])
     leader.quorate.submit({ op: 'put', path: '/a', value }).catch(() => undefined);
-  const question = waitForPoll(sim, 'who-lies');
-  expect(actualAnswer(sim, question)).toBe('nobody-knows');
+  const question = waitForPoll(sim, 'who-is-byzantine');
+  expect(actualAnswer(sim, question)).toBe('cannot-know');
 });
 
 test.each([
@@ -266,7 +266,7 @@ test.each([
   const { sim, leader, others, submitFromClients } = await pbft(4);
   const silent = who === 'the leader' ? leader : others[0];
   await sim.waitFor(sim.host.quorate.byzantine.add(silent?.id ?? '', 'silent'));
-  const question = waitForPoll(sim, 'is-next-decided');
+  const question = waitForPoll(sim, 'next-commits');
   expect(question.about).not.toContain(silent?.id);
   const submitted = submitFromClients('pizza');
   expect(actualAnswer(sim, question)).toBe(expected);
@@ -277,7 +277,7 @@ test('two colluding replicas out of four make the correct PBFT replicas diverge'
   const { sim, leader, others, clients } = await pbft(5);
   for (const { id } of [leader, ...others.slice(0, 1)])
     await sim.waitFor(sim.host.quorate.byzantine.add(id, 'colluding'));
-  const question = waitForPoll(sim, 'same-for-all');
+  const question = waitForPoll(sim, 'agreement-holds');
   for (const word of ['pizza', 'kimbap']) clients[0]?.quorate.broadcast(word).catch(() => undefined);
   expect(actualAnswer(sim, question)).toBe('no');
 });
@@ -306,7 +306,7 @@ test('ZAB does not elect a node that lacks a committed entry, and the poll names
   await decide('pizza');
   await sim.waitFor(host.quorate.pace.set(1 / 20));
   await sim.waitFor(host.quorate.crash(leader.id));
-  const question = waitForPoll(sim, 'who-leads');
+  const question = waitForPoll(sim, 'next-leader');
   await sim.waitFor(host.quorate.faults.clear());
   expect(question.nodeStates.find(({ node }) => node === late.id)?.missingCommand).toBe('pizza');
   expect([host, ...others].map(({ id }) => id)).toContain(actualAnswer(sim, question));
@@ -335,7 +335,7 @@ test.each([
         : null,
     );
     await sim.waitFor(host.quorate.crash(sender.id));
-    const question = waitForPoll(sim, 'will-hear');
+    const question = waitForPoll(sim, 'will-deliver');
     expect(question.about.slice(0, 2)).toEqual([sender.id, 'hello']);
     await sim.waitFor(host.quorate.faults.clear());
     if (expected === 'no') await sim.waitFor(host.quorate.restart(sender.id));
@@ -396,7 +396,7 @@ test('a partitioned leader with a slow clock serves a stale read under its lease
   await sim.waitFor(host.quorate.faults.set([leaseBreakingClockFault(leader.id, 1 / 20), ...cuts]));
   waitForLeader(sim, others);
   await write('bulgogi');
-  const question = waitForPoll(sim, 'what-is-read', [leader.id]);
+  const question = waitForPoll(sim, 'stale-read', [leader.id]);
   // The run is paused during the poll.
   await sim.waitFor(host.quorate.polls.open(question));
   sim.advance(60_000);

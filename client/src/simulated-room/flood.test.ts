@@ -19,7 +19,7 @@ async function startRoom() {
       eve.mesh.send(
         host.id,
         'control',
-        encodeControlMessage({ type: 'order', id, sendToNode: { type: 'change', change } }),
+        encodeControlMessage({ type: 'command', id, command: { type: 'change', change } }),
       );
   };
   return { sim, host, eve, run, flood };

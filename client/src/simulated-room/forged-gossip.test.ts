@@ -51,7 +51,7 @@ test.each(['open', 'closed'])(
       ...{
         watching: false,
         hidden: false,
-        markLeft: false,
+        left: false,
         answered: 0,
         projectorReplay: null,
         projectorOverlay: null,

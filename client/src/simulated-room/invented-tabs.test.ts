@@ -11,7 +11,7 @@ function record(id: string, change: Partial<TabRecord>): TabRecord {
     ...{
       watching: false,
       hidden: false,
-      markLeft: false,
+      left: false,
       answered: 0,
       projectorReplay: null,
       projectorOverlay: null,
@@ -32,7 +32,7 @@ function invent(attacker: VirtualTab, to: VirtualTab, count: number, answered = 
     attacker.mesh.send(
       to.id,
       'control',
-      encodeControlMessage({ type: 'news', document: null, tabs, wantsReply: false }),
+      encodeControlMessage({ type: 'sync', document: null, tabs, wantsReply: false }),
     );
 }
 
@@ -122,7 +122,7 @@ test('a forged record of an unlinked tab is corrected through common neighbours'
   tabAt(neighbours, 0).mesh.send(
     target.id,
     'control',
-    encodeControlMessage({ type: 'news', document: null, tabs, wantsReply: false }),
+    encodeControlMessage({ type: 'sync', document: null, tabs, wantsReply: false }),
   );
   sim.advanceUntil(() => seenBy(target, victim)?.name === 'Forged');
   sim.advance(12_000);

@@ -50,7 +50,7 @@ test('a poll reaches every tab, and only its owner sees the counts until the res
   expect(await sim.waitFor(errorCodeOf(minji.quorate.polls.answer(1)))).toBe('no-poll');
 
   await sim.waitFor(host.quorate.polls.reveal(1));
-  sim.advanceUntil(() => [...tabs, projector].every((tab) => currentPoll(tab).phase === 'told'));
+  sim.advanceUntil(() => [...tabs, projector].every((tab) => currentPoll(tab).phase === 'revealed'));
   expect(currentPoll(projector)).toMatchObject({ correctChoice: 1, counts: { first: [2, 0], last: [1, 1] } });
   expect(currentPoll(jun).ownAnswer).toBe(1);
 
@@ -84,9 +84,9 @@ test('every tab shows the reason for a pause until the run resumes', async () =>
     sim.advanceUntil(() =>
       [...tabs, projector].every(({ quorate }) => quorate.status().stoppedAt === stoppedAt),
     );
-  await sim.waitFor(host.quorate.pause(undefined, 'question'));
-  read('question');
-  const bad = 'lunch' as 'words';
+  await sim.waitFor(host.quorate.pause(undefined, 'poll'));
+  read('poll');
+  const bad = 'lunch' as 'commands';
   expect(await sim.waitFor(errorCodeOf(host.quorate.pause(undefined, bad)))).toBe('bad-options');
   await sim.waitFor(host.quorate.resume());
   read(null);

@@ -110,13 +110,13 @@ describe.each(protocols)('coordination recipes under %s', (protocol) => {
     const others = tabsExcept(sim.tabs, away);
     await sim.waitFor(away.quorate.crash());
     await until(sim, allHave(3, others));
-    expect(lost).toEqual([`${away.id} /members: this tab was away`]);
+    expect(lost).toEqual([`${away.id} /members: the session ended`]);
   });
 
   test('the lock passes to the next tab in the queue when its holder closes or releases it', async () => {
     const sim = await startRoom(protocol, 5);
     const tabs = [sim.tab(1), sim.tab(2), sim.tab(3)] as const;
-    const [first, second, third] = tabs.map(({ quorate }) => new DistributedQueue(quorate, '/chalk'));
+    const [first, second, third] = tabs.map(({ quorate }) => new DistributedQueue(quorate, '/mutex'));
     const labels = { [tabs[0].id]: 'first', [tabs[1].id]: 'second', [tabs[2].id]: 'third' };
     const names = (queue: DistributedQueue | undefined) =>
       queue?.entries.value?.map(({ owner }) => labels[owner]).join(' ');
@@ -138,8 +138,8 @@ describe.each(protocols)('coordination recipes under %s', (protocol) => {
     const sim = await startRoom(protocol, 6);
     const [frozen, next] = [sim.tab(2), sim.tab(3)];
     const [old, successor] = [
-      new DistributedQueue(frozen.quorate, '/chalk'),
-      new DistributedQueue(next.quorate, '/chalk'),
+      new DistributedQueue(frozen.quorate, '/mutex'),
+      new DistributedQueue(next.quorate, '/mutex'),
     ];
     for (const [queue, tab] of [
       [old, frozen],

@@ -34,6 +34,8 @@ export const branchesEn = {
     'This link is incomplete or damaged, so the playground starts from the beginning. Copy the whole link, or ask for it again.',
   otherVersion: (version: string) =>
     `This link was made with Quorate ${version}. It may give a different result in this version.`,
+  otherFormat:
+    'This link was made with another version of Quorate and can’t be opened here, so the page starts from the beginning. Open it in that version, or ask for a new link.',
   removed: {
     savedRun:
       'This link contains a run or homework saved from a class, which Quorate no longer opens. Ask your teacher for a recording, or try the challenges below.',

@@ -6,10 +6,10 @@ export const branchesKo: typeof branchesEn = {
   title: '분기',
   branchHere: '여기서 분기',
   branchHereTitle: '이 시점에서 새 분기를 시작합니다. 현재 분기는 그대로 남습니다.',
-  undo: '실행 취소',
+  undo: '되돌리기',
   without: '동작 하나 빼고 다시 실행…',
   withoutTitle: '내 동작 하나만 빼고 똑같이 다시 실행합니다',
-  nothingDone: '아직 한 동작이 없습니다.',
+  nothingDone: '아직 아무 동작도 하지 않았습니다.',
   first: '첫 분기',
   another: '새 분기',
   leftOut: (what) => `제외: ${what}`,
@@ -25,7 +25,7 @@ export const branchesKo: typeof branchesEn = {
     notPlayed: (branch) => `비교하려면 ${josa(`“${branch}”`, '을/를')} 한 번 여세요.`,
     committed: (word) => `“${word}” 커밋됨`,
     broadcast: (word) => `“${word}” 브로드캐스트됨`,
-    anotherCommand: '명령 하나 더',
+    anotherCommand: '다른 명령',
   },
   message: {
     press: '메시지를 누르면 유실·전달 가능',
@@ -37,6 +37,8 @@ export const branchesKo: typeof branchesEn = {
     '링크가 잘렸거나 손상되어 처음부터 시작합니다. 링크 전체를 다시 복사하거나 다시 보내 달라고 하세요.',
   otherVersion: (version) =>
     `Quorate ${version} 버전에서 만든 링크입니다. 이 버전에서는 결과가 다를 수 있습니다.`,
+  otherFormat:
+    '다른 버전의 Quorate에서 만든 링크라 열 수 없어 처음부터 시작합니다. 그 버전에서 열거나 새 링크를 받으세요.',
   removed: {
     savedRun:
       '수업에서 저장한 실행이나 숙제가 담긴 링크입니다. 이 기능은 더 이상 지원하지 않습니다. 선생님께 실행 기록 파일을 받거나 아래 도전 과제를 풀어 보세요.',
@@ -54,9 +56,9 @@ export const branchesKo: typeof branchesEn = {
     message: '메시지',
     deliver: (message, from, to) => `${josa(from, '이/가')} ${to}에게 보낸 ${message} 먼저 전달`,
     lose: (message, from, to) => `${josa(from, '이/가')} ${to}에게 보낸 ${message} 유실`,
-    fire: (name) => `${name}의 타이머 먼저 실행`,
+    fire: (name) => `${name}의 타이머 먼저 만료`,
     byzantine: '노드 하나에 비잔틴 장애',
-    leads: (name) => `${name}에게 리더 이양`,
+    leads: (name) => `${name}에게 리더십 이양`,
     starts: (protocol) => `${protocol} 시작`,
     clearFaults: '모두 복구',
     noFault: '장애 하나 해제',

@@ -8,6 +8,9 @@ export const broadcastNarrationEn = {
   /** Short label for the timeline. */
   allDeliveredShort: (text: string) => `${text} delivered`,
   broadcast: (by: string, text: string) => `${by} broadcast “${text}”.`,
+  /** Node labels: whether the node has delivered the latest broadcast. */
+  delivered: 'delivered',
+  notDelivered: 'not yet',
   nothing: 'Nothing has been broadcast yet.',
   nothingWhy: 'A broadcast is addressed to every node.',
   spreads: (text: string, has: number, of: number) =>

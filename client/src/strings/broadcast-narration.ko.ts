@@ -6,6 +6,8 @@ import { formatNumber } from './sentence.js';
 export const broadcastNarrationKo: typeof broadcastNarrationEn = {
   allDeliveredShort: (text) => `${text} 전달 완료`,
   broadcast: (by, text) => `${josa(by, '이/가')} ${josa(`“${text}”`, '을/를')} 브로드캐스트했습니다.`,
+  delivered: '전달됨',
+  notDelivered: '전달 전',
   nothing: '아직 브로드캐스트가 없습니다.',
   nothingWhy: '브로드캐스트는 모든 노드를 대상으로 보냅니다.',
   spreads: (text, has, of) =>
@@ -19,7 +21,7 @@ export const broadcastNarrationKo: typeof broadcastNarrationEn = {
     `${josa(by, '이/가')} 다운되었고, ${josa(`“${text}”`, '은/는')} ${formatNumber(of)}개 중 ${formatNumber(has)}개에 전달되었습니다.`,
   senderCrashedWhy: {
     'best-effort': '이미 전송 중인 메시지만 도착할 수 있습니다.',
-    reliable: '메시지를 받은 노드가 나머지에 중계합니다.',
+    reliable: '신뢰성(reliable) 브로드캐스트에서는 받은 노드가 나머지에 중계합니다.',
     gossip: '메시지를 받은 노드가 가십(gossip)으로 이웃에 중계합니다.',
   },
   allDelivered: (text) => `${josa(`“${text}”`, '이/가')} 모두에게 전달되었습니다.`,

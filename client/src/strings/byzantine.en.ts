@@ -7,13 +7,13 @@ export const byzantineEn = {
    * Scenario buttons on the host's screen. Only the selected nodes' own tabs show that they are Byzantine.
    */
   scenarios: {
-    liar: 'Secret Byzantine node',
+    equivocation: 'Secret Byzantine node',
     silent: 'Secret silent node',
-    conspiracy: 'Colluding Byzantine nodes',
+    collusion: 'Colluding Byzantine nodes',
   },
   scenarioActive: {
     silent: 'One Byzantine node is secretly silent. Submit a command and watch the messages to find it.',
-    conspiracy: 'Some Byzantine nodes are secretly colluding. Submit a command to see the effect.',
+    collusion: 'Some Byzantine nodes are secretly colluding. Submit a command to see the effect.',
   },
   holdToRead: 'Hold to see if you are Byzantine',
   youAreCorrect: 'Your node is correct. Who isn’t?',
@@ -31,9 +31,9 @@ export const byzantineEn = {
     'vote-for-all': { name: 'Vote for all', text: 'Votes for every proposal.' },
     'forge-votes': { name: 'Forge votes', text: 'Also sends its messages in every other node’s name.' },
     replay: { name: 'Replay', text: 'Resends its earlier messages.' },
-    'lie-in-view-change': { name: 'Hide state', text: 'Misreports its state when the leader changes.' },
-    'lie-in-checkpoint': { name: 'False checkpoints', text: 'Reports a state that no node has.' },
-    'lie-to-clients': { name: 'False replies', text: 'Returns false results to clients.' },
+    'corrupt-view-change': { name: 'Hide state', text: 'Misreports its state when the leader changes.' },
+    'corrupt-checkpoint': { name: 'False checkpoints', text: 'Reports a state that no node has.' },
+    'corrupt-replies': { name: 'False replies', text: 'Returns false results to clients.' },
     targeted: { name: 'Target nodes', text: 'Sends half of the nodes nothing, or corrupt messages.' },
     colluding: {
       name: 'Collude',
@@ -50,15 +50,15 @@ export const byzantineEn = {
     'corrupt-digest': 'Corrupts broadcasts or changes their sequence numbers.',
     'vote-for-all': 'Claims to have every message.',
     'forge-votes': 'Also broadcasts in every other node’s name.',
-    'lie-in-checkpoint': 'Claims to have more messages than it does.',
+    'corrupt-checkpoint': 'Claims to have more messages than it does.',
   } as { readonly [strategy: string]: string },
   /** Descriptions that replace those in `strategies` under single-decree Paxos. */
   decisions: {
     equivocating: 'Proposes, or claims to accept, a different value for half of the nodes.',
     'corrupt-digest': 'Corrupts values and hides what it has accepted.',
     'vote-for-all': 'Promises and accepts every ballot.',
-    'lie-in-view-change': 'Leaves its accepted value out of its promises.',
-    'lie-to-clients': 'Reports that a different value was chosen.',
+    'corrupt-view-change': 'Leaves its accepted value out of its promises.',
+    'corrupt-replies': 'Reports that a different value was chosen.',
   } as { readonly [strategy: string]: string },
   state: (how: string) => `Byzantine: ${how}`,
   byzantine: 'Byzantine',

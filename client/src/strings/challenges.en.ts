@@ -9,9 +9,9 @@ export type ChallengeText = {
   /** Describes the starting situation. */
   readonly now: (cast: readonly string[]) => string;
   readonly moves: { readonly [move: string]: (cast: readonly string[]) => string };
-  /** Explains each outcome. `turn` holds the names of other nodes whose actions determined it. */
-  readonly because: {
-    readonly [why: string]: (cast: readonly string[], turn: readonly string[]) => string;
+  /** Explains each outcome. `others` holds the names of other nodes whose actions determined it. */
+  readonly reasons: {
+    readonly [reason: string]: (cast: readonly string[], others: readonly string[]) => string;
   };
   readonly hint: (cast: readonly string[]) => string;
 };
@@ -70,116 +70,116 @@ export const challengesEn = {
   playgroundTitle: 'Experiment freely with a simulated cluster',
   number: (n: number, of: number) => `Challenge ${n} of ${of}`,
   titles: {
-    halfTheClass: 'Partial delivery',
-    adaWins: 'The slowest node wins',
-    nobodyWins: 'Split vote',
-    lostWord: 'A lost entry',
-    savePizza: 'A rescued entry',
-    rescueRed: 'Rescue red',
-    lastInTurn: 'Three view changes',
-    oldNews: 'A stale read',
-    threeHadIt: 'Stored but not committed',
-    twoTruths: 'One Byzantine node too many',
-  } as { readonly [exercise: string]: string },
+    partialBroadcast: 'Partial delivery',
+    underdogElection: 'The slowest node wins',
+    splitVote: 'Split vote',
+    lostEntry: 'A lost entry',
+    rescuedEntry: 'A rescued entry',
+    adoptedValue: 'Rescue red',
+    primaryRotation: 'Three view changes',
+    staleRead: 'A stale read',
+    figureEight: 'Stored but not committed',
+    pbftDivergence: 'One Byzantine node too many',
+  } as { readonly [challenge: string]: string },
   all: {
-    halfTheClass: {
+    partialBroadcast: {
       goal: ([who]) => `Make some nodes deliver ${who}’s “hello”, while the others never do.`,
       now: ([who]) => `Best-effort broadcast: ${who} sends to every node directly, and no node relays.`,
       moves: {
         cutHalf: ([who]) => `Cut ${who}’s links to half the nodes`,
-        saysHello: ([who]) => `${who} broadcasts “hello”`,
+        broadcast: ([who]) => `${who} broadcasts “hello”`,
         crash: ([who]) => `Crash ${who}`,
-        repair: () => 'Heal network',
+        heal: () => 'Heal network',
       },
-      because: {
+      reasons: {
         allDelivered: ([who]) => `Every node delivered it: ${who} was up and could reach them all.`,
-        repeats: ([who]) => `Some nodes are missing it, but ${who} is still up and will retransmit.`,
-        nobodyHas: ([who]) => `${who} crashed before reaching any node.`,
-        isGone: ([who]) =>
+        willRetransmit: ([who]) => `Some nodes are missing it, but ${who} is still up and will retransmit.`,
+        noneDelivered: ([who]) => `${who} crashed before reaching any node.`,
+        senderCrashed: ([who]) =>
           `Only ${who} could have sent it to the rest. Best-effort broadcast guarantees delivery only if the sender is correct.`,
       },
       hint: ([who]) => `As long as ${who} is up, it retransmits to the nodes that it could not reach.`,
     },
-    adaWins: {
+    underdogElection: {
       goal: ([who]) => `Make ${who} win the election.`,
       now: ([who, rival]) =>
         `Raft: the leader has crashed, and ${rival} is about to become a candidate. ${who} has the longest election timeout and a slow link.`,
       moves: {
-        stands: ([who]) => `Time out ${who} now`,
+        timeOut: ([who]) => `Time out ${who} now`,
         slowRival: ([, rival]) => `Delay ${rival}’s messages`,
-        goOn: () => 'Resume',
+        resume: () => 'Resume',
       },
-      because: {
+      reasons: {
         tookVote: (_, [winner, voter]) => `${winner} got ${voter}’s vote first and reached a quorum.`,
         requestArrivedFirst: (_, [winner, voter]) =>
           `${voter} has one vote per term and received ${winner}’s RequestVote first. That completed a quorum.`,
       },
       hint: () => 'What counts is whose RequestVote arrives first, not who sends it first.',
     },
-    nobodyWins: {
+    splitVote: {
       goal: () => 'Cause a split vote: an election with no winner.',
       now: () =>
         'Raft: the leader has crashed. The first node to time out becomes a candidate and requests votes.',
       moves: {
         firstTimesOut: ([a]) => `Time out ${a} now`,
         otherTimesOut: ([, b]) => `Time out ${b} now`,
-        crossed: ([a, b, c, d]) => `Delay messages from ${a} to ${c} and from ${b} to ${d}`,
-        goOn: () => 'Resume',
+        delayCrosswise: ([a, b, c, d]) => `Delay messages from ${a} to ${c} and from ${b} to ${d}`,
+        resume: () => 'Resume',
       },
-      because: {
+      reasons: {
         tookVote: (_, [winner, voter]) => `${winner} got ${voter}’s vote first and reached a quorum.`,
         votesSplit: () => 'Two candidates got two votes each, but the quorum is three of five.',
       },
       hint: () =>
         'Each node votes for the first candidate that reaches it. A delay does not affect messages already in flight.',
     },
-    lostWord: {
+    lostEntry: {
       goal: ([who]) => `Remove ${who}’s “pizza” from every log, with all five nodes up at the end.`,
       now: ([who]) =>
         `Raft: the leader, ${who}, has appended “pizza”. Its AppendEntries messages are in flight.`,
       moves: {
         isolate: ([who]) => `Isolate ${who}`,
         crash: ([who]) => `Crash ${who}`,
-        repair: () => 'Heal network',
-        offlineHint: ([who]) => `Restart ${who}`,
+        heal: () => 'Heal network',
+        restart: ([who]) => `Restart ${who}`,
       },
-      because: {
-        decided: () => '“pizza” is committed, and a committed entry is never lost.',
-        askedAgain: ([who]) =>
+      reasons: {
+        committed: () => '“pizza” is committed, and a committed entry is never lost.',
+        retried: ([who]) =>
           `${who}’s client was still up and retried “pizza” with the new leader, which committed it.`,
-        struck: ([who]) =>
+        overwritten: ([who]) =>
           `The entry was uncommitted and only in ${who}’s log, so the new leader overwrote it.`,
       },
       hint: ([who]) => `As long as ${who} is up, its client retries “pizza”.`,
     },
-    savePizza: {
+    rescuedEntry: {
       goal: ([who]) => `Get ${who}’s “pizza” committed.`,
       now: ([who]) =>
         `ZAB: the leader, ${who}, logged “pizza”, was isolated before replicating it, and crashed. The others are about to start a new epoch without it.`,
       moves: {
-        offlineHint: ([who]) => `Restart ${who}`,
-        cutOne: ([, one]) => `Isolate ${one}`,
-        cutOther: ([, , other]) => `Isolate ${other}`,
-        repair: () => 'Heal network',
+        restart: ([who]) => `Restart ${who}`,
+        isolateOne: ([, one]) => `Isolate ${one}`,
+        isolateOther: ([, , other]) => `Isolate ${other}`,
+        heal: () => 'Heal network',
       },
-      because: {
+      reasons: {
         newEpoch: (_, [winner]) =>
           `${winner} reached a quorum first and started a new epoch without “pizza”.`,
-        knewMost: ([who]) => `${who} restarted in time, and the node with the newest zxid wins the election.`,
+        newestHistory: ([who]) => `${who} restarted in time, and the node with the newest zxid wins the election.`,
       },
       hint: () => 'A new epoch needs a quorum: three of five.',
     },
-    rescueRed: {
+    adoptedValue: {
       goal: () => 'Get “red” chosen.',
       now: ([holder, , , , asker]) =>
         `Paxos: only ${asker} and ${holder} have accepted “red”. Both are isolated and down. Even on a healed network, ${holder}’s replies arrive last.`,
       moves: {
-        asksBlue: ([, one]) => `${one} proposes “blue”`,
-        offlineHint: ([holder]) => `Restart ${holder}`,
+        proposeBlue: ([, one]) => `${one} proposes “blue”`,
+        restart: ([holder]) => `Restart ${holder}`,
         isolate: ([, , other]) => `Isolate ${other}`,
-        repair: () => 'Heal network',
+        heal: () => 'Heal network',
       },
-      because: {
+      reasons: {
         noQuorum: () =>
           'No proposer has a quorum of three promises yet: too many nodes are down or isolated.',
         free: ([holder], [who]) =>
@@ -189,56 +189,56 @@ export const challengesEn = {
       },
       hint: ([holder]) => `Phase 1 needs three promises. Make sure that ${holder}’s is one of them.`,
     },
-    lastInTurn: {
+    primaryRotation: {
       goal: ([, , , last]) => `Get “tea” committed while ${last} is the primary.`,
       now: (cast) =>
         `PBFT: the primary rotates in the order ${cast.join(', ')}. Four replicas tolerate one fault.`,
       moves: {
         crashLeader: () => 'Crash the primary',
-        bringBack: () => 'Restart crashed nodes',
-        sayTea: () => 'Submit “tea”',
+        restart: () => 'Restart crashed nodes',
+        submit: () => 'Submit “tea”',
       },
-      because: {
-        nobodyMisses: () => 'A view change starts only when a pending request times out.',
+      reasons: {
+        noTimeoutYet: () => 'A view change starts only when a pending request times out.',
         toleratesOne: () => 'One of four is down, and the other three are exactly a quorum.',
-        otherLed: ([, , , last]) => `“tea” is committed, but ${last} was not the primary.`,
+        otherPrimary: ([, , , last]) => `“tea” is committed, but ${last} was not the primary.`,
         twoAreDown: () => 'Two of four are down, so there is no quorum to commit anything.',
-        byTurns: ([, , , last]) =>
+        rotated: ([, , , last]) =>
           `${last} was not elected. Each view change passed the role to the next replica.`,
       },
       hint: () => 'Restart the crashed replica before you crash the next primary.',
     },
-    oldNews: {
+    staleRead: {
       goal: ([who]) => `Make ${who} read “pizza” for lunch after “bulgogi” is chosen.`,
       now: ([who]) =>
         `Multi-Paxos: the leader, ${who}, holds a lease. Until it expires, ${who} serves reads without contacting a quorum.`,
       moves: {
         slowClock: ([who]) => `Slow ${who}’s clock`,
         isolate: ([who]) => `Isolate ${who}`,
-        changes: ([, other]) => `${other} changes lunch to “bulgogi”`,
-        reads: ([who]) => `${who} reads lunch`,
+        write: ([, other]) => `${other} changes lunch to “bulgogi”`,
+        read: ([who]) => `${who} reads lunch`,
       },
-      because: {
+      reasons: {
         noReply: ([who]) => `No reply: ${who} knows that its lease has expired.`,
-        stillTrue: ([who]) => `${who} read “pizza”, but “bulgogi” was not chosen yet.`,
-        isTrue: ([who]) => `${who} read “bulgogi”, the current value.`,
-        believed: ([who]) =>
+        readBeforeWrite: ([who]) => `${who} read “pizza”, but “bulgogi” was not chosen yet.`,
+        freshRead: ([who]) => `${who} read “bulgogi”, the current value.`,
+        leaseAssumed: ([who]) =>
           `${who} read the stale “pizza”: by its slow clock, the lease was still valid. Leases are safe only if clock skew is bounded.`,
       },
       hint: ([who]) => `${who} measures the lease with its own clock.`,
     },
-    threeHadIt: {
+    figureEight: {
       goal: () => 'Three of five nodes have stored “pizza”. Get a different entry committed at its index.',
       now: ([leader, last]) =>
         `Raft: ${leader} is the leader again and is replicating “pizza” from an old term. ${last} is down, and has an entry from a newer term.`,
       moves: {
         crash: ([leader]) => `Crash ${leader}`,
-        offlineHint: ([, last]) => `Restart ${last}`,
+        restart: ([, last]) => `Restart ${last}`,
         lastTimesOut: ([, last]) => `Time out ${last} now`,
         otherTimesOut: ([, , other]) => `Time out ${other} now`,
       },
-      because: {
-        decided: () => '“pizza” is committed, and a committed entry is never lost.',
+      reasons: {
+        committed: () => '“pizza” is committed, and a committed entry is never lost.',
         hasVoted: (_, [voter]) =>
           `${voter} has already voted in this term. Another timeout starts a new term.`,
         newerTerm: ([, last]) =>
@@ -247,7 +247,7 @@ export const challengesEn = {
       hint: ([leader]) =>
         `“pizza” commits as soon as a quorum stores an entry from ${leader}’s new term. That entry is in flight.`,
     },
-    twoTruths: {
+    pbftDivergence: {
       goal: ([, , one, two]) =>
         `${one} and ${two} are correct replicas. Make them commit different commands.`,
       now: ([leader, other]) =>
@@ -255,18 +255,18 @@ export const challengesEn = {
       moves: {
         leaderEquivocates: ([leader]) => `Make ${leader} equivocate`,
         otherEquivocates: ([, other]) => `Make ${other} equivocate`,
-        offlineHint: ([, other]) => `Restart ${other}`,
-        twoWords: ([, , one, two]) => `${one} submits “tea”, ${two} submits “pizza”`,
+        restart: ([, other]) => `Restart ${other}`,
+        submitTwo: ([, , one, two]) => `${one} submits “tea”, ${two} submits “pizza”`,
       },
-      because: {
+      reasons: {
         isDown: ([, other]) => `${other} is down and can’t send anything.`,
-        nobodyLies: () => 'No replica is Byzantine, so they all agree.',
-        oneLies: () =>
+        noByzantine: () => 'No replica is Byzantine, so they all agree.',
+        oneByzantine: () =>
           'One replica is Byzantine. Each order needs a quorum of three, and any two quorums share a correct replica.',
-        twoLie: () => 'Two replicas are Byzantine now, but no commands have been submitted since.',
+        twoByzantine: () => 'Two replicas are Byzantine now, but no commands have been submitted since.',
         isBehind: ([, , one, two]) =>
           `Two replicas are Byzantine now, but ${one} or ${two} is missing an earlier command and can’t execute new ones until it catches up.`,
-        twoLied: ([, , one, two]) =>
+        diverged: ([, , one, two]) =>
           `Two Byzantine replicas voted for both orders, so ${one} and ${two} each saw a quorum of three.`,
       },
       hint: () =>

@@ -44,7 +44,7 @@ export const roomControlKo: typeof roomControlEn = {
   continueRoom: '이어서 하기',
   openNew: '새 방 열기',
   refused: (n) => `거부 ${formatNumber(n)}건`,
-  refusedText: '이 탭에 반영되지 않은 방 변경입니다.',
+  refusedText: '이 탭에 반영되지 않은 변경 사항입니다.',
 };
 
 /** Korean text for the control that turns signaling off and on. */

@@ -17,6 +17,6 @@ export const costsKo: typeof costsEn = {
   bytes: '바이트',
   writes: '디스크 쓰기',
   bytesHint: '실제 방에서는 노드 ID가 더 길어 바이트 수가 더 많습니다.',
-  delays: '메시지 지연',
-  delaysHint: '앞 메시지를 받아야 다음을 보낼 수 있는 메시지 사슬의 최대 길이',
+  delays: '통신 단계',
+  delaysHint: '차례로 주고받아야 하는 메시지의 최대 단계 수(message delays)',
 };

@@ -11,7 +11,7 @@ export const dialogsKo: typeof dialogsEn = {
       ['c', '명령 입력란으로'],
       ['← →', '이전, 다음 노드'],
       ['b n', '이전 이벤트로, 현재로'],
-      ['z', '실행 취소(자유 실험에서만)'],
+      ['z', '되돌리기(자유 실험에서만)'],
       ['w', '프로젝터 화면 켜기, 끄기'],
       ['1 2 3', '방, 클러스터, 내 노드'],
       ['g', '다음 그룹'],
@@ -25,10 +25,10 @@ export const dialogsKo: typeof dialogsEn = {
 
   refusedTitle: '거부된 변경',
   refusedKinds: {
-    forged: (who) => `${josa(who, '이/가')} 위조된 변경을 보냈습니다.`,
-    'other-host': (who) => `${josa(who, '이/가')} 다른 호스트의 방을 보냈습니다.`,
+    forged: (who) => `${josa(who, '이/가')} 위조된 변경 사항을 보냈습니다.`,
+    'other-host': (who) => `${josa(who, '이/가')} 다른 호스트의 방 정보를 보냈습니다.`,
     older: (who) => `${josa(who, '이/가')} 방의 예전 상태를 다시 보냈습니다.`,
-    overtaken: (who) => `${josa(who, '이/가')} 먼저 바꾸어, 이 탭의 변경은 반영되지 않았습니다.`,
+    conflict: (who) => `${josa(who, '이/가')} 먼저 바꾸어, 이 탭의 변경은 반영되지 않았습니다.`,
     lost: (who) => `이 탭에서 전에 바꾼 내용이 ${who}의 방 정보에는 없습니다.`,
   },
   times: (n) => `${formatNumber(n)}회`,

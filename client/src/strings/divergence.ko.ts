@@ -17,7 +17,7 @@ export const divergenceKo: typeof divergenceEn = {
   youLack: (sequence) =>
     `순번 ${josa(formatNumber(sequence), '이/가')} 없어 다음 체크포인트나 뷰 변경을 기다립니다.`,
   loneViewChange: (who) =>
-    `${josa(summarizeNames(who), '이/가')} 시작한 뷰 변경이 정족수를 얻지 못했습니다. 프라이머리가 바뀌어야 다시 합류합니다.`,
+    `${josa(summarizeNames(who), '이/가')} 시작한 뷰 변경이 정족수를 채우지 못했습니다. 프라이머리가 바뀌어야 다시 합류합니다.`,
   ownLoneViewChange: (primary) =>
     `다른 노드는 아직 ${josa(primary, '을/를')} 따릅니다. 다음 뷰 변경 때 다시 합류합니다.`,
   lacksShort: (sequence) => `${formatNumber(sequence)}번 없음`,

@@ -34,7 +34,7 @@ export const en = {
     notCopied: 'The browser blocked copying. Select the text above and copy it yourself.',
   },
 
-  front: {
+  home: {
     intro: 'Turn a classroom’s browser tabs into a cluster, and watch real nodes reach consensus.',
     hostTitle: 'Open a room',
     hostText: 'You choose the protocol, the voters and the speed.',
@@ -83,7 +83,7 @@ export const en = {
     'load-failed': errorsEn['load-failed'],
     'no-links':
       'This browser can’t reach other tabs: it has no WebRTC, and the server does not relay. Use another browser.',
-    'not-kept': 'This browser can no longer save the room. Leave a tab open until the lesson ends.',
+    'not-persisted': 'This browser can no longer save the room. Leave a tab open until the lesson ends.',
     'mixed-versions': 'Another tab in this room runs a different version. Reload both.',
     'packet-too-large': 'This tab sent the server too much at once and was briefly disconnected.',
   },
@@ -165,6 +165,19 @@ export const en = {
     stop: 'Stop',
   },
 
+  /** Replacements for `lobby` under broadcast protocols, in which every tab is a node and none votes. */
+  broadcastLobby: {
+    meshLegend: ['filled: core node', 'outlined: other node', 'dotted: connecting', 'dashed: relayed'],
+    counts: (core: number, others: number, closed: number) =>
+      [counted(core, 'core node'), counted(others, 'other node'), ...(closed === 0 ? [] : [`${closed} offline`])].join(', '),
+    votes: 'core',
+    watches: 'other',
+    willVote: (name: string) => `${name} is a core node`,
+    voters: 'Core nodes',
+    rotateVoters: 'Rotate core nodes',
+    votersNone: 'Choose the core nodes.',
+  },
+
   groups: groupsEn,
 
   control: roomControlEn,
@@ -195,8 +208,8 @@ export const en = {
 
   views: {
     lobby: 'Room',
-    stage: 'Cluster',
-    mine: 'My node',
+    cluster: 'Cluster',
+    'my-node': 'My node',
     label: 'Views',
     notLoaded:
       'This screen did not load, because the server was updated or unreachable. Your node keeps running; reload this tab while the server is running.',
@@ -209,6 +222,7 @@ export const en = {
       'Opens the projector view: the headline, polls and the room code, without controls. Or press w here',
     code: 'Show the code and the QR code',
     voters: (n: number) => counted(n, 'voter'),
+    nodes: (n: number) => counted(n, 'node'),
     watching: (n: number) => `${n} watching`,
     clients: (n: number) => counted(n, 'client'),
     realTime: 'real time',

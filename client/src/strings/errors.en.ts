@@ -26,12 +26,12 @@ export const errorsEn = {
   'bad-options': 'These options are not valid.',
   'bad-voters': 'This set of voters is not valid.',
   unsupported: 'This protocol does not support that.',
-  'another-under-way': 'Another change is in progress. Wait for it to finish.',
+  'change-in-progress': 'Another change is in progress. Wait for it to finish.',
   'not-caught-up': 'A new voter did not catch up in time. The voters are unchanged.',
   'not-transferred': 'The leadership transfer timed out.',
   'bad-step': 'That is not a valid step.',
   'not-paused': 'Pause the cluster first.',
-  'nothing-waits': 'That message or timer is no longer pending.',
+  'not-pending': 'That message or timer is no longer pending.',
   'not-first': 'An earlier message from the same sender must be delivered first.',
   'bad-fault': 'That is not a valid fault.',
   'bad-pace': 'The speed must be between 1/1000 and 1.',
@@ -47,7 +47,7 @@ export const errorsEn = {
   'browser-refused':
     'This browser refuses to store data for this page. Allow site data (cookies) for this address, free some disk space, or try a window that is not private. Then reload. Watching works without storage.',
   'worker-failed': 'This tab’s node could not start. Reload the tab, or try another browser.',
-  'browser-silent': 'The browser is not responding. Close its other windows or restart it, then reload.',
+  'browser-timeout': 'The browser is not responding. Close its other windows or restart it, then reload.',
   'load-failed':
     'Part of this page did not load, because the server was updated or unreachable. Reload this tab while the server is running.',
   internal: 'Something went wrong in this tab. Reload it.',

@@ -27,12 +27,12 @@ export const errorsKo: typeof errorsEn = {
   'bad-options': '올바른 옵션이 아닙니다.',
   'bad-voters': '올바른 투표 노드 구성이 아닙니다.',
   unsupported: '이 프로토콜이 지원하지 않는 기능입니다.',
-  'another-under-way': '다른 변경이 진행 중입니다. 끝날 때까지 기다리세요.',
+  'change-in-progress': '다른 변경이 진행 중입니다. 끝날 때까지 기다리세요.',
   'not-caught-up': '새 투표 노드가 제때 로그를 따라잡지 못했습니다. 구성은 그대로입니다.',
-  'not-transferred': '리더 이양이 타임아웃되었습니다.',
+  'not-transferred': '리더십 이양이 타임아웃되었습니다.',
   'bad-step': '올바른 단계가 아닙니다.',
   'not-paused': '먼저 클러스터를 일시정지하세요.',
-  'nothing-waits': '그 메시지나 타이머는 더 이상 대기 중이 아닙니다.',
+  'not-pending': '그 메시지나 타이머는 더 이상 대기 중이 아닙니다.',
   'not-first': '같은 노드가 먼저 보낸 메시지부터 전달해야 합니다.',
   'bad-fault': '설정할 수 없는 장애입니다.',
   'bad-pace': '속도는 1/1000에서 1 사이여야 합니다.',
@@ -48,7 +48,7 @@ export const errorsKo: typeof errorsEn = {
   'browser-refused':
     '이 브라우저에 데이터를 저장할 수 없습니다. 이 주소의 사이트 데이터(쿠키)를 허용하거나, 저장 공간을 확보하거나, 시크릿 창이 아닌 창에서 연 뒤 새로고침하세요. 관람은 저장 공간 없이도 됩니다.',
   'worker-failed': '이 탭의 노드를 시작하지 못했습니다. 새로고침하거나 다른 브라우저를 사용하세요.',
-  'browser-silent':
+  'browser-timeout':
     '이 브라우저가 응답하지 않습니다. 다른 창을 닫거나 브라우저를 다시 시작한 뒤 새로고침하세요.',
   'load-failed':
     '서버가 업데이트되었거나 응답하지 않아 페이지의 일부를 불러오지 못했습니다. 서버가 켜져 있을 때 이 탭을 새로고침하세요.',

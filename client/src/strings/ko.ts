@@ -33,7 +33,7 @@ export const ko: Strings = {
     notCopied: '브라우저가 복사를 차단했습니다. 위의 내용을 선택해서 직접 복사하세요.',
   },
 
-  front: {
+  home: {
     intro: '교실의 브라우저 탭으로 클러스터를 만들고, 실제 노드들이 합의(consensus)하는 과정을 함께 봅니다.',
     hostTitle: '방 열기',
     hostText: '프로토콜과 투표 노드, 속도를 정합니다.',
@@ -81,9 +81,9 @@ export const ko: Strings = {
     'load-failed': errorsKo['load-failed'],
     'no-links':
       '이 브라우저는 다른 탭에 연결할 수 없습니다. WebRTC가 없고 서버도 중계하지 않습니다. 다른 브라우저를 쓰세요.',
-    'not-kept': '이 브라우저가 더는 방을 저장하지 못합니다. 수업이 끝날 때까지 탭 하나는 열어 두세요.',
+    'not-persisted': '이 브라우저가 더는 방을 저장하지 못합니다. 수업이 끝날 때까지 탭 하나는 열어 두세요.',
     'mixed-versions': '이 방의 다른 탭과 버전이 다릅니다. 두 탭을 모두 새로고침하세요.',
-    'packet-too-large': '이 탭이 서버에 한 번에 너무 많이 보내 잠시 연결이 끊겼습니다.',
+    'packet-too-large': '이 탭이 서버에 데이터를 한꺼번에 너무 많이 보내 잠시 연결이 끊겼습니다.',
   },
 
   problem: {
@@ -97,7 +97,7 @@ export const ko: Strings = {
     openNew: '새 방 열기',
     endedAt: (time) =>
       `${time}에 종료되었습니다. 이 페이지가 열려 있는 동안, 다시 들어오는 탭에 이 사실을 알립니다.`,
-    typed: (code) => `입력한 코드: “${code}”. 코드는 maple-otter-42처럼 단어 둘과 숫자입니다.`,
+    typed: (code) => `입력한 코드: “${code}”. 코드는 maple-otter-42처럼 단어 두 개와 숫자입니다.`,
   },
 
   errors: errorsKo,
@@ -126,8 +126,8 @@ export const ko: Strings = {
     mesh: '연결망',
     reachable: (there, all) => `${all}개 중 ${there}개 연결됨`,
     unreached: (names) =>
-      `${names.join(', ')}: 여기서 연결할 수 없습니다. 이 와이파이가 기기 사이를 막는 것 같습니다. 휴대폰 핫스팟을 쓰거나 서버를 --relay off 없이 시작하세요.`,
-    meshLegend: ['채움: 투표 노드', '테두리: 투표권 없음', '점선: 연결 중', '긴 점선: 서버 경유'],
+      `${names.join(', ')}: 여기서 연결할 수 없습니다. 이 와이파이가 기기 간 통신을 막는 것 같습니다. 휴대폰 핫스팟을 쓰거나 서버를 --relay off 없이 시작하세요.`,
+    meshLegend: ['채움: 투표 노드', '테두리: 비투표 노드', '점선: 연결 중', '긴 점선: 서버 경유'],
     tabs: (n) => `탭 ${n}개`,
     counts: (vote, watch, closed) =>
       [`투표 ${vote}`, `비투표 ${watch}`, ...(closed === 0 ? [] : [`오프라인 ${closed}`])].join(', '),
@@ -137,13 +137,13 @@ export const ko: Strings = {
     chooseProtocol: '프로토콜을 고르세요',
     voters: '투표 노드',
     crashTolerance: (k) =>
-      k === null ? '아직 없음' : k === 0 ? '하나만 다운되어도 멈춤' : `다운 ${k}개까지 허용`,
+      k === null ? '아직 없음' : k === 0 ? '하나만 다운되어도 멈춤' : `${k}개 다운까지 허용`,
     byzantineTolerance: (byzantineNodes, crashes) =>
       byzantineNodes > 0
-        ? `비잔틴 노드 f = ${byzantineNodes}개(n ≥ 3f + 1) 또는 다운 ${crashes}개까지 허용`
+        ? `비잔틴 노드 f = ${byzantineNodes}개(n ≥ 3f + 1) 또는 ${crashes}개 다운까지 허용`
         : crashes === 0
           ? '비잔틴 노드도 다운도 견디지 못함'
-          : `다운 ${crashes}개까지 허용, 비잔틴 노드는 견디지 못함`,
+          : `${crashes}개 다운까지 허용, 비잔틴 노드는 견디지 못함`,
     suggest: '추천',
     rotateVoters: '투표 노드 교대',
     joined: '방에 들어왔습니다.',
@@ -160,6 +160,18 @@ export const ko: Strings = {
     running: (protocol) => `${josa(protocol, '이/가')} 실행 중입니다.`,
     viewCluster: '클러스터 보기',
     stop: '종료',
+  },
+
+  broadcastLobby: {
+    meshLegend: ['채움: 코어 노드', '테두리: 일반 노드', '점선: 연결 중', '긴 점선: 서버 경유'],
+    counts: (core, others, closed) =>
+      [`코어 ${core}`, `일반 ${others}`, ...(closed === 0 ? [] : [`오프라인 ${closed}`])].join(', '),
+    votes: '코어',
+    watches: '일반',
+    willVote: (name) => `${name} 코어 노드`,
+    voters: '코어 노드',
+    rotateVoters: '코어 노드 교대',
+    votersNone: '코어 노드를 고르세요.',
   },
 
   groups: groupsKo,
@@ -191,8 +203,8 @@ export const ko: Strings = {
 
   views: {
     lobby: '방',
-    stage: '클러스터',
-    mine: '내 노드',
+    cluster: '클러스터',
+    'my-node': '내 노드',
     label: '화면',
     notLoaded:
       '서버가 업데이트되었거나 응답하지 않아 이 화면을 불러오지 못했습니다. 내 노드는 계속 돌아갑니다. 서버가 켜져 있을 때 이 탭을 새로고침하세요.',
@@ -205,6 +217,7 @@ export const ko: Strings = {
       '헤드라인과 설문, 방 코드만 크게 보여 주는 프로젝터 화면을 엽니다. 여기서 w를 눌러도 됩니다',
     code: '코드와 QR 코드 보기',
     voters: (n) => `투표 노드 ${n}개`,
+    nodes: (n) => `노드 ${n}개`,
     watching: (n) => `관람 ${n}`,
     clients: (n) => `클라이언트 ${n}개`,
     realTime: '실시간',

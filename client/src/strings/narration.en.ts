@@ -18,7 +18,7 @@ export const narrationEn = {
   history: 'Replicated log',
   committedSoFar: 'Committed so far',
   commandCount: (count: number) => counted(count, 'command'),
-  nothingDecided: 'Nothing yet.',
+  nothingCommitted: 'Nothing yet.',
   /** Labels for a branch of the replicated log: its status and the nodes that store it. */
   uncommitted: 'uncommitted',
   uncommittedCount: (count: number) => `${formatNumber(count)} uncommitted`,
@@ -44,9 +44,9 @@ export const narrationEn = {
   slowly: 'Replay slowly',
   /** Short labels for timeline events. */
   timeline: {
-    leads: (node: string) => `${node} leads`,
+    elected: (node: string) => `${node} leads`,
     crashed: (names: readonly string[]) => `${shortNames(names)} crashed`,
-    back: (node: string) => `${node} restarted`,
+    restarted: (node: string) => `${node} restarted`,
     commands: (count: number) => counted(count, 'command'),
     overwritten: (word: string) => `${word} overwritten`,
     equivocation: 'equivocation',
@@ -68,12 +68,15 @@ export const narrationEn = {
       `${to} can still reach ${from}: the link is cut in one direction only.`,
     link: (from: string, to: string) => `The link between ${from} and ${to} is cut.`,
     linkWhy: 'All other nodes can still reach both.',
+    from: (node: string, reached: number, others: number) =>
+      `${node} reaches only ${reached} of ${others} other nodes.`,
+    fromWhy: 'Its links to the rest are cut in one direction.',
     links: 'Some links are cut.',
     linksWhy: 'Some nodes can’t reach each other directly, but no node is isolated.',
   },
-  leads: (node: string) => `${node} is the leader.`,
+  elected: (node: string) => `${node} is the leader.`,
   /** Explains how a node became leader, by protocol. `votes` counts only the votes reported so far. */
-  leadsWhy: {
+  electedWhy: {
     raft: (node: string, epoch: number, votes: number, of: number) =>
       `${node} won term ${formatNumber(epoch)}${2 * votes > of ? ` with ${votes} of ${of} votes` : ''} and now sends heartbeats.`,
     'multi-paxos': (_: string, epoch: number) =>
@@ -86,12 +89,15 @@ export const narrationEn = {
         : `A view change made ${node} the primary of view ${formatNumber(epoch)}.`,
   } as { readonly [words: string]: (node: string, epoch: number, votes: number, of: number) => string },
   twoLeaders: (node: string, stale: string) => `${node} is the leader. ${stale} is a stale leader.`,
-  twoLeadersWhy: (stale: string) => `${stale} has not learned of the new leader yet.`,
+  /** `older` and `newer` name the epochs, such as `term 2`. */
+  twoLeadersWhy: (stale: string, older: string, newer: string) =>
+    `${stale} is still in ${older} and has not learned of ${newer}.`,
+  steppedDown: (node: string) => `${node} lost contact with a quorum and stepped down (CheckQuorum).`,
   previousLeaderSilent: (stale: string) => `The previous leader, ${stale}, is not responding.`,
   leaderInMinority: (leader: string, up: number, of: number) =>
     `The leader, ${leader}, reaches only ${up - 1} of ${of - 1} other nodes.`,
   leaderInMinorityWhy: (needed: number, of: number) =>
-    `Its partition has no quorum (${needed} of ${of}). Submit a command on each side.`,
+    `Its partition has no quorum, which takes ${needed} of ${of}. Submit a command on each side.`,
   noQuorum: 'No quorum: the cluster is blocked.',
   noQuorumWhy: (up: number, of: number, needed: number) =>
     `${up} of ${of} nodes ${plural(up, 'is', 'are')} up. The quorum is ${needed}.`,
@@ -104,6 +110,46 @@ export const narrationEn = {
     `${summarizeNames(names)} timed out and became ${plural(names.length, 'a candidate', 'candidates')}.`,
   candidatesWhy: (epoch: number, needed: number, of: number) =>
     `Each node has one vote in term ${formatNumber(epoch)}. A candidate needs a quorum: ${needed} of ${of}.`,
+  /** Headlines for the other steps that lead to a new leader, keyed by `SuccessionStep`. */
+  succession: {
+    'pre-vote': (names: readonly string[]) => `${summarizeNames(names)} timed out and started PreVote.`,
+    transfer: (names: readonly string[]) => `${summarizeNames(names)} became a candidate.`,
+    'phase-1': (names: readonly string[]) => `Phase 1: ${summarizeNames(names)} sends Prepare.`,
+    discovery: (names: readonly string[]) => `Discovery: ${summarizeNames(names)} is the prospective leader.`,
+    synchronization: (names: readonly string[]) =>
+      `Synchronization: ${summarizeNames(names)} sends its history.`,
+    'view-change': (names: readonly string[]) =>
+      `View change: ${counted(names.length, 'replica wants', 'replicas want')} a new primary.`,
+  },
+  successionWhy: {
+    'pre-vote': (_: number, needed: number, of: number) =>
+      `After its election timeout, a node needs ${needed} of ${of} pre-votes to become a candidate.`,
+    transfer: (term: number) =>
+      `The leader sent TimeoutNow to transfer leadership in term ${formatNumber(term)}.`,
+    'phase-1': (ballot: number, needed: number, of: number) =>
+      `Ballot ${formatNumber(ballot)} needs promises from a quorum: ${needed} of ${of}.`,
+    discovery: (_: number, needed: number, of: number) =>
+      `A quorum (${needed} of ${of}) must promise it a new epoch.`,
+    synchronization: (epoch: number, needed: number, of: number) =>
+      `Epoch ${formatNumber(epoch)} starts once a quorum (${needed} of ${of}) has adopted that history.`,
+    'view-change': (view: number, needed: number, of: number) =>
+      `View ${formatNumber(view)} needs VIEW-CHANGE from a quorum (${needed} of ${of}), then a NEW-VIEW.`,
+  },
+  phase: 'Phase',
+  /** The names of the phases in `protocolPhases`. */
+  phases: {
+    'phase-1': 'phase 1: prepare',
+    'phase-2': 'phase 2: accept',
+    chosen: 'chosen',
+    election: 'election',
+    discovery: 'discovery',
+    synchronization: 'synchronization',
+    broadcast: 'broadcast',
+    'pre-prepare': 'pre-prepare',
+    prepare: 'prepare',
+    commit: 'commit',
+    'view-change': 'view change',
+  } as { readonly [phase: string]: string },
   leaderCrashed: (node: string) => `The leader, ${node}, has crashed.`,
   noLeaderWhy: {
     raft: 'Without heartbeats, a node’s election timeout (its ring) expires and it starts an election.',
@@ -146,7 +192,7 @@ export const narrationEn = {
   overwrittenWhy: 'That entry was uncommitted, so the new leader overwrote it.',
   crashed: (names: readonly string[]) =>
     `${summarizeNames(names)} ${plural(names.length, 'has', 'have')} crashed.`,
-  back: (names: readonly string[]) => `${summarizeNames(names)} restarted.`,
+  restarted: (names: readonly string[]) => `${summarizeNames(names)} restarted.`,
   upWhy: (up: number, of: number, needed: number) =>
     `${up} of ${of} nodes ${plural(up, 'is', 'are')} up. The quorum is ${needed}.`,
   restartedWhy: 'A node recovers its log from disk, then catches up with the others.',

@@ -66,7 +66,7 @@ const names: Texts<CheckName> = {
   screen: 'Screen lock',
 };
 
-const errors: { readonly [trouble in NetworkCheckError]: readonly [headline: string, whatToDo: string] } = {
+const errors: { readonly [error in NetworkCheckError]: readonly [headline: string, whatToDo: string] } = {
   'no-server': [
     'The server is not responding',
     'Check that the server is running. If it is, the connection is being blocked: turn off any VPN, or try another network.',
@@ -93,7 +93,7 @@ const headlines: Texts<PhoneVerdict['path']> = {
 
 const phoneAdvice: Texts<NetworkAdvice> = {
   'relay-off': 'This network isolates devices. Ask the teacher to turn on the server’s relay or a hotspot.',
-  'no-way': 'This device can’t reach the others. Turn off any VPN, or ask the teacher for a hotspot.',
+  'no-path': 'This device can’t reach the others. Turn off any VPN, or ask the teacher for a hotspot.',
   'other-browser': 'Open this page in another browser, or ask the teacher to switch the server’s relay on.',
   disk: 'Allow this site to store data and check for free space, or use another browser.',
   relayed: 'This device reaches the others only through the server, so stay on this network during class.',
@@ -107,7 +107,7 @@ const phoneAdvice: Texts<NetworkAdvice> = {
 const hostAdvice: Texts<NetworkAdvice> = {
   'relay-off':
     'This network isolates devices, and the relay is off. Start the server without `--relay off`, or move everyone to a hotspot.',
-  'no-way':
+  'no-path':
     'Even the server’s relay is blocked. Move everyone to a hotspot, or print the page for your network administrator.',
   'other-browser':
     'A browser without WebRTC needs the relay. Start the server without `--relay off`, or use another browser there.',

@@ -11,7 +11,7 @@ export const networkCheckKo: typeof networkCheckEn = {
     phoneButton: '점검',
     hostTitle: '선생님용',
     hostText: '교실의 휴대폰에 코드를 보여 주고, 결과를 한 목록에서 봅니다.',
-    hostButton: '점검 열기',
+    hostButton: '점검 시작',
   },
   names: {
     page: '페이지',
@@ -29,8 +29,8 @@ export const networkCheckKo: typeof networkCheckEn = {
       polling: ['폴링', 'WebSocket이 막혀 있어 더 느린 롱 폴링을 씁니다.'],
     },
     direct: {
-      all: ['됨', '다른 기기와 바로 연결됩니다.'],
-      ok: ['됨', '선생님 컴퓨터와 바로 연결됩니다.'],
+      all: ['됨', '다른 기기와 직접 연결됩니다.'],
+      ok: ['됨', '선생님 컴퓨터와 직접 연결됩니다.'],
       'host-only': ['안 됨', '다른 학생의 기기와 연결되지 않습니다.'],
       failed: ['안 됨', '선생님 컴퓨터와 연결되지 않습니다.'],
       'no-webrtc': ['WebRTC 없음', '이 브라우저에는 WebRTC가 없습니다.'],
@@ -49,14 +49,14 @@ export const networkCheckKo: typeof networkCheckEn = {
       off: ['꺼짐', '서버에서 꺼 두었습니다.'],
     },
     disk: {
-      ok: ['됨', '쓰고 다시 읽었습니다.'],
-      failed: ['안 됨', '이 브라우저가 이 페이지의 데이터를 저장하지 않습니다.'],
+      ok: ['됨', '테스트 데이터를 쓰고 다시 읽었습니다.'],
+      failed: ['안 됨', '이 브라우저가 이 페이지의 데이터를 저장하지 못합니다.'],
     },
     screen: {
       ok: ['안 꺼짐', '화면이 저절로 꺼지지 않습니다.'],
       refused: ['꺼질 수 있음', '화면을 한 번 누르세요. 그래도 그대로면 절전 모드를 끄세요.'],
       missing: ['꺼질 수 있음', '이 브라우저에서는 화면을 직접 켜 두어야 합니다.'],
-      'needs-https': ['꺼질 수 있음', 'https가 아니라서 화면을 직접 켜 두어야 합니다.'],
+      'needs-https': ['꺼질 수 있음', 'HTTPS가 아니라서 화면을 직접 켜 두어야 합니다.'],
     },
   },
   errors: {
@@ -65,7 +65,7 @@ export const networkCheckKo: typeof networkCheckEn = {
       '서버가 켜져 있는지 확인하세요. 켜져 있다면 중간에서 연결이 막힌 것이니 VPN을 끄거나 다른 네트워크를 써 보세요.',
     ],
     'bad-copy': [
-      '이 페이지 사본의 설정이 잘못됐습니다',
+      '이 페이지 사본의 설정이 잘못되었습니다',
       '첫 화면에서 방을 열어 보면 무엇을 고칠지 나옵니다.',
     ],
     busy: ['서버가 가득 찼습니다', '1분 뒤에 다시 해 보세요.'],
@@ -87,14 +87,14 @@ export const networkCheckKo: typeof networkCheckEn = {
     checking: '점검 중…',
     wait: '이 페이지를 열어 두세요. 길어야 30초 걸립니다.',
     headlines: {
-      direct: '준비됐습니다',
+      direct: '준비되었습니다',
       turn: 'TURN을 거쳐 참여할 수 있습니다',
       relayed: '서버를 거쳐 참여할 수 있습니다',
       out: '이 기기는 아직 참여할 수 없습니다',
     },
     advice: {
-      'relay-off': '이 네트워크는 기기 사이를 막으니, 선생님께 서버 중계나 핫스팟을 켜 달라고 하세요.',
-      'no-way': '다른 기기에 연결할 수 없으니, VPN을 끄거나 선생님께 핫스팟을 켜 달라고 하세요.',
+      'relay-off': '이 네트워크는 기기 간 통신을 막으니, 선생님께 서버 중계나 핫스팟을 켜 달라고 하세요.',
+      'no-path': '다른 기기에 연결할 수 없으니, VPN을 끄거나 선생님께 핫스팟을 켜 달라고 하세요.',
       'other-browser': '다른 브라우저에서 열거나, 선생님께 서버 중계를 켜 달라고 하세요.',
       disk: '이 사이트의 데이터 저장을 허용하고 남은 공간을 확인하거나, 다른 브라우저를 쓰세요.',
       relayed: '서버를 거쳐야만 다른 기기에 연결되니, 수업 중에는 이 네트워크를 계속 쓰세요.',
@@ -116,14 +116,14 @@ export const networkCheckKo: typeof networkCheckEn = {
     waitingText: '수업할 교실에서, 수업에 쓸 와이파이에 연결한 휴대폰 두 대로 코드를 스캔하세요.',
     ready: (ready, of) =>
       of === 1
-        ? `이 기기는 ${ready === 1 ? '준비됐습니다' : '참여할 수 없습니다'}`
+        ? `이 기기는 ${ready === 1 ? '준비되었습니다' : '참여할 수 없습니다'}`
         : ready === of
-          ? `${of}대 모두 준비됐습니다`
+          ? `${of}대 모두 준비되었습니다`
           : `${of}대 중 ${of - ready}대가 참여할 수 없습니다`,
     advice: {
       'relay-off':
-        '이 네트워크는 기기 사이를 막는데 중계가 꺼져 있습니다. 서버를 `--relay off` 없이 시작하거나 모두 핫스팟에 연결하세요.',
-      'no-way':
+        '이 네트워크는 기기 간 통신을 막는데 중계가 꺼져 있습니다. 서버를 `--relay off` 없이 시작하거나 모두 핫스팟에 연결하세요.',
+      'no-path':
         '서버 중계도 통하지 않습니다. 모두 핫스팟에 연결하거나, 네트워크 담당자에게 줄 안내문을 인쇄하세요.',
       'other-browser':
         'WebRTC가 없는 브라우저에는 중계가 필요합니다. 서버를 `--relay off` 없이 시작하거나 그 기기에서 다른 브라우저를 쓰세요.',
@@ -136,7 +136,7 @@ export const networkCheckKo: typeof networkCheckEn = {
       nothing: '수업은 가능합니다. 더 할 일이 없습니다.',
     },
     second:
-      '첫 휴대폰의 페이지를 열어 둔 채 한 대 더 점검하세요. 이 컴퓨터와는 되고 휴대폰끼리는 막는 네트워크도 있습니다.',
+      '휴대폰 간 연결은 아직 확인하지 않았습니다. 첫 휴대폰의 페이지를 열어 둔 채 한 대 더 점검하세요. 기기 간 통신을 막는 네트워크도 있습니다.',
     list: '기기',
     device: '기기',
     ways: { direct: '준비됨', turn: '준비됨, TURN', relayed: '준비됨, 중계', out: '참여 불가' },
@@ -145,15 +145,15 @@ export const networkCheckKo: typeof networkCheckEn = {
     noPage: '페이지조차 열리지 않는 휴대폰이 있나요?',
     noPageText: '서버에 연결하지 못한 것이라 여기에도 나오지 않습니다. 차례로 해 보세요.',
     sameWifi: '게스트용이 아닌 같은 와이파이에 연결했는지, 모바일 데이터와 VPN을 껐는지 확인하세요.',
-    firewall: (port) => `이 컴퓨터의 방화벽에서 Node로 들어오는 연결(${port})을 허용하세요.`,
+    firewall: (port) => `이 컴퓨터의 방화벽에서 Node.js로 들어오는 연결(${port})을 허용하세요.`,
     others: (addresses) =>
       `이 컴퓨터는 다른 네트워크(${addresses})에도 연결되어 있습니다. 학생들이 그쪽에 있다면 \`--host\`에 그 주소를 주고 서버를 시작하세요.`,
     isolated:
       '그래도 안 되면 와이파이가 서버 접속을 차단하는 것이고, 중계도 소용없습니다. 이 컴퓨터와 휴대폰을 모두 핫스팟에 연결하고 새로고침하거나, 네트워크 담당자에게 줄 안내문을 인쇄하세요.',
     blocked: '그래도 안 되면 이 네트워크가 서버를 막는 것입니다. 네트워크 담당자에게 줄 안내문을 인쇄하세요.',
-    https: 'https를 쓸까요?',
+    https: 'HTTP와 HTTPS 중 무엇을 쓸까요?',
     httpsText:
-      'http에서는 모두가 화면을 직접 켜 두어야 합니다. 서버를 `--https`로 시작하면 화면이 저절로 꺼지지 않지만, 휴대폰마다 처음에 연결이 비공개가 아니라는 경고가 나옵니다. 학교 인증서(`--cert`, `--key`)를 쓰면 경고도 없습니다.',
+      'HTTP에서는 학생들이 화면을 직접 켜 두어야 합니다. 서버를 `--https`로 시작하면 화면이 저절로 꺼지지 않지만, 휴대폰마다 처음에 연결이 비공개가 아니라는 경고가 나옵니다. 학교 인증서(`--cert`, `--key`)를 쓰면 경고도 없습니다.',
   },
   sheet: {
     title: 'Quorate 수업에 필요한 네트워크 설정',
@@ -175,7 +175,7 @@ export const networkCheckKo: typeof networkCheckEn = {
       turn: 'TURN을 거치는 WebRTC',
       relay: '서버가 중계하는 메시지',
     },
-    allow: '허용해 주실 것',
+    allow: '허용 요청 사항',
     from: '교사 컴퓨터를 포함한 모든 수업 기기에서 나가는 다음 트래픽과 그 응답입니다.',
     rule: '규칙',
     to: '목적지',

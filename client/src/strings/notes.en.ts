@@ -97,7 +97,7 @@ export const notesEn = {
     `${me} rolled back a membership change. Voters: ${summarizeNames(namesIn(d, 'voters', name))}.`,
   'transfer-began': (me, d, name) =>
     `${me} is transferring leadership to ${nodeNameIn(d, 'to', name)} and accepts no commands meanwhile.`,
-  'transfer-given-up': (me, d, name) =>
+  'transfer-aborted': (me, d, name) =>
     `The transfer to ${nodeNameIn(d, 'to', name)} timed out, so ${me} remains the leader.`,
   'no-term-left': (me) =>
     `${me} can’t become a candidate: a Byzantine node raised the term to its maximum. Start a new run.`,
@@ -105,21 +105,21 @@ export const notesEn = {
     `${me} received TimeoutNow from ${nodeNameIn(d, 'from', name)} and starts an election immediately.`,
   'snapshot-stale': (me, d, name) =>
     `${me} already had everything in the snapshot from ${nodeNameIn(d, 'from', name)}.`,
-  'broadcast-given-up': (me, d, name) =>
+  'broadcast-dropped': (me, d, name) =>
     `${me} stopped resending broadcast ${text(d, 'sequence')} to ${nodeNameIn(d, 'to', name)}: too many are unacknowledged.`,
   'relays-for-suspected': (me, d, name) =>
     `${nodeNameIn(d, 'origin', name)} may have crashed, so its broadcasts are relayed by ${summarizeNames(emitterNames(me, d, name))}.`,
   'broadcast-missed': (me, d, name) =>
     `${me} will never deliver ${nodeNameIn(d, 'origin', name)}’s ${formatRange(d, 'first', 'last', broadcasts)}: the other nodes ran out of buffer space.`,
   'node-suspected': (me, d, name) =>
-    d['hearsay'] === true
+    d['isReported'] === true
       ? `${nodeNameIn(d, 'node', name)} is suspected by ${summarizeNames(emitterNames(me, d, name))}, based on another node’s failure detector.`
       : `${nodeNameIn(d, 'node', name)} is suspected by ${summarizeNames(emitterNames(me, d, name))}: the failure detector got no response.`,
   'node-trusted': (me, d, name) =>
     `${nodeNameIn(d, 'node', name)} is no longer suspected by ${summarizeNames(emitterNames(me, d, name))}.`,
   'node-confirmed': (me, d, name) =>
     `${summarizeNames(emitterNames(me, d, name))} declared ${nodeNameIn(d, 'node', name)} failed: the suspicion was not refuted in time.`,
-  'accusation-refuted': (me, d) =>
+  'suspicion-refuted': (me, d) =>
     `${me} refuted a suspicion by announcing incarnation ${text(d, 'incarnation')}.`,
   'neighbour-down': (me, d, name) =>
     `${me} removed ${nodeNameIn(d, 'node', name)} as a neighbour: ${neighbourDown[text(d, 'why')] ?? text(d, 'why')}.`,
@@ -127,11 +127,11 @@ export const notesEn = {
     `${me} could not add ${nodeNameIn(d, 'node', name)} as a neighbour: there was no response.`,
   graft: (me, d, name) =>
     `${me} received only the ID of ${nodeNameIn(d, 'origin', name)}’s broadcast ${text(d, 'sequence')}, so it requests the message from ${nodeNameIn(d, 'to', name)} (GRAFT).`,
-  'message-given-up': (me, d, name) =>
+  'message-abandoned': (me, d, name) =>
     `${me} has no neighbour left to ask for ${nodeNameIn(d, 'origin', name)}’s broadcast ${text(d, 'sequence')}, and waits for anti-entropy.`,
   'tree-optimized': (me, d, name) =>
     `${me} now receives broadcasts from ${nodeNameIn(d, 'to', name)} instead of ${nodeNameIn(d, 'from', name)}, which saves ${counted(Number(d['fewer']), 'hop')}.`,
-  'gap-given-up': (me, d, name) =>
+  'gap-abandoned': (me, d, name) =>
     `${me} stopped waiting for ${nodeNameIn(d, 'origin', name)}’s ${formatRange(d, 'from', 'to', broadcasts)}.`,
   'origin-refused': (me, d, name) =>
     `${me} rejects broadcasts from ${nodeNameIn(d, 'origin', name)}: it already tracks too many senders.`,

@@ -35,7 +35,7 @@ const neighbourDown: { readonly [why: string]: string } = {
 
 const steppedDown: { readonly [reason: string]: string } = {
   'higher-term': '더 높은 임기를 확인했습니다',
-  'no-quorum': '정족수의 응답이 없습니다(CheckQuorum)',
+  'no-quorum': '응답하는 노드가 정족수 미만입니다(CheckQuorum)',
   'clock-jumped': '시계가 건너뛰어 그사이 새 리더가 나왔을 수 있습니다',
   removed: '더 이상 투표 노드가 아닙니다',
 };
@@ -49,7 +49,7 @@ const roles: { readonly [role: string]: string } = {
 /** Korean sentence for each protocol note code. */
 export const notesKo: NoteTable = {
   committed: (me, d, name) =>
-    `${josa(me, '이/가')} ${josa(formatRange(d, 'first', 'last', formatEntryRange), '을/를')} 커밋했습니다: 정족수(${summarizeNames(namesIn(d, 'holders', name))})가 저장했습니다.`,
+    `${josa(me, '이/가')} ${josa(formatRange(d, 'first', 'last', formatEntryRange), '을/를')} 커밋했습니다: 정족수만큼 복제되었습니다(${summarizeNames(namesIn(d, 'holders', name))}).`,
   'vote-granted': (me, d, name) =>
     `${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} 임기 ${text(d, 'term')}에서 ${nodeNameIn(d, 'to', name)}에게 투표했습니다.`,
   'vote-refused': (me, d, name) =>
@@ -63,7 +63,7 @@ export const notesKo: NoteTable = {
     return `${josa(me, '이/가')} 정족수 확인 없이 리스로 ${client === me ? '자기 클라이언트' : client}의 읽기에 응답했습니다(${text(d, 'index')}번 엔트리 기준).`;
   },
   'pre-vote-not-won': (me, d) =>
-    `${josa(me, '은/는')} 사전 투표에서 정족수를 얻지 못해(찬성 ${text(d, 'yes')}, 반대 ${text(d, 'no')}) 임기 ${text(d, 'term')}에 머뭅니다.`,
+    `${josa(me, '은/는')} 사전 투표에서 정족수를 채우지 못해(찬성 ${text(d, 'yes')}, 반대 ${text(d, 'no')}) 임기 ${text(d, 'term')}에 머뭅니다.`,
   'election-not-won': (me, d) =>
     `${josa(me, '은/는')} 임기 ${text(d, 'term')}의 선거에서 선출되지 못했습니다(찬성 ${text(d, 'yes')}, 반대 ${text(d, 'no')}).`,
   'stepped-down': (me, d) =>
@@ -77,9 +77,9 @@ export const notesKo: NoteTable = {
   'append-rejected': (me, d, name) =>
     `${nodeNameIn(d, 'from', name)}의 로그가 ${text(d, 'prevLogIndex')}번 엔트리에서 일치하지 않아 ${josa(me, '이/가')} ${text(d, 'nextIndex')}번부터 AppendEntries를 다시 보냅니다.`,
   'snapshot-sent': (me, d, name) =>
-    `${nodeNameIn(d, 'to', name)}에게 필요한 ${text(d, 'nextIndex')}번 엔트리가 ${me}의 로그에서 압축되어 스냅숏을 보냅니다(InstallSnapshot).`,
+    `${nodeNameIn(d, 'to', name)}에게 필요한 ${text(d, 'nextIndex')}번 엔트리가 ${me}의 로그에서 압축되어 스냅샷을 보냅니다(InstallSnapshot).`,
   'learners-added': (me, d, name) =>
-    `${josa(me, '이/가')} ${josa(summarizeNames(namesIn(d, 'learners', name)), '을/를')} 학습자로 추가했습니다. 먼저 투표권 없이 로그를 따라잡습니다.`,
+    `${josa(me, '이/가')} ${josa(summarizeNames(namesIn(d, 'learners', name)), '을/를')} 학습자(learner)로 추가했습니다. 먼저 투표권 없이 로그를 따라잡습니다.`,
   'learner-caught-up': (me, d, name) =>
     `${josa(nodeNameIn(d, 'node', name), '이/가')} ${me}의 로그를 따라잡아 투표 노드가 될 수 있습니다.`,
   'learner-too-slow': (me, d, name) =>
@@ -91,30 +91,30 @@ export const notesKo: NoteTable = {
   'configuration-rolled-back': (me, d, name) =>
     `${josa(me, '이/가')} 멤버십 변경을 롤백했습니다. 투표 노드: ${summarizeNames(namesIn(d, 'voters', name))}.`,
   'transfer-began': (me, d, name) =>
-    `${josa(me, '이/가')} ${nodeNameIn(d, 'to', name)}에게 리더를 이양합니다. 그동안 명령을 받지 않습니다.`,
-  'transfer-given-up': (me, d, name) =>
+    `${josa(me, '이/가')} ${nodeNameIn(d, 'to', name)}에게 리더십을 이양합니다. 그동안 명령을 받지 않습니다.`,
+  'transfer-aborted': (me, d, name) =>
     `${josa(nodeNameIn(d, 'to', name), '이/가')} 제때 리더가 되지 못해 ${josa(me, '이/가')} 리더로 남습니다.`,
   'no-term-left': (me) =>
     `${josa(me, '은/는')} 후보가 될 수 없습니다. 비잔틴 노드가 임기를 최댓값까지 올렸습니다. 새로 시작하세요.`,
   'timeout-now': (me, d, name) =>
     `${josa(me, '이/가')} ${nodeNameIn(d, 'from', name)}의 TimeoutNow를 받아 바로 선거를 시작합니다.`,
   'snapshot-stale': (me, d, name) =>
-    `${nodeNameIn(d, 'from', name)}의 스냅숏은 ${josa(me, '이/가')} 이미 가진 내용입니다.`,
-  'broadcast-given-up': (me, d, name) =>
+    `${nodeNameIn(d, 'from', name)}의 스냅샷은 ${josa(me, '이/가')} 이미 가진 내용입니다.`,
+  'broadcast-dropped': (me, d, name) =>
     `${josa(me, '이/가')} ${nodeNameIn(d, 'to', name)}에게 보낼 ${text(d, 'sequence')}번 메시지의 재전송을 중단했습니다: ACK를 받지 못한 메시지가 너무 많습니다.`,
   'relays-for-suspected': (me, d, name) =>
     `${nodeNameIn(d, 'origin', name)}의 다운이 의심되어 ${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} 그 메시지를 대신 중계합니다.`,
   'broadcast-missed': (me, d, name) =>
     `${nodeNameIn(d, 'origin', name)}의 메시지 ${formatRange(d, 'first', 'last', broadcasts)}은 ${me}에게 전달될 수 없습니다: 다른 노드의 버퍼가 가득 차 이미 삭제되었습니다.`,
   'node-suspected': (me, d, name) =>
-    d['hearsay'] === true
+    d['isReported'] === true
       ? `${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} ${nodeNameIn(d, 'node', name)}의 다운을 의심합니다: 다른 노드의 장애 감지기가 보고했습니다.`
       : `${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} ${nodeNameIn(d, 'node', name)}의 다운을 의심합니다: 장애 감지기(failure detector)가 응답을 받지 못했습니다.`,
   'node-trusted': (me, d, name) =>
     `${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} ${nodeNameIn(d, 'node', name)}에 대한 의심을 해제했습니다.`,
   'node-confirmed': (me, d, name) =>
     `${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} ${josa(nodeNameIn(d, 'node', name), '을/를')} 다운으로 판정했습니다: 제때 반박이 없었습니다.`,
-  'accusation-refuted': (me, d) =>
+  'suspicion-refuted': (me, d) =>
     `${josa(me, '이/가')} 인카네이션 ${josa(text(d, 'incarnation'), '을/를')} 알려 다운 의심을 반박했습니다.`,
   'neighbour-down': (me, d, name) =>
     `${josa(me, '이/가')} ${josa(nodeNameIn(d, 'node', name), '을/를')} 이웃에서 제외했습니다: ${neighbourDown[text(d, 'why')] ?? text(d, 'why')}.`,
@@ -122,11 +122,11 @@ export const notesKo: NoteTable = {
     `${josa(me, '이/가')} ${josa(nodeNameIn(d, 'node', name), '을/를')} 이웃으로 추가하지 못했습니다: 응답이 없습니다.`,
   graft: (me, d, name) =>
     `${josa(me, '은/는')} ${nodeNameIn(d, 'origin', name)}의 ${text(d, 'sequence')}번 메시지를 ID만 받아 ${nodeNameIn(d, 'to', name)}에게 요청합니다(GRAFT).`,
-  'message-given-up': (me, d, name) =>
+  'message-abandoned': (me, d, name) =>
     `${josa(me, '은/는')} ${nodeNameIn(d, 'origin', name)}의 ${text(d, 'sequence')}번 메시지를 더 요청할 이웃이 없어 안티 엔트로피(anti-entropy)를 기다립니다.`,
   'tree-optimized': (me, d, name) =>
     `${josa(me, '은/는')} 이제 ${nodeNameIn(d, 'from', name)} 대신 ${nodeNameIn(d, 'to', name)}에게서 메시지를 받습니다: ${text(d, 'fewer')}홉 더 짧습니다.`,
-  'gap-given-up': (me, d, name) =>
+  'gap-abandoned': (me, d, name) =>
     `${josa(me, '은/는')} ${nodeNameIn(d, 'origin', name)}의 메시지 ${formatRange(d, 'from', 'to', broadcasts)}을 더는 기다리지 않습니다.`,
   'origin-refused': (me, d, name) =>
     `${josa(me, '은/는')} ${nodeNameIn(d, 'origin', name)}의 메시지를 받지 않습니다: 추적 중인 송신자가 너무 많습니다.`,

@@ -14,7 +14,7 @@ export const offlineKo: typeof offlineEn = {
   voters: (who) =>
     `${josa(summarizeNames(who), '은/는')} 오프라인인데, 같은 이름의 탭이 투표권 없이 들어와 있습니다. 같은 사람이라면 브라우저가 이전 노드를 저장하지 않은 것입니다.`,
   restoreVoter: '투표권 돌려주기',
-  unsafeRecovery: '접속 중인 노드로 강제 복구 (안전하지 않음)',
+  unsafeRecovery: '접속 중인 노드로 강제 복구(위험)',
   stopFirst: '실행을 종료하고 다시 시작하면 모두 투표할 수 있습니다.',
   youVoted:
     '이름이 같은 투표 노드가 오프라인입니다. 본인이라면 이 브라우저가 노드를 저장하지 않은 것입니다(시크릿 창 등). 호스트가 투표권을 돌려줄 수 있습니다.',

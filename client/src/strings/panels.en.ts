@@ -5,8 +5,8 @@ export const logViewsEn = {
   title: 'Log',
   history: 'Replicated log',
   nodes: 'Logs by node',
-  said: 'Deliveries',
-  together: 'Presence and locks',
+  deliveries: 'Deliveries',
+  coordination: 'Presence and locks',
 };
 
 /** English labels for the buttons that open the side panels. The safety button's label is in `safetyEn`. */
@@ -14,7 +14,7 @@ export const panelsEn = {
   viewSwitch: 'View',
   messages: 'Messages',
   events: 'Events',
-  votes: 'Membership',
+  membership: 'Membership',
   costs: 'Costs',
   leases: 'Leases',
 };
@@ -84,10 +84,10 @@ export const stepEn = {
   stops: (what: string) => `Pauses when ${what}`,
   stopped: (what: string) => `Paused: ${what}`,
   reasons: {
-    question: 'Paused for a poll',
-    words: 'Paused: submit a command on each side',
+    poll: 'Paused for a poll',
+    commands: 'Paused: submit a command on each side',
   },
-  milestones: { stand: 'an election starts', lead: 'a leader is elected', commit: 'a command commits' },
+  milestones: { candidacy: 'an election starts', lead: 'a leader is elected', commit: 'a command commits' },
   valueLearned: 'a node learns the chosen value',
   choose: 'Select a pending timer or message below to run only that step.',
   deliver: (kind: string) => `Deliver this ${kind} now`,

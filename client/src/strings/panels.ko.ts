@@ -14,8 +14,8 @@ export const logViewsKo: typeof logViewsEn = {
   title: '로그',
   history: '복제 로그',
   nodes: '노드별 로그',
-  said: '전달된 메시지',
-  together: '접속 현황과 락',
+  deliveries: '전달된 메시지',
+  coordination: '접속 현황과 락',
 };
 
 /** Korean labels for the buttons that open the side panels. */
@@ -23,7 +23,7 @@ export const panelsKo: typeof panelsEn = {
   viewSwitch: '보기',
   messages: '메시지',
   events: '이벤트',
-  votes: '멤버십',
+  membership: '멤버십',
   costs: '비용',
   leases: '리스',
 };
@@ -31,7 +31,7 @@ export const panelsKo: typeof panelsEn = {
 /** Korean text for the table that compares the messages delivered by each node. */
 export const deliveriesKo: typeof deliveriesEn = {
   title: '노드별 전달 순서',
-  note: '나란히',
+  note: '나란히 비교',
   empty: '아직 전달된 메시지가 없습니다.',
   verdict: (moved, missing) => {
     if (moved === 0 && missing === 0) return '모두 같습니다';
@@ -44,13 +44,13 @@ export const deliveriesKo: typeof deliveriesEn = {
   repeated: '재시작 후 다시 전달됨',
   repeatedCount: (count) => `↻ 재시작 후 다시 전달 ${formatNumber(count)}개`,
   notHere: '여기에는 전달되지 않음',
-  missing: (name) => `${name}에 전달되지 않은 메시지`,
+  missing: (name) => `${name}에게 전달되지 않은 메시지`,
   from: (name) => `${name} 발신`,
   spread: (text, nodes, hops, copies) =>
-    `“${text}”: 노드 ${formatNumber(nodes)}개, 최대 ${formatNumber(hops)}홉, 사본 ${formatNumber(copies)}개;`,
+    `“${text}”: 노드 ${formatNumber(nodes)}개, 최대 ${formatNumber(hops)}홉, 사본 ${formatNumber(copies)}개,`,
   redundancy: (more) => `중복도 ${Math.round(more * 100) / 100}`,
   spreadInPart: (text, nodes) =>
-    `“${text}”: 노드 ${formatNumber(nodes)}개; 이 탭이 모르는 사본이 있을 수 있습니다`,
+    `“${text}”: 노드 ${formatNumber(nodes)}개. 이 탭이 놓친 사본이 있을 수 있습니다`,
 };
 
 /** Korean labels for a node's state fields under a broadcast protocol. */
@@ -92,13 +92,13 @@ export const stepKo: typeof stepEn = {
   stops: (what) => `자동 정지: ${what}`,
   stopped: (what) => `일시정지: ${what}`,
   reasons: {
-    question: '설문을 위해 일시정지했습니다',
-    words: '일시정지: 양쪽 파티션에서 명령을 보내세요',
+    poll: '설문을 위해 일시정지했습니다',
+    commands: '일시정지: 양쪽 파티션에서 명령을 보내세요',
   },
-  milestones: { stand: '선거가 시작될 때', lead: '리더가 선출될 때', commit: '명령이 커밋될 때' },
+  milestones: { candidacy: '선거가 시작될 때', lead: '리더가 선출될 때', commit: '명령이 커밋될 때' },
   valueLearned: '노드가 선택된 값을 학습할 때',
   choose: '아래에서 대기 중인 타이머나 메시지를 고르면 그 단계만 실행합니다.',
   deliver: (kind) => `이 ${kind} 지금 전달하기`,
   drop: (kind) => `이 ${kind} 유실시키기`,
-  fire: (timer) => `${timer} 지금 실행하기`,
+  fire: (timer) => `${timer} 지금 발생시키기`,
 };

@@ -5,6 +5,9 @@ export const partitionsEn = {
   count: (up: number, of: number) => `${formatNumber(up)} of ${formatNumber(of)}`,
   hasQuorum: 'has quorum',
   noQuorum: 'no quorum',
+  /** Describes the partition that the user's own node is in. */
+  own: (up: number, of: number, hasQuorum: boolean) =>
+    `Network partition: your side has ${up} of ${of} nodes${hasQuorum ? ', a quorum' : ' and no quorum'}.`,
   clients: (count: number) => `+ ${counted(count, 'client')}`,
   noQuorumWhy: (needed: number, largest: number) =>
     `The quorum is ${formatNumber(needed)}, but the largest partition has ${counted(largest, 'node')} up.`,

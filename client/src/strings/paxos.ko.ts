@@ -50,7 +50,7 @@ export const proposeKo: typeof proposeEn = {
   title: (name) => `${name} 노드에서 값 제안`,
   placeholder: '피자',
   help: '제안된 값 중 하나만 선택됩니다.',
-  pending: (value) => `${josa(`“${value}”`, '을/를')} 제안하는 중입니다.`,
+  pending: (value) => `${josa(`“${value}”`, '을/를')} 제안하는 중…`,
   own: (value) => `${josa(`“${value}”`, '이/가')} 선택되었습니다.`,
   same: (value, by) => `${josa(`“${value}”`, '이/가')} 선택되었습니다. ${by}도 같은 값을 제안했습니다.`,
   another: (own, value, by) =>
@@ -66,7 +66,7 @@ export const paxosNotesKo: typeof paxosNotesEn = {
   'ballot-refused': (me, d, name) =>
     `${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} ${nodeNameIn(d, 'to', name)}의 제안 번호 ${josa(text(d, 'ballot'), '을/를')} 거절했습니다: 이미 ${text(d, 'promised')}번에 약속했습니다.`,
   'ballot-won': (me, d) =>
-    `${josa(me, '이/가')} 1단계를 마치고 리더가 되었습니다: 정족수가 이후 모든 슬롯에 대해 제안 번호 ${text(d, 'ballot')}에 약속했습니다.`,
+    `${josa(me, '이/가')} 1단계를 마치고 리더가 되었습니다: 정족수 이상이 이후 모든 슬롯에 대해 제안 번호 ${text(d, 'ballot')}에 약속했습니다.`,
   'value-free': (me, d) =>
     `2단계: 제안 번호 ${text(d, 'ballot')}의 약속에 수락된 값이 없어 ${josa(me, '이/가')} ${josa(`“${text(d, 'value')}”`, '을/를')} 제안합니다.`,
   'value-bound': (me, d, name) =>

@@ -5,7 +5,7 @@ const viewChangeReasons: { readonly [reason: string]: string } = {
   'request-not-executed': 'a request timed out',
   'no-new-view': 'the previous view did not start in time',
   'others-left': 'enough other replicas have requested one',
-  'one-left-alone': 'a replica left the view alone, and its replies are needed',
+  'lone-view-change': 'a replica left the view alone, and its replies are needed',
   'new-view-refused': 'the previous primary sent an invalid NEW-VIEW',
 };
 
@@ -35,7 +35,7 @@ export const pbftNotesEn = {
     `The checkpoint at sequence number ${text(d, 'sequence')} is stable on ${summarizeNames(emitterNames(me, d, name))}: a quorum has the same state.`,
   'state-diverged': (me, d) =>
     `${me}’s state at sequence number ${text(d, 'sequence')} differs from a quorum’s: more than f replicas are Byzantine.`,
-  'state-asked': (me, d, name) =>
+  'state-requested': (me, d, name) =>
     `${me} is behind and requests the state at sequence number ${text(d, 'sequence')} from ${nodeNameIn(d, 'from', name)}.`,
   'state-sent': (me, d, name) =>
     `${me} sent the state at sequence number ${text(d, 'sequence')} to ${nodeNameIn(d, 'to', name)}.`,

@@ -7,7 +7,7 @@ const viewChangeReasons: { readonly [reason: string]: string } = {
   'request-not-executed': '요청이 타임아웃되었습니다',
   'no-new-view': '이전 뷰가 제때 시작되지 않았습니다',
   'others-left': '충분히 많은 레플리카가 뷰 변경을 요청했습니다',
-  'one-left-alone': '혼자 뷰를 떠난 레플리카의 응답이 필요합니다',
+  'lone-view-change': '혼자 뷰를 떠난 레플리카의 응답이 필요합니다',
   'new-view-refused': '이전 프라이머리가 잘못된 NEW-VIEW를 보냈습니다',
 };
 
@@ -16,7 +16,7 @@ export const pbftNotesKo: { readonly [Code in keyof typeof pbftNotesEn]: NoteSen
   'view-change': (me, d, name) =>
     `${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} 뷰 ${josa(text(d, 'view'), '으로/로')} 뷰 변경을 요청했습니다: ${reasonText(viewChangeReasons, d)}.`,
   'view-entered': (me, d, name) =>
-    `${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} 뷰 ${text(d, 'view')}에 들어가 제안 ${formatNumber(Number(d['prePrepares']))}개를 이어받습니다.`,
+    `${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} 뷰 ${text(d, 'view')}에 진입했습니다(이어받은 제안 ${formatNumber(Number(d['prePrepares']))}개).`,
   'conflicting-pre-prepare': (me, d) =>
     `${josa(me, '이/가')} 순번 ${text(d, 'sequence')}에서 서로 모순된 PRE-PREPARE 두 개를 받았습니다. 둘 다 뷰 ${text(d, 'view')}의 프라이머리가 서명했습니다.`,
   'wrong-digest': (me, d, name) =>
@@ -30,15 +30,15 @@ export const pbftNotesKo: { readonly [Code in keyof typeof pbftNotesEn]: NoteSen
   'new-view-refused': (me, d) =>
     `${josa(me, '이/가')} 뷰 ${josa(text(d, 'view'), '을/를')} 떠났습니다: 프라이머리의 NEW-VIEW가 증명(certificate)과 맞지 않습니다.`,
   'checkpoint-stable': (me, d, name) =>
-    `${summarizeNames(emitterNames(me, d, name))}에서 순번 ${text(d, 'sequence')}의 체크포인트가 안정되었습니다: 정족수의 상태가 일치합니다.`,
+    `${summarizeNames(emitterNames(me, d, name))}에서 순번 ${text(d, 'sequence')}의 체크포인트가 안정(stable) 상태가 되었습니다: 정족수 이상이 같은 상태입니다.`,
   'state-diverged': (me, d) =>
-    `순번 ${text(d, 'sequence')}에서 ${me}의 상태가 정족수와 다릅니다: 비잔틴 노드가 f개를 넘습니다.`,
-  'state-asked': (me, d, name) =>
+    `순번 ${text(d, 'sequence')}에서 ${me}의 상태가 정족수를 이룬 노드들과 다릅니다: 비잔틴 노드가 f개를 넘습니다.`,
+  'state-requested': (me, d, name) =>
     `뒤처진 ${josa(me, '이/가')} ${nodeNameIn(d, 'from', name)}에게 순번 ${text(d, 'sequence')}의 상태를 요청합니다.`,
   'state-sent': (me, d, name) =>
     `${josa(me, '이/가')} 순번 ${text(d, 'sequence')}의 상태를 ${nodeNameIn(d, 'to', name)}에게 보냈습니다.`,
   'state-refused': (me, d, name) =>
-    `${josa(me, '이/가')} ${nodeNameIn(d, 'from', name)}의 상태를 거절했습니다: 체크포인트 증명과 맞지 않습니다.`,
+    `${josa(me, '이/가')} ${nodeNameIn(d, 'from', name)}에게서 받은 상태를 거절했습니다: 체크포인트 증명과 맞지 않습니다.`,
   'request-refused': (me, d, name) =>
     `${josa(me, '이/가')} ${nodeNameIn(d, 'client', name)}의 요청을 거절했습니다: 대기 중인 요청이 너무 많습니다.`,
   'read-refused': (me, d, name) =>

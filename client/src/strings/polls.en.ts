@@ -54,7 +54,7 @@ export const pollsEn = {
       choices: {},
       why: () => '',
     },
-    'who-leads': {
+    'next-leader': {
       before: ([node]) => `The leader, ${node}, has crashed.`,
       ask: () => 'Who is the next leader?',
       hint: (words) =>
@@ -64,7 +64,7 @@ export const pollsEn = {
       choices: { nobody: 'no leader' },
       why: explainLeader,
     },
-    'who-wins': {
+    'split-vote-winner': {
       before: () => 'Several candidates are requesting votes in the same term.',
       ask: () => 'Who wins the election?',
       choices: { nobody: 'no winner' },
@@ -73,17 +73,17 @@ export const pollsEn = {
           ? 'No candidate reached a quorum in that term.'
           : `${text} won a quorum of votes.`,
     },
-    'who-lies': {
+    'who-is-byzantine': {
       before: ([node, one, other]) =>
         `${one} and ${other} claim that ${node} sent them conflicting messages.`,
       ask: () => 'Who is Byzantine?',
-      choices: { 'one-of-them': 'one of the accusers', 'nobody-knows': 'impossible to tell' },
+      choices: { 'one-of-them': 'one of the accusers', 'cannot-know': 'impossible to tell' },
       why: ({ choice, text }) =>
-        choice === 'nobody-knows'
+        choice === 'cannot-know'
           ? 'Without signed evidence, either side could be lying.'
           : `${text} signed both messages.`,
     },
-    'same-for-all': {
+    'agreement-holds': {
       before: ([count]) =>
         `${count} Byzantine replicas are secretly colluding. Two more commands are submitted.`,
       ask: () => 'Will the correct replicas agree?',
@@ -93,7 +93,7 @@ export const pollsEn = {
           ? 'More than f were Byzantine, so two quorums overlapped only in colluders.'
           : 'The colluders did not get conflicting requests committed.',
     },
-    'is-next-decided': {
+    'next-commits': {
       before: () => 'One Byzantine replica has secretly gone silent.',
       ask: () => 'Will the next command commit?',
       choices: { yes: 'yes', 'new-leader': 'yes, after a view change', no: 'no' },
@@ -104,13 +104,13 @@ export const pollsEn = {
             ? 'Too few replicas are left for a quorum.'
             : 'The request timed out, so a view change replaced the primary.',
     },
-    'whose-word': {
+    'which-entry-commits': {
       before: () => 'Two nodes act as leader, and each has an uncommitted command.',
       ask: () => 'Which command commits first?',
       choices: {},
       why: () => 'Its leader replicated it to a quorum.',
     },
-    'what-is-read': {
+    'stale-read': {
       before: ([node, path, newer]) =>
         `The others changed ${path} to ${newer}. ${node} is partitioned, with a slow clock and a lease for local reads.`,
       ask: ([node]) => `What does ${node} read?`,
@@ -120,37 +120,37 @@ export const pollsEn = {
           ? 'Its lease had expired, and it could not reach a quorum.'
           : 'A stale read: by its slow clock, the lease had not expired.',
     },
-    'is-struck': {
+    'is-overwritten': {
       before: ([node, word]) =>
         `${word} is in ${node}’s log. The other partition continued without it. Now the network heals.`,
       ask: ([node, word]) => `What happens to ${word} in ${node}’s log?`,
-      choices: { stays: 'it stays', struck: 'it is overwritten', both: 'both stay' },
+      choices: { stays: 'it stays', overwritten: 'it is overwritten', both: 'both stay' },
       why: () => 'That entry was uncommitted, so the new leader overwrote it.',
     },
-    'is-lost': {
+    'retry-outcome': {
       before: ([, word]) => `${word} was overwritten.`,
       ask: ([, word]) => `Is ${word} lost?`,
-      choices: { lost: 'yes', behind: 'no, it gets a later index', 'old-place': 'no, it gets its old index' },
+      choices: { lost: 'yes', behind: 'no, it gets a later index', 'original-index': 'no, it gets its old index' },
       why: ({ choice }) =>
         choice === 'lost'
           ? 'No retry by its client was committed.'
           : 'The client got no reply, so it retried.',
     },
-    'when-decided': {
+    'when-committed': {
       before: ([, word]) => `${word} is in the log, but too few nodes are up.`,
       ask: () => 'When does it commit?',
-      choices: { now: 'immediately', 'when-back': 'when a node restarts', never: 'never' },
+      choices: { now: 'immediately', 'after-restart': 'when a node restarts', never: 'never' },
       why: ({ choice }) =>
         ({
           now: 'The running nodes formed a quorum.',
-          'when-back': 'A quorum is up again.',
+          'after-restart': 'A quorum is up again.',
           never: 'A quorum is up again, but it has not committed that entry.',
         })[choice] ?? '',
     },
-    'what-is-left': {
+    'state-after-restart': {
       before: ([node]) => `${node} crashed and has missed some entries since.`,
       ask: ([node]) => `What is in ${node}’s log right after it restarts?`,
-      choices: { nothing: 'nothing', 'until-then': 'entries up to the crash', everything: 'everything' },
+      choices: { nothing: 'nothing', 'until-crash': 'entries up to the crash', everything: 'everything' },
       why: () => 'Those entries were on its disk. It gets the rest from the other nodes.',
     },
     'which-value': {
@@ -164,15 +164,15 @@ export const pollsEn = {
           ? 'Too few acceptors were up for a quorum.'
           : `Phase 1 needed every running acceptor. A proposer that learns of ${text} must propose it.`,
     },
-    'will-hear': {
+    'will-deliver': {
       before: ([by, text]) => `${by} broadcast ${text} and crashed before it reached every node.`,
       ask: ([, text, node]) => `Will ${node} ever deliver ${text}?`,
-      choices: { yes: 'yes', no: 'no', 'if-back': 'if the sender restarts' },
+      choices: { yes: 'yes', no: 'no', 'if-restarted': 'if the sender restarts' },
       why: ({ choice }) =>
         ({
           yes: 'The nodes that had delivered it relayed it.',
           no: 'No other node relays it, and the sender lost it in the crash.',
-          'if-back': 'It was still on the sender’s disk.',
+          'if-restarted': 'It was still on the sender’s disk.',
         })[choice] ?? '',
     },
   } as { readonly [topic: string]: PollTopicText },

@@ -9,12 +9,12 @@ const protocolsWithElectionTimeout: ReadonlySet<string> = new Set(['raft', 'mult
 function explainLeader({ choice, text, protocol, lacking }: PollOutcome): string {
   if (choice === 'nobody') return '동작 중인 노드가 정족수에 못 미칩니다.';
   if (protocol === 'pbft') return `뷰 변경 때마다 프라이머리가 순서대로 바뀌는데, ${text}의 차례였습니다.`;
-  if (protocol === 'multi-paxos') return `${josa(text, '이/가')} 1단계에서 정족수의 약속을 받았습니다.`;
+  if (protocol === 'multi-paxos') return `${josa(text, '이/가')} 1단계에서 약속을 정족수만큼 받았습니다.`;
   if (lacking !== null)
     return `${lacking.node}의 로그는 ${josa(lacking.word, '이/가')} 없어 뒤처져 있었습니다.`;
   return protocol === 'zab'
     ? `${text}보다 최신 zxid를 가진 노드가 없었습니다.`
-    : `${josa(text, '이/가')} 타임아웃되어 후보가 되었고, 정족수의 표를 얻었습니다.`;
+    : `${josa(text, '이/가')} 타임아웃되어 후보가 되었고, 정족수만큼 표를 얻었습니다.`;
 }
 
 /** Korean text for polls, which ask the class to predict what the cluster will do. */
@@ -26,7 +26,7 @@ export const pollsKo: typeof pollsEn = {
       choices: {},
       why: () => '',
     },
-    'who-leads': {
+    'next-leader': {
       before: ([node = '']) => `리더 ${josa(node, '이/가')} 다운되었습니다.`,
       ask: () => '다음 리더는 누구일까요?',
       hint: (words) =>
@@ -36,26 +36,26 @@ export const pollsKo: typeof pollsEn = {
       choices: { nobody: '선출되지 않는다' },
       why: explainLeader,
     },
-    'who-wins': {
+    'split-vote-winner': {
       before: () => '같은 임기에 여러 후보가 투표를 요청합니다.',
       ask: () => '누가 선출될까요?',
       choices: { nobody: '선출되지 않는다' },
       why: ({ choice, text }) =>
         choice === 'nobody'
-          ? '그 임기에는 정족수의 표를 얻은 후보가 없습니다.'
-          : `${josa(text, '이/가')} 정족수의 표를 얻었습니다.`,
+          ? '그 임기에는 정족수만큼 표를 얻은 후보가 없습니다.'
+          : `${josa(text, '이/가')} 정족수만큼 표를 얻었습니다.`,
     },
-    'who-lies': {
+    'who-is-byzantine': {
       before: ([node = '', one = '', other = '']) =>
         `${josa(one, '과/와')} ${josa(other, '은/는')} ${node}에게서 서로 모순된 메시지를 받았다고 주장합니다.`,
       ask: () => '누가 비잔틴 노드일까요?',
-      choices: { 'one-of-them': '주장한 둘 중 하나', 'nobody-knows': '알 수 없다' },
+      choices: { 'one-of-them': '주장한 둘 중 하나', 'cannot-know': '알 수 없다' },
       why: ({ choice, text }) =>
-        choice === 'nobody-knows'
+        choice === 'cannot-know'
           ? '서명된 증거가 없어 어느 쪽 주장이 맞는지 가릴 수 없습니다.'
           : `${josa(text, '이/가')} 두 메시지에 모두 서명했습니다.`,
     },
-    'same-for-all': {
+    'agreement-holds': {
       before: ([count]) => `비잔틴 노드 ${count}개가 몰래 공모합니다. 이제 명령 두 개를 더 보냅니다.`,
       ask: () => '정상 레플리카들의 결과는 일치할까요?',
       choices: { yes: '그렇다', no: '아니다', neither: '둘 다 커밋되지 않는다' },
@@ -64,68 +64,68 @@ export const pollsKo: typeof pollsEn = {
           ? '비잔틴 노드가 f개를 넘어, 두 정족수가 공모한 노드에서만 겹쳤습니다.'
           : '공모한 노드들이 서로 다른 요청을 커밋시키지 못했습니다.',
     },
-    'is-next-decided': {
+    'next-commits': {
       before: () => '비잔틴 노드 하나가 몰래 메시지를 보내지 않고 있습니다.',
       ask: () => '다음 명령은 커밋될까요?',
       choices: { yes: '된다', 'new-leader': '뷰 변경 뒤에 된다', no: '안 된다' },
       why: ({ choice }) =>
         choice === 'yes'
-          ? '나머지 레플리카로 정족수가 되었습니다.'
+          ? '나머지 레플리카로 정족수를 채웠습니다.'
           : choice === 'no'
             ? '남은 레플리카가 정족수에 못 미칩니다.'
             : '요청이 타임아웃되어 뷰 변경(view change)으로 프라이머리를 바꿨습니다.',
     },
-    'whose-word': {
+    'which-entry-commits': {
       before: () => '두 노드가 리더로 동작하고, 각자 커밋 전인 명령을 갖고 있습니다.',
       ask: () => '어느 명령이 먼저 커밋될까요?',
       choices: {},
-      why: () => '그 명령을 받은 리더가 정족수에 복제했습니다.',
+      why: () => '그 명령을 받은 리더가 정족수만큼 복제했습니다.',
     },
-    'what-is-read': {
+    'stale-read': {
       before: ([node = '', path = '', newer = '']) =>
-        `다른 노드들이 ${josa(path, '을/를')} ${josa(newer, '으로/로')} 바꿨습니다. 파티션에 고립된 ${josa(node, '은/는')} 리스(lease)가 있는 동안 혼자 읽기에 응답하는데, 시계가 느립니다.`,
+        `다른 노드들이 ${josa(path, '을/를')} ${josa(newer, '으로/로')} 바꿨습니다. 파티션에 고립된 ${josa(node, '은/는')} 리스(lease)가 있는 동안 로컬에서 읽기를 처리하는데, 시계가 느립니다.`,
       ask: ([node = '']) => `${josa(node, '은/는')} 무엇을 읽을까요?`,
       choices: { 'no-answer': '응답이 없다' },
       why: ({ choice }) =>
         choice === 'no-answer'
-          ? '리스가 만료되었고, 정족수와 통신할 수도 없었습니다.'
+          ? '리스가 만료되었고, 통신할 수 있는 노드도 정족수에 못 미쳤습니다.'
           : '느린 시계로는 리스가 아직 유효해서 오래된 읽기(stale read)가 일어났습니다.',
     },
-    'is-struck': {
+    'is-overwritten': {
       before: ([node = '', word = '']) =>
         `${node}의 로그에 ${josa(word, '이/가')} 있습니다. 다른 파티션은 이 엔트리 없이 진행했고, 이제 네트워크가 복구됩니다.`,
       ask: ([node, word = '']) => `${node}의 로그에 있는 ${josa(word, '은/는')} 어떻게 될까요?`,
-      choices: { stays: '그대로 있다', struck: '덮어쓰인다', both: '둘 다 남는다' },
+      choices: { stays: '그대로 있다', overwritten: '덮어쓰인다', both: '둘 다 남는다' },
       why: () => '커밋되지 않은 엔트리여서 새 리더가 덮어썼습니다.',
     },
-    'is-lost': {
+    'retry-outcome': {
       before: ([, word = '']) => `${josa(word, '이/가')} 덮어쓰였습니다.`,
       ask: ([, word = '']) => `${josa(word, '은/는')} 완전히 사라졌을까요?`,
       choices: {
         lost: '그렇다',
         behind: '아니다, 뒤에 추가된다',
-        'old-place': '아니다, 원래 자리에 들어간다',
+        'original-index': '아니다, 원래 자리에 들어간다',
       },
       why: ({ choice }) =>
         choice === 'lost'
           ? '클라이언트의 재시도가 커밋되지 않았습니다.'
           : '응답을 받지 못한 클라이언트가 재시도했습니다.',
     },
-    'when-decided': {
+    'when-committed': {
       before: ([, word = '']) => `${josa(word, '이/가')} 로그에 있지만 동작 중인 노드가 모자랍니다.`,
       ask: () => '언제 커밋될까요?',
-      choices: { now: '바로', 'when-back': '노드가 재시작하면', never: '커밋되지 않는다' },
+      choices: { now: '바로', 'after-restart': '노드가 재시작하면', never: '커밋되지 않는다' },
       why: ({ choice }) =>
         ({
-          now: '동작 중인 노드로 정족수가 되었습니다.',
-          'when-back': '다시 정족수가 되었습니다.',
-          never: '정족수는 돌아왔지만 그 엔트리는 커밋되지 않았습니다.',
+          now: '동작 중인 노드로 정족수를 채웠습니다.',
+          'after-restart': '다시 정족수를 채웠습니다.',
+          never: '정족수는 다시 채웠지만 그 엔트리는 커밋되지 않았습니다.',
         })[choice] ?? '',
     },
-    'what-is-left': {
+    'state-after-restart': {
       before: ([node = '']) => `${josa(node, '이/가')} 다운된 동안 놓친 엔트리가 있습니다.`,
       ask: ([node = '']) => `재시작 직후 ${node}의 로그에는 무엇이 있을까요?`,
-      choices: { nothing: '아무것도 없다', 'until-then': '다운 전까지의 엔트리', everything: '전부' },
+      choices: { nothing: '아무것도 없다', 'until-crash': '다운 전까지의 엔트리', everything: '전부' },
       why: () => '디스크에 있던 엔트리입니다. 나머지는 다른 노드에서 받습니다.',
     },
     'which-value': {
@@ -137,18 +137,18 @@ export const pollsKo: typeof pollsEn = {
       why: ({ choice, text }) =>
         choice === 'nothing'
           ? '동작 중인 수락자가 정족수에 못 미쳤습니다.'
-          : `1단계에 남은 수락자 모두의 약속이 필요했습니다. ${josa(text, '을/를')} 알게 된 제안자는 그 값을 제안해야 합니다.`,
+          : `1단계에서 동작 중인 수락자 모두의 약속이 필요했습니다. ${josa(text, '을/를')} 알게 된 제안자는 그 값을 제안해야 합니다.`,
     },
-    'will-hear': {
+    'will-deliver': {
       before: ([by = '', text = '']) =>
         `${josa(by, '이/가')} ${josa(text, '을/를')} 브로드캐스트하다가 모두에게 도달하기 전에 다운되었습니다.`,
       ask: ([, text = '', node = '']) => `${josa(text, '은/는')} 결국 ${node}에게 전달될까요?`,
-      choices: { yes: '전달된다', no: '전달되지 않는다', 'if-back': '송신자가 재시작하면' },
+      choices: { yes: '전달된다', no: '전달되지 않는다', 'if-restarted': '송신자가 재시작하면' },
       why: ({ choice }) =>
         ({
           yes: '메시지를 받은 노드들이 중계했습니다.',
           no: '중계하는 노드가 없고, 송신자는 다운되면서 메시지를 잃었습니다.',
-          'if-back': '송신자의 디스크에 남아 있었습니다.',
+          'if-restarted': '송신자의 디스크에 남아 있었습니다.',
         })[choice] ?? '',
     },
   },
@@ -162,8 +162,8 @@ export const pollsKo: typeof pollsEn = {
   haveAnswered: '응답',
   lacks: (word) => `“${word}” 없음`,
   crashed: '다운',
-  you: (name) => `${name} (나)`,
-  stillSending: '답이 아직 전달되지 않았습니다. 탭을 열어 두면 연결이 복구되는 대로 자동으로 전송됩니다.',
+  you: (name) => `${name}(나)`,
+  stillSending: '답이 아직 전송되지 않았습니다. 탭을 열어 두면 연결이 복구되는 대로 자동으로 전송됩니다.',
   canChange: '설문이 끝날 때까지 답을 바꿀 수 있습니다. 점수에는 반영되지 않습니다.',
   discussNow: '옆 사람을 설득해 보세요. 답은 아직 바꿀 수 있습니다.',
   discuss: '토론하기',
@@ -172,7 +172,7 @@ export const pollsKo: typeof pollsEn = {
   asleep: (names) => `절전 중인 탭: ${summarizeNames(names)}. 기다리거나 그대로 재개하세요.`,
   close: '닫기',
   done: '마치기',
-  closePoll: '설문 닫기',
+  closePoll: '설문 마감',
   showAnswers: '응답 보기',
   hideAnswers: '응답 숨기기',
   watchProjector: '프로젝터 화면을 보세요.',

@@ -7,7 +7,7 @@ export type ProtocolText = {
   /** Column headings of the cluster table. */
   readonly columns: readonly string[];
   /** Heading of the view that shows each node's log side by side. */
-  readonly record: string;
+  readonly stateTitle: string;
   readonly leads: string;
   readonly staleLeader: string;
   readonly crashLeader: string;
@@ -27,24 +27,24 @@ export type ProtocolText = {
    * Formats the status of a node that is collecting votes for a new epoch, with `yes` of `needed` votes so
    * far.
    */
-  readonly asks: (role: string, epoch: number, yes: number, needed: number) => string;
+  readonly electionStatus: (role: string, epoch: number, yes: number, needed: number) => string;
   readonly myNode: {
     readonly lead: string;
     readonly follow: string;
-    readonly asks: { readonly [role: string]: string };
+    readonly electionTitles: { readonly [role: string]: string };
     /** Explains each role to the node's owner. It is not shown while the node is collecting votes. */
     readonly roleDescriptions: { readonly [role: string]: string };
-    readonly record: string;
+    readonly stateTitle: string;
     readonly summary: (of: Observation) => string;
     readonly ofEpoch: (leader: string, epoch: number) => string;
     readonly epoch: (epoch: number) => string;
     /**
      * These describe what the node's running timer will trigger: `ifSilent` under a leader, `ifNoLeader` without one,
-     * and `leads` on the leader itself.
+     * and `ifLeading` on the leader itself.
      */
     readonly ifSilent?: (leader: string, time: string) => string;
     readonly ifNoLeader?: (time: string) => string;
-    readonly leads?: (time: string) => string;
+    readonly ifLeading?: (time: string) => string;
     readonly votesSoFar: (yes: number, needed: number) => string;
   };
 };
@@ -53,12 +53,12 @@ export type ProtocolTextTable = {
   readonly [table in 'raft' | 'multi-paxos' | 'zab' | 'pbft' | 'paxos']: ProtocolText;
 };
 
-/** English text for each protocol, keyed by the `words` field of its profile in `views/protocol-profiles.ts`. */
+/** English text for each protocol, keyed by the `terminology` field of its profile in `views/protocol-profiles.ts`. */
 export const protocolTextEn: ProtocolTextTable = {
   raft: {
     note: 'number and colour: term',
     columns: ['Node', 'Role', 'Term', 'Last', 'Committed', 'Applied', 'State'],
-    record: 'Logs',
+    stateTitle: 'Logs',
     leads: 'leader',
     staleLeader: 'stale leader',
     crashLeader: 'Crash the leader',
@@ -72,21 +72,21 @@ export const protocolTextEn: ProtocolTextTable = {
     legend: {
       entries: 'AppendEntries',
       empty: 'heartbeat',
-      ask: 'RequestVote',
+      vote: 'RequestVote',
       yes: 'accepted',
       no: 'rejected',
     },
-    asks: (role) => role,
+    electionStatus: (role) => role,
     myNode: {
       lead: 'You are the leader',
       follow: 'You are a follower',
-      asks: { candidate: 'You are a candidate', 'pre-candidate': 'You are a pre-candidate' },
+      electionTitles: { candidate: 'You are a candidate', 'pre-candidate': 'You are a pre-candidate' },
       roleDescriptions: {
         leader:
           'You append commands to your log and replicate it. You commit an entry once a quorum stores it.',
         follower: 'You copy the leader’s log. The leader commits an entry once a quorum stores it.',
       },
-      record: 'My log',
+      stateTitle: 'My log',
       summary: ({ lastIndex, commitIndex }) =>
         `${counted(lastIndex, 'entry', 'entries')}, ${formatNumber(commitIndex)} committed`,
       ofEpoch: (leader, epoch) => `leader ${leader}, term ${epoch}`,
@@ -94,14 +94,14 @@ export const protocolTextEn: ProtocolTextTable = {
       ifSilent: (leader, time) =>
         `Election timeout: with no heartbeat from ${leader} in ${time}, you start an election.`,
       ifNoLeader: (time) => `Election timeout: with no leader in ${time}, you start an election.`,
-      leads: (time) => `Your next heartbeat is due in ${time}.`,
+      ifLeading: (time) => `Your next heartbeat is due in ${time}.`,
       votesSoFar: (yes, needed) => `You have ${counted(yes, 'vote')}. The quorum is ${needed}.`,
     },
   },
   'multi-paxos': {
     note: 'number and colour: ballot',
     columns: ['Node', 'Role', 'Ballot', 'Last', 'Chosen', 'Applied', 'State'],
-    record: 'Slots',
+    stateTitle: 'Slots',
     leads: 'leader',
     staleLeader: 'stale leader',
     crashLeader: 'Crash the leader',
@@ -120,29 +120,29 @@ export const protocolTextEn: ProtocolTextTable = {
       Heartbeat: 'heartbeat',
       Learn: 'Learn',
     },
-    asks: (role, _, yes, needed) => `${role} · ${yes}/${needed}`,
+    electionStatus: (role, _, yes, needed) => `${role} · ${yes}/${needed}`,
     myNode: {
       lead: 'You are the leader',
       follow: 'You are an acceptor',
-      asks: { preparing: 'You are in phase 1 (prepare)' },
+      electionTitles: { preparing: 'You are in phase 1 (prepare)' },
       roleDescriptions: {
         leading: 'You assign each command a slot and ask the acceptors to accept it (phase 2).',
         acceptor: 'You accept the leader’s proposals. A slot’s value is chosen once a quorum accepts it.',
       },
-      record: 'My slots',
+      stateTitle: 'My slots',
       summary: ({ commitIndex }) => `${counted(commitIndex, 'slot', 'slots')} chosen`,
       ofEpoch: (leader, epoch) => `leader ${leader}, ballot ${epoch}`,
       epoch: (epoch) => (epoch === 0 ? '' : `ballot ${epoch}`),
       ifSilent: (leader, time) => `With no heartbeat from ${leader} in ${time}, you start a new ballot.`,
       ifNoLeader: (time) => `With no leader in ${time}, you start a new ballot.`,
-      leads: (time) => `Your next heartbeat is due in ${time}.`,
+      ifLeading: (time) => `Your next heartbeat is due in ${time}.`,
       votesSoFar: (yes, needed) => `You have ${counted(yes, 'promise')}. The quorum is ${needed}.`,
     },
   },
   zab: {
     note: 'number and colour: epoch',
     columns: ['Node', 'Role', 'Epoch', 'Last', 'Committed', 'Applied', 'State'],
-    record: 'Histories',
+    stateTitle: 'Histories',
     leads: 'leader',
     staleLeader: 'stale leader',
     crashLeader: 'Crash the leader',
@@ -157,16 +157,16 @@ export const protocolTextEn: ProtocolTextTable = {
       Propose: 'PROPOSAL',
       Ack: 'ACK',
       Commit: 'COMMIT',
-      Notification: 'election',
-      LeaderInfo: 'discovery',
-      Diff: 'synchronization',
+      Notification: 'vote',
+      LeaderInfo: 'NEWEPOCH',
+      Diff: 'DIFF, NEWLEADER',
       Ping: 'heartbeat',
     },
-    asks: (role, _, yes, needed) => `${role} · ${yes}/${needed}`,
+    electionStatus: (role, _, yes, needed) => `${role} · ${yes}/${needed}`,
     myNode: {
       lead: 'You are the leader',
       follow: 'You are a follower',
-      asks: {
+      electionTitles: {
         looking: 'You are electing a leader',
         'prospective-leader': 'You are the prospective leader',
         observing: 'You are an observer',
@@ -177,7 +177,7 @@ export const protocolTextEn: ProtocolTextTable = {
         following: 'You log and acknowledge the leader’s proposals. A quorum of ACKs commits one.',
         observing: 'You receive committed transactions and serve reads, but don’t count towards a quorum.',
       },
-      record: 'My history',
+      stateTitle: 'My history',
       summary: ({ lastIndex, commitIndex }) =>
         `${counted(lastIndex, 'transaction', 'transactions')}, ${formatNumber(commitIndex)} committed`,
       ofEpoch: (leader, epoch) => `leader ${leader}, epoch ${epoch}`,
@@ -188,7 +188,7 @@ export const protocolTextEn: ProtocolTextTable = {
   pbft: {
     note: 'number and colour: view',
     columns: ['Node', 'Role', 'View', 'Low watermark', 'Executed', 'High watermark', 'State'],
-    record: 'Sequence numbers',
+    stateTitle: 'Sequence numbers',
     leads: 'primary',
     staleLeader: 'stale primary',
     crashLeader: 'Crash the primary',
@@ -210,17 +210,17 @@ export const protocolTextEn: ProtocolTextTable = {
       Reply: 'REPLY',
       Status: 'status, fetch',
     },
-    asks: (_, epoch, yes, needed) => `change to view ${epoch} · ${yes}/${needed}`,
+    electionStatus: (_, epoch, yes, needed) => `change to view ${epoch} · ${yes}/${needed}`,
     myNode: {
       lead: 'You are the primary',
       follow: 'You are a backup',
-      asks: { 'view-change': 'You are requesting a view change' },
+      electionTitles: { 'view-change': 'You are requesting a view change' },
       roleDescriptions: {
-        primary: 'You order requests with PRE-PREPARE. The backups cross-check, in case you are Byzantine.',
+        primary: 'You order requests with PRE-PREPARE. 3f\u00a0+\u00a01 replicas tolerate f Byzantine nodes.',
         backup:
-          'You confirm the primary’s order with PREPARE and COMMIT. With 3f + 1 replicas, a quorum is 2f + 1.',
+          'You confirm the primary’s order with PREPARE and COMMIT. With 3f\u00a0+\u00a01 replicas, a quorum is 2f\u00a0+\u00a01.',
       },
-      record: 'My sequence numbers',
+      stateTitle: 'My sequence numbers',
       summary: ({ slots }) =>
         slots === undefined
           ? ''
@@ -236,7 +236,7 @@ export const protocolTextEn: ProtocolTextTable = {
   paxos: {
     note: 'number and colour: ballot',
     columns: ['Node', 'Role', 'Ballot', 'Promised', 'Accepted', 'State'],
-    record: 'Ballots',
+    stateTitle: 'Ballots',
     leads: 'proposer',
     staleLeader: 'preempted proposer',
     crashLeader: 'Crash the proposer',
@@ -256,11 +256,11 @@ export const protocolTextEn: ProtocolTextTable = {
       Chosen: 'Chosen',
       Ask: 'query',
     },
-    asks: (role, _, yes, needed) => `${role} · ${yes}/${needed}`,
+    electionStatus: (role, _, yes, needed) => `${role} · ${yes}/${needed}`,
     myNode: {
       lead: 'You are proposing a value',
       follow: 'You are an acceptor',
-      asks: {
+      electionTitles: {
         preparing: 'You are in phase 1 (prepare)',
         proposing: 'You are in phase 2 (accept)',
         proposer: 'You are a proposer',
@@ -272,7 +272,7 @@ export const protocolTextEn: ProtocolTextTable = {
         proposer: 'You can propose a value. If phase 1 finds an accepted value, you must propose that one.',
         learner: 'You don’t vote. You can submit a value, and you learn which one is chosen.',
       },
-      record: 'My ballots',
+      stateTitle: 'My ballots',
       summary: () => '',
       ofEpoch: (leader, epoch) => `proposer ${leader}, ballot ${epoch}`,
       epoch: (epoch) => (epoch === 0 ? '' : `ballot ${epoch}`),
@@ -296,7 +296,7 @@ export const sequencesEn = {
   isNull: 'null',
   stable: 'in the stable checkpoint',
   outside: 'above the high watermark',
-  untold: 'proposed',
+  unreported: 'proposed',
   fold: (first: number, last: number) =>
     `sequence numbers ${formatNumber(first)} to ${formatNumber(last)} collapsed`,
   phases: {

@@ -2,12 +2,12 @@ import { josa } from './josa.js';
 import type { ProtocolTextTable, sequencesEn } from './protocol-text.en.js';
 import { formatNumber } from './sentence.js';
 
-/** Korean text for each protocol, keyed by the `words` field of its profile in `views/protocol-profiles.ts`. */
+/** Korean text for each protocol, keyed by the `terminology` field of its profile in `views/protocol-profiles.ts`. */
 export const protocolTextKo: ProtocolTextTable = {
   raft: {
     note: '숫자와 색: 임기(term)',
     columns: ['노드', '역할', '임기', '마지막', '커밋', '적용', '상태'],
-    record: '로그',
+    stateTitle: '로그',
     leads: '리더',
     staleLeader: '이전 리더',
     crashLeader: '리더 다운시키기',
@@ -21,20 +21,20 @@ export const protocolTextKo: ProtocolTextTable = {
     legend: {
       entries: '로그 복제(AppendEntries)',
       empty: '하트비트',
-      ask: '투표 요청(RequestVote)',
+      vote: '투표 요청(RequestVote)',
       yes: '수락',
       no: '거절',
     },
-    asks: (role) => role,
+    electionStatus: (role) => role,
     myNode: {
       lead: '내 노드는 리더입니다',
       follow: '내 노드는 팔로워입니다',
-      asks: { candidate: '내 노드는 후보입니다', 'pre-candidate': '내 노드는 예비 후보입니다' },
+      electionTitles: { candidate: '내 노드는 후보입니다', 'pre-candidate': '내 노드는 예비 후보입니다' },
       roleDescriptions: {
-        leader: '명령을 로그에 추가하고 팔로워에 복제합니다. 정족수(quorum)가 저장한 엔트리를 커밋합니다.',
-        follower: '리더의 로그를 복제합니다. 정족수(quorum)가 저장하면 리더가 엔트리를 커밋합니다.',
+        leader: '명령을 로그에 추가하고 팔로워에 복제합니다. 정족수(quorum)만큼 복제된 엔트리를 커밋합니다.',
+        follower: '리더의 로그를 복제합니다. 엔트리가 정족수(quorum)만큼 복제되면 리더가 커밋합니다.',
       },
-      record: '내 로그',
+      stateTitle: '내 로그',
       summary: ({ lastIndex, commitIndex }) =>
         `엔트리 ${formatNumber(lastIndex)}개, 커밋 ${formatNumber(commitIndex)}개`,
       ofEpoch: (leader, epoch) => `리더 ${leader}, 임기 ${epoch}`,
@@ -42,14 +42,14 @@ export const protocolTextKo: ProtocolTextTable = {
       ifSilent: (leader, time) =>
         `선거 타임아웃: ${time} 안에 ${leader}의 하트비트가 오지 않으면 선거를 시작합니다.`,
       ifNoLeader: (time) => `선거 타임아웃: ${time} 안에 리더가 나오지 않으면 선거를 시작합니다.`,
-      leads: (time) => `${time} 뒤에 다음 하트비트를 보냅니다.`,
+      ifLeading: (time) => `${time} 뒤에 다음 하트비트를 보냅니다.`,
       votesSoFar: (yes, needed) => `정족수 ${needed}표 중 ${yes}표를 얻었습니다.`,
     },
   },
   'multi-paxos': {
     note: '숫자와 색: 제안 번호(ballot)',
     columns: ['노드', '역할', '제안 번호', '마지막', '선택', '적용', '상태'],
-    record: '슬롯',
+    stateTitle: '슬롯',
     leads: '리더',
     staleLeader: '이전 리더',
     crashLeader: '리더 다운시키기',
@@ -61,37 +61,37 @@ export const protocolTextKo: ProtocolTextTable = {
     leader: '리더',
     indices: { lastIndex: '마지막 슬롯', commitIndex: '선택', appliedIndex: '적용' },
     legend: {
-      Prepare: '준비(Prepare)',
-      Promise: '약속(Promise)',
-      Accept: '수락 요청(Accept)',
-      Accepted: '수락(Accepted)',
+      Prepare: 'Prepare',
+      Promise: 'Promise',
+      Accept: 'Accept',
+      Accepted: 'Accepted',
       Heartbeat: '하트비트',
-      Learn: '학습(Learn)',
+      Learn: 'Learn',
     },
-    asks: (role, _, yes, needed) => `${role} · ${yes}/${needed}`,
+    electionStatus: (role, _, yes, needed) => `${role} · ${yes}/${needed}`,
     myNode: {
       lead: '내 노드는 리더입니다',
       follow: '내 노드는 수락자입니다',
-      asks: { preparing: '1단계(준비)를 진행 중입니다' },
+      electionTitles: { preparing: '1단계(준비)를 진행 중입니다' },
       roleDescriptions: {
-        leading: '명령마다 슬롯을 정해 수락자에게 수락을 요청합니다(2단계).',
-        acceptor: '리더의 제안을 수락합니다. 정족수(quorum)가 수락하면 그 슬롯의 값이 선택됩니다.',
+        leading: '명령마다 슬롯을 정해 수락자(acceptor)에게 수락을 요청합니다(2단계).',
+        acceptor: '리더의 제안을 수락합니다. 정족수(quorum) 이상이 수락하면 그 슬롯의 값이 선택됩니다.',
       },
-      record: '내 슬롯',
+      stateTitle: '내 슬롯',
       summary: ({ commitIndex }) => `슬롯 ${formatNumber(commitIndex)}개 선택됨`,
       ofEpoch: (leader, epoch) => `리더 ${leader}, 제안 번호 ${epoch}`,
       epoch: (epoch) => (epoch === 0 ? '' : `제안 번호 ${epoch}`),
       ifSilent: (leader, time) =>
         `${time} 안에 ${leader}의 하트비트가 오지 않으면 새 제안 번호로 1단계를 시작합니다.`,
       ifNoLeader: (time) => `${time} 안에 리더가 나오지 않으면 새 제안 번호로 1단계를 시작합니다.`,
-      leads: (time) => `${time} 뒤에 다음 하트비트를 보냅니다.`,
+      ifLeading: (time) => `${time} 뒤에 다음 하트비트를 보냅니다.`,
       votesSoFar: (yes, needed) => `정족수 ${needed}개 중 ${yes}개의 약속을 받았습니다.`,
     },
   },
   zab: {
     note: '숫자와 색: 에포크(epoch)',
     columns: ['노드', '역할', '에포크', '마지막', '커밋', '적용', '상태'],
-    record: '히스토리',
+    stateTitle: '히스토리',
     leads: '리더',
     staleLeader: '이전 리더',
     crashLeader: '리더 다운시키기',
@@ -101,31 +101,31 @@ export const protocolTextKo: ProtocolTextTable = {
     voteBreakpoint: '예비 리더가 표나 ACK를 받을 때',
     epoch: '에포크',
     leader: '리더',
-    indices: { lastIndex: '마지막', commitIndex: '커밋', appliedIndex: '적용' },
+    indices: { lastIndex: '마지막', commitIndex: '커밋', appliedIndex: '전달' },
     legend: {
-      Propose: '제안(PROPOSAL)',
+      Propose: 'PROPOSAL',
       Ack: 'ACK',
       Commit: 'COMMIT',
-      Notification: '선출',
-      LeaderInfo: '디스커버리',
-      Diff: '동기화',
+      Notification: '투표',
+      LeaderInfo: 'NEWEPOCH',
+      Diff: 'DIFF, NEWLEADER',
       Ping: '하트비트',
     },
-    asks: (role, _, yes, needed) => `${role} · ${yes}/${needed}`,
+    electionStatus: (role, _, yes, needed) => `${role} · ${yes}/${needed}`,
     myNode: {
       lead: '내 노드는 리더입니다',
       follow: '내 노드는 팔로워입니다',
-      asks: {
+      electionTitles: {
         looking: '리더를 선출하는 중입니다',
         'prospective-leader': '내 노드는 예비 리더입니다',
-        observing: '내 노드는 옵서버입니다',
+        observing: '내 노드는 옵저버입니다',
       },
       roleDescriptions: {
-        leading: '브로드캐스트 단계: 트랜잭션의 순서를 정하고, 정족수(quorum)의 ACK를 받으면 커밋합니다.',
-        following: '리더의 제안을 기록하고 ACK를 보냅니다. 정족수(quorum)의 ACK가 모이면 커밋됩니다.',
+        leading: '브로드캐스트 단계: 트랜잭션의 순서를 정하고, ACK를 정족수(quorum)만큼 받으면 커밋합니다.',
+        following: '리더의 제안을 기록하고 ACK를 보냅니다. ACK가 정족수(quorum)만큼 모이면 커밋됩니다.',
         observing: '커밋된 트랜잭션을 받아 읽기에 응답합니다. 정족수에는 포함되지 않습니다.',
       },
-      record: '내 히스토리',
+      stateTitle: '내 히스토리',
       summary: ({ lastIndex, commitIndex }) =>
         `트랜잭션 ${formatNumber(lastIndex)}개, 커밋 ${formatNumber(commitIndex)}개`,
       ofEpoch: (leader, epoch) => `리더 ${leader}, 에포크 ${epoch}`,
@@ -136,7 +136,7 @@ export const protocolTextKo: ProtocolTextTable = {
   pbft: {
     note: '숫자와 색: 뷰(view)',
     columns: ['노드', '역할', '뷰', '하한 워터마크', '실행', '상한 워터마크', '상태'],
-    record: '순번',
+    stateTitle: '순번',
     leads: '프라이머리',
     staleLeader: '이전 프라이머리',
     crashLeader: '프라이머리 다운시키기',
@@ -169,18 +169,18 @@ export const protocolTextKo: ProtocolTextTable = {
       State: '상태',
       Batch: '배치',
     },
-    asks: (_, epoch, yes, needed) => `뷰 ${josa(String(epoch), '으로/로')} 변경 · ${yes}/${needed}`,
+    electionStatus: (_, epoch, yes, needed) => `뷰 ${josa(String(epoch), '으로/로')} 변경 · ${yes}/${needed}`,
     myNode: {
       lead: '내 노드는 프라이머리입니다',
       follow: '내 노드는 백업입니다',
-      asks: { 'view-change': '뷰 변경을 요청하는 중입니다' },
+      electionTitles: { 'view-change': '뷰 변경을 요청하는 중입니다' },
       roleDescriptions: {
         primary:
-          'PRE-PREPARE로 요청의 순서를 정합니다. 프라이머리가 비잔틴일 수 있어 백업들이 서로 대조합니다.',
+          'PRE-PREPARE로 요청의 순서를 정합니다. 레플리카 3f\u00a0+\u00a01개는 비잔틴 노드 f개를 견딥니다.',
         backup:
-          '프라이머리가 정한 순서를 PREPARE와 COMMIT으로 확인합니다. 레플리카가 3f + 1개면 정족수는 2f + 1개입니다.',
+          '프라이머리가 정한 순서를 PREPARE와 COMMIT으로 확인합니다. 레플리카가 3f\u00a0+\u00a01개면 정족수는 2f\u00a0+\u00a01개입니다.',
       },
-      record: '내 순번',
+      stateTitle: '내 순번',
       summary: ({ slots }) =>
         slots === undefined
           ? ''
@@ -196,7 +196,7 @@ export const protocolTextKo: ProtocolTextTable = {
   paxos: {
     note: '숫자와 색: 제안 번호(ballot)',
     columns: ['노드', '역할', '제안 번호', '약속', '수락', '상태'],
-    record: '제안',
+    stateTitle: '제안 번호',
     leads: '제안자',
     staleLeader: '밀려난 제안자',
     crashLeader: '제안자 다운시키기',
@@ -208,19 +208,19 @@ export const protocolTextKo: ProtocolTextTable = {
     leader: '제안자',
     indices: {},
     legend: {
-      Prepare: '준비(Prepare)',
-      Promise: '약속(Promise)',
-      Accept: '수락 요청(Accept)',
-      Accepted: '수락(Accepted)',
+      Prepare: 'Prepare',
+      Promise: 'Promise',
+      Accept: 'Accept',
+      Accepted: 'Accepted',
       Refused: '거절',
-      Chosen: '선택 알림',
+      Chosen: 'Chosen',
       Ask: '조회',
     },
-    asks: (role, _, yes, needed) => `${role} · ${yes}/${needed}`,
+    electionStatus: (role, _, yes, needed) => `${role} · ${yes}/${needed}`,
     myNode: {
       lead: '값을 제안하는 중입니다',
       follow: '내 노드는 수락자입니다',
-      asks: {
+      electionTitles: {
         preparing: '1단계(준비)를 진행 중입니다',
         proposing: '2단계(수락 요청)를 진행 중입니다',
         proposer: '내 노드는 제안자입니다',
@@ -228,11 +228,11 @@ export const protocolTextKo: ProtocolTextTable = {
       },
       roleDescriptions: {
         acceptor:
-          '더 큰 제안 번호에 약속하지 않았다면 제안을 수락합니다. 정족수(quorum)가 수락한 값이 선택됩니다.',
+          '더 큰 제안 번호에 약속하지 않았다면 제안을 수락합니다. 정족수(quorum) 이상이 수락한 값이 선택됩니다.',
         proposer: '값을 제안할 수 있습니다. 1단계에서 이미 수락된 값을 발견하면 그 값을 제안해야 합니다.',
         learner: '투표는 하지 않습니다. 값을 보낼 수 있고, 어느 값이 선택되었는지 학습합니다.',
       },
-      record: '내 제안 번호',
+      stateTitle: '내 제안 번호',
       summary: () => '',
       ofEpoch: (leader, epoch) => `제안자 ${leader}, 제안 번호 ${epoch}`,
       epoch: (epoch) => (epoch === 0 ? '' : `제안 번호 ${epoch}`),
@@ -255,7 +255,7 @@ export const sequencesKo: typeof sequencesEn = {
   isNull: 'null',
   stable: '안정 체크포인트 안',
   outside: '상한 워터마크 위',
-  untold: '제안됨',
+  unreported: '제안됨',
   fold: (first, last) => `순번 ${formatNumber(first)}–${formatNumber(last)} 접힘`,
   phases: {
     'batch-missing': '배치 없음',

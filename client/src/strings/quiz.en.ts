@@ -68,12 +68,12 @@ export const quizEn = {
     } satisfies { readonly [rule in RaftQuestion['rule']]: string },
     because: {
       newTerm: (who) => `You have not voted in this new term, and ${who}’s log is as up to date as yours.`,
-      askedTwice: (who) =>
+      duplicateRequest: (who) =>
         `This is a duplicate request. You already voted for ${who}, so you repeat the answer. It counts once.`,
       votedAlready: (who, votedFor) =>
         `You have one vote per term, and you gave it to ${votedFor}. Otherwise ${who} could also win this term.`,
       otherWon: (who) => `You were a candidate in this term, but ${who} won, so you become a follower.`,
-      youLead: (who) => `${who}’s term is higher, so you step down and vote like any other follower.`,
+      leaderStepsDown: (who) => `${who}’s term is higher, so you step down and vote like any other follower.`,
       lateRequest: (who) => `The request was delayed, and ${who}’s term is now lower than yours.`,
       oldLeader: (who) => `${who} is a stale leader. Your reply carries the higher term, so it steps down.`,
       longerLog: (who) => `${who}’s log is more up to date than yours, so it can have your vote.`,
@@ -84,11 +84,11 @@ export const quizEn = {
       olderLog: (who) =>
         `${who}’s log is longer, but its last entry has a lower term, and terms are compared first. A leader must have every committed entry.`,
       nextEntry: () => 'The previous entry matches in both logs, so all earlier entries match too.',
-      missedOne: (who) =>
+      missingEntry: (who) =>
         `You are missing the previous entry, and a log can’t have gaps. ${who} will now send both.`,
-      otherBefore: (who) =>
+      previousEntryMismatch: (who) =>
         `The previous entry differs in your log. ${who} now goes back to the last entry that matches.`,
-      otherWord: () =>
+      otherValue: () =>
         'The leader’s log wins. Your conflicting entry was never committed, so it is overwritten.',
     } satisfies RaftBecause as RaftBecause,
   },
@@ -119,18 +119,18 @@ export const quizEn = {
       propose: 'Propose the accepted value with the highest ballot (Paxos Made Simple, phase 2)',
     } satisfies { readonly [rule in (PaxosAcceptorQuestion | PaxosProposerQuestion)['rule']]: string },
     because: {
-      newerNumber: () => 'A promise rules out only lower ballots, so you can still promise a higher one.',
+      higherBallot: () => 'A promise rules out only lower ballots, so you can still promise a higher one.',
       reportsAcceptedValue: (who, word) =>
         `The ballot is higher. Your promise reports that you accepted “${word}”. It may already be chosen, so ${who} must propose it, unless another promise reports a value from a higher ballot.`,
-      notAsked: () =>
+      missedPrepare: () =>
         'The Prepare was lost, so you never promised this ballot. That doesn’t matter: the ballot is high enough.',
-      otherWord: (who, word) =>
+      otherValue: (who, word) =>
         `You may accept a different value. If “${word}” had been chosen, ${who} would have found it in phase 1 and proposed it.`,
-      lateNumber: (who) => `You have promised a higher ballot. ${who} can retry with a ballot above that.`,
-      brokenPromise: (who) =>
+      lowerBallot: (who) => `You have promised a higher ballot. ${who} can retry with a ballot above that.`,
+      supersededPromise: (who) =>
         `You promised ${who}’s ballot, but later promised a higher one. The highest promise counts.`,
       newerAccepted: () => 'The message is late: you have since accepted a value in a higher ballot.',
-      sameWord: () =>
+      sameValue: () =>
         'It is the value that you accepted, but you have promised a higher ballot. Only the ballot counts.',
     } satisfies PaxosBecause as PaxosBecause,
   },

@@ -43,6 +43,8 @@ export const recordingsEn = {
         return 'This file has no recording header. Open a recording or a scenario file.';
       case 'web-page':
         return 'This file is a web page, not a recording. Offline copies and homework files from older versions work on their own: open the file directly in a browser.';
+      case 'older':
+        return 'This recording is in an older format that this page can’t read. Open it in the version of Quorate that saved it, or record the run again.';
       case 'newer':
         return `This file was saved by version ${problem.version}, whose format this page can’t read. Open it in that version.`;
       case 'bad-line':

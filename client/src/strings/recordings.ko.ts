@@ -40,6 +40,8 @@ export const recordingsKo: typeof recordingsEn = {
         return '실행 기록 헤더가 없는 파일입니다. 실행 기록이나 시나리오 파일을 여세요.';
       case 'web-page':
         return '실행 기록이 아니라 웹 페이지 파일입니다. 오프라인 파일이나 예전 버전의 숙제 파일은 브라우저에서 바로 여세요.';
+      case 'older':
+        return '예전 형식의 실행 기록이라 이 페이지에서 읽을 수 없습니다. 저장할 때 쓴 버전에서 열거나 실행을 다시 기록하세요.';
       case 'newer':
         return `버전 ${problem.version}에서 저장한 파일이라 이 페이지에서 읽을 수 없습니다. 그 버전에서 여세요.`;
       case 'bad-line':

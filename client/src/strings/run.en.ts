@@ -32,6 +32,7 @@ import { roomSettingsEn } from './room-settings.en.js';
 import { safetyEn } from './safety.en.js';
 import { counted, emitterNames, formatNumber, type Notes, namesIn, plural, text } from './sentence.js';
 import { submitEn } from './submit.en.js';
+import { variantsEn } from './variants.en.js';
 
 export const formatEntryRange = (first: number, last: number): string =>
   first === last ? `entry ${formatNumber(last)}` : `entries ${formatNumber(first)} to ${formatNumber(last)}`;
@@ -39,6 +40,7 @@ export const formatEntryRange = (first: number, last: number): string =>
 /** English text that only the screens of a run use. It is loaded together with those screens. */
 export const runEn = {
   protocolText: protocolTextEn,
+  variants: variantsEn,
   sequences: sequencesEn,
   ballots: ballotsEn,
   byzantine: byzantineEn,
@@ -56,7 +58,7 @@ export const runEn = {
   recordings: recordingsEn,
   branches: branchesEn,
 
-  record: logViewsEn,
+  results: logViewsEn,
   panels: panelsEn,
   deliveries: deliveriesEn,
   broadcastDetail: broadcastDetailEn,

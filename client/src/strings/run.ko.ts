@@ -34,6 +34,7 @@ import type { RunStrings } from './run.en.js';
 import { safetyKo } from './safety.ko.js';
 import { emitterNames, formatNumber, namesIn, text } from './sentence.js';
 import { submitKo } from './submit.ko.js';
+import { variantsKo } from './variants.ko.js';
 
 export const formatEntryRange = (first: number, last: number): string =>
   first === last ? `${formatNumber(last)}번 엔트리` : `${formatNumber(first)}–${formatNumber(last)}번 엔트리`;
@@ -41,6 +42,7 @@ export const formatEntryRange = (first: number, last: number): string =>
 /** Korean text that only the screens of a run use. */
 export const runKo: RunStrings = {
   protocolText: protocolTextKo,
+  variants: variantsKo,
   sequences: sequencesKo,
   ballots: ballotsKo,
   byzantine: byzantineKo,
@@ -58,7 +60,7 @@ export const runKo: RunStrings = {
   recordings: recordingsKo,
   branches: branchesKo,
 
-  record: logViewsKo,
+  results: logViewsKo,
   panels: panelsKo,
   deliveries: deliveriesKo,
   broadcastDetail: broadcastDetailKo,
@@ -99,7 +101,7 @@ export const runKo: RunStrings = {
     'prospective-leader': '예비 리더',
     leading: '리더',
     following: '팔로워',
-    observing: '옵서버',
+    observing: '옵저버',
   },
   membershipStatus: {
     learner: '학습자, 아직 투표권 없음',
@@ -122,7 +124,7 @@ export const runKo: RunStrings = {
     allVote: '모든 탭이 투표 노드입니다. 나중에 들어온 탭은 여기에 표시됩니다.',
     majorityGone: (here, all) =>
       `투표 노드 ${all}개 중 ${here}개만 접속해 있어 정족수 미달로 커밋할 수 없습니다. 닫힌 탭을 다시 여세요. 되살릴 수 없을 때만:`,
-    unsafeRecovery: '남은 노드로 강제 복구 (안전하지 않음)',
+    unsafeRecovery: '남은 노드로 강제 복구(위험)',
     recovered: (name, last, committed) =>
       `강제 복구: ${last}번 엔트리까지 있던 ${name}의 로그에서 이어 갑니다. 그 뒤에 커밋된 엔트리는 유실되었습니다` +
       (committed < last
@@ -163,7 +165,7 @@ export const runKo: RunStrings = {
       'no-link': '링크 없음',
       overflow: '큐가 가득 참',
       crashed: '수신 노드 다운',
-      'stale-run': '수신 노드가 실행 중이 아님',
+      'stale-run': '이 실행에 없는 수신 노드',
       'no-instance': '수신 프로세스 없음',
       unauthorised: '보낼 권한 없음',
       invalid: '잘못된 메시지',
@@ -184,13 +186,13 @@ export const runKo: RunStrings = {
     own: '이 탭의 명령',
     entry: (index, epoch) => `${formatNumber(index)}번 엔트리, ${epoch}`,
     held: (n, of) => `로그 ${formatNumber(of)}개 중 ${formatNumber(n)}개에 있음`,
-    command: (command) => `${command} (이 탭의 명령)`,
+    command: (command) => `${command}(이 탭의 명령)`,
     unknown: '이 탭의 명령이 아님',
     choose: '인덱스를 누르면 그 엔트리를 추적합니다.',
     follow: (index) => `${formatNumber(index)}번 엔트리 추적`,
     empty: '아직 엔트리가 없습니다.',
     fold: (first, last) => `${formatEntryRange(first, last)} 접힘`,
-    compacted: '스냅숏에 있음',
+    compacted: '스냅샷에 있음',
     cell: (index, epoch, state) => `${index}번 엔트리, ${epoch}, ${state}`,
     committed: '커밋됨',
     uncommitted: '커밋 전',
@@ -214,7 +216,7 @@ export const runKo: RunStrings = {
       'slot:pre-prepared': (me, d, name) =>
         `${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} 순번 ${text(d, 'sequence')}의 PRE-PREPARE를 수락했습니다(다이제스트 ${text(d, 'digest')}).`,
       'slot:prepared': (me, d, name) =>
-        `${summarizeNames(emitterNames(me, d, name))}에서 순번 ${josa(text(d, 'sequence'), '이/가')} prepared 상태가 되었습니다: 정족수 ${text(d, 'quorum')}개가 다이제스트 ${text(d, 'digest')}에 동의합니다.`,
+        `${summarizeNames(emitterNames(me, d, name))}에서 순번 ${josa(text(d, 'sequence'), '이/가')} prepared 상태가 되었습니다: 정족수인 ${text(d, 'quorum')}개가 다이제스트 ${text(d, 'digest')}에 동의합니다.`,
       'slot:executed': (me, d, name) =>
         `${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} COMMIT ${text(d, 'quorum')}개를 모아 순번 ${josa(text(d, 'sequence'), '을/를')} 커밋하고 실행했습니다.`,
       crashed: (me) => `${josa(me, '이/가')} 다운되었습니다. 디스크는 그대로 남습니다.`,
@@ -222,12 +224,12 @@ export const runKo: RunStrings = {
       restarted: (me) => `${josa(me, '이/가')} 재시작해 디스크에서 상태를 복구했습니다.`,
       stopped: (me) => `${josa(me, '이/가')} 종료되었습니다.`,
       'snapshot:taken': (me, d) =>
-        `${josa(me, '이/가')} ${text(d, 'index')}번 엔트리까지의 스냅숏을 만들었습니다.`,
+        `${josa(me, '이/가')} ${text(d, 'index')}번 엔트리까지의 스냅샷을 만들었습니다.`,
       'snapshot:sent': (me, d, name) =>
-        `${josa(me, '이/가')} ${name(text(d, 'peer'))}에게 스냅숏을 보냈습니다.`,
+        `${josa(me, '이/가')} ${name(text(d, 'peer'))}에게 스냅샷을 보냈습니다.`,
       'snapshot:installed': (me, d) =>
-        `${josa(me, '이/가')} ${text(d, 'index')}번 엔트리까지의 스냅숏을 설치했습니다.`,
-      'snapshot:rejected': (me) => `${josa(me, '이/가')} 스냅숏을 거절했습니다.`,
+        `${josa(me, '이/가')} ${text(d, 'index')}번 엔트리까지의 스냅샷을 설치했습니다.`,
+      'snapshot:rejected': (me) => `${josa(me, '이/가')} 스냅샷을 거절했습니다.`,
     },
     unknown: (me, code, data) => `${me}: ${code}${data === '' ? '' : ` (${data})`}`,
   },
@@ -248,8 +250,8 @@ export const runKo: RunStrings = {
     detail: {
       votedFor: '투표한 후보',
       durableIndex: '디스크에 쓴 인덱스',
-      snapshotIndex: '스냅숏 인덱스',
-      pendingRequests: '처리 중인 요청',
+      snapshotIndex: '스냅샷 인덱스',
+      pendingRequests: '대기 중인 요청',
     },
     waiting: (name) => `${name}의 대기 항목`,
     nothingPending: '대기 중인 메시지나 타이머가 없습니다.',
@@ -259,7 +261,7 @@ export const runKo: RunStrings = {
     from: (name) => `${name} 발신`,
     carries: (n) => (n === 0 ? '하트비트' : `엔트리 ${formatNumber(n)}개`),
     left: (left, all) => `${all} 중 ${left} 남음`,
-    faultsFor: (name) => `${name}에 장애 주입`,
+    faultsFor: (name) => `${name} 노드에 장애 주입`,
   },
 
   timers: {
@@ -297,7 +299,7 @@ export const runKo: RunStrings = {
     tabClosed: '탭이 닫혔습니다. 탭을 다시 열면 재시작합니다.',
     alreadyCut: '이미 고립된 노드입니다.',
     notYours: '다른 탭의 노드는 호스트만 다운시킬 수 있습니다.',
-    notAllowed: '호스트가 노드를 다운시키는 것을 허용하지 않았습니다.',
+    notAllowed: '호스트가 학생의 노드 조작을 허용하지 않았습니다.',
   },
 
   command: {

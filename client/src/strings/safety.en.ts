@@ -7,14 +7,14 @@ import { counted, formatNumber, plural } from './sentence.js';
  */
 const names: { readonly [invariant: string]: string } = {
   'one-prepared': 'One request per sequence number',
-  'one-vote-a-term': 'One vote per term',
+  'one-vote-per-term': 'One vote per term',
   'term-monotonic': 'Terms never decrease',
   'commit-monotonic': 'Applied index never decreases',
-  'one-primary-a-view': 'One primary per view',
+  'one-primary-per-view': 'One primary per view',
   'view-monotonic': 'Views never decrease',
-  'one-value-a-ballot': 'One value per ballot',
-  'one-leader-an-epoch': 'One leader per epoch',
-  'one-promise-an-epoch': 'One promise per epoch',
+  'one-value-per-ballot': 'One value per ballot',
+  'one-leader-per-epoch': 'One leader per epoch',
+  'one-promise-per-epoch': 'One promise per epoch',
   'epochs-monotonic': 'Epochs never decrease',
   fifo: 'FIFO order',
   'fifo-order': 'FIFO order',
@@ -37,7 +37,7 @@ export const safetyEn = {
   title: 'Safety',
   /** Short labels for the button that opens the panel. */
   holdInShort: (all: number) => counted(all, 'invariant holds', 'invariants hold'),
-  violatedInShort: (broken: number) => `${counted(broken, 'invariant')} violated`,
+  violatedInShort: (violated: number) => `${counted(violated, 'invariant')} violated`,
   byzantineInShort: 'Byzantine fault',
   /** The headline for a violated invariant. */
   isViolated: (invariant: string) => `Invariant violated: ${invariant}.`,
@@ -56,7 +56,7 @@ export const safetyEn = {
   },
   /** Returns the invariant's description. The protocol already supplies it in English. */
   sentenceOf: (_invariant: string, english: string): string => english,
-  verdicts: { holds: '(holds)', broken: '(violated)', unchecked: '(no data yet)' },
+  verdicts: { holds: '(holds)', violated: '(violated)', unchecked: '(no data yet)' },
   allHold: (all: number) =>
     all === 1 ? 'The invariant holds' : `${all === 2 ? 'Both' : `All ${all}`} invariants hold`,
   someHold: (some: number, all: number) =>

@@ -26,11 +26,11 @@ export const submitEn = {
   show: 'Unhide',
   hidden: 'Hidden on every screen',
   reportedBy: (name: string) => `according to ${name}`,
-  /**
-   * Describes the network partition that a client is in. `leader` is null if that partition has no leader.
-   */
-  partition: (leader: string | null, up: number, of: number, decides: boolean) =>
-    `You are in ${leader === null ? 'a partition with no leader' : `${leader}’s partition`}: ${up} of ${of} nodes.${decides ? '' : ' Without a quorum, your commands can’t commit.'}`,
+  /** Describes the network partition that a client is in. `which` comes from `ledBy` or `leaderless`. */
+  partition: (which: string, up: number, of: number) => `You are in ${which}: ${up} of ${of} nodes.`,
+  ledBy: (leader: string) => `${leader}’s partition`,
+  leaderless: 'a partition with no leader',
+  noQuorum: 'Without a quorum, your commands can’t commit.',
   /** The delivery guarantee of each broadcast protocol. */
   guarantees: {
     'best-effort': 'Your node sends it to each node directly. If it crashes midway, some never deliver it.',

@@ -26,8 +26,10 @@ export const submitKo: typeof submitEn = {
   show: '다시 표시',
   hidden: '모든 화면에서 가린 단어',
   reportedBy: (name) => `${name} 노드 기준`,
-  partition: (leader, up, of, decides) =>
-    `${leader === null ? '리더가 없는' : `${leader} 쪽`} 파티션에 있습니다(노드 ${of}개 중 ${up}개).${decides ? '' : ' 정족수에 못 미쳐 명령이 커밋되지 않습니다.'}`,
+  partition: (which, up, of) => `${which} 파티션에 있습니다(노드 ${of}개 중 ${up}개).`,
+  ledBy: (leader) => `${leader} 쪽`,
+  leaderless: '리더가 없는',
+  noQuorum: '정족수에 못 미쳐 명령이 커밋되지 않습니다.',
   guarantees: {
     'best-effort': '내 노드가 각 노드에 직접 보냅니다. 도중에 다운되면 일부 노드에는 끝내 전달되지 않습니다.',
     reliable: '정상 노드 하나에 전달되면 모든 정상 노드에 전달됩니다.',

@@ -20,7 +20,7 @@ export const zabNotesEn = {
     `${summarizeNames(emitterNames(me, d, name))} entered the election phase: ${reasonText(reasons, d)}.`,
   'votes-for': (me, d, name) =>
     `Election: ${summarizeNames(emitterNames(me, d, name))} voted for ${nodeNameIn(d, 'to', name)} (epoch ${text(d, 'epoch')}, last zxid ${text(d, 'zxid')}).`,
-  'would-lead': (me) => `${me} is the prospective leader and starts the discovery phase.`,
+  'prospective-leader-elected': (me) => `${me} is the prospective leader and starts the discovery phase.`,
   'epoch-promised': (me, d, name) =>
     `Discovery: ${summarizeNames(emitterNames(me, d, name))} promised ${nodeNameIn(d, 'to', name)} to reject epochs below ${text(d, 'term')}.`,
   'epoch-refused': (me, d, name) =>
@@ -45,7 +45,7 @@ export const zabNotesEn = {
       ? `${me} truncated uncommitted entry ${to} (zxid ${last}).`
       : `${me} truncated uncommitted entries ${from} to ${to} (last zxid ${last}).`;
   },
-  'epoch-taken': (me, d, name) => {
+  'epoch-adopted': (me, d, name) => {
     const who = emitterNames(me, d, name);
     return `${summarizeNames(who)} ${plural(who.length, 'follows', 'follow')} ${nodeNameIn(d, 'leader', name)} in epoch ${text(d, 'epoch')}.`;
   },

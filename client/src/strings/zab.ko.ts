@@ -10,7 +10,7 @@ const reasons: { readonly [reason: string]: string } = {
   'leader-looking': '리더가 물러남',
   'candidate-gone': '선출된 노드가 리더가 되지 못함',
   'epoch-refused': '더 높은 에포크에 이미 약속함',
-  'no-quorum': '정족수가 응답하지 않음',
+  'no-quorum': '응답 정족수 미달',
   'behind-followers': '팔로워의 히스토리가 더 최신임',
   'later-epoch': '다른 노드가 더 높은 에포크에 약속함',
 };
@@ -21,7 +21,7 @@ export const zabNotesKo: typeof zabNotesEn = {
     `${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} 리더 선출을 시작했습니다: ${reasonText(reasons, d)}.`,
   'votes-for': (me, d, name) =>
     `선출: ${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} ${nodeNameIn(d, 'to', name)}에게 투표했습니다(에포크 ${text(d, 'epoch')}, 마지막 zxid ${text(d, 'zxid')}).`,
-  'would-lead': (me) => `${josa(me, '이/가')} 예비 리더로 선출되어 디스커버리(discovery)를 시작합니다.`,
+  'prospective-leader-elected': (me) => `${josa(me, '이/가')} 예비 리더로 선출되어 디스커버리(discovery)를 시작합니다.`,
   'epoch-promised': (me, d, name) =>
     `디스커버리: ${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} ${text(d, 'term')}보다 낮은 에포크는 거절하겠다고 ${nodeNameIn(d, 'to', name)}에게 약속했습니다.`,
   'epoch-refused': (me, d, name) =>
@@ -31,9 +31,9 @@ export const zabNotesKo: typeof zabNotesEn = {
     const lacks = text(d, 'lacks');
     switch (text(d, 'mode')) {
       case 'TRUNC':
-        return `동기화(TRUNC): ${josa(to, '은/는')} ${me}에게 없는 zxid ${text(d, 'keep')} 이후의 트랜잭션을 삭제해야 합니다.${lacks === '0' ? '' : ` 트랜잭션 ${lacks}개를 받습니다.`}`;
+        return `동기화(TRUNC): ${josa(to, '은/는')} zxid ${text(d, 'keep')} 다음부터 삭제해야 합니다. ${me}에게 없는 트랜잭션입니다.${lacks === '0' ? '' : ` 새로 ${lacks}개를 받습니다.`}`;
       case 'SNAP':
-        return `동기화(SNAP): ${josa(to, '이/가')} 너무 뒤처져 ${josa(me, '이/가')} 스냅숏을 보냅니다.`;
+        return `동기화(SNAP): ${josa(to, '이/가')} 너무 뒤처져 ${josa(me, '이/가')} 스냅샷을 보냅니다.`;
       default:
         return lacks === '0'
           ? `동기화(DIFF): ${to}의 히스토리는 이미 ${josa(me, '과/와')} 같습니다.`
@@ -45,8 +45,8 @@ export const zabNotesKo: typeof zabNotesEn = {
     const dropped = from === to ? `${to}번` : `${from}–${to}번`;
     return `${josa(me, '이/가')} 커밋되지 않은 ${dropped} 엔트리를 삭제했습니다(마지막 zxid ${last}).`;
   },
-  'epoch-taken': (me, d, name) =>
+  'epoch-adopted': (me, d, name) =>
     `${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} 에포크 ${text(d, 'epoch')}에서 ${josa(nodeNameIn(d, 'leader', name), '을/를')} 따릅니다.`,
   established: (me, d) =>
-    `${josa(me, '이/가')} 에포크 ${text(d, 'epoch')}의 리더가 되었습니다: 정족수가 동기화를 마쳐 브로드캐스트 단계를 시작합니다.`,
+    `${josa(me, '이/가')} 에포크 ${text(d, 'epoch')}의 리더가 되었습니다: 정족수 이상이 동기화를 마쳐 브로드캐스트 단계를 시작합니다.`,
 };

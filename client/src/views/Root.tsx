@@ -31,7 +31,7 @@ export function Root(props: { readonly screen: Screen }) {
   }, [language.value]);
   const isChallenge = screen.app.playground?.challenge?.value != null;
   const shown = isChallenge
-    ? 'exercise'
+    ? 'challenge'
     : isRoom
       ? screen.view.value
       : isWrongHost
@@ -60,7 +60,7 @@ export function Root(props: { readonly screen: Screen }) {
       ) : (
         <header class="bar">
           <span class="brand">Quorate</span>
-          <span class="soft">{strings.value.tagline}</span>
+          <span class="muted">{strings.value.tagline}</span>
           <span class="space" />
           <Preferences />
         </header>
@@ -73,7 +73,7 @@ export function Root(props: { readonly screen: Screen }) {
       {isRoom && <NodeFailureNotice />}
       {isWrongHost && screen.app.page.value === 'room' ? <WrongHostPage /> : <Page app={screen.app} />}
       {isRoom && screen.poll.value?.phase === 'closed' && screen.isPollOwner && (
-        <RunScreen view="answering" />
+        <RunScreen view="poll-resolver" />
       )}
       <Overlay />
     </ScreenProvider>
@@ -84,7 +84,7 @@ function NoticeLine(props: { readonly app: App }) {
   const notice = props.app.notice.value;
   if (notice === null) return null;
   return (
-    <p class="trouble notice" role="alert">
+    <p class="error notice" role="alert">
       {strings.value.notices[notice]}
     </p>
   );
@@ -94,7 +94,7 @@ function SignalingNotice(props: { readonly app: App }) {
   const room = props.app.room.value;
   if (room?.signalingEnabled !== false) return null;
   return (
-    <p class="notice news" role="status">
+    <p class="notice info" role="status">
       {strings.value.signaling[usesRelay(room.tabs) ? 'stillRelays' : 'stopped']}
     </p>
   );
@@ -104,20 +104,20 @@ function Page(props: { readonly app: App }) {
   const screen = useScreen();
   const view = screen.view.value;
   switch (props.app.page.value) {
-    case 'front':
+    case 'home':
       return <HomePage />;
     case 'joining':
       return <Joining />;
     case 'error':
       return <ProblemPage />;
     case 'room':
-      if (screen.app.playground?.challenge?.value != null) return <RunScreen view="exercise" />;
-      if (screen.isPollFullScreen) return <RunScreen view="question" />;
-      if (screen.isProjector) return <RunScreen view="wall" />;
+      if (screen.app.playground?.challenge?.value != null) return <RunScreen view="challenge" />;
+      if (screen.isPollFullScreen) return <RunScreen view="poll" />;
+      if (screen.isProjector) return <RunScreen view="projector" />;
       if (view !== 'lobby') return <RunScreen view={view} />;
       return (
         <>
-          {screen.isPollOwner && <RunScreen view="asked" />}
+          {screen.isPollOwner && <RunScreen view="poll-bar" />}
           <Lobby />
         </>
       );
@@ -132,12 +132,12 @@ function WrongHostPage() {
   const screen = useScreen();
   const text = strings.value.control;
   return (
-    <main class="front">
+    <main class="home">
       <h1>{text.hostMismatch}</h1>
-      <p class="what" role="alert">
+      <p class="intro" role="alert">
         {text.hostMismatchText(screen.app.room.value?.code ?? '')}
       </p>
-      <p class="soft">{text.hostMismatchAdvice}</p>
+      <p class="muted">{text.hostMismatchAdvice}</p>
       <div>
         <Button kind="main" onClick={() => screen.act(() => screen.app.leave())}>
           {strings.value.bar.leave}
@@ -152,10 +152,10 @@ function Joining() {
   const { app } = screen;
   const text = strings.value.joining;
   return (
-    <main class="front">
+    <main class="home">
       <h1>{text.title}</h1>
-      <p class="what" role="status">
-        {app.progress.value ?? strings.value.front.working}
+      <p class="intro" role="status">
+        {app.progress.value ?? strings.value.home.working}
       </p>
       <div>
         <Button onClick={() => screen.act(() => app.leave())}>{text.leave}</Button>
@@ -175,11 +175,11 @@ function ProblemPage() {
   const name = isOver ? new URLSearchParams(location.search).get('name') : null;
   const isRemoved = problem?.code === 'removed';
   return (
-    <main class="front">
+    <main class="home">
       <h1>{problem === null ? text.problem.title : headingOf(problem)}</h1>
       {problem !== null && (
         <>
-          <p class="what" role="alert">
+          <p class="intro" role="alert">
             {text.errors[problem.code]}
           </p>
           <ProblemDetail problem={problem} asked={asked} />
@@ -221,9 +221,9 @@ function ProblemDetail(props: { readonly problem: AppError; readonly asked: stri
   const text = strings.value;
   const { problem, asked } = props;
   if (problem.atMs !== undefined && problem.atMs !== null)
-    return <p class="soft">{text.problem.endedAt(formatDateTime(problem.atMs))}</p>;
-  if (asked !== null) return <p class="soft">{text.problem.typed(asked)}</p>;
+    return <p class="muted">{text.problem.endedAt(formatDateTime(problem.atMs))}</p>;
+  if (asked !== null) return <p class="muted">{text.problem.typed(asked)}</p>;
   const addsDetail =
     language.value === 'en' && problem.message !== '' && problem.message !== text.errors[problem.code];
-  return addsDetail ? <p class="soft">{problem.message}</p> : null;
+  return addsDetail ? <p class="muted">{problem.message}</p> : null;
 }

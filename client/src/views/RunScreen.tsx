@@ -37,20 +37,20 @@ function preloadRemainingChunks(): void {
 }
 
 const componentNames = {
-  stage: 'ClusterView',
-  mine: 'MyNode',
+  cluster: 'ClusterView',
+  'my-node': 'MyNode',
   evidence: 'EvidenceList',
-  question: 'PollPage',
-  asked: 'PollBar',
-  answering: 'PollResolver',
-  ask: 'NewPollForm',
-  wall: 'ProjectorView',
-  exercise: 'ChallengePage',
+  poll: 'PollPage',
+  'poll-bar': 'PollBar',
+  'poll-resolver': 'PollResolver',
+  'new-poll': 'NewPollForm',
+  projector: 'ProjectorView',
+  challenge: 'ChallengePage',
   keys: 'ShortcutList',
   refused: 'RefusedList',
-  size: 'PlaygroundSetup',
+  'playground-setup': 'PlaygroundSetup',
   notices: 'RoomNotices',
-  rules: 'PermissionsEditor',
+  permissions: 'PermissionsEditor',
   start: 'StartPanel',
   groups: 'GroupPreview',
   mesh: 'MeshDiagram',
@@ -65,11 +65,11 @@ export function RunScreen(props: { readonly view: keyof typeof componentNames })
   const Wrapper = isPanel ? 'section' : 'main';
   if (screens === null || screens === 'missing')
     // Smaller components render nothing, because the enclosing screen shows the loading message.
-    return ['notices', 'rules', 'size', 'replays', 'groups', 'mesh'].includes(props.view) ? null : (
-      <Wrapper class={isPanel ? 'panel start' : 'front'}>
-        <p class="what" role={screens === null ? 'status' : 'alert'}>
+    return ['notices', 'permissions', 'playground-setup', 'replays', 'groups', 'mesh'].includes(props.view) ? null : (
+      <Wrapper class={isPanel ? 'panel start' : 'home'}>
+        <p class="intro" role={screens === null ? 'status' : 'alert'}>
           {/* There is no retry, because browsers cache a failed import until the page is reloaded. */}
-          {screens === null ? text.front.working : text.views.notLoaded}
+          {screens === null ? text.home.working : text.views.notLoaded}
         </p>
       </Wrapper>
     );

@@ -44,7 +44,7 @@ export type AppNotice =
   | 'server-upgraded'
   | 'load-failed'
   | 'no-links'
-  | 'not-kept'
+  | 'not-persisted'
   | 'mixed-versions'
   | 'packet-too-large';
 
@@ -54,7 +54,7 @@ export type ChallengeState = {
   /** The names of all challenges, in order. */
   readonly all: readonly string[];
   /** The panel to display below the nodes, if any. */
-  readonly shows: 'leases' | 'heard' | null;
+  readonly shows: 'leases' | 'deliveries' | null;
   /** The ids of the nodes that the challenge is about. */
   readonly actors: readonly string[];
   readonly moves: readonly string[];
@@ -62,19 +62,19 @@ export type ChallengeState = {
   readonly done: readonly number[];
   readonly isPlaying: boolean;
   /**
-   * The result so far. `turn` is the trace event that determined it, with any further nodes that the
+   * The result so far. `decisiveEvent` is the trace event that determined it, with any further nodes that the
    * explanation names.
    */
   readonly verdict: {
-    readonly is: 'open' | 'solved' | 'lost';
-    readonly because: string | null;
-    readonly turn?: { readonly event: TraceEvent; readonly nodes: readonly string[] } | undefined;
+    readonly state: 'open' | 'solved' | 'lost';
+    readonly reason: string | null;
+    readonly decisiveEvent?: { readonly event: TraceEvent; readonly nodes: readonly string[] } | undefined;
   };
   /** The number of attempts so far. */
-  readonly tries: number;
+  readonly attempts: number;
 };
 
-/** The result of replaying an answer. `mismatch`: its moves do not solve the exercise. `error`: the replay threw. */
+/** The result of replaying an answer. `mismatch`: its moves do not solve the challenge. `error`: the replay threw. */
 export type AnswerGrade = 'pending' | 'solved' | 'mismatch' | 'error';
 
 /** A pasted line: an answer with a link to its replay, or the reason why it cannot be read. */
@@ -94,7 +94,7 @@ export type PlaygroundControls = ChallengeControls | FreePlaygroundControls;
 
 /** Navigation between the playground, the challenges and the quiz. */
 export interface PlaygroundNavigation {
-  open(exercise: string): Promise<void>;
+  open(challenge: string): Promise<void>;
   openAnswers(): Promise<void>;
   /** Opens a playground that simulates the given number of tabs. */
   openPlayground(tabs?: number): Promise<void>;
@@ -108,7 +108,7 @@ export interface PlaygroundNavigation {
 export type PlaygroundAction = {
   readonly atMs: number;
   readonly action: string;
-  readonly given: readonly unknown[];
+  readonly args: readonly unknown[];
 };
 
 /** The `App` for one branch of a playground run. */
@@ -189,7 +189,7 @@ export interface ChallengeControls extends PlaygroundNavigation, ChallengeSubmis
  * implement it.
  */
 export interface App {
-  readonly page: ReadonlySignal<'front' | 'joining' | 'room' | 'error'>;
+  readonly page: ReadonlySignal<'home' | 'joining' | 'room' | 'error'>;
   readonly problem: ReadonlySignal<AppError | null>;
   /** A warning to show at the top of the page while in a room. */
   readonly notice: ReadonlySignal<AppNotice | null>;

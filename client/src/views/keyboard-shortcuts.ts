@@ -2,7 +2,7 @@ import { language, setLanguage } from '../strings/index.js';
 import type { Screen, ViewName } from './screen.js';
 import { setTheme, theme } from './theme.js';
 
-const viewKeys: { readonly [key: string]: ViewName } = { '1': 'lobby', '2': 'stage', '3': 'mine' };
+const viewKeys: { readonly [key: string]: ViewName } = { '1': 'lobby', '2': 'cluster', '3': 'my-node' };
 
 /** The element id of the command input, which the `c` shortcut focuses. */
 export const commandFieldId = 'command';
@@ -58,7 +58,7 @@ function handleShortcut(screen: Screen, event: KeyboardEvent, isClicked: boolean
     overlay.value = null;
     return true;
   }
-  if (key === 'Escape' && screen.panel.value !== null && screen.view.value === 'stage') {
+  if (key === 'Escape' && screen.panel.value !== null && screen.view.value === 'cluster') {
     screen.showPanel(null);
     return true;
   }
@@ -84,12 +84,12 @@ function handleShortcut(screen: Screen, event: KeyboardEvent, isClicked: boolean
   else if (key === 'w') screen.isProjectorMode.value = !screen.isProjectorMode.value;
   else if (key === 'c') {
     // An open panel would cover the command input.
-    if (screen.view.value === 'stage') screen.showPanel(null);
+    if (screen.view.value === 'cluster') screen.showPanel(null);
     goToCommand();
   } else if (key === 'ArrowLeft' || key === 'ArrowRight') return step(screen, key === 'ArrowLeft' ? -1 : 1);
   else {
     const view = viewKeys[key];
-    if (view === undefined || (view === 'mine' && screen.app.watching)) return false;
+    if (view === undefined || (view === 'my-node' && screen.app.watching)) return false;
     screen.show(view);
   }
   return true;
@@ -133,6 +133,6 @@ function step(screen: Screen, by: 1 | -1): boolean {
   if (voters.length === 0) return false;
   const at = voters.indexOf(screen.node.value ?? '');
   screen.chosenNode.value = voters[(at + by + voters.length) % voters.length] ?? null;
-  if (screen.view.value === 'stage' && !screen.app.watching) screen.showPanel('node');
+  if (screen.view.value === 'cluster' && !screen.app.watching) screen.showPanel('node');
   return true;
 }

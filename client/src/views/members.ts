@@ -50,6 +50,8 @@ export type ClusterMember = {
   readonly profile: ProtocolProfile;
   /** The missing sequence number that blocks the node from executing further commands, or null. */
   readonly missingSequence: number | null;
+  /** Whether the node has delivered the latest broadcast. Null if there is none, or under other protocols. */
+  readonly hasDelivered: boolean | null;
 };
 
 /** Returns the cluster's nodes in ring order, with their current display state. */
@@ -65,7 +67,7 @@ export function clusterMembersOf(screen: Screen): readonly ClusterMember[] {
   const known = { view, nodes, faults: screen.faults.value, kind: screen.kind, profile: screen.profile };
   // The class is meant to find a Byzantine node itself, so proof alone marks one only after a violation.
   // Asking for the verdict makes a page follow every trace, which only the cluster view does anyway.
-  const proven = screen.view.value === 'stage' ? (agreementViolationOf(screen)?.safety.excluded ?? []) : [];
+  const proven = screen.view.value === 'cluster' ? (agreementViolationOf(screen)?.safety.excluded ?? []) : [];
   return nodes.map((id) => {
     const member = memberOf(screen, known, id, membershipRoleOf(id, status));
     const isUnmarked = member.byzantineStrategies === null && member.pastStrategies.length === 0;
@@ -129,6 +131,7 @@ function memberOf(screen: Screen, known: Known, id: string, membershipRole: Memb
     fault.kind === 'clock' && fault.node === id && fault.rate !== 1 ? (fault.rate ?? []) : [],
   );
   const strategies = revealed.filter(({ ended }) => !ended).map(({ strategy }) => strategy);
+  const latest = kind === 'broadcast' ? [...view.narration.broadcasts.values()].at(-1) : undefined;
   const tint = epochColourIndex(profile, node?.observation?.epoch ?? profile.firstEpoch - 1);
   return {
     id,
@@ -145,6 +148,7 @@ function memberOf(screen: Screen, known: Known, id: string, membershipRole: Memb
     tint,
     profile,
     missingSequence: findBlockingSequence(view, nodes, id),
+    hasDelivered: latest === undefined ? null : latest.deliveredBy.has(id),
   };
 }
 
@@ -164,12 +168,15 @@ export function memberStateText(member: ClusterMember): string {
   const isGone = member.look === 'crashed' && member.tab?.presence === 'crashed';
   const looks = isGone ? text.offline.state : lookText(member.look, words);
   const { membershipRole } = member;
-  const roleWord = text.roles[role] ?? role;
+  const roleWord =
+    member.hasDelivered === null
+      ? (text.roles[role] ?? role)
+      : text.broadcastNarration[member.hasDelivered ? 'delivered' : 'notDelivered'];
   const needed = observation?.votesNeeded;
   const voting =
     observation === null || needed === undefined
       ? roleWord
-      : words.asks(roleWord, observation.epoch, countYesVotes(observation), needed);
+      : words.electionStatus(roleWord, observation.epoch, countYesVotes(observation), needed);
   const roleText = membershipRole === 'learner' ? text.membershipStatus.learner : voting;
   const changing =
     membershipRole === 'joining' || membershipRole === 'leaving' ? text.membershipStatus[membershipRole] : '';
@@ -213,7 +220,7 @@ export function memberStateText(member: ClusterMember): string {
  * learned.
  */
 function ballotsText({ profile }: ClusterMember, observation: Observation): string {
-  if (profile.recordKind !== 'ballots') return '';
+  if (profile.stateKind !== 'ballots') return '';
   const text = runStrings.value.ballots;
   const { isAcceptor, promised, accepted, chosen } = paxosStateOf(observation);
   if (isAcceptor)

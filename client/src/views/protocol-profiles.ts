@@ -7,7 +7,7 @@ import { runnableProtocols } from '@quorate/shared/manifest';
  */
 export type MessageShape =
   | 'entries'
-  | 'ask'
+  | 'vote'
   | 'snapshot'
   | 'request'
   | 'proposal'
@@ -25,7 +25,7 @@ export type ProtocolProfile = {
    * How results are displayed: as log entries, as PBFT sequence numbers with their votes, or as Paxos ballots
    * for one value.
    */
-  readonly recordKind: 'log' | 'slots' | 'ballots';
+  readonly stateKind: 'log' | 'slots' | 'ballots';
   /** Returns a node's numeric columns in the cluster table, which appear between its role and its state. */
   readonly tableColumnsOf: (of: Observation) => readonly number[];
   /** The name of the timer drawn as an arc around each node, or null for whichever timer expires next. */
@@ -47,15 +47,15 @@ export type ProtocolProfile = {
    * The message kinds of leader election or of Paxos phase 1. Responses without a payload need not be listed.
    */
   readonly electionKinds: ReadonlySet<string>;
-  /** The legend's items, each with the key of its label and a sample message to draw. */
-  readonly legend: readonly { readonly text: string; readonly info: MessageInfo }[];
+  /** The legend's items, each with the key of its label and a sample message. The projector omits minor ones. */
+  readonly legend: readonly { readonly text: string; readonly info: MessageInfo; readonly isMinor?: true }[];
 };
 
 const example = { epoch: 0, entries: 0, summary: {} };
 
 const raft: ProtocolProfile = {
   terminology: 'raft',
-  recordKind: 'log',
+  stateKind: 'log',
   tableColumnsOf: ({ epoch, lastIndex, commitIndex, appliedIndex }) => [
     epoch,
     lastIndex,
@@ -67,10 +67,10 @@ const raft: ProtocolProfile = {
   hasElections: true,
   firstEpoch: 1,
   shapes: {
-    RequestPreVote: 'ask',
-    RequestPreVoteResponse: 'ask',
-    RequestVote: 'ask',
-    RequestVoteResponse: 'ask',
+    RequestPreVote: 'vote',
+    RequestPreVoteResponse: 'vote',
+    RequestVote: 'vote',
+    RequestVoteResponse: 'vote',
     InstallSnapshot: 'snapshot',
     InstallSnapshotResponse: 'snapshot',
     ClientRequests: 'request',
@@ -81,7 +81,7 @@ const raft: ProtocolProfile = {
   legend: [
     { text: 'entries', info: { ...example, kind: 'entries', entries: 3 } },
     { text: 'empty', info: { ...example, kind: 'entries' } },
-    { text: 'ask', info: { ...example, kind: 'RequestVote' } },
+    { text: 'vote', info: { ...example, kind: 'RequestVote' } },
     { text: 'yes', info: { ...example, kind: 'entries', answer: 'yes' } },
     { text: 'no', info: { ...example, kind: 'entries', answer: 'no' } },
   ],
@@ -89,14 +89,14 @@ const raft: ProtocolProfile = {
 
 const zab: ProtocolProfile = {
   terminology: 'zab',
-  recordKind: 'log',
+  stateKind: 'log',
   tableColumnsOf: raft.tableColumnsOf,
   arcTimer: null,
   phases: {},
   hasElections: false,
   firstEpoch: 1,
   shapes: {
-    Notification: 'ask',
+    Notification: 'vote',
     FollowerInfo: 'triangle',
     LeaderInfo: 'triangle',
     AckEpoch: 'triangle',
@@ -134,7 +134,7 @@ const zab: ProtocolProfile = {
 
 const pbft: ProtocolProfile = {
   terminology: 'pbft',
-  recordKind: 'slots',
+  stateKind: 'slots',
   tableColumnsOf: ({ epoch, slots }) => [epoch, slots?.low ?? 0, slots?.executed ?? 0, slots?.high ?? 0],
   arcTimer: 'view',
   phases: {
@@ -156,7 +156,7 @@ const pbft: ProtocolProfile = {
     Prepare: 'square',
     Commit: 'circle',
     Checkpoint: 'flag',
-    ViewChange: 'ask',
+    ViewChange: 'vote',
     NewView: 'triangle',
     State: 'snapshot',
   },
@@ -168,16 +168,16 @@ const pbft: ProtocolProfile = {
     { text: 'Commit', info: { ...example, kind: 'Commit' } },
     { text: 'ViewChange', info: { ...example, kind: 'ViewChange' } },
     { text: 'NewView', info: { ...example, kind: 'NewView' } },
-    { text: 'Checkpoint', info: { ...example, kind: 'Checkpoint' } },
-    { text: 'Request', info: { ...example, kind: 'Request' } },
-    { text: 'Reply', info: { ...example, kind: 'Reply', answer: 'yes' } },
-    { text: 'Status', info: { ...example, kind: 'Status' } },
+    { text: 'Checkpoint', info: { ...example, kind: 'Checkpoint' }, isMinor: true },
+    { text: 'Request', info: { ...example, kind: 'Request' }, isMinor: true },
+    { text: 'Reply', info: { ...example, kind: 'Reply', answer: 'yes' }, isMinor: true },
+    { text: 'Status', info: { ...example, kind: 'Status' }, isMinor: true },
   ],
 };
 
 const paxos: ProtocolProfile = {
   terminology: 'paxos',
-  recordKind: 'ballots',
+  stateKind: 'ballots',
   tableColumnsOf: ({ epoch, detail }) => [
     epoch,
     Number(detail['promised'] ?? 0),
@@ -188,9 +188,9 @@ const paxos: ProtocolProfile = {
   hasElections: false,
   firstEpoch: 1,
   shapes: {
-    Prepare: 'ask',
-    Promise: 'ask',
-    Refused: 'ask',
+    Prepare: 'vote',
+    Promise: 'vote',
+    Refused: 'vote',
     Accept: 'proposal',
     Accepted: 'circle',
     Chosen: 'flag',
@@ -206,22 +206,22 @@ const paxos: ProtocolProfile = {
     { text: 'Accept', info: { ...example, kind: 'Accept', entries: 1 } },
     { text: 'Accepted', info: { ...example, kind: 'Accepted', entries: 1 } },
     { text: 'Chosen', info: { ...example, kind: 'Chosen', entries: 1 } },
-    { text: 'Ask', info: { ...example, kind: 'Ask' } },
+    { text: 'Ask', info: { ...example, kind: 'Ask' }, isMinor: true },
   ],
 };
 
 const multiPaxos: ProtocolProfile = {
   terminology: 'multi-paxos',
-  recordKind: 'log',
+  stateKind: 'log',
   tableColumnsOf: raft.tableColumnsOf,
   arcTimer: null,
   phases: {},
   hasElections: true,
   firstEpoch: 1,
   shapes: {
-    Prepare: 'ask',
-    Promise: 'ask',
-    Refused: 'ask',
+    Prepare: 'vote',
+    Promise: 'vote',
+    Refused: 'vote',
     Accept: 'proposal',
     Accepted: 'circle',
     Fetch: 'request',

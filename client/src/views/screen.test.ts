@@ -74,7 +74,7 @@ test('discards the command results of the previous run, including those that arr
 
 test('follows all traces in the cluster view, and in the own-node view only for broadcast protocols', () => {
   const { screen, start, observed } = makeScreen();
-  for (const view of ['lobby', 'stage', 'mine'] as const) screen.chosenView.value = view;
+  for (const view of ['lobby', 'cluster', 'my-node'] as const) screen.chosenView.value = view;
   start('gossip');
   start('raft');
   expect(observed.slice(-4)).toEqual(['run', 'own', 'run', 'own']);
@@ -82,7 +82,7 @@ test('follows all traces in the cluster view, and in the own-node view only for 
 
 test('follows no traces while the overview of groups is shown', () => {
   const { screen, groups, observed } = makeScreen();
-  screen.chosenView.value = 'stage';
+  screen.chosenView.value = 'cluster';
   expect(observed.at(-1)).toBe('run');
   groups.value = [{ own: false }, { own: false }] as unknown as readonly GroupInfo[];
   expect(observed.at(-1)).toBe('nothing');

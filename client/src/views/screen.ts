@@ -30,18 +30,18 @@ import type { Reducers } from './reducers.js';
 import { ViewStore, wallNowMs } from './store.js';
 
 /** The names of the main screens inside a room. */
-export type ViewName = 'lobby' | 'stage' | 'mine';
+export type ViewName = 'lobby' | 'cluster' | 'my-node';
 
 /** The two panes of the cluster view. A narrow screen shows one at a time. */
-export const clusterViewPanes = ['cluster', 'written'] as const;
+export const clusterViewPanes = ['cluster', 'results'] as const;
 export type ClusterViewPane = (typeof clusterViewPanes)[number];
 
 /** The tabs of the log pane: the merged log, each node's log, the chat, and the shared activities. */
-export const recordViews = ['history', 'nodes', 'said', 'together'] as const;
-export type RecordView = (typeof recordViews)[number];
+export const resultsViews = ['history', 'nodes', 'deliveries', 'coordination'] as const;
+export type ResultsView = (typeof resultsViews)[number];
 
 /** The side panels of the cluster view that have their own button. Only one panel is open at a time. */
-export const buttonPanels = ['messages', 'events', 'rules', 'votes', 'costs', 'leases'] as const;
+export const buttonPanels = ['messages', 'events', 'invariants', 'membership', 'costs', 'leases'] as const;
 export type ButtonPanel = (typeof buttonPanels)[number];
 export type Panel = ButtonPanel | 'node';
 
@@ -61,7 +61,7 @@ export type SentMessage = {
   readonly outcome:
     | { readonly type: 'waiting' }
     /** In a log-based protocol, `sequence` is the log index. */
-    | { readonly type: 'said'; readonly sequence: number }
+    | { readonly type: 'sent'; readonly sequence: number }
     | { readonly type: 'chosen'; readonly choice: ChosenValue }
     | { readonly type: 'error'; readonly message: string };
 };
@@ -85,7 +85,7 @@ export type TraceJump = {
   readonly description: string;
 };
 
-const recordKey = 'quorate.record';
+const resultsKey = 'quorate.results';
 const panelKey = 'quorate.panel';
 const overviewHash = '#overview';
 /** Matches the screen's name in the URL hash. The playground appends its own state after a `~`. */
@@ -113,9 +113,9 @@ export class Screen {
    * groups and this tab is in none.
    */
   readonly chosenOverview: Signal<boolean | null> = signal(screenHash() === overviewHash ? true : null);
-  readonly overlay: Signal<'code' | 'keys' | 'refused' | 'evidence' | 'ask' | null> = signal(null);
+  readonly overlay: Signal<'code' | 'keys' | 'refused' | 'evidence' | 'new-poll' | null> = signal(null);
   readonly pane: Signal<ClusterViewPane> = signal('cluster');
-  readonly record: Signal<RecordView> = signal(remembered(recordKey, recordViews) ?? 'history');
+  readonly resultsView: Signal<ResultsView> = signal(remembered(resultsKey, resultsViews) ?? 'history');
   readonly panel: Signal<Panel | null> = signal(remembered(panelKey, buttonPanels));
   readonly sent: Signal<readonly SentCommand[]> = signal([]);
   readonly lastMessage: Signal<SentMessage | null> = signal(null);
@@ -178,7 +178,7 @@ export class Screen {
       void app.room.value;
       const { run } = app.status.value;
       const safety = run === null ? null : app.quorate.safety(run);
-      return safety === null || safety.rules.length === 0 ? null : safety;
+      return safety === null || safety.invariants.length === 0 ? null : safety;
     });
     this.view = computed(() => this.#view());
     this.isOverview = computed(() => {
@@ -192,8 +192,8 @@ export class Screen {
       // The tab that owns a closed poll needs every trace to resolve it, whichever view it shows.
       if (this.isPollOwner && this.poll.value?.phase === 'closed') return 'run';
       // The overview needs only the node summaries.
-      if (this.view.value === 'stage') return this.isOverview.value ? 'nothing' : 'run';
-      if (this.view.value !== 'mine') return 'nothing';
+      if (this.view.value === 'cluster') return this.isOverview.value ? 'nothing' : 'run';
+      if (this.view.value !== 'my-node') return 'nothing';
       return this.kind === 'broadcast' || this.hasJoinedLate ? 'run' : 'own';
     });
     effect(() => app.setObserved(shown.value));
@@ -356,7 +356,7 @@ export class Screen {
 
   show(view: ViewName): void {
     this.chosenView.value = view;
-    const isAll = view === 'stage' && this.chosenOverview.value === true;
+    const isAll = view === 'cluster' && this.chosenOverview.value === true;
     history.replaceState(
       history.state,
       '',
@@ -368,7 +368,7 @@ export class Screen {
   showGroup(run: string | null): void {
     this.chosenOverview.value = run === null;
     if (run !== null) this.#selectGroup(run);
-    this.show('stage');
+    this.show('cluster');
   }
 
   /**
@@ -385,7 +385,7 @@ export class Screen {
     effect(() => {
       // The own-node view always shows this tab's group, whichever group was viewed last.
       const own = this.ownGroup;
-      if (this.view.value === 'mine' && own?.shown === false) untracked(() => this.#selectGroup(own.run));
+      if (this.view.value === 'my-node' && own?.shown === false) untracked(() => this.#selectGroup(own.run));
     });
     const areOn = computed(() => this.groups.length > 0);
     let wereOn = false;
@@ -431,9 +431,9 @@ export class Screen {
   }
 
   /** Selects a tab of the log pane and persists the choice. */
-  showRecord(view: RecordView): void {
-    this.record.value = view;
-    savePreference(recordKey, view);
+  showResults(view: ResultsView): void {
+    this.resultsView.value = view;
+    savePreference(resultsKey, view);
   }
 
   /** Opens a side panel, or closes the open one if `panel` is null, and persists the choice. */
@@ -613,7 +613,7 @@ export class Screen {
     if (kind === 'decision') return { type: 'chosen', choice: await quorate.propose(text) };
     const { sequence } = await quorate.broadcast(text);
     if (kind === 'log' && run === this.#ownRun()) this.#recordOwnCommand(sequence, text);
-    return { type: 'said', sequence };
+    return { type: 'sent', sequence };
   }
 
   #recordOwnCommand(index: number, text: string): void {
@@ -624,10 +624,10 @@ export class Screen {
 
   #view(): ViewName {
     const chosen = this.chosenView.value;
-    const canBeMine = !this.app.watching;
-    if (chosen !== null && (chosen !== 'mine' || canBeMine)) return chosen;
+    const hasOwnNode = !this.app.watching;
+    if (chosen !== null && (chosen !== 'my-node' || hasOwnNode)) return chosen;
     if (!this.isRunActive) return 'lobby';
-    return canBeMine && !this.isHost && innerWidth < narrowPx ? 'mine' : 'stage';
+    return hasOwnNode && !this.isHost && innerWidth < narrowPx ? 'my-node' : 'cluster';
   }
 }
 
@@ -679,9 +679,9 @@ function screenHash(): string {
 }
 
 function viewOfHash(): ViewName | null {
-  if (screenHash() === overviewHash) return 'stage';
+  if (screenHash() === overviewHash) return 'cluster';
   const hash = screenHash().slice(1);
-  return hash === 'lobby' || hash === 'stage' || hash === 'mine' ? hash : null;
+  return hash === 'lobby' || hash === 'cluster' || hash === 'my-node' ? hash : null;
 }
 
 /** Returns the value persisted under `key` if it is one of `choices`, or null otherwise. */

@@ -6,10 +6,10 @@ export type Theme = 'dark' | 'light';
 /** The colours for drawing on a canvas, read from the style sheet's custom properties. */
 export type Palette = {
   readonly epochs: readonly string[];
-  readonly ground: string;
+  readonly background: string;
   readonly panel: string;
   readonly line: string;
-  readonly ink: string;
+  readonly text: string;
   readonly muted: string;
   readonly faint: string;
   readonly onEpoch: string;
@@ -47,10 +47,10 @@ export function palette(): Palette {
   const colour = (name: string): string => style.getPropertyValue(`--${name}`).trim();
   const found: Palette = {
     epochs: Array.from({ length: epochColourCount }, (_, i) => colour(`epoch-${i}`)),
-    ground: colour('ground'),
+    background: colour('background'),
     panel: colour('panel'),
     line: colour('line'),
-    ink: colour('ink'),
+    text: colour('text'),
     muted: colour('muted'),
     faint: colour('faint'),
     onEpoch: colour('on-epoch'),

@@ -103,5 +103,5 @@ test('places a crash before the election that it caused when old events arrive i
   const before = emptyViewState('r');
   const view = reduceView(before, { run: 'r', events, nowMs: 9_000, down: ['a'], hasSharedClock: true });
   const better = past.record(before, view, events, 9_000, true);
-  expect(better?.narration.events.map(({ kind }) => kind)).toEqual(['leads', 'crashed', 'leads']);
+  expect(better?.narration.events.map(({ kind }) => kind)).toEqual(['elected', 'crashed', 'elected']);
 });

@@ -1,10 +1,10 @@
-// Entry point of the server cluster load test: `npm run bench -- campus`.
+// Entry point of the server cluster load test: `npm run bench -- server-cluster`.
 import { availableParallelism, loadavg } from 'node:os';
 import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { type JoinCost, type LoadOptions, type LoadTestResult, runLoadTest } from './load.js';
 
-const usage = `npm run bench -- campus [--rooms 200] [--tabs 25] [--minutes 10] [--json]
+const usage = `npm run bench -- server-cluster [--rooms 200] [--tabs 25] [--minutes 10] [--json]
 
 Load-tests a server cluster: fills rooms with real socket.io clients on two servers behind haproxy, with Redis, then kills
 and restarts one server. Fails if a member is lost or a room is split. Requires the Debian packages redis-server and

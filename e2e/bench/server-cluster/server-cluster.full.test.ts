@@ -106,7 +106,7 @@ it('a membership can be taken over on the other server only with proof of identi
   const [ann, ben] = [tabAt(one), tabAt(two)];
   const code = await fillRoom(ann, ben);
   const answer = await tabAt(two).socket.emitWithAck('join', { code, name: 'eve', nodeId: ann.nodeId });
-  expect(answer).toMatchObject({ error: { code: 'not-your-seat' } });
+  expect(answer).toMatchObject({ error: { code: 'membership-proof-required' } });
   const again = tabAt(two, 'websocket', ann.keys);
   expect(await again.join(code)).toBe('ok');
   await waitUntil('the older connection is replaced', () => ann.isReplaced && !ann.socket.connected);
@@ -217,7 +217,7 @@ it('a server that cannot use Redis fails to start and prints the reason without 
     [`redis://:wrong-secret@127.0.0.1:${site.redis.port}`, 'WRONGPASS'],
     [`redis://127.0.0.1:${site.redis.port}`, 'NOAUTH'],
     ['redis://:wrong-secret@127.0.0.1:1', 'ECONNREFUSED'],
-    ['wrong-secret@localhost', 'looks like redis://'],
+    ['wrong-secret@localhost', 'must look like redis://'],
   ] as const) {
     const server = await createServerProcess(url);
     await expect(server.start()).rejects.toThrow(hint);
@@ -228,7 +228,7 @@ it('a server that cannot use Redis fails to start and prints the reason without 
 
 it('a thousand tabs behind one address can join despite typos, a server restart and a client that guesses codes', async () => {
   await two.stop();
-  const slowed = () => one.metric('quorate_attempts_slowed_total');
+  const slowed = () => one.metric('quorate_attempts_delayed_total');
   const lesson = async () => {
     const room = [tabAt(one)];
     const code = (await room[0]?.open()) ?? '';

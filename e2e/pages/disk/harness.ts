@@ -65,7 +65,7 @@ const harness = {
    * Opens a disk in a new worker and stores it under `slot`. Returns its kind and whether it was created, or
    * the error code.
    */
-  hold: async (
+  open: async (
     slot: number,
     kind: DiskKind,
     nodeId: string,

@@ -21,7 +21,7 @@ import { RemoteDisk } from '../disk/remote-disk.js';
 let claimed: IdentityClaim | null = null;
 let disk: RemoteDisk | null = null;
 let waited = 0;
-let succeeded = false;
+let isSuperseded = false;
 
 type Outcome = {
   readonly nodeId: string;
@@ -40,7 +40,7 @@ async function claimAndOpenDisk(options: ClaimOptions): Promise<Outcome> {
       waited += 1;
     },
     onSuperseded: () => {
-      succeeded = true;
+      isSuperseded = true;
     },
   });
   claimed = claim;
@@ -63,7 +63,7 @@ const byLink = room === null ? null : claimAndOpenDisk({ room, name: query.get('
 
 const harness = {
   /** Returns the identity that this tab claimed from its URL. */
-  me: () => {
+  claimFromUrl: () => {
     if (byLink === null) throw new Error('The URL has no room parameter.');
     return byLink;
   },
@@ -77,7 +77,7 @@ const harness = {
   /**
    * Returns whether the tab's key matches its node ID and its signature verifies only for the signed message.
    */
-  signs: async (): Promise<boolean> => {
+  canSign: async (): Promise<boolean> => {
     if (claimed === null) return false;
     const { publicKey, nodeId, sign } = claimed.identity;
     const signature = await sign(Uint8Array.of(1, 2, 3));
@@ -87,7 +87,7 @@ const harness = {
       !(await verify(publicKey, Uint8Array.of(1, 2, 4), signature))
     );
   },
-  takenOver: () => succeeded,
+  isSuperseded: () => isSuperseded,
   write: (): Promise<string> =>
     new Promise((resolve) => {
       disk?.open('a', () => {
@@ -103,7 +103,7 @@ const harness = {
         resolve();
       });
     }),
-  kept: () => listStoredIdentities(),
+  listStored: () => listStoredIdentities(),
   forget: async (code: string, name: string): Promise<string> => {
     try {
       await forgetIdentity(code, name);

@@ -21,7 +21,7 @@ type Signal = {
 export type MeshLogEntry =
   | { readonly what: 'up'; readonly peer: string }
   | { readonly what: 'down'; readonly peer: string; readonly reason: string; readonly atMs: number }
-  | { readonly what: 'violation' | 'accused'; readonly peer: string; readonly code: string }
+  | { readonly what: 'violation' | 'violation-reported'; readonly peer: string; readonly code: string }
   | {
       readonly what: 'frame';
       readonly peer: string;
@@ -86,7 +86,7 @@ mesh.on({
   onUp: (peer) => log.push({ what: 'up', peer }),
   onDown: (peer, reason) => log.push({ what: 'down', peer, reason, atMs: Date.now() }),
   onViolation: (peer, { code }) => log.push({ what: 'violation', peer, code }),
-  onViolationReported: (peer, code) => log.push({ what: 'accused', peer, code }),
+  onViolationReported: (peer, code) => log.push({ what: 'violation-reported', peer, code }),
   onFrame: (peer, lane, frame) => {
     const name = frame[0] ?? 0;
     if (echoes.has(name)) mesh.send(peer, lane, frame);
@@ -96,7 +96,7 @@ mesh.on({
 
 const harness = {
   log,
-  want: (peers: readonly string[]) => {
+  connect: (peers: readonly string[]) => {
     for (const peer of peers) mesh.want(peer, 'test');
   },
   release: (peer: string) => mesh.release(peer, 'test'),

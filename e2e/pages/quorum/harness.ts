@@ -42,8 +42,8 @@ worker.onmessage = ({ data }: MessageEvent<FromWorker>) => {
 };
 
 /** Control lane frames are echoed on the main thread. Protocol lane frames are echoed by the worker. */
-const question = 1;
-const answer = 2;
+const ping = 1;
+const pong = 2;
 let answered: (() => void) | null = null;
 
 mesh.on({
@@ -52,8 +52,8 @@ mesh.on({
       worker.postMessage({ type: 'frame', from: peer, frame } satisfies ToWorker, [frame.buffer]);
       return;
     }
-    if (frame[0] === question) {
-      frame[0] = answer;
+    if (frame[0] === ping) {
+      frame[0] = pong;
       mesh.send(peer, 'control', frame);
     } else answered?.();
   },
@@ -67,7 +67,7 @@ function runInWorker(message: ToWorker): Promise<JobResult> {
 }
 
 const harness = {
-  want: (peers: readonly string[]): void => {
+  connect: (peers: readonly string[]): void => {
     for (const peer of peers) mesh.want(peer, 'bench');
   },
   linksUp: (): number => [...mesh.links().values()].filter(({ state }) => state === 'direct').length,
@@ -76,7 +76,7 @@ const harness = {
     const tookMs: number[] = [];
     for (let i = 0; i < count; i += 1) {
       const frame = new Uint8Array(bytes);
-      frame[0] = question;
+      frame[0] = ping;
       const beganMs = performance.now();
       await new Promise<void>((resolve) => {
         answered = resolve;

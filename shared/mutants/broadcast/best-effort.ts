@@ -5,7 +5,7 @@ const server = 'broadcast/best-effort/best-effort';
 const mutants: readonly Mutant[] = [
   {
     name: 'forget-what-was-delivered',
-    breaks: 'A duplicate is acknowledged again but not delivered again (algorithm 2.2).',
+    description: 'A duplicate is acknowledged again but not delivered again (algorithm 2.2).',
     edits: [
       {
         file: server,
@@ -19,7 +19,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'send-only-once',
-    breaks: 'A message that is not acknowledged in time is retransmitted (algorithm 2.1).',
+    description: 'A message that is not acknowledged in time is retransmitted (algorithm 2.1).',
     edits: [
       {
         file: server,
@@ -33,7 +33,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'keep-the-incarnation',
-    breaks: 'A restarted origin uses a higher incarnation number, so that broadcast ids are not reused.',
+    description: 'A restarted origin uses a higher incarnation number, so that broadcast ids are not reused.',
     edits: [
       {
         file: server,
@@ -47,12 +47,12 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'use-the-incarnation-before-durable',
-    breaks: 'An incarnation number is on disk before a broadcast id uses it.',
+    description: 'An incarnation number is on disk before a broadcast id uses it.',
     edits: [
       {
         file: server,
         find: '} else if (state.isIncarnationDurable) {',
-        replace: '} else if (state.originIncarnation > 0) {',
+        replace: '} else if (state.incarnation > 0) {',
       },
     ],
     nodes: 3,
@@ -61,7 +61,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'skip-gaps-below-received',
-    breaks: 'A receiver skips only the sequence numbers below the sender’s base.',
+    description: 'A receiver skips only the sequence numbers below the sender’s base.',
     edits: [
       {
         file: server,
@@ -75,7 +75,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'drop-pending-on-disconnect',
-    breaks: 'No message is lost when a link closes and reopens (module 2.3, reliable delivery).',
+    description: 'No message is lost when a link closes and reopens (module 2.3, reliable delivery).',
     edits: [
       {
         file: server,
@@ -89,13 +89,13 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'name-the-wrong-incarnation',
-    breaks: 'A delivery carries the id that its origin assigned.',
+    description: 'A delivery carries the id that its origin assigned.',
     edits: [
       {
         file: server,
-        find: "output: { type: 'delivery', origin: from, incarnation: originIncarnation, sequence, payload },",
+        find: "output: { type: 'delivery', origin: from, originIncarnation, sequence, payload },",
         replace:
-          "output: { type: 'delivery', origin: from, incarnation: originIncarnation + 1, sequence, payload },",
+          "output: { type: 'delivery', origin: from, originIncarnation: originIncarnation + 1, sequence, payload },",
       },
     ],
     nodes: 3,

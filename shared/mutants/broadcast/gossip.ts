@@ -9,7 +9,7 @@ const origin = `${folder}/receipt/origin`;
 const messages: readonly Mutant[] = [
   {
     name: 'forget-what-was-received',
-    breaks: 'A message that was received is not delivered again (Plumtree, Algorithm 1).',
+    description: 'A message that was received is not delivered again (Plumtree, Algorithm 1).',
     edits: [
       {
         file: `${folder}/receipt/streams`,
@@ -23,7 +23,7 @@ const messages: readonly Mutant[] = [
   },
   {
     name: 'skip-local-delivery',
-    breaks: 'A node delivers its own broadcasts (Plumtree, Algorithm 1).',
+    description: 'A node delivers its own broadcasts (Plumtree, Algorithm 1).',
     edits: [
       {
         file: receive,
@@ -37,7 +37,7 @@ const messages: readonly Mutant[] = [
   },
   {
     name: 'use-the-incarnation-before-durable',
-    breaks: 'An incarnation number is on disk before a broadcast id uses it.',
+    description: 'An incarnation number is on disk before a broadcast id uses it.',
     edits: [
       {
         file: origin,
@@ -51,7 +51,7 @@ const messages: readonly Mutant[] = [
   },
   {
     name: 'keep-the-incarnation',
-    breaks: 'A restarted origin uses a higher incarnation number, so that broadcast ids are not reused.',
+    description: 'A restarted origin uses a higher incarnation number, so that broadcast ids are not reused.',
     edits: [
       {
         file: origin,
@@ -65,7 +65,7 @@ const messages: readonly Mutant[] = [
   },
   {
     name: 'deliver-as-it-comes',
-    breaks: 'With the fifo option, a message waits for its origin’s earlier messages.',
+    description: 'With the fifo option, a message waits for its origin’s earlier messages.',
     edits: [{ file: receive, find: 'if (!options.fifo) deliver', replace: 'if (true) deliver' }],
     nodes: 3,
     maxSeeds: 20,
@@ -73,7 +73,7 @@ const messages: readonly Mutant[] = [
   },
   {
     name: 'keep-everything',
-    breaks: 'The message store is bounded and evicts the oldest messages.',
+    description: 'The message store is bounded and evicts the oldest messages.',
     edits: [
       {
         file: `${folder}/receipt/store`,
@@ -87,7 +87,7 @@ const messages: readonly Mutant[] = [
   },
   {
     name: 'repair-nothing',
-    breaks: 'A node sends the messages that a peer’s digest shows to be missing (anti-entropy).',
+    description: 'A node sends the messages that a peer’s digest shows to be missing (anti-entropy).',
     edits: [
       {
         file: `${folder}/plumtree/anti-entropy`,
@@ -101,7 +101,7 @@ const messages: readonly Mutant[] = [
   },
   {
     name: 'repair-with-forgotten-incarnations',
-    breaks:
+    description:
       'Messages of forgotten incarnations are not sent in repairs. (The mutant also lowers the incarnation and repair limits to two.)',
     edits: [
       {
@@ -118,7 +118,7 @@ const messages: readonly Mutant[] = [
   },
   {
     name: 'abandon-gaps-too-early',
-    breaks: 'A gap is abandoned only when its messages can no longer arrive.',
+    description: 'A gap is abandoned only when its messages can no longer arrive.',
     edits: [
       { file: `${folder}/limits`, find: 'maxRangesPerStream = 4_096;', replace: 'maxRangesPerStream = 2;' },
     ],
@@ -131,7 +131,7 @@ const messages: readonly Mutant[] = [
 const tree: readonly Mutant[] = [
   {
     name: 'prune-nothing',
-    breaks: 'A link that carries a duplicate leaves the tree at both ends (Plumtree, Algorithm 1).',
+    description: 'A link that carries a duplicate leaves the tree at both ends (Plumtree, Algorithm 1).',
     edits: [
       {
         file: `${folder}/plumtree/push`,
@@ -145,7 +145,7 @@ const tree: readonly Mutant[] = [
   },
   {
     name: 'prune-at-one-end',
-    breaks: 'A node that receives PRUNE makes the link lazy (Plumtree, Algorithm 1).',
+    description: 'A node that receives PRUNE makes the link lazy (Plumtree, Algorithm 1).',
     edits: [
       {
         file: `${folder}/plumtree/push`,
@@ -159,7 +159,7 @@ const tree: readonly Mutant[] = [
   },
   {
     name: 'graft-without-a-link',
-    breaks: 'A node that receives GRAFT makes the link eager (Plumtree, Algorithm 2).',
+    description: 'A node that receives GRAFT makes the link eager (Plumtree, Algorithm 2).',
     edits: [
       {
         file: `${folder}/plumtree/push`,
@@ -176,7 +176,7 @@ const tree: readonly Mutant[] = [
 const overlay: readonly Mutant[] = [
   {
     name: 'grow-the-active-view',
-    breaks: 'A full active view evicts a neighbour before adding another (HyParView, Algorithm 1).',
+    description: 'A full active view evicts a neighbour before adding another (HyParView, Algorithm 1).',
     edits: [
       {
         file: views,
@@ -190,15 +190,15 @@ const overlay: readonly Mutant[] = [
   },
   {
     name: 'keep-a-neighbour-in-the-passive-view',
-    breaks: 'The active and passive views are disjoint (HyParView).',
-    edits: [{ file: views, find: 'removeFirst(membership.passive, node); // A peer', replace: '// A peer' }],
+    description: 'The active and passive views are disjoint (HyParView).',
+    edits: [{ file: views, find: 'removeFirst(membership.passive, node); // A lost peer', replace: '// A lost peer' }],
     nodes: 3,
     maxSeeds: 20,
     foundBy: ['views-disjoint'],
   },
   {
     name: 'keep-lazy-links-of-departed-peers',
-    breaks: 'A departed neighbour is neither an eager nor a lazy peer (Plumtree, Algorithm 3).',
+    description: 'A departed neighbour is neither an eager nor a lazy peer (Plumtree, Algorithm 3).',
     edits: [
       {
         file: `${folder}/plumtree/links`,
@@ -212,7 +212,7 @@ const overlay: readonly Mutant[] = [
   },
   {
     name: 'never-compare-views',
-    breaks: 'Keepalives and DISCONNECT keep the active views symmetric.',
+    description: 'Keepalives and DISCONNECT keep the active views symmetric.',
     edits: [
       {
         file: neighbours,
@@ -231,7 +231,7 @@ const overlay: readonly Mutant[] = [
   },
   {
     name: 'never-probe-lost-peers',
-    breaks: 'Lost peers are probed, because nothing else merges two overlays after a partition heals.',
+    description: 'Lost peers are probed, because nothing else merges two overlays after a partition heals.',
     edits: [
       { file: `${folder}/hyparview/repair`, find: 'if (membership.probeIn > 0) return;', replace: 'return;' },
     ],
@@ -241,7 +241,7 @@ const overlay: readonly Mutant[] = [
   },
   {
     name: 'ask-the-same-contacts-again',
-    breaks: 'A node without neighbours tries each contact only once per repair interval.',
+    description: 'A node without neighbours tries each contact only once per repair interval.',
     edits: [
       {
         file: `${folder}/hyparview/repair`,
@@ -251,11 +251,11 @@ const overlay: readonly Mutant[] = [
     ],
     nodes: 3,
     maxSeeds: 60,
-    foundBy: ['few-tries'],
+    foundBy: ['bounded-connect-attempts'],
   },
   {
     name: 'refuse-all-low-priority-requests',
-    breaks: 'An active view with free space accepts a request of any priority (HyParView).',
+    description: 'An active view with free space accepts a request of any priority (HyParView).',
     edits: [
       {
         file: neighbours,
@@ -269,13 +269,13 @@ const overlay: readonly Mutant[] = [
   },
   {
     name: 'allow-two-neighbours',
-    breaks:
+    description:
       'Active views hold at least three neighbours. With two, the overlay can split into separate rings.',
     edits: [
       {
         file: `${folder}/options`,
-        find: 'activeViewMax: { byDefault: 5, min: 3',
-        replace: 'activeViewMax: { byDefault: 2, min: 2',
+        find: 'activeViewMax: { defaultValue: 5, min: 3',
+        replace: 'activeViewMax: { defaultValue: 2, min: 2',
       },
     ],
     nodes: 5,

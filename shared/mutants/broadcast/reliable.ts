@@ -8,7 +8,7 @@ const links = `${folder}/links`;
 const durability: readonly Mutant[] = [
   {
     name: 'send-before-durable',
-    breaks: 'A broadcast is on disk before it is sent.',
+    description: 'A broadcast is on disk before it is sent.',
     edits: [
       {
         file: links,
@@ -18,11 +18,11 @@ const durability: readonly Mutant[] = [
     ],
     nodes: 3,
     maxSeeds: 20,
-    foundBy: ['promise-needs-disk'],
+    foundBy: ['durable-before-send'],
   },
   {
     name: 'acknowledge-before-durable',
-    breaks:
+    description:
       'A message is acknowledged only once it is on disk, because peers then stop sending it and count this copy.',
     edits: [
       {
@@ -33,11 +33,11 @@ const durability: readonly Mutant[] = [
     ],
     nodes: 3,
     maxSeeds: 20,
-    foundBy: ['promise-needs-disk'],
+    foundBy: ['durable-before-send'],
   },
   {
     name: 'indicate-before-durable',
-    breaks: 'A uniform delivery is on disk before it is indicated (algorithm 3.8, logged delivery).',
+    description: 'A uniform delivery is on disk before it is indicated (algorithm 3.8, logged delivery).',
     edits: [
       {
         file: delivery,
@@ -52,7 +52,7 @@ const durability: readonly Mutant[] = [
   },
   {
     name: 'forget-deliveries-on-restart',
-    breaks: 'A message delivered before a crash is not delivered again after it (no duplication).',
+    description: 'A message delivered before a crash is not delivered again after it (no duplication).',
     edits: [
       {
         file: `${folder}/reliable`,
@@ -68,7 +68,7 @@ const durability: readonly Mutant[] = [
   },
   {
     name: 'keep-the-incarnation',
-    breaks: 'A restarted origin uses a higher incarnation number.',
+    description: 'A restarted origin uses a higher incarnation number.',
     edits: [
       {
         file: `${folder}/reliable`,
@@ -82,7 +82,7 @@ const durability: readonly Mutant[] = [
   },
   {
     name: 'reset-sequence-on-restart',
-    breaks: 'A restarted origin continues numbering after its last broadcast on disk.',
+    description: 'A restarted origin continues numbering after its last broadcast on disk.',
     edits: [
       {
         file: `${folder}/recovery`,
@@ -100,7 +100,7 @@ const durability: readonly Mutant[] = [
 const relaying: readonly Mutant[] = [
   {
     name: 'relay-nothing',
-    breaks: 'Every node relays the messages of a suspected origin (algorithm 3.2).',
+    description: 'Every node relays the messages of a suspected origin (algorithm 3.2).',
     edits: [
       {
         file: links,
@@ -114,7 +114,7 @@ const relaying: readonly Mutant[] = [
   },
   {
     name: 'send-only-once',
-    breaks: 'A message that is not acknowledged in time is retransmitted (algorithm 2.1).',
+    description: 'A message that is not acknowledged in time is retransmitted (algorithm 2.1).',
     edits: [{ file: links, find: 'now - sent.sentAtMs < waitMs', replace: 'now >= 0' }],
     nodes: 3,
     maxSeeds: 20,
@@ -122,7 +122,7 @@ const relaying: readonly Mutant[] = [
   },
   {
     name: 'leave-digests-unanswered',
-    breaks: 'A digest that asks for a reply is answered.',
+    description: 'A digest that asks for a reply is answered.',
     edits: [
       {
         file: `${folder}/anti-entropy`,
@@ -136,7 +136,7 @@ const relaying: readonly Mutant[] = [
   },
   {
     name: 'hide-what-was-dropped',
-    breaks: 'A peer that lacks dropped messages is notified that they will not arrive.',
+    description: 'A peer that lacks dropped messages is notified that they will not arrive.',
     edits: [
       {
         file: `${folder}/anti-entropy`,
@@ -154,7 +154,7 @@ const relaying: readonly Mutant[] = [
 const deliveries: readonly Mutant[] = [
   {
     name: 'accept-duplicates',
-    breaks: 'A duplicate is acknowledged again but not delivered again (no duplication).',
+    description: 'A duplicate is acknowledged again but not delivered again (no duplication).',
     edits: [
       {
         file: delivery,
@@ -168,7 +168,7 @@ const deliveries: readonly Mutant[] = [
   },
   {
     name: 'deliver-without-a-majority',
-    breaks: 'A uniform delivery waits until a majority has the message on disk (algorithm 3.5).',
+    description: 'A uniform delivery waits until a majority has the message on disk (algorithm 3.5).',
     edits: [
       { file: delivery, find: 'holders.length >= majority(voters.length)', replace: 'holders.length >= 1' },
     ],
@@ -178,7 +178,7 @@ const deliveries: readonly Mutant[] = [
   },
   {
     name: 'count-one-vote-short',
-    breaks: 'A majority is more than half of the voters (algorithm 3.5).',
+    description: 'A majority is more than half of the voters (algorithm 3.5).',
     edits: [
       {
         file: delivery,
@@ -192,7 +192,7 @@ const deliveries: readonly Mutant[] = [
   },
   {
     name: 'take-out-of-order',
-    breaks: 'With FIFO order, a message waits for the earlier ones (algorithm 3.12).',
+    description: 'With FIFO order, a message waits for the earlier ones (algorithm 3.12).',
     edits: [
       { file: delivery, find: 'if (!state.options.fifo) {', replace: 'if (state.voters.length > 0) {' },
     ],
@@ -202,7 +202,7 @@ const deliveries: readonly Mutant[] = [
   },
   {
     name: 'drop-what-is-not-delivered',
-    breaks: 'The store drops only delivered messages.',
+    description: 'The store drops only delivered messages.',
     edits: [
       {
         file: `${folder}/store`,

@@ -8,7 +8,7 @@ const execution = 'consensus/pbft/execution';
 export const agreementMutants: readonly Mutant[] = [
   {
     name: 'prepare-one-short',
-    breaks: 'A batch prepares only with votes from a quorum, including the primary (4.2).',
+    description: 'A batch prepares only with votes from a quorum, including the primary (4.2).',
     edits: [
       {
         file: normal,
@@ -23,7 +23,7 @@ export const agreementMutants: readonly Mutant[] = [
   },
   {
     name: 'commit-one-short',
-    breaks: 'A batch is executed only after a quorum has sent COMMIT (4.2, committed-local).',
+    description: 'A batch is executed only after a quorum has sent COMMIT (4.2, committed-local).',
     edits: [
       {
         file: slots,
@@ -37,7 +37,7 @@ export const agreementMutants: readonly Mutant[] = [
   },
   {
     name: 'execute-when-prepared',
-    breaks: 'A batch is not executed merely because it has prepared locally (4.2).',
+    description: 'A batch is not executed merely because it has prepared locally (4.2).',
     edits: [
       {
         file: execution,
@@ -51,7 +51,7 @@ export const agreementMutants: readonly Mutant[] = [
   },
   {
     name: 'count-commits-of-another-view',
-    breaks: 'A COMMIT counts only for its own view (4.2).',
+    description: 'A COMMIT counts only for its own view (4.2).',
     edits: [
       {
         file: slots,
@@ -65,7 +65,7 @@ export const agreementMutants: readonly Mutant[] = [
   },
   {
     name: 'count-prepares-of-another-view',
-    breaks: 'A PREPARE counts only for its own view (4.2).',
+    description: 'A PREPARE counts only for its own view (4.2).',
     edits: [
       {
         file: slots,
@@ -79,7 +79,7 @@ export const agreementMutants: readonly Mutant[] = [
   },
   {
     name: 'count-own-prepare-at-once',
-    breaks: 'A replica counts its own PREPARE only once it is durable.',
+    description: 'A replica counts its own PREPARE only once it is durable.',
     edits: [
       {
         file: normal,
@@ -99,7 +99,7 @@ export const agreementMutants: readonly Mutant[] = [
   },
   {
     name: 'count-own-commit-at-once',
-    breaks: 'A replica counts its own COMMIT only once the certificate is durable.',
+    description: 'A replica counts its own COMMIT only once the certificate is durable.',
     edits: [
       {
         file: normal,
@@ -109,11 +109,11 @@ export const agreementMutants: readonly Mutant[] = [
     ],
     nodes: 4,
     maxSeeds: 20,
-    foundBy: ['commit-needs-quorum', 'promise-needs-disk'],
+    foundBy: ['commit-needs-quorum', 'durable-before-send'],
   },
   {
     name: 'execute-with-gaps',
-    breaks: 'Requests are executed in the order of their sequence numbers (4.2).',
+    description: 'Requests are executed in the order of their sequence numbers (4.2).',
     edits: [
       {
         file: execution,
@@ -128,7 +128,7 @@ export const agreementMutants: readonly Mutant[] = [
   },
   {
     name: 'accept-above-the-watermark',
-    breaks: 'Nothing above the high watermark is accepted (4.2).',
+    description: 'Nothing above the high watermark is accepted (4.2).',
     edits: [
       {
         file: slots,
@@ -142,7 +142,7 @@ export const agreementMutants: readonly Mutant[] = [
   },
   {
     name: 'never-send-status',
-    breaks: 'Lost messages are requested again (journal version, 5.2).',
+    description: 'Lost messages are requested again (journal version, 5.2).',
     edits: [
       {
         file: 'consensus/pbft/status',
@@ -156,7 +156,7 @@ export const agreementMutants: readonly Mutant[] = [
   },
   {
     name: 'execute-tentatively-before-durable',
-    breaks: 'A batch is executed tentatively only with a durable certificate (5.1.2).',
+    description: 'A batch is executed tentatively only with a durable certificate (5.1.2).',
     edits: [
       {
         file: execution,
@@ -170,7 +170,7 @@ export const agreementMutants: readonly Mutant[] = [
   },
   {
     name: 'skip-tentative-rollback',
-    breaks: 'A view change rolls back tentative execution (5.1.2).',
+    description: 'A view change rolls back tentative execution (5.1.2).',
     edits: [
       {
         file: execution,

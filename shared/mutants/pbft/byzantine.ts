@@ -8,7 +8,7 @@ const certificates = 'consensus/pbft/certificates';
 export const byzantineMutants: readonly Mutant[] = [
   {
     name: 'runtime-skips-signature-check',
-    breaks: 'The runtime delivers no statement with an invalid signature.',
+    description: 'The runtime delivers no statement with an invalid signature.',
     edits: [
       {
         file: signing,
@@ -28,7 +28,7 @@ export const byzantineMutants: readonly Mutant[] = [
   },
   {
     name: 'accept-unchecked-new-view',
-    breaks: 'A backup enters a view only if its NEW-VIEW matches the view changes (4.4).',
+    description: 'A backup enters a view only if its NEW-VIEW matches the view changes (4.4).',
     edits: [
       {
         file: 'consensus/pbft/new-view',
@@ -42,7 +42,7 @@ export const byzantineMutants: readonly Mutant[] = [
   },
   {
     name: 'count-a-backup-twice-in-certificates',
-    breaks: 'A certificate has prepares from enough distinct backups to form a quorum (4.4, P).',
+    description: 'A certificate has prepares from enough distinct backups to form a quorum (4.4, P).',
     edits: [
       {
         file: certificates,
@@ -51,28 +51,28 @@ export const byzantineMutants: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    byzantineStrategy: 'lie-in-view-change',
+    byzantineStrategy: 'corrupt-view-change',
     maxSeeds: 200,
     foundBy: ['new-view-valid'],
   },
   {
     name: 'take-any-prepares-in-certificates',
-    breaks: 'A certificate’s prepares match its pre-prepare (4.4, P).',
+    description: 'A certificate’s prepares match its pre-prepare (4.4, P).',
     edits: [
       {
         file: certificates,
-        find: "if (!isSame) return 'prepares of something else';",
-        replace: "if (!isSame && prepares.length === 0) return 'prepares of something else';",
+        find: "if (!isSame) return 'prepare does not match the pre-prepare';",
+        replace: "if (!isSame && prepares.length === 0) return 'prepare does not match the pre-prepare';",
       },
     ],
     nodes: 4,
-    byzantineStrategy: 'lie-in-view-change',
+    byzantineStrategy: 'corrupt-view-change',
     maxSeeds: 2_000,
     foundBy: ['new-view-valid'],
   },
   {
     name: 'take-the-earliest-certificate',
-    breaks: 'A new view proposes the batch that prepared in the highest view (4.4, O).',
+    description: 'A new view proposes the batch that prepared in the highest view (4.4, O).',
     edits: [
       {
         file: 'consensus/pbft/new-view',
@@ -86,7 +86,7 @@ export const byzantineMutants: readonly Mutant[] = [
   },
   {
     name: 'count-prepares-of-another-batch',
-    breaks: 'A PREPARE counts only for the batch whose digest it carries (4.2).',
+    description: 'A PREPARE counts only for the batch whose digest it carries (4.2).',
     edits: [
       {
         file: slots,
@@ -100,7 +100,7 @@ export const byzantineMutants: readonly Mutant[] = [
   },
   {
     name: 'count-commits-to-another-batch',
-    breaks: 'A COMMIT counts only for the batch whose digest it carries (4.2).',
+    description: 'A COMMIT counts only for the batch whose digest it carries (4.2).',
     edits: [
       {
         file: slots,
@@ -114,7 +114,7 @@ export const byzantineMutants: readonly Mutant[] = [
   },
   {
     name: 'stable-with-mismatched-digests',
-    breaks: 'A checkpoint is stable only with matching statements (4.3).',
+    description: 'A checkpoint is stable only with matching statements (4.3).',
     edits: [
       {
         file: certificates,
@@ -129,7 +129,7 @@ export const byzantineMutants: readonly Mutant[] = [
   },
   {
     name: 'accept-single-reply',
-    breaks:
+    description:
       'A client waits for f + 1 matching replies, at least one of which is from a correct replica (4.1).',
     edits: [
       {
@@ -144,7 +144,7 @@ export const byzantineMutants: readonly Mutant[] = [
   },
   {
     name: 'accept-a-second-pre-prepare',
-    breaks: 'A backup accepts only one pre-prepare per sequence number and view (4.2).',
+    description: 'A backup accepts only one pre-prepare per sequence number and view (4.2).',
     edits: [
       {
         file: 'consensus/pbft/normal-case',
@@ -159,7 +159,7 @@ export const byzantineMutants: readonly Mutant[] = [
   },
   {
     name: 'commit-for-another',
-    breaks: 'A COMMIT counts only for its authenticated sender, and each replica counts once (4.2).',
+    description: 'A COMMIT counts only for its authenticated sender, and each replica counts once (4.2).',
     edits: [
       {
         file: 'consensus/pbft/normal-case',

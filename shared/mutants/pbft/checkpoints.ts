@@ -6,7 +6,7 @@ const checkpointsFile = 'consensus/pbft/checkpoints';
 export const checkpointMutants: readonly Mutant[] = [
   {
     name: 'stable-one-short',
-    breaks: 'A checkpoint is stable only with statements from a quorum (4.3).',
+    description: 'A checkpoint is stable only with statements from a quorum (4.3).',
     edits: [
       {
         file: checkpointsFile,
@@ -20,7 +20,7 @@ export const checkpointMutants: readonly Mutant[] = [
   },
   {
     name: 'forget-above-the-checkpoint',
-    breaks: 'A stable checkpoint discards only the slots at or below it (4.3).',
+    description: 'A stable checkpoint discards only the slots at or below it (4.3).',
     edits: [
       {
         file: checkpointsFile,
@@ -34,7 +34,7 @@ export const checkpointMutants: readonly Mutant[] = [
   },
   {
     name: 'keep-below-the-checkpoint',
-    breaks: 'The slots at or below the low watermark are discarded (4.3).',
+    description: 'The slots at or below the low watermark are discarded (4.3).',
     edits: [
       {
         file: checkpointsFile,
@@ -48,7 +48,7 @@ export const checkpointMutants: readonly Mutant[] = [
   },
   {
     name: 'checkpoint-of-a-later-state',
-    breaks:
+    description:
       'A checkpoint captures the state exactly at its sequence number, so execution pauses until the snapshot is taken (4.3).',
     edits: [
       {
@@ -73,7 +73,7 @@ export const checkpointMutants: readonly Mutant[] = [
   },
   {
     name: 'never-resend-checkpoint',
-    breaks: 'A lagging replica is sent the stable checkpoint with its proof (4.3; journal version, 5.2).',
+    description: 'A lagging replica is sent the stable checkpoint with its proof (4.3; journal version, 5.2).',
     edits: [
       {
         file: 'consensus/pbft/status',

@@ -6,7 +6,7 @@ const client = 'consensus/pbft/client';
 export const pbftClientMutants: readonly Mutant[] = [
   {
     name: 'retry-under-a-new-number',
-    breaks: 'A client retransmits a command under its original number (4.1).',
+    description: 'A client retransmits a command under its original number (4.1).',
     edits: [
       {
         file: client,
@@ -20,7 +20,7 @@ export const pbftClientMutants: readonly Mutant[] = [
   },
   {
     name: 'duplicate-applied-again',
-    breaks: 'A command that is ordered again returns its original result and is not executed again.',
+    description: 'A command that is ordered again returns its original result and is not executed again.',
     edits: [
       {
         file: 'store/sessions',
@@ -34,7 +34,7 @@ export const pbftClientMutants: readonly Mutant[] = [
   },
   {
     name: 'read-of-one-store-alone',
-    breaks: 'A read-only request needs a quorum of matching replies (5.1.3).',
+    description: 'A read-only request needs a quorum of matching replies (5.1.3).',
     edits: [
       {
         file: 'consensus/pbft/votes',
@@ -48,7 +48,7 @@ export const pbftClientMutants: readonly Mutant[] = [
   },
   {
     name: 'read-a-store-that-went-back',
-    breaks: 'A restarted replica serves no reads until its store has caught up.',
+    description: 'A restarted replica serves no reads until its store has caught up.',
     edits: [
       {
         file: 'consensus/pbft/reads',

@@ -7,7 +7,7 @@ const recovery = 'consensus/pbft/recovery';
 export const durabilityMutants: readonly Mutant[] = [
   {
     name: 'pre-prepare-before-durable',
-    breaks:
+    description:
       'A primary persists a PRE-PREPARE before sending it, so that it cannot contradict itself after a restart.',
     edits: [
       {
@@ -18,11 +18,11 @@ export const durabilityMutants: readonly Mutant[] = [
     ],
     nodes: 4,
     maxSeeds: 20,
-    foundBy: ['promise-needs-disk'],
+    foundBy: ['durable-before-send'],
   },
   {
     name: 'prepare-before-durable',
-    breaks: 'A backup persists the accepted pre-prepare before sending PREPARE.',
+    description: 'A backup persists the accepted pre-prepare before sending PREPARE.',
     edits: [
       {
         file: normal,
@@ -32,11 +32,11 @@ export const durabilityMutants: readonly Mutant[] = [
     ],
     nodes: 4,
     maxSeeds: 20,
-    foundBy: ['promise-needs-disk'],
+    foundBy: ['durable-before-send'],
   },
   {
     name: 'commit-before-durable',
-    breaks:
+    description:
       'A replica persists the prepared certificate before sending COMMIT, because view changes must find it.',
     edits: [
       {
@@ -47,11 +47,11 @@ export const durabilityMutants: readonly Mutant[] = [
     ],
     nodes: 4,
     maxSeeds: 20,
-    foundBy: ['promise-needs-disk'],
+    foundBy: ['durable-before-send'],
   },
   {
     name: 'view-change-before-durable',
-    breaks: 'A replica persists that it has left the view before sending VIEW-CHANGE.',
+    description: 'A replica persists that it has left the view before sending VIEW-CHANGE.',
     edits: [
       {
         file: 'consensus/pbft/view-change',
@@ -61,11 +61,11 @@ export const durabilityMutants: readonly Mutant[] = [
     ],
     nodes: 4,
     maxSeeds: 20,
-    foundBy: ['promise-needs-disk'],
+    foundBy: ['durable-before-send'],
   },
   {
     name: 'new-view-before-durable',
-    breaks:
+    description:
       'A primary persists a NEW-VIEW before sending it, so that a restart cannot produce a different one.',
     edits: [
       {
@@ -76,11 +76,11 @@ export const durabilityMutants: readonly Mutant[] = [
     ],
     nodes: 4,
     maxSeeds: 20,
-    foundBy: ['promise-needs-disk'],
+    foundBy: ['durable-before-send'],
   },
   {
     name: 'repeat-view-change-before-durable',
-    breaks: 'A retransmitted message waits for the same disk write as the original.',
+    description: 'A retransmitted message waits for the same disk write as the original.',
     edits: [
       {
         file: 'consensus/pbft/status',
@@ -90,11 +90,11 @@ export const durabilityMutants: readonly Mutant[] = [
     ],
     nodes: 4,
     maxSeeds: 20,
-    foundBy: ['promise-needs-disk'],
+    foundBy: ['durable-before-send'],
   },
   {
     name: 'forget-accepted-on-restart',
-    breaks: 'A restarted replica remembers the pre-prepares that it accepted in its view.',
+    description: 'A restarted replica remembers the pre-prepares that it accepted in its view.',
     edits: [
       {
         file: recovery,
@@ -108,7 +108,7 @@ export const durabilityMutants: readonly Mutant[] = [
   },
   {
     name: 'forget-prepared-on-restart',
-    breaks: 'A restarted replica still has its certificates.',
+    description: 'A restarted replica still has its certificates.',
     edits: [
       {
         file: recovery,
@@ -122,7 +122,7 @@ export const durabilityMutants: readonly Mutant[] = [
   },
   {
     name: 'forget-view-on-restart',
-    breaks: 'A restarted replica is still in its view.',
+    description: 'A restarted replica is still in its view.',
     edits: [
       {
         file: recovery,
@@ -136,7 +136,7 @@ export const durabilityMutants: readonly Mutant[] = [
   },
   {
     name: 'propose-again-after-restart',
-    breaks: 'A restarted primary continues after the last sequence number that it proposed in its view.',
+    description: 'A restarted primary continues after the last sequence number that it proposed in its view.',
     edits: [
       {
         file: recovery,

@@ -7,7 +7,7 @@ const viewChange = 'consensus/pbft/view-change';
 export const viewChangeMutants: readonly Mutant[] = [
   {
     name: 'omit-all-certificates',
-    breaks: 'A view change includes every batch that prepared above its stable checkpoint (4.4, P).',
+    description: 'A view change includes every batch that prepared above its stable checkpoint (4.4, P).',
     edits: [
       {
         file: viewChange,
@@ -21,7 +21,7 @@ export const viewChangeMutants: readonly Mutant[] = [
   },
   {
     name: 'omit-executed-certificates',
-    breaks:
+    description:
       'A view change also includes executed batches, because other replicas may not have executed them.',
     edits: [
       {
@@ -37,7 +37,7 @@ export const viewChangeMutants: readonly Mutant[] = [
   },
   {
     name: 'propose-null-for-what-prepared',
-    breaks: 'A new view re-proposes the batches that prepared (4.4, O).',
+    description: 'A new view re-proposes the batches that prepared (4.4, O).',
     edits: [
       {
         file: newView,
@@ -51,7 +51,7 @@ export const viewChangeMutants: readonly Mutant[] = [
   },
   {
     name: 'leave-out-gaps',
-    breaks: 'A new view proposes the null request where nothing prepared (4.4).',
+    description: 'A new view proposes the null request where nothing prepared (4.4).',
     edits: [
       {
         file: newView,
@@ -66,7 +66,7 @@ export const viewChangeMutants: readonly Mutant[] = [
   },
   {
     name: 'begin-a-view-one-short',
-    breaks: 'A new view requires view changes from a quorum (4.4, V).',
+    description: 'A new view requires view changes from a quorum (4.4, V).',
     edits: [
       {
         file: newView,
@@ -80,7 +80,7 @@ export const viewChangeMutants: readonly Mutant[] = [
   },
   {
     name: 'take-the-first-checkpoint',
-    breaks: 'A new view begins at the latest stable checkpoint of its view changes (4.4, min-s).',
+    description: 'A new view begins at the latest stable checkpoint of its view changes (4.4, min-s).',
     edits: [
       {
         file: newView,
@@ -94,7 +94,7 @@ export const viewChangeMutants: readonly Mutant[] = [
   },
   {
     name: 'propose-over-the-new-view',
-    breaks: 'A new primary continues after the last sequence number of its NEW-VIEW (4.4).',
+    description: 'A new primary continues after the last sequence number of its NEW-VIEW (4.4).',
     edits: [
       {
         file: newView,
@@ -107,8 +107,8 @@ export const viewChangeMutants: readonly Mutant[] = [
     foundBy: ['no-contradiction', 'committed-survives'],
   },
   {
-    name: 'stay-in-a-left-view',
-    breaks: 'A replica that has sent VIEW-CHANGE accepts no pre-prepares until the new view starts (4.4).',
+    name: 'stay-in-old-view',
+    description: 'A replica that has sent VIEW-CHANGE accepts no pre-prepares until the new view starts (4.4).',
     edits: [{ file: viewChange, find: 'state.isActive = false;', replace: '' }],
     nodes: 4,
     maxSeeds: 20,
@@ -116,7 +116,7 @@ export const viewChangeMutants: readonly Mutant[] = [
   },
   {
     name: 'keep-durable-flag-across-views',
-    breaks: 'A re-proposed batch must be persisted again before it can prepare in the new view.',
+    description: 'A re-proposed batch must be persisted again before it can prepare in the new view.',
     edits: [
       {
         file: 'consensus/pbft/normal-case',
@@ -126,11 +126,11 @@ export const viewChangeMutants: readonly Mutant[] = [
     ],
     nodes: 4,
     maxSeeds: 20,
-    foundBy: ['prepared-needs-quorum', 'promise-needs-disk'],
+    foundBy: ['prepared-needs-quorum', 'durable-before-send'],
   },
   {
     name: 'never-start-view-change',
-    breaks: 'A backup starts a view change if a request is not executed in time (4.4).',
+    description: 'A backup starts a view change if a request is not executed in time (4.4).',
     edits: [
       {
         file: viewChange,

@@ -7,7 +7,7 @@ const reads = 'consensus/raft/reads';
 export const raftClientMutants: readonly Mutant[] = [
   {
     name: 'read-without-a-round',
-    breaks: 'A leader answers a read only after a quorum has confirmed its leadership (dissertation 6.4).',
+    description: 'A leader answers a read only after a quorum has confirmed its leadership (dissertation 6.4).',
     edits: [
       {
         file: reads,
@@ -21,7 +21,7 @@ export const raftClientMutants: readonly Mutant[] = [
   },
   {
     name: 'read-before-the-first-commit',
-    breaks: 'A leader answers no read before an entry of its own term is committed (8, dissertation 6.4).',
+    description: 'A leader answers no read before an entry of its own term is committed (8, dissertation 6.4).',
     edits: [
       {
         file: reads,
@@ -35,7 +35,7 @@ export const raftClientMutants: readonly Mutant[] = [
   },
   {
     name: 'confirm-by-an-earlier-round',
-    breaks:
+    description:
       'A read waits for a heartbeat round that started after the read arrived (dissertation 6.4, step 3).',
     edits: [
       {
@@ -50,7 +50,7 @@ export const raftClientMutants: readonly Mutant[] = [
   },
   {
     name: 'lease-without-quorum',
-    breaks:
+    description:
       'A lease begins once a quorum has answered a round, not when the round is sent (dissertation 6.4.1).',
     edits: [
       {
@@ -66,7 +66,7 @@ export const raftClientMutants: readonly Mutant[] = [
   },
   {
     name: 'lease-longer-than-promised',
-    breaks:
+    description:
       'A lease expires before the voters that granted it may vote for another candidate (dissertation 6.4.1).',
     edits: [
       {
@@ -82,7 +82,7 @@ export const raftClientMutants: readonly Mutant[] = [
   ...leaseControlMutants,
   {
     name: 'duplicate-applied-again',
-    breaks: 'A repeated command returns its original result and is not executed again (8, dissertation 6.3).',
+    description: 'A repeated command returns its original result and is not executed again (8, dissertation 6.3).',
     edits: [
       {
         file: 'store/store',
@@ -96,7 +96,7 @@ export const raftClientMutants: readonly Mutant[] = [
   },
   {
     name: 'retry-under-a-new-number',
-    breaks: 'A client retransmits a command under its original sequence number (8, dissertation 6.3).',
+    description: 'A client retransmits a command under its original sequence number (8, dissertation 6.3).',
     edits: [
       {
         file: 'consensus/client/client',
@@ -110,7 +110,7 @@ export const raftClientMutants: readonly Mutant[] = [
   },
   {
     name: 'lease-kept-at-transfer',
-    breaks: 'A leader gives up its lease before it sends TimeoutNow (dissertation 6.4.1).',
+    description: 'A leader gives up its lease before it sends TimeoutNow (dissertation 6.4.1).',
     edits: [
       {
         file: 'consensus/raft/transfer',
@@ -124,7 +124,7 @@ export const raftClientMutants: readonly Mutant[] = [
   },
   {
     name: 'write-in-any-session',
-    breaks:
+    description:
       'Only the client that opened a session may use it. Another client would use up its sequence numbers.',
     edits: [
       {
@@ -141,7 +141,7 @@ export const raftClientMutants: readonly Mutant[] = [
   },
   {
     name: 'write-in-any-name',
-    breaks: 'A server rejects a command that names a client other than its sender.',
+    description: 'A server rejects a command that names a client other than its sender.',
     edits: [
       {
         file: 'store/envelope',

@@ -8,7 +8,7 @@ const applying = 'consensus/log/apply-state';
 export const commitmentMutants: readonly Mutant[] = [
   {
     name: 'commit-old-term-by-count',
-    breaks: 'Only entries of the leader’s current term are committed by counting replicas (5.4.2, Figure 8).',
+    description: 'Only entries of the leader’s current term are committed by counting replicas (5.4.2, Figure 8).',
     edits: [
       {
         file: leader,
@@ -22,7 +22,7 @@ export const commitmentMutants: readonly Mutant[] = [
   },
   {
     name: 'commit-one-copy-short',
-    breaks: 'An entry is committed once a majority holds it (5.3).',
+    description: 'An entry is committed once a majority holds it (5.3).',
     edits: [
       {
         file: configuration,
@@ -36,7 +36,7 @@ export const commitmentMutants: readonly Mutant[] = [
   },
   {
     name: 'count-own-unwritten-entries',
-    breaks: "The leader's own copy counts once it is on its own disk (dissertation 10.2.1).",
+    description: "The leader's own copy counts once it is on its own disk (dissertation 10.2.1).",
     edits: [
       {
         file: leader,
@@ -50,7 +50,7 @@ export const commitmentMutants: readonly Mutant[] = [
   },
   {
     name: 'commit-beyond-the-last-new-entry',
-    breaks:
+    description:
       'A follower’s commit index never passes the last entry that the message confirmed (Figure 2, rule 5).',
     edits: [
       {
@@ -65,7 +65,7 @@ export const commitmentMutants: readonly Mutant[] = [
   },
   {
     name: 'apply-before-commit',
-    breaks: 'A server applies only committed entries (5.3).',
+    description: 'A server applies only committed entries (5.3).',
     edits: [
       {
         file: applying,

@@ -7,7 +7,7 @@ const recovery = 'consensus/raft/recovery';
 export const electionMutants: readonly Mutant[] = [
   {
     name: 'vote-twice',
-    breaks: 'A server votes for at most one candidate in a term (5.2).',
+    description: 'A server votes for at most one candidate in a term (5.2).',
     edits: [
       {
         file: election,
@@ -18,11 +18,11 @@ export const electionMutants: readonly Mutant[] = [
     ],
     nodes: 3,
     maxSeeds: 20,
-    foundBy: ['one-vote-a-term', 'election-safety'],
+    foundBy: ['one-vote-per-term', 'election-safety'],
   },
   {
     name: 'vote-for-any-log',
-    breaks: 'A voter refuses a candidate whose log is less up-to-date than its own (5.4.1).',
+    description: 'A voter refuses a candidate whose log is less up-to-date than its own (5.4.1).',
     edits: [
       {
         file: election,
@@ -36,7 +36,7 @@ export const electionMutants: readonly Mutant[] = [
   },
   {
     name: 'vote-by-last-term-alone',
-    breaks: 'Of two logs that end in the same term the longer one is the more up-to-date (5.4.1).',
+    description: 'Of two logs that end in the same term the longer one is the more up-to-date (5.4.1).',
     edits: [
       {
         file: 'consensus/raft/log',
@@ -50,7 +50,7 @@ export const electionMutants: readonly Mutant[] = [
   },
   {
     name: 'vote-by-length-alone',
-    breaks: 'Of two logs the one that ends in the later term is the more up-to-date, however long (5.4.1).',
+    description: 'Of two logs the one that ends in the later term is the more up-to-date, however long (5.4.1).',
     edits: [
       {
         file: 'consensus/raft/log',
@@ -64,18 +64,18 @@ export const electionMutants: readonly Mutant[] = [
   },
   {
     name: 'forget-vote-on-restart',
-    breaks:
+    description:
       'A restarted server still has the vote that it gave in its term (Figure 2: votedFor is persistent).',
     edits: [
       { file: recovery, find: 'state.votedFor = hardState.votedFor;', replace: 'state.votedFor = null;' },
     ],
     nodes: 3,
     maxSeeds: 20,
-    foundBy: ['one-vote-a-term'],
+    foundBy: ['one-vote-per-term'],
   },
   {
     name: 'forget-term-on-restart',
-    breaks: 'A restarted server still has its term (Figure 2: currentTerm is persistent).',
+    description: 'A restarted server still has its term (Figure 2: currentTerm is persistent).',
     edits: [
       {
         file: recovery,
@@ -89,7 +89,7 @@ export const electionMutants: readonly Mutant[] = [
   },
   {
     name: 'vote-before-durable',
-    breaks: 'The term and vote are on stable storage before any message depends on them (Figure 2).',
+    description: 'The term and vote are on stable storage before any message depends on them (Figure 2).',
     edits: [
       {
         file: 'consensus/log/durability',
@@ -99,11 +99,11 @@ export const electionMutants: readonly Mutant[] = [
     ],
     nodes: 3,
     maxSeeds: 20,
-    foundBy: ['promise-needs-disk'],
+    foundBy: ['durable-before-send'],
   },
   {
     name: 'win-one-vote-short',
-    breaks: 'A candidate wins with the votes of a majority (5.2).',
+    description: 'A candidate wins with the votes of a majority (5.2).',
     edits: [
       {
         file: 'consensus/raft/configuration',
@@ -117,7 +117,7 @@ export const electionMutants: readonly Mutant[] = [
   },
   {
     name: 'count-votes-of-an-earlier-term',
-    breaks: 'A response from an earlier term is ignored (5.1).',
+    description: 'A response from an earlier term is ignored (5.1).',
     edits: [
       {
         file: 'consensus/raft/raft',
@@ -132,7 +132,7 @@ export const electionMutants: readonly Mutant[] = [
   },
   {
     name: 'lead-on-in-a-later-term',
-    breaks: 'A leader that sees a higher term becomes a follower (5.1).',
+    description: 'A leader that sees a higher term becomes a follower (5.1).',
     edits: [
       {
         file: 'consensus/raft/follower',

@@ -8,7 +8,7 @@ const membershipFile = 'consensus/raft/membership';
 export const membershipMutants: readonly Mutant[] = [
   {
     name: 'count-a-learner',
-    breaks: 'A learner does not count towards a majority (dissertation 4.2.1).',
+    description: 'A learner does not count towards a majority (dissertation 4.2.1).',
     edits: [
       {
         file: configuration,
@@ -22,7 +22,7 @@ export const membershipMutants: readonly Mutant[] = [
   },
   {
     name: 'joint-commits-by-the-new-alone',
-    breaks: 'During joint consensus, a commit also requires a majority of the old configuration (6).',
+    description: 'During joint consensus, a commit also requires a majority of the old configuration (6).',
     edits: [
       {
         file: configuration,
@@ -36,7 +36,7 @@ export const membershipMutants: readonly Mutant[] = [
   },
   {
     name: 'joint-elects-by-the-new-alone',
-    breaks: 'During joint consensus, an election also requires a majority of the old configuration (6).',
+    description: 'During joint consensus, an election also requires a majority of the old configuration (6).',
     edits: [
       {
         file: configuration,
@@ -50,7 +50,7 @@ export const membershipMutants: readonly Mutant[] = [
   },
   {
     name: 'joint-elects-by-the-old-alone',
-    breaks: 'During joint consensus, an election also requires a majority of the new configuration (6).',
+    description: 'During joint consensus, an election also requires a majority of the new configuration (6).',
     edits: [
       {
         file: configuration,
@@ -64,7 +64,7 @@ export const membershipMutants: readonly Mutant[] = [
   },
   {
     name: 'leave-joint-before-it-is-committed',
-    breaks:
+    description:
       'A leader enters C_new only after C_old,new is committed, and starts no change before the previous one is committed (6).',
     edits: [
       {
@@ -79,7 +79,7 @@ export const membershipMutants: readonly Mutant[] = [
   },
   {
     name: 'skip-joint-consensus',
-    breaks: 'Voters change through a joint configuration that requires majorities of both sets (6).',
+    description: 'Voters change through a joint configuration that requires majorities of both sets (6).',
     edits: [
       {
         file: membershipFile,
@@ -93,7 +93,7 @@ export const membershipMutants: readonly Mutant[] = [
   },
   {
     name: 'change-before-own-commit',
-    breaks:
+    description:
       'A leader changes the configuration only once an entry of its own term is committed (the flaw of 2015 in single-server changes; dissertation 4.1).',
     edits: [
       {
@@ -108,7 +108,7 @@ export const membershipMutants: readonly Mutant[] = [
   },
   {
     name: 'configuration-in-force-when-committed',
-    breaks: 'A server uses the latest configuration in its log, whether or not it is committed (6).',
+    description: 'A server uses the latest configuration in its log, whether or not it is committed (6).',
     edits: [
       { file: history, find: 'state.configuration = configuration;', replace: '' },
       {
@@ -124,7 +124,7 @@ export const membershipMutants: readonly Mutant[] = [
   },
   {
     name: 'keep-a-cut-configuration',
-    breaks: 'Truncating a configuration entry also reverts its configuration (6).',
+    description: 'Truncating a configuration entry also reverts its configuration (6).',
     edits: [
       {
         file: history,

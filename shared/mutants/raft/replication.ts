@@ -7,7 +7,7 @@ const durability = 'consensus/log/durability';
 export const replicationMutants: readonly Mutant[] = [
   {
     name: 'append-without-consistency-check',
-    breaks:
+    description:
       'A follower refuses entries whose predecessor it does not hold with the same term (5.3, rule 2 of AppendEntries).',
     edits: [
       {
@@ -22,7 +22,7 @@ export const replicationMutants: readonly Mutant[] = [
   },
   {
     name: 'keep-conflicting-entries',
-    breaks:
+    description:
       'An entry that conflicts with a new one is deleted, and all that follow it (5.3, rule 3 of AppendEntries).',
     edits: [
       {
@@ -33,11 +33,11 @@ export const replicationMutants: readonly Mutant[] = [
     ],
     nodes: 3,
     maxSeeds: 20,
-    foundBy: ['commit-needs-quorum', 'promise-needs-disk', 'log-matching', 'state-machine-safety'],
+    foundBy: ['commit-needs-quorum', 'durable-before-send', 'log-matching', 'state-machine-safety'],
   },
   {
     name: 'truncate-always',
-    breaks:
+    description:
       'Only a conflict truncates the log, because an old message implies nothing about later entries (5.3, rule 3).',
     edits: [
       {
@@ -53,7 +53,7 @@ export const replicationMutants: readonly Mutant[] = [
   },
   {
     name: 'ack-before-durable',
-    breaks: 'A follower acknowledges entries once they are on stable storage (Figure 2).',
+    description: 'A follower acknowledges entries once they are on stable storage (Figure 2).',
     edits: [
       {
         file: follower,
@@ -63,11 +63,11 @@ export const replicationMutants: readonly Mutant[] = [
     ],
     nodes: 3,
     maxSeeds: 20,
-    foundBy: ['promise-needs-disk'],
+    foundBy: ['durable-before-send'],
   },
   {
     name: 'ack-repeated-entries-at-once',
-    breaks:
+    description:
       'Retransmitted entries that are still being written are acknowledged only once they are durable (Figure 2).',
     edits: [
       {
@@ -78,11 +78,11 @@ export const replicationMutants: readonly Mutant[] = [
     ],
     nodes: 3,
     maxSeeds: 20,
-    foundBy: ['promise-needs-disk'],
+    foundBy: ['durable-before-send'],
   },
   {
     name: 'ack-the-whole-log',
-    breaks: 'A follower acknowledges only the entries that the message confirmed, not its whole log (5.3).',
+    description: 'A follower acknowledges only the entries that the message confirmed, not its whole log (5.3).',
     edits: [
       {
         file: follower,
@@ -96,7 +96,7 @@ export const replicationMutants: readonly Mutant[] = [
   },
   {
     name: 'count-cut-entries-as-durable',
-    breaks: 'Truncated entries no longer count as durable (Figure 2).',
+    description: 'Truncated entries no longer count as durable (Figure 2).',
     edits: [
       {
         file: durability,
@@ -106,11 +106,11 @@ export const replicationMutants: readonly Mutant[] = [
     ],
     nodes: 3,
     maxSeeds: 550,
-    foundBy: ['promise-needs-disk', 'commit-needs-quorum'],
+    foundBy: ['durable-before-send', 'commit-needs-quorum'],
   },
   {
     name: 'count-cut-writes-as-durable',
-    breaks:
+    description:
       'A write of entries that have since been truncated does not make their replacements durable (Figure 2).',
     edits: [
       {
@@ -121,11 +121,11 @@ export const replicationMutants: readonly Mutant[] = [
     ],
     nodes: 3,
     maxSeeds: 400,
-    foundBy: ['promise-needs-disk', 'commit-needs-quorum'],
+    foundBy: ['durable-before-send', 'commit-needs-quorum'],
   },
   {
     name: 'leader-cuts-its-log',
-    breaks: 'A leader never deletes entries of its log, committed or not (5.3).',
+    description: 'A leader never deletes entries of its log, committed or not (5.3).',
     edits: [
       {
         file: 'consensus/raft/leader',

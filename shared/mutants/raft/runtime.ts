@@ -10,7 +10,7 @@ const heldSends = 'runtime/messages/held-sends';
 export const runtimeMutants: readonly Mutant[] = [
   {
     name: 'runtime-sends-without-waiting',
-    breaks: 'A message that waits for a write is sent only once the write is durable (`send.after`).',
+    description: 'A message that waits for a write is sent only once the write is durable (`send.after`).',
     edits: [
       {
         file: heldSends,
@@ -24,7 +24,7 @@ export const runtimeMutants: readonly Mutant[] = [
   },
   {
     name: 'runtime-releases-all-at-any-write',
-    breaks:
+    description:
       'A completed write releases only the messages that waited for it or for earlier writes (`send.after`).',
     edits: [
       {
@@ -39,7 +39,7 @@ export const runtimeMutants: readonly Mutant[] = [
   },
   {
     name: 'runtime-reports-persisted-too-early',
-    breaks: 'The `persisted` event is delivered only once the write is durable.',
+    description: 'The `persisted` event is delivered only once the write is durable.',
     edits: [
       {
         file: instance,
@@ -50,11 +50,11 @@ export const runtimeMutants: readonly Mutant[] = [
     ],
     nodes: 3,
     maxSeeds: 20,
-    foundBy: ['commit-needs-quorum', 'promise-needs-disk'],
+    foundBy: ['commit-needs-quorum', 'durable-before-send'],
   },
   {
     name: 'runtime-skips-snapshot-restore',
-    breaks: 'After a restart, the store is restored from the snapshot on disk.',
+    description: 'After a restart, the store is restored from the snapshot on disk.',
     edits: [{ file: instance, find: 'this.#stores.committed.restore(contents.snapshot.data);', replace: '' }],
     nodes: 3,
     maxSeeds: 30,
@@ -62,7 +62,7 @@ export const runtimeMutants: readonly Mutant[] = [
   },
   {
     name: 'disk-hides-a-failed-write',
-    breaks: 'A failed write is reported as failed, and so are all later writes (`Disk.write`).',
+    description: 'A failed write is reported as failed, and so are all later writes (`Disk.write`).',
     edits: [
       {
         file: 'runtime/disk/group-disk',
@@ -76,7 +76,7 @@ export const runtimeMutants: readonly Mutant[] = [
   },
   {
     name: 'runtime-ignores-wall-clock',
-    breaks:
+    description:
       'A node whose monotonic clock stopped during sleep detects this from the wall clock, because its lease may have expired.',
     edits: [
       {
@@ -91,7 +91,7 @@ export const runtimeMutants: readonly Mutant[] = [
   },
   {
     name: 'read-what-the-store-refused',
-    breaks:
+    description:
       'Applying an entry never crashes a node, whatever a client has put into it and whether or not tracing is on.',
     edits: [
       {
@@ -106,7 +106,7 @@ export const runtimeMutants: readonly Mutant[] = [
   },
   {
     name: 'never-release-received-snapshots',
-    breaks:
+    description:
       'A received snapshot is released after the step that handles it, which frees its slot for the next.',
     edits: [
       {
@@ -121,7 +121,7 @@ export const runtimeMutants: readonly Mutant[] = [
   },
   {
     name: 'runtime-skips-administrator-check',
-    breaks: 'Only an administrator may change the voters or the leader.',
+    description: 'Only an administrator may change the voters or the leader.',
     edits: [
       {
         file: authorisation,
@@ -135,7 +135,7 @@ export const runtimeMutants: readonly Mutant[] = [
   },
   {
     name: 'accept-server-messages-from-anyone',
-    breaks: 'Server-to-server messages count only from the servers of the run.',
+    description: 'Server-to-server messages count only from the servers of the run.',
     edits: [
       {
         file: authorisation,

@@ -11,7 +11,7 @@ const ownership = 'consensus/client/session-resources';
 export const sessionResourceMutants: readonly Mutant[] = [
   {
     name: 'watch-fires-twice',
-    breaks: 'A watch fires once.',
+    description: 'A watch fires once.',
     edits: [
       {
         file: owned,
@@ -25,7 +25,7 @@ export const sessionResourceMutants: readonly Mutant[] = [
   },
   {
     name: 'answer-without-events',
-    breaks: 'The reply to a command includes all watch events that its client has not received.',
+    description: 'The reply to a command includes all watch events that its client has not received.',
     edits: [
       {
         file: store,
@@ -40,7 +40,7 @@ export const sessionResourceMutants: readonly Mutant[] = [
   },
   {
     name: 'read-without-events',
-    breaks: 'The reply to a read includes all watch events that its client has not received.',
+    description: 'The reply to a read includes all watch events that its client has not received.',
     edits: [
       {
         file: store,
@@ -55,7 +55,7 @@ export const sessionResourceMutants: readonly Mutant[] = [
   },
   {
     name: 'deliver-event-twice',
-    breaks: 'A client delivers a watch event once, however many replies carry it.',
+    description: 'A client delivers a watch event once, however many replies carry it.',
     edits: [{ file: ownership, find: 'if (number <= ownership.lastEventSeen) continue;', replace: '' }],
     nodes: 3,
     maxSeeds: 100,
@@ -63,7 +63,7 @@ export const sessionResourceMutants: readonly Mutant[] = [
   },
   {
     name: 'answer-before-the-event',
-    breaks: 'A client delivers watch events before the reply that carried them.',
+    description: 'A client delivers watch events before the reply that carried them.',
     edits: [
       {
         file: session,
@@ -78,7 +78,7 @@ export const sessionResourceMutants: readonly Mutant[] = [
   },
   {
     name: 'drop-unacknowledged-events',
-    breaks: 'A session keeps a watch event until its client acknowledges it.',
+    description: 'A session keeps a watch event until its client acknowledges it.',
     edits: [{ file: owned, find: 'number > lastEventSeen); } /**', replace: 'false); } /**' }],
     nodes: 3,
     maxSeeds: 100,
@@ -86,7 +86,7 @@ export const sessionResourceMutants: readonly Mutant[] = [
   },
   {
     name: 'read-beside-a-watch',
-    breaks: 'A client with watches accepts only replies that carry its session’s events.',
+    description: 'A client with watches accepts only replies that carry its session’s events.',
     edits: [
       { file: session, find: 'if (isRead(mode) && ownership.sessionMs > 0)', replace: 'if (false)' },
       {
@@ -101,7 +101,7 @@ export const sessionResourceMutants: readonly Mutant[] = [
   },
   {
     name: 'snapshot-without-watches',
-    breaks: 'A snapshot includes the watches.',
+    description: 'A snapshot includes the watches.',
     edits: [
       {
         file: owned,
@@ -115,7 +115,7 @@ export const sessionResourceMutants: readonly Mutant[] = [
   },
   {
     name: 'outlive-its-owner',
-    breaks: 'An ephemeral entry is deleted when its session ends.',
+    description: 'An ephemeral entry is deleted when its session ends.',
     edits: [{ file: owned, find: 'return [...owned.ephemerals].sort();', replace: 'return [];' }],
     nodes: 3,
     maxSeeds: 100,
@@ -123,7 +123,7 @@ export const sessionResourceMutants: readonly Mutant[] = [
   },
   {
     name: 'omit-expiry-notification',
-    breaks: 'A client is notified when its session and its resources have expired.',
+    description: 'A client is notified when its session and its resources have expired.',
     edits: [
       {
         file: ownership,
@@ -137,9 +137,9 @@ export const sessionResourceMutants: readonly Mutant[] = [
   },
   {
     name: 'expire-active-session',
-    breaks: 'A server proposes to expire a session only after it has been silent for its whole timeout.',
+    description: 'A server proposes to expire a session only after it has been silent for its whole timeout.',
     edits: [
-      { file: 'runtime/store/session-expiry', find: 'now - silent.sinceMs >= sessionMs', replace: 'true' },
+      { file: 'runtime/store/session-expiry', find: 'now - idle.sinceMs >= sessionMs', replace: 'true' },
     ],
     nodes: 3,
     maxSeeds: 100,
@@ -147,7 +147,7 @@ export const sessionResourceMutants: readonly Mutant[] = [
   },
   {
     name: 'renew-too-late',
-    breaks: 'A client with session resources renews its session three times per timeout.',
+    description: 'A client with session resources renews its session three times per timeout.',
     edits: [
       { file: ownership, find: 'Math.floor(ownership.sessionMs / 3)', replace: '1.1 * ownership.sessionMs' },
     ],

@@ -6,7 +6,7 @@ const snapshotsFile = 'consensus/raft/snapshots';
 export const snapshotMutants: readonly Mutant[] = [
   {
     name: 'snapshot-with-a-later-configuration',
-    breaks: 'A snapshot carries the configuration of its last included index (7).',
+    description: 'A snapshot carries the configuration of its last included index (7).',
     edits: [
       {
         file: snapshotsFile,
@@ -20,7 +20,7 @@ export const snapshotMutants: readonly Mutant[] = [
   },
   {
     name: 'ack-a-snapshot-before-durable',
-    breaks: 'A follower acknowledges a snapshot once it is on stable storage (7).',
+    description: 'A follower acknowledges a snapshot once it is on stable storage (7).',
     edits: [
       {
         file: snapshotsFile,
@@ -31,11 +31,11 @@ export const snapshotMutants: readonly Mutant[] = [
     ],
     nodes: 3,
     maxSeeds: 20,
-    foundBy: ['promise-needs-disk'],
+    foundBy: ['durable-before-send'],
   },
   {
     name: 'snapshot-without-sessions',
-    breaks: 'A snapshot includes the sessions, because they are part of the state (dissertation 6.3).',
+    description: 'A snapshot includes the sessions, because they are part of the state (dissertation 6.3).',
     edits: [{ file: 'store/store', find: 'sessions: this.#sessions.state(),', replace: 'sessions: [],' }],
     nodes: 3,
     maxSeeds: 20,
@@ -43,7 +43,7 @@ export const snapshotMutants: readonly Mutant[] = [
   },
   {
     name: 'install-a-stale-snapshot',
-    breaks: 'A snapshot of entries that are already committed is ignored (7).',
+    description: 'A snapshot of entries that are already committed is ignored (7).',
     edits: [
       {
         file: snapshotsFile,

@@ -293,7 +293,7 @@ describe('checkLinearizability reports a violation', () => {
     const verdict = checkLinearizability(historyOf(operations));
     expect(verdict).toMatchObject({ verdict: 'violated', key: '/bad' });
     if (verdict.verdict !== 'violated') return;
-    expect(verdict.why).toBe(
+    expect(verdict.reason).toBe(
       'get /bad (operation 7 of q) found "old", which no order of the operations explains: by then it held 1',
     );
     expect(verdict.operations.map(({ type }) => type)).toEqual(['invoke', 'ok']);
@@ -358,8 +358,8 @@ describe('checkLinearizability throws for an inconsistent history with', () => {
       'must return an array of paths',
     ],
     ['a cas without two values', [{ ...invoked, f: 'cas' as const }], '[from, to]'],
-  ])('%s', (_, lines, why) => {
+  ])('%s', (_, lines, reason) => {
     expect(() => checkLinearizability(lines)).toThrow(HistoryError);
-    expect(() => checkLinearizability(lines)).toThrow(why);
+    expect(() => checkLinearizability(lines)).toThrow(reason);
   });
 });

@@ -26,10 +26,10 @@ export type LinearizabilityVerdict =
   | {
       readonly verdict: 'violated';
       readonly key: string;
-      readonly why: string;
+      readonly reason: string;
       readonly operations: readonly OperationLine[];
     }
-  | { readonly verdict: 'undecided'; readonly key: string; readonly why: string };
+  | { readonly verdict: 'undecided'; readonly key: string; readonly reason: string };
 
 /**
  * Checks whether a history of an initially empty store is linearizable, that is, whether each operation can
@@ -61,14 +61,14 @@ export function checkLinearizability(
       return {
         verdict: 'violated',
         key: stuck.operation.invoke.key,
-        why: explain(model, stuck, states),
+        reason: explain(model, stuck, states),
         operations,
       };
     }
     if (found.kind === 'undecided') {
       const bound = found.expired ? 'the time limit' : `the limit of ${maxSteps} steps`;
-      const why = `${bound} was reached with ${operations.length} operations; check fewer operations or raise the limit`;
-      undecided ??= { verdict: 'undecided', key, why };
+      const reason = `${bound} was reached with ${operations.length} operations; check fewer operations or raise the limit`;
+      undecided ??= { verdict: 'undecided', key, reason };
     }
   }
   return undecided ?? { verdict: 'linearizable' };

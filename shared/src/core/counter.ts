@@ -18,7 +18,7 @@ export function nextCounter(...known: readonly number[]): number {
   return Math.min(maxCounter, Math.max(...known) + 1);
 }
 
-/** The most that a single message can add to a term, ballot, epoch, view, round or incarnation. Honest nodes never drift this far apart. */
+/** The most that a single message can add to a term, ballot, epoch, view, round or incarnation. Correct nodes never drift this far apart. */
 export const maxJump = 2 ** 32;
 
 /** The part of a Process's state that `admitJump` uses. */

@@ -6,17 +6,17 @@ import type { Effect, ProcessEvent } from './process.js';
  * An invariant violation: the invariant's name, the node at which it was found, and an explanation with
  * concrete values.
  */
-export type Violation = { readonly rule: string; readonly node: NodeId; readonly why: string };
+export type Violation = { readonly invariant: string; readonly node: NodeId; readonly reason: string };
 
 /** An invariant's name and its human-readable description. */
-export type Invariant = { readonly name: string; readonly sentence: string };
+export type Invariant = { readonly name: string; readonly description: string };
 
 export function defineInvariants(descriptions: { readonly [name: string]: string }): readonly Invariant[] {
-  return Object.entries(descriptions).map(([name, sentence]) => ({ name, sentence }));
+  return Object.entries(descriptions).map(([name, description]) => ({ name, description }));
 }
 
 export function getInvariant(invariants: readonly Invariant[], name: string): Invariant {
-  const found = invariants.find((rule) => rule.name === name);
+  const found = invariants.find((invariant) => invariant.name === name);
   assert(found !== undefined, 'an invariant with the requested name exists');
   return found;
 }

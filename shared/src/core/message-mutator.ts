@@ -10,9 +10,9 @@ export const mutationStrategies = [
   'corrupt-digest',
   'vote-for-all',
   'forge-votes',
-  'lie-in-view-change',
-  'lie-in-checkpoint',
-  'lie-to-clients',
+  'corrupt-view-change',
+  'corrupt-checkpoint',
+  'corrupt-replies',
   'colluding',
 ] as const;
 export type MutationStrategy = (typeof mutationStrategies)[number];
@@ -22,8 +22,8 @@ export const unsignedMutationStrategies: readonly MutationStrategy[] = [
   'equivocating',
   'corrupt-digest',
   'vote-for-all',
-  'lie-in-view-change',
-  'lie-to-clients',
+  'corrupt-view-change',
+  'corrupt-replies',
   'colluding',
 ];
 
@@ -40,18 +40,18 @@ export type MessageClass = {
 /**
  * The ways in which a Byzantine node can mutate a message.
  *
- * - `other-order`: reorders the proposed requests, or votes for the reordered proposal.
- * - `other-digest`, `other-sequence`: changes the digest or the sequence number.
- * - `left-out`: omits information that the message should report.
- * - `other-state`, `other-result`: reports a false state or execution result.
+ * - `reorder`: reorders the proposed requests, or votes for the reordered proposal.
+ * - `alter-digest`, `alter-sequence`: changes the digest or the sequence number.
+ * - `omit`: omits information that the message should report.
+ * - `alter-state`, `alter-result`: reports a false state or execution result.
  */
 export type MutationKind =
-  | 'other-order'
-  | 'other-digest'
-  | 'other-sequence'
-  | 'left-out'
-  | 'other-state'
-  | 'other-result';
+  | 'reorder'
+  | 'alter-digest'
+  | 'alter-sequence'
+  | 'omit'
+  | 'alter-state'
+  | 'alter-result';
 
 export type MutationContext<Message = never> = {
   readonly self: NodeId;

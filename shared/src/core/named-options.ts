@@ -1,7 +1,7 @@
 import { OptionsError } from './protocol.js';
 
 /** The default value and inclusive range of an integer option. */
-export type NumberOption = { readonly byDefault: number; readonly min: number; readonly max: number };
+export type NumberOption = { readonly defaultValue: number; readonly min: number; readonly max: number };
 
 /** A parser for the nested options of an underlying layer, such as a failure detector. */
 export type NestedOptions<Options> = (given: unknown) => Options;
@@ -45,16 +45,16 @@ function read(name: string, option: OptionSpecs[string], given: unknown): unknow
   return typeof option === 'boolean' ? flag(name, option, given) : number(name, option, given);
 }
 
-function number(name: string, { byDefault, min, max }: NumberOption, given: unknown): number {
-  const value = given ?? byDefault;
+function number(name: string, { defaultValue, min, max }: NumberOption, given: unknown): number {
+  const value = given ?? defaultValue;
   if (typeof value !== 'number' || !Number.isInteger(value) || value < min || value > max) {
     throw new OptionsError(`${name} must be a whole number from ${min} to ${max}.`);
   }
   return value;
 }
 
-function flag(name: string, byDefault: boolean, given: unknown): boolean {
-  const value = given ?? byDefault;
+function flag(name: string, defaultValue: boolean, given: unknown): boolean {
+  const value = given ?? defaultValue;
   if (typeof value !== 'boolean') throw new OptionsError(`${name} must be true or false.`);
   return value;
 }

@@ -154,7 +154,7 @@ export type RequestError =
   /** The protocol does not support reconfiguration or leadership transfer. */
   | 'unsupported'
   /** Another reconfiguration or leadership transfer is in progress. */
-  | 'another-under-way'
+  | 'change-in-progress'
   /** The set of voters is invalid, or the requested leader is not a voter. */
   | 'bad-voters'
   /** A new node did not catch up with the log in time. The voters are unchanged. */

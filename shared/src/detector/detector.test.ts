@@ -73,7 +73,7 @@ describe('a silent node', () => {
     node.advanceTime(10_000);
     const tries = node.sent('ping').filter(({ to }) => to === 'b');
     expect(tries).toHaveLength(5);
-    expect(tries[0]?.message.accuses).toBe(1);
+    expect(tries[0]?.message.suspectedIncarnation).toBe(1);
     // One helper is asked too, because it may know of a refutation.
     expect(node.sent('pingReq')).toHaveLength(5);
   });
@@ -85,7 +85,7 @@ describe('a silent node', () => {
     node.clearEffects();
     node.receive('b', makePing(9));
     expect(node.indicated()).toEqual([]);
-    expect(node.sent('ack').at(-1)?.message.accuses).toBe(1);
+    expect(node.sent('ack').at(-1)?.message.suspectedIncarnation).toBe(1);
     node.receive('b', makePing(10, { incarnation: 2 }));
     expect(node.indicated()).toEqual(['trust b']);
   });
@@ -146,7 +146,7 @@ describe('a helper for indirect probes', () => {
     node.answering.clear();
     node.receive('c', makePingReq(7, 'b', { status: 'suspect', incarnation: 3 }));
     expect(node.statusOf('b')).toBe('suspect 3');
-    expect(node.sent('ping').at(-1)).toMatchObject({ to: 'b', message: { accuses: 3 } });
+    expect(node.sent('ping').at(-1)).toMatchObject({ to: 'b', message: { suspectedIncarnation: 3 } });
     node.receive('c', makePingReqResponse(7, 'b', false, { status: 'alive', incarnation: 4 }));
     expect(node.statusOf('b')).toBe('alive 4');
   });
@@ -181,7 +181,7 @@ describe('a suspicion reported by another node', () => {
     node.receive('c', makePing(1, suspect));
     expect(node.indicated()).toEqual([]);
     node.advanceTime(550);
-    expect(node.sent('ping').find(({ to }) => to === 'b')?.message.accuses).toBe(1);
+    expect(node.sent('ping').find(({ to }) => to === 'b')?.message.suspectedIncarnation).toBe(1);
     node.advanceTime(500);
     expect(node.indicated()).toEqual(['suspect b']);
   });
@@ -200,7 +200,7 @@ describe('a suspicion reported by another node', () => {
     const [other = ''] = ['b', 'c', 'd'].filter((one) => node.state.watches[one] === undefined);
     node.answering.delete(other);
     node.receive('c', makePing(1, { updates: [{ node: other, status: 'suspect', incarnation: 1 }] }));
-    expect(node.sent('ping').at(-1)).toMatchObject({ to: other, message: { accuses: 1 } });
+    expect(node.sent('ping').at(-1)).toMatchObject({ to: other, message: { suspectedIncarnation: 1 } });
     node.advanceTime(800);
     expect(node.indicated()).toEqual([]);
     node.advanceTime(100);

@@ -85,11 +85,11 @@ function onPeerUp(step: Step, peer: NodeId): void {
 }
 
 function onDeliver(step: Step, from: NodeId, message: DetectorMessage): void {
-  const { incarnation, accuses, updates } = message;
+  const { incarnation, suspectedIncarnation, updates } = message;
   onSignOfLife(step, from);
   applyUpdate(step, { node: from, status: 'alive', incarnation });
   for (const update of updates) applyUpdate(step, update);
-  if (accuses !== null) refuteSuspicion(step, accuses);
+  if (suspectedIncarnation !== null) refuteSuspicion(step, suspectedIncarnation);
   switch (message.type) {
     case 'ping':
       return onPing(step, from, message);

@@ -22,9 +22,9 @@ describe('incarnation numbers', () => {
   it('raises the number when suspected at the current or a later number, but not an earlier one', () => {
     const node = TestDetector.createStarted(['b']);
     const { incarnation } = node.state;
-    node.receive('b', makePing(1, { accuses: 1 }));
+    node.receive('b', makePing(1, { suspectedIncarnation: 1 }));
     expect(node.sent('ack').at(-1)?.message.incarnation).toBe(2);
-    node.receive('b', makePing(2, { accuses: 1 }));
+    node.receive('b', makePing(2, { suspectedIncarnation: 1 }));
     expect(incarnation.current).toBe(2);
     node.receive('b', makePing(3, { updates: [{ node: 'a', status: 'suspect', incarnation: 7 }] }));
     expect(incarnation.current).toBe(8);
@@ -33,7 +33,7 @@ describe('incarnation numbers', () => {
   it('waits for a disk write before using a number beyond the reserved block', () => {
     const node = TestDetector.createStarted(['b']);
     const claimed = 10 * incarnationBlockSize;
-    node.receive('b', makePing(1, { accuses: claimed }));
+    node.receive('b', makePing(1, { suspectedIncarnation: claimed }));
     expect(node.state.incarnation.current).toBe(1);
     node.persisted();
     expect(node.state.incarnation.current).toBe(claimed + 1);
@@ -50,16 +50,16 @@ describe('incarnation numbers', () => {
     expect(persists()).toEqual([write(1, incarnationBlockSize + 1)]);
     expect(node.notes()).toEqual([]);
     for (let accused = 1; accused <= incarnationBlockSize; accused++)
-      node.receive('b', makePing(0, { accuses: accused }));
+      node.receive('b', makePing(0, { suspectedIncarnation: accused }));
     expect(node.state.incarnation.current).toBe(incarnationBlockSize + 1);
     expect(persists()).toHaveLength(1);
     node.clearEffects();
     for (let times = 0; times < 2; times++)
-      node.receive('b', makePing(0, { accuses: incarnationBlockSize + 1 }));
+      node.receive('b', makePing(0, { suspectedIncarnation: incarnationBlockSize + 1 }));
     expect(persists()).toEqual([write(2, 2 * incarnationBlockSize + 2)]);
     expect(node.notes()).toEqual([]);
     node.persisted();
-    expect(node.notes()).toEqual([`accusation-refuted ${incarnationBlockSize + 2}`]);
+    expect(node.notes()).toEqual([`suspicion-refuted ${incarnationBlockSize + 2}`]);
     // The second write does not restart the detector.
     expect(node.sent('ping')).toEqual([]);
   });
@@ -68,7 +68,7 @@ describe('incarnation numbers', () => {
     const node = TestDetector.createStarted(['b']);
     node.receive('b', makePing(0, { updates: [{ node: 'a', status: 'alive', incarnation: 9 }] }));
     expect(node.state.incarnation.current).toBe(1);
-    node.receive('b', makePing(0, { accuses: maxCounter }));
+    node.receive('b', makePing(0, { suspectedIncarnation: maxCounter }));
     node.persisted();
     expect(node.state.incarnation.current).toBe(1);
   });

@@ -34,7 +34,7 @@ export function refuteSuspicion(step: Step, suspectedIn: number): void {
 
 function adoptIncarnation(step: Step, to: number): void {
   step.state.incarnation.current = to;
-  note(step, 'accusation-refuted', { incarnation: to });
+  note(step, 'suspicion-refuted', { incarnation: to });
 }
 
 /**

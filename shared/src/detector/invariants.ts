@@ -19,7 +19,7 @@ const descriptions = {
   'incarnation-needs-disk': 'A node uses only incarnation numbers that it has reserved on disk.',
   'incarnation-is-own':
     'No node records an incarnation number for a member that the member itself has not used.',
-  'newest-verdict-wins':
+  'status-monotonic':
     'A member’s recorded status only advances: an older incarnation never overrides a newer one.',
   'helpers-before-suspicion':
     'A node is suspected only after any available helpers have had time to probe it.',
@@ -30,14 +30,14 @@ const descriptions = {
   'refutation-has-time': 'A suspicion is confirmed only after the time allowed for refuting it.',
   'bounded-dissemination':
     'Each update is piggybacked on a limited number of messages, and each message carries a limited number of updates.',
-  caps: 'The numbers of watches, samples, helpers and members stay within their limits.',
+  'within-limits': 'The numbers of watches, samples, helpers and members stay within their limits.',
   'indications-alternate':
     'The suspect and trust indications for a node alternate and match its recorded state.',
   completeness: 'At quiescence, every crashed node is suspected by all running nodes.',
   accuracy: 'At quiescence, no running node is suspected.',
 } as const;
 type InvariantName = keyof typeof descriptions;
-type InvariantFinding = readonly [rule: InvariantName, why: string];
+type InvariantFinding = readonly [invariant: InvariantName, reason: string];
 
 /**
  * The detector's invariants: the properties of a failure detector (Chandra and Toueg 1996), SWIM's rules for
@@ -103,7 +103,7 @@ export class DetectorChecker implements InvariantChecker<DetectorState, Detector
     }
     for (const of of memory.verdicts.keys())
       if (!Object.hasOwn(state.members, of)) memory.verdicts.delete(of);
-    return found === null ? null : { rule: found[0], node, why: found[1] };
+    return found === null ? null : { invariant: found[0], node, reason: found[1] };
   }
 
   afterCrash(node: NodeId): void {
@@ -116,12 +116,12 @@ export class DetectorChecker implements InvariantChecker<DetectorState, Detector
   atQuiescence(remaining: readonly NodeId[]): Violation | null {
     for (const node of remaining) {
       const { indicated, verdicts, hasStarted } = this.#memoryOf(node);
-      if (!hasStarted) return { rule: 'completeness', node, why: 'has not started' };
+      if (!hasStarted) return { invariant: 'completeness', node, reason: 'has not started' };
       for (const other of verdicts.keys()) {
         const isSuspected = indicated.get(other) === true;
         if (isSuspected === !remaining.includes(other)) continue;
-        const rule = isSuspected ? 'accuracy' : 'completeness';
-        return { rule, node, why: `${isSuspected ? 'suspects' : 'trusts'} ${other}` };
+        const invariant = isSuspected ? 'accuracy' : 'completeness';
+        return { invariant, node, reason: `${isSuspected ? 'suspects' : 'trusts'} ${other}` };
       }
     }
     return null;
@@ -144,8 +144,8 @@ export class DetectorChecker implements InvariantChecker<DetectorState, Detector
       const isSame = known.status === status && known.incarnation === incarnation;
       if (isSame && known.isOwnSuspicion === isOwnSuspicion) continue;
       if (!isSame && !isHigher(member, known)) {
-        const why = `${of}: from ${known.status} ${known.incarnation} to ${status} ${incarnation}`;
-        return ['newest-verdict-wins', why];
+        const reason = `${of}: from ${known.status} ${known.incarnation} to ${status} ${incarnation}`;
+        return ['status-monotonic', reason];
       }
       const used = this.#nodes.get(of)?.used ?? 0;
       if (incarnation > used) {
@@ -189,8 +189,8 @@ function checkSuspicion(
   // Allow one extra millisecond, because timers are rounded.
   const reached = phi(silenceMs - acceptablePauseMs + 1, watch.intervalStats);
   if (10 * reached >= suspectPhiTenths - 0.01) return null;
-  const why = `${of} is suspected after at most ${silenceMs} ms, when phi is ${reached.toFixed(2)}`;
-  return ['silence-before-suspicion', why];
+  const reason = `${of} is suspected after at most ${silenceMs} ms, when phi is ${reached.toFixed(2)}`;
+  return ['silence-before-suspicion', reason];
 }
 
 /** Returns whether `one` supersedes `other`, comparing incarnation numbers first and then statuses. */
@@ -323,12 +323,12 @@ function checkSecondHandSuspicion(
 function checkCaps({ watches, retried, members, options }: DetectorState): InvariantFinding | null {
   const { watchedMax, windowSize, helpers } = options;
   const watched = Object.values(watches);
-  if (watched.length > watchedMax) return ['caps', `${watched.length} are watched`];
-  if (retried.length > watchedMax) return ['caps', `${retried.length} are being retried`];
-  if (Object.keys(members).length > maxMembers) return ['caps', `${Object.keys(members).length} members`];
+  if (watched.length > watchedMax) return ['within-limits', `${watched.length} are watched`];
+  if (retried.length > watchedMax) return ['within-limits', `${retried.length} are being retried`];
+  if (Object.keys(members).length > maxMembers) return ['within-limits', `${Object.keys(members).length} members`];
   for (const { intervals, probe } of watched) {
-    if (intervals.length > windowSize) return ['caps', `a sampling window has ${intervals.length} intervals`];
-    if (probe !== null && probe.asked.length > helpers) return ['caps', `${probe.asked.length} helpers`];
+    if (intervals.length > windowSize) return ['within-limits', `a sampling window has ${intervals.length} intervals`];
+    if (probe !== null && probe.asked.length > helpers) return ['within-limits', `${probe.asked.length} helpers`];
   }
   return null;
 }

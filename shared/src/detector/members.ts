@@ -106,7 +106,7 @@ export function indicateIfChanged(step: Step, node: NodeId, member: MemberState)
   note(step, isSuspected ? 'node-suspected' : 'node-trusted', {
     node,
     incarnation: member.incarnation,
-    ...(isSuspected ? { hearsay: !member.isOwnSuspicion } : {}),
+    ...(isSuspected ? { isReported: !member.isOwnSuspicion } : {}),
   });
   step.effects.push({ type: 'indicate', output: { type: isSuspected ? 'suspect' : 'trust', node } });
 }

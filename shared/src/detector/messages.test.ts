@@ -11,7 +11,7 @@ import { makeAck, makePing, makePingReq, makePingReqResponse } from './testing/i
 const update = { node: 'b', status: 'suspect', incarnation: 3 } as const;
 const messages = [
   makePing(1, { updates: [update] }, 'c'),
-  makeAck(2, { accuses: 9 }),
+  makeAck(2, { suspectedIncarnation: 9 }),
   makePingReq(3, 'b'),
   makePingReqResponse(4, 'x'.repeat(64), false),
 ];
@@ -41,7 +41,7 @@ describe('failure detector messages', () => {
   });
 
   it('names the first invalid field in the error', () => {
-    expect(() => parseDetectorMessage({ ...makePing(-1), accuses: -1 })).toThrow(/^ping.sequence: /);
+    expect(() => parseDetectorMessage({ ...makePing(-1), suspectedIncarnation: -1 })).toThrow(/^ping.sequence: /);
   });
 
   it('describes each message type, including its piggybacked updates', () => {
@@ -49,7 +49,7 @@ describe('failure detector messages', () => {
       messages.map(describeDetectorMessage).map(({ kind, answer, summary }) => [kind, answer, summary]),
     ).toEqual([
       ['Ping', undefined, { sequence: 1, incarnation: 1, updates: 'b suspect', onBehalfOf: 'c' }],
-      ['Ack', 'yes', { sequence: 2, incarnation: 1, accuses: 9, onBehalfOf: null }],
+      ['Ack', 'yes', { sequence: 2, incarnation: 1, suspectedIncarnation: 9, onBehalfOf: null }],
       ['PingReq', undefined, { sequence: 3, incarnation: 1, target: 'b' }],
       ['PingReqResponse', 'no', { sequence: 4, incarnation: 1, target: 'x'.repeat(64) }],
     ]);

@@ -15,13 +15,13 @@ export type StatusReport = { readonly status: MemberStatus; readonly incarnation
 export type MemberUpdate = StatusReport & { readonly node: NodeId };
 
 /**
- * The fields that every detector message carries. `incarnation` is the sender's own number. `accuses` is the
+ * The fields that every detector message carries. `incarnation` is the sender's own number. `suspectedIncarnation` is the
  * incarnation number at which the sender suspects the receiver, or null if it does not. `updates` are
  * piggybacked reports about other nodes (SWIM section 4.1).
  */
 type PiggybackedFields = {
   readonly incarnation: number;
-  readonly accuses: number | null;
+  readonly suspectedIncarnation: number | null;
   readonly updates: readonly MemberUpdate[];
 };
 
@@ -75,7 +75,7 @@ const verdict = { status: v.picklist(memberStatuses), incarnation: CounterSchema
 const held = v.strictObject(verdict);
 const carried = {
   incarnation: CounterSchema,
-  accuses: v.nullable(CounterSchema),
+  suspectedIncarnation: v.nullable(CounterSchema),
   updates: v.pipe(v.array(v.strictObject({ node: nodeId, ...verdict })), v.maxLength(maxUpdatesPerMessage)),
 };
 
@@ -139,11 +139,11 @@ export function isDetectorMessage(message: { readonly type: string }): message i
 
 /** Summarises a detector message for display in the UI. */
 export function describeDetectorMessage(message: DetectorMessage): MessageInfo {
-  const { type, sequence, incarnation, accuses, updates } = message;
+  const { type, sequence, incarnation, suspectedIncarnation, updates } = message;
   const summary = {
     sequence,
     incarnation,
-    ...(accuses === null ? {} : { accuses }),
+    ...(suspectedIncarnation === null ? {} : { suspectedIncarnation }),
     ...(updates.length === 0
       ? {}
       : { updates: updates.map(({ node, status }) => `${node} ${status}`).join(', ') }),

@@ -54,7 +54,7 @@ type Name = keyof DetectorOptions;
 
 /** The default, minimum and maximum of each option. The simulator samples from these ranges. */
 export const detectorOptionRanges: {
-  readonly [name in Name]: readonly [byDefault: number, min: number, max: number];
+  readonly [name in Name]: readonly [defaultValue: number, min: number, max: number];
 } = {
   heartbeatMs: [500, 20, 10_000],
   windowSize: [100, 2, 1_000],
@@ -88,8 +88,8 @@ export function parseDetectorOptions(
     );
   }
   const own: { readonly [name: string]: number | undefined } = ownDefaults;
-  const entries = Object.entries(detectorOptionRanges).map(([name, [byDefault, min, max]]) => {
-    const value = fields[name] ?? own[name] ?? byDefault;
+  const entries = Object.entries(detectorOptionRanges).map(([name, [defaultValue, min, max]]) => {
+    const value = fields[name] ?? own[name] ?? defaultValue;
     if (typeof value !== 'number' || !Number.isInteger(value) || value < min || value > max) {
       throw new OptionsError(`${name} must be a whole number from ${min} to ${max}.`);
     }

@@ -7,9 +7,9 @@ export type Step = StepContext<DetectorState, DetectorMessage>;
 
 export const heartbeatTimer = 'heartbeat';
 /** Name of the timer that fires when a silence or suspicion must next be evaluated. */
-export const evaluationTimer = 'judge';
+export const evaluationTimer = 'evaluate';
 
-type PiggybackedKey = 'incarnation' | 'accuses' | 'updates';
+type PiggybackedKey = 'incarnation' | 'suspectedIncarnation' | 'updates';
 type Body = DetectorMessage extends infer Message
   ? Message extends DetectorMessage
     ? Omit<Message, PiggybackedKey>
@@ -25,7 +25,7 @@ export function send(step: Step, to: NodeId, body: Body): void {
   const message = {
     ...body,
     incarnation: state.incarnation.current,
-    accuses: suspectedIncarnation(state.members[to]),
+    suspectedIncarnation: suspectedIncarnation(state.members[to]),
     updates: takeUpdates(state, to),
   } as DetectorMessage;
   step.effects.push({ type: 'send', to, message });
@@ -37,7 +37,7 @@ function suspectedIncarnation(member: MemberState | undefined): number | null {
 
 /**
  * Picks the updates to piggyback on a message, least-sent first, each a limited number of times (SWIM section
- * 4.1). A suspicion of the receiver goes in the `accuses` field of every message instead.
+ * 4.1). A suspicion of the receiver goes in the `suspectedIncarnation` field of every message instead.
  */
 function takeUpdates(state: DetectorState, to: NodeId): MemberUpdate[] {
   const { members, options } = state;

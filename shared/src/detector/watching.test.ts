@@ -154,7 +154,7 @@ describe('link changes', () => {
     node.answering.clear();
     node.clearEffects();
     for (const peer of ['b', 'c', 'stranger']) node.event({ type: 'peerUp', peer });
-    expect(node.sent('ping').map(({ to, message }) => [to, message.accuses])).toEqual([
+    expect(node.sent('ping').map(({ to, message }) => [to, message.suspectedIncarnation])).toEqual([
       ['c', 1],
       ['stranger', null],
     ]);

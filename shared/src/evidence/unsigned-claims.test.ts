@@ -13,7 +13,7 @@ function claimEvent(node: string, from: string, ...claims: [string, string][]): 
     atMs: 0,
     wallMs: 0,
   };
-  return { type: 'told', node, from, claims, run: 'r', ...envelope };
+  return { type: 'claims', node, from, claims, run: 'r', ...envelope };
 }
 
 describe('UnsignedClaims', () => {

@@ -49,13 +49,13 @@ export class UnsignedClaims {
   /** Records the claims in these trace events and returns the new conflicts, at most one per slot. */
   addEvents(events: readonly TraceEvent[]): ClaimConflict[] {
     return events.flatMap((event) => {
-      if (event.type !== 'told') return [];
+      if (event.type !== 'claims') return [];
       return event.claims.flatMap(([slot, what]) => this.#checkClaim(event, slot, what) ?? []);
     });
   }
 
   #checkClaim(
-    { run, node, from }: Extract<TraceEvent, { type: 'told' }>,
+    { run, node, from }: Extract<TraceEvent, { type: 'claims' }>,
     slot: string,
     value: string,
   ): ClaimConflict | null {

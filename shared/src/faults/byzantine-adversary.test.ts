@@ -14,7 +14,7 @@ const mutator: MessageMutator<Toy> = {
   classify: ({ kind, leader }) => ({ kind, leader }),
   recordProposal: ({ text }, { reorderedDigests }) => reorderedDigests.set(text, `other ${text}`),
   mutate: (message, mutation) =>
-    mutation === 'other-state' && message.kind !== 'checkpoint' ? null : { ...message, text: mutation },
+    mutation === 'alter-state' && message.kind !== 'checkpoint' ? null : { ...message, text: mutation },
   voteFor: (message) =>
     message.kind === 'proposal' ? [{ ...message, kind: 'vote', text: `yes to ${message.text}` }] : [],
   impersonate: (message, as) =>
@@ -35,7 +35,7 @@ function createAdversary(
 const toy = (kind: MessageClass['kind'], leader: string | null = 'a'): Toy => ({
   kind,
   leader,
-  text: 'truth',
+  text: 'original',
 });
 const texts = (of: ByzantineAdversary, to: string, message: Toy): readonly string[] =>
   of.interceptSend(to, 'server', message).map((each) => (each.message as Toy).text);
@@ -55,15 +55,15 @@ describe('ByzantineAdversary', () => {
   it('always sends the conflicting version to the same half of the nodes when equivocating', () => {
     const of = createAdversary('equivocating');
     const sent = voters.slice(1).map((to) => texts(of, to, toy('proposal')));
-    expect(sent.filter(([text]) => text === 'truth')).toHaveLength(2);
-    expect(sent.filter(([text]) => text === 'other-order')).toHaveLength(2);
+    expect(sent.filter(([text]) => text === 'original')).toHaveLength(2);
+    expect(sent.filter(([text]) => text === 'reorder')).toHaveLength(2);
     expect(voters.slice(1).map((to) => texts(of, to, toy('vote')))).toEqual(sent);
   });
 
   it('sends a vote for any proposal to all other nodes with the vote-for-all strategy', () => {
     const injected = createAdversary('vote-for-all').onReceive(toy('proposal', 'c'));
     expect(injected.map(({ to, message }) => [to, (message as Toy).text])).toEqual(
-      ['b', 'c', 'd', 'e'].map((to) => [to, 'yes to truth']),
+      ['b', 'c', 'd', 'e'].map((to) => [to, 'yes to original']),
     );
     expect(createAdversary('silent').onReceive(toy('proposal', 'c'))).toEqual([]);
   });
@@ -77,13 +77,13 @@ describe('ByzantineAdversary', () => {
 
   it('adds votes in the names of all other nodes with the forge-votes strategy', () => {
     expect(texts(createAdversary('forge-votes'), 'b', toy('vote'))).toEqual([
-      'truth',
-      'b: truth',
-      'c: truth',
-      'd: truth',
-      'e: truth',
+      'original',
+      'b: original',
+      'c: original',
+      'd: original',
+      'e: original',
     ]);
-    expect(texts(createAdversary('forge-votes'), 'b', toy('proposal'))).toEqual(['truth']);
+    expect(texts(createAdversary('forge-votes'), 'b', toy('proposal'))).toEqual(['original']);
   });
 
   it('replays only messages that were sent to the same instance', () => {
@@ -96,13 +96,13 @@ describe('ByzantineAdversary', () => {
   });
 
   it.each([
-    ['corrupt-digest', 'vote', /^other-(digest|sequence)$/],
-    ['lie-in-view-change', 'view-change', /^left-out$/],
-    ['lie-in-view-change', 'new-view', /^left-out$/],
-    ['lie-in-view-change', 'vote', /^truth$/],
-    ['lie-in-checkpoint', 'checkpoint', /^other-state$/],
-    ['lie-in-checkpoint', 'vote', /^truth$/],
-    ['lie-to-clients', 'reply', /^other-result$/],
+    ['corrupt-digest', 'vote', /^alter-(digest|sequence)$/],
+    ['corrupt-view-change', 'view-change', /^omit$/],
+    ['corrupt-view-change', 'new-view', /^omit$/],
+    ['corrupt-view-change', 'vote', /^original$/],
+    ['corrupt-checkpoint', 'checkpoint', /^alter-state$/],
+    ['corrupt-checkpoint', 'vote', /^original$/],
+    ['corrupt-replies', 'reply', /^alter-result$/],
   ] as const)('with strategy %s, the text of a %s message matches %s', (strategy, kind, expected) => {
     expect(texts(createAdversary(strategy), 'b', toy(kind))[0]).toMatch(expected);
   });
@@ -112,7 +112,7 @@ describe('ByzantineAdversary', () => {
     const correctTo = voters
       .slice(1)
       .filter((to) =>
-        Array.from({ length: 20 }, () => texts(of, to, toy('vote'))).every(([text]) => text === 'truth'),
+        Array.from({ length: 20 }, () => texts(of, to, toy('vote'))).every(([text]) => text === 'original'),
       );
     expect(correctTo).toHaveLength(2);
   });
@@ -123,25 +123,25 @@ describe('ByzantineAdversary', () => {
     expect(of.map((each) => texts(each, 'b', toy('vote', 'e')))).toEqual([[], []]);
     const versions = of.map((each) => ['b', 'd', 'e'].map((to) => texts(each, to, toy('vote', 'c'))[0]));
     expect(versions[0]).toEqual(versions[1]);
-    expect(new Set(versions[0])).toEqual(new Set(['truth', 'other-order']));
-    expect(texts(createAdversary('colluding', { colluders }), 'c', toy('proposal'))).toEqual(['truth']);
+    expect(new Set(versions[0])).toEqual(new Set(['original', 'reorder']));
+    expect(texts(createAdversary('colluding', { colluders }), 'c', toy('proposal'))).toEqual(['original']);
   });
 
   it('applies several strategies in order, each to the output of the previous one', () => {
     const late = createAdversary(['equivocating', 'delaying']);
     const sent = voters.slice(1).flatMap((to) => late.interceptSend(to, 'server', toy('proposal')));
     expect(sent.map(({ message }) => (message as Toy).text).sort()).toEqual([
-      'other-order',
-      'other-order',
-      'truth',
-      'truth',
+      'original',
+      'original',
+      'reorder',
+      'reorder',
     ]);
     expect(sent.every(({ afterMs }) => afterMs > 0)).toBe(true);
-    expect(texts(createAdversary(['forge-votes', 'lie-to-clients']), 'b', toy('vote'))).toEqual(
-      Array.from({ length: 5 }, () => 'other-result'),
+    expect(texts(createAdversary(['forge-votes', 'corrupt-replies']), 'b', toy('vote'))).toEqual(
+      Array.from({ length: 5 }, () => 'alter-result'),
     );
-    expect(texts(createAdversary(['lie-to-clients', 'forge-votes']), 'b', toy('vote'))[1]).toBe(
-      'b: other-result',
+    expect(texts(createAdversary(['corrupt-replies', 'forge-votes']), 'b', toy('vote'))[1]).toBe(
+      'b: alter-result',
     );
     expect(texts(createAdversary(['silent', 'forge-votes']), 'b', toy('vote'))).toEqual([]);
   });

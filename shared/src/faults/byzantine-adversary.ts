@@ -166,11 +166,11 @@ export class ByzantineAdversary {
       case 'delaying':
         return [{ message, afterMs: nextFloat(this.#random) * maxDelayMs }];
       case 'equivocating':
-        return this.#targets.has(to) ? this.#mutate(message, 'other-order') : immediately(message);
+        return this.#targets.has(to) ? this.#mutate(message, 'reorder') : immediately(message);
       case 'corrupt-digest':
         return this.#mutate(
           message,
-          pick(this.#random, ['other-digest', 'other-digest', 'other-sequence'] as const),
+          pick(this.#random, ['alter-digest', 'alter-digest', 'alter-sequence'] as const),
         );
       case 'vote-for-all':
         return immediately(message);
@@ -178,14 +178,14 @@ export class ByzantineAdversary {
         return this.#impersonateOthers(message);
       case 'replay':
         return this.#replay(target, message);
-      case 'lie-in-view-change':
+      case 'corrupt-view-change':
         return kind === 'view-change' || kind === 'new-view'
-          ? this.#mutate(message, 'left-out')
+          ? this.#mutate(message, 'omit')
           : immediately(message);
-      case 'lie-in-checkpoint':
-        return this.#mutate(message, 'other-state');
-      case 'lie-to-clients':
-        return this.#mutate(message, 'other-result');
+      case 'corrupt-checkpoint':
+        return this.#mutate(message, 'alter-state');
+      case 'corrupt-replies':
+        return this.#mutate(message, 'alter-result');
       case 'targeted':
         return this.#targets.has(to) ? this.#sabotage(message) : immediately(message);
       case 'colluding':
@@ -205,7 +205,7 @@ export class ByzantineAdversary {
     if (nextChance(this.#random, 0.5)) return [];
     return this.#mutate(
       message,
-      pick(this.#random, ['other-digest', 'other-order', 'other-result', 'other-state'] as const),
+      pick(this.#random, ['alter-digest', 'reorder', 'alter-result', 'alter-state'] as const),
     );
   }
 
@@ -237,7 +237,7 @@ export class ByzantineAdversary {
     const { kind, leader } = mutator.classify(message, voters);
     if (kind !== 'proposal' && kind !== 'vote') return immediately(message);
     if (leader !== null && !spec.colluders.includes(leader)) return [];
-    return this.#targets.has(to) ? this.#mutate(message, 'other-order') : immediately(message);
+    return this.#targets.has(to) ? this.#mutate(message, 'reorder') : immediately(message);
   }
 }
 

@@ -44,9 +44,9 @@ export type InstanceContext = {
    */
   readonly entryIn: ((write: DiskOp) => WrittenEntry | null) | null;
   /** Called with the entries whose command text this node must report to the trace. */
-  readonly written: (entries: readonly WrittenEntry[]) => void;
+  readonly reportEntries: (entries: readonly WrittenEntry[]) => void;
   /** Called with this instance's disk writes while tracing is on. */
-  readonly writes: (ops: readonly DiskOp[]) => void;
+  readonly onDiskWrite: (ops: readonly DiskOp[]) => void;
   readonly send: (to: NodeId, instance: InstanceName, message: unknown) => void;
   /** Called when an outgoing message is dropped because a queue is full. */
   readonly overflow: (to: NodeId) => void;

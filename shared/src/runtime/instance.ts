@@ -10,7 +10,6 @@ import {
   type Observation,
   type Process,
   type ProcessEvent,
-  type TimerPosition,
   unreachable,
   type WriteId,
   type WrittenEntry,
@@ -22,13 +21,13 @@ import { decodeDiskContents, encodeOps } from './disk/disk-codec.js';
 import type { InstanceContext, LocalSnapshot } from './instance-context.js';
 import { maxEarlyEvents, maxPendingQueries } from './limits.js';
 import { HeldSends } from './messages/held-sends.js';
+import { PausedRequests, type PausedRequestsCheckpoint } from './paused-requests.js';
 import type { StoredOp } from './ports.js';
 import { toDeliveryEvent } from './record/delivery-event.js';
 import { InputRecorder, type InputRecording } from './record/input-recording.js';
 import { snapshotDigest } from './snapshots/snapshot-digest.js';
 import { SessionExpiry, type SessionExpiryCheckpoint } from './store/session-expiry.js';
 import { type StoresCheckpoint, TentativeStores } from './store/stores.js';
-import type { Cancel } from './time/cluster-clock.js';
 import { Timers, type TimersCheckpoint } from './time/timers.js';
 
 type AnyProcess = Process<unknown, unknown, unknown>;
@@ -64,7 +63,7 @@ export type InstanceCheckpoint = {
   readonly queries: readonly Query[];
   readonly snapshot: LocalSnapshot | null;
   /** User requests that were submitted while the cluster was paused. */
-  readonly pausedRequests: readonly (readonly [pausedRequests: RequestBody, at: TimerPosition])[];
+  readonly pausedRequests: PausedRequestsCheckpoint<RequestBody>;
   readonly role: string;
   readonly lastTracedState: string;
 };
@@ -80,8 +79,7 @@ export class Instance {
   readonly #events: QueuedEvent[] = [];
   /** Local events that arrived before the disk was open: user requests and outputs of other instances. */
   readonly #earlyEvents: UntimedEvent[] = [];
-  /** User requests that were submitted while the cluster was paused. */
-  readonly #pausedRequests = new Map<RequestBody, Cancel>();
+  readonly #pausedRequests: PausedRequests<RequestBody>;
   readonly #timers: Timers;
   readonly #heldSends = new HeldSends<Send>();
   /** The snapshot that arrived with the current step. The `Process` can install it only during this step. */
@@ -102,15 +100,16 @@ export class Instance {
     this.#process = process;
     this.#context = context;
     this.#area = `${context.run}/${context.name}`;
+    this.#pausedRequests = new PausedRequests(context.clock, (request) => this.dispatch(request));
     this.#timers = new Timers(context.localClock, (timer) => this.#onTimerFired(timer));
     this.#stores = new TentativeStores(context.expiry.claimsNeeded);
     this.#sessionExpiry = new SessionExpiry({
       ...context.expiry,
       self: context.self,
       clock: context.localClock,
-      expiring: () => this.#stores.committed.expirableSessions(),
+      expirableSessions: () => this.#stores.committed.expirableSessions(),
       isRemoved: context.isRemoved,
-      standing: () => this.#roleState(),
+      leadershipStatus: () => this.#roleState(),
     });
     const { self, run, voters, options, seed, recordInputs, decode } = context;
     this.#inputs = recordInputs === null ? null : new InputRecorder(recordInputs, decode);
@@ -220,10 +219,7 @@ export class Instance {
       sessionExpiry: this.#sessionExpiry.checkpoint(),
       queries: this.#queries,
       snapshot: this.#snapshot,
-      pausedRequests: [...this.#pausedRequests].flatMap(([asked, cancel]) => {
-        const at = this.#context.clock.positionOf(cancel);
-        return at === null ? [] : [[asked, at] as const];
-      }),
+      pausedRequests: this.#pausedRequests.checkpoint(),
       role: this.#role,
       lastTracedState: this.#lastTracedState,
     };
@@ -242,10 +238,7 @@ export class Instance {
     this.#sessionExpiry.restore(checkpoint.sessionExpiry);
     this.#queries = [...checkpoint.queries];
     this.#snapshot = checkpoint.snapshot;
-    for (const [asked, at] of checkpoint.pausedRequests) {
-      const cancel = this.#context.clock.scheduleAt(at, () => this.#dispatchPausedRequest(asked));
-      this.#pausedRequests.set(asked, cancel);
-    }
+    this.#pausedRequests.restore(checkpoint.pausedRequests);
     this.#role = checkpoint.role;
     this.#lastTracedState = checkpoint.lastTracedState;
     this.#phase = 'running';
@@ -273,17 +266,8 @@ export class Instance {
     if (this.#phase === 'opening') this.#earlyEvents.push(event);
     // Other nodes may not have paused yet or may have resumed, so a paused leader could answer from stale
     // state.
-    else if (this.#context.clock.paused)
-      this.#pausedRequests.set(
-        event,
-        this.#context.clock.schedule(0, () => this.#dispatchPausedRequest(event)),
-      );
+    else if (this.#context.clock.paused) this.#pausedRequests.add(event);
     else this.dispatch(event);
-  }
-
-  #dispatchPausedRequest(asked: RequestBody): void {
-    this.#pausedRequests.delete(asked);
-    this.dispatch(asked);
   }
 
   /** Dispatches an event from another instance on this node, deferring it until this instance has started. */
@@ -442,11 +426,11 @@ export class Instance {
   }
 
   #traceWritten(ops: readonly DiskOp[]): void {
-    const { tracing, entryIn, written, writes } = this.#context;
+    const { tracing, entryIn, reportEntries, onDiskWrite } = this.#context;
     if (!tracing) return;
-    writes(ops);
+    onDiskWrite(ops);
     if (entryIn === null || !this.#isLeader()) return;
-    written(ops.flatMap((op) => entryIn(op) ?? []));
+    reportEntries(ops.flatMap((op) => entryIn(op) ?? []));
   }
 
   #isLeader(): boolean {
@@ -498,7 +482,7 @@ export class Instance {
     if (this.#context.tracing) {
       this.#context.committed(entries);
       if (this.#context.entryIn === null || this.#isLeader())
-        this.#context.written(entries.filter(isCommand));
+        this.#context.reportEntries(entries.filter(isCommand));
       this.#traceBroadcasts(entries, outcomes);
     }
     this.#sessionExpiry.scheduleCheck();

@@ -43,7 +43,7 @@ describe('instance definitions of a protocol', () => {
 
   it('reports a message that the target instance does not accept as a violation by its sender', () => {
     const { node } = stackedNode(1);
-    node.injectMessage('n2', { type: 'echo', onDequeued: 1 }, 'detector');
+    node.injectMessage('n2', { type: 'echo', left: 1 }, 'detector');
     expect(node.violations).toEqual(['n2: no message for a detector']);
   });
 });

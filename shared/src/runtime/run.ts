@@ -27,10 +27,11 @@ import { maxSignaturesPerMessage, snapshotAbandonedMs } from './limits.js';
 import { ConnectionRequests } from './links/connection-requests.js';
 import { type FaultHit, FaultyLinks } from './links/faulty-links.js';
 import { Authorisation } from './messages/authorisation.js';
-import { type InboundItem, InboundPipeline, type MessageFrame } from './messages/inbound.js';
+import { type InboundItem, InboundPipeline } from './messages/inbound.js';
 import { messageId } from './messages/message-id.js';
 import { OutboundPipeline } from './messages/outbound.js';
 import { MessageSigner } from './messages/signing.js';
+import { Transmitter } from './messages/transmitter.js';
 import { PendingIoTracker } from './pending-io.js';
 import { CommandReporter } from './record/command-reporter.js';
 import { toDeliveryEvent } from './record/delivery-event.js';
@@ -54,6 +55,7 @@ export class Run {
   readonly #authorisation: Authorisation;
   readonly #links: FaultyLinks;
   readonly #signing: MessageSigner;
+  readonly #transmitter: Transmitter;
   readonly #outbound: OutboundPipeline;
   readonly #instances = new Map<InstanceName, Instance>();
   readonly #inbound: InboundPipeline;
@@ -85,6 +87,14 @@ export class Run {
     const { run, protocol, voters, options } = spec;
     const maxParts = protocol.signed?.maxStatements?.(voters.length, options) ?? maxSignaturesPerMessage;
     this.#signing = new MessageSigner({ crypto: ports.crypto, self, room, run, protocol, maxParts });
+    this.#transmitter = new Transmitter({
+      runtime: context,
+      spec,
+      links: this.#links,
+      trace: (name, body) => this.#trace(name, body),
+      onFaultHits: (name, message, hits) => this.#traceFaultHits(name, message, hits),
+      lost: (name, message, from, to, reason) => this.#lost(name, message, from, to, reason),
+    });
     this.#outbound = new OutboundPipeline({
       self,
       protocol,
@@ -92,8 +102,8 @@ export class Run {
       random: this.#random,
       signing: this.#signing,
       schedule: (afterMs, then) => void context.clock.schedule(afterMs, then),
-      transmit: (name, to, target, message) => this.#transmit(name, to, target, message),
-      overflow: (name, to) => this.#overflow(name, to),
+      transmit: (name, to, target, message) => this.#transmitter.transmit(name, to, target, message),
+      overflow: (name, to) => this.#transmitter.traceOverflow(name, to),
     });
     this.#inbound = new InboundPipeline({
       runtime: context,
@@ -102,7 +112,7 @@ export class Run {
       links: this.#links,
       signing: this.#signing,
       trace: (name, body) => this.#trace(name, body),
-      touched: (name, message, touches) => this.#traceTouches(name, message, touches),
+      onFaultHits: (name, message, hits) => this.#traceFaultHits(name, message, hits),
       lost: (name, message, from, to, reason) => this.#lost(name, message, from, to, reason),
       transitMs: (fullMs) => this.#transitMs(fullMs),
       deliver: (name, from, arrived) => context.runForPeer(from, () => this.#deliver(name, from, arrived)),
@@ -195,13 +205,13 @@ export class Run {
         ([name, instance]) =>
           [name, instance.checkpoint(), this.#connectionRequests.get(name)?.checkpoint() ?? []] as const,
       ),
-      arrivals: this.#inbound.checkpoint(),
+      inbound: this.#inbound.checkpoint(),
       snapshots: this.#snapshots.checkpoint(),
       withheldSnapshots: [...this.#withheldSnapshots],
       equivocationDetector: this.#equivocationDetector.checkpoint(),
       requests: this.#requests.checkpoint(),
       recentCommands: this.#recentCommands.checkpoint(),
-      words: this.#commandReporter.checkpoint(),
+      commandReporter: this.#commandReporter.checkpoint(),
       proposals: this.#proposalReporter.checkpoint(),
     };
   }
@@ -218,13 +228,13 @@ export class Run {
       this.#connectionRequests.get(name)?.restore(connectionRequests);
       this.#instances.get(name)?.restore(instance);
     }
-    this.#inbound.restore(checkpoint.arrivals);
+    this.#inbound.restore(checkpoint.inbound);
     this.#snapshots.restore(checkpoint.snapshots);
     for (const { name, to, announcement, snapshot } of checkpoint.withheldSnapshots)
       this.#snapshots.send(name, to, announcement, snapshot);
     this.#equivocationDetector.restore(checkpoint.equivocationDetector);
     this.#recentCommands.restore(checkpoint.recentCommands);
-    this.#commandReporter.restore(checkpoint.words);
+    this.#commandReporter.restore(checkpoint.commandReporter);
     this.#proposalReporter.restore(checkpoint.proposals);
   }
 
@@ -299,7 +309,7 @@ export class Run {
    */
   step(step: ManualStep): StepError | null {
     if (step.kind === 'fire') {
-      return this.#instances.get(step.instance)?.fireTimer(step.timer) === true ? null : 'nothing-waits';
+      return this.#instances.get(step.instance)?.fireTimer(step.timer) === true ? null : 'not-pending';
     }
     return this.#inbound.deliverOrDrop(step.message, step.kind === 'lose');
   }
@@ -429,12 +439,12 @@ export class Run {
       trace: (body) => this.#trace(name, body),
       committed: (entries) => this.#recentCommands.commit(entries),
       entryIn: name === serverInstance ? (protocol.entryIn ?? null) : null,
-      written: (entries) => this.#commandReporter.add(entries),
-      writes: (ops) => {
+      reportEntries: (entries) => this.#commandReporter.add(entries),
+      onDiskWrite: (ops) => {
         if (name === serverInstance) this.#proposalReporter.add(protocol.proposalsIn?.(ops) ?? []);
       },
       send: (to, target, message) => this.#send(name, to, target, message),
-      overflow: (to) => this.#overflow(name, to),
+      overflow: (to) => this.#transmitter.traceOverflow(name, to),
       sendSnapshot: (to, message, snapshot) => this.#sendSnapshot(name, to, message, snapshot),
       connect: (peer, wanted) => {
         if (wanted) connectionRequests.connect(peer);
@@ -467,8 +477,8 @@ export class Run {
 
   #trace(instance: InstanceName, body: TraceBody): void {
     const { run, protocol } = this.spec;
-    const proves = body.type === 'note' && protocol.invariants.evidenceNotes?.includes(body.code) === true;
-    this.#context.trace(run, instance, proves ? { ...body, proves } : body);
+    const isReport = body.type === 'note' && protocol.invariants.evidenceNotes?.includes(body.code) === true;
+    this.#context.trace(run, instance, isReport ? { ...body, isReport } : body);
   }
 
   #notifyPeerChange(peer: NodeId, up: boolean): void {
@@ -529,50 +539,12 @@ export class Run {
     });
   }
 
-  #transmit(name: InstanceName, to: NodeId, target: InstanceName, message: unknown): void {
-    const { self, recorder } = this.#context;
-    const frame: MessageFrame = {
-      kind: 'message',
-      run: this.spec.run,
-      from: name,
-      to: target,
-      message: recorder.nextMessageNumber(),
-      incarnation: this.#context.incarnation,
-      clock: recorder.tick(),
-      body: message,
-    };
-    const bytes = this.#context.encode(frame);
-    const id = messageId(self, frame);
-    if (this.#context.tracing) {
-      const info = this.spec.protocol.describe(message);
-      this.#trace(name, { type: 'sent', message: id, to, info, bytes: bytes.length });
-    }
-    const { copies, touched, lostTo } = this.#links.applyOnSend(to);
-    this.#traceTouches(name, id, touched);
-    if (lostTo === 'cut' || lostTo === 'drop') return this.#lost(name, id, self, to, lostTo);
-    for (let copy = 0; copy < copies; copy++) {
-      if (!this.#context.ports.network.send(to, bytes, 'protocol')) this.#lost(name, id, self, to, 'no-link');
-    }
-  }
-
-  /** Traces the loss of a message that overflowed an outgoing queue before it was given an id. */
-  #overflow(name: InstanceName, to: NodeId): void {
-    const { self, incarnation, recorder } = this.#context;
-    this.#lost(
-      name,
-      messageId(self, { incarnation, message: recorder.nextMessageNumber() }),
-      self,
-      to,
-      'overflow',
-    );
-  }
-
   #lost(name: InstanceName, message: string, from: NodeId, to: NodeId, reason: LossReason): void {
     this.#trace(name, { type: 'lost', message, from, to, reason });
   }
 
-  #traceTouches(name: InstanceName, message: string, touches: readonly FaultHit[]): void {
-    for (const { by, fault } of touches) this.#trace(name, { type: 'touched', message, by, fault });
+  #traceFaultHits(name: InstanceName, message: string, hits: readonly FaultHit[]): void {
+    for (const { by, fault } of hits) this.#trace(name, { type: 'faultApplied', message, by, fault });
   }
 
   /** Returns the transit time that slow motion adds to a message, in cluster ms. Zero at normal speed. */

@@ -92,7 +92,7 @@ describe('runs', () => {
     node.runtime.pauseAt(harnessRun, { milestone: 'commit', committed: 0 }, () => undefined);
     node.runtime.setTimeScale(1, true);
     const fire = { kind: 'fire', instance: 'server', timer: 't' } as const;
-    expect(node.runtime.step(harnessRun, fire)).toBe('nothing-waits');
+    expect(node.runtime.step(harnessRun, fire)).toBe('not-pending');
   });
 
   it("passes an administrator's request to the client if the protocol supports changing voters", () => {
@@ -297,7 +297,7 @@ describe('tracing', () => {
     const message = { type: 'say', text: 'x' };
     for (const instance of ['server', 'client']) node.injectMessage(`n2 to ${instance}`, message, instance);
     harness.run(50);
-    expect(traced('told')).toMatchObject([
+    expect(traced('claims')).toMatchObject([
       { from: 'n2 to server', claims: [['vote n1', JSON.stringify(message)]] },
     ]);
   });

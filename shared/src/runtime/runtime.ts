@@ -281,7 +281,7 @@ export class Runtime {
   step(id: RunId, step: ManualStep): StepError | null {
     if (!this.#clock.paused) return 'not-paused';
     const run = this.#runs.get(id);
-    return run === undefined ? 'nothing-waits' : run.step(step);
+    return run === undefined ? 'not-pending' : run.step(step);
   }
 
   /**

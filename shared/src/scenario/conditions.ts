@@ -95,9 +95,9 @@ function evaluate(condition: Condition, context: ConditionContext): ConditionRes
 export function describeAnswer(answer: DriverAnswer): string {
   if (!answer.ok) return `refused: ${answer.error}`;
   const { result } = answer;
-  if (result === null) return 'taken on';
+  if (result === null) return 'accepted';
   if (!result.ok) {
-    return `not done: ${result.reason}, ${JSON.stringify(result.value)} at version ${result.version}`;
+    return `condition failed: ${result.reason}, ${JSON.stringify(result.value)} at version ${result.version}`;
   }
   switch (result.op) {
     case 'get':
@@ -107,11 +107,11 @@ export function describeAnswer(answer: DriverAnswer): string {
     case 'sync':
       return 'synchronized';
     case 'delete':
-      return result.existed ? 'deleted' : 'there was none';
+      return result.existed ? 'deleted' : 'not found';
     case 'propose':
       return `${JSON.stringify(result.value)} is chosen, proposed by ${result.by}`;
     case 'watch':
-      return 'watches';
+      return 'watch set';
     default:
       return `version ${result.version}`;
   }

@@ -70,7 +70,7 @@ export type DriverAnswer =
 export type TimedEvent = { readonly atMs: number; readonly event: TraceEvent };
 
 /** An invariant violation, with the statement of the invariant and the time. */
-export type ScenarioViolation = Violation & { readonly sentence: string; readonly atMs: number };
+export type ScenarioViolation = Violation & { readonly description: string; readonly atMs: number };
 
 /**
  * The cluster on which a scenario runs: a simulation or a live room. A driver identifies nodes only by id and

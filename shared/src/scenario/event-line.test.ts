@@ -27,7 +27,7 @@ describe('transcript lines for trace events', () => {
     ['is leader, epoch 3', { type: 'role', role: 'leader', epoch: 3, leader: 'n1' }],
     ['applies 4', { type: 'applied', first: 4, last: 4, digest: '' }],
     ['applies 4 to 6', { type: 'applied', first: 4, last: 6, digest: '' }],
-    ['starts again with what its disk holds', { type: 'started', recovered: true }],
+    ['recovers from its disk', { type: 'started', recovered: true }],
     ['crashes: no disk', { type: 'crashed', why: 'no disk' }],
     ['vote-granted (to n2, term 3)', { type: 'note', code: 'vote-granted', data: { to: 'n2', term: 3 } }],
     ['bored', { type: 'note', code: 'bored', data: {} }],
@@ -38,7 +38,7 @@ describe('transcript lines for trace events', () => {
       { type: 'snapshot', phase: 'sending', index: 9, peer: 'n2', bytes: 1 },
     ],
     ['snapshot receiving from n2', { type: 'snapshot', phase: 'receiving', index: 0, peer: 'n2', bytes: 1 }],
-    ['refuses a message: forged', { type: 'lost', message: '', from: 'n2', to: 'n1', reason: 'forged' }],
+    ['rejects a message: forged', { type: 'lost', message: '', from: 'n2', to: 'n1', reason: 'forged' }],
   ])('formats an event as: %s', (text, body) => {
     expect(lineOf(body)).toBe(text);
   });

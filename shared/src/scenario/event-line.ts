@@ -14,7 +14,7 @@ export type EventLine = { readonly text: string; readonly to: string | null };
 export function toEventLine(event: TraceEvent, kinds: ReadonlySet<string>): EventLine | null {
   switch (event.type) {
     case 'started':
-      return event.recovered ? line('starts again with what its disk holds') : null;
+      return event.recovered ? line('recovers from its disk') : null;
     case 'crashed':
       return line(`crashes: ${event.why}`);
     case 'role':
@@ -37,7 +37,7 @@ export function toEventLine(event: TraceEvent, kinds: ReadonlySet<string>): Even
       return kinds.has(event.info.kind) ? { text: formatMessage(event.info), to: event.to } : null;
     case 'lost':
       return event.reason === 'invalid' || event.reason === 'forged'
-        ? line(`refuses a message: ${event.reason}`)
+        ? line(`rejects a message: ${event.reason}`)
         : null;
     default:
       return null;

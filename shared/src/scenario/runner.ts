@@ -83,7 +83,7 @@ export class ScenarioRunner {
     this.#recordAnswers(Number.POSITIVE_INFINITY);
     const { violation } = this.#driver;
     if (violation !== null)
-      why = `${violation.rule} violated at ${violation.node}: ${violation.sentence} Details: ${violation.why}`;
+      why = `${violation.invariant} violated at ${violation.node}: ${violation.description} Details: ${violation.reason}`;
     return { lines: given.type === 'quietly' ? [] : this.#transcript.lines(), why };
   }
 
@@ -299,7 +299,7 @@ export class ScenarioRunner {
     resolver.setPartition([]);
     this.#recordEvents();
     const count = `${this.#lostToCuts} ${this.#lostToCuts === 1 ? 'message' : 'messages'}`;
-    if (this.#lostToCuts > 0) this.#transcript.add(this.#driver.nowMs, 'cuts', `took ${count}`);
+    if (this.#lostToCuts > 0) this.#transcript.add(this.#driver.nowMs, 'cuts', `dropped ${count}`);
     this.#lostToCuts = 0;
   }
 

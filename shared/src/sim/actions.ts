@@ -15,7 +15,7 @@ export type InjectedFault =
    * Asks the current leader to transfer leadership to `to` (or to the next node, if `to` leads), and isolates
    * it as soon as the successor starts a new epoch.
    */
-  | { readonly type: 'hand-over'; readonly to: NodeId; readonly forMs: number }
+  | { readonly type: 'transfer-leadership'; readonly to: NodeId; readonly forMs: number }
   /** The link buffers all messages and then delivers them at once. */
   | { readonly type: 'clog'; readonly from: NodeId; readonly to: NodeId; readonly forMs: number }
   /** The first `survivingWrites` pending writes survive the crash without having been acknowledged. */
@@ -78,7 +78,7 @@ export type InjectedFault =
    * Starts a stable period, in which a quorum runs without faults until it has answered. `seed` selects its
    * members and the links cut around them.
    */
-  | { readonly type: 'lull'; readonly seed: number };
+  | { readonly type: 'stable-period'; readonly seed: number };
 
 /** A scheduled fault. Its `id`, such as `crashes-3`, can be used to include it in a run or exclude it. */
 export type FaultAction = { readonly id: string; readonly atMs: number; readonly fault: InjectedFault };
@@ -96,7 +96,7 @@ function formatFault(fault: InjectedFault): string {
     }
     case 'cut-leader':
       return `isolate the leader for ${ms(fault.forMs)}`;
-    case 'hand-over':
+    case 'transfer-leadership':
       return `transfer leadership to ${fault.to} and isolate the old leader for ${ms(fault.forMs)}`;
     case 'clog':
       return `clog ${fault.from}>${fault.to} for ${ms(fault.forMs)}`;
@@ -126,7 +126,7 @@ function formatFault(fault: InjectedFault): string {
       return `lose the disk of ${fault.node} permanently`;
     case 'leave-down':
       return `crash ${fault.node} permanently`;
-    case 'lull':
+    case 'stable-period':
       return 'start a stable period for a quorum';
   }
 }

@@ -38,28 +38,28 @@ function broadcastFromByzantine(name: string, strategy: ByzantineStrategy) {
   return {
     texts: harness.nodes.map((node) => node.traced('delivery').map(({ preview }) => preview)),
     failures: harness.nodes.flatMap(({ failures }) => failures),
-    broken: checker
+    violated: checker
       .verdict(new Set([byzantineNode.id]))
-      .rules.flatMap(({ rule, verdict }) => (verdict === 'broken' ? [rule] : [])),
+      .invariants.flatMap(({ invariant, verdict }) => (verdict === 'violated' ? [invariant] : [])),
     evidence: new UnsignedClaims().addEvents(events),
   };
 }
 
 describe.each(runnableProtocols('broadcast'))('%s broadcast', (name) => {
   test('an equivocating origin makes correct nodes deliver different payloads under one id, and is detected', () => {
-    const { texts, failures, broken, evidence } = broadcastFromByzantine(name, 'equivocating');
+    const { texts, failures, violated, evidence } = broadcastFromByzantine(name, 'equivocating');
     expect(texts[0]).toEqual(['meet at 5']);
     // Each correct node delivers once, but they disagree.
     expect(texts.slice(1).map(({ length }) => length)).toEqual([1, 1, 1]);
     expect(new Set(texts.slice(1).flat())).toEqual(new Set(['meet at 4', 'meet at 5']));
-    expect(broken).toEqual(['integrity']);
+    expect(violated).toEqual(['integrity']);
     expect(evidence).toMatchObject([{ sender: 'n1', slot: 'broadcast 1/1' }]);
     expect(failures).toEqual([]);
   });
 
   test('an origin that only replays messages is not accused', () => {
-    const { texts, broken, evidence } = broadcastFromByzantine(name, 'replay');
+    const { texts, violated, evidence } = broadcastFromByzantine(name, 'replay');
     expect(texts).toEqual(Array(4).fill(['meet at 5']));
-    expect({ broken, evidence }).toEqual({ broken: [], evidence: [] });
+    expect({ violated, evidence }).toEqual({ violated: [], evidence: [] });
   });
 });

@@ -31,7 +31,7 @@ function byzantineNodesWith(
 }
 
 function run(nodes: number, seed: number, byzantineNodes: ByzantineNodes, isFaultFree = true): SeedReport {
-  const harmless = faultKinds.filter((kind) => !['lost-disks', 'left-down', 'liars'].includes(kind));
+  const harmless = faultKinds.filter((kind) => !['lost-disks', 'left-down', 'byzantine'].includes(kind));
   return runSeed({
     protocol,
     nodes,
@@ -46,8 +46,8 @@ describe('PBFT with f Byzantine nodes', () => {
   test.each(byzantineStrategies)('stays safe, linearizable and live under the strategy %s', (strategy) => {
     // Try both the primary of the first view and a backup.
     for (const byzantineNode of ['node1', 'node3']) {
-      const { verdict, why, acknowledged } = run(4, 1, byzantineNodesWith(strategy, byzantineNode));
-      expect({ verdict, why }).toEqual({ verdict: 'clean', why: '' });
+      const { verdict, reason, acknowledged } = run(4, 1, byzantineNodesWith(strategy, byzantineNode));
+      expect({ verdict, reason }).toEqual({ verdict: 'clean', reason: '' });
       expect(acknowledged).toBeGreaterThan(0);
     }
   });
@@ -55,14 +55,14 @@ describe('PBFT with f Byzantine nodes', () => {
   test('tolerates a node that combines several strategies', () => {
     const strategies = ['equivocating', 'vote-for-all', 'replay', 'delaying'] as const;
     const byzantineNodes = new Map([['node1', { strategies, plan: 3, colluders: ['node1'] }]]);
-    const { verdict, why } = run(4, 1, byzantineNodes);
-    expect({ verdict, why }).toEqual({ verdict: 'clean', why: '' });
+    const { verdict, reason } = run(4, 1, byzantineNodes);
+    expect({ verdict, reason }).toEqual({ verdict: 'clean', reason: '' });
   });
 
   test('tolerates two colluding nodes out of seven together with other faults', () => {
     for (const seed of [1, 2]) {
-      const { verdict, why } = run(7, seed, byzantineNodesWith('colluding', 'node1', 'node4'), false);
-      expect({ verdict, why }).toEqual({ verdict: 'clean', why: '' });
+      const { verdict, reason } = run(7, seed, byzantineNodesWith('colluding', 'node1', 'node4'), false);
+      expect({ verdict, reason }).toEqual({ verdict: 'clean', reason: '' });
     }
   });
 
@@ -74,16 +74,16 @@ describe('PBFT with f Byzantine nodes', () => {
 
 describe('PBFT with f + 1 colluding nodes', () => {
   test('reports disagreement between correct replicas as an expected violation', () => {
-    const { verdict, rule, violation } = run(4, 1, byzantineNodesWith('colluding', 'node1', 'node2'));
+    const { verdict, invariant, violation } = run(4, 1, byzantineNodesWith('colluding', 'node1', 'node2'));
     expect(verdict).toBe('too-many-byzantine');
-    expect(['one-prepared', 'committed-survives', 'agreement']).toContain(rule);
+    expect(['one-prepared', 'committed-survives', 'agreement']).toContain(invariant);
     expect(['node3', 'node4']).toContain(violation?.node);
   });
 
   test('is violated in a later view if the first primary is correct', () => {
-    const { rule, why } = run(4, 1, byzantineNodesWith('colluding', 'node2', 'node3'));
-    expect(rule).toBe('one-prepared');
-    expect(why).toMatch(/in view [1-9]/);
+    const { invariant, reason } = run(4, 1, byzantineNodesWith('colluding', 'node2', 'node3'));
+    expect(invariant).toBe('one-prepared');
+    expect(reason).toMatch(/in view [1-9]/);
   });
 });
 
@@ -119,10 +119,10 @@ describe('PBFT with f + 1 colluding nodes sampled from the seed', () => {
         reports.map(() => Math.floor((nodes - 1) / 3) + 1),
       );
       const diverged = reports.filter(({ violatedInvariants: violated }) =>
-        violated.some((rule) => rule === 'agreement' || rule === 'equal-stores'),
+        violated.some((invariant) => invariant === 'agreement' || invariant === 'equal-stores'),
       );
       expect(diverged.length).toBeGreaterThanOrEqual(Math.floor(count * 0.9));
-      expect(diverged.every(({ rule, violatedInvariants: violated }) => rule === violated[0])).toBe(true);
+      expect(diverged.every(({ invariant, violatedInvariants: violated }) => invariant === violated[0])).toBe(true);
     },
   );
 
@@ -139,11 +139,11 @@ describe('a protocol without Byzantine fault tolerance', () => {
 
   test.each([
     ['raft', 'equivocating', 'node1'],
-    ['raft', 'lie-to-clients', 'node1'],
+    ['raft', 'corrupt-replies', 'node1'],
     ['raft', 'corrupt-digest', 'node1'],
     // Among equal histories, ZAB elects the highest id.
     ['zab', 'equivocating', 'node3'],
-    ['zab', 'lie-to-clients', 'node3'],
+    ['zab', 'corrupt-replies', 'node3'],
     ['zab', 'corrupt-digest', 'node3'],
     ['paxos', 'equivocating', 'node1'],
     ['best-effort', 'equivocating', 'node1'],
@@ -165,7 +165,7 @@ describe('a protocol without Byzantine fault tolerance', () => {
           byzantineNodes,
         });
         expect(report.verdict).toBe('too-many-byzantine');
-        return report.rule !== null;
+        return report.invariant !== null;
       });
       expect(hasViolation).toBe(true);
     },
@@ -181,7 +181,7 @@ describe('a protocol without Byzantine fault tolerance', () => {
       faults: new Set(),
       byzantineNodes,
     });
-    expect(report).toMatchObject({ verdict: 'too-many-byzantine', rule: 'one-value-chosen' });
+    expect(report).toMatchObject({ verdict: 'too-many-byzantine', invariant: 'one-value-chosen' });
   });
 
   test.each(runnableProtocols().filter((name) => known(name).faultModel.maxByzantineNodes === undefined))(

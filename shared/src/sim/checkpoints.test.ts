@@ -5,11 +5,11 @@ import { findProtocol } from '../registry.js';
 import { faultKinds } from './fault-kinds.js';
 import { runSeed } from './run-seed.js';
 
-/** For more and longer runs, use `npm run sim -- --images`. */
+/** For more and longer runs, use `npm run sim -- --checkpoints`. */
 const seeds = process.env['QUORATE_FULL'] === '1' ? 12 : 4;
 const steps = 300;
 /** Stable periods take most of a short run's time and exercise nothing extra in a runtime. */
-const faults = new Set(faultKinds.filter((kind) => kind !== 'lulls'));
+const faults = new Set(faultKinds.filter((kind) => kind !== 'stable-periods'));
 
 describe('runtimes restored from checkpoints mid-run', () => {
   it.each(runnableProtocols())(
@@ -20,7 +20,7 @@ describe('runtimes restored from checkpoints mid-run', () => {
       let checkpoints = 0;
       for (let seed = 1; seed <= seeds; seed++) {
         const report = runSeed({ protocol, nodes: 3, seed, steps, faults, checkpoints: true });
-        expect([seed, report.rule, report.why]).toEqual([seed, null, '']);
+        expect([seed, report.invariant, report.reason]).toEqual([seed, null, '']);
         checkpoints += report.checkpoints;
       }
       // Some nodes are down at that time, or their disks take longer than the pause.

@@ -34,7 +34,7 @@ export function takeCheckpoints(
     count += 1;
     if (shouldRestore) node.restoreFromCheckpoint(checkpoint);
   }
-  world.hash.add(`images ${world.scheduler.nowMs} ${count}`);
+  world.hash.add(`checkpoints ${world.scheduler.nowMs} ${count}`);
   // The restored runtimes have opened their disks by then.
   runTo(world, endMs - beforeEndMs / 2);
   return count;

@@ -28,7 +28,7 @@ export function measureDowntime(downtime: DowntimeOptions, seed: number): number
   const world = openWorld(downtime, seed);
   const advance = (forMs: number, done?: () => boolean): void => {
     world.run(world.scheduler.nowMs + forMs, Number.POSITIVE_INFINITY, done);
-    if (world.violation !== null) throw new Error(`${world.violation.rule}: ${world.violation.why}`);
+    if (world.violation !== null) throw new Error(`${world.violation.invariant}: ${world.violation.reason}`);
   };
   for (const node of world.nodes) {
     node.start();

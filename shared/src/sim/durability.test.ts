@@ -29,8 +29,8 @@ function verdict(...steps: readonly Step[]): string | null {
   const found = steps.map(([event, ...effects]) => checker.afterStep('node1', 'server', event, effects));
   expect(found.slice(0, -1).filter((each) => each !== null)).toEqual([]);
   const last = found.at(-1) ?? null;
-  if (last !== null) expect(last).toMatchObject({ rule: 'durability', node: 'node1' });
-  return last?.why ?? null;
+  if (last !== null) expect(last).toMatchObject({ invariant: 'durability', node: 'node1' });
+  return last?.reason ?? null;
 }
 
 describe('DurabilityChecker', () => {

@@ -38,10 +38,10 @@ export class DurabilityChecker {
     const key = `${node} ${instance}`;
     const disk = this.#disks.get(key) ?? new DiskModel();
     this.#disks.set(key, disk);
-    const why = event.type === 'start' ? disk.restart(event.disk) : null;
+    const reason = event.type === 'start' ? disk.restart(event.disk) : null;
     disk.onEvent(event);
     for (const effect of effects) disk.onEffect(effect);
-    return why === null ? null : { rule: 'durability', node, why: `the disk of its ${instance} ${why}` };
+    return reason === null ? null : { invariant: 'durability', node, reason: `the disk of its ${instance} ${reason}` };
   }
 }
 

@@ -34,13 +34,13 @@ describe('an equivocating PBFT replica', () => {
       const proven = reports.filter((report) => report.provenByzantine.includes('node1'));
       // In some seeds it is lost, or never becomes primary.
       expect(proven.length).toBeGreaterThanOrEqual(0.75 * reports.length);
-      expect(reports.map(({ rule }) => rule)).not.toContain('false-evidence');
+      expect(reports.map(({ invariant }) => invariant)).not.toContain('false-evidence');
     },
   );
 });
 
 describe('a Byzantine PBFT replica that does not equivocate', () => {
-  it.each<ByzantineStrategy>(['silent', 'delaying', 'lie-to-clients'])(
+  it.each<ByzantineStrategy>(['silent', 'delaying', 'corrupt-replies'])(
     'yields no evidence with the strategy %s',
     (strategy) => {
       expect(seeds(2).flatMap((seed) => run(pbft, seed, 4, strategy).provenByzantine)).toEqual([]);
@@ -68,7 +68,7 @@ describe('a correct replica', () => {
         },
       },
     };
-    expect(run(careless, 1, 4)).toMatchObject({ verdict: 'violated', rule: 'false-evidence' });
+    expect(run(careless, 1, 4)).toMatchObject({ verdict: 'violated', invariant: 'false-evidence' });
   });
 });
 

@@ -15,12 +15,12 @@ export const actionKinds = [
   'freezing',
   'sleeping',
   'controls',
-  'lulls',
+  'stable-periods',
 ] as const;
 /** Fault kinds that remove a node permanently and count against the fault budget. */
 export const permanentKinds = ['lost-disks', 'left-down'] as const;
 /** Fault kinds that make nodes Byzantine for the whole run. */
-export const byzantineKinds = ['liars'] as const;
+export const byzantineKinds = ['byzantine'] as const;
 /** Fault kinds in which a non-voting tab sends malicious commands and frames until the faults end. */
 export const clientKinds = ['hostile-clients'] as const;
 export const faultKinds = [

@@ -72,7 +72,7 @@ test('reports a violation if hostile input crashes a node', () => {
       return effects;
     },
   }));
-  expect([1, 2, 3, 4, 5, 6].map((seed) => attacked(fragile, seed).violation?.rule)).toContain(
+  expect([1, 2, 3, 4, 5, 6].map((seed) => attacked(fragile, seed).violation?.invariant)).toContain(
     'node-assertion',
   );
 });

@@ -75,8 +75,8 @@ export class LogWorkload implements Workload {
       );
     }
     if (open !== null) {
-      const { rule, node, why } = open;
-      return violated(rule, `${rule} at ${node}, ${healingMs} ms after clients had their answers: ${why}`);
+      const { invariant, node, reason } = open;
+      return violated(invariant, `${invariant} at ${node}, ${healingMs} ms after clients had their answers: ${reason}`);
     }
     return this.#checkHistory(expected, budget, done);
   }
@@ -108,16 +108,16 @@ export class LogWorkload implements Workload {
       this.#world.consistencyChecker === null ? lines : lines.filter(({ f }) => f !== 'get' && f !== 'list');
     const history = checkLinearizability(checked, { order: 'lines' });
     if (history.verdict === 'linearizable') {
-      if (exceedsBound) return { verdict: 'beyond-clock-bound', rule: null, why: '' };
-      return { verdict: expected === 'progress' ? 'clean' : expected, rule: null, why: '' };
+      if (exceedsBound) return { verdict: 'beyond-clock-bound', invariant: null, reason: '' };
+      return { verdict: expected === 'progress' ? 'clean' : expected, invariant: null, reason: '' };
     }
-    const why = `history of ${history.key}: ${history.why}`;
+    const reason = `history of ${history.key}: ${history.reason}`;
     if (history.verdict === 'violated') {
       return exceedsBound
-        ? { verdict: 'beyond-clock-bound', rule: 'linearizability', why }
-        : violated('linearizability', why);
+        ? { verdict: 'beyond-clock-bound', invariant: 'linearizability', reason }
+        : violated('linearizability', reason);
     }
-    return { verdict: 'undecided', rule: null, why };
+    return { verdict: 'undecided', invariant: null, reason };
   }
 
   /**

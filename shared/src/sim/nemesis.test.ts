@@ -89,7 +89,7 @@ describe('Nemesis', () => {
   });
 
   test('transfers leadership and isolates the old leader as soon as the successor starts a term', () => {
-    const { it, run } = world([[2_000, { type: 'hand-over', to: 'node1', forMs: 1_000 }]]);
+    const { it, run } = world([[2_000, { type: 'transfer-leadership', to: 'node1', forMs: 1_000 }]]);
     run(1_999);
     const { leader } = it;
     run(2_100);

@@ -119,8 +119,8 @@ export class Nemesis {
         return this.#cut(fault.links, fault.forMs);
       case 'cut-leader':
         return leader === null ? undefined : this.#cutLeader(leader, fault.forMs);
-      case 'hand-over':
-        return this.#handOver(fault);
+      case 'transfer-leadership':
+        return this.#transferLeadership(fault);
       case 'clog':
         network.clog(fault.from, fault.to);
         return this.#later(fault.forMs, () => network.unclog(fault.from, fault.to));
@@ -128,7 +128,7 @@ export class Nemesis {
         return this.#sleep(fault.node === null ? leader : this.#world.node(fault.node), fault);
       case 'control':
         return this.#controls.operate(fault);
-      case 'lull':
+      case 'stable-period':
         return this.startStablePeriod(fault.seed);
       default:
         return this.#injectAtNode(this.#world.node(fault.node), fault);
@@ -151,7 +151,7 @@ export class Nemesis {
     this.#cut(this.#linksOf(leader), forMs);
     if (!this.#world.hasLog) return;
     for (let value = 0; value < forMs / isolatedWriteIntervalMs; value += 1) {
-      const write = encodeOperation({ op: 'put', path: '/in-vain', value });
+      const write = encodeOperation({ op: 'put', path: '/pending', value });
       leader.request('propose', write, simulatedRun, () => {
         // The invariant checkers verify the outcome.
       });
@@ -171,7 +171,7 @@ export class Nemesis {
    * Starts a leadership transfer, if there is a leader. If the protocol has leases but no transfer, another
    * node challenges the lease instead.
    */
-  #handOver({ to, forMs }: Extract<InjectedFault, { readonly type: 'hand-over' }>): void {
+  #transferLeadership({ to, forMs }: Extract<InjectedFault, { readonly type: 'transfer-leadership' }>): void {
     const { leader, nodes, scheduler } = this.#world;
     const next = nodes[(nodes.findIndex(({ id }) => id === to) + 1) % nodes.length];
     const successor = leader?.id === to ? next : this.#world.node(to);

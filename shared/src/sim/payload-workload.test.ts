@@ -27,7 +27,7 @@ function known(name: string): AnyProtocol {
 
 /** Checks only agreement: a message delivered by one remaining node is delivered by all of them. */
 class AgreementChecker implements InvariantChecker<unknown, unknown> {
-  readonly invariants = [{ name: 'agreement', sentence: 'All remaining nodes deliver the same messages.' }];
+  readonly invariants = [{ name: 'agreement', description: 'All remaining nodes deliver the same messages.' }];
   readonly #delivered = new Map<NodeId, Set<string>>();
 
   afterStep(node: NodeId, _state: unknown, _event: unknown, effects: readonly Effect<unknown>[]): null {
@@ -50,7 +50,7 @@ class AgreementChecker implements InvariantChecker<unknown, unknown> {
     const all = new Set(remaining.flatMap((node) => [...(this.#delivered.get(node) ?? [])]));
     for (const node of remaining) {
       const lacked = [...all].find((name) => !this.#delivered.get(node)?.has(name));
-      if (lacked !== undefined) return { rule: 'agreement', node, why: `it never delivered ${lacked}` };
+      if (lacked !== undefined) return { invariant: 'agreement', node, reason: `it never delivered ${lacked}` };
     }
     return null;
   }
@@ -83,7 +83,7 @@ describe('senders that crash during a broadcast', () => {
 
   test('violate agreement under best-effort broadcast', () => {
     expect(firstViolation(withAgreementChecker('best-effort'), 10, crashes)).toMatchObject({
-      rule: 'agreement',
+      invariant: 'agreement',
     });
   });
 
@@ -104,8 +104,8 @@ describe.each(['best-effort', 'reliable'])('simulating %s broadcast', (name) => 
   test('keeps its invariants under all fault kinds', () => {
     const verdicts = new Set<string>();
     for (let seed = 1; seed <= 6; seed++) {
-      const { verdict, acknowledged, why } = runSeed({ protocol, nodes: 5, seed, steps, faults: swarm });
-      expect(why).toBe('');
+      const { verdict, acknowledged, reason } = runSeed({ protocol, nodes: 5, seed, steps, faults: swarm });
+      expect(reason).toBe('');
       expect(acknowledged).toBeGreaterThan(0);
       verdicts.add(verdict);
     }
@@ -125,7 +125,7 @@ describe.each(['best-effort', 'reliable'])('simulating %s broadcast', (name) => 
       step: (state, event) => (event.type === 'persisted' ? [] : server.step(state, event)),
     }));
     const report = runSeed({ protocol: deaf, nodes: 3, seed: 1, steps: 200, faults: new Set() });
-    expect(report).toMatchObject({ verdict: 'violated', rule: 'progress' });
+    expect(report).toMatchObject({ verdict: 'violated', invariant: 'progress' });
   });
 });
 
@@ -136,7 +136,7 @@ test('shrinks a seed that violates agreement to the responsible crash', () => {
   if (report === null) throw new Error('no seed broke agreement');
   const options = { protocol, nodes: 3, seed: report.seed, steps, faults };
   const shrunk = shrink(options, report);
-  expect(shrunk.report.rule).toBe('agreement');
+  expect(shrunk.report.invariant).toBe('agreement');
   expect(shrunk.actions.length).toBeLessThanOrEqual(3);
   expect([...shrunk.faults]).toContain('crashes');
 });
@@ -152,7 +152,7 @@ describe('a liveness property that stops holding after it was met', () => {
       atQuiescence: () => {
         const holds = answers[Math.min(asked, answers.length - 1)];
         asked += 1;
-        return holds === true ? null : { rule: 'agreement', node: 'node1', why: 'it lacks something' };
+        return holds === true ? null : { invariant: 'agreement', node: 'node1', reason: 'it lacks something' };
       },
     };
     const found = known('best-effort');

@@ -82,7 +82,7 @@ export class PayloadWorkload implements Workload {
     if (expected !== 'progress') {
       this.#submitAtEach(remaining);
       this.#runFor(watchingMs);
-      return world.violationOutcome ?? { verdict: expected, rule: null, why: '' };
+      return world.violationOutcome ?? { verdict: expected, invariant: null, reason: '' };
     }
     const alone = (): readonly VirtualNode[] => [pick(this.#random, remaining)];
     const all = (): readonly VirtualNode[] => remaining;
@@ -90,7 +90,7 @@ export class PayloadWorkload implements Workload {
       const outcome = this.#awaitAnswers(selectNodes());
       if (outcome !== null) return outcome;
     }
-    return { verdict: 'clean', rule: null, why: '' };
+    return { verdict: 'clean', invariant: null, reason: '' };
   }
 
   /**
@@ -109,8 +109,8 @@ export class PayloadWorkload implements Workload {
     }
     if (open === null) return null;
     return violated(
-      open.rule,
-      `${open.rule} at ${open.node}, ${quiescenceMs} ms after all faults had ended: ${open.why}`,
+      open.invariant,
+      `${open.invariant} at ${open.node}, ${quiescenceMs} ms after all faults had ended: ${open.reason}`,
     );
   }
 

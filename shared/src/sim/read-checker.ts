@@ -63,8 +63,8 @@ export class ReadChecker {
       if (effect.type !== 'query') continue;
       const committed = this.#committedBefore.get(effect.operation) ?? 0;
       if (effect.atIndex >= committed) continue;
-      const why = `it reads at entry ${effect.atIndex}, but ${committed} was committed when the read arrived`;
-      return { rule: 'fresh-reads', node, why };
+      const reason = `it reads at entry ${effect.atIndex}, but ${committed} was committed when the read arrived`;
+      return { invariant: 'fresh-reads', node, reason };
     }
     return null;
   }
@@ -106,9 +106,9 @@ export class ReadChecker {
       });
       if (next !== undefined)
         return {
-          rule: 'lease-exclusivity',
+          invariant: 'lease-exclusivity',
           node: next.id,
-          why: `it leads while ${holder} still holds a lease`,
+          reason: `it leads while ${holder} still holds a lease`,
         };
     }
     return null;

@@ -35,7 +35,7 @@ function run(
     faultModel: name === 'pbft' ? { ...found.faultModel, sampleOptions } : found.faultModel,
   };
   const events: TraceEvent[] = [];
-  const faults = new Set(faulty ? faultKinds.filter((kind) => kind !== 'liars') : []);
+  const faults = new Set(faulty ? faultKinds.filter((kind) => kind !== 'byzantine') : []);
   const onTrace = (batch: readonly TraceEvent[]): void => void events.push(...batch);
   const report: SeedReport = runSeed({ protocol, nodes, seed, steps, faults, byzantineNodes, onTrace });
   const checker = new TraceChecker(
@@ -49,8 +49,8 @@ function run(
 
 const colluding = (...colluders: string[]): ByzantineNodes =>
   new Map(colluders.map((node) => [node, { strategies: ['colluding'], plan: 3, colluders }]));
-const broken = ({ rules }: SafetyReport): string[] =>
-  rules.filter(({ verdict }) => verdict === 'broken').map(({ rule }) => rule);
+const violated = ({ invariants }: SafetyReport): string[] =>
+  invariants.filter(({ verdict }) => verdict === 'violated').map(({ invariant }) => invariant);
 
 test.each(['raft', 'pbft', 'paxos'])(
   "%s: correct nodes' trace reports violate no invariant under all faults",
@@ -58,20 +58,20 @@ test.each(['raft', 'pbft', 'paxos'])(
     for (const seed of [1, 2]) {
       const { report, safety } = run(name, name === 'pbft' ? 4 : 3, seed, new Map(), true);
       expect(report.verdict).toBe('clean');
-      const { rules } = safety();
-      expect({ seed, broken: rules.filter(({ verdict }) => verdict === 'broken') }).toEqual({
+      const { invariants } = safety();
+      expect({ seed, violated: invariants.filter(({ verdict }) => verdict === 'violated') }).toEqual({
         seed,
-        broken: [],
+        violated: [],
       });
       // Lease reads are reported only if leases are enabled.
-      expect(rules.every(({ checked: emitted, kind }) => emitted > 0 || kind === 'fresh-reads')).toBe(true);
+      expect(invariants.every(({ checked, kind }) => checked > 0 || kind === 'fresh-reads')).toBe(true);
     }
   },
 );
 
 test("PBFT with f known Byzantine nodes: the other nodes' reports violate no invariant", () => {
   const { safety } = run('pbft', 4, 1, colluding('node1'), false);
-  expect(broken(safety('node1'))).toEqual([]);
+  expect(violated(safety('node1'))).toEqual([]);
 });
 
 test("PBFT with f + 1 colluders: correct nodes' reports show an agreement violation and prove both Byzantine", () => {
@@ -80,7 +80,7 @@ test("PBFT with f + 1 colluders: correct nodes' reports show an agreement violat
   const minRuns = 3;
   const byzantineIdsOf = ({ byzantineNodes }: SeedReport): string[] => Object.keys(byzantineNodes);
   const known = runs.filter(({ safety, report }) =>
-    broken(safety(...byzantineIdsOf(report))).includes('agreement'),
+    violated(safety(...byzantineIdsOf(report))).includes('agreement'),
   );
   expect(known.length).toBeGreaterThanOrEqual(minRuns);
   expect(runs.filter(({ proven }) => proven.size === 2).length).toBeGreaterThanOrEqual(minRuns);

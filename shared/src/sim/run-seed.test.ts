@@ -157,9 +157,9 @@ describe('runSeed', () => {
   });
 });
 
-/** Reduces a report to what tests compare. `why` is empty if there was no violation. */
-function summarise({ seed, why }: SeedReport): { seed: number; why: string } {
-  return { seed, why };
+/** Reduces a report to what tests compare. `reason` is empty if there was no violation. */
+function summarise({ seed, reason }: SeedReport): { seed: number; reason: string } {
+  return { seed, reason };
 }
 
 /** A full run uses five times as many seeds. */
@@ -170,7 +170,7 @@ describe('Raft under all fault kinds', () => {
     for (let seed = 1; seed <= 6 * seedFactor; seed++) {
       expect(summarise(runSeed({ protocol: raft, nodes, seed, steps, faults: swarm }))).toEqual({
         seed,
-        why: '',
+        reason: '',
       });
     }
   });
@@ -186,7 +186,7 @@ describe('Raft under all fault kinds', () => {
     for (const seed of seeds) {
       expect(summarise(runSeed({ protocol: raft, nodes: 5, seed, steps, faults: swarm }))).toEqual({
         seed,
-        why: '',
+        reason: '',
       });
     }
   });
@@ -202,7 +202,7 @@ describe('PBFT under all fault kinds, including Byzantine nodes', () => {
     for (let seed = 1; seed <= seeds * seedFactor; seed++) {
       expect(summarise(runSeed({ protocol: pbft, nodes, seed, steps, faults: swarm }))).toEqual({
         seed,
-        why: '',
+        reason: '',
       });
     }
   });
@@ -231,7 +231,7 @@ describe('the invariant checkers', () => {
 
   test('detect a cluster that never answers after all faults have ended', () => {
     const mute = broken((effects) => effects.filter((effect) => effect.type !== 'commit'));
-    expect(firstViolation(mute, 3)?.rule).toBe('progress');
+    expect(firstViolation(mute, 3)?.invariant).toBe('progress');
   });
 
   test("report stale reads as expected only if clock faults exceeded the protocol's bound", () => {
@@ -253,8 +253,8 @@ describe('the invariant checkers', () => {
     // Few seeds include a clock jump, so start near one that does.
     for (let seed = 200; seed <= 1_200 && seen.size < 2; seed++) {
       const faults = new Set(['clock-jumps'] as const);
-      const { verdict, rule, schedule } = runSeed({ protocol: stale, nodes: 3, seed, steps: 300, faults });
-      if (rule !== 'linearizability') continue;
+      const { verdict, invariant, schedule } = runSeed({ protocol: stale, nodes: 3, seed, steps: 300, faults });
+      if (invariant !== 'linearizability') continue;
       expect(verdict).toBe(schedule.length > 0 ? 'beyond-clock-bound' : 'violated');
       seen.add(verdict);
     }
@@ -275,9 +275,9 @@ describe('the invariant checkers', () => {
     for (let seed = 91; seed <= 120; seed++) {
       // If all three nodes are lost, none can answer.
       if (sampleFaultBudget(seed, nodeIds(3)).gone.length !== 2) continue;
-      const { rule, schedule } = runSeed({ protocol: hasty, nodes: 3, seed, steps, faults });
+      const { invariant, schedule } = runSeed({ protocol: hasty, nodes: 3, seed, steps, faults });
       if (schedule.length < 2) continue;
-      expect(rule).toBe('no-quorum');
+      expect(invariant).toBe('no-quorum');
       beyond += 1;
     }
     expect(beyond).toBeGreaterThan(0);

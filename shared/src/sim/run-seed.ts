@@ -86,11 +86,11 @@ export type SeedReport = {
   readonly seed: number;
   readonly verdict: SeedVerdict;
   /** The violated invariant: one of the protocol's, or one of the simulator's own (see `sentenceOf`). */
-  readonly rule: string | null;
+  readonly invariant: string | null;
   readonly violation: SimulationViolation | null;
   /** All violated invariants in order. There can be several only if the Byzantine bound was exceeded. */
   readonly violatedInvariants: readonly string[];
-  readonly why: string;
+  readonly reason: string;
   readonly steps: number;
   readonly virtualMs: number;
   /** The time at which the faults ended. */
@@ -133,8 +133,8 @@ export function runSeed(options: SeedOptions): SeedReport {
   const before = run(false);
   const after = run(true);
   const isSame = before.report.hash === after.report.hash && before.traceHash === after.traceHash;
-  const why = 'runtimes restored from checkpoints behaved or traced differently';
-  return isSame ? after.report : { ...after.report, ...violated('images', why) };
+  const reason = 'runtimes restored from checkpoints behaved or traced differently';
+  return isSame ? after.report : { ...after.report, ...violated('checkpoints', reason) };
 }
 
 /**
@@ -187,7 +187,7 @@ function runOnce(options: SeedOptions, shouldRestore: boolean | null): SeedRepor
     ...outcome,
     violation: world.violation,
     violatedInvariants: [
-      ...new Set([...world.violatedInvariants, ...(outcome.rule === null ? [] : [outcome.rule])]),
+      ...new Set([...world.violatedInvariants, ...(outcome.invariant === null ? [] : [outcome.invariant])]),
     ],
     steps: world.steps,
     virtualMs: world.scheduler.nowMs,
@@ -291,7 +291,7 @@ function firstRequestMs({ protocol, seed }: SeedOptions, sampled: readonly Fault
  * proposals must finish without new requests.
  */
 function endsWithStablePeriod({ protocol, seed, faults }: SeedOptions): boolean {
-  return faults.has('lulls') && (protocol.kind !== 'decision' || nextChance(seedRandom(seed, 'lull'), 0.5));
+  return faults.has('stable-periods') && (protocol.kind !== 'decision' || nextChance(seedRandom(seed, 'lull'), 0.5));
 }
 
 function awaitStablePeriod(world: SimulatedCluster, nemesis: Nemesis): void {
@@ -306,7 +306,7 @@ function selectByzantineNodes(
 ): ByzantineNodes {
   if (byzantineNodes === 'beyond') return sampleExcessByzantineNodes(seed, protocol, voters, budget);
   if (byzantineNodes !== undefined) return byzantineNodes;
-  return faults.has('liars')
+  return faults.has('byzantine')
     ? sampleByzantineNodes(seed, protocol, protocolOptions, voters, budget)
     : noByzantineNodes;
 }

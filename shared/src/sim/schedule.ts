@@ -23,6 +23,8 @@ const goneAfterMs = 4_000;
 const maxSurvivingWrites = 4;
 /** Minimum duration of a sleep. Sleep detection relies on it (`clockStallThresholdMs`). */
 const minSleepMs = 300;
+/** The generator label of `stable-periods`. It is the kind's former name, so that existing seeds keep their schedules. */
+const stablePeriodsLabel = 'lulls';
 
 /**
  * For one fault kind: the probability that a run includes it, the range of its mean interval, and how to
@@ -167,10 +169,10 @@ const faultProfiles: { readonly [kind in ActionKind]: FaultProfile } = {
       seed: nextUint32(random),
     }),
   },
-  lulls: {
+  'stable-periods': {
     chance: 0.4,
     everyMs: [2_000, 10_000],
-    sample: (random) => ({ type: 'lull', seed: nextUint32(random) }),
+    sample: (random) => ({ type: 'stable-period', seed: nextUint32(random) }),
   },
 };
 
@@ -211,7 +213,7 @@ function sampleActions(
   swarm: SwarmParameters,
 ): FaultAction[] {
   const { chance, everyMs, sample } = faultProfiles[kind];
-  const random = seedRandom(seed, kind);
+  const random = seedRandom(seed, kind === 'stable-periods' ? stablePeriodsLabel : kind);
   // These kinds keep their full probability in mild seeds, because a run without leader changes tests little.
   const intensity = ['leader-cuts', 'sleeping', 'controls'].includes(kind) ? 1 : sampleFaultIntensity(seed);
   if (!nextChance(random, chance * intensity)) return [];
@@ -234,7 +236,7 @@ function sampleActions(
 function sampleLeaderCut(random: RandomState, nodes: readonly NodeId[]): InjectedFault {
   const forMs = sampleLogUniform(random, 100, 4_000);
   const to = pick(random, nodes);
-  return nextChance(random, 0.5) ? { type: 'hand-over', to, forMs } : { type: 'cut-leader', forMs };
+  return nextChance(random, 0.5) ? { type: 'transfer-leadership', to, forMs } : { type: 'cut-leader', forMs };
 }
 
 /**

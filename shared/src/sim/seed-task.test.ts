@@ -8,7 +8,7 @@ const task: SeedTask = {
   steps: 10_000_000,
   until: 160,
   faults: new Set(['crashes', 'freezing']),
-  byzantineNodes: 'drawn',
+  byzantineNodes: 'sampled',
   actions: new Set(['crashes-3']),
   checkpoints: false,
 };

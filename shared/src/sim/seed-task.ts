@@ -14,7 +14,7 @@ export type SeedTask = {
   readonly steps: number;
   readonly until: number;
   readonly faults: ReadonlySet<FaultKind>;
-  readonly byzantineNodes: 'drawn' | 'beyond';
+  readonly byzantineNodes: 'sampled' | 'beyond';
   /** Ids of the sampled fault actions to perform, or null for all. */
   readonly actions: ReadonlySet<string> | null;
   readonly checkpoints: boolean;
@@ -55,7 +55,7 @@ export function formatSeedQuery(task: SeedTask, { seed, hash }: Pick<SeedReport,
     ['steps', steps],
     ...(until < maxFaultyMs ? [['until', until]] : []),
     ...(faults.size < faultKinds.length ? [['faults', [...faults].join()]] : []),
-    ...(byzantineNodes === 'beyond' ? [['liars', byzantineNodes]] : []),
+    ...(byzantineNodes === 'beyond' ? [['byzantine', byzantineNodes]] : []),
     ...(actions === null ? [] : [['actions', [...actions].join()]]),
     ['hash', hash],
     ['version', quorateVersion],
@@ -92,7 +92,7 @@ export function parseSeedQuery(get: (name: string) => string | null): {
       steps: number('steps', maxSimulatedSteps),
       until: number('until', maxFaultyMs, maxFaultyMs),
       faults: new Set(faults ?? faultKinds),
-      byzantineNodes: get('liars') === 'beyond' ? 'beyond' : 'drawn',
+      byzantineNodes: get('byzantine') === 'beyond' ? 'beyond' : 'sampled',
       actions: actions === null ? null : new Set(actions),
       checkpoints: false,
     },

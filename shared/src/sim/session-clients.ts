@@ -229,8 +229,8 @@ export class SessionClients {
     return state;
   }
 
-  #reportViolation(rule: string, node: NodeId, why: string): void {
-    this.#world.reportViolation({ rule, node, why });
+  #reportViolation(invariant: string, node: NodeId, reason: string): void {
+    this.#world.reportViolation({ invariant, node, reason });
   }
 }
 

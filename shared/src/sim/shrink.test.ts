@@ -21,7 +21,7 @@ function findViolation(): { options: SeedOptions; report: SeedReport } {
   for (let seed = 1; seed <= 60; seed++) {
     const options = { protocol, nodes: 3, seed, steps: 1_500, faults: new Set(faultKinds) };
     const report = runSeed(options);
-    if (report.rule === 'term-monotonic' && report.schedule.length > 5) return { options, report };
+    if (report.invariant === 'term-monotonic' && report.schedule.length > 5) return { options, report };
   }
   throw new Error('no seed detected the lost term');
 }
@@ -38,7 +38,7 @@ describe('shrinking a failing seed', () => {
     expect(shrunk.actions.length).toBeLessThan(4);
     for (const { id } of shrunk.actions) {
       const others = new Set(shrunk.actions.map((action) => action.id).filter((other) => other !== id));
-      expect(runSeed({ ...rerun, actions: others }).rule).not.toBe('term-monotonic');
+      expect(runSeed({ ...rerun, actions: others }).invariant).not.toBe('term-monotonic');
     }
   });
 
@@ -50,7 +50,7 @@ describe('shrinking a failing seed', () => {
     const actions = new Set(shrunk.actions.map(({ id }) => id));
     const again = runSeed({ ...rerun, actions });
     expect(again).toEqual(shrunk.report);
-    expect(again).toMatchObject({ verdict: 'violated', rule: 'term-monotonic' });
+    expect(again).toMatchObject({ verdict: 'violated', invariant: 'term-monotonic' });
   });
 
   test('ends the faults by time, just after the violation, instead of by steps', () => {
@@ -62,7 +62,7 @@ describe('shrinking a failing seed', () => {
     const hasty = shrink(options, report, 1);
     expect(hasty.runs).toBe(1);
     expect(hasty.actions.length).toBeGreaterThan(shrunk.actions.length);
-    expect(hasty.report.rule).toBe('term-monotonic');
+    expect(hasty.report.invariant).toBe('term-monotonic');
   });
 
   test("throws for an action id that is not in the seed's schedule", () => {
@@ -82,9 +82,9 @@ test('shrinking keeps a hostile client that the violation needs, although it has
   }));
   const options = { protocol, nodes: 3, seed: 1, steps: 500, faults: new Set(faultKinds) };
   const seeds = Array.from({ length: 20 }, (_, seed) => ({ ...options, seed }));
-  const found = seeds.find((each) => runSeed(each).rule === 'node-assertion') ?? options;
+  const found = seeds.find((each) => runSeed(each).invariant === 'node-assertion') ?? options;
   const { faults, actions, steps, untilMs } = shrink(found, runSeed(found));
   expect(faults).toContain('hostile-clients');
   const again = { ...found, faults, steps, untilMs, actions: new Set(actions.map(({ id }) => id)) };
-  expect(runSeed(again).rule).toBe('node-assertion');
+  expect(runSeed(again).invariant).toBe('node-assertion');
 });

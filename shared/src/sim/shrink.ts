@@ -103,7 +103,7 @@ class Shrinker {
       faults: this.#faults(background, actions),
       actions: new Set(actions.map(({ id }) => id)),
     });
-    const isSame = report.verdict === 'violated' && report.rule === this.#report.rule;
+    const isSame = report.verdict === 'violated' && report.invariant === this.#report.invariant;
     if (isSame) this.#report = report;
     return isSame;
   }

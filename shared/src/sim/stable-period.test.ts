@@ -33,7 +33,7 @@ const noOpWorkload: Workload = {
   acknowledged: 0,
   probe: (_node, _isWanted, answered) => answered(),
   stop: () => undefined,
-  check: () => ({ verdict: 'clean', rule: null, why: '' }),
+  check: () => ({ verdict: 'clean', invariant: null, reason: '' }),
 };
 
 /** Starts five nodes, crashes some, and begins a stable period if one is possible. */
@@ -97,7 +97,7 @@ describe('a stable period', () => {
     }));
     const { world, run, isOver } = begin(mute, 1);
     expect(run()).toBe(false);
-    expect(world.violation?.rule).toBe('progress');
+    expect(world.violation?.invariant).toBe('progress');
     // The period must still end, because a run with too many Byzantine nodes continues.
     expect(isOver()).toBe(true);
   });
@@ -110,7 +110,7 @@ describe('a stable period', () => {
       new PayloadWorkload(world, idle, seedRandom(1), { kind: 'broadcast', fromMs: 0 });
     const { world, run } = begin(selfish, 1, [], true, payloads);
     expect(run()).toBe(false);
-    expect(world.violation?.rule).toBe('validity');
+    expect(world.violation?.invariant).toBe('validity');
   });
 
   test('reports a violation if idle nodes exchange messages endlessly', () => {
@@ -119,7 +119,7 @@ describe('a stable period', () => {
     for (const atMs of [50, 51, 52])
       world.scheduler.schedule(atMs, () => world.node('node1').receive('node2', echo));
     expect(run()).toBe(false);
-    expect(world.violation?.rule).toBe('rest');
+    expect(world.violation?.invariant).toBe('quiescence');
   });
 
   test('does not start if too few nodes remain', () => {

@@ -58,7 +58,7 @@ export type StablePeriodOptions = {
 /**
  * A period in which liveness is checked. A quorum of correct nodes is up and fully connected, while other
  * links may be cut, even one way, and crashed nodes stay down. Every member must answer a write and a read
- * (invariant `progress`). In the last period, idle nodes must also become quiescent (invariant `rest`).
+ * (invariant `progress`). In the last period, idle nodes must also become quiescent (invariant `quiescence`).
  */
 export class StablePeriod {
   readonly #options: StablePeriodOptions;
@@ -143,9 +143,9 @@ export class StablePeriod {
       protocol.kind === 'broadcast' ? arriveWithinMs : isBusy ? backlogWithinMs : answerWithinMs;
     if (waitedMs < withinMs) return this.#schedulePoll();
     world.reportViolation({
-      rule: 'progress',
+      invariant: 'progress',
       node: first.id,
-      why: `no answer within ${Math.round(waitedMs)} ms, although ${this.#memberList()} were up and connected throughout`,
+      reason: `no answer within ${Math.round(waitedMs)} ms, although ${this.#memberList()} were up and connected throughout`,
     });
     // A run with too many Byzantine nodes continues after a violation.
     this.#end();
@@ -174,7 +174,7 @@ export class StablePeriod {
     }
     world.reportViolation({
       ...missed,
-      why: `${missed.why}, although ${this.#memberList()} were connected throughout`,
+      reason: `${missed.reason}, although ${this.#memberList()} were connected throughout`,
     });
     this.#end();
   }
@@ -195,8 +195,8 @@ export class StablePeriod {
         if (busy === undefined) return this.#end();
         if (scheduler.nowMs < untilMs) return count(sent);
         const [link, frames] = busy;
-        const why = `${frames - (before.get(link) ?? 0)} messages from ${link} in ${countingWindowMs} ms, still after ${quietWithinMs} ms without any request`;
-        this.#options.world.reportViolation({ rule: 'rest', node: link.split(' ')[0] ?? link, why });
+        const reason = `${frames - (before.get(link) ?? 0)} messages from ${link} in ${countingWindowMs} ms, still after ${quietWithinMs} ms without any request`;
+        this.#options.world.reportViolation({ invariant: 'quiescence', node: link.split(' ')[0] ?? link, reason });
         this.#end();
       });
     };

@@ -68,7 +68,7 @@ export class StoreClients {
 
   /** Submits an extra write and then a read, retrying each while `isWanted` returns true. */
   writeAndRead(node: VirtualNode, isWanted: () => boolean, done: () => void): void {
-    const path = `/lull${this.#nextValue}`;
+    const path = `/live${this.#nextValue}`;
     const read = (): void => this.#submitUntilAnswered(node, { op: 'get', path }, done, isWanted);
     this.#submitUntilAnswered(node, { op: 'put', path, value: this.#nextValue++ }, read, isWanted);
   }
@@ -245,14 +245,14 @@ export class StoreClients {
       if (result === null) {
         line('info', written);
         return this.#world.reportViolation({
-          rule: 'linearizability',
+          invariant: 'linearizability',
           node: node.id,
-          why: `${what} was answered with an invalid result`,
+          reason: `${what} was answered with an invalid result`,
         });
       }
-      const why = checkAnswer?.(result, answer.result) ?? null;
-      if (why !== null)
-        this.#world.reportViolation({ rule: 'client-order', node: node.id, why: `${what} ${why}` });
+      const reason = checkAnswer?.(result, answer.result) ?? null;
+      if (reason !== null)
+        this.#world.reportViolation({ invariant: 'sequential-consistency', node: node.id, reason: `${what} ${reason}` });
       // A `full` result does not reveal whether the command's condition held.
       if (!result.ok) line(result.reason === 'full' ? 'info' : 'fail', written);
       else if (result.op === 'get') line('ok', result.value);

@@ -14,7 +14,7 @@ export class StoreDigestChecker {
     const first = this.#digests.get(index) ?? event.digest;
     this.#digests.set(index, first);
     if (first === event.digest) return null;
-    const why = `its store has digest ${event.digest} after entry ${index}, where another had ${first}`;
-    return { rule: 'equal-stores', node, why };
+    const reason = `its store has digest ${event.digest} after entry ${index}, where another had ${first}`;
+    return { invariant: 'equal-stores', node, reason };
   }
 }

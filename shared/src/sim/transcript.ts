@@ -24,7 +24,7 @@ export function transcriptText(event: TraceBody): string | null {
       return `receives ${messageText(event.info)} from ${event.from}`;
     case 'lost':
       return `message ${event.message} from ${event.from} to ${event.to} is lost: ${event.reason}`;
-    case 'touched':
+    case 'faultApplied':
       return `fault ${event.fault} affects message ${event.message}: ${event.by}`;
     case 'timerFired':
       return `timer ${event.timer} fires`;

@@ -22,8 +22,8 @@ export type SeedVerdict =
 
 export type SeedOutcome = {
   readonly verdict: SeedVerdict;
-  readonly rule: string | null;
-  readonly why: string;
+  readonly invariant: string | null;
+  readonly reason: string;
 };
 
 /**
@@ -49,6 +49,6 @@ export interface Workload {
   check(budget: FaultBudget, done: readonly FaultAction[]): SeedOutcome;
 }
 
-export function violated(rule: string, why: string): SeedOutcome {
-  return { verdict: 'violated', rule, why };
+export function violated(invariant: string, reason: string): SeedOutcome {
+  return { verdict: 'violated', invariant, reason };
 }

@@ -17,7 +17,7 @@ import type { EquivocationProof } from '../runtime/index.js';
 import type { TraceEvent } from '../trace/index.js';
 import { type FaultAction, formatFaultAction } from './actions.js';
 import { type ByzantineNodes, noByzantineNodes } from './byzantine-nodes.js';
-import { SequentialConsistencyChecker } from './client-order.js';
+import { SequentialConsistencyChecker } from './sequential-consistency.js';
 import { DurabilityChecker } from './durability.js';
 import { VirtualLinks } from './links.js';
 import { type NetworkConditions, VirtualNetwork } from './network.js';
@@ -139,9 +139,9 @@ export class SimulatedCluster {
       nodes,
       deliver: (from, to, frame) => this.#byId.get(to)?.receive(from, frame) ?? false,
       onCutsChange: () => this.#links.update(),
-      onLoss: (from, to, frame, why) => {
+      onLoss: (from, to, frame, reason) => {
         if (transcript === null) return;
-        this.#log('network', `${frameText(protocol, frame)} from ${from} to ${to} is lost: ${why}`);
+        this.#log('network', `${frameText(protocol, frame)} from ${from} to ${to} is lost: ${reason}`);
       },
     });
     this.network.conditions = network;
@@ -184,8 +184,8 @@ export class SimulatedCluster {
   /** The first violation as a run outcome, or null if there is none. */
   get violationOutcome(): SeedOutcome | null {
     if (this.#violation === null) return null;
-    const { rule, node, atMs, step, why } = this.#violation;
-    return violated(rule, `${rule} at ${node}, ${atMs.toFixed(1)} ms, step ${step}: ${why}`);
+    const { invariant, node, atMs, step, reason } = this.#violation;
+    return violated(invariant, `${invariant} at ${node}, ${atMs.toFixed(1)} ms, step ${step}: ${reason}`);
   }
 
   /** Returns a liveness property that does not hold yet for these fault-free nodes, or null. */
@@ -274,7 +274,7 @@ export class SimulatedCluster {
   }
 
   noteStablePeriod(members: readonly NodeId[], cuts: readonly DirectedLink[]): void {
-    this.hash.add(`lull ${this.scheduler.nowMs} ${members}`);
+    this.hash.add(`stable ${this.scheduler.nowMs} ${members}`);
     const links = cuts.map(([from, to]) => `${from}>${to}`).join(' ');
     this.#log('nemesis', `stable period for ${members.join(', ')}; cut links: ${links}`);
   }
@@ -294,7 +294,7 @@ export class SimulatedCluster {
   #isOver(): boolean {
     const { stopOnInvariants } = this.#options;
     if (this.#violation === null || !stopOnInvariants) return this.#violation !== null;
-    return [...this.#violatedInvariants].some((rule) => stopOnInvariants.has(rule));
+    return [...this.#violatedInvariants].some((invariant) => stopOnInvariants.has(invariant));
   }
 
   /** Runs briefly past the end, so that the last trace events and evidence reach the trace readers. */
@@ -325,8 +325,8 @@ export class SimulatedCluster {
       onStep: (node, instance, state, event, effects) =>
         this.#afterStep(node, instance, state, event, effects),
       onDiskFailure: (node) => this.#crashed(node),
-      onFailure: (node, why, cause) =>
-        this.reportViolation({ rule: 'node-assertion', node, why: `${why}: ${cause.stack}` }),
+      onFailure: (node, reason, cause) =>
+        this.reportViolation({ invariant: 'node-assertion', node, reason: `${reason}: ${cause.stack}` }),
       onTrace:
         transcript === null && onTrace === undefined
           ? null
@@ -367,8 +367,8 @@ export class SimulatedCluster {
     this.#log(node, `can prove that ${signer} equivocated: it signed two statements for ${slot}`);
     this.#provenByzantine.add(signer);
     if (this.#byzantineNodes.has(signer)) return;
-    const why = `${signer}, a correct node, signed two statements for ${slot}, received from ${first.from} and ${second.from}`;
-    this.reportViolation({ rule: 'false-evidence', node, why });
+    const reason = `${signer}, a correct node, signed two statements for ${slot}, received from ${first.from} and ${second.from}`;
+    this.reportViolation({ invariant: 'false-evidence', node, reason });
   }
 
   #afterStep(
@@ -398,9 +398,9 @@ export class SimulatedCluster {
       event.type === 'deliver' ? this.#options.protocol.voters.changeRequestedBy?.(event.message) : null;
     if (typeof requester === 'string' && this.#isGuest(requester))
       this.reportViolation({
-        rule: 'administrators',
+        invariant: 'administrators',
         node,
-        why: `it accepted a reconfiguration from ${requester}, which is not an administrator`,
+        reason: `it accepted a reconfiguration from ${requester}, which is not an administrator`,
       });
   }
 
@@ -410,9 +410,9 @@ export class SimulatedCluster {
 
   /** Records an invariant violation. The first one ends the run, unless `stopOnInvariants` is set. */
   reportViolation(violation: Violation): void {
-    this.#violatedInvariants.add(violation.rule);
+    this.#violatedInvariants.add(violation.invariant);
     if (this.#violation !== null) return;
     this.#violation = { ...violation, atMs: this.scheduler.nowMs, step: this.#steps };
-    this.#log(violation.node, `violates ${violation.rule}: ${violation.why}`);
+    this.#log(violation.node, `violates ${violation.invariant}: ${violation.reason}`);
   }
 }

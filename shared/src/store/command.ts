@@ -144,7 +144,7 @@ export const storeLimits = {
   maxListPaths: 1_024,
   maxListBytes: 64 * 1024,
   /** The range of session timeouts: from about one commit in slow motion up to an hour. */
-  sessionMs: { byDefault: 10_000, min: 250, max: 3_600_000 },
+  sessionMs: { defaultValue: 10_000, min: 250, max: 3_600_000 },
 } as const;
 
 /**

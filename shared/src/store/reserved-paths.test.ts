@@ -54,7 +54,7 @@ describe('below /chat', () => {
   });
 });
 
-describe.each(['/here', '/chalk'])('in the queue %s', (queue) => {
+describe.each(['/here', '/mutex'])('in the queue %s', (queue) => {
   const join = { op: 'create', path: `${queue}/n-`, value: 'x', ephemeral: true, sequential: true } as const;
   const first = `${queue}/n-0000000002`;
 

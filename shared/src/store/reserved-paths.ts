@@ -11,7 +11,7 @@ import type { Command } from './command.js';
  * The paths of the attendance list and the lock queue. A client has at most one entry in each, created with
  * `queueEntryPrefix`.
  */
-export const queuePaths = { attendance: '/here', lock: '/chalk' } as const;
+export const queuePaths = { attendance: '/here', lock: '/mutex' } as const;
 
 /** Returns the path to which a sequential `create` appends its number in order to join a queue. */
 export function queueEntryPrefix(queue: string): string {

@@ -194,7 +194,7 @@ describe('a watch', () => {
     bob.run(put('/b'));
     const answer = ann.read(encodeOperation({ op: 'get', path: '/b' }));
     expect(ann.events.map(([set]) => set)).toEqual([indexOf(second)]);
-    expect(answer).toMatchObject({ update: { sessionMs: storeLimits.sessionMs.byDefault } });
+    expect(answer).toMatchObject({ update: { sessionMs: storeLimits.sessionMs.defaultValue } });
     ann.run(put('/a'));
     expect(ann.events.map(([set]) => set)).toEqual([indexOf(second), indexOf(first)]);
     expect(ann.do(sessionRenewal)).toEqual({ kind: 'result', result: new Uint8Array() });
@@ -230,7 +230,7 @@ describe('a session', () => {
       session,
       client: 'ann',
       lastUse: 3,
-      sessionMs: storeLimits.sessionMs.byDefault,
+      sessionMs: storeLimits.sessionMs.defaultValue,
     });
     ann.run(put('/a'));
     expect(store.expirableSessions()).toEqual([]);

@@ -253,7 +253,7 @@ export class SessionResources {
     if (owned === undefined) {
       owned = {
         client,
-        sessionMs: storeLimits.sessionMs.byDefault,
+        sessionMs: storeLimits.sessionMs.defaultValue,
         lastUse: index,
         claims: [],
         fired: 0,

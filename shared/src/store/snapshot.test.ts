@@ -104,8 +104,8 @@ describe('a store snapshot', () => {
       [3, 9, digest, [], [session(3), session(4)], [owner(3, 'value /a'), owner(4, 'value /b')]],
       'one watch twice',
     ],
-    ['with a watch of an unknown kind', [3, 9, digest, [], [session(3)], [owner(3, 'size /a')]], 'a place'],
-    ['with a watch on an invalid path', [3, 9, digest, [], [session(3)], [owner(3, 'value a')]], 'a place'],
+    ['with a watch of an unknown kind', [3, 9, digest, [], [session(3)], [owner(3, 'size /a')]], 'a watch key'],
+    ['with a watch on an invalid path', [3, 9, digest, [], [session(3)], [owner(3, 'value a')]], 'a watch key'],
     [
       'with too many watches',
       [3, 9, digest, [], [session(3)], [owner(3, ...numbers(410).map(() => 'value /a'))]],

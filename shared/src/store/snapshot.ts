@@ -51,7 +51,7 @@ const EntrySchema = v.tuple([
 ]);
 const AnswersSchema = v.pipe(v.array(v.tuple([positive, bytes])), v.maxLength(maxCachedAnswers));
 const maxWatches = maxWatchBytes / watchOverheadBytes;
-const BelongingsSchema = v.tuple([
+const SessionResourcesSchema = v.tuple([
   positive,
   name,
   positive,
@@ -60,7 +60,7 @@ const BelongingsSchema = v.tuple([
   whole,
   v.pipe(v.array(v.tuple([positive, positive, positive])), v.maxLength(maxWatches)),
   v.pipe(
-    v.array(v.tuple([positive, v.pipe(v.string(), v.check(isWatchKey, 'a place'))])),
+    v.array(v.tuple([positive, v.pipe(v.string(), v.check(isWatchKey, 'a watch key'))])),
     v.maxLength(maxWatches),
   ),
 ]);
@@ -76,7 +76,7 @@ const SnapshotSchema = v.tuple([
     v.maxLength(storeLimits.maxEntries / maxGroupSize),
   ),
   v.pipe(v.array(v.tuple([positive, positive, AnswersSchema, name, name])), v.maxLength(maxSessions)),
-  v.pipe(v.array(BelongingsSchema), v.maxLength(maxSessions)),
+  v.pipe(v.array(SessionResourcesSchema), v.maxLength(maxSessions)),
 ]);
 
 export function encodeSnapshot(content: SnapshotContent): Uint8Array {

@@ -4,7 +4,7 @@
  */
 export type OptionRow = {
   readonly name: string;
-  readonly byDefault: string;
+  readonly defaultValue: string;
   readonly min: number;
   readonly max: number;
 };
@@ -12,9 +12,9 @@ export type OptionRow = {
 export function parseOptionsTable(readme: string): readonly OptionRow[] {
   const [, table = ''] = readme.split('\n## Options\n');
   return [...table.matchAll(/^\| `(\w+)` \| (\w+) \| (?:(\d+) to (\d+))?/gm)].map(
-    ([, name = '', byDefault = '', min, max]) => ({
+    ([, name = '', defaultValue = '', min, max]) => ({
       name,
-      byDefault,
+      defaultValue,
       min: Number(min),
       max: Number(max),
     }),

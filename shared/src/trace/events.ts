@@ -39,7 +39,7 @@ export const maxCommandTextLength = 48;
 /** Maximum number of values in a summary's tally of the most frequently broadcast values. */
 export const maxTallyEntries = 6;
 
-/** Maximum number of log entries in one `written` event. If there are more, the newest are reported. */
+/** Maximum number of log entries in one `entryText` event. If there are more, the newest are reported. */
 export const maxWrittenEntries = 16;
 
 /** Maximum number of commands in one `proposed` event. */
@@ -106,7 +106,7 @@ export type TraceBody =
       readonly reason: LossReason;
     }
   | {
-      readonly type: 'touched';
+      readonly type: 'faultApplied';
       readonly message: MessageId;
       readonly by: MessageFaultKind;
       readonly fault: string;
@@ -147,7 +147,7 @@ export type TraceBody =
    * only once.
    */
   | {
-      readonly type: 'written';
+      readonly type: 'entryText';
       readonly entries: readonly (readonly [Index, Epoch, author: NodeId, text: string, request: string])[];
     }
   /**
@@ -202,7 +202,7 @@ export type TraceBody =
       readonly code: string;
       readonly data: { readonly [key: string]: string | number | boolean | null };
       /** Set by the protocol if the note can prove an invariant violation, as a vote can. */
-      readonly proves?: true;
+      readonly isReport?: true;
     }
   /**
    * Proof of equivocation: `signer` signed both statements, although a correct node signs only one per slot.
@@ -221,7 +221,7 @@ export type TraceBody =
    * other nodes cannot verify them.
    */
   | {
-      readonly type: 'told';
+      readonly type: 'claims';
       readonly from: NodeId;
       readonly claims: readonly (readonly [slot: string, value: string])[];
     }

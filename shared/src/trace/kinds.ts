@@ -6,9 +6,9 @@ import type { TraceBody } from './events.js';
  * - `report`: can prove an invariant violation when compared with other nodes' reports. Reports have their
  *   own limit and numbering, are stored, and are resent to readers that lack them.
  * - `noise`: may be dropped by the rate limit.
- * - `picture`: needed to draw the screen and never dropped. Each batch holds a bounded number.
+ * - `display`: needed to draw the screen and never dropped. Each batch holds a bounded number.
  */
-export type EventKind = 'report' | 'picture' | 'noise';
+export type EventKind = 'report' | 'display' | 'noise';
 
 /** Returns an event's priority class, which determines whether the event may be dropped. */
 export function classifyEvent(body: TraceBody): EventKind {
@@ -26,28 +26,28 @@ export function classifyEvent(body: TraceBody): EventKind {
     case 'crashed':
     // Signed evidence of equivocation, and the unsigned claims that each node received.
     case 'evidence':
-    case 'told':
+    case 'claims':
       return 'report';
     // The protocol marks the notes that can prove a violation, such as Raft's votes.
     case 'note':
-      return body.proves === true ? 'report' : 'noise';
+      return body.isReport === true ? 'report' : 'noise';
     // An installed snapshot advances the applied index without applying entries.
     case 'snapshot':
-      return body.phase === 'installed' ? 'report' : 'picture';
+      return body.phase === 'installed' ? 'report' : 'display';
     // The checker must learn that reports are missing, because its result is then incomplete.
     case 'gap':
-      return body.reports > 0 ? 'report' : 'picture';
+      return body.reports > 0 ? 'report' : 'display';
     case 'keyframe':
     case 'state':
     case 'pace':
     case 'cuts':
-    case 'written':
+    case 'entryText':
     case 'proposed':
-      return 'picture';
+      return 'display';
     case 'sent':
     case 'arrived':
     case 'delivered':
-    case 'touched':
+    case 'faultApplied':
     case 'lost':
     case 'timerFired':
     case 'persisted':

@@ -292,16 +292,16 @@ describe('TraceRecorder', () => {
     const kinds = (...types: TraceBody['type'][]): string[] =>
       types.map((type) => classifyEvent({ type, reports: 0 } as TraceBody));
     expect(
-      new Set(kinds('role', 'applied', 'delivery', 'started', 'stopped', 'crashed', 'evidence', 'told')),
+      new Set(kinds('role', 'applied', 'delivery', 'started', 'stopped', 'crashed', 'evidence', 'claims')),
     ).toEqual(new Set(['report']));
-    expect(new Set(kinds('keyframe', 'state', 'pace', 'snapshot', 'gap'))).toEqual(new Set(['picture']));
+    expect(new Set(kinds('keyframe', 'state', 'pace', 'snapshot', 'gap'))).toEqual(new Set(['display']));
     expect(
       new Set(
-        kinds('sent', 'arrived', 'delivered', 'touched', 'lost', 'timerFired', 'persisted', 'note', 'peer'),
+        kinds('sent', 'arrived', 'delivered', 'faultApplied', 'lost', 'timerFired', 'persisted', 'note', 'peer'),
       ),
     ).toEqual(new Set(['noise']));
     expect(classifyEvent({ type: 'gap', missing: 1, reports: 1 })).toBe('report');
-    expect(classifyEvent({ type: 'note', code: 'vote-granted', data: {}, proves: true })).toBe('report');
+    expect(classifyEvent({ type: 'note', code: 'vote-granted', data: {}, isReport: true })).toBe('report');
     expect(classifyEvent({ type: 'snapshot', phase: 'installed', index: 1, peer: null, bytes: 1 })).toBe(
       'report',
     );

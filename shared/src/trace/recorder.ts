@@ -135,7 +135,7 @@ export class TraceRecorder {
         counters.missing += 1;
         counters.reportsMissing += 1;
         return;
-      case 'picture':
+      case 'display':
         if (body.type !== 'keyframe') break;
         // The keyframe's `count` includes dropped events, so their gap must come first.
         this.#emitGap(run, counters, atMs);

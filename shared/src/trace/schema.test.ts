@@ -62,12 +62,12 @@ const bodies: { readonly [Type in TraceBody['type']]: Extract<TraceBody, { reado
   arrived: { type: 'arrived', ...message, dueAtMs: 3 },
   delivered: { type: 'delivered', ...message },
   lost: { type: 'lost', message: 'n1:1:1', from: 'n1', to: 'n2', reason: 'cut' },
-  touched: { type: 'touched', message: 'n1:1:1', by: 'delay', fault: 'f' },
+  faultApplied: { type: 'faultApplied', message: 'n1:1:1', by: 'delay', fault: 'f' },
   timerFired: { type: 'timerFired', timer: 'election' },
   persisted: { type: 'persisted', write: 1, ops: 2 },
   state: { type: 'state', observation, timers },
   applied: { type: 'applied', first: 1, last: 2, digest: 'd', earlier: [[1, 'c']] },
-  written: { type: 'written', entries: [[4, 2, 'n2', 'put /lunch tea', '1/1']] },
+  entryText: { type: 'entryText', entries: [[4, 2, 'n2', 'put /lunch tea', '1/1']] },
   proposed: {
     type: 'proposed',
     sequence: 7,
@@ -93,8 +93,8 @@ const bodies: { readonly [Type in TraceBody['type']]: Extract<TraceBody, { reado
   note: {
     type: 'note',
     code: 'a-note',
-    data: { term: 1, of: 'n1', yes: true, noDevices: null },
-    proves: true,
+    data: { term: 1, of: 'n1', yes: true, leader: null },
+    isReport: true,
   },
   evidence: {
     type: 'evidence',
@@ -106,7 +106,7 @@ const bodies: { readonly [Type in TraceBody['type']]: Extract<TraceBody, { reado
       { bytes: '0b', signature: 'cd'.repeat(64), from: 'n3' },
     ],
   },
-  told: { type: 'told', from: 'n2', claims: [['entry 1/7', 'abcd']] },
+  claims: { type: 'claims', from: 'n2', claims: [['entry 1/7', 'abcd']] },
   gap: { type: 'gap', missing: 3, reports: 1 },
 };
 
@@ -148,7 +148,7 @@ describe('parseTraceEvent', () => {
     ['a clock above the counter limit', { ...bodies.gap, ...envelope, clock: maxCounter + 1 }],
     ['an odd number of hex digits', { ...bodies.evidence, ...envelope, publicKey: '00f' }],
     ['three statements', { ...bodies.evidence, ...envelope, statements: [1, 2, 3] }],
-    ['too many claims', { ...bodies.told, ...envelope, claims: Array(33).fill(['s', 'w']) }],
+    ['too many claims', { ...bodies.claims, ...envelope, claims: Array(33).fill(['s', 'w']) }],
     ['a negative number', { ...bodies.gap, ...envelope, seq: -1 }],
     ['an infinite time', { ...bodies.gap, ...envelope, atMs: Number.POSITIVE_INFINITY }],
     ['a time that is too large', { ...bodies.gap, ...envelope, wallMs: 2 ** 62 }],

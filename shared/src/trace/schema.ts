@@ -173,7 +173,7 @@ const schemas = {
       'forged',
     ]),
   }),
-  touched: event('touched', {
+  faultApplied: event('faultApplied', {
     message: name,
     by: v.picklist(['cut', 'drop', 'delay', 'duplicate']),
     fault: name,
@@ -195,7 +195,7 @@ const schemas = {
     digest: name,
     earlier: v.exactOptional(v.pipe(v.array(v.tuple([CounterSchema, name])), v.maxLength(maxMergedBatches))),
   }),
-  written: event('written', {
+  entryText: event('entryText', {
     entries: v.pipe(
       v.array(v.tuple([CounterSchema, epoch, name, commandText, name])),
       v.maxLength(maxWrittenEntries),
@@ -226,14 +226,14 @@ const schemas = {
   peer: event('peer', { peer: name, up: v.boolean() }),
   pace: event('pace', { timeScale, paused: v.boolean() }),
   cuts: event('cuts', { links: v.pipe(v.array(v.tuple([name, name])), v.maxLength(maxQuorum * maxQuorum)) }),
-  note: event('note', { code: name, data: plain, proves: v.exactOptional(v.literal(true)) }),
+  note: event('note', { code: name, data: plain, isReport: v.exactOptional(v.literal(true)) }),
   evidence: event('evidence', {
     signer: name,
     publicKey: hex(maxPublicKeyBytes),
     slot: claim,
     statements: v.tuple([signedBytes, signedBytes]),
   }),
-  told: event('told', {
+  claims: event('claims', {
     from: name,
     claims: v.pipe(v.array(v.tuple([claim, claim])), v.maxLength(maxClaimsPerEvent)),
   }),

@@ -51,7 +51,7 @@ const frames: fc.Arbitrary<Frame> = fc.oneof(
     ok: fc.boolean(),
   }),
   fc.record({
-    kind: fc.constant('statementsWanted' as const),
+    kind: fc.constant('statementRequest' as const),
     run: name,
     slots: fc.array(fc.tuple(name, name), { maxLength: 4 }),
   }),
@@ -95,7 +95,7 @@ describe('frame encoding', () => {
   it('identifies runtime-to-runtime frames without decoding them', () => {
     fc.assert(
       fc.property(frames, (frame) => {
-        const isForRuntime = frame.kind === 'statementsWanted' || frame.kind === 'statements';
+        const isForRuntime = frame.kind === 'statementRequest' || frame.kind === 'statements';
         expect(isRuntimeFrame(encodeFrame(frame))).toBe(isForRuntime);
       }),
     );
@@ -121,9 +121,9 @@ describe('decoding invalid frames', () => {
     );
   });
 
-  it('reports another frame version as wrong-version and suggests a reload', () => {
+  it.each([6, frameVersion + 1])('reports frame version %i as wrong-version and suggests a reload', (version) => {
     const bytes = encodeFrame(message);
-    bytes[0] = frameVersion + 1;
+    bytes[0] = version;
     expect(errorOf(bytes)).toMatchObject({
       code: 'wrong-version',
       message: expect.stringContaining('reload the tab'),

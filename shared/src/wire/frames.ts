@@ -11,8 +11,9 @@ import { WireError } from './wire-error.js';
  * - 4: names in the log contain no lone surrogates.
  * - 5: only its owner can write a client's entry under a reserved path.
  * - 6: a leader announces its speed.
+ * - 7: message fields, the path of the lock queue and the store's error texts, which its digest covers, were renamed.
  */
-export const frameVersion = 6;
+export const frameVersion = 7;
 /**
  * Maximum frame size: above the largest protocol message (1 MiB of entries) and below the frame limit of a
  * link.
@@ -59,25 +60,25 @@ export type Frame =
     }
   /** Between runtimes: requests the signed statements that the receiver holds for these signers and slots. */
   | {
-      readonly kind: 'statementsWanted';
+      readonly kind: 'statementRequest';
       readonly run: RunId;
       readonly slots: readonly (readonly [signer: NodeId, slot: string])[];
     }
-  /** The reply to `statementsWanted`: the signed bytes with their signatures. */
+  /** The reply to `statementRequest`: the signed bytes with their signatures. */
   | {
       readonly kind: 'statements';
       readonly run: RunId;
       readonly statements: readonly (readonly [bytes: Uint8Array, signature: Uint8Array])[];
     };
 
-const kinds = { message: 0, snapshotChunk: 1, snapshotAck: 2, statementsWanted: 3, statements: 4 } as const;
+const kinds = { message: 0, snapshotChunk: 1, snapshotAck: 2, statementRequest: 3, statements: 4 } as const;
 
 /**
  * Returns whether an encoded frame is handled by the runtime itself and never reaches a `Process`. Does not
  * decode the frame: its kind is the third byte, after the version and the one-byte array header.
  */
 export function isRuntimeFrame(frame: Uint8Array): boolean {
-  return (frame[2] ?? 0) >= kinds.statementsWanted;
+  return (frame[2] ?? 0) >= kinds.statementRequest;
 }
 
 /** Maximum number of slots requested, or statements returned, in one frame. */
@@ -105,8 +106,8 @@ function fieldsOf(frame: Frame): readonly unknown[] {
       const { run, to, transfer, received, ok } = frame;
       return [kinds.snapshotAck, run, to, transfer, received, ok];
     }
-    case 'statementsWanted':
-      return [kinds.statementsWanted, frame.run, frame.slots];
+    case 'statementRequest':
+      return [kinds.statementRequest, frame.run, frame.slots];
     case 'statements':
       return [kinds.statements, frame.run, frame.statements];
   }
@@ -160,8 +161,8 @@ export function decodeFrame(bytes: Uint8Array): Frame {
         received: counter(fields[4]),
         ok: flag(fields[5]),
       };
-    case kinds.statementsWanted:
-      return { kind: 'statementsWanted', run: name(fields[1]), slots: pairs(fields[2], name) };
+    case kinds.statementRequest:
+      return { kind: 'statementRequest', run: name(fields[1]), slots: pairs(fields[2], name) };
     case kinds.statements:
       return { kind: 'statements', run: name(fields[1]), statements: pairs(fields[2], binary) };
     default:

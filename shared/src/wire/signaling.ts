@@ -12,7 +12,7 @@ import { maxCounter } from '../core/index.js';
  * The signaling protocol version, sent in the handshake as `auth: { version }`. A server with another version
  * refuses the connection.
  */
-export const signalingVersion = 1;
+export const signalingVersion = 2;
 
 /**
  * Limits shared by tabs and the signaling server. Sizes are in UTF-8 bytes, and name lengths are in code
@@ -150,7 +150,7 @@ export const refusalCodes = [
   'not-in-room',
   'unknown-member',
   'member-busy',
-  'not-your-seat',
+  'membership-proof-required',
   'rate-limited',
   'version-mismatch',
   'internal',

@@ -5,8 +5,8 @@ import { eventually, openRoom, openTab, readMetric, startServer, type TestTab } 
 
 const refusal = (code: string) => ({ error: { code } });
 const join = ({ request, nodeId }: TestTab, code: string) =>
-  request('join', { code, name: 'somebody', nodeId });
-const slowed = 'quorate_attempts_slowed_total';
+  request('join', { code, name: 'guest', nodeId });
+const delayed = 'quorate_attempts_delayed_total';
 const forwardedFor = (address: string) => ({ extraHeaders: { 'x-forwarded-for': address } });
 
 describe('guessing room codes', () => {
@@ -19,20 +19,20 @@ describe('guessing room codes', () => {
     for (const guess of ['wrong-guess-14', code])
       expect(await join(eve, guess)).toMatchObject(refusal('rate-limited'));
     expect(await join(await openTab(server, 'ben'), code)).toMatchObject({ ok: true });
-    expect(await readMetric(server, slowed)).toBe(0);
+    expect(await readMetric(server, delayed)).toBe(0);
   });
 
   it('delays but does not refuse an IP address that guesses codes over many connections', async () => {
     const server = await startServer({ limits: { maxAttemptsPerAddress: 2, attemptDelayMs: 20 } });
     const { code } = await openRoom(server, 'ann');
     for (const number of [11, 12, 13]) await join(await openTab(server, 'eve'), `wrong-guess-${number}`);
-    expect(await readMetric(server, slowed)).toBe(2);
+    expect(await readMetric(server, delayed)).toBe(2);
     expect(await join(await openTab(server, 'ben'), code)).toMatchObject({ ok: true });
     await openRoom(server, 'teacher');
-    expect(await readMetric(server, slowed)).toBe(4);
+    expect(await readMetric(server, delayed)).toBe(4);
     // A returning member is not delayed.
     expect(await join(await openTab(server, 'ann'), code)).toMatchObject({ ok: true });
-    expect(await readMetric(server, slowed)).toBe(4);
+    expect(await readMetric(server, delayed)).toBe(4);
   });
 
   it('disconnects a client that queues many messages behind a delayed attempt', async () => {
@@ -46,7 +46,7 @@ describe('guessing room codes', () => {
 it('does not delay clients that join an existing room from one IP address', async () => {
   const server = await startServer({ limits: { maxAttemptsPerAddress: 1 } });
   await openRoom(server, 's0', 's1', 's2', 's3');
-  expect(await readMetric(server, slowed)).toBe(0);
+  expect(await readMetric(server, delayed)).toBe(0);
 });
 
 describe('behind a proxy', () => {
@@ -60,7 +60,7 @@ describe('behind a proxy', () => {
     });
     for (const address of ['203.0.113.1', '203.0.113.2'])
       await join(await openTab(server, 'eve', forwardedFor(address)), 'wrong-guess-11');
-    expect(await readMetric(server, slowed)).toBe(count);
+    expect(await readMetric(server, delayed)).toBe(count);
   });
 
   it('checks the origin against X-Forwarded-Host, and hides the LAN addresses', async () => {

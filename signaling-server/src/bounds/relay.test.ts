@@ -97,11 +97,11 @@ describe('a member that stops reading', () => {
         for (let i = 0; i < 50; i++) ann?.socket.emit('relay', testNodeId('ben'), largest);
         await ann?.request('ping', {});
       }
-      expect(await readMetric(server, 'quorate_waiting_bytes')).toBeLessThan(200_000 + 2 * largest.length);
+      expect(await readMetric(server, 'quorate_queued_bytes')).toBeLessThan(200_000 + 2 * largest.length);
       ann?.socket.emit('relay', testNodeId('eve'), largest);
       await eventually(() => expect(eve?.packets).toHaveLength(1));
       resume();
-      await eventually(async () => expect(await readMetric(server, 'quorate_waiting_bytes')).toBe(0));
+      await eventually(async () => expect(await readMetric(server, 'quorate_queued_bytes')).toBe(0));
       expect(await ann?.request('signal', { to: ben?.nodeId, generation: 1, data: 1 })).toEqual({ ok: true });
     },
   );
@@ -119,7 +119,7 @@ describe('a member that stops reading', () => {
       }
       await ann.request('ping', {});
     }
-    await eventually(async () => expect(await readMetric(server, 'quorate_waiting_bytes')).toBe(0));
+    await eventually(async () => expect(await readMetric(server, 'quorate_queued_bytes')).toBe(0));
   });
 });
 

@@ -80,8 +80,8 @@ export class RoomRegistry {
 
   /** Returns the claims of the clients connected to this server. */
   localClaims(): MembershipClaim[] {
-    return this.#allMemberships().flatMap(({ claim: createClaim, location }) =>
-      typeof location === 'string' ? [] : [createClaim],
+    return this.#allMemberships().flatMap(({ claim, location }) =>
+      typeof location === 'string' ? [] : [claim],
     );
   }
 
@@ -100,23 +100,23 @@ export class RoomRegistry {
    * Records a membership unless an existing claim outranks it, and disconnects any local client that it
    * replaces. Creates the room if necessary.
    */
-  applyClaim(createClaim: MembershipClaim, location: Membership['location']): Room {
-    const room = this.#rooms.get(createClaim.code) ?? this.#create(createClaim.code);
-    const { nodeId } = createClaim.member;
+  applyClaim(claim: MembershipClaim, location: Membership['location']): Room {
+    const room = this.#rooms.get(claim.code) ?? this.#create(claim.code);
+    const { nodeId } = claim.member;
     const existing = room.memberships.get(nodeId);
-    room.latestClaimTime = Math.max(room.latestClaimTime, createClaim.takenAt);
+    room.latestClaimTime = Math.max(room.latestClaimTime, claim.takenAt);
     // A claim from the same location always replaces the previous one, because each server is the authority
     // on its own clients.
     if (
       existing &&
       (existing.location === location
-        ? existing.claim.takenAt === createClaim.takenAt
-        : !outranks(createClaim, existing.claim))
+        ? existing.claim.takenAt === claim.takenAt
+        : !outranks(claim, existing.claim))
     )
       return room;
     clearTimeout(this.#empty.get(room.code));
     this.#empty.delete(room.code);
-    room.memberships.set(nodeId, { claim: createClaim, location });
+    room.memberships.set(nodeId, { claim, location });
     if (typeof location !== 'string') location.membership = { room, nodeId };
     if (existing && existing.location !== location && typeof existing.location !== 'string') {
       existing.location.membership = undefined;
@@ -124,7 +124,7 @@ export class RoomRegistry {
       existing.location.socket.disconnect(true);
     }
     for (const client of localClients(room))
-      if (client !== location) client.socket.emit('memberJoined', createClaim.member);
+      if (client !== location) client.socket.emit('memberJoined', claim.member);
     return room;
   }
 
@@ -147,15 +147,15 @@ export class RoomRegistry {
   replaceServerMemberships(server: string, claims: readonly MembershipClaim[]): void {
     const keyOf = ({ code, member }: MembershipClaim) => `${code} ${member.nodeId}`;
     const current = new Set(claims.map(keyOf));
-    for (const { claim: createClaim, location } of this.#allMemberships()) {
-      if (location === server && !current.has(keyOf(createClaim)))
+    for (const { claim, location } of this.#allMemberships()) {
+      if (location === server && !current.has(keyOf(claim)))
         this.removeMember(
-          createClaim.code,
-          { nodeId: createClaim.member.nodeId, reason: 'disconnected' },
+          claim.code,
+          { nodeId: claim.member.nodeId, reason: 'disconnected' },
           server,
         );
     }
-    for (const createClaim of claims) this.applyClaim(createClaim, server);
+    for (const claim of claims) this.applyClaim(claim, server);
   }
 
   /** Deletes all rooms without notifying clients. Later disconnections therefore emit no events. */

@@ -16,11 +16,11 @@ export type RoutedMessage =
  * upgrade, so add new kinds and fields but never change existing ones.
  */
 export type ClusterMessage =
-  | { readonly kind: 'mail'; readonly server: string; readonly mail: RoutedMessage }
-  | { readonly kind: 'sat'; readonly claim: MembershipClaim }
-  | ({ readonly kind: 'stood'; readonly code: string } & MemberLeft)
+  | { readonly kind: 'routed'; readonly server: string; readonly routed: RoutedMessage }
+  | { readonly kind: 'joined'; readonly claim: MembershipClaim }
+  | ({ readonly kind: 'left'; readonly code: string } & MemberLeft)
   /** The full list of memberships on the sending server. */
-  | { readonly kind: 'seats'; readonly claims: readonly MembershipClaim[] };
+  | { readonly kind: 'memberships'; readonly claims: readonly MembershipClaim[] };
 
 /** This server's interface to the other signaling servers that share its rooms. */
 export type ServerCluster = {

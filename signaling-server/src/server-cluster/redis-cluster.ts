@@ -8,12 +8,12 @@ import type { RedisLink } from './redis.js';
 
 export type InterServerEvents = {
   /** A batch of messages from one server, with its sequence number. An empty batch serves as a heartbeat. */
-  notes: (server: string, sequence: number, notes: readonly ClusterMessage[]) => void;
+  batch: (server: string, sequence: number, messages: readonly ClusterMessage[]) => void;
   /**
    * A synchronisation request. Each server flushes its pending messages before it replies, and includes its
    * full membership list unless the caller lists it as already synchronised.
    */
-  rollCall: (synced: readonly string[], answer: (isHere: true) => void) => void;
+  syncRequest: (synced: readonly string[], answer: (isAlive: true) => void) => void;
 };
 
 /**
@@ -37,8 +37,8 @@ const maxQueuedBytes = 4 * 1024 * 1024;
 const batchBytes = 256 * 1024;
 
 function sizeOf(message: ClusterMessage): number {
-  if (message.kind !== 'mail') return 200;
-  return 200 + (message.mail.kind === 'packet' ? message.mail.packet.length : message.mail.json.length);
+  if (message.kind !== 'routed') return 200;
+  return 200 + (message.routed.kind === 'packet' ? message.routed.packet.length : message.routed.json.length);
 }
 
 /**
@@ -63,16 +63,16 @@ export class RedisServerCluster implements ServerCluster {
     private readonly receive: (routed: RoutedMessage, server: string) => void,
     private readonly log: Logger,
   ) {
-    io.on('notes', (server, sequence, notes) => {
+    io.on('batch', (server, sequence, messages) => {
       try {
-        this.#receiveBatch(server, sequence, notes);
+        this.#receiveBatch(server, sequence, messages);
       } catch (error) {
         // The adapter would swallow the error.
         log.error({ err: error }, 'could not process messages from another server');
       }
     });
-    io.on('rollCall', (synced, answer) => {
-      if (!synced.includes(this.#id)) this.broadcast({ kind: 'seats', claims: rooms.localClaims() });
+    io.on('syncRequest', (synced, answer) => {
+      if (!synced.includes(this.#id)) this.broadcast({ kind: 'memberships', claims: rooms.localClaims() });
       this.#flush();
       answer(true);
     });
@@ -114,12 +114,12 @@ export class RedisServerCluster implements ServerCluster {
     // A batch that cannot be sent still uses up a sequence number, so that the other servers detect the gap.
     this.#sequence += 1;
     if (!this.#isClosed && this.redis.isUp() && this.redis.queuedBytes() <= 4 * maxQueuedBytes)
-      this.io.serverSideEmit('notes', this.#id, this.#sequence, this.#batch);
+      this.io.serverSideEmit('batch', this.#id, this.#sequence, this.#batch);
     this.#batch = [];
     this.#batchBytes = 0;
   }
 
-  #receiveBatch(server: string, sequence: number, notes: readonly ClusterMessage[]): void {
+  #receiveBatch(server: string, sequence: number, messages: readonly ClusterMessage[]): void {
     if (!this.#peers.has(server))
       this.log.info({ servers: this.serverCount + 1 }, 'another server joined the cluster');
     const peer = this.#peers.get(server) ?? { sequence: 0, isSynced: false, missedHeartbeats: 0 };
@@ -127,19 +127,19 @@ export class RedisServerCluster implements ServerCluster {
     // After reconnecting, the Redis client resends unacknowledged commands, so batches can be duplicated.
     if (sequence <= peer.sequence) return;
     peer.isSynced =
-      (peer.isSynced && sequence === peer.sequence + 1) || notes.some(({ kind }) => kind === 'seats');
+      (peer.isSynced && sequence === peer.sequence + 1) || messages.some(({ kind }) => kind === 'memberships');
     peer.sequence = sequence;
     peer.missedHeartbeats = 0;
-    for (const message of notes) this.#apply(server, message);
+    for (const message of messages) this.#apply(server, message);
     this.#resyncIfNeeded();
   }
 
   #apply(server: string, message: ClusterMessage): void {
-    if (message.kind === 'mail' && message.server === this.#id) this.receive(message.mail, server);
-    else if (message.kind === 'sat') this.rooms.applyClaim(message.claim, server);
-    else if (message.kind === 'stood')
+    if (message.kind === 'routed' && message.server === this.#id) this.receive(message.routed, server);
+    else if (message.kind === 'joined') this.rooms.applyClaim(message.claim, server);
+    else if (message.kind === 'left')
       this.rooms.removeMember(message.code, { nodeId: message.nodeId, reason: message.reason }, server);
-    else if (message.kind === 'seats') this.rooms.replaceServerMemberships(server, message.claims);
+    else if (message.kind === 'memberships') this.rooms.replaceServerMemberships(server, message.claims);
   }
 
   /**
@@ -175,7 +175,7 @@ export class RedisServerCluster implements ServerCluster {
     const synced = [...this.#peers].filter(([, peer]) => peer.isSynced).map(([server]) => server);
     // Call the adapter directly, because the socket.io wrapper does not propagate its failures.
     const answered = new Promise<boolean>((resolve) => {
-      const call = ['rollCall', synced, (error: Error | null) => resolve(error === null)];
+      const call = ['syncRequest', synced, (error: Error | null) => resolve(error === null)];
       Promise.resolve(this.io.sockets.adapter.serverSideEmit(call)).catch(() => resolve(false));
     });
     return Promise.race([answered, sleep(syncTimeoutMs, false, { ref: false })]);

@@ -8,92 +8,92 @@ import {
 
 /** One solution for each challenge, as move names. It works for every student's variant. */
 export const referenceSolutions: { readonly [Name in ChallengeName]: readonly string[] } = {
-  halfTheClass: ['cutHalf', 'saysHello', 'crash'],
-  adaWins: ['stands', 'slowRival', 'goOn'],
-  nobodyWins: ['crossed', 'firstTimesOut', 'otherTimesOut', 'goOn'],
-  lostWord: ['cutOff', 'crash', 'openAgain', 'repair'],
-  savePizza: ['cutOne', 'cutOther', 'openAgain', 'repair'],
-  rescueRed: ['openAgain', 'repair', 'cutOff', 'asksBlue'],
-  lastInTurn: [
+  partialBroadcast: ['cutHalf', 'broadcast', 'crash'],
+  underdogElection: ['timeOut', 'slowRival', 'resume'],
+  splitVote: ['delayCrosswise', 'firstTimesOut', 'otherTimesOut', 'resume'],
+  lostEntry: ['isolate', 'crash', 'restart', 'heal'],
+  rescuedEntry: ['isolateOne', 'isolateOther', 'restart', 'heal'],
+  adoptedValue: ['restart', 'heal', 'isolate', 'proposeBlue'],
+  primaryRotation: [
     'crashLeader',
-    'sayTea',
-    'bringBack',
+    'submit',
+    'restart',
     'crashLeader',
-    'sayTea',
-    'bringBack',
+    'submit',
+    'restart',
     'crashLeader',
-    'sayTea',
+    'submit',
   ],
-  oldNews: ['slowClock', 'cutOff', 'changes', 'reads'],
-  threeHadIt: ['crash', 'openAgain', 'lastTimesOut', 'lastTimesOut'],
-  twoTruths: ['openAgain', 'leaderEquivocates', 'otherEquivocates', 'twoWords'],
+  staleRead: ['slowClock', 'isolate', 'write', 'read'],
+  figureEight: ['crash', 'restart', 'lastTimesOut', 'lastTimesOut'],
+  pbftDivergence: ['restart', 'leaderEquivocates', 'otherEquivocates', 'submitTwo'],
 };
 
 /** Move sequences that do not solve each challenge, as `[verdict, explanation key, ...move names]`. */
 export const failingAttempts: {
   readonly [Name in ChallengeName]: readonly (readonly [string, string, ...string[]])[];
 } = {
-  halfTheClass: [
-    ['open', 'allHave', 'saysHello'],
-    ['lost', 'nobodyHas', 'crash'],
-    ['open', 'repeats', 'cutHalf', 'saysHello'],
-    ['open', 'allHave', 'cutHalf', 'saysHello', 'repair'],
+  partialBroadcast: [
+    ['open', 'allDelivered', 'broadcast'],
+    ['lost', 'noneDelivered', 'crash'],
+    ['open', 'willRetransmit', 'cutHalf', 'broadcast'],
+    ['open', 'allDelivered', 'cutHalf', 'broadcast', 'heal'],
   ],
-  adaWins: [
-    ['lost', 'tookVote', 'goOn'],
-    ['lost', 'tookVote', 'stands', 'goOn'],
-    ['lost', 'tookVote', 'slowRival', 'goOn'],
+  underdogElection: [
+    ['lost', 'tookVote', 'resume'],
+    ['lost', 'tookVote', 'timeOut', 'resume'],
+    ['lost', 'tookVote', 'slowRival', 'resume'],
   ],
-  nobodyWins: [
-    ['open', 'tookVote', 'goOn'],
-    ['open', 'tookVote', 'firstTimesOut', 'otherTimesOut', 'goOn'],
-    ['open', 'tookVote', 'crossed', 'firstTimesOut', 'goOn'],
+  splitVote: [
+    ['open', 'tookVote', 'resume'],
+    ['open', 'tookVote', 'firstTimesOut', 'otherTimesOut', 'resume'],
+    ['open', 'tookVote', 'delayCrosswise', 'firstTimesOut', 'resume'],
   ],
-  lostWord: [
-    ['lost', 'decided', 'crash'],
-    ['lost', 'askedAgain', 'cutOff', 'repair'],
+  lostEntry: [
+    ['lost', 'committed', 'crash'],
+    ['lost', 'retried', 'isolate', 'heal'],
   ],
-  savePizza: [
-    ['lost', 'newEpoch', 'openAgain'],
-    ['lost', 'newEpoch', 'repair'],
-    ['lost', 'newEpoch', 'cutOne', 'openAgain'],
-    ['lost', 'newEpoch', 'cutOne', 'cutOther', 'repair'],
+  rescuedEntry: [
+    ['lost', 'newEpoch', 'restart'],
+    ['lost', 'newEpoch', 'heal'],
+    ['lost', 'newEpoch', 'isolateOne', 'restart'],
+    ['lost', 'newEpoch', 'isolateOne', 'isolateOther', 'heal'],
   ],
-  rescueRed: [
-    ['lost', 'free', 'asksBlue'],
-    ['lost', 'free', 'openAgain', 'repair', 'asksBlue'],
-    ['open', 'tooFew', 'cutOff', 'asksBlue'],
-    ['open', 'tooFew', 'openAgain', 'cutOff', 'asksBlue'],
-    ['lost', 'free', 'openAgain', 'cutOff', 'asksBlue', 'repair'],
+  adoptedValue: [
+    ['lost', 'free', 'proposeBlue'],
+    ['lost', 'free', 'restart', 'heal', 'proposeBlue'],
+    ['open', 'noQuorum', 'isolate', 'proposeBlue'],
+    ['open', 'noQuorum', 'restart', 'isolate', 'proposeBlue'],
+    ['lost', 'free', 'restart', 'isolate', 'proposeBlue', 'heal'],
   ],
-  lastInTurn: [
-    ['open', 'nobodyMisses', 'crashLeader'],
-    ['open', 'toleratesOne', 'crashLeader', 'sayTea'],
-    ['open', 'otherLed', 'sayTea'],
-    ['open', 'twoAreDown', 'crashLeader', 'sayTea', 'crashLeader', 'sayTea'],
+  primaryRotation: [
+    ['open', 'noTimeoutYet', 'crashLeader'],
+    ['open', 'toleratesOne', 'crashLeader', 'submit'],
+    ['open', 'otherPrimary', 'submit'],
+    ['open', 'twoAreDown', 'crashLeader', 'submit', 'crashLeader', 'submit'],
   ],
-  oldNews: [
-    ['open', 'stillTrue', 'reads'],
-    ['open', 'isTrue', 'changes', 'reads'],
-    ['open', 'noAnswer', 'cutOff', 'changes', 'reads'],
+  staleRead: [
+    ['open', 'readBeforeWrite', 'read'],
+    ['open', 'freshRead', 'write', 'read'],
+    ['open', 'noReply', 'isolate', 'write', 'read'],
   ],
-  threeHadIt: [
-    ['lost', 'decided', 'openAgain'],
-    ['lost', 'decided', 'crash', 'otherTimesOut'],
-    ['open', 'hasVoted', 'crash', 'openAgain', 'lastTimesOut'],
+  figureEight: [
+    ['lost', 'committed', 'restart'],
+    ['lost', 'committed', 'crash', 'otherTimesOut'],
+    ['open', 'hasVoted', 'crash', 'restart', 'lastTimesOut'],
   ],
-  twoTruths: [
+  pbftDivergence: [
     ['open', 'isDown', 'otherEquivocates'],
-    ['open', 'twoLie', 'openAgain', 'leaderEquivocates', 'otherEquivocates'],
-    ['open', 'isBehind', 'openAgain', 'leaderEquivocates', 'twoWords', 'otherEquivocates', 'twoWords'],
-    ['open', 'nobodyLies', 'openAgain', 'twoWords'],
-    ['open', 'oneLies', 'openAgain', 'leaderEquivocates', 'twoWords', 'twoWords'],
-    ['open', 'oneLies', 'openAgain', 'otherEquivocates', 'twoWords', 'twoWords'],
+    ['open', 'twoByzantine', 'restart', 'leaderEquivocates', 'otherEquivocates'],
+    ['open', 'isBehind', 'restart', 'leaderEquivocates', 'submitTwo', 'otherEquivocates', 'submitTwo'],
+    ['open', 'noByzantine', 'restart', 'submitTwo'],
+    ['open', 'oneByzantine', 'restart', 'leaderEquivocates', 'submitTwo', 'submitTwo'],
+    ['open', 'oneByzantine', 'restart', 'otherEquivocates', 'submitTwo', 'submitTwo'],
   ],
 };
 
 /** Explanation keys that describe a state rather than an event, so their verdicts have no decisive event. */
-export const reasonsWithoutEvent: ReadonlySet<string> = new Set(['isDown', 'twoLie']);
+export const reasonsWithoutEvent: ReadonlySet<string> = new Set(['isDown', 'twoByzantine']);
 
 /** Plays the named moves in a student's variant of a challenge and returns the verdict. */
 export async function playChallenge(

@@ -45,7 +45,7 @@ export function submitPut({ quorate }: VirtualTab, value: string): Promise<unkno
 }
 
 export function isAgreementViolated({ quorate }: VirtualTab): boolean {
-  return quorate.safety()?.rules.find(({ rule }) => rule === 'agreement')?.verdict === 'broken';
+  return quorate.safety()?.invariants.find(({ invariant }) => invariant === 'agreement')?.verdict === 'violated';
 }
 
 /**
@@ -79,7 +79,7 @@ export async function runCollusionScenario(scenario: CollusionScenario): Promise
     void Promise.allSettled([submitPut(tabAt(tabs, (scenario.submitter + i) % tabs.length), `dish ${i}`)]);
   const correct = tabsExcept(replicas, ...colluders).map(({ id }) => id);
   const haveCorrectDiverged = (): boolean =>
-    (host.quorate.safety()?.rules.find(({ rule }) => rule === 'agreement')?.breaks ?? []).some(
+    (host.quorate.safety()?.invariants.find(({ invariant }) => invariant === 'agreement')?.violations ?? []).some(
       ({ sides }) => sides.filter(({ nodes }) => nodes.some((node) => correct.includes(node))).length === 2,
     );
   // Pending promises make progress only during `waitFor`.

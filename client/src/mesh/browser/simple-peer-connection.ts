@@ -110,7 +110,7 @@ class SimplePeerConnection implements Connection {
     try {
       return this.#ended
         ? null
-        : (this.#peer._pc?.createDataChannel('lab', { negotiated: true, id }) ?? null);
+        : (this.#peer._pc?.createDataChannel('node', { negotiated: true, id }) ?? null);
     } catch (error) {
       console.warn('mesh: the browser failed to create a data channel', error);
       return null;

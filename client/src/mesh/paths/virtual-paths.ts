@@ -101,7 +101,7 @@ function watch(mesh: Mesh, events: EventTarget): MultipathPage {
     onPath: (peer, isRelayed) => log.push(`${isRelayed ? 'relay' : 'webrtc'} ${peer}`),
     onTampered: (peer, tampering) => log.push(`${tampering} ${peer}`),
     onViolation: (peer, { code }) => log.push(`violation ${peer} ${code}`),
-    onAuthFailed: (peer, problem, route) => log.push(`unproven ${peer} ${problem} by ${route.by}`),
+    onAuthFailed: (peer, problem, route) => log.push(`auth-failed ${peer} ${problem} by ${route.by}`),
     onFrame: (_, lane, frame) => received[lane].push(new DataView(frame.buffer).getUint32(0)),
   });
   return {

@@ -176,8 +176,8 @@ describe('an untrusted relay server', () => {
       };
     });
     expect([a.log, b.log]).toEqual([
-      ['unproven b fingerprint-swapped by server'],
-      ['unproven a fingerprint-swapped by server'],
+      ['auth-failed b fingerprint-swapped by server'],
+      ['auth-failed a fingerprint-swapped by server'],
     ]);
   });
 });

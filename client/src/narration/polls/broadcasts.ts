@@ -14,7 +14,7 @@ export const broadcastPolls = {
    * Offered when the sender has crashed, none of its messages is in flight, and some node has not delivered
    * the broadcast.
    */
-  'will-hear': {
+  'will-deliver': {
     offer: ({ narration, quorum, sendersInFlight }) => {
       const [name, last] = [...narration.broadcasts].at(-1) ?? [];
       if (name === undefined || last === undefined) return null;
@@ -22,7 +22,7 @@ export const broadcastPolls = {
       const isUp = (node: string): boolean => narration.members.get(node)?.isUp === true;
       const [node] = quorum.voters.filter((voter) => isUp(voter) && !deliveredBy.has(voter));
       if (node === undefined || isUp(origin) || sendersInFlight.has(origin)) return null;
-      return { about: [origin, text, node, name], choices: ['yes', 'no', 'if-back'] };
+      return { about: [origin, text, node, name], choices: ['yes', 'no', 'if-restarted'] };
     },
     answer: (
       { about: [origin = '', , node = '', name = ''], choices },
@@ -32,7 +32,7 @@ export const broadcastPolls = {
       const sender = narration.members.get(origin);
       if (broadcast === undefined || sender === undefined) return null;
       const isBack = sender.isUp && sender.incarnation > broadcast.incarnation;
-      if (broadcast.deliveredBy.has(node)) return choiceIndex(choices, isBack ? 'if-back' : 'yes');
+      if (broadcast.deliveredBy.has(node)) return choiceIndex(choices, isBack ? 'if-restarted' : 'yes');
       if (!hasNoRelaying(protocol)) return null;
       return watchedMs >= (isBack ? restartWaitMs : senderGoneWaitMs) ? choiceIndex(choices, 'no') : null;
     },

@@ -65,9 +65,9 @@ function ask(topic: PollTopic, byzantine: ByzantineKnowledge) {
 
 test('resolves the poll on two colluders among four nodes as divergence, agreement or no progress', () => {
   const colluders = new Map([['ada', ['colluding']]]);
-  expect(ask('same-for-all', { ...noByzantineNodes, secret: colluders })).toBeUndefined();
+  expect(ask('agreement-holds', { ...noByzantineNodes, secret: colluders })).toBeUndefined();
   const byzantine = { ...noByzantineNodes, secret: new Map([...colluders, ['jun', ['colluding']]]) };
-  const answer = ask('same-for-all', byzantine);
+  const answer = ask('agreement-holds', byzantine);
   expect(answer?.(narrationWith(2), 1_000)).toBeNull();
   expect(answer?.(narrationWith(2), 1_000, { ...byzantine, hasDiverged: true })).toBe('no');
   expect(answer?.(narrationWith(3), 20_000)).toBe('yes');
@@ -85,8 +85,8 @@ test('computes how many colluders form a quorum with each half of the correct no
 });
 
 test('resolves the poll on a silent node as committed, unless another node has also crashed', () => {
-  expect(ask('is-next-decided', noByzantineNodes)).toBeUndefined();
-  const answer = ask('is-next-decided', { ...noByzantineNodes, secret: new Map([['jun', ['silent']]]) });
+  expect(ask('next-commits', noByzantineNodes)).toBeUndefined();
+  const answer = ask('next-commits', { ...noByzantineNodes, secret: new Map([['jun', ['silent']]]) });
   expect(answer?.(narrationWith(1), 20_000)).toBeNull();
   expect(answer?.(narrationWith(2), 1_000)).toBe('yes');
   expect(answer?.(narrationWith(1, ['ada', 'jun', 'lea']), 1_000)).toBeNull();
@@ -95,10 +95,10 @@ test('resolves the poll on a silent node as committed, unless another node has a
 
 test('does not name an accused node as Byzantine without signed proof', () => {
   const unsignedClaims = [['ada', 'jun', 'lea']] as const;
-  const answer = ask('who-lies', { ...noByzantineNodes, unsignedClaims });
-  expect(answer?.(narrationWith(1), 1_000)).toBe('nobody-knows');
+  const answer = ask('who-is-byzantine', { ...noByzantineNodes, unsignedClaims });
+  expect(answer?.(narrationWith(1), 1_000)).toBe('cannot-know');
   expect(answer?.(narrationWith(1), 1_000, noByzantineNodes)).toBeNull();
-  expect(answer?.(narrationWith(1), 90_000, noByzantineNodes)).toBe('nobody-knows');
+  expect(answer?.(narrationWith(1), 90_000, noByzantineNodes)).toBe('cannot-know');
   expect(
     answer?.(narrationWith(1), 1_000, { ...noByzantineNodes, unsignedClaims, proved: new Set(['ada']) }),
   ).toBe('ada');

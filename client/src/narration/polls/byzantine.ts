@@ -24,24 +24,24 @@ export function minColludersToBreakSafety({ voters, needed }: QuorumConfig): num
  */
 export const byzantinePolls = {
   /** Offered when two nodes claim that a third sent them conflicting messages. */
-  'who-lies': {
+  'who-is-byzantine': {
     offer: ({ narration, byzantine }) => {
       const accused = latestAccusation(narration, byzantine);
       if (accused === null || byzantine?.revealed.has(accused[0]) === true) return null;
       // After a violation the screens mark every node that is proven Byzantine.
       if (byzantine?.hasDiverged === true && byzantine.proved.has(accused[0])) return null;
-      return { about: accused, choices: [accused[0], 'one-of-them', 'nobody-knows'] };
+      return { about: accused, choices: [accused[0], 'one-of-them', 'cannot-know'] };
     },
     answer: ({ about: [node = ''], choices }, { byzantine, watchedMs }) => {
       if (byzantine?.proved.has(node)) return choiceIndex(choices, node);
       // With signed messages, proof arrives quickly. Without proof, the two accusers could be the Byzantine
       // ones.
       const isUnsignedClaim = byzantine?.unsignedClaims.some(([accused]) => accused === node) === true;
-      return isUnsignedClaim || watchedMs >= giveUpMs ? choiceIndex(choices, 'nobody-knows') : null;
+      return isUnsignedClaim || watchedMs >= giveUpMs ? choiceIndex(choices, 'cannot-know') : null;
     },
   },
   /** Offered when more nodes collude than the protocol tolerates. */
-  'same-for-all': {
+  'agreement-holds': {
     offer: ({ narration, quorum, byzantine }) => {
       const colluders = secretNodesWith(byzantine, 'colluding');
       if (
@@ -69,7 +69,7 @@ export const byzantinePolls = {
     },
   },
   /** Offered when a node is secretly silent. */
-  'is-next-decided': {
+  'next-commits': {
     offer: ({ narration, byzantine }) => {
       const [leader] = leadersOf(narration);
       const epoch = narration.members.get(leader ?? '')?.epoch;

@@ -6,7 +6,7 @@ import { choiceIndex, noProgressMs, type PollTemplates } from './poll-template.j
 /** Poll templates about the next leader. */
 export const electionPolls = {
   /** Offered when at least two nodes are candidates in the same term. */
-  'who-wins': {
+  'split-vote-winner': {
     offer: ({ narration }) => {
       const asking = filterMembers(narration, ({ isUp, role }) => isUp && role === 'candidate');
       const epoch = Math.max(...asking.map(([, member]) => member.epoch));
@@ -26,10 +26,10 @@ export const electionPolls = {
     },
   },
   /** Offered when the leader has crashed. */
-  'who-leads': {
+  'next-leader': {
     offer: ({ narration, protocol, quorum, electionTimeouts, sendersInFlight, isStuck }) => {
-      const last = narration.events.findLast(({ kind }) => kind === 'leads');
-      if (last?.kind !== 'leads' || leadersOf(narration).length > 0 || isStuck === true) return null;
+      const last = narration.events.findLast(({ kind }) => kind === 'elected');
+      if (last?.kind !== 'elected' || leadersOf(narration).length > 0 || isStuck === true) return null;
       // Wait for the leader's last heartbeat: it resets the election timeouts, which determine the first
       // candidate.
       if (sendersInFlight.has(last.node) && narration.members.get(last.node)?.isUp === false) return null;

@@ -13,19 +13,19 @@ export type { ByzantineKnowledge, PollContext } from './poll-template.js';
 
 /** The topics of the built-in polls, in order of preference. */
 export const pollTopics = [
-  'who-wins',
-  'what-is-read',
-  'whose-word',
-  'is-lost',
-  'is-struck',
-  'who-lies',
-  'same-for-all',
-  'who-leads',
-  'when-decided',
-  'what-is-left',
-  'is-next-decided',
+  'split-vote-winner',
+  'stale-read',
+  'which-entry-commits',
+  'retry-outcome',
+  'is-overwritten',
+  'who-is-byzantine',
+  'agreement-holds',
+  'next-leader',
+  'when-committed',
+  'state-after-restart',
+  'next-commits',
   'which-value',
-  'will-hear',
+  'will-deliver',
 ] as const;
 export type PollTopic = (typeof pollTopics)[number];
 
@@ -44,7 +44,7 @@ export type SuggestedPoll = Required<PollInput> & { readonly topic: PollTopic };
 /**
  * These polls concern one specific entry, so it would not help to show which other entries a node is missing.
  */
-const singleEntryTopics: ReadonlySet<PollTopic> = new Set(['whose-word', 'is-struck', 'is-lost'] as const);
+const singleEntryTopics: ReadonlySet<PollTopic> = new Set(['which-entry-commits', 'is-overwritten', 'retry-outcome'] as const);
 
 /** Returns the built-in polls that apply to the current state of a run, best first. */
 export function suggestPolls(scene: PollContext): readonly SuggestedPoll[] {

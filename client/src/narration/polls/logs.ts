@@ -16,7 +16,7 @@ import { giveUpMs, type PollTemplates } from './poll-template.js';
 /** Poll templates about the fate of entries in a replicated log. */
 export const logPolls = {
   /** Offered when two nodes act as leader and each has an entry that the other lacks. */
-  'whose-word': {
+  'which-entry-commits': {
     offer: ({ narration }) => {
       const [leader, stale] = leadersOf(narration);
       if (leader === undefined || stale === undefined) return null;
@@ -33,17 +33,17 @@ export const logPolls = {
     },
   },
   /** Offered when an entry was overwritten and its client is still running, so that it will retry. */
-  'is-lost': {
+  'retry-outcome': {
     offer: ({ narration }) => {
       const last = narration.events.at(-1);
-      if (last?.kind !== 'struck' || isRequestCommitted(narration, last.entry)) return null;
+      if (last?.kind !== 'overwritten' || isRequestCommitted(narration, last.entry)) return null;
       // The retry is already on the screen.
       if (isEntryRetried(narration, last.entry)) return null;
       const { author, text, index } = last.entry;
       if (narration.members.get(author)?.isUp === false) return null;
       return {
         about: [author, text, String(index), requestKeyOf(last.entry)],
-        choices: ['lost', 'behind', 'old-place'],
+        choices: ['lost', 'behind', 'original-index'],
       };
     },
     answer: ({ about: [, , index, name] }, { narration, quorum, watchedMs }) => {
@@ -55,7 +55,7 @@ export const logPolls = {
     },
   },
   /** Offered when a node holds an entry at an index where the others have committed a different one. */
-  'is-struck': {
+  'is-overwritten': {
     offer: ({ narration }) => {
       for (const entry of narration.uncommitted.values()) {
         if (!isSuperseded(narration, entry) || isRequestCommitted(narration, entry)) continue;
@@ -66,7 +66,7 @@ export const logPolls = {
         if (holder !== undefined)
           return {
             about: [holder[0], entry.text, String(entry.index), String(entry.epoch)],
-            choices: ['stays', 'struck', 'both'],
+            choices: ['stays', 'overwritten', 'both'],
           };
       }
       return null;
@@ -79,7 +79,7 @@ export const logPolls = {
     },
   },
   /** Offered when an entry is uncommitted and fewer than a quorum of voters are running. */
-  'when-decided': {
+  'when-committed': {
     offer: ({ narration, quorum }) => {
       if (countRunningVoters(narration, quorum) >= quorum.needed) return null;
       const up = quorum.voters.filter((node) => narration.members.get(node)?.isUp);
@@ -89,7 +89,7 @@ export const logPolls = {
       if (entry === undefined) return null;
       return {
         about: [entry.author, entry.text, String(countRunningVoters(narration, quorum)), requestKeyOf(entry)],
-        choices: ['now', 'when-back', 'never'],
+        choices: ['now', 'after-restart', 'never'],
       };
     },
     answer: ({ about: [, , up, name] }, { narration, quorum, watchedMs }) => {
@@ -100,14 +100,14 @@ export const logPolls = {
     },
   },
   /** Offered when a crashed node has missed some entries. */
-  'what-is-left': {
+  'state-after-restart': {
     offer: ({ narration, quorum }) => {
       const [node] = quorum.voters.filter(
         (voter) =>
           narration.members.get(voter)?.isUp === false &&
           lastMissingCommand(narration, quorum, voter) !== null,
       );
-      return node === undefined ? null : { about: [node], choices: ['nothing', 'until-then', 'everything'] };
+      return node === undefined ? null : { about: [node], choices: ['nothing', 'until-crash', 'everything'] };
     },
     answer: ({ about: [node = ''] }, { narration }) =>
       narration.members.get(node)?.isUp === true && narration.members.get(node)?.observation !== null

@@ -8,7 +8,7 @@ export const readPolls = {
    * Offered when a deposed leader with a slow clock still considers its lease valid, and the value that it
    * would read has since changed.
    */
-  'what-is-read': {
+  'stale-read': {
     offer: ({ narration, slow }) => {
       const [, ...stale] = leadersOf(narration);
       const reader = stale.find((node) => slow?.has(node));

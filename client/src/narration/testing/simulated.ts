@@ -49,7 +49,7 @@ const networkEventTypes: ReadonlySet<TraceEvent['type']> = new Set([
   'arrived',
   'delivered',
   'lost',
-  'touched',
+  'faultApplied',
   'peer',
 ]);
 /**
@@ -57,7 +57,7 @@ const networkEventTypes: ReadonlySet<TraceEvent['type']> = new Set([
  */
 const maxFlightMs = 5_000;
 /** Faults that are excluded because an affected node cannot report its state promptly and accurately. */
-const excludedFaults = new Set(['throttling', 'freezing', 'sleeping', 'pauses', 'liars']);
+const excludedFaults = new Set(['throttling', 'freezing', 'sleeping', 'pauses', 'byzantine']);
 const faults = new Set(faultKinds.filter((kind) => !excludedFaults.has(kind)));
 
 /**

@@ -65,9 +65,9 @@ class Machine {
       read: (at, length) => this.#contents[which].slice(at, at + length),
       write: (at, bytes) =>
         change((share) => {
-          const writeFiveFrames = { at, bytes: bytes.slice(0, Math.floor(bytes.length * share)) };
-          this.#contents[which] = overwrite(this.#contents[which], writeFiveFrames);
-          this.#newest[which] = writeFiveFrames;
+          const write = { at, bytes: bytes.slice(0, Math.floor(bytes.length * share)) };
+          this.#contents[which] = overwrite(this.#contents[which], write);
+          this.#newest[which] = write;
         }),
       truncate: (size) =>
         change((share) => {

@@ -2,7 +2,10 @@ import { beforeEach, expect, test, vi } from 'vitest';
 import { acquireIdentityLock } from './identity-lock.js';
 
 vi.mock('./lease.js', () => ({ nextGeneration: async () => 2 }));
-vi.mock('./holder-ping.js', () => ({ answerFor: () => () => undefined, askWhoHolds: () => () => undefined }));
+vi.mock('./holder-ping.js', () => ({
+  respondToPings: () => () => undefined,
+  pingHolder: () => () => undefined,
+}));
 
 beforeEach(() => {
   vi.useFakeTimers();

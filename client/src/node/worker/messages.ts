@@ -51,16 +51,16 @@ export type ToWorkerMessage =
        */
       readonly mustExist: boolean;
     }
-  | { readonly type: 'run'; readonly joinRun: RunConfig }
-  | { readonly type: 'stop' | 'end'; readonly joinRun: RunId }
+  | { readonly type: 'run'; readonly run: RunConfig }
+  | { readonly type: 'stop' | 'end'; readonly run: RunId }
   /** Adds protocol instances to this node's part in a run. */
-  | { readonly type: 'extend'; readonly joinRun: RunId; readonly instances: readonly InstanceName[] }
-  | { readonly type: 'faults'; readonly joinRun: RunId; readonly faults: readonly FaultEntry[] }
+  | { readonly type: 'extend'; readonly run: RunId; readonly instances: readonly InstanceName[] }
+  | { readonly type: 'faults'; readonly run: RunId; readonly faults: readonly FaultEntry[] }
   /**
    * Sets this node's Byzantine behaviour in a run, which may not have started yet. Null makes the node
    * correct.
    */
-  | { readonly type: 'setByzantine'; readonly joinRun: RunId; readonly spec: ByzantineSpec | null }
+  | { readonly type: 'setByzantine'; readonly run: RunId; readonly spec: ByzantineSpec | null }
   | { readonly type: 'pace'; readonly pace: number; readonly paused: boolean }
   /**
    * Sets the nodes that may request a membership change or leadership transfer; null allows all. Until this
@@ -68,10 +68,10 @@ export type ToWorkerMessage =
    */
   | { readonly type: 'administrators'; readonly nodes: readonly NodeId[] | null }
   /** Who takes part in a run, which may not have started yet. Replaces the membership of any earlier run. */
-  | { readonly type: 'membership'; readonly joinRun: RunId; readonly membership: Membership }
+  | { readonly type: 'membership'; readonly run: RunId; readonly membership: Membership }
   /** Makes the node pause itself at this milestone. Null cancels that. */
-  | { readonly type: 'pauseAt'; readonly joinRun: RunId; readonly until: PauseCondition | null }
-  | { readonly type: 'step'; readonly id: number; readonly joinRun: RunId; readonly step: ManualStep }
+  | { readonly type: 'pauseAt'; readonly run: RunId; readonly until: PauseCondition | null }
+  | { readonly type: 'step'; readonly id: number; readonly run: RunId; readonly step: ManualStep }
   | { readonly type: 'peer'; readonly peer: NodeId; readonly up: boolean }
   /** Reports that an attempt to establish a requested link failed. The page keeps retrying. */
   | { readonly type: 'linkFailed'; readonly peer: NodeId }
@@ -84,14 +84,14 @@ export type ToWorkerMessage =
   | { readonly type: 'channel'; readonly peer: NodeId; readonly channel: ChannelPort | null }
   | { readonly type: 'frame'; readonly from: NodeId; readonly frame: Uint8Array; readonly isBulk: boolean }
   | { readonly type: 'requests'; readonly requests: readonly WorkerRequest[] }
-  | { readonly type: 'control'; readonly id: number; readonly joinRun: RunId; readonly action: ControlAction }
+  | { readonly type: 'control'; readonly id: number; readonly run: RunId; readonly action: ControlAction }
   | { readonly type: 'keyframe' }
   /** Sets whether the trace has a live reader. */
-  | { readonly type: 'read'; readonly isRead: boolean }
+  | { readonly type: 'traceLive'; readonly isLive: boolean }
   | {
       readonly type: 'inputs';
       readonly id: number;
-      readonly joinRun: RunId;
+      readonly run: RunId;
       readonly instance: InstanceName;
     };
 
@@ -139,7 +139,7 @@ export type FromWorkerMessage =
   /** The reply to `inputs`. `recording` is null if the instance does not run on this node. */
   | { readonly type: 'inputs'; readonly id: number; readonly recording: InputRecording | null }
   | {
-      readonly type: 'headlines';
+      readonly type: 'summary';
       /** The node's latest state event, or evidence of equivocation. */
       readonly events: readonly TraceEvent[];
       /** The number of messages that each fault has affected at this node, by fault id. */

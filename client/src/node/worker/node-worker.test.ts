@@ -64,7 +64,7 @@ function startPair({ hasChannel }: { readonly hasChannel: boolean }) {
     channel.open();
     const run = { run: 'run1', protocol: protocol.name, voters: [slow.self, fast.self], options: {} };
     const instances = instancesAt(protocol, true);
-    worker.receive({ type: 'run', joinRun: { ...run, instances, faults: [], recoverFrom: null } });
+    worker.receive({ type: 'run', run: { ...run, instances, faults: [], recoverFrom: null } });
   }
   return { clock, slow, fast };
 }

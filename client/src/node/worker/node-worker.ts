@@ -178,7 +178,7 @@ export class NodeWorker {
         post({ type: 'notice', run, notice });
       },
       isAdministrator: (node) => this.#administrators?.includes(node) ?? true,
-      membershipOf: (run) => (this.#membership?.joinRun === run ? this.#membership.membership : null),
+      membershipOf: (run) => (this.#membership?.run === run ? this.#membership.membership : null),
       onFailure: (reason, cause) => this.fail(new Error(`${reason}: ${cause.message}`)),
       onViolation: (from, error) =>
         post({
@@ -237,22 +237,22 @@ export class NodeWorker {
     const { post } = this.#ports;
     switch (message.type) {
       case 'run':
-        return this.#start(message.joinRun, this.#node);
+        return this.#start(message.run, this.#node);
       case 'stop':
-        return runtime.stopRun(message.joinRun);
+        return runtime.stopRun(message.run);
       case 'end':
-        runtime.stopRun(message.joinRun);
-        this.#byzantineSpecs.delete(message.joinRun);
-        ended.add(message.joinRun);
-        return this.#deleteRunData(message.joinRun, this.#node);
+        runtime.stopRun(message.run);
+        this.#byzantineSpecs.delete(message.run);
+        ended.add(message.run);
+        return this.#deleteRunData(message.run, this.#node);
       case 'extend':
-        return runtime.extendRun(message.joinRun, message.instances);
+        return runtime.extendRun(message.run, message.instances);
       case 'faults':
-        return runtime.setFaults(message.joinRun, message.faults);
+        return runtime.setFaults(message.run, message.faults);
       case 'setByzantine':
-        if (message.spec === null) this.#byzantineSpecs.delete(message.joinRun);
-        else this.#byzantineSpecs.set(message.joinRun, message.spec);
-        return runtime.setByzantine(message.joinRun, message.spec);
+        if (message.spec === null) this.#byzantineSpecs.delete(message.run);
+        else this.#byzantineSpecs.set(message.run, message.spec);
+        return runtime.setByzantine(message.run, message.spec);
       case 'pace':
         if (message.pace < 1) runtime.configureTrace(slowTraceEveryMs, slowTraceLimits);
         else runtime.configureTrace(realTimeTraceOptions.traceEveryMs, realTimeTraceOptions.traceLimits);
@@ -262,15 +262,15 @@ export class NodeWorker {
         return;
       case 'membership':
         this.#membership = message;
-        runtime.run(message.joinRun)?.instance(serverInstance)?.membershipChanged();
+        runtime.run(message.run)?.instance(serverInstance)?.membershipChanged();
         return trace.refreshSummary();
       case 'pauseAt': {
-        const { joinRun, until } = message;
-        return runtime.pauseAt(joinRun, until, () => post({ type: 'reached', run: joinRun }));
+        const { run, until } = message;
+        return runtime.pauseAt(run, until, () => post({ type: 'reached', run }));
       }
       case 'step': {
-        const { id, joinRun, step } = message;
-        return post({ type: 'stepped', id, error: runtime.step(joinRun, step) });
+        const { id, run, step } = message;
+        return post({ type: 'stepped', id, error: runtime.step(run, step) });
       }
       case 'peer':
         this.#network.peer(message.peer, message.up);
@@ -290,15 +290,15 @@ export class NodeWorker {
         for (const request of message.requests) this.#submitRequest(runtime, request);
         return;
       case 'control':
-        runtime.control(message.joinRun, message.action, (answer) => this.#answerLater(message.id, answer));
+        runtime.control(message.run, message.action, (answer) => this.#answerLater(message.id, answer));
         return;
       case 'keyframe':
         return runtime.emitKeyframes();
-      case 'read':
-        return trace.setLive(message.isRead);
+      case 'traceLive':
+        return trace.setLive(message.isLive);
       case 'inputs': {
-        const { id, joinRun, instance } = message;
-        return post({ type: 'inputs', id, recording: runtime.inputs(joinRun, instance) });
+        const { id, run, instance } = message;
+        return post({ type: 'inputs', id, recording: runtime.inputs(run, instance) });
       }
     }
   }

@@ -61,7 +61,7 @@ function createReporter() {
     post: (message) => {
       if (message.type === 'trace' && message.chunk.detail !== null)
         chunks.push(decodeEvents(message.chunk.detail, 1_000_000).length);
-      if (message.type !== 'headlines') return;
+      if (message.type !== 'summary') return;
       const events = message.events.flatMap((summary) =>
         summary.type === 'state'
           ? [summary.observation.commitIndex, ...(summary.decided ?? [])]

@@ -63,9 +63,9 @@ export class TraceReporter {
   }
 
   /** Sets whether the trace has a live reader. If it has, events are flushed immediately. */
-  setLive(isRead: boolean): void {
-    this.#isLive = isRead;
-    if (isRead) this.flush();
+  setLive(isLive: boolean): void {
+    this.#isLive = isLive;
+    if (isLive) this.flush();
   }
 
   /** Sends the buffered events to the page. */
@@ -106,7 +106,7 @@ export class TraceReporter {
   }
 
   #postSummary(events: readonly TraceEvent[]): void {
-    this.#context.post({ type: 'headlines', events, faultCounts: this.#context.faultCounts() });
+    this.#context.post({ type: 'summary', events, faultCounts: this.#context.faultCounts() });
   }
 }
 

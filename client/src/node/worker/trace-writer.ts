@@ -50,11 +50,11 @@ export class TraceWriter {
   }
 
   /**
-   * Returns true for a `written` event and for the first state that shows it as committed. Without these, a
+   * Returns true for a `entryText` event and for the first state that shows it as committed. Without these, a
    * late reader would see no commands.
    */
   #isCommandEvent(event: TraceEvent): boolean {
-    if (event.type === 'written') {
+    if (event.type === 'entryText') {
       this.#lastWrittenIndex = event.entries.at(-1)?.[0] ?? this.#lastWrittenIndex;
       return true;
     }

@@ -14,8 +14,8 @@ it('generates eight distinct Paxos questions, four of them rejections, whose ans
 }, async () => {
   for (let seed = 1; seed <= seeds; seed++) {
     const questions = await generatePaxosQuiz(seed);
-    const scenes = new Set(questions.map(({ scenario }) => scenario));
-    expect([questions.length, scenes.size, scenes.has('highestWord')]).toEqual([8, 8, true]);
+    const scenarios = new Set(questions.map(({ scenario }) => scenario));
+    expect([questions.length, scenarios.size, scenarios.has('highestValue')]).toEqual([8, 8, true]);
     expect(questions.filter(({ answer }) => answer === 'no')).toHaveLength(4);
     for (const question of questions) {
       if (question.rule === 'propose') {
@@ -34,8 +34,8 @@ it('generates eight distinct Paxos questions, four of them rejections, whose ans
       expect([seed, scenario, expectedAnswer(question)]).toEqual([seed, scenario, answer]);
       // The explanations of these scenarios refer to the accepted value.
       if (scenario === 'reportsAcceptedValue') expect(known.accepted).not.toBeNull();
-      if (scenario === 'otherWord') expect(known.accepted?.value).not.toBe(asked.value);
-      if (scenario === 'sameWord') expect(known.accepted?.value).toBe(asked.value);
+      if (scenario === 'otherValue') expect(known.accepted?.value).not.toBe(asked.value);
+      if (scenario === 'sameValue') expect(known.accepted?.value).toBe(asked.value);
     }
   }
 });

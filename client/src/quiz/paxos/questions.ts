@@ -5,7 +5,7 @@ import { createValueGenerator, sampleScenarios } from '../sampling.js';
 import { type CapturedProposal, PaxosQuizCluster } from './paxos-cluster.js';
 import {
   acceptingScenarios,
-  highestWord,
+  highestValue,
   paxosRuleByScenario,
   paxosScenarios,
   rejectingScenarios,
@@ -34,7 +34,7 @@ export type PaxosAcceptorQuestion = {
  */
 export type PaxosProposerQuestion = {
   readonly protocol: 'paxos';
-  readonly scenario: 'highestWord';
+  readonly scenario: 'highestValue';
   readonly rule: 'propose';
   /** The value that the proposer originally wanted. */
   readonly wanted: string;
@@ -59,19 +59,19 @@ export async function generatePaxosQuiz(
     random,
     acceptingScenarios,
     rejectingScenarios,
-    ['highestWord'],
+    ['highestValue'],
   );
   for (const scenario of sampled) {
     const cluster = new PaxosQuizCluster(visibleState);
     await cluster.begin(seed);
     const [a, b, c, d] = shuffled(random, cluster.others);
     assert(a !== undefined && b !== undefined && c !== undefined && d !== undefined, 'expected five nodes');
-    const words = [nextValue(), nextValue(), nextValue()] as const;
-    if (scenario === 'highestWord') {
-      questions.push(proposerQuestion(words[2], await highestWord(cluster, [a, b, c, d], words)));
+    const values = [nextValue(), nextValue(), nextValue()] as const;
+    if (scenario === 'highestValue') {
+      questions.push(proposerQuestion(values[2], await highestValue(cluster, [a, b, c, d], values)));
       continue;
     }
-    const arrival = await paxosScenarios[scenario](cluster, [a, b, c, d], words);
+    const arrival = await paxosScenarios[scenario](cluster, [a, b, c, d], values);
     const { from, message, stateBefore: known, answer } = arrival;
     assert(
       message.type === 'prepare' || message.type === 'accept',
@@ -101,7 +101,7 @@ function proposerQuestion(wanted: string, { promises, accept }: CapturedProposal
   const answer = valueText(accept.value);
   return {
     protocol: 'paxos',
-    scenario: 'highestWord',
+    scenario: 'highestValue',
     rule: 'propose',
     wanted,
     number: accept.ballot,

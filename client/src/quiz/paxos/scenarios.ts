@@ -13,7 +13,7 @@ export type OtherNodes = readonly [a: NodeId, b: NodeId, c: NodeId, d: NodeId];
 type Scenario = <Seen>(
   cluster: PaxosQuizCluster<Seen>,
   cast: OtherNodes,
-  words: readonly [string, string, string],
+  values: readonly [string, string, string],
 ) => Promise<CapturedMessage<PaxosMessage, Seen>>;
 
 /**
@@ -21,7 +21,7 @@ type Scenario = <Seen>(
  * strings.
  */
 export const acceptingScenarios = {
-  newerNumber: async (cluster, [a, b, c, d], [first, second]) => {
+  higherBallot: async (cluster, [a, b, c, d], [first, second]) => {
     await cluster.control('hold', 'Accept', a, learnerNodeId, b, c, d);
     await cluster.propose(a, first);
     return cluster.capture('prepare', b, () => cluster.propose(b, second));
@@ -33,7 +33,7 @@ export const acceptingScenarios = {
     return cluster.capture('prepare', b, () => cluster.propose(b, second));
   },
 
-  notAsked: async (cluster, [a, b, c, d], [first, second]) => {
+  missedPrepare: async (cluster, [a, b, c, d], [first, second]) => {
     await cluster.control('hold', 'Accept', a, learnerNodeId, b, c, d);
     await cluster.propose(a, first);
     await cluster.control('hold', 'Prepare', b, learnerNodeId);
@@ -41,7 +41,7 @@ export const acceptingScenarios = {
     return cluster.capture('accept', b, () => cluster.propose(b, second));
   },
 
-  otherWord: async (cluster, [a, b, c, d], [first, second]) => {
+  otherValue: async (cluster, [a, b, c, d], [first, second]) => {
     await cluster.control('hold', 'Accept', a, b, c, d);
     await cluster.propose(a, first);
     // Keep the Prepare from the nodes that accepted the first value, because they would report it.
@@ -53,7 +53,7 @@ export const acceptingScenarios = {
 
 /** Scenarios in which the learner's node rejects the request. */
 export const rejectingScenarios = {
-  lateNumber: async (cluster, [a, b, c, d], [first, second]) => {
+  lowerBallot: async (cluster, [a, b, c, d], [first, second]) => {
     await cluster.control('hold', 'Prepare', a, learnerNodeId);
     await cluster.control('hold', 'Accept', a, learnerNodeId, b, c, d);
     await cluster.control('hold', 'Accept', b, learnerNodeId, a, c, d);
@@ -62,7 +62,7 @@ export const rejectingScenarios = {
     return cluster.capture('prepare', a, () => cluster.control('deliver', 'Prepare', a, learnerNodeId));
   },
 
-  brokenPromise: async (cluster, [a, b, c, d], [first, second]) => {
+  supersededPromise: async (cluster, [a, b, c, d], [first, second]) => {
     await cluster.control('hold', 'Accept', a, learnerNodeId, b, c, d);
     await cluster.control('hold', 'Accept', b, learnerNodeId, a, c, d);
     await cluster.propose(a, first);
@@ -78,7 +78,7 @@ export const rejectingScenarios = {
     return cluster.capture('accept', a, () => cluster.control('deliver', 'Accept', a, learnerNodeId));
   },
 
-  sameWord: async (cluster, [a, b, c, d], [first, second, third]) => {
+  sameValue: async (cluster, [a, b, c, d], [first, second, third]) => {
     await cluster.control('hold', 'Accept', a, b, c, d);
     await cluster.control('hold', 'Accept', b, learnerNodeId, a, c, d);
     await cluster.control('hold', 'Accept', c, learnerNodeId, a, b, d);
@@ -93,7 +93,7 @@ export const rejectingScenarios = {
  * The scenario in which the learner is the proposer and must pick the value. Two acceptors report different
  * accepted values in their promises, while the learner's node wants a third value.
  */
-export async function highestWord<Seen>(
+export async function highestValue<Seen>(
   cluster: PaxosQuizCluster<Seen>,
   [a, b, c, d]: OtherNodes,
   [first, second, third]: readonly [string, string, string],
@@ -113,12 +113,12 @@ export const paxosScenarios = { ...acceptingScenarios, ...rejectingScenarios };
 
 /** The Paxos rule that determines the answer in each scenario. */
 export const paxosRuleByScenario = {
-  newerNumber: 'promise',
+  higherBallot: 'promise',
   reportsAcceptedValue: 'promise',
-  lateNumber: 'promise',
-  notAsked: 'accept',
-  otherWord: 'accept',
-  brokenPromise: 'accept',
+  lowerBallot: 'promise',
+  missedPrepare: 'accept',
+  otherValue: 'accept',
+  supersededPromise: 'accept',
   newerAccepted: 'accept',
-  sameWord: 'accept',
+  sameValue: 'accept',
 } as const satisfies { readonly [scenario in keyof typeof paxosScenarios]: string };

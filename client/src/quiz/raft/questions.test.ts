@@ -28,9 +28,9 @@ describe('generateRaftQuiz', () => {
     const met = new Set<string>();
     for (let seed = 1; seed <= seeds; seed++) {
       const questions = await generateRaftQuiz(seed);
-      const scenes = questions.map(({ scenario }) => scenario);
-      for (const scenario of scenes) met.add(scenario);
-      expect(new Set(scenes).size).toBe(8);
+      const scenarios = questions.map(({ scenario }) => scenario);
+      for (const scenario of scenarios) met.add(scenario);
+      expect(new Set(scenarios).size).toBe(8);
       expect(questions.filter(({ answer }) => answer === 'no')).toHaveLength(4);
       for (const question of questions) {
         expect([seed, question.scenario, question.answer]).toEqual([

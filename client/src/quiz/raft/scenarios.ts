@@ -8,12 +8,12 @@ export type OtherNodes = readonly [leader: NodeId, a: NodeId, b: NodeId, c: Node
 
 /**
  * Drives a stable cluster until a message of interest reaches the learner's node, and returns that message.
- * `words` are commands that the scenario may submit.
+ * `values` are commands that the scenario may submit.
  */
 type Scenario = <Seen>(
   cluster: RaftQuizCluster<Seen>,
   cast: OtherNodes,
-  words: readonly [string, string, string],
+  values: readonly [string, string, string],
 ) => Promise<CapturedMessage<RaftMessage, Seen>>;
 
 const to = (others: readonly NodeId[], from: NodeId) => others.map((other) => [from, other] as const);
@@ -29,7 +29,7 @@ const isolate = (node: NodeId, others: readonly NodeId[]) =>
 export const acceptingScenarios = {
   newTerm: (cluster, [, a]) => cluster.capture('requestVote', a, () => cluster.startElection(a)),
 
-  askedTwice: async (cluster, [leader, a, b, c]) => {
+  duplicateRequest: async (cluster, [leader, a, b, c]) => {
     await cluster.cut(...isolate(a, [leader, b, c]));
     await cluster.control('hold', 'RequestVote', a, learnerNodeId);
     await cluster.startElection(a);
@@ -48,16 +48,16 @@ export const acceptingScenarios = {
     return cluster.capture('requestVote', a, () => cluster.startElection(a));
   },
 
-  newerLog: async (cluster, [leader, a, b, c], words) => {
+  newerLog: async (cluster, [leader, a, b, c], values) => {
     await cluster.cut(...to([a, b, c], leader));
-    await cluster.submit(leader, ...words);
+    await cluster.submit(leader, ...values);
     await cluster.cut(...isolate(leader, [a, b, c, learnerNodeId]), [a, learnerNodeId]);
     await cluster.elect(a);
     await cluster.cut(...isolate(leader, [a, b, c, learnerNodeId]));
     return cluster.capture('requestVote', b, () => cluster.startElection(b));
   },
 
-  youLead: async (cluster, [, a]) => {
+  leaderStepsDown: async (cluster, [, a]) => {
     await cluster.elect(learnerNodeId);
     return cluster.capture('requestVote', a, () => cluster.startElection(a));
   },
@@ -65,7 +65,7 @@ export const acceptingScenarios = {
   nextEntry: (cluster, [leader], [value]) =>
     cluster.capture('appendEntries', leader, () => cluster.submit(leader, value)),
 
-  otherWord: async (cluster, [leader, a, b, c], [value]) => {
+  otherValue: async (cluster, [leader, a, b, c], [value]) => {
     await cluster.cut(...to([a, b, c], leader));
     await cluster.submit(leader, value);
     await cluster.cut(...isolate(leader, [a, b, c, learnerNodeId]));
@@ -114,9 +114,9 @@ export const rejectingScenarios = {
     return cluster.capture('requestVote', a, () => cluster.startElection(a));
   },
 
-  olderLog: async (cluster, [leader, a, b, c], words) => {
+  olderLog: async (cluster, [leader, a, b, c], values) => {
     await cluster.cut(...isolate(leader, [a, b, c, learnerNodeId]));
-    await cluster.submit(leader, ...words);
+    await cluster.submit(leader, ...values);
     await cluster.elect(a);
     // The old leader learns the new term but does not receive the new leader's entries.
     await cluster.cut(...isolate(leader, [a, c, learnerNodeId]));
@@ -133,14 +133,14 @@ export const rejectingScenarios = {
     return cluster.capture('appendEntries', leader, () => cluster.submit(leader, value));
   },
 
-  missedOne: async (cluster, [leader], [value, second]) => {
+  missingEntry: async (cluster, [leader], [value, second]) => {
     await cluster.cut([leader, learnerNodeId]);
     await cluster.submit(leader, value);
     await cluster.cut();
     return cluster.capture('appendEntries', leader, () => cluster.submit(leader, second));
   },
 
-  otherBefore: async (cluster, [leader, a, b, c], [value]) => {
+  previousEntryMismatch: async (cluster, [leader, a, b, c], [value]) => {
     await cluster.cut(...to([a, b, c], leader));
     await cluster.submit(leader, value);
     await cluster.cut(...isolate(leader, [a, b, c, learnerNodeId]), [a, learnerNodeId]);
@@ -155,10 +155,10 @@ export const raftScenarios = { ...acceptingScenarios, ...rejectingScenarios };
 /** The rule from the Raft paper that determines the answer in each scenario. */
 export const raftRuleByScenario = {
   newTerm: 'one-vote',
-  askedTwice: 'one-vote',
+  duplicateRequest: 'one-vote',
   votedAlready: 'one-vote',
   otherWon: 'one-vote',
-  youLead: 'terms',
+  leaderStepsDown: 'terms',
   lateRequest: 'terms',
   oldLeader: 'terms',
   longerLog: 'election-restriction',
@@ -166,7 +166,7 @@ export const raftRuleByScenario = {
   shorterLog: 'election-restriction',
   olderLog: 'election-restriction',
   nextEntry: 'log-matching',
-  missedOne: 'log-matching',
-  otherBefore: 'log-matching',
-  otherWord: 'log-matching',
+  missingEntry: 'log-matching',
+  previousEntryMismatch: 'log-matching',
+  otherValue: 'log-matching',
 } as const satisfies { readonly [scenario in keyof typeof raftScenarios]: string };

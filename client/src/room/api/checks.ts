@@ -4,9 +4,10 @@ import { CommandError, decodeResult } from '@quorate/shared/store';
 import { describeIssues, NameSchema, WireError } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
-import type { CommandResult, PresetValues, QuorateErrorCode, StartOptions } from '../../api/types.js';
+import type { CommandResult, PresetValues, QuorateErrorCode, StartOptions, TabInfo } from '../../api/types.js';
 import { maxVoters } from '../document/document.js';
 import type { Room } from '../room.js';
+import { nameKey } from '../tabs/unique-names.js';
 
 /** Returns the result of `make`. An error of the given class is rethrown as a `QuorateError` with `code`. */
 function mapError<Result>(
@@ -106,4 +107,11 @@ export function checkName(given: string): string {
   const name = v.safeParse(NameSchema, given);
   if (name.success) return name.output;
   throw new QuorateError('bad-name', `The ${describeIssues(name.issues, 'name')}.`);
+}
+
+/** Throws `name-taken` if a participant other than `node` already has this name. */
+export function assertNameIsFree(tabs: readonly TabInfo[], node: string, name: string): void {
+  const others = tabs.filter((tab) => tab.id !== node && !tab.watching && tab.presence !== 'left');
+  if (others.some((tab) => nameKey(tab.name) === nameKey(name)))
+    throw new QuorateError('name-taken', `Another node is already called ${name}. Choose a different name.`);
 }

@@ -101,7 +101,7 @@ describe('splitting a room', () => {
     ]);
     expect(requested[0]).toMatchObject({
       runs: [
-        { group: 1, protocol: 'raft', requireRun: true, faults: [], pace: 1 },
+        { group: 1, protocol: 'raft', running: true, faults: [], pace: 1 },
         { group: 2, protocol: 'raft' },
       ],
     });
@@ -164,7 +164,7 @@ describe('running groups', () => {
   });
 
   test('stops one group or all of them', async () => {
-    room(6, group(1, 0, 1, 2), group(2, 3, 4, 5), { ...group(3, 1), requireRun: false });
+    room(6, group(1, 0, 1, 2), group(2, 3, 4, 5), { ...group(3, 1), running: false });
     await groups.stop('run2');
     await groups.stop();
     expect(requested).toEqual([

@@ -42,7 +42,7 @@ export function newRun(
     observers: group === null && protocol.voters.allowsObservers?.(parsed) === true,
     recoveredFrom: null,
     options: parsed,
-    requireRun: true,
+    running: true,
     pace: document.pace,
     paused: false,
     until: null,

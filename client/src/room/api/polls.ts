@@ -28,7 +28,7 @@ export class RoomPolls implements PollsApi {
       const [issue] = parsed.issues;
       throw new QuorateError('bad-options', `${v.getDotPath(issue) ?? 'The poll'}: ${issue.message}.`);
     }
-    await changeRoom(room, { kind: 'ask', question: parsed.output });
+    await changeRoom(room, { kind: 'openPoll', content: parsed.output });
   }
 
   async answer(choice: number): Promise<void> {
@@ -41,29 +41,29 @@ export class RoomPolls implements PollsApi {
   async discuss(): Promise<void> {
     const { room, poll } = this.#ownPoll();
     await promisify((done) => room.answers.recordFirstRound(done));
-    await changeRoom(room, { kind: 'advancePoll', question: poll.serial, phase: 'discuss', outcome: null });
+    await changeRoom(room, { kind: 'advancePoll', serial: poll.serial, phase: 'discuss', outcome: null });
   }
 
   async close(): Promise<void> {
     const { room, poll } = this.#ownPoll();
-    await changeRoom(room, { kind: 'advancePoll', question: poll.serial, phase: 'closed', outcome: null });
+    await changeRoom(room, { kind: 'advancePoll', serial: poll.serial, phase: 'closed', outcome: null });
   }
 
   async reveal(correctChoice: number | null): Promise<void> {
     const { room, poll } = this.#ownPoll();
     const { first, last } = room.answers.counts() ?? { first: null, last: [] };
     const outcome = { correctChoice, first, last };
-    await changeRoom(room, { kind: 'advancePoll', question: poll.serial, phase: 'told', outcome });
+    await changeRoom(room, { kind: 'advancePoll', serial: poll.serial, phase: 'revealed', outcome });
   }
 
   async withdraw(): Promise<void> {
     const { room, poll } = this.#currentPoll();
-    await changeRoom(room, { kind: 'withdraw', question: poll.serial });
+    await changeRoom(room, { kind: 'withdraw', serial: poll.serial });
   }
 
   #currentPoll(): CurrentPoll {
     const room = this.#access.requireRoom();
-    const poll = room.document?.question ?? null;
+    const poll = room.document?.poll ?? null;
     if (poll === null) throw new QuorateError('no-poll', 'No poll is open.');
     return { room, poll };
   }

@@ -23,7 +23,7 @@ const two: RunEntry = {
 };
 
 /** The common envelope fields of a trace event. */
-const at = { life: 1, seq: 1, count: 1, report: 1, instance: 'server', clock: 1, atMs: 1, wallMs: 1 };
+const at = { incarnation: 1, seq: 1, count: 1, report: 1, instance: 'server', clock: 1, atMs: 1, wallMs: 1 };
 
 const tab = (n: number): TabInfo => ({
   id: node(n),

@@ -53,12 +53,12 @@ import { assertNoneRunning } from '../document/group-changes.js';
 import { HiddenWordSchema, PresetValuesSchema } from '../document/presets.js';
 import { resultOrError } from '../remote-commands/failures.js';
 import type { Room } from '../room.js';
-import { nameKey } from '../tabs/unique-names.js';
 import { emptyObservedStatus } from '../trace/observed-run.js';
 import { ObservedRuns } from '../trace/observed-runs.js';
 import { SafetyMonitor } from '../trace/safety-monitor.js';
 import { RoomByzantine } from './byzantine.js';
 import {
+  assertNameIsFree,
   broadcastIdOf,
   checkName,
   checkPresetInput,
@@ -122,20 +122,7 @@ export class Quorate implements QuorateApi {
     dismiss: async (node) => this.#change({ kind: 'dismiss', node: this.#access.requireTab(node) }),
     rename: async (node, given) => {
       const name = checkName(given);
-      const { tabs } = this.#access.requireRoom().info();
-      if (
-        tabs.some(
-          (tab) =>
-            tab.id !== node &&
-            !tab.watching &&
-            tab.presence !== 'left' &&
-            nameKey(tab.name) === nameKey(name),
-        )
-      )
-        throw new QuorateError(
-          'name-taken',
-          `Another node is already called ${name}. Choose a different name.`,
-        );
+      assertNameIsFree(this.#access.requireRoom().info().tabs, node, name);
       await this.#change({ kind: 'rename', node: this.#access.requireTab(node), name });
     },
     remove: async (node) => this.#change({ kind: 'remove', node: this.#access.requireTab(node) }),
@@ -439,11 +426,11 @@ export class Quorate implements QuorateApi {
     const permissions = studentPermissionLevels.find((right) => right === given);
     if (permissions === undefined)
       throw new QuorateError('bad-options', `Use one of: ${studentPermissionLevels.join(', ')}.`);
-    await this.#change({ kind: 'permit', permissions });
+    await this.#change({ kind: 'setStudentPermissions', permissions });
   }
 
   async setPresets(given: PresetValues): Promise<void> {
-    await this.#change({ kind: 'words', presets: checkPresetInput(PresetValuesSchema, given) });
+    await this.#change({ kind: 'setPresets', presets: checkPresetInput(PresetValuesSchema, given) });
   }
 
   async hideWord(word: string): Promise<void> {

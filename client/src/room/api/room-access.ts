@@ -49,7 +49,7 @@ export class RoomAccess {
   /** Returns the id if it belongs to a tab in this room. Throws `unknown-node` otherwise. */
   requireTab(given: string): string {
     const { tabs } = this.requireRoom().info();
-    if (tabs.some((requireTab) => requireTab.id === given)) return given;
+    if (tabs.some((tab) => tab.id === given)) return given;
     throw new QuorateError('unknown-node', `There is no tab ${String(given)} in this room.`);
   }
 

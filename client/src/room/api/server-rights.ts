@@ -8,7 +8,7 @@ import { changeRoom } from './when-done.js';
 /** Errors after which the voters are certainly unchanged. */
 const unchangedCodes: ReadonlySet<QuorateErrorCode> = new Set([
   'not-caught-up',
-  'another-under-way',
+  'change-in-progress',
   'bad-voters',
   'unsupported',
 ] as const);

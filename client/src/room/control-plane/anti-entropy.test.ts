@@ -15,7 +15,7 @@ const tab = (name: string, stamp: number): TabRecord => ({
   stamp,
   watching: false,
   hidden: false,
-  markLeft: false,
+  left: false,
   nodeState: 'idle',
   browser: 'Chrome, laptop',
   answered: 0,
@@ -49,7 +49,7 @@ function pair(versions: readonly (RoomVersion | null)[], tabs: readonly (readonl
     });
     const take = (from: NodeId, message: ControlMessage): void => {
       if (message.type === 'digest') return entropy.compare(from, message);
-      if (message.type !== 'news') throw new Error(`unexpected message ${message.type}`);
+      if (message.type !== 'sync') throw new Error(`unexpected message ${message.type}`);
       for (const record of message.tabs) roster.merge(record);
       if (message.document !== null) {
         const version = readVersion(message.document, testRoomCode);
@@ -76,7 +76,7 @@ test('brings two tabs with different state into sync after one digest', () => {
     version: second,
     tabs: [{ stamp: 5 }, { stamp: 2 }, { stamp: 1 }],
   });
-  expect(sent).toEqual(['digest', 'news', 'news']);
+  expect(sent).toEqual(['digest', 'sync', 'sync']);
 });
 
 test('updates a tab with no state and sends only digests between tabs that are in sync', () => {

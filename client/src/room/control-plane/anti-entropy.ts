@@ -42,12 +42,12 @@ export class AntiEntropy {
   /** Sends this tab's document and all its tab records to a neighbour. */
   sendState(to: NodeId, wantsReply: boolean): void {
     const { send, version, tabs } = this.#context;
-    send(to, { type: 'news', document: version()?.signed ?? null, tabs: [...tabs()], wantsReply });
+    send(to, { type: 'sync', document: version()?.signed ?? null, tabs: [...tabs()], wantsReply });
   }
 
   /** Sends a record to the neighbour that it describes. */
   sendRecord(tab: TabRecord): void {
-    this.#context.send(tab.id, { type: 'news', document: null, tabs: [tab], wantsReply: false });
+    this.#context.send(tab.id, { type: 'sync', document: null, tabs: [tab], wantsReply: false });
   }
 
   #digest(): { readonly document: number; readonly tabs: number } {

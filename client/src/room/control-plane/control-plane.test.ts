@@ -70,7 +70,7 @@ function plane(self = own, peer = other, isPartial = true) {
     clock,
     receive,
     up: () => listener.onUp?.(peer),
-    accuse: () => listener.onViolationReported?.(peer, 'malformed'),
+    reportViolation: () => listener.onViolationReported?.(peer, 'malformed'),
   };
 }
 
@@ -117,7 +117,7 @@ test('sends traces on the bulk lane without decoding them', () => {
 
 /** Builds a gossip frame with the given payload from a tab that is linked to neither plane. */
 function gossipOf(sequence: number, payload: Uint8Array): Uint8Array<ArrayBuffer> {
-  const message = { origin: 'tab3'.padEnd(26, 'a'), incarnation: 1, sequence, payload };
+  const message = { origin: 'tab3'.padEnd(26, 'a'), originIncarnation: 1, sequence, payload };
   return encodeControlMessage({
     type: 'overlay',
     message: { type: 'gossip', message, round: 0, isRepair: false },
@@ -133,9 +133,9 @@ test('reports and drops oversized or invalid broadcasts without affecting later 
     gossipOf(1_003, deflate(encodeControlMessage({ type: 'digest', document: 1, tabs: 1 }))),
   );
   expect(b.bad).toMatchObject([
-    { plane: 'system', code: 'oversized', message: expect.stringContaining('bytes when inflated') },
-    { plane: 'system', code: 'malformed' },
-    { plane: 'system', code: 'malformed', message: 'digest cannot be broadcast' },
+    { plane: 'control', code: 'oversized', message: expect.stringContaining('bytes when inflated') },
+    { plane: 'control', code: 'malformed' },
+    { plane: 'control', code: 'malformed', message: 'digest cannot be broadcast' },
   ]);
   a.made.broadcast(summary(0));
   for (const { lane, frame } of a.sent) b.receive(lane, frame);
@@ -144,7 +144,7 @@ test('reports and drops oversized or invalid broadcasts without affecting later 
 
 test('rate-limits a neighbour that forwards too many broadcasts', async () => {
   const { a, b } = neighbours();
-  const payload = deflate(encodeControlMessage({ type: 'wantSummaries' }), traceDictionary);
+  const payload = deflate(encodeControlMessage({ type: 'requestSummaries' }), traceDictionary);
   for (let sequence = 1; sequence <= 2_500; sequence += 1) b.receive('control', gossipOf(sequence, payload));
   expect(b.received).toHaveLength(2_000);
   expect(b.bad[0]).toMatchObject({ code: 'too-often' });
@@ -157,7 +157,7 @@ test('rate-limits a neighbour that forwards too many broadcasts', async () => {
 test('rejects unsolicited repairs and invalid gossip messages', () => {
   const { b } = neighbours();
   const payload = deflate(encodeControlMessage(summary(0)));
-  const message = { origin: own, incarnation: 1, sequence: 1, payload };
+  const message = { origin: own, originIncarnation: 1, sequence: 1, payload };
   for (const given of [
     { type: 'repair', messages: [{ message, round: 0 }], more: false },
     { type: 'explode' },
@@ -183,7 +183,7 @@ describe('refusing invalid messages', () => {
   const cases: readonly [string, Uint8Array, string][] = [
     ['no value', new Uint8Array([0xc1]), 'malformed'],
     ['an unknown message', encodeValue([controlPlaneVersion, { type: 'explode' }]), 'malformed'],
-    ['an older version', encodeValue([controlPlaneVersion - 1, { type: 'wantSummaries' }]), 'wrong-version'],
+    ['an older version', encodeValue([controlPlaneVersion - 1, { type: 'requestSummaries' }]), 'wrong-version'],
     [
       'a newer version with another format',
       encodeValue({ version: controlPlaneVersion + 1 }),
@@ -200,18 +200,18 @@ describe('refusing invalid messages', () => {
   ];
   test.each(cases)('sends a refusal for %s', (_, frame, code) => {
     expect(answerTo('control', frame)).toMatchObject([
-      { plane: 'system', code, message: expect.stringMatching(/./) },
+      { plane: 'control', code, message: expect.stringMatching(/./) },
     ]);
   });
 
   test('sends a refusal for a violation found by the node', () => {
     const receiver = plane();
-    receiver.made.refuse(other, { plane: 'lab', code: 'wrong-version', message: 'reload the tab' });
+    receiver.made.refuse(other, { plane: 'data', code: 'wrong-version', message: 'reload the tab' });
     const [answer] = receiver.sent;
     if (answer === undefined) throw new Error('nothing was sent');
     const sender = plane();
     sender.receive(answer.lane, answer.frame);
-    expect(sender.refused).toEqual([{ plane: 'lab', code: 'wrong-version', message: 'reload the tab' }]);
+    expect(sender.refused).toEqual([{ plane: 'data', code: 'wrong-version', message: 'reload the tab' }]);
   });
 
   test('rate-limits refusals to one peer and resumes them later', () => {
@@ -226,8 +226,8 @@ describe('refusing invalid messages', () => {
 
 describe('receiving refusals', () => {
   test.each([
-    ['with an unknown plane and code', encodeRefusal({ plane: 'gossip', code: 'unheard-of', message: 'no' })],
-    ['with extra fields', encodeValue(['refused', 'lab', 'malformed', 'no', { since: 3 }])],
+    ['with an unknown plane and code', encodeRefusal({ plane: 'gossip', code: 'unknown-code', message: 'no' })],
+    ['with extra fields', encodeValue(['refused', 'data', 'malformed', 'no', { since: 3 }])],
     ['without anything', encodeValue(['refused'])],
     ['with fields of the wrong type', encodeValue(['refused', 1, {}, [[]]])],
     [
@@ -243,10 +243,10 @@ describe('receiving refusals', () => {
   });
 
   test('rate-limits the refusals reported from one peer', () => {
-    const { receive, refused, accuse } = plane();
+    const { receive, refused, reportViolation } = plane();
     for (let i = 0; i < 100; i += 1) {
-      receive('control', encodeRefusal({ plane: 'lab', code: 'malformed', message: '' }));
-      accuse();
+      receive('control', encodeRefusal({ plane: 'data', code: 'malformed', message: '' }));
+      reportViolation();
     }
     expect(refused).toHaveLength(5);
   });

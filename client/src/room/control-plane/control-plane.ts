@@ -77,7 +77,7 @@ export class ControlPlane {
         listener.onPeer(peer, true, false);
         if (options.isRemoved(peer)) return;
         // Now that it is linked, the peer will ignore the gossiped copies of these.
-        for (const payload of this.overlay.queued) this.send(peer, { type: 'told', payload });
+        for (const payload of this.overlay.queued) this.send(peer, { type: 'broadcast', payload });
         this.overlay.peer(peer, true);
       },
       onDown: (peer, reason) => {
@@ -123,7 +123,7 @@ export class ControlPlane {
   }
 
   #sendToPeers(payload: Uint8Array<ArrayBuffer>, type: RoomBroadcast['type']): void {
-    const frame = encodeControlMessage({ type: 'told', payload });
+    const frame = encodeControlMessage({ type: 'broadcast', payload });
     // A removed tab receives only the document, from which it learns of its removal.
     for (const peer of this.peers)
       if (type === 'document' || !this.#options.isRemoved(peer)) this.#mesh.send(peer, 'control', frame);
@@ -157,9 +157,9 @@ export class ControlPlane {
   }
 
   #dispatch(peer: NodeId, message: ControlMessage): void {
-    if (message.type !== 'overlay' && message.type !== 'told') return this.#listener.onMessage(peer, message);
+    if (message.type !== 'overlay' && message.type !== 'broadcast') return this.#listener.onMessage(peer, message);
     if (this.#options.isRemoved(peer)) return;
-    if (message.type === 'told') this.#broadcaster.receiveDirect(peer, message.payload);
+    if (message.type === 'broadcast') this.#broadcaster.receiveDirect(peer, message.payload);
     else this.#broadcaster.receive(peer, message.message);
   }
 }
@@ -186,6 +186,6 @@ function readFrame(encoded: Uint8Array): ReadFrame {
 function refusalOf(error: unknown): Refusal {
   const message = error instanceof Error ? error.message : String(error);
   if (error instanceof ControlMessageError || error instanceof WireError)
-    return { plane: 'system', code: error.code, message };
-  return { plane: 'system', code: error instanceof RangeError ? 'oversized' : 'malformed', message };
+    return { plane: 'control', code: error.code, message };
+  return { plane: 'control', code: error instanceof RangeError ? 'oversized' : 'malformed', message };
 }

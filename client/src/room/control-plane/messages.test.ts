@@ -27,7 +27,7 @@ const tab: TabRecord = {
   stamp: 1,
   watching: false,
   hidden: false,
-  markLeft: false,
+  left: false,
   nodeState: 'idle',
   browser: 'Chrome, laptop',
   answered: 0,
@@ -35,17 +35,17 @@ const tab: TabRecord = {
   projectorOverlay: null,
   links: [],
 };
-const order = { type: 'order', id: 1, sendToNode: { type: 'node', action: 'crash' } } as const;
+const command = { type: 'command', id: 1, command: { type: 'node', action: 'crash' } } as const;
 const tooMuch = maxCounter + 1;
 
 describe('control messages', () => {
   const messages: readonly ControlMessage[] = [
     { type: 'hello', document, tabs: [tab] },
     { type: 'hello', document: null, tabs: [] },
-    order,
-    { type: 'wantSummaries' },
+    command,
+    { type: 'requestSummaries' },
     { type: 'digest', document: 3, tabs: 0xffff_ffff },
-    { type: 'news', document, tabs: [tab], wantsReply: true },
+    { type: 'sync', document, tabs: [tab], wantsReply: true },
     { type: 'overlay', message: { type: 'keepalive' } },
     { type: 'commandReply', id: 1, error: { code: 'not-host', message: 'Only the host may order that.' } },
     { type: 'summary', events: [{ type: 'stopped' }], touched: { 'fault-1': 3 } },
@@ -65,7 +65,7 @@ describe('control messages', () => {
   test.each([
     ['no message', 'hello'],
     ['an unknown type', { type: 'explode' }],
-    ['an invalid remote command', { ...order, sendToNode: { type: 'node', action: 'melt' } }],
+    ['an invalid remote command', { ...command, command: { type: 'node', action: 'melt' } }],
     [
       'a document with half a signature',
       { type: 'document', document: { ...document, signature: new Uint8Array(32) } },
@@ -82,7 +82,7 @@ describe('control messages', () => {
     ['a stamp', { type: 'tab', tab: { ...tab, stamp: tooMuch } }],
     ['a stamp in a hello', { ...messages[1], tabs: [{ ...tab, stamp: tooMuch }] }],
     ['a join time', { type: 'tab', tab: { ...tab, joinedMs: tooMuch } }],
-    ['a command id', { ...order, id: tooMuch }],
+    ['a command id', { ...command, id: tooMuch }],
     ['a reply id', { type: 'commandReply', id: tooMuch, error: null }],
     ['a document digest', { ...messages[4], document: tooMuch }],
     ['a flash serial number', { type: 'flash', node: host, serial: tooMuch }],

@@ -9,7 +9,7 @@ import { maxTabs, TabRecordSchema } from '../tabs/roster.js';
 import { RemoteCommandSchema } from './remote-command.js';
 
 /** The protocol version of control plane messages. */
-export const controlPlaneVersion = 13;
+export const controlPlaneVersion = 14;
 
 /**
  * The error in a reply to a remote command. An unknown code from a newer version becomes `internal`, and the
@@ -31,11 +31,11 @@ const tabs = v.pipe(v.array(TabRecordSchema), v.maxLength(maxTabs));
  * The messages that tabs exchange on the control plane.
  *
  * - `hello` is the first message on a link.
- * - `document` and `tab` broadcast updates. `digest` detects lost ones, and `news` repairs them.
- * - `order` is a remote command to the linked tab, and `commandReply` is its reply.
+ * - `document` and `tab` broadcast updates. `digest` detects lost ones, and `sync` repairs them.
+ * - `command` is a remote command to the linked tab, and `commandReply` is its reply.
  * - `reached` reports that a node has reached the run's milestone.
  * - `summary` reports a node's state, and `proofs` passes on evidence of equivocation.
- * - `told` carries a broadcast to linked tabs, and `overlay` gossips it to all others.
+ * - `broadcast` carries a broadcast to linked tabs, and `overlay` gossips it to all others.
  */
 const ControlMessageSchema = v.variant('type', [
   v.object({
@@ -44,7 +44,7 @@ const ControlMessageSchema = v.variant('type', [
     tabs,
   }),
   /** A broadcast, sent by its origin directly to a linked tab. */
-  v.object({ type: v.literal('told'), payload: v.pipe(v.instance(Uint8Array), v.maxLength(64 * 1024)) }),
+  v.object({ type: v.literal('broadcast'), payload: v.pipe(v.instance(Uint8Array), v.maxLength(64 * 1024)) }),
   /** A message of the room's gossip protocol, which has its own schema. */
   v.object({ type: v.literal('overlay'), message: v.unknown() }),
   v.object({
@@ -57,7 +57,7 @@ const ControlMessageSchema = v.variant('type', [
     tabs: CounterSchema,
   }),
   v.object({
-    type: v.literal('news'),
+    type: v.literal('sync'),
     document: v.nullable(SignedDocumentSchema),
     tabs,
     /** True if the receiver should reply with its own state. */
@@ -65,10 +65,10 @@ const ControlMessageSchema = v.variant('type', [
   }),
   v.object({ type: v.literal('document'), document: SignedDocumentSchema }),
   v.object({ type: v.literal('tab'), tab: TabRecordSchema }),
-  v.object({ type: v.literal('wantSummaries') }),
+  v.object({ type: v.literal('requestSummaries') }),
   /** Asks a tab to open its end of a data channel between the two node workers. */
   v.object({ type: v.literal('nodeChannel'), id: CounterSchema }),
-  v.object({ type: v.literal('order'), id: commandId, sendToNode: RemoteCommandSchema }),
+  v.object({ type: v.literal('command'), id: commandId, command: RemoteCommandSchema }),
   v.object({ type: v.literal('reached'), run: RunIdSchema, serial: CounterSchema }),
   v.object({ type: v.literal('commandReply'), id: commandId, error: v.nullable(CommandErrorSchema) }),
   v.object({ type: v.literal('proofs'), events: v.pipe(v.array(v.unknown()), v.maxLength(maxProofs)) }),
@@ -93,7 +93,7 @@ export type ControlMessage = v.InferOutput<typeof ControlMessageSchema>;
  * which authenticates the sender.
  */
 export type RoomBroadcast = Extract<ControlMessage, { type: (typeof broadcastTypes)[number] }>;
-const broadcastTypes = ['document', 'tab', 'wantSummaries', 'reached', 'flash', 'summary'] as const;
+const broadcastTypes = ['document', 'tab', 'requestSummaries', 'reached', 'flash', 'summary'] as const;
 
 export function isRoomBroadcast(message: ControlMessage): message is RoomBroadcast {
   return broadcastTypes.some((type) => type === message.type);
@@ -112,7 +112,7 @@ export class ControlMessageError extends Error {
 }
 
 /**
- * A notice to a peer that one of its messages was dropped. It gives the plane (`lab` or `system`), an error
+ * A notice to a peer that one of its messages was dropped. It gives the plane (such as `data` or `control`), an error
  * code and advice.
  */
 export type Refusal = { readonly plane: string; readonly code: string; readonly message: string };

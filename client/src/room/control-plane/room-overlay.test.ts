@@ -115,7 +115,7 @@ function messagesSent({ world }: ReturnType<typeof createRoom>): number {
 
 function expectNoFault(tabs: readonly Tab[]): void {
   for (const { page } of tabs)
-    expect(page.log.filter((line) => /^(violation|accused|bad|refused)/.test(line))).toEqual([]);
+    expect(page.log.filter((line) => /^(violation|reported-by|bad|refused)/.test(line))).toEqual([]);
 }
 
 describe('a room of forty tabs', () => {

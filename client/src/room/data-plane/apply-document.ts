@@ -9,10 +9,10 @@ export function applyDocumentToNode(nodeHandle: NodeHandle, document: RoomDocume
   // Keep a run's data while a run recovered from it is active, because the source node may have to redo the
   // recovery.
   const recoverySources = new Set(
-    document.runs.flatMap(({ requireRun, recoveredFrom }) => (requireRun ? [recoveredFrom?.run] : [])),
+    document.runs.flatMap(({ running, recoveredFrom }) => (running ? [recoveredFrom?.run] : [])),
   );
-  for (const { id, requireRun } of document.runs)
-    if (!requireRun && !recoverySources.has(id)) nodeHandle.endRun(id);
+  for (const { id, running } of document.runs)
+    if (!running && !recoverySources.has(id)) nodeHandle.endRun(id);
   nodeHandle.leaveRunsExcept(run?.id ?? null);
   const protocol = run === null ? null : supportedProtocolOf(run);
   if (run === null || protocol === null) return;

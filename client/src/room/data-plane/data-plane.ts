@@ -131,14 +131,14 @@ export class DataPlane {
       onWantLink: (peer, owner, wanted) => this.peers.want(peer, owner, wanted),
       onMilestoneReached: (run) => this.#onReached(run),
       onTrace: (chunk) => trace.addOwnChunk(chunk),
-      onHeadlines: (headlines) => trace.publishSummary(headlines),
+      onSummary: (headlines) => trace.publishSummary(headlines),
       onCrash: (reason) => {
         if (reason !== manualCrashReason && reason !== leftRoomReason)
           console.error(`This tab's node has crashed: ${reason}`);
         presence.write({ nodeState: 'crashed' });
         presence.publishOwnRecord();
       },
-      onViolation: (from, code, message) => controlPlane.refuse(from, { plane: 'lab', code, message }),
+      onViolation: (from, code, message) => controlPlane.refuse(from, { plane: 'data', code, message }),
     };
   }
 }

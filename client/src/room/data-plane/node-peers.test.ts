@@ -83,7 +83,7 @@ describe("a node's link requests", () => {
     peers.want('p', 'run1/server', true);
     peers.want('p', 'run1/detector', true);
     peers.want('p', 'run1/server', false);
-    expect([...owners]).toEqual(['lab/run1/detector p']);
+    expect([...owners]).toEqual(['node/run1/detector p']);
   });
 
   test('reports one failure for each attempt that ends without a link', () => {

@@ -34,7 +34,7 @@ export class NodePeers {
   /** Requests or releases a link to `peer` on behalf of `owner`, which names a run and protocol instance. */
   want(peer: NodeId, owner: string, wanted: boolean): void {
     const { mesh } = this.#context;
-    const name = `lab/${owner}`;
+    const name = `node/${owner}`;
     if (!wanted) return mesh.release(peer, name);
     mesh.want(peer, name);
     this.#pendingLinks.add(peer);

@@ -112,7 +112,7 @@ describe('applyChange', () => {
       { kind: 'start', run: run('one') },
       { kind: 'unsafeRecovery', run: 'one', next: run('two') },
     ]);
-    expect(recovered.document.runs.map(({ id, requireRun }) => [id, requireRun])).toEqual([
+    expect(recovered.document.runs.map(({ id, running }) => [id, running])).toEqual([
       ['one', false],
       ['two', true],
     ]);
@@ -173,7 +173,7 @@ describe('groups', () => {
   const [one, two] = [group('one', 1, 1, 2, 3), group('two', 2, 4, 5, 6)];
   const split = { kind: 'split', runs: [one, two] } as const satisfies DocumentChange;
   const activeIn = (base: RoomVersion): (string | number | null)[][] =>
-    base.document.runs.filter(({ requireRun }) => requireRun).map(({ id, group: number }) => [id, number]);
+    base.document.runs.filter(({ running }) => running).map(({ id, group: number }) => [id, number]);
   const entry = (base: RoomVersion, id: string): RunEntry | undefined =>
     base.document.runs.find((each) => each.id === id);
 
@@ -239,7 +239,7 @@ describe('groups', () => {
       last = next;
     }
     expect(entry(last, 'one')).toMatchObject({
-      requireRun: false,
+      running: false,
       pace: 0.5,
       paused: true,
       servers: [2, 3, 7].map(node),

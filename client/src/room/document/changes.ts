@@ -98,23 +98,23 @@ export const DocumentChangeSchema = v.variant('kind', [
   /** Sets whether tabs stay connected to the signaling server. */
   v.object({ kind: v.literal('signalingEnabled'), wanted: v.boolean() }),
   /** Opens a poll, replacing the previous one. */
-  v.object({ kind: v.literal('ask'), question: PollContentSchema }),
+  v.object({ kind: v.literal('openPoll'), content: PollContentSchema }),
   /** Moves the poll to a later phase. `outcome` is set when the result is revealed. */
   v.object({
     kind: v.literal('advancePoll'),
-    question: CounterSchema,
+    serial: CounterSchema,
     phase: v.picklist(pollPhases),
     outcome: v.nullable(PollOutcomeSchema),
   }),
   /** Corrects the counts of a revealed result. */
   v.object({
     kind: v.literal('recount'),
-    question: CounterSchema,
+    serial: CounterSchema,
     ...v.omit(PollOutcomeSchema, ['correctChoice']).entries,
   }),
-  v.object({ kind: v.literal('withdraw'), question: CounterSchema }),
-  v.object({ kind: v.literal('permit'), permissions: v.picklist(studentPermissionLevels) }),
-  v.object({ kind: v.literal('words'), presets: PresetValuesSchema }),
+  v.object({ kind: v.literal('withdraw'), serial: CounterSchema }),
+  v.object({ kind: v.literal('setStudentPermissions'), permissions: v.picklist(studentPermissionLevels) }),
+  v.object({ kind: v.literal('setPresets'), presets: PresetValuesSchema }),
   /** Redacts a word on every screen. */
   v.object({ kind: v.literal('hideWord'), word: HiddenWordSchema }),
   v.object({ kind: v.literal('showWord'), word: HiddenWordSchema }),
@@ -147,13 +147,13 @@ export function applyChange(
   if (document.ended) throw new QuorateError('ended', 'The room has been ended by its host.');
   const fields = fieldsAfter(version, change, signer);
   assertNoRevivedRun(document, fields.runs ?? []);
-  const { runs, question: poll } = { ...document, ...fields };
+  const { runs, poll } = { ...document, ...fields };
   return {
     coHosts: coHostsAfter(charter.coHosts, document, change),
     document: {
       ...document,
       ...fields,
-      question: pollIfRunActive({ runs, question: poll }),
+      poll: pollIfRunActive({ runs, poll }),
       version: nextCounter(document.version),
       changedAtMs: Math.max(nowMs, document.changedAtMs),
       changes: countChange(version, signer),
@@ -166,8 +166,8 @@ export function applyChange(
  * what they signed.
  */
 function assertNoRevivedRun({ runs }: RoomDocument, after: Runs): void {
-  const isOver = (id: RunId): boolean => runs.some((run) => run.id === id && !run.requireRun);
-  if (after.some((run) => run.requireRun && isOver(run.id)))
+  const isOver = (id: RunId): boolean => runs.some((run) => run.id === id && !run.running);
+  if (after.some((run) => run.running && isOver(run.id)))
     throw new QuorateError('not-running', 'That run has ended. Start a new one: quorate.start().');
 }
 
@@ -180,7 +180,7 @@ function fieldsAfter(version: RoomVersion, change: DocumentChange, signer: NodeI
     case 'split':
       return { runs: startGroups(document, change.runs) };
     case 'stop':
-      return { runs: updateRun(document.runs, requireRun(document, change.run).id, { requireRun: false }) };
+      return { runs: updateRun(document.runs, requireRun(document, change.run).id, { running: false }) };
     case 'stopGroups':
       return { runs: stopGroups(document, change.runs) };
     case 'addServers':
@@ -207,18 +207,18 @@ function fieldsAfter(version: RoomVersion, change: DocumentChange, signer: NodeI
       return { runs: byzantineEndedAfter(document, change) };
     case 'signalingEnabled':
       return { signalingEnabled: change.wanted };
-    case 'ask':
-      return openPoll(document, change.question, signer);
+    case 'openPoll':
+      return openPoll(document, change.content, signer);
     case 'advancePoll':
-      return advancePoll(document, change.question, change.phase, change.outcome);
+      return advancePoll(document, change.serial, change.phase, change.outcome);
     case 'recount':
-      return recountPoll(document, change.question, change);
+      return recountPoll(document, change.serial, change);
     case 'withdraw':
-      return withdrawPoll(document, change.question);
-    case 'permit':
-      return { students: change.permissions };
-    case 'words':
-      return { words: change.presets };
+      return withdrawPoll(document, change.serial);
+    case 'setStudentPermissions':
+      return { studentPermissions: change.permissions };
+    case 'setPresets':
+      return { presets: change.presets };
     case 'hideWord':
       return { hiddenWords: hiddenAfter(document, change.word) };
     case 'showWord':
@@ -230,7 +230,7 @@ function fieldsAfter(version: RoomVersion, change: DocumentChange, signer: NodeI
     case 'readmit':
       return { removed: document.removed.filter((node) => node !== change.node) };
     case 'end':
-      return { ended: true, runs: document.runs.map((run) => ({ ...run, requireRun: false })) };
+      return { ended: true, runs: document.runs.map((run) => ({ ...run, running: false })) };
     case 'appoint':
     case 'dismiss':
       return {};
@@ -263,18 +263,18 @@ function retiredAfter(document: RoomDocument, { run: id, nodes }: ChangeOf<'reti
 function recoveredAfter(document: RoomDocument, { run: id, next }: ChangeOf<'unsafeRecovery'>): Runs {
   const run = requireRun(document, id);
   if (run.group !== null) assertNotInOtherGroup(document, run, next.servers);
-  return withRun(updateRun(document.runs, id, { requireRun: false }), { ...next, group: run.group });
+  return withRun(updateRun(document.runs, id, { running: false }), { ...next, group: run.group });
 }
 
 function roomPaceAfter(runs: Runs, pace: number): Runs {
-  return runs.map((run) => (run.requireRun && run.group === null ? { ...run, pace } : run));
+  return runs.map((run) => (run.running && run.group === null ? { ...run, pace } : run));
 }
 
 function pausedAfter(
   document: RoomDocument,
   { run: id, paused, until, committed = 0, reason }: ChangeOf<'pause'>,
 ): Runs {
-  const { question: poll } = document;
+  const { poll } = document;
   if (!paused && poll?.run === id && acceptsAnswers(poll))
     throw new QuorateError('poll-open', 'A poll is open. Close it first.');
   const stopCondition = until === null ? null : { milestone: until, committed, serial: document.version };
@@ -286,7 +286,7 @@ function reachedAfter(document: RoomDocument, { run: id, serial }: ChangeOf<'rea
   const { until } = requireRun(document, id);
   if (until?.serial !== serial)
     throw new QuorateError(
-      'nothing-waits',
+      'not-pending',
       'The run has already paused or is now waiting for another milestone.',
     );
   return updateRun(document.runs, id, { paused: true, until: null, stoppedAt: until.milestone });

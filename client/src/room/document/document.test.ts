@@ -16,7 +16,7 @@ import {
 const host = 'a'.repeat(26);
 const fresh = createDocument('maple-otter-42', host, 1000);
 
-const run = (id: string, requireRun: boolean): RunEntry => createRunEntry(id, [host], { requireRun });
+const run = (id: string, running: boolean): RunEntry => createRunEntry(id, [host], { running });
 
 const [ada, jun, leo] = ['b', 'c', 'd'].map((letter) => letter.repeat(26)) as [string, string, string];
 

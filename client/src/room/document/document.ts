@@ -29,7 +29,7 @@ export const maxRuns = 16;
  * The reasons why a scenario can pause a run: to ask a poll, or to collect a command from each side of a
  * partition.
  */
-export const pauseReasons = ['question', 'words'] as const;
+export const pauseReasons = ['poll', 'commands'] as const;
 
 export const PaceSchema = v.pipe(v.number(), v.minValue(minPace), v.maxValue(1));
 export const FaultEntrySchema = v.object({ id: v.pipe(v.string(), v.maxLength(64)), fault: faultSchema });
@@ -68,7 +68,7 @@ export const RunEntrySchema = v.object({
   ),
   /** The protocol's options, as returned by its `parseOptions` on the host. */
   options: v.unknown(),
-  requireRun: v.boolean(),
+  running: v.boolean(),
   pace: PaceSchema,
   paused: v.boolean(),
   /**
@@ -130,7 +130,7 @@ export const RoomDocumentSchema = v.object({
    * How many changes from each signer this version includes. A signer uses its count to detect lost changes.
    */
   changes: v.pipe(v.array(v.object({ by: NodeIdSchema, count: CounterSchema })), v.maxLength(maxSigners)),
-  students: v.picklist(studentPermissionLevels),
+  studentPermissions: v.picklist(studentPermissionLevels),
   names: v.pipe(v.array(v.object({ node: NodeIdSchema, name: NameSchema })), v.maxLength(maxRenamedTabs)),
   removed: v.pipe(v.array(NodeIdSchema), v.maxLength(maxRemovedTabs)),
   /** True if the host has ended the room permanently. */
@@ -141,9 +141,9 @@ export const RoomDocumentSchema = v.object({
   /** False if all tabs must run without the signaling server. Documents from older versions omit it. */
   signalingEnabled: v.optional(v.boolean(), true),
   /** The current poll, or null if there is none. */
-  question: v.optional(v.nullable(PollSchema), null),
+  poll: v.optional(v.nullable(PollSchema), null),
   /** The preset values. If null, each tab uses the defaults for its language. */
-  words: v.optional(v.nullable(PresetValuesSchema), null),
+  presets: v.optional(v.nullable(PresetValuesSchema), null),
   /** Words that are redacted on every screen. */
   hiddenWords: v.optional(v.pipe(v.array(HiddenWordSchema), v.maxLength(maxHiddenWords)), []),
 });
@@ -164,15 +164,15 @@ export function createDocument(
     version: 1,
     changedAtMs,
     changes: [{ by: host, count: 1 }],
-    students: 'own-node',
+    studentPermissions: 'own-node',
     names: [],
     removed: [],
     ended: false,
     pace: 1,
     runs: [],
     signalingEnabled: true,
-    question: null,
-    words: presets,
+    poll: null,
+    presets,
     hiddenWords: [],
   };
 }
@@ -185,8 +185,8 @@ export function roomSettingsOf(
   'studentPermissions' | 'presets' | 'hiddenWords' | 'version' | 'signalingEnabled' | 'lastProtocol'
 > {
   return {
-    studentPermissions: document?.students ?? 'own-node',
-    presets: document?.words ?? null,
+    studentPermissions: document?.studentPermissions ?? 'own-node',
+    presets: document?.presets ?? null,
     hiddenWords: document?.hiddenWords ?? [],
     version: document?.version ?? 0,
     signalingEnabled: document?.signalingEnabled ?? true,
@@ -201,13 +201,13 @@ export function changeCountOf(document: RoomDocument, signer: NodeId): number {
 
 /** Returns the active runs: either one run of the whole room, or the groups ordered by number. */
 export function activeRuns(document: RoomDocument | null): RunEntry[] {
-  const running = document?.runs.filter((run) => run.requireRun) ?? [];
-  return running.sort((a, b) => (a.group ?? 0) - (b.group ?? 0));
+  const active = document?.runs.filter((run) => run.running) ?? [];
+  return active.sort((a, b) => (a.group ?? 0) - (b.group ?? 0));
 }
 
 /** Returns the run with this id, or null if it is not active. */
 export function findActiveRun(document: RoomDocument | null, id: RunId | null): RunEntry | null {
-  return document?.runs.find((run) => run.requireRun && run.id === id) ?? null;
+  return document?.runs.find((run) => run.running && run.id === id) ?? null;
 }
 
 /**
@@ -215,7 +215,7 @@ export function findActiveRun(document: RoomDocument | null, id: RunId | null): 
  * voters and non-voters. Returns null if the node is in no group.
  */
 export function runOfNode(document: RoomDocument | null, node: NodeId): RunEntry | null {
-  return document?.runs.findLast((run) => run.requireRun && isRunMember(run, node)) ?? null;
+  return document?.runs.findLast((run) => run.running && isRunMember(run, node)) ?? null;
 }
 
 export function hasServer(
@@ -247,7 +247,7 @@ export function withRun(runs: readonly RunEntry[], entry: RunEntry): RunEntry[] 
     ? runs.map((run) => (run.id === entry.id ? entry : run))
     : [...runs, entry];
   while (replaced.length > maxRuns) {
-    const oldest = replaced.findIndex((run) => !run.requireRun);
+    const oldest = replaced.findIndex((run) => !run.running);
     replaced.splice(oldest === -1 ? 0 : oldest, 1);
   }
   return replaced;

@@ -27,10 +27,10 @@ export function startGroups(document: RoomDocument, groups: readonly RunEntry[])
  * none is.
  */
 export function stopGroups({ runs }: RoomDocument, ids: readonly RunId[]): Runs {
-  const isSelected = ({ id, requireRun, group }: RunEntry): boolean =>
-    requireRun && group !== null && ids.includes(id);
+  const isSelected = ({ id, running, group }: RunEntry): boolean =>
+    running && group !== null && ids.includes(id);
   if (!runs.some(isSelected)) throw new QuorateError('not-running', 'Those groups have been stopped.');
-  return runs.map((run) => (isSelected(run) ? { ...run, requireRun: false } : run));
+  return runs.map((run) => (isSelected(run) ? { ...run, running: false } : run));
 }
 
 /** Returns the runs after these former voters have left the group, which frees them to join another. */

@@ -1,4 +1,5 @@
 import type { NodeId } from '@quorate/shared/core';
+import type { RoomInfo } from '../../api/types.js';
 
 /**
  * The host key's length in base32 characters. 80 bits are too many to find a matching key, and few enough for
@@ -21,4 +22,16 @@ export function hostKeyOf(host: NodeId): string {
  */
 export function isHostKey(text: string): boolean {
   return hostKeyPattern.test(text);
+}
+
+/** Returns the host's key and how this tab learned it. `pinnedKey` is the key from the invite link, if any. */
+export function describeHostTrust(
+  host: string | null,
+  self: string,
+  pinnedKey: string | null,
+): Pick<RoomInfo, 'hostKey' | 'trust'> {
+  if (host === null) return { hostKey: null, trust: null };
+  const hostKey = hostKeyOf(host);
+  if (host === self) return { hostKey, trust: 'own' };
+  return { hostKey, trust: pinnedKey === null ? 'first-use' : 'link' };
 }

@@ -20,19 +20,19 @@ beforeAll(async () => {
 });
 
 const permit = (
-  studentPermissions: Extract<DocumentChange, { kind: 'permit' }>['permissions'],
-): RoomVersion => signChange(version, host, { kind: 'permit', permissions: studentPermissions });
+  studentPermissions: Extract<DocumentChange, { kind: 'setStudentPermissions' }>['permissions'],
+): RoomVersion => signChange(version, host, { kind: 'setStudentPermissions', permissions: studentPermissions });
 
 const kinds: readonly ChangeKind[] = DocumentChangeSchema.options.map(({ entries }) => entries.kind.literal);
 const hostOnly: readonly ChangeKind[] = ['appoint', 'dismiss', 'end'];
 const notStudents: readonly ChangeKind[] = [
   ...hostOnly,
-  'ask',
+  'openPoll',
   'advancePoll',
   'recount',
   'withdraw',
-  'permit',
-  'words',
+  'setStudentPermissions',
+  'setPresets',
   'hideWord',
   'showWord',
   'rename',

@@ -27,12 +27,12 @@ const requiredRole: { readonly [Kind in ChangeKind]: 'host' | 'co-host' | 'contr
   reveal: 'owner',
   endByzantine: 'owner',
   signalingEnabled: 'control',
-  ask: 'co-host',
+  openPoll: 'co-host',
   advancePoll: 'co-host',
   recount: 'co-host',
   withdraw: 'co-host',
-  permit: 'co-host',
-  words: 'co-host',
+  setStudentPermissions: 'co-host',
+  setPresets: 'co-host',
   hideWord: 'co-host',
   showWord: 'co-host',
   rename: 'co-host',
@@ -57,14 +57,14 @@ export function roleOf(version: RoomVersion | null, node: NodeId): RoomRole {
  */
 export function checkControlPermission(version: RoomVersion | null, node: NodeId): Refusal {
   if (version === null || isRemoved(version, node)) return 'not-host';
-  return roleOf(version, node) !== 'student' || version.document.students === 'everything'
+  return roleOf(version, node) !== 'student' || version.document.studentPermissions === 'everything'
     ? null
     : 'not-host';
 }
 
 /** Returns the nodes that may control the cluster, or null if all nodes may. */
 export function controllersOf({ document, charter }: RoomVersion): readonly NodeId[] | null {
-  return document.students === 'everything' ? null : [document.host, ...charter.coHosts];
+  return document.studentPermissions === 'everything' ? null : [document.host, ...charter.coHosts];
 }
 
 /** Checks whether `node` may make this document change. Returns an error code, or null if it may. */
@@ -92,7 +92,7 @@ export function checkCommandPermission(version: RoomVersion | null, node: NodeId
   if (node !== target) return checkControlPermission(version, node);
   // Until a room document arrives, a tab controls its own node.
   if (version === null || roleOf(version, node) !== 'student') return null;
-  return version.document.students === 'nothing' ? 'not-allowed' : null;
+  return version.document.studentPermissions === 'nothing' ? 'not-allowed' : null;
 }
 
 /**
@@ -106,8 +106,8 @@ export function checkByzantinePermission(version: RoomVersion | null, node: Node
 
 /** Returns true if `node` is a student and must wait until the current poll's outcome is revealed. */
 function isBlockedByPoll(version: RoomVersion, node: NodeId): boolean {
-  const { question: poll } = version.document;
-  return poll !== null && poll.phase !== 'told' && roleOf(version, node) === 'student';
+  const { poll } = version.document;
+  return poll !== null && poll.phase !== 'revealed' && roleOf(version, node) === 'student';
 }
 
 export function notHostError(code: QuorateErrorCode = 'not-host'): QuorateError {

@@ -3,7 +3,7 @@ import { QuorateError } from '../../api/error.js';
 import { findActiveRun, type RoomDocument, updateRun } from './document.js';
 import { acceptsAnswers, type Poll, type PollContent, type PollOutcome, pollPhases } from './poll.js';
 
-type Fields = Pick<RoomDocument, 'question' | 'runs'>;
+type Fields = Pick<RoomDocument, 'poll' | 'runs'>;
 
 /**
  * Returns the document fields after `by` opens a poll. The poll replaces any previous one and pauses the run
@@ -17,10 +17,10 @@ export function openPoll(document: RoomDocument, content: PollContent, by: NodeI
     phase: 'open',
     outcome: null,
   };
-  if (content.run === null) return { question: poll, runs: document.runs };
+  if (content.run === null) return { poll, runs: document.runs };
   if (findActiveRun(document, content.run) === null)
     throw new QuorateError('not-running', 'The run that the poll is about has been stopped.');
-  return { question: poll, runs: updateRun(document.runs, content.run, { paused: true, until: null }) };
+  return { poll, runs: updateRun(document.runs, content.run, { paused: true, until: null }) };
 }
 
 /**
@@ -39,7 +39,7 @@ export function advancePoll(
   const isOver = !acceptsAnswers({ ...poll, phase });
   const resumesRun = isOver && acceptsAnswers(poll) && poll.run !== null;
   return {
-    question: { ...poll, phase, outcome },
+    poll: { ...poll, phase, outcome },
     runs: resumesRun
       ? updateRun(document.runs, poll.run ?? '', { paused: false, stoppedAt: null })
       : document.runs,
@@ -51,27 +51,27 @@ export function recountPoll(
   document: RoomDocument,
   serial: number,
   { first, last }: Omit<PollOutcome, 'correctChoice'>,
-): Pick<Fields, 'question'> {
+): Pick<Fields, 'poll'> {
   const poll = requirePoll(document, serial);
-  return { question: { ...poll, outcome: poll.outcome && { ...poll.outcome, first, last } } };
+  return { poll: { ...poll, outcome: poll.outcome && { ...poll.outcome, first, last } } };
 }
 
 /** Returns the document fields after removing the poll. A run that was paused for it stays paused. */
 export function withdrawPoll(document: RoomDocument, serial: number): Partial<Fields> {
   requirePoll(document, serial);
-  return { question: null };
+  return { poll: null };
 }
 
 /**
  * Returns the poll, or null if the run that it is about has ended. A leftover poll would block students from
  * acting on the next run.
  */
-export function pollIfRunActive({ question: poll, runs }: Fields): Poll | null {
+export function pollIfRunActive({ poll, runs }: Fields): Poll | null {
   const run = poll?.run ?? null;
-  return run === null || runs.some(({ id, requireRun }) => id === run && requireRun) ? poll : null;
+  return run === null || runs.some(({ id, running }) => id === run && running) ? poll : null;
 }
 
-function requirePoll({ question: poll }: RoomDocument, serial: number): Poll {
+function requirePoll({ poll }: RoomDocument, serial: number): Poll {
   if (poll?.serial === serial) return poll;
   throw new QuorateError('no-poll', 'That poll has ended.');
 }

@@ -7,7 +7,7 @@ import { RunIdSchema } from './run-id.js';
  * The phases of a poll, in order: answering, discussion (answers may change), closed (the run resumes), and
  * outcome revealed.
  */
-export const pollPhases = ['open', 'discuss', 'closed', 'told'] as const;
+export const pollPhases = ['open', 'discuss', 'closed', 'revealed'] as const;
 
 const maxChoices = 10;
 const text = (maxLength: number) => v.pipe(v.string(), v.maxLength(maxLength));

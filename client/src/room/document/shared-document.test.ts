@@ -206,7 +206,7 @@ describe('receiving document versions', () => {
 
 test('keeps the newer of two versions that are verified concurrently', async () => {
   const next = await signChange(base, host, slower);
-  const last = await signChange(next, host, { kind: 'permit', permissions: 'nothing' });
+  const last = await signChange(next, host, { kind: 'setStudentPermissions', permissions: 'nothing' });
   for (const [one, other] of [
     [next, last],
     [last, next],
@@ -227,7 +227,7 @@ describe('arbitrary delivery order', () => {
       base,
       two,
       await signChange(base, jun, slower),
-      await signChange(two, host, { kind: 'permit', permissions: 'everything' }),
+      await signChange(two, host, { kind: 'setStudentPermissions', permissions: 'everything' }),
       await signChange(two, host, { kind: 'dismiss', node: ada.node }),
       await signChange(two, jun, { kind: 'pace', pace: 0.125 }),
     ];
@@ -287,11 +287,11 @@ describe('making a document change', () => {
   test("makes a student's requested change only if students have full permissions", async () => {
     const byHost = tab(host, base);
     await expect(change(byHost, slower, eve.node)).rejects.toMatchObject({ code: 'not-host' });
-    await change(byHost, { kind: 'permit', permissions: 'everything' });
+    await change(byHost, { kind: 'setStudentPermissions', permissions: 'everything' });
     await change(byHost, slower, eve.node);
     expect(byHost.plane.version?.document.pace).toBe(0.5);
     for (const wanted of [
-      { kind: 'permit', permissions: 'nothing' },
+      { kind: 'setStudentPermissions', permissions: 'nothing' },
       { kind: 'remove', node: jun.node },
       { kind: 'rename', node: jun.node, name: 'x' },
       { kind: 'appoint', node: eve.node },
@@ -312,12 +312,12 @@ describe('making a document change', () => {
     const byHost = tab(host, base);
     await Promise.all([
       change(byHost, slower),
-      change(byHost, { kind: 'permit', permissions: 'nothing' }),
+      change(byHost, { kind: 'setStudentPermissions', permissions: 'nothing' }),
       change(byHost, { kind: 'rename', node: eve.node, name: 'Eve' }),
     ]);
     expect(byHost.plane.version?.document).toMatchObject({
       pace: 0.5,
-      students: 'nothing',
+      studentPermissions: 'nothing',
       names: [{ node: eve.node, name: 'Eve' }],
     });
   });
@@ -325,7 +325,7 @@ describe('making a document change', () => {
   test('reapplies a change that lost to a concurrent one', async () => {
     const byHost = tab(host, base);
     const byAda = tab(ada, base);
-    await Promise.all([change(byHost, { kind: 'permit', permissions: 'nothing' }), change(byAda, slower)]);
+    await Promise.all([change(byHost, { kind: 'setStudentPermissions', permissions: 'nothing' }), change(byAda, slower)]);
     const [fromHost] = byHost.made;
     const [fromAda] = byAda.made;
     if (fromHost === undefined || fromAda === undefined) throw new Error('no version was signed');
@@ -337,7 +337,7 @@ describe('making a document change', () => {
     if (again === undefined) throw new Error('the change was not reapplied');
     await deliver(byHost, ada.node, again);
     for (const { plane } of [byHost, byAda])
-      expect(plane.version?.document).toMatchObject({ pace: 0.5, students: 'nothing' });
+      expect(plane.version?.document).toMatchObject({ pace: 0.5, studentPermissions: 'nothing' });
     expect(byHost.plane.version?.digest).toBe(byAda.plane.version?.digest);
   });
 
@@ -366,7 +366,7 @@ describe('making a document change', () => {
     const [, clash] = await beginBoth(split('one', host, jun), split('two', ada, jun));
     await expect
       .poll(() => clash.plane.rejectedUpdates)
-      .toMatchObject([{ kind: 'overtaken', from: host.node }]);
+      .toMatchObject([{ kind: 'conflict', from: host.node }]);
     expect(groupsOf(clash)).toEqual([['one', 1]]);
   });
 
@@ -379,7 +379,7 @@ describe('making a document change', () => {
     const byAda = tab(slow, base);
     const done = change(byAda, slower);
     await expect.poll(() => held.length).toBe(1);
-    await deliver(byAda, host.node, await signChange(base, host, { kind: 'permit', permissions: 'nothing' }));
+    await deliver(byAda, host.node, await signChange(base, host, { kind: 'setStudentPermissions', permissions: 'nothing' }));
     held[0]?.();
     await expect.poll(() => held.length).toBe(2);
     held[1]?.();
@@ -387,12 +387,12 @@ describe('making a document change', () => {
     expect(byAda.plane.version?.document).toMatchObject({
       version: base.document.version + 2,
       pace: 0.5,
-      students: 'nothing',
+      studentPermissions: 'nothing',
     });
   });
 
   test('does not sign for a dismissed co-host, even if students have full permissions', async () => {
-    const open = await signChange(base, host, { kind: 'permit', permissions: 'everything' });
+    const open = await signChange(base, host, { kind: 'setStudentPermissions', permissions: 'everything' });
     const dismissed = tab(ada, await signChange(open, host, { kind: 'dismiss', node: ada.node }));
     await expect(change(dismissed, slower)).rejects.toMatchObject({ code: 'busy' });
   });
@@ -403,19 +403,19 @@ describe('making a document change', () => {
     await deliver(byAda, host.node, await signChange(base, host, { kind: 'end' }));
     await expect
       .poll(() => byAda.plane.rejectedUpdates)
-      .toMatchObject([{ kind: 'overtaken', from: host.node }]);
+      .toMatchObject([{ kind: 'conflict', from: host.node }]);
     const dismissed = tab(ada, base);
     await change(dismissed, slower);
     await deliver(dismissed, host.node, await signChange(base, host, { kind: 'dismiss', node: ada.node }));
     await expect
       .poll(() => dismissed.plane.rejectedUpdates)
-      .toMatchObject([{ kind: 'overtaken', from: host.node }]);
+      .toMatchObject([{ kind: 'conflict', from: host.node }]);
   });
 
   test('records a change from an earlier page load that the room has lost', async () => {
     const stored = await signChange(base, ada, slower);
     const byAda = tab(ada, stored);
-    await deliver(byAda, host.node, await signChange(base, host, { kind: 'permit', permissions: 'nothing' }));
+    await deliver(byAda, host.node, await signChange(base, host, { kind: 'setStudentPermissions', permissions: 'nothing' }));
     expect(byAda.plane.rejectedUpdates).toMatchObject([{ kind: 'lost', from: host.node }]);
   });
 

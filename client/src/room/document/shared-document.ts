@@ -330,7 +330,7 @@ export class SharedDocument {
     }
     for (const { change } of lost) {
       this.change(change, self, (error) => {
-        if (error !== null) this.#note('overtaken', version.signer, `${change.kind}: ${error.message}`);
+        if (error !== null) this.#note('conflict', version.signer, `${change.kind}: ${error.message}`);
       });
     }
   }

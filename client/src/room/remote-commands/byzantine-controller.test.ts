@@ -32,7 +32,7 @@ let lost: Set<string>;
 const entry = (protocol: 'pbft' | 'raft'): RunEntry =>
   createRunEntry(protocol, [...names.keys()], { protocol });
 const activeRun = (): RunEntry => {
-  const run = version.document.runs.find(({ requireRun }) => requireRun);
+  const run = version.document.runs.find(({ running }) => running);
   if (run === undefined) throw new Error('no run is active');
   return run;
 };
@@ -371,7 +371,7 @@ describe('Byzantine commands', () => {
   });
 
   test("does not let a student's endAll end behaviour set by the host or a former co-host", () => {
-    version = signChange(version, host, { kind: 'permit', permissions: 'everything' });
+    version = signChange(version, host, { kind: 'setStudentPermissions', permissions: 'everything' });
     makeByzantine(host, ada, 'silent');
     makeByzantine(ada, mia, 'random');
     version = signChange(version, host, { kind: 'dismiss', node: ada.node });

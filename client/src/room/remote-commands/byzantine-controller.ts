@@ -34,7 +34,7 @@ export type ByzantineControllerContext = {
   readonly isPresent: (node: NodeId) => boolean;
   readonly change: (change: DocumentChange, done: Done) => void;
   /** Sends a command directly to another tab, and to no other. */
-  readonly sendCommand: (node: NodeId, sendCommand: ByzantineCommand, done: Done) => void;
+  readonly sendCommand: (node: NodeId, command: ByzantineCommand, done: Done) => void;
   readonly onChange: () => void;
 };
 
@@ -408,11 +408,11 @@ export class ByzantineController {
   /** Applies a new room document, discarding the Byzantine behaviour of runs that have ended. */
   follow({ runs, removed }: RoomDocument): void {
     this.#announceOwnEnded();
-    this.#registry.retain(runs.filter(({ requireRun }) => requireRun));
+    this.#registry.retain(runs.filter(({ running }) => running));
     this.#registry.purge(removed);
     for (const id of this.#withdrawals.keys())
-      if (!runs.some((run) => run.id === id && run.requireRun)) this.#withdrawals.delete(id);
-    const ended = new Set(runs.filter(({ requireRun }) => !requireRun).map(({ id }) => id));
+      if (!runs.some((run) => run.id === id && run.running)) this.#withdrawals.delete(id);
+    const ended = new Set(runs.filter(({ running }) => !running).map(({ id }) => id));
     const left = this.#records.filter(({ run }) => !ended.has(run));
     if (left.length === this.#records.length) return;
     this.#records = left;

@@ -11,7 +11,7 @@ export const requestErrorMessages = {
   'too-large': 'The command is too large.',
   'bad-command': 'The store rejected the command.',
   unsupported: 'This protocol does not support that operation.',
-  'another-under-way': 'Another change is in progress. Wait until it completes.',
+  'change-in-progress': 'Another change is in progress. Wait until it completes.',
   'bad-voters': 'These nodes cannot be voters, or the intended leader is not a voter.',
   'not-caught-up':
     'A new voter did not catch up in time. Check that it is present. The voters are unchanged.',

@@ -44,7 +44,7 @@ export class PollAnswers {
 
   /** The serial number of the last poll that this tab answered, or 0 if there is none. */
   get lastAnswered(): number {
-    const { question: poll, choices } = this.#stored;
+    const { serial: poll, choices } = this.#stored;
     return choices.some(({ node }) => node === this.#context.self) ? poll : 0;
   }
 
@@ -70,7 +70,7 @@ export class PollAnswers {
     if (!poll?.outcome || counts === null) return;
     const { first, last } = poll.outcome;
     if (first?.join() === counts.first?.join() && last.join() === counts.last.join()) return;
-    const recount = { kind: 'recount', question: poll.serial, ...counts } as const;
+    const recount = { kind: 'recount', serial: poll.serial, ...counts } as const;
     this.#context.change(recount, logFailure('The poll result could not be corrected'));
   }
 
@@ -95,7 +95,7 @@ export class PollAnswers {
    */
   sendPending(): void {
     const { self, send } = this.#context;
-    const { question: serial, pending: choice } = this.#stored;
+    const { serial, pending: choice } = this.#stored;
     if (choice === null) return;
     const poll = this.#context.poll();
     const isOpen = poll?.serial === serial && acceptsAnswers(poll);
@@ -107,17 +107,17 @@ export class PollAnswers {
     send(poll.by, { serial, choice }, (error) => {
       this.#isSending = false;
       if (error === null) this.#acknowledged({ serial, choice });
-      else if (error.code === 'no-poll' && this.#stored.question === serial) this.#finish(closedError());
+      else if (error.code === 'no-poll' && this.#stored.serial === serial) this.#finish(closedError());
       // Any other failure is temporary: the next call retries.
     });
   }
 
   #acknowledged({ serial, choice }: PollAnswer): void {
-    if (this.#current()?.question === serial) {
+    if (this.#current()?.serial === serial) {
       this.#put(this.#context.self, choice);
       this.#context.onAnswered(serial);
     }
-    if (this.#stored.question === serial && this.#stored.pending === choice) this.#finish(null);
+    if (this.#stored.serial === serial && this.#stored.pending === choice) this.#finish(null);
     else this.sendPending();
   }
 
@@ -193,11 +193,11 @@ export class PollAnswers {
   /** Returns the stored answers if they belong to the current poll, and null otherwise. */
   #current(): StoredAnswers | null {
     const poll = this.#context.poll();
-    return poll !== null && this.#stored.question === poll.serial ? this.#stored : null;
+    return poll !== null && this.#stored.serial === poll.serial ? this.#stored : null;
   }
 
   #empty(): StoredAnswers {
-    return { ...noAnswers, question: this.#context.poll()?.serial ?? 0 };
+    return { ...noAnswers, serial: this.#context.poll()?.serial ?? 0 };
   }
 }
 

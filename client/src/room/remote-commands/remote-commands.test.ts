@@ -74,7 +74,7 @@ function openTab(signer: Signer, version: RoomVersion, check: Verify = verify): 
     controlPlane: {
       send: (to, message) => {
         sent.push(message);
-        if (message.type === 'order' || message.type === 'commandReply')
+        if (message.type === 'command' || message.type === 'commandReply')
           tabs.get(to)?.commands.receive(self, message);
         return 'sent';
       },
@@ -107,7 +107,7 @@ const record = (id: string) => ({
   stamp: 1,
   watching: false,
   hidden: false,
-  markLeft: false,
+  left: false,
   nodeState: 'running' as const,
   browser: '',
   answered: 0,
@@ -117,7 +117,7 @@ const record = (id: string) => ({
 });
 
 const permit = (permissions: 'nothing' | 'own-node' | 'everything'): RoomVersion =>
-  signChange(base, host, { kind: 'permit', permissions });
+  signChange(base, host, { kind: 'setStudentPermissions', permissions });
 
 const outcomeOf = (work: (done: Done) => void): string => {
   let answer = 'no answer';
@@ -161,10 +161,10 @@ describe('Byzantine commands', () => {
     if (!target || !first || !second || !student) throw new Error('expected four tabs');
     expect(command(first, eve, byzantineCommand)).toBe('ok');
     expect(command(second, eve, { kind: 'reveal', run: 'r' })).toBe('ok');
-    expect(target.done).toEqual([`lie by ${host.node}`, `reveal by ${ada.node}`]);
+    expect(target.done).toEqual([`setByzantine by ${host.node}`, `reveal by ${ada.node}`]);
     expect(command(student, eve, byzantineCommand)).toBe('not-host');
     expect(command(student, mia, byzantineCommand)).toBe('ok');
-    expect(student.done).toEqual([`lie by ${mia.node}`]);
+    expect(student.done).toEqual([`setByzantine by ${mia.node}`]);
     // The command reached only its target.
     expect([first.done, second.done]).toEqual([[], []]);
   });
@@ -219,7 +219,7 @@ describe('requests to a group from outside it', () => {
 describe('the receiving tab', () => {
   /** Returns the reply to a command from `sender` that bypasses the sender's own permission check. */
   const answerTo = (receiver: Tab, sender: Signer, given: RemoteCommand): string => {
-    receiver.commands.receive(sender.node, { type: 'order', id: 5, sendToNode: given });
+    receiver.commands.receive(sender.node, { type: 'command', id: 5, command: given });
     const answer = receiver.sent.at(-1);
     return answer?.type === 'commandReply' ? (answer.error?.code ?? 'ok') : 'no answer';
   };

@@ -31,7 +31,7 @@ import { PendingCommands } from './pending-commands.js';
 const stepErrorMessages = {
   crashed: 'This node has crashed.',
   'not-paused': 'The run is not paused. Pause it first.',
-  'nothing-waits': 'That message or timer is no longer pending at the node.',
+  'not-pending': 'That message or timer is no longer pending at the node.',
   'not-first': 'An earlier message from the same sender must be delivered first, because channels are FIFO.',
 } as const;
 /** Maximum number of commands in progress per sending tab. */
@@ -58,7 +58,7 @@ export type RemoteCommandsContext = {
   readonly onRestart: () => void;
 };
 
-type Received = Extract<ControlMessage, { type: 'order' | 'commandReply' }>;
+type Received = Extract<ControlMessage, { type: 'command' | 'commandReply' }>;
 
 /**
  * Sends remote commands to other tabs and executes theirs. The link authenticates the sender. Permissions are
@@ -72,12 +72,12 @@ export class RemoteCommands {
 
   constructor(context: RemoteCommandsContext) {
     this.#context = context;
-    this.#pending = new PendingCommands(context.scheduler, (to, id, sendToNode) => {
+    this.#pending = new PendingCommands(context.scheduler, (to, id, command) => {
       // Send the document first. In a large room, broadcasts take other routes than commands and may arrive
       // later.
       const document = context.document.version?.signed ?? null;
-      context.controlPlane.send(to, { type: 'news', document, tabs: [], wantsReply: false });
-      return context.controlPlane.send(to, { type: 'order', id, sendToNode });
+      context.controlPlane.send(to, { type: 'sync', document, tabs: [], wantsReply: false });
+      return context.controlPlane.send(to, { type: 'command', id, command });
     });
   }
 
@@ -147,7 +147,7 @@ export class RemoteCommands {
     };
     // The version that grants the permission or starts the run may have just arrived and still be being
     // verified.
-    this.#context.document.whenSettled(() => this.#execute(from, message.sendToNode, onExecuted));
+    this.#context.document.whenSettled(() => this.#execute(from, message.command, onExecuted));
   }
 
   /** Fails the pending commands to a tab whose link has gone down. */
@@ -161,15 +161,15 @@ export class RemoteCommands {
     else this.#inProgress.set(sender, count);
   }
 
-  #send(to: NodeId, sendToNode: RemoteCommand, done: Done): void {
-    this.#context.links.withLink(to, (answered) => this.#pending.send(to, sendToNode, answered), done);
+  #send(to: NodeId, command: RemoteCommand, done: Done): void {
+    this.#context.links.withLink(to, (answered) => this.#pending.send(to, command, answered), done);
   }
 
-  #execute(from: NodeId, sendToNode: RemoteCommand, done: Done): void {
+  #execute(from: NodeId, command: RemoteCommand, done: Done): void {
     const { self, document } = this.#context;
-    if (sendToNode.type === 'change') return document.change(sendToNode.change, from, done);
-    if (sendToNode.type === 'answer') return this.#context.receiveAnswer(from, sendToNode.answer, done);
-    const { action } = sendToNode;
+    if (command.type === 'change') return document.change(command.change, from, done);
+    if (command.type === 'answer') return this.#context.receiveAnswer(from, command.answer, done);
+    const { action } = command;
     const refusal = this.#refusal(from, self, action);
     if (refusal !== null) done(refusal);
     else this.#applyToNode(from, action, done);

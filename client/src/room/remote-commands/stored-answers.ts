@@ -13,7 +13,7 @@ const ChoicesSchema = v.pipe(
  * never sent to other tabs.
  */
 export const StoredAnswersSchema = v.object({
-  question: CounterSchema,
+  serial: CounterSchema,
   choices: ChoicesSchema,
   /** The answers as they were before the discussion; null if there has been none. */
   beforeDiscussion: v.optional(v.nullable(ChoicesSchema), null),
@@ -22,4 +22,4 @@ export const StoredAnswersSchema = v.object({
 });
 export type StoredAnswers = v.InferOutput<typeof StoredAnswersSchema>;
 
-export const noAnswers: StoredAnswers = { question: 0, choices: [], beforeDiscussion: null, pending: null };
+export const noAnswers: StoredAnswers = { serial: 0, choices: [], beforeDiscussion: null, pending: null };

@@ -195,13 +195,13 @@ export class Presence {
   markLeft(node: NodeId): void {
     const record = this.roster.get(node);
     if (record !== undefined)
-      this.roster.merge({ ...record, markLeft: true, stamp: nextCounter(record.stamp) });
+      this.roster.merge({ ...record, left: true, stamp: nextCounter(record.stamp) });
   }
 
   /** Updates this tab's own record and schedules a broadcast of it. */
   write(
     change: Partial<
-      Pick<TabRecord, 'markLeft' | 'nodeState' | 'answered' | 'projectorReplay' | 'projectorOverlay'>
+      Pick<TabRecord, 'left' | 'nodeState' | 'answered' | 'projectorReplay' | 'projectorOverlay'>
     >,
     stampAbove = 0,
   ): void {
@@ -216,7 +216,7 @@ export class Presence {
       stamp: Math.max(scheduler.dateMs(), nextCounter(before?.stamp ?? 0, stampAbove)),
       watching: !canTakePart(),
       hidden: this.#context.isHidden(),
-      markLeft: change.markLeft ?? before?.markLeft ?? false,
+      left: change.left ?? before?.left ?? false,
       nodeState: change.nodeState ?? (publicKey === null ? 'idle' : (before?.nodeState ?? 'idle')),
       browser,
       answered: change.answered ?? before?.answered ?? 0,
@@ -234,8 +234,8 @@ export class Presence {
 
   /** Updates this tab's record if the path of any link has changed. */
   refreshPaths(): void {
-    const sharedRecords = this.roster.get(this.#context.self)?.indirectLinks ?? [];
-    if (JSON.stringify(sharedRecords) !== JSON.stringify(this.#indirectLinks())) this.write({});
+    const published = this.roster.get(this.#context.self)?.indirectLinks ?? [];
+    if (JSON.stringify(published) !== JSON.stringify(this.#indirectLinks())) this.write({});
   }
 
   #indirectLinks(): NonNullable<TabRecord['indirectLinks']> {
@@ -283,10 +283,10 @@ export class Presence {
   #displayNames(): ReadonlyMap<NodeId, string> {
     const version = this.#context.version();
     // A tab reports its own join time and could claim to have been earlier, so whatever the host has signed comes first.
-    const rank = ({ id, markLeft }: TabRecord): number => {
+    const rank = ({ id, left }: TabRecord): number => {
       const role = roleOf(version, id);
       if (role === 'host') return 0;
-      if (markLeft || isRemoved(version, id)) return 3;
+      if (left || isRemoved(version, id)) return 3;
       return role === 'co-host' || version?.document.names.some(({ node }) => node === id) ? 1 : 2;
     };
     const nodes = this.roster
@@ -318,7 +318,7 @@ export class Presence {
       coHost: role === 'co-host',
       watching,
       link: isSelf ? 'self' : (link?.state ?? (isPresent(id) ? 'indirect' : 'closed')),
-      presence: isPresent(id) ? 'here' : record.markLeft ? 'left' : 'crashed',
+      presence: isPresent(id) ? 'here' : record.left ? 'left' : 'crashed',
       nodeState,
       hidden,
       browser,

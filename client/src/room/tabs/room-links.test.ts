@@ -127,12 +127,12 @@ describe('link requests', () => {
       links.setRunServers(round % 2 === 0 ? [] : [id('self'), id(1), id(2)]);
       clock.advance(lingerMs - 1);
       links.update();
-      expect(of('lab/servers')).toEqual([id(1), id(2)]);
+      expect(of('node/servers')).toEqual([id(1), id(2)]);
     }
     links.setRunServers([]);
     clock.advance(lingerMs);
     links.update();
-    expect(of('lab/servers')).toEqual([]);
+    expect(of('node/servers')).toEqual([]);
   });
 
   test("links a run's servers to each other, and a client to them while it sends requests", () => {
@@ -140,14 +140,14 @@ describe('link requests', () => {
     links.setMembers(others(30).map(member));
     const servers = others(5);
     links.setRunServers([id('self'), ...servers, id('closed')]);
-    expect(of('lab/servers')).toEqual(servers);
+    expect(of('node/servers')).toEqual(servers);
     links.setRunServers(servers);
-    expect([of('lab/servers'), of('lab/client')]).toEqual([[], []]);
+    expect([of('node/servers'), of('node/client')]).toEqual([[], []]);
     links.ensureServerLinks();
-    expect(of('lab/client')).toEqual(servers);
+    expect(of('node/client')).toEqual(servers);
     clock.advance(60_000);
     links.update();
-    expect(of('lab/client')).toEqual([]);
+    expect(of('node/client')).toEqual([]);
   });
 
   test('does not recompute links for every request from a busy client', () => {
@@ -162,7 +162,7 @@ describe('link requests', () => {
     }
     expect(looks.count).toBe(count);
     links.update();
-    expect(of('lab/client')).toEqual(others(5));
+    expect(of('node/client')).toEqual(others(5));
   });
 });
 
@@ -177,13 +177,13 @@ describe('on-demand links for commands', () => {
         (answered) => answers.push(answered),
         (error) => results.push(`${name} ${error?.code ?? 'done'}`),
       );
-    expect([of('order/1'), of('order/2'), answers]).toEqual([[id(1)], [id(1)], []]);
+    expect([of('command/1'), of('command/2'), answers]).toEqual([[id(1)], [id(1)], []]);
     linked.add(id(1));
     links.linkUp(id(1));
     answers[0]?.(null);
-    expect([of('order/1'), of('order/2'), results]).toEqual([[], [id(1)], ['one done']]);
+    expect([of('command/1'), of('command/2'), results]).toEqual([[], [id(1)], ['one done']]);
     answers[1]?.(null);
-    expect([of('order/2'), results]).toEqual([[], ['one done', 'two done']]);
+    expect([of('command/2'), results]).toEqual([[], ['one done', 'two done']]);
   });
 
   test('fails with unreachable if the link does not come up', () => {
@@ -196,7 +196,7 @@ describe('on-demand links for commands', () => {
     );
     clock.advance(10_000);
     links.linkUp(id(1));
-    expect([results, of('order/1')]).toEqual([['unreachable'], []]);
+    expect([results, of('command/1')]).toEqual([['unreachable'], []]);
   });
 });
 

@@ -65,8 +65,8 @@ export class RoomLinks {
     this.#context = context;
     this.#overlay = new LinkRequestSet(context.mesh, 'room');
     this.#spare = new LinkRequestSet(context.mesh, 'room/spare');
-    this.#servers = new LinkRequestSet(context.mesh, 'lab/servers');
-    this.#clientLinks = new LinkRequestSet(context.mesh, 'lab/client');
+    this.#servers = new LinkRequestSet(context.mesh, 'node/servers');
+    this.#clientLinks = new LinkRequestSet(context.mesh, 'node/client');
   }
 
   /** Applies the member list received from the signaling server. */
@@ -180,7 +180,7 @@ export class RoomLinks {
     const { mesh, linked } = this.#context;
     this.#uses += 1;
     // Use a unique owner, so that the first command to finish does not release a link that others still need.
-    const owner = `order/${this.#uses}`;
+    const owner = `command/${this.#uses}`;
     mesh.want(node, owner);
     const answered: Done = (error) => {
       mesh.release(node, owner);

@@ -11,7 +11,7 @@ function tab(n: number, change: Partial<TabRecord> = {}): TabRecord {
     stamp: 1,
     watching: false,
     hidden: false,
-    markLeft: false,
+    left: false,
     nodeState: 'idle',
     browser: 'Chrome, laptop',
     answered: 0,
@@ -44,7 +44,7 @@ describe('Roster', () => {
   });
 
   test('evicts tabs that left first, then the longest absent, and never a linked tab', () => {
-    const records = Array.from({ length: maxTabs }, (_, i) => tab(i, { markLeft: i === 7, stamp: 100 + i }));
+    const records = Array.from({ length: maxTabs }, (_, i) => tab(i, { left: i === 7, stamp: 100 + i }));
     const forgotten: string[] = [];
     const roster = new Roster(records, (id) => forgotten.push(id));
     const isLinked = (id: string): boolean => id !== tab(7).id && id !== tab(9).id && id !== tab(8).id;

@@ -29,7 +29,7 @@ export const TabRecordSchema = v.object({
   stamp: CounterSchema,
   watching: v.boolean(),
   hidden: v.boolean(),
-  markLeft: v.boolean(),
+  left: v.boolean(),
   nodeState: v.picklist(['idle', 'running', 'crashed']),
   browser: v.pipe(v.string(), v.maxLength(80)),
   /**
@@ -105,7 +105,7 @@ export class Roster {
 
   #forgetOne(isLinked: (id: NodeId) => boolean): boolean {
     const gone = this.list().filter((record) => !isLinked(record.id));
-    const byAge = gone.sort((a, b) => Number(b.markLeft) - Number(a.markLeft) || a.stamp - b.stamp);
+    const byAge = gone.sort((a, b) => Number(b.left) - Number(a.left) || a.stamp - b.stamp);
     const [first] = byAge;
     if (first === undefined) return false;
     this.forget(first.id);

@@ -13,7 +13,7 @@ export function createRunEntry(id: string, voters: NodeId[], overrides: Partial<
     observers: false,
     recoveredFrom: null,
     options: {},
-    requireRun: true,
+    running: true,
     pace: 1,
     paused: false,
     until: null,

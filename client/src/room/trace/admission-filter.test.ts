@@ -146,7 +146,7 @@ describe('a non-voter that claims to be leader and fabricates reports', () => {
     const run = { id: 'r', protocol: 'raft', voters, options: {}, recoveredFrom: null };
     const safety = new SafetyMonitor();
     safety.addEvents([], [run], () => receiveForgedEvents().events(), 0);
-    expect(safety.verdict(run, [])?.rules.filter(({ verdict }) => verdict === 'broken')).toEqual([]);
-    expect(safety.verdict(run, [])?.rules.some(({ verdict }) => verdict === 'holds')).toBe(true);
+    expect(safety.verdict(run, [])?.invariants.filter(({ verdict }) => verdict === 'violated')).toEqual([]);
+    expect(safety.verdict(run, [])?.invariants.some(({ verdict }) => verdict === 'holds')).toBe(true);
   });
 });

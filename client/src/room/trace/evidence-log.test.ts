@@ -80,7 +80,7 @@ const halfSigned: AnyManifest = { ...pbft, invariants: { ...pbft.invariants, cla
 function madeUp(from: string, slots: number): TraceEvent[] {
   return Array.from({ length: slots }, (_, i) => i + 1).flatMap((sequence) =>
     ['c', 'd'].map((node): TraceEvent => {
-      return { ...envelope, type: 'told', node, from, claims: [[`pre-prepare 0/${sequence}`, node]] };
+      return { ...envelope, type: 'claims', node, from, claims: [[`pre-prepare 0/${sequence}`, node]] };
     }),
   );
 }
@@ -206,7 +206,7 @@ describe('unsigned claims', () => {
         ...([{}, {}] as unknown as [Part, Part]),
         node,
       );
-      return { ...envelope, type: 'told', from: 'a', claims: [['vote 3', what]] };
+      return { ...envelope, type: 'claims', from: 'a', claims: [['vote 3', what]] };
     };
     log.addEvents([reported('b', 'b'), reported('c', 'c')]);
     expect([...log.provenByzantineNodes(run)]).toEqual([]);

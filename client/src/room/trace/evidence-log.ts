@@ -99,7 +99,7 @@ export class EvidenceLog {
    * checked for equivocation.
    */
   #isUnsignedClaim({ type, run, instance }: TraceEvent): boolean {
-    if (type !== 'told' || instance !== serverInstance) return false;
+    if (type !== 'claims' || instance !== serverInstance) return false;
     return this.#context.runOf(run)?.protocol.invariants.claims !== undefined;
   }
 

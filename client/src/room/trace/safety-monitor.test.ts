@@ -45,31 +45,31 @@ describe('conflicting reports from PBFT replicas c and d', () => {
     runs.addEvents([], [run], () => reports, 0);
     return runs
       .verdict(run, byzantineNodes, removed)
-      ?.rules.find(({ rule: invariant }) => invariant === 'agreement')?.verdict;
+      ?.invariants.find(({ invariant }) => invariant === 'agreement')?.verdict;
   }
 
   it.each([
-    { liars: ['c'], removed: [] },
-    { liars: ['a', 'c'], removed: [] },
-    { liars: ['a', 'c', 'b'], removed: [] },
-    { liars: [], removed: ['c'] },
-    { liars: ['a'], removed: ['b', 'c'] },
+    { byzantineNodes: ['c'], removed: [] },
+    { byzantineNodes: ['a', 'c'], removed: [] },
+    { byzantineNodes: ['a', 'c', 'b'], removed: [] },
+    { byzantineNodes: [], removed: ['c'] },
+    { byzantineNodes: ['a'], removed: ['b', 'c'] },
   ])(
     'are ignored if c is Byzantine or removed and nothing else explains them: %j',
-    ({ liars: byzantineNodes, removed }) => {
-      expect(agreement([], [])).toBe('broken');
+    ({ byzantineNodes, removed }) => {
+      expect(agreement([], [])).toBe('violated');
       expect(agreement(byzantineNodes, removed)).toBe('unchecked');
     },
   );
 
   it.each([
-    { liars: ['a', 'b', 'c'], removed: [] },
-    { liars: ['a', 'b', 'c', 'd'], removed: [] },
-    { liars: ['a', 'b'], removed: ['c'] },
+    { byzantineNodes: ['a', 'b', 'c'], removed: [] },
+    { byzantineNodes: ['a', 'b', 'c', 'd'], removed: [] },
+    { byzantineNodes: ['a', 'b'], removed: ['c'] },
   ])(
     'remain a violation once more than f other replicas are Byzantine: %j',
-    ({ liars: byzantineNodes, removed }) => {
-      expect(agreement(byzantineNodes, removed)).toBe('broken');
+    ({ byzantineNodes, removed }) => {
+      expect(agreement(byzantineNodes, removed)).toBe('violated');
     },
   );
 });

@@ -104,16 +104,16 @@ function keepViolations(
 ): Judged {
   // Without Byzantine fault tolerance, a single Byzantine node's own reports routinely conflict with those of correct nodes.
   if (tolerated === 0) return result;
-  let { rules: invariants } = result;
+  let { invariants } = result;
   // Discount as many nodes as possible.
   for (let count = byzantineNodes.length; count > tolerated; count -= 1) {
-    const earlier = checker.verdict(new Set(byzantineNodes.slice(0, count))).rules;
+    const earlier = checker.verdict(new Set(byzantineNodes.slice(0, count))).invariants;
     invariants = invariants.map((invariant, i) => {
       const isAgreement = invariant.kind === 'applied' || invariant.kind === 'prepared';
-      return isAgreement && invariant.verdict !== 'broken' && earlier[i]?.verdict === 'broken'
+      return isAgreement && invariant.verdict !== 'violated' && earlier[i]?.verdict === 'violated'
         ? earlier[i]
         : invariant;
     });
   }
-  return { ...result, rules: invariants };
+  return { ...result, invariants };
 }

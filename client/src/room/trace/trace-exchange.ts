@@ -44,7 +44,7 @@ const keyframeEveryBytes = 16 * 1024;
 const scriptInterestMs = 60_000;
 
 type Summary = Extract<ControlMessage, { type: 'summary' }>;
-type Headlines = Parameters<NodeListener['onHeadlines']>[0];
+type Headlines = Parameters<NodeListener['onSummary']>[0];
 
 export type TraceExchangeContext = Pick<EvidenceLogContext, 'room' | 'verify'> & {
   readonly self: NodeId;
@@ -94,7 +94,7 @@ export class TraceExchange {
     const { self, scheduler, controlPlane, tabCount } = context;
     this.#context = context;
     const refuse = (peer: NodeId, message: string): void =>
-      controlPlane.refuse(peer, { plane: 'system', code: 'malformed', message });
+      controlPlane.refuse(peer, { plane: 'control', code: 'malformed', message });
     this.#follower = new TraceFollower({
       ...context,
       send: (to, frame) => controlPlane.sendTrace(to, frame),
@@ -215,7 +215,7 @@ export class TraceExchange {
     this.faultCounts.setCounts(from, faultCounts);
     const error = this.summaries.receive(from, events);
     if (error !== null)
-      this.#context.controlPlane.refuse(from, { plane: 'system', code: 'malformed', message: error });
+      this.#context.controlPlane.refuse(from, { plane: 'control', code: 'malformed', message: error });
   }
 
   /** Broadcasts this node's summary again, for tabs that may have missed it. */

@@ -53,7 +53,7 @@ function isNamed(version: RoomVersion | null, { renames }: UserAction): boolean 
 }
 
 function isNotifiedOfLoss({ room }: VirtualTab): boolean {
-  return room.info().rejectedUpdates.some(({ kind }) => kind === 'overtaken' || kind === 'lost');
+  return room.info().rejectedUpdates.some(({ kind }) => kind === 'conflict' || kind === 'lost');
 }
 
 /**
@@ -68,18 +68,18 @@ export class ActionHistory {
 
   perform(
     tab: VirtualTab,
-    perform: UserAction,
+    action: UserAction,
     tabs: readonly VirtualTab[],
     nowMs: () => number,
   ): PerformedAction {
-    const onVersionAdopted = tabs.filter(({ isOpen }) => isOpen).map(({ version }) => version);
+    const versions = tabs.filter(({ isOpen }) => isOpen).map(({ version }) => version);
     const performed: PerformedAction = {
-      ...perform,
+      ...action,
       tab,
       by: tab.id,
       atMs: nowMs(),
       run: tab.room.run?.id ?? null,
-      versions: new Set(onVersionAdopted),
+      versions: new Set(versions),
       outcome: null,
       answeredAtMs: null,
       namedAtMs: null,
@@ -92,7 +92,7 @@ export class ActionHistory {
       performed.answeredAtMs = nowMs();
       performed.answer = answer;
     };
-    perform.call(tab.quorate).then(
+    action.call(tab.quorate).then(
       (answer) => end('done', answer),
       (error: unknown) => end(error instanceof QuorateError ? error.code : 'internal', error),
     );
@@ -136,7 +136,7 @@ export class ActionHistory {
     return (
       this.all.some(
         (each) => each.crashes === node && each.atMs >= sinceMs && wasEverPermitted(each, each.needs),
-      ) || this.hasAuthorisedCommand('crash', 'lab', sinceMs)
+      ) || this.hasAuthorisedCommand('crash', 'control', sinceMs)
     );
   }
 

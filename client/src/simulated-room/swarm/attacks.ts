@@ -19,7 +19,7 @@ export const removedTabBrowser = 'outlawed';
 /** A timestamp later than any that a real clock produces. */
 const futureStamp = 2 ** 47;
 
-type RemoteCommand = Extract<ControlMessage, { type: 'order' }>['sendToNode'];
+type RemoteCommand = Extract<ControlMessage, { type: 'command' }>['command'];
 
 /**
  * Sends every linked peer a message that an unmodified page would not send: a remote command without a
@@ -35,16 +35,16 @@ export function sendUnauthorisedMessage(
     { type: 'node', action: 'crash' },
     { type: 'change', change: { kind: 'rename', ...name } },
   ];
-  const sendToNode = pick(random, commands);
+  const command = pick(random, commands);
   const id = nextInt(random, 1, 1_000);
   const forged = tab.version === null ? null : forge(tab.version);
   const message: ControlMessage =
     forged !== null && nextInt(random, 0, 1) === 0
-      ? { type: 'news', document: forged, tabs: [], wantsReply: false }
-      : { type: 'order', id, sendToNode };
+      ? { type: 'sync', document: forged, tabs: [], wantsReply: false }
+      : { type: 'command', id, command };
   for (const peer of tab.mesh.links().keys()) tab.mesh.send(peer, 'control', encodeControlMessage(message));
-  if (message.type !== 'order') return 'forge';
-  return sendToNode.type === 'node' ? 'crash' : 'rename';
+  if (message.type !== 'command') return 'forge';
+  return command.type === 'node' ? 'crash' : 'rename';
 }
 
 /**
@@ -64,7 +64,7 @@ export function sendForgedTabRecord(tab: VirtualTab, tabs: readonly VirtualTab[]
     stamp: futureStamp + Math.floor(tab.room.page.scheduler.now()),
     watching: false,
     hidden: true,
-    markLeft: true,
+    left: true,
     nodeState: 'idle',
     browser: isRemoved ? removedTabBrowser : forgedBrowser,
     answered: 0,
@@ -73,7 +73,7 @@ export function sendForgedTabRecord(tab: VirtualTab, tabs: readonly VirtualTab[]
     links: [],
   };
   const forgedMessage = encodeControlMessage({
-    type: 'news',
+    type: 'sync',
     document: null,
     tabs: [record],
     wantsReply: false,

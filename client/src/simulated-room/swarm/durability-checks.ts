@@ -44,7 +44,7 @@ export function findLostName(
     )
       continue;
     if (!actionHistory.wasNotifiedOfLoss(tab))
-      return { rule: 'nothing-lost', why: `the name "${given.name}" assigned by ${tab.name} was lost` };
+      return { invariant: 'nothing-lost', reason: `the name "${given.name}" assigned by ${tab.name} was lost` };
   }
   return null;
 }
@@ -59,9 +59,9 @@ export function findVerifiablePuts(
   { runs, removed }: RoomDocument,
 ): readonly PerformedAction[] {
   const present = new Set(tabs.filter(({ room }) => room.nodeHandle?.alive === true).map(({ id }) => id));
-  const healthyRuns = runs.filter(({ id, requireRun, paused, faults, servers, voters, protocol }) => {
+  const healthyRuns = runs.filter(({ id, running, paused, faults, servers, voters, protocol }) => {
     // Faults can remain if no authorised tab is left to clear them, and they may prevent a majority.
-    if (!requireRun || paused || faults.length > 0) return false;
+    if (!running || paused || faults.length > 0) return false;
     if (findManifest(protocol)?.kind !== 'log') return false;
     const inRun = actionHistory.all.filter(({ run }) => run === id);
     // After a reconfiguration request, any server may be needed for a quorum.

@@ -16,7 +16,7 @@ const documentDeadlineMs = 1_000;
 const answeredWithinMs = 16_000;
 
 /** A violated room invariant and a description of the violation. */
-export type RoomViolation = { readonly rule: string; readonly why: string };
+export type RoomViolation = { readonly invariant: string; readonly reason: string };
 
 /** Checks the invariants that must hold at all times in a simulated room. */
 export class RoomInvariantChecker {
@@ -43,16 +43,16 @@ export class RoomInvariantChecker {
     this.#versions.set(tab.id, version);
     if (before !== undefined && isOlder(version, before))
       this.#violation ??= {
-        rule: 'monotonic-version',
-        why: `${tab.name} went back to version ${version.document.version}`,
+        invariant: 'monotonic-version',
+        reason: `${tab.name} went back to version ${version.document.version}`,
       };
     const names = version.document.names.map(({ name }) => name);
     const isOrdered =
       names.includes(remoteCommandName) && !this.#actionHistory.hasAuthorisedCommand('rename', 'co-host');
     if (isOrdered || names.includes(forgedName))
       this.#violation ??= {
-        rule: 'rights',
-        why: `${tab.name} accepted an unauthorised change`,
+        invariant: 'rights',
+        reason: `${tab.name} accepted an unauthorised change`,
       };
   }
 
@@ -60,10 +60,10 @@ export class RoomInvariantChecker {
   check(): RoomViolation | null {
     if (this.#violation !== null) return this.#violation;
     const wrong = this.#actionHistory.findPermissionViolation();
-    if (wrong !== null) return { rule: 'rights', why: wrong };
+    if (wrong !== null) return { invariant: 'rights', reason: wrong };
     for (const tab of this.#sim.openTabs) {
-      const broken = this.#checkTab(tab);
-      if (broken !== null) return broken;
+      const violation = this.#checkTab(tab);
+      if (violation !== null) return violation;
     }
     const nowMs = this.#sim.clock.now();
     const late = this.#actionHistory.waiting.find(
@@ -72,20 +72,20 @@ export class RoomInvariantChecker {
     );
     return late === undefined
       ? null
-      : { rule: 'requests-complete', why: `${late.text} by ${late.tab.name} timed out` };
+      : { invariant: 'requests-complete', reason: `${late.text} by ${late.tab.name} timed out` };
   }
 
   #checkTab(tab: VirtualTab): RoomViolation | null {
     const { room, name, id, endReason } = tab;
     if (tab.hasDuplicateNode)
-      return { rule: 'unique-nodes', why: `a superseded page of ${name} is still running its node` };
+      return { invariant: 'unique-nodes', reason: `a superseded page of ${name} is still running its node` };
     const { tabs } = room.info();
     if (tabs.some(({ browser }) => browser === removedTabBrowser))
-      return { rule: 'rights', why: `${name} accepted a tab record from a removed tab` };
+      return { invariant: 'rights', reason: `${name} accepted a tab record from a removed tab` };
     const ids = tabs.map((each) => each.id);
-    if (new Set(ids).size < ids.length) return { rule: 'unique-nodes', why: `${name} lists a node twice` };
+    if (new Set(ids).size < ids.length) return { invariant: 'unique-nodes', reason: `${name} lists a node twice` };
     if (endReason === null && tabs.filter(({ self }) => self).length !== 1)
-      return { rule: 'unique-nodes', why: `${name} does not list itself exactly once` };
+      return { invariant: 'unique-nodes', reason: `${name} does not list itself exactly once` };
     const nowMs = this.#sim.clock.now();
     // A frozen tab processes its messages only after it thaws.
     if (tab.isFrozen) this.#awakeSinceMs.delete(id);
@@ -102,7 +102,7 @@ export class RoomInvariantChecker {
     const unawareSinceMs = this.#unawareSinceMs.get(id) ?? nowMs;
     if (isUnaware) this.#unawareSinceMs.set(id, unawareSinceMs);
     if (nowMs - unawareSinceMs > documentDeadlineMs)
-      return { rule: 'one-document', why: `${name} is linked but has not received the room document` };
+      return { invariant: 'one-document', reason: `${name} is linked but has not received the room document` };
     const isRunning = room.nodeHandle?.alive !== false || endReason !== null;
     if (isRunning && nowMs - awakeSinceMs >= awakeAfterMs) this.#ranAtMs.set(id, nowMs);
     if (
@@ -110,8 +110,8 @@ export class RoomInvariantChecker {
       !this.#actionHistory.hasAuthorisedCrash(id, (this.#ranAtMs.get(id) ?? 0) - crashWithinMs)
     )
       return {
-        rule: 'no-unauthorised-crash',
-        why: `the node of ${name} crashed without an authorised command`,
+        invariant: 'no-unauthorised-crash',
+        reason: `the node of ${name} crashed without an authorised command`,
       };
     return null;
   }
@@ -144,30 +144,30 @@ export function findUnconvergedState(
     present.every((tab) => !tab.room.isHost && !tab.room.info().coHost);
   const waiting = actionHistory.waiting.find(({ tab }) => !isStuck(tab));
   if (waiting !== undefined)
-    return { rule: 'requests-complete', why: `${waiting.text} by ${waiting.tab.name} never completed` };
+    return { invariant: 'requests-complete', reason: `${waiting.text} by ${waiting.tab.name} never completed` };
   const documents = new Set(present.map(({ version }) => version?.digest ?? null));
   if (documents.size > 1)
-    return { rule: 'one-document', why: `tabs use ${documents.size} different room documents` };
+    return { invariant: 'one-document', reason: `tabs use ${documents.size} different room documents` };
   if (present.some(({ version }) => version?.document.ended === true)) {
     const unaware = present.find(({ endReason }) => endReason !== 'ended');
     return unaware === undefined
       ? null
-      : { rule: 'one-document', why: `${unaware.name} is still in a room that has ended` };
+      : { invariant: 'one-document', reason: `${unaware.name} is still in a room that has ended` };
   }
   const gone = sim.openTabs.filter(({ endReason }) => endReason === 'removed');
   const lingering = gone.find(({ ignoresRemoval, mesh }) => !ignoresRemoval && mesh.links().size > 0);
   if (lingering !== undefined)
-    return { rule: 'roster-converges', why: `${lingering.name} was removed but still has links` };
+    return { invariant: 'roster-converges', reason: `${lingering.name} was removed but still has links` };
   for (const tab of present) {
-    const broken = findRosterMismatch(tab, present, gone) ?? findMissingLink(tab, present, isFullMesh);
-    if (broken !== null) return broken;
+    const violation = findRosterMismatch(tab, present, gone) ?? findMissingLink(tab, present, isFullMesh);
+    if (violation !== null) return violation;
   }
   return null;
 }
 
 /** Serialises the fields of a tab's record on which all tabs must agree. */
-function describeTab({ watching, nodeState: node, hidden, browser, links }: TabInfo): string {
-  return JSON.stringify([watching, node, hidden, browser, links]);
+function describeTab({ watching, nodeState, hidden, browser, links }: TabInfo): string {
+  return JSON.stringify([watching, nodeState, hidden, browser, links]);
 }
 
 function findRosterMismatch(
@@ -181,16 +181,16 @@ function findRosterMismatch(
     here.length + missed - present.length + gone.filter(({ id }) => room.links.isPresent(id)).length;
   if (missed + made > 0)
     return {
-      rule: 'roster-converges',
-      why: `${name} is missing ${missed} tabs and lists ${made} that have left`,
+      invariant: 'roster-converges',
+      reason: `${name} is missing ${missed} tabs and lists ${made} that have left`,
     };
   for (const other of present) {
     const own = other.room.info().tabs.find(({ self }) => self);
     const seen = here.find(({ id }) => id === other.id);
     if (own !== undefined && seen !== undefined && describeTab(own) !== describeTab(seen))
       return {
-        rule: 'roster-converges',
-        why: `${name} sees ${other.name} as ${describeTab(seen)}, but its own record is ${describeTab(own)}`,
+        invariant: 'roster-converges',
+        reason: `${name} sees ${other.name} as ${describeTab(seen)}, but its own record is ${describeTab(own)}`,
       };
   }
   return null;
@@ -209,5 +209,5 @@ function findMissingLink(
   const others = present.filter((tab) => tab.id !== id);
   const lost = others.filter((tab) => !isLinked(tab));
   if (lost.length === 0 || (!isFullMesh && lost.length < others.length)) return null;
-  return { rule: 'all-linked', why: `${name} has no link to ${lost.map((tab) => tab.name).join(', ')}` };
+  return { invariant: 'all-linked', reason: `${name} has no link to ${lost.map((tab) => tab.name).join(', ')}` };
 }

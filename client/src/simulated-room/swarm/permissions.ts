@@ -2,10 +2,10 @@ import type { NodeId } from '@quorate/shared/core';
 import type { RoomVersion } from '../../room/index.js';
 
 /**
- * The permission level that an action requires: none, control of one's own node, control of the experiment,
+ * The permission level that an action requires: none, control of one's own node, control of the cluster,
  * co-host or host.
  */
-export type RequiredPermission = 'anybody' | 'own-node' | 'lab' | 'co-host' | 'host';
+export type RequiredPermission = 'none' | 'own-node' | 'control' | 'co-host' | 'host';
 
 /**
  * Whether a room document version grants a tab the given permission. This test oracle follows
@@ -17,11 +17,11 @@ export function isPermitted(
   by: NodeId,
   permission: RequiredPermission,
 ): boolean {
-  if (version === null) return permission === 'anybody' || permission === 'own-node';
-  const { host, students, removed } = version.document;
+  if (version === null) return permission === 'none' || permission === 'own-node';
+  const { host, studentPermissions, removed } = version.document;
   const isCoHost = version.charter.coHosts.includes(by);
-  if (by === host || permission === 'anybody') return true;
-  if (permission === 'own-node') return isCoHost || students !== 'nothing';
+  if (by === host || permission === 'none') return true;
+  if (permission === 'own-node') return isCoHost || studentPermissions !== 'nothing';
   if (removed.includes(by)) return false;
-  return isCoHost ? permission !== 'host' : permission === 'lab' && students === 'everything';
+  return isCoHost ? permission !== 'host' : permission === 'control' && studentPermissions === 'everything';
 }

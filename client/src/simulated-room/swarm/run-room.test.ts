@@ -11,8 +11,8 @@ beforeEach(() => {
 test.each(Array.from({ length: 8 }, (_, i) => i + 1))(
   'a fuzzed room with seed %d violates no invariant',
   async (seed) => {
-    const { broken, story } = await runRoom({ seed, tabs: 3 + (seed % 4), steps: 30 });
-    expect(broken, story.join('\n')).toBeNull();
+    const { violation, transcript } = await runRoom({ seed, tabs: 3 + (seed % 4), steps: 30 });
+    expect(violation, transcript.join('\n')).toBeNull();
   },
 );
 

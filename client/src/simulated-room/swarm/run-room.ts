@@ -31,12 +31,12 @@ const maxSmallRoomTabs = 6;
 
 export type RoomFuzzReport = {
   readonly seed: number;
-  readonly broken: RoomViolation | null;
+  readonly violation: RoomViolation | null;
   readonly virtualMs: number;
   /** Number of user actions per outcome. */
   readonly outcomes: Readonly<Record<string, number>>;
   /** The simulation's log, with one timestamped line per event. */
-  readonly story: readonly string[];
+  readonly transcript: readonly string[];
 };
 
 export type RoomFuzzOptions = { readonly seed: number; readonly tabs: number; readonly steps: number };
@@ -52,8 +52,8 @@ export function runRoom(seed: RoomFuzzOptions): Promise<RoomFuzzReport> {
 /** Runs the room fuzzer and returns a fingerprint of the whole execution, for checking determinism. */
 export async function fingerprintOf(seed: RoomFuzzOptions): Promise<string> {
   const room = new RoomFuzzer(seed);
-  const { broken } = await room.run();
-  return `${room.fingerprint()} ${broken === null ? 'whole' : broken.rule}`;
+  const { violation } = await room.run();
+  return `${room.fingerprint()} ${violation === null ? 'whole' : violation.invariant}`;
 }
 
 export class RoomFuzzer {
@@ -92,13 +92,13 @@ export class RoomFuzzer {
   }
 
   async run(): Promise<RoomFuzzReport> {
-    let broken: RoomViolation | null;
+    let violation: RoomViolation | null;
     try {
-      broken = await this.#play();
+      violation = await this.#play();
     } catch (error) {
-      broken = {
-        rule: 'node-assertion',
-        why: error instanceof Error ? (error.stack ?? error.message) : String(error),
+      violation = {
+        invariant: 'node-assertion',
+        reason: error instanceof Error ? (error.stack ?? error.message) : String(error),
       };
     }
     const outcomes: Record<string, number> = {};
@@ -108,10 +108,10 @@ export class RoomFuzzer {
     }
     return {
       seed: this.#seed.seed,
-      broken,
+      violation,
       virtualMs: this.sim.clock.now(),
       outcomes,
-      story: this.#log,
+      transcript: this.#log,
     };
   }
 
@@ -129,8 +129,8 @@ export class RoomFuzzer {
       );
       const isLong = nextChance(this.#random, isWaiting ? 0.5 : 0.05);
       await this.#advance(isLong ? nextInt(this.#random, 5_000, 20_000) : nextInt(this.#random, 0, 800));
-      const broken = this.#checker.check();
-      if (broken !== null) return broken;
+      const violation = this.#checker.check();
+      if (violation !== null) return violation;
     }
     return this.#settle();
   }
@@ -162,7 +162,7 @@ export class RoomFuzzer {
     // Users tend to restart nodes that do not respond.
     const silent = openTabs.find(({ isFrozen }) => isFrozen);
     if (silent !== undefined && awake.includes(host) && nextChance(this.#random, 0.1))
-      return this.#perform(host, restartAction(silent.id, 'lab'));
+      return this.#perform(host, restartAction(silent.id, 'control'));
     if (awake.includes(host) && nextChance(this.#random, 0.3) && this.#driveRun(host)) return;
     // The host performs most actions.
     const actor = nextChance(this.#random, 0.5) && awake.includes(host) ? host : tab;
@@ -239,13 +239,13 @@ export class RoomFuzzer {
     this.#nemesis.end();
     if (this.#nemesis.hasCuts && this.#nemesis.isConnected) {
       this.#logEvent('all faults except cuts are repaired');
-      const broken = await this.#waitForConvergence();
-      if (broken !== null) return broken;
+      const violation = await this.#waitForConvergence();
+      if (violation !== null) return violation;
     }
     this.#nemesis.healCuts();
     this.#logEvent('all faults are repaired');
-    const broken = await this.#waitForConvergence();
-    if (broken !== null || nextChance(this.#random, 0.5)) return broken ?? this.#checkDurability();
+    const violation = await this.#waitForConvergence();
+    if (violation !== null || nextChance(this.#random, 0.5)) return violation ?? this.#checkDurability();
     if (this.#isFullMesh && nextChance(this.#random, 0.5)) {
       this.#nemesis.loseServer();
       this.#logEvent('the server stops permanently');
@@ -260,8 +260,8 @@ export class RoomFuzzer {
     for (;;) {
       const isFullMesh = this.#isFullMesh && !this.#nemesis.hasCuts;
       const left = findUnconvergedState(this.sim, this.actionHistory, isFullMesh);
-      const broken = this.#checker.check();
-      if (broken !== null) return broken;
+      const violation = this.#checker.check();
+      if (violation !== null) return violation;
       const isResumed = this.#resume();
       const isOver = this.#nowMs >= untilMs;
       if (left === null && (isResumed || isOver)) return null;
@@ -284,7 +284,7 @@ export class RoomFuzzer {
       const { path, value } = puts;
       const read = this.actionHistory.perform(
         reader,
-        { text: `get ${path}`, needs: 'anybody', call: (quorate) => quorate.submit({ op: 'get', path }) },
+        { text: `get ${path}`, needs: 'none', call: (quorate) => quorate.submit({ op: 'get', path }) },
         tabs,
         () => this.#nowMs,
       );
@@ -295,8 +295,8 @@ export class RoomFuzzer {
         read.answer instanceof Object && 'value' in read.answer ? read.answer.value : read.outcome;
       if (found !== value)
         return {
-          rule: 'nothing-lost',
-          why: `${path} was set to ${value}, but reading it returned ${String(found)}`,
+          invariant: 'nothing-lost',
+          reason: `${path} was set to ${value}, but reading it returned ${String(found)}`,
         };
     }
     return null;
@@ -315,17 +315,17 @@ export class RoomFuzzer {
     const press = (text: string, call: UserAction['call']): void => {
       isResumed = false;
       if (this.actionHistory.waiting.some((waiting) => waiting.text === text)) return;
-      this.#perform(driver, { text, needs: 'lab', call });
+      this.#perform(driver, { text, needs: 'control', call });
     };
     if (!document.signalingEnabled) press('resume signaling', (quorate) => quorate.resumeSignaling());
-    for (const { id, requireRun, paused, faults, pace } of document.runs) {
+    for (const { id, running, paused, faults, pace } of document.runs) {
       // Restarting a node requires a direct link to it.
       const hasCrashed =
         !this.#nemesis.hasCuts &&
         open.some(({ room }) => room.nodeHandle?.alive === false && room.run?.id === id);
-      if (requireRun && (paused || faults.length > 0 || hasCrashed))
+      if (running && (paused || faults.length > 0 || hasCrashed))
         press('clear faults and restart', (quorate) => quorate.clearFaults(id));
-      if (requireRun && pace < 1) press('real time', (quorate) => quorate.pace.set(1, id));
+      if (running && pace < 1) press('real time', (quorate) => quorate.pace.set(1, id));
     }
     return isResumed;
   }

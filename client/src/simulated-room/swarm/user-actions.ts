@@ -46,13 +46,13 @@ export function renameAction(actor: Actor, what: string): UserAction {
 /** Returns an action that starts a random protocol on all connected tabs. */
 export function startAction({ random }: Pick<Actor, 'random'>): UserAction {
   const protocol = pick(random, protocols);
-  return { text: `start ${protocol}`, needs: 'lab', call: (quorate) => quorate.start({ protocol }) };
+  return { text: `start ${protocol}`, needs: 'control', call: (quorate) => quorate.start({ protocol }) };
 }
 
 /** Returns an action that puts all other open tabs in one group, leaving the acting tab outside it. */
 export function groupOthersAction({ tab, tabs }: Pick<Actor, 'tab' | 'tabs'>): UserAction {
   const others = tabs.flatMap((each) => (each !== tab && each.isOpen ? [each.id] : []));
-  return { text: 'group the other tabs', needs: 'lab', call: ({ groups }) => groups.split([others]) };
+  return { text: 'group the other tabs', needs: 'control', call: ({ groups }) => groups.split([others]) };
 }
 
 /** Returns an action that transfers leadership to a random tab. */
@@ -60,7 +60,7 @@ export function transferLeadershipAction(actor: Pick<Actor, 'tabs' | 'random'>):
   const node = pick(actor.random, actor.tabs).id;
   return {
     text: 'transfer leadership',
-    needs: 'lab',
+    needs: 'control',
     call: (quorate) => quorate.transferLeadership(node),
   };
 }
@@ -69,13 +69,13 @@ export function transferLeadershipAction(actor: Pick<Actor, 'tabs' | 'random'>):
 function clientRequestAction({ serial }: Actor, protocol: string | undefined): UserAction {
   const kind = findManifest(protocol ?? '')?.kind;
   if (kind === 'decision')
-    return { text: 'propose', needs: 'anybody', call: (quorate) => quorate.propose(serial) };
+    return { text: 'propose', needs: 'none', call: (quorate) => quorate.propose(serial) };
   if (kind === 'broadcast')
-    return { text: 'broadcast', needs: 'anybody', call: (quorate) => quorate.broadcast(serial) };
+    return { text: 'broadcast', needs: 'none', call: (quorate) => quorate.broadcast(serial) };
   const path = `/put/${serial}`;
   return {
     text: `put ${path}`,
-    needs: 'anybody',
+    needs: 'none',
     puts: { path, value: serial },
     call: (quorate) => quorate.submit({ op: 'put', path, value: serial }),
   };
@@ -119,27 +119,27 @@ function fault(actor: Actor): Fault {
 const weightedActions: readonly WeightedAction[] = [
   [6, startAction],
   [0.2, () => endRoomAction],
-  [1, () => ({ text: 'stop', needs: 'lab', call: (quorate) => quorate.stop() })],
+  [1, () => ({ text: 'stop', needs: 'control', call: (quorate) => quorate.stop() })],
   [
     2,
     ({ random }) => {
       const groups = nextInt(random, 1, 2);
-      return { text: 'split', needs: 'lab', call: (quorate) => quorate.groups.split(groups) };
+      return { text: 'split', needs: 'control', call: (quorate) => quorate.groups.split(groups) };
     },
   ],
-  [1, () => ({ text: 'stop groups', needs: 'lab', call: ({ groups }) => groups.stop() })],
+  [1, () => ({ text: 'stop groups', needs: 'control', call: ({ groups }) => groups.stop() })],
   [
     3,
     (actor) => {
       const given = fault(actor);
-      return { text: `add ${given.kind}`, needs: 'lab', call: ({ faults }) => faults.add(given) };
+      return { text: `add ${given.kind}`, needs: 'control', call: ({ faults }) => faults.add(given) };
     },
   ],
   [
     1,
     (actor) => {
       const given = [fault(actor), fault(actor)];
-      return { text: 'other faults', needs: 'lab', call: ({ faults }) => faults.set(given) };
+      return { text: 'other faults', needs: 'control', call: ({ faults }) => faults.set(given) };
     },
   ],
   [
@@ -147,18 +147,18 @@ const weightedActions: readonly WeightedAction[] = [
     ({ tab, random }) => {
       const on = tab.room.document?.runs.flatMap(({ faults }) => faults) ?? [];
       const id = on.length === 0 ? 'none' : pick(random, on).id;
-      return { text: 'remove a fault', needs: 'lab', call: ({ faults }) => faults.remove(id) };
+      return { text: 'remove a fault', needs: 'control', call: ({ faults }) => faults.remove(id) };
     },
   ],
-  [1, () => ({ text: 'clear faults', needs: 'lab', call: ({ faults }) => faults.clear() })],
-  [2, () => ({ text: 'clear faults and restart', needs: 'lab', call: (quorate) => quorate.clearFaults() })],
-  [1, () => ({ text: 'pause', needs: 'lab', call: (quorate) => quorate.pause() })],
-  [2, () => ({ text: 'resume', needs: 'lab', call: (quorate) => quorate.resume() })],
+  [1, () => ({ text: 'clear faults', needs: 'control', call: ({ faults }) => faults.clear() })],
+  [2, () => ({ text: 'clear faults and restart', needs: 'control', call: (quorate) => quorate.clearFaults() })],
+  [1, () => ({ text: 'pause', needs: 'control', call: (quorate) => quorate.pause() })],
+  [2, () => ({ text: 'resume', needs: 'control', call: (quorate) => quorate.resume() })],
   [
     1,
     () => ({
       text: 'run until a commit',
-      needs: 'lab',
+      needs: 'control',
       call: (quorate) => quorate.step({ until: 'commit' }),
     }),
   ],
@@ -171,14 +171,14 @@ const weightedActions: readonly WeightedAction[] = [
         sent?.type === 'sent' && nextChance(actor.random, 0.5)
           ? { node: sent.to, deliver: sent.message }
           : { node, fire: 'election' };
-      return { text: 'step', needs: 'lab', call: (quorate) => quorate.step(next) };
+      return { text: 'step', needs: 'control', call: (quorate) => quorate.step(next) };
     },
   ],
   [
     1,
     ({ random }) => {
       const pace = pick(random, [1, 1 / 2, 1 / 40]);
-      return { text: `pace ${pace}`, needs: 'lab', call: (quorate) => quorate.pace.set(pace) };
+      return { text: `pace ${pace}`, needs: 'control', call: (quorate) => quorate.pace.set(pace) };
     },
   ],
   [
@@ -224,7 +224,7 @@ const weightedActions: readonly WeightedAction[] = [
     3,
     (actor) => {
       const node = randomTab(actor).id;
-      const needs = node === actor.tab.id ? 'own-node' : 'lab';
+      const needs = node === actor.tab.id ? 'own-node' : 'control';
       return {
         text: 'crash a node',
         needs,
@@ -238,7 +238,7 @@ const weightedActions: readonly WeightedAction[] = [
     3,
     (actor) => {
       const node = randomTab(actor).id;
-      return restartAction(node, node === actor.tab.id ? 'own-node' : 'lab');
+      return restartAction(node, node === actor.tab.id ? 'own-node' : 'control');
     },
   ],
   [
@@ -280,13 +280,13 @@ const weightedActions: readonly WeightedAction[] = [
     1,
     (actor) => {
       const voters = actor.tabs.filter(() => nextChance(actor.random, 0.6)).map(({ id }) => id);
-      return { text: reconfigureLabel, needs: 'lab', call: (quorate) => quorate.reconfigure(voters) };
+      return { text: reconfigureLabel, needs: 'control', call: (quorate) => quorate.reconfigure(voters) };
     },
   ],
   [1, transferLeadershipAction],
-  [1, () => ({ text: 'unsafe recovery', needs: 'lab', call: (quorate) => quorate.unsafeRecovery() })],
-  [1, () => ({ text: 'stop signaling', needs: 'lab', call: (quorate) => quorate.stopSignaling() })],
-  [2, () => ({ text: 'resume signaling', needs: 'lab', call: (quorate) => quorate.resumeSignaling() })],
+  [1, () => ({ text: 'unsafe recovery', needs: 'control', call: (quorate) => quorate.unsafeRecovery() })],
+  [1, () => ({ text: 'stop signaling', needs: 'control', call: (quorate) => quorate.stopSignaling() })],
+  [2, () => ({ text: 'resume signaling', needs: 'control', call: (quorate) => quorate.resumeSignaling() })],
   [16, (actor) => clientRequestAction(actor, actor.tab.room.run?.protocol)],
   [2, (actor) => clientRequestAction(actor, pick(actor.random, protocols))],
 ];

@@ -30,10 +30,10 @@ export function observeViewState(tab: VirtualTab): () => ViewState {
  */
 export const comparableViewState = ({ nodes, stores, deliveries, tallies, eventLog }: ViewState) => ({
   nodes: [...nodes.values()]
-    .map(({ id, incarnation: scheduler, nodeState: node, observation, digest }) => ({
+    .map(({ id, incarnation, nodeState, observation, digest }) => ({
       id,
-      scheduler,
-      node,
+      incarnation,
+      nodeState,
       observation,
       digest,
     }))

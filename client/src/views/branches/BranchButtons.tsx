@@ -55,7 +55,7 @@ function OmitActionSelect({
   const text = runStrings.value.branches;
   return (
     <select
-      class="button without"
+      class="button omit-action"
       value=""
       disabled={actions.length === 0}
       aria-label={text.withoutTitle}

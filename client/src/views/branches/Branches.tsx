@@ -18,7 +18,7 @@ export function Branches({ comparison }: { readonly comparison: BranchComparison
   if (playground === null || playground.challenge !== null) return null;
   const branches = playground.branches.value;
   return (
-    <div class="other-ways">
+    <div class="branch-controls">
       {!screen.isProjector && <BranchButtons playground={playground} />}
       {branches.length > 1 && (
         <Tabs

@@ -2,6 +2,7 @@ import type { Narration, TimelineEvent } from '../../narration/index.js';
 import { markName, runStrings } from '../../strings/index.js';
 import type { BranchApp } from '../app.js';
 import { timelineEventLabel } from '../cluster/Timeline.js';
+import { protocolStringsOf } from '../parts/protocol-terms.js';
 import { redact } from '../redaction/redact.js';
 import type { Screen } from '../screen.js';
 import { screenOf } from '../screens.js';
@@ -91,14 +92,14 @@ function descriptionsOf(
   narration: Narration,
   timelineEvent: TimelineEvent,
 ): readonly (string | null)[] {
-  const text = runStrings.value.branches.comparison;
+  const text = protocolStringsOf(screen.profile).branches.comparison;
   const row = (count: number, last: readonly string[]) => [
     ...Array<null>(count - last.length).fill(null),
     ...last,
   ];
-  if (timelineEvent.kind === 'said')
+  if (timelineEvent.kind === 'broadcast')
     return row(timelineEvent.count, [text.broadcast(redact(timelineEvent.text))]);
-  if (timelineEvent.kind !== 'decided') return [timelineEventLabel(screen, timelineEvent)];
+  if (timelineEvent.kind !== 'committed') return [timelineEventLabel(screen, timelineEvent)];
   const entries = [...narration.committed.values()];
   const known = entries.slice(0, entries.indexOf(timelineEvent.entry) + 1).slice(-timelineEvent.count);
   return row(

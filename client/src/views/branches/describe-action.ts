@@ -17,7 +17,7 @@ export function branchLabel(screen: Screen, { change, from }: PlaygroundBranch):
 }
 
 /** Returns a short description of a user's action in the playground. */
-export function describeAction(screen: Screen, { action, given: [first, second] }: PlaygroundAction): string {
+export function describeAction(screen: Screen, { action, args: [first, second] }: PlaygroundAction): string {
   const text = runStrings.value.branches.actions;
   const name = (id: unknown): string => screen.nameOf(typeof id === 'string' ? id : (screen.self?.id ?? ''));
   switch (action) {
@@ -26,10 +26,10 @@ export function describeAction(screen: Screen, { action, given: [first, second] 
       return text[action](name(first));
     case 'transferLeadership':
       return text.leads(name(first));
-    case 'lies.add':
+    case 'byzantine.add':
       // Do not name the node, because it may have been chosen secretly for the learner to find.
       return text.byzantine;
-    case 'calm':
+    case 'clearFaults':
       return text.clearFaults;
     case 'faults.remove':
     case 'faults.clear':

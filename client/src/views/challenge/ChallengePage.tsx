@@ -4,7 +4,7 @@ import { markName, runStrings } from '../../strings/index.js';
 import type { ChallengeControls, ChallengeState } from '../app.js';
 import { ClusterPanel } from '../cluster/ClusterPanel.js';
 import { LeasesPanel } from '../cluster/Leases.js';
-import { ProtocolResults as Record } from '../cluster/ResultsPane.js';
+import { ProtocolResults } from '../cluster/ResultsPane.js';
 import { clusterTimeAt } from '../model/clock.js';
 import { Button } from '../parts/Button.js';
 import { Sentence } from '../parts/Sentence.js';
@@ -59,8 +59,8 @@ function ChallengeLayout({ playground, challenge }: Props) {
         {import.meta.env.MODE !== 'file' && (
           <a
             class="button"
-            href="../file/alone/index.html"
-            download="quorate-alone.html"
+            href="../file/playground/index.html"
+            download="quorate-playground.html"
             title={text.saveTitle}
           >
             {text.save}
@@ -78,8 +78,8 @@ function ChallengeLayout({ playground, challenge }: Props) {
         <Preferences />
       </header>
       {answers === null ? (
-        <main class="exercise">
-          <section class="exercise-goal" aria-label={text.goal}>
+        <main class="challenge">
+          <section class="challenge-goal" aria-label={text.goal}>
             <h1>
               <Sentence text={texts.goal(actors)} />
             </h1>
@@ -89,7 +89,7 @@ function ChallengeLayout({ playground, challenge }: Props) {
             <StudentNameForm submissions={playground} />
           </section>
           <ClusterPanel />
-          <section class="panel exercise-moves" aria-label={text.moves}>
+          <section class="panel challenge-moves" aria-label={text.moves}>
             {challenge.moves.map((move, i) => (
               <Button
                 key={move}
@@ -103,8 +103,8 @@ function ChallengeLayout({ playground, challenge }: Props) {
               </Button>
             ))}
             <Outcome {...{ playground, challenge, actors }} />
-            <div class="exercise-record">{challenge.shows !== 'heard' && <Record />}</div>
-            <ol class="exercise-done" aria-label={text.done}>
+            <div class="challenge-results">{challenge.shows !== 'deliveries' && <ProtocolResults />}</div>
+            <ol class="challenge-done" aria-label={text.done}>
               {challenge.done.map((move, i) => (
                 <li key={i}>
                   <kbd>{move + 1}</kbd>
@@ -127,7 +127,7 @@ function ChallengeLayout({ playground, challenge }: Props) {
             </div>
           </section>
           {challenge.shows === 'leases' && <LeasesPanel maxSpanMs={leaseChartSpanMs} />}
-          {challenge.shows === 'heard' && <DeliveredCommands />}
+          {challenge.shows === 'deliveries' && <DeliveredCommands />}
         </main>
       ) : (
         <SubmissionsTable
@@ -144,37 +144,37 @@ function Outcome({ playground, challenge, actors }: Props & { readonly actors: r
   const screen = useScreen();
   const text = runStrings.value.challenges;
   const texts = text.all[challenge.name];
-  const { is, because, turn } = challenge.verdict;
-  const others = turn?.nodes.map((id) => markName(screen.nameOf(id))) ?? [];
-  const why = because === null ? '' : (texts?.because[because]?.(actors, others) ?? '');
+  const { state, reason, decisiveEvent } = challenge.verdict;
+  const others = decisiveEvent?.nodes.map((id) => markName(screen.nameOf(id))) ?? [];
+  const why = reason === null ? '' : (texts?.reasons[reason]?.(actors, others) ?? '');
   const next = challenge.all[challenge.all.indexOf(challenge.name) + 1];
-  const failures = challenge.tries - (is === 'lost' ? 0 : 1);
+  const failures = challenge.attempts - (state === 'lost' ? 0 : 1);
   const verdict = useRef<HTMLDivElement>(null);
-  const hasVerdict = !challenge.isPlaying && because !== null;
+  const hasVerdict = !challenge.isPlaying && reason !== null;
   // On a phone the verdict is below the moves and may be off screen.
   useEffect(() => {
     if (hasVerdict) verdict.current?.scrollIntoView({ block: 'nearest' });
   }, [hasVerdict, challenge.verdict]);
   return (
-    <div class="exercise-verdict" role="status" ref={verdict}>
+    <div class="challenge-verdict" role="status" ref={verdict}>
       {challenge.isPlaying ? (
-        <p class="soft">{text.watch}</p>
+        <p class="muted">{text.watch}</p>
       ) : (
         <>
-          {is === 'solved' && <p class="solved">{text.solved}</p>}
+          {state === 'solved' && <p class="solved">{text.solved}</p>}
           <p>
-            <Sentence text={is === 'lost' ? `${why} ${text.lost}` : why} />
+            <Sentence text={state === 'lost' ? `${why} ${text.lost}` : why} />
           </p>
-          {turn !== undefined && <ReplayDecisiveEventButton event={turn.event} />}
-          {is === 'solved' && next !== undefined && (
+          {decisiveEvent !== undefined && <ReplayDecisiveEventButton event={decisiveEvent.event} />}
+          {state === 'solved' && next !== undefined && (
             <Button kind="main" onClick={() => screen.act(() => playground.open(next))}>
               {text.next}
             </Button>
           )}
-          {is === 'solved' && <SubmitSolution submissions={playground} />}
+          {state === 'solved' && <SubmitSolution submissions={playground} />}
         </>
       )}
-      {is !== 'solved' && (
+      {state !== 'solved' && (
         <ChallengeHint text={texts?.hint(actors) ?? ''} failures={failures} moves={challenge.done.length} />
       )}
     </div>

@@ -23,7 +23,7 @@ export function DeliveredCommands() {
     new Set(correctRows.flatMap(({ commands }) => commands[position] ?? [])).size > 1;
   const first = Math.min(positions.find(hasDiverged) ?? Infinity, Math.max(0, positions.length - maxColumns));
   return (
-    <section class="panel heard" aria-label={text.delivered}>
+    <section class="panel delivered-commands" aria-label={text.delivered}>
       <header>
         <h2>{text.delivered}</h2>
       </header>

@@ -14,7 +14,7 @@ export function ChallengeHint({ text, failures, moves }: Props) {
   const [isAsked, setAsked] = useState(false);
   if (failures < failuresToHint && moves < movesToHint) return null;
   return isAsked ? (
-    <p class="soft">
+    <p class="muted">
       <Sentence text={text} />
     </p>
   ) : (

@@ -41,7 +41,7 @@ export function PlaygroundSetup() {
         </label>
         <Button disabledReason={disabledReason}>{text.again}</Button>
       </form>
-      {disabledReason !== null && <p class="why">{disabledReason}</p>}
+      {disabledReason !== null && <p class="hint">{disabledReason}</p>}
       <div class="buttons">
         <Button onClick={() => screen.act(() => playground.open(''))}>{text.toChallenges}</Button>
         <Button
@@ -53,7 +53,7 @@ export function PlaygroundSetup() {
         <Button title={text.answersTitle} onClick={() => screen.act(() => playground.openAnswers())}>
           {text.answers}
         </Button>
-        <a class="button" href="?recorded">
+        <a class="button" href="?recording">
           {runStrings.value.recordings.open}
         </a>
       </div>

@@ -15,7 +15,7 @@ export function StudentNameForm({ submissions }: { readonly submissions: Challen
   const [name, setName] = useState('');
   if (submissions.name !== '')
     return (
-      <p class="player">
+      <p class="student-name">
         <span>
           <Sentence text={text.clusterOf(markName(submissions.name))} />
         </span>
@@ -29,9 +29,9 @@ export function StudentNameForm({ submissions }: { readonly submissions: Challen
   };
   // Not a form: a sandboxed frame without `allow-forms` fires no submit event.
   return (
-    <div class="player">
+    <div class="student-name">
       <label>
-        {strings.value.front.name}
+        {strings.value.home.name}
         <input
           value={name}
           maxLength={60}

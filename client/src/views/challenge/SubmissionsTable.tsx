@@ -7,14 +7,14 @@ type Props = { readonly table: AnswerTable; readonly onPaste: (text: string) => 
 export function SubmissionsTable({ table: { rows, omitted }, onPaste }: Props) {
   const text = runStrings.value.challenges;
   return (
-    <main class="front answers">
+    <main class="home answers">
       <h1>{text.answers}</h1>
       <label>
         {text.paste}
         <textarea rows={5} onInput={({ currentTarget }) => onPaste(currentTarget.value)} />
       </label>
       {omitted > 0 && (
-        <p class="trouble" role="alert">
+        <p class="error" role="alert">
           {text.omitted(omitted)}
         </p>
       )}
@@ -47,8 +47,8 @@ function Row({ row }: { readonly row: AnswerRow }) {
       <tr>
         <td class="typed">{row.name === '' ? '?' : row.name}</td>
         <td colSpan={text.columns.length - 1}>
-          <p class="trouble">{text.problems[row.problem]}</p>
-          <code class="why typed">{row.excerpt}</code>
+          <p class="error">{text.problems[row.problem]}</p>
+          <code class="hint typed">{row.excerpt}</code>
         </td>
       </tr>
     );
@@ -64,7 +64,7 @@ function Row({ row }: { readonly row: AnswerRow }) {
       <td>
         {grade === 'pending' && '…'}
         {grade === 'solved' && <strong class="is-solved">{text.isSolved}</strong>}
-        {(grade === 'mismatch' || grade === 'error') && <p class="trouble">{text.problems[grade]}</p>}
+        {(grade === 'mismatch' || grade === 'error') && <p class="error">{text.problems[grade]}</p>}
       </td>
       <td class="typed">{why}</td>
     </tr>

@@ -15,7 +15,7 @@ import { StudentNameForm } from './StudentNameForm.js';
 export function SubmitSolution({ submissions }: { readonly submissions: ChallengeSubmissions }) {
   const text = runStrings.value.challenges;
   return (
-    <details class="hand-in">
+    <details class="submit-solution">
       <summary>{text.handIn}</summary>
       {submissions.name === '' ? (
         <>
@@ -43,7 +43,7 @@ function ExplanationForm({ submissions }: { readonly submissions: ChallengeSubmi
   };
   // Not a form: a sandboxed frame without `allow-forms` fires no submit event.
   return (
-    <div class="hand-in-line">
+    <div class="submit-solution-line">
       <label>
         {text.why}
         <textarea

@@ -44,8 +44,8 @@ export function ActiveFaults() {
           </li>
         ))}
       </ul>
-      {closed.length > 0 && <p class="why">{runStrings.value.bar.offlineHint(closed.join(', '))}</p>}
-      {lines.length > shown && <p class="why">{runStrings.value.inspector.more(lines.length - shown)}</p>}
+      {closed.length > 0 && <p class="hint">{runStrings.value.bar.offlineHint(closed.join(', '))}</p>}
+      {lines.length > shown && <p class="hint">{runStrings.value.inspector.more(lines.length - shown)}</p>}
     </div>
   );
 }

@@ -26,7 +26,7 @@ import { NodeRowHeader } from './NodeRowHeader.js';
 export function BallotsPanel() {
   const screen = useScreen();
   const text = runStrings.value.ballots;
-  const title = useProtocolTerms().record;
+  const title = useProtocolTerms().stateTitle;
   const members = useClusterMembers();
   const { voters } = screen.app.status.value;
   const nodeStates = paxosStatesOf(members);
@@ -67,7 +67,7 @@ function Table(props: {
   const leader = leaderOf(screen.store.panels.value);
   return (
     <div class="strips">
-      <table class="close">
+      <table class="compact">
         <thead>
           <tr>
             <td />
@@ -132,7 +132,7 @@ function Row(props: {
       <NodeRowHeader member={member} isLeader={props.isLeader} />
       <td>{promised > 0 && <Ballot ballot={promised} />}</td>
       <td>{accepted !== null && <Accepted {...accepted} />}</td>
-      <td class={isDivergent ? 'apart' : ''}>
+      <td class={isDivergent ? 'divergent' : ''}>
         {chosen !== null && <Value value={chosen} isDivergent={isDivergent} />}
       </td>
     </tr>
@@ -155,7 +155,7 @@ function Ballot(props: { readonly ballot: number; readonly isOpen?: boolean }) {
 
 function Accepted(props: { readonly ballot: number; readonly value: ReportedValue }) {
   return (
-    <span class="told-value">
+    <span class="accepted-value">
       <Ballot ballot={props.ballot} /> <Value value={props.value} />
     </span>
   );
@@ -166,7 +166,7 @@ function Value(props: { readonly value: ReportedValue; readonly isDivergent?: bo
   const { text, by } = props.value;
   return (
     <span class="clip" title={runStrings.value.ballots.of(redact(text), screen.nameOf(by))}>
-      {props.isDivergent === true && <span class="apart-mark">≠ </span>}
+      {props.isDivergent === true && <span class="divergence-mark">≠ </span>}
       <UserText text={text} />
     </span>
   );

@@ -18,7 +18,7 @@ export function BroadcastScenarioButtons(props: { readonly members: readonly Clu
   const elsewhere = screen.app.status.value.isMember ? null : screen.sendDisabledReason();
   const disabledReason = hostOnly ?? elsewhere ?? (others.length < 2 ? text.tooFew : null);
   return (
-    <fieldset class="setups" aria-label={text.scenarios}>
+    <fieldset class="scenario-buttons" aria-label={text.scenarios}>
       {screen.self?.nodeState === 'crashed' ? (
         <Button onClick={() => screen.act(() => quorate.restart())}>{text.restart}</Button>
       ) : (
@@ -26,7 +26,7 @@ export function BroadcastScenarioButtons(props: { readonly members: readonly Clu
           disabledReason={disabledReason}
           title={text.crashMidBroadcastTitle}
           onClick={() => {
-            pauseForScenarioPolls(screen, 'half-way');
+            pauseForScenarioPolls(screen, 'mid-broadcast-crash');
             screen.act(() => crashMidBroadcast(quorate, others, text.crashMidBroadcastMessage));
           }}
         >

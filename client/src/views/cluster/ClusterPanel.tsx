@@ -55,13 +55,13 @@ export function ClusterPanel() {
   const messages = useMessagePicker(isFrozen, size);
   return (
     <section class="panel cluster" aria-label={text.cluster.title}>
-      <h2 class="unseen">{text.cluster.title}</h2>
+      <h2 class="visually-hidden">{text.cluster.title}</h2>
       <UnsafeRecoveryWarning />
       <LoneViewChangeNote members={members} />
       <RejoinedVotersNotice />
       <SecretFaultNote />
       <div
-        class="arena"
+        class="diagram"
         ref={ref}
         onPointerMove={(event) => {
           if (event.target instanceof Element && event.target.closest('.disc') !== null) moved();

@@ -9,7 +9,7 @@ export function ClusterTable(props: { readonly members: readonly ClusterMember[]
   const { profile } = useScreen();
   const terms = protocolTermsOf(profile);
   return (
-    <div class="unseen">
+    <div class="visually-hidden">
       <table>
         <caption>{text.cluster.asTable}</caption>
         <thead>

@@ -25,14 +25,14 @@ export function ClusterView() {
 export function RunLayout() {
   const { pane, app } = useScreen();
   const text = runStrings.value;
-  const titles = { cluster: text.cluster.title, written: text.record.title };
+  const titles = { cluster: text.cluster.title, results: text.results.title };
   return (
-    <main class={`stage shows-${pane.value}`}>
+    <main class={`cluster-view shows-${pane.value}`}>
       <HeadlineBar />
       <ClusterPanel />
       <ResultsPane />
-      <div class="stage-foot">
-        <div class="halves">
+      <div class="cluster-view-footer">
+        <div class="pane-tabs">
           <Tabs
             label={text.panels.viewSwitch}
             of={clusterViewPanes.map((each) => [each, titles[each]])}

@@ -1,5 +1,5 @@
-import { runStrings } from '../../strings/index.js';
 import { elideCommonPrefix } from '../parts/abbreviate.js';
+import { protocolStringsOf } from '../parts/protocol-terms.js';
 import { epochColourIndex } from '../protocol-profiles.js';
 import { redact } from '../redaction/redact.js';
 import { UserText } from '../redaction/UserText.js';
@@ -12,19 +12,19 @@ const maxShown = 12;
 /** Lists the most recently committed commands in log order. */
 export function CommittedCommands() {
   const screen = useScreen();
-  const text = runStrings.value.narration;
+  const text = protocolStringsOf(screen.profile).narration;
   const { committed } = screen.store.panels.value.narration;
   const inOrder = [...committed.values()].sort((a, b) => a.index - b.index).slice(-maxShown);
   const texts = inOrder.map((entry) => entry.text);
   return (
-    <section class="decided" aria-label={text.committedSoFar}>
+    <section class="committed-commands" aria-label={text.committedSoFar}>
       <h3>
         {text.committedSoFar} {committed.size > 0 && <small>{text.commandCount(committed.size)}</small>}
       </h3>
       {inOrder.length === 0 ? (
-        <p class="empty">{text.nothingDecided}</p>
+        <p class="empty">{text.nothingCommitted}</p>
       ) : (
-        <ul class="words">
+        <ul class="command-list">
           {inOrder.map((entry, place) => (
             <li
               key={entry.index}

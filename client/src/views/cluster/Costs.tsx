@@ -47,10 +47,10 @@ export function CostsPanel() {
             ? text.count(measuredCommandCount)
             : text.counting(done.value, measuredCommandCount)}
         </Button>{' '}
-        <span class="soft">{text.hint}</span>
+        <span class="muted">{text.hint}</span>
       </p>
       {error.value !== null && (
-        <p class="trouble" role="alert">
+        <p class="error" role="alert">
           {text[error.value]}
         </p>
       )}
@@ -75,12 +75,12 @@ export function CostsPanel() {
                 <tr>
                   <th scope="row">
                     {text.of(protocolName(name), nodes)}
-                    {isViaFollower && <span class="soft"> {text.elsewhere}</span>}
+                    {isViaFollower && <span class="muted"> {text.elsewhere}</span>}
                   </th>
                   <Figures cost={cost} />
                 </tr>
                 {simulated !== undefined && (
-                  <tr class="soft">
+                  <tr class="muted">
                     <th scope="row">{text.simulated}</th>
                     <Figures cost={simulated} />
                   </tr>

@@ -185,7 +185,7 @@ function Chip(props: {
   return (
     <span
       class={`delivery ${look}`}
-      style={{ '--of': epochColourVar(place + 1) }}
+      style={{ '--sender': epochColourVar(place + 1) }}
       title={[redact(each.preview), from, description].filter((part) => part !== '').join(' · ')}
     >
       <span class="clip">
@@ -196,7 +196,7 @@ function Chip(props: {
           {look === 'moved' ? '↕' : '↻'}
         </span>
       )}
-      {description !== '' && <span class="unseen">{description}</span>}
+      {description !== '' && <span class="visually-hidden">{description}</span>}
     </span>
   );
 }

@@ -78,8 +78,8 @@ export function DivergenceLine(props: {
   const isViolated = props.of === 'batches' && agreementViolationOf(screen) !== null;
   const who = first.nodes.map((id) => markName(screen.nameOf(id)));
   return (
-    <p class="entry-line apart-line" role="status">
-      <span class="apart-mark">≠</span>{' '}
+    <p class="entry-line divergence-line" role="status">
+      <span class="divergence-mark">≠</span>{' '}
       <Sentence
         text={
           isViolated

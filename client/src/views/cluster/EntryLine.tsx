@@ -1,7 +1,7 @@
 import { runStrings } from '../../strings/index.js';
 import type { ClusterMember } from '../members.js';
 import { logCellAt } from '../model/log-strip.js';
-import { useProtocolTerms } from '../parts/protocol-terms.js';
+import { protocolStringsOf, useProtocolTerms } from '../parts/protocol-terms.js';
 import { redact } from '../redaction/redact.js';
 import { useScreen } from '../screen.js';
 import { DivergenceLine } from './Divergence.js';
@@ -29,7 +29,7 @@ export function LogIndexButton(props: { readonly index: number }) {
 /** Describes the selected log entry. The line is always rendered, so that the layout does not shift. */
 export function SelectedEntryLine(props: { readonly members: readonly ClusterMember[] }) {
   const screen = useScreen();
-  const text = runStrings.value.logs;
+  const text = protocolStringsOf(screen.profile).logs;
   const terms = useProtocolTerms();
   const index = screen.chosenEntry.value;
   if (index === null) return <DivergenceLine members={props.members} of="stores" otherwise={<Idle />} />;
@@ -59,9 +59,9 @@ export function SelectedEntryLine(props: { readonly members: readonly ClusterMem
 
 function Idle() {
   const text = runStrings.value.logs;
-  if (useScreen().app.watching) return <p class="why entry-line">{text.choose}</p>;
+  if (useScreen().app.watching) return <p class="hint entry-line">{text.choose}</p>;
   return (
-    <p class="why entry-line">
+    <p class="hint entry-line">
       <span class="own-mark" /> {text.own} · {text.choose}
     </p>
   );

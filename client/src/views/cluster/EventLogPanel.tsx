@@ -19,7 +19,7 @@ export function EventLogPanel() {
   const digits = screen.app.recorded === undefined ? 2 : 3;
   const items = view.eventLog.slice(-shown).reverse();
   return (
-    <section class="panel happened" aria-label={text.title}>
+    <section class="panel event-log" aria-label={text.title}>
       <header>
         <h2>{text.title}</h2>
         <MissingEventsNote />

@@ -1,10 +1,12 @@
 import type { PollInfo } from '../../api/types.js';
 import {
   type CommandEntry,
+  type Headline,
   headlineHoldMs,
   headlineOf,
   isEntryRetried,
   leadersOf,
+  recentStepDownOf,
   replayRangeOf,
 } from '../../narration/index.js';
 import { markName, runStrings, splitSentence } from '../../strings/index.js';
@@ -12,6 +14,7 @@ import { Branches } from '../branches/Branches.js';
 import { compareWithParentBranch } from '../branches/branch-comparison.js';
 import { useClusterMembers } from '../members.js';
 import { Button } from '../parts/Button.js';
+import { protocolStringsOf, protocolTermsOf } from '../parts/protocol-terms.js';
 import { Sentence } from '../parts/Sentence.js';
 import { useTick } from '../parts/useTick.js';
 import { PollControls } from '../polls/PollControls.js';
@@ -53,7 +56,7 @@ function TimeControls() {
     screen.app.recorded === undefined ? clock.timeScale : Math.min(clock.timeScale, readableTimeScale);
   const replay = replayRangeOf(timelineEvents, last, pace);
   return (
-    <div class="buttons headline-ways">
+    <div class="buttons time-controls">
       <Button
         disabledReason={screen.previousEventIndex() === null ? text.nothingBefore : null}
         onClick={() => screen.stepBack()}
@@ -97,7 +100,7 @@ export function HeadlineBar() {
   return (
     <section class="headline" aria-label={runStrings.value.narration.title}>
       <div
-        class={headlineText?.isViolation === true ? 'headline-words violated' : 'headline-words'}
+        class={headlineText?.isViolation === true ? 'headline-text violated' : 'headline-text'}
         aria-live="polite"
       >
         {headlineText !== null && (
@@ -145,7 +148,9 @@ export function chooseHeadline(
 function usePartitionHeadline(): HeadlineText | null {
   const screen = useScreen();
   const partitions = usePartitions(useClusterMembers());
-  const text = runStrings.value.narration;
+  const text = protocolStringsOf(screen.profile).narration;
+  // Broadcast protocols have neither quorums nor a leader.
+  if (screen.kind === 'broadcast') return null;
   if (partitions.length > 0 && partitions.every(({ hasQuorum }) => !hasQuorum)) {
     const largest = Math.max(...partitions.map(({ up }) => up));
     return {
@@ -174,7 +179,7 @@ function usePartitionHeadline(): HeadlineText | null {
 function describePoll(screen: Screen, question: PollInfo, alarm: HeadlineText | null): HeadlineText | null {
   const text = runStrings.value.polls;
   const { ask, before, choices } = pollTextOf(screen, question);
-  if (question.phase !== 'told')
+  if (question.phase !== 'revealed')
     return {
       text: ask,
       why:
@@ -206,7 +211,7 @@ function describePoll(screen: Screen, question: PollInfo, alarm: HeadlineText | 
 function isRetryShown(screen: Screen, { topic, about: [, , index, epoch] }: PollInfo): boolean {
   const { narration } = screen.store.panels.value;
   const word = narration.uncommitted.get(`${index}/${epoch}`);
-  return topic === 'is-struck' && word !== undefined && isEntryRetried(narration, word);
+  return topic === 'is-overwritten' && word !== undefined && isEntryRetried(narration, word);
 }
 
 /** Strips the markup from a sentence, for the tooltip that shows it in full on a narrow screen. */
@@ -236,7 +241,33 @@ function areTabsAbsent({ tabs }: Screen, nodes: readonly string[]): boolean {
 }
 
 function describeLogProtocol(screen: Screen): HeadlineText | null {
-  const { narration: text, offline } = runStrings.value;
+  const { narration } = screen.store.panels.value;
+  const nowMs = screen.store.localNowMs();
+  const headline = headlineOf(narration, quorumOf(screen), nowMs);
+  if (headline === null) return null;
+  const description = describeHeadline(screen, headline);
+  const steppedDown = recentStepDownOf(narration, nowMs);
+  // Without this explanation, a leader in a minority would seem to become a follower for no reason.
+  return steppedDown !== null && ['elected', 'leaderless', 'succession'].includes(headline.kind)
+    ? { ...description, why: runStrings.value.narration.steppedDown(markName(screen.nameOf(steppedDown))) }
+    : description;
+}
+
+function describeTwoLeaders(screen: Screen, node: string, stale: string): HeadlineText {
+  const text = protocolStringsOf(screen.profile).narration;
+  const [newer, older] = [markName(screen.nameOf(node)), markName(screen.nameOf(stale))];
+  // A stale leader with a silent link is probably a locked phone. It is inactive and will soon be reported as
+  // down.
+  if (screen.tabs.find(({ id }) => id === stale)?.link === 'silent')
+    return { text: text.elected(newer), why: text.previousLeaderSilent(older) };
+  const { members } = screen.store.panels.value.narration;
+  const epochOf = (id: string): string =>
+    `${protocolTermsOf(screen.profile).epoch} ${members.get(id)?.epoch ?? 0}`;
+  return { text: text.twoLeaders(newer, older), why: text.twoLeadersWhy(older, epochOf(stale), epochOf(node)) };
+}
+
+function describeHeadline(screen: Screen, headline: Headline): HeadlineText {
+  const { narration: text, offline } = protocolStringsOf(screen.profile);
   const quorum = quorumOf(screen);
   const { needed } = quorum;
   const of = quorum.voters.length;
@@ -245,31 +276,27 @@ function describeLogProtocol(screen: Screen): HeadlineText | null {
     name(author),
     quoteUserText(words),
   ];
-  const headline = headlineOf(screen.store.panels.value.narration, quorum, screen.store.localNowMs());
   const { terminology } = screen.profile;
-  switch (headline?.kind) {
-    case undefined:
-      return null;
-    case 'leads': {
+  switch (headline.kind) {
+    case 'elected': {
       const { node, epoch, votes } = headline;
       return {
-        text: text.leads(name(node)),
-        why: text.leadsWhy[terminology]?.(name(node), epoch, votes, of) ?? '',
+        text: text.elected(name(node)),
+        why: text.electedWhy[terminology]?.(name(node), epoch, votes, of) ?? '',
       };
     }
-    case 'two-lead': {
-      const { node, stale } = headline;
-      // A stale leader with a silent link is probably a locked phone. It is inactive and will soon be
-      // reported as down.
-      if (screen.tabs.find(({ id }) => id === stale)?.link === 'silent')
-        return { text: text.leads(name(node)), why: text.previousLeaderSilent(name(stale)) };
-      return { text: text.twoLeaders(name(node), name(stale)), why: text.twoLeadersWhy(name(stale)) };
-    }
-    case 'too-few':
+    case 'two-leaders':
+      return describeTwoLeaders(screen, headline.node, headline.stale);
+    case 'succession':
+      return {
+        text: text.succession[headline.step](headline.nodes.map(name)),
+        why: text.successionWhy[headline.step](headline.epoch, needed, of),
+      };
+    case 'no-quorum':
       return headline.up === 0
         ? { text: text.allDown, why: text.allDownWhy(screen.store.panels.value.narration.committed.size) }
         : { text: text.noQuorum, why: text.noQuorumWhy(headline.up, of, needed) };
-    case 'asks':
+    case 'candidate':
       return {
         text: text.candidates(headline.nodes.map(name)),
         why: text.candidatesWhy(headline.epoch, needed, of),
@@ -284,12 +311,12 @@ function describeLogProtocol(screen: Screen): HeadlineText | null {
         why: text.noLeaderWhy[terminology] ?? '',
       };
     }
-    case 'waits':
+    case 'uncommitted':
       return {
         text: text.notCommitted(...authorAndText(headline.entry)),
         why: text.notCommittedWhy(headline.holders, of, needed),
       };
-    case 'agreeing': {
+    case 'preparing': {
       const { entry, prepareCount } = headline;
       return {
         text: text.notCommitted(name(entry.author), quoteUserText(entry.text)),
@@ -298,12 +325,12 @@ function describeLogProtocol(screen: Screen): HeadlineText | null {
     }
     case 'equivocation':
       return describeEquivocation(screen, headline);
-    case 'decided': {
+    case 'committed': {
       const { entry, count, holders, isRetry } = headline;
       const why = count === 1 ? explainCommit(screen, holders) : text.committedInARow(count);
       return { text: text.committed(...authorAndText(entry)), why: isRetry ? text.committedOnRetry : why };
     }
-    case 'struck':
+    case 'overwritten':
       return {
         text: text.overwritten(name(headline.node), quoteUserText(headline.entry.text)),
         why: headline.isRetried ? `${text.overwrittenWhy} ${text.retried}` : text.overwrittenWhy,
@@ -312,7 +339,7 @@ function describeLogProtocol(screen: Screen): HeadlineText | null {
       const crashed = areTabsAbsent(screen, headline.nodes) ? offline.nodes : text.crashed;
       return { text: crashed(headline.nodes.map(name)), why: text.upWhy(headline.up, of, needed) };
     }
-    case 'back':
-      return { text: text.back(headline.nodes.map(name)), why: text.restartedWhy };
+    case 'restarted':
+      return { text: text.restarted(headline.nodes.map(name)), why: text.restartedWhy };
   }
 }

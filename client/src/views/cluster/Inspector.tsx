@@ -60,7 +60,7 @@ function NodeHead(props: { readonly member: ClusterMember }) {
       <span class={`dot big ${member.look}`} style={{ '--epoch': epochColourVar(member.tint) }}>
         {member.node?.observation == null ? '' : member.number}
       </span>
-      <div class="head-words">
+      <div class="head-text">
         <h2 class="clip">{member.name}</h2>
         <p class="clip" title={about}>
           {about}

@@ -25,7 +25,7 @@ export function InterruptedProposalButton() {
       title={text.crashMidProposalTitle}
       onClick={() => {
         const others = voters.filter((id) => id !== self);
-        pauseForScenarioPolls(screen, 'value');
+        pauseForScenarioPolls(screen, 'interrupted-proposal');
         screen.act(() => crashMidProposal(screen.app.quorate, others, text.crashMidProposalValue));
       }}
     >

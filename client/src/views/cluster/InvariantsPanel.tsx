@@ -1,6 +1,6 @@
 import type { InvariantVerdict, TraceViolation } from '@quorate/shared/check';
 import type { ComponentChildren } from 'preact';
-import type { SafetyReport as Judged } from '../../api/types.js';
+import type { SafetyReport } from '../../api/types.js';
 import { markName, runStrings } from '../../strings/index.js';
 import { clusterTimeAt, localTimeOfEvent } from '../model/clock.js';
 import { Button } from '../parts/Button.js';
@@ -11,7 +11,7 @@ import { type Screen, useScreen } from '../screen.js';
 import { displayedSafety, simulationLagMs } from './displayed-safety.js';
 import { accusedAtDisplayedTime, EvidenceBanner } from './Evidence.js';
 
-const glyphs = { holds: '✓', broken: '✗', unchecked: '…' } as const;
+const glyphs = { holds: '✓', violated: '✗', unchecked: '…' } as const;
 
 /**
  * Summarises the status of all invariants in a few words. `isAlarm` is true if one is violated or there is
@@ -19,17 +19,17 @@ const glyphs = { holds: '✓', broken: '✗', unchecked: '…' } as const;
  */
 export function summariseInvariants(
   screen: Screen,
-  { rules, missing }: Judged,
+  { invariants, missing }: SafetyReport,
 ): { readonly text: string; readonly isAlarm: boolean } {
   const text = runStrings.value.safety;
-  const [broken, holding] = (['broken', 'holds'] as const).map(
-    (wanted) => rules.filter(({ verdict }) => verdict === wanted).length,
+  const [violated, holding] = (['violated', 'holds'] as const).map(
+    (wanted) => invariants.filter(({ verdict }) => verdict === wanted).length,
   );
-  if (broken !== undefined && broken > 0) return { text: `✗ ${text.violatedInShort(broken)}`, isAlarm: true };
+  if (violated !== undefined && violated > 0) return { text: `✗ ${text.violatedInShort(violated)}`, isAlarm: true };
   if (accusedAtDisplayedTime(screen).nodes.length > 0)
     return { text: `✗ ${text.byzantineInShort}`, isAlarm: true };
-  const isWhole = holding === rules.length && missing === 0;
-  return { text: isWhole ? `✓ ${text.holdInShort(rules.length)}` : text.title, isAlarm: false };
+  const isWhole = holding === invariants.length && missing === 0;
+  return { text: isWhole ? `✓ ${text.holdInShort(invariants.length)}` : text.title, isAlarm: false };
 }
 
 /**
@@ -42,23 +42,23 @@ export function InvariantsPanel() {
   const text = runStrings.value.safety;
   if (safety === null) return null;
   const invariantsWith = (wanted: InvariantVerdict['verdict']): readonly InvariantVerdict[] =>
-    safety.rules.filter(({ verdict }) => verdict === wanted);
+    safety.invariants.filter(({ verdict }) => verdict === wanted);
   return (
     <section class="panel safety" aria-label={text.title}>
       <Head {...{ safety, screen }} />
       <EvidenceBanner />
-      <ul class="safety-rules">
-        {invariantsWith('broken').map((invariant) => (
-          <ViolatedInvariant key={invariant.rule} {...{ invariant, safety, screen }} />
+      <ul class="invariant-list">
+        {invariantsWith('violated').map((result) => (
+          <ViolatedInvariant key={result.invariant} invariant={result} {...{ safety, screen }} />
         ))}
-        {[...invariantsWith('unchecked'), ...invariantsWith('holds')].map((invariant) => (
-          <li key={invariant.rule}>
-            <Verdict invariant={invariant} />
-            <p class="soft">{text.sentenceOf(invariant.rule, invariant.sentence)}</p>
+        {[...invariantsWith('unchecked'), ...invariantsWith('holds')].map((result) => (
+          <li key={result.invariant}>
+            <Verdict invariant={result} />
+            <p class="muted">{text.sentenceOf(result.invariant, result.description)}</p>
           </li>
         ))}
       </ul>
-      <p class="soft">
+      <p class="muted">
         {text.tolerance(safety.byzantineTolerated)}
         {safety.excluded.length > 0 && ` ${text.leftOut(safety.excluded.length)}`}
       </p>
@@ -66,7 +66,7 @@ export function InvariantsPanel() {
   );
 }
 
-function Head(props: { readonly safety: Judged; readonly screen: Screen }) {
+function Head(props: { readonly safety: SafetyReport; readonly screen: Screen }) {
   return (
     <header>
       <h2>{runStrings.value.safety.title}</h2>
@@ -77,36 +77,36 @@ function Head(props: { readonly safety: Judged; readonly screen: Screen }) {
   );
 }
 
-function Summary({ safety, screen }: { readonly safety: Judged; readonly screen: Screen }) {
+function Summary({ safety, screen }: { readonly safety: SafetyReport; readonly screen: Screen }) {
   const text = runStrings.value.safety;
-  const { rules, missing, reporters, excluded } = safety;
+  const { invariants, missing, reporters, excluded } = safety;
   const toleranceWarning = describeExceededTolerance(safety, screen);
   const isAlone = excluded.length > 0 && reporters < 2;
-  const broken = rules.filter(({ verdict }) => verdict === 'broken').length;
-  const unreported = rules.filter(({ verdict }) => verdict === 'unchecked').length;
-  const look = broken > 0 ? 'broken' : unreported > 0 || missing > 0 ? 'unchecked' : 'holds';
+  const violated = invariants.filter(({ verdict }) => verdict === 'violated').length;
+  const unreported = invariants.filter(({ verdict }) => verdict === 'unchecked').length;
+  const look = violated > 0 ? 'violated' : unreported > 0 || missing > 0 ? 'unchecked' : 'holds';
   const summary =
-    broken > 0
-      ? text.someViolated(broken, rules.length)
+    violated > 0
+      ? text.someViolated(violated, invariants.length)
       : isAlone
         ? text.uncheckable
         : missing > 0
           ? text.incomplete(missing)
           : unreported > 0
-            ? text.someHold(rules.length - unreported, rules.length)
-            : text.allHold(rules.length);
+            ? text.someHold(invariants.length - unreported, invariants.length)
+            : text.allHold(invariants.length);
   return (
     <span class={`verdict ${look}`}>
       <span aria-hidden="true">{glyphs[look]}</span> {summary}
       {/* A violated invariant shows this warning in its own line. */}
-      {broken === 0 && toleranceWarning !== null && `. ${toleranceWarning}`}
+      {violated === 0 && toleranceWarning !== null && `. ${toleranceWarning}`}
     </span>
   );
 }
 
 /** Returns a warning if more nodes are proven Byzantine than the protocol tolerates, or null otherwise. */
 function describeExceededTolerance(
-  { excluded, byzantineTolerated: tolerated }: Judged,
+  { excluded, byzantineTolerated: tolerated }: SafetyReport,
   screen: Screen,
 ): string | null {
   const { voters, protocol } = screen.app.status.value;
@@ -121,7 +121,7 @@ function describeExceededTolerance(
 
 type InvariantProps = {
   readonly invariant: InvariantVerdict;
-  readonly safety: Judged;
+  readonly safety: SafetyReport;
   readonly screen: Screen;
 };
 
@@ -138,11 +138,11 @@ function ViolatedInvariant(props: InvariantProps) {
 
 function Verdict(props: { readonly invariant: InvariantVerdict; readonly children?: ComponentChildren }) {
   const text = runStrings.value.safety;
-  const { rule: invariant, verdict, sentence } = props.invariant;
+  const { invariant, verdict, description } = props.invariant;
   return (
     <span class={`verdict ${verdict}`}>
       <span aria-hidden="true">{glyphs[verdict]}</span>{' '}
-      <strong title={sentence}>{text.nameOf(invariant)}</strong> {text.verdicts[verdict]}
+      <strong title={description}>{text.nameOf(invariant)}</strong> {text.verdicts[verdict]}
       {props.children}
     </span>
   );
@@ -165,7 +165,7 @@ function LikelyCause({ invariant, safety, screen }: InvariantProps) {
 
 function Reasons({ invariant, screen }: { readonly invariant: InvariantVerdict; readonly screen: Screen }) {
   const text = runStrings.value.safety;
-  const [found] = invariant.breaks;
+  const [found] = invariant.violations;
   if (found === undefined) return null;
   const description = reasonOf(invariant, found, screen);
   return (
@@ -189,7 +189,7 @@ function Reasons({ invariant, screen }: { readonly invariant: InvariantVerdict; 
  * Explains in one sentence why an invariant is violated. Returns an empty string if there is nothing to
  * explain.
  */
-export function explainViolation(invariant: InvariantVerdict, safety: Judged, screen: Screen): string {
+export function explainViolation(invariant: InvariantVerdict, safety: SafetyReport, screen: Screen): string {
   const toleranceWarning = describeExceededTolerance(safety, screen);
   return toleranceWarning === null ? describeFirstConflict(invariant, screen) : `${toleranceWarning}.`;
 }
@@ -199,7 +199,7 @@ export function explainViolation(invariant: InvariantVerdict, safety: Judged, sc
  * none.
  */
 export function describeFirstConflict(invariant: InvariantVerdict, screen: Screen): string {
-  const [found] = invariant.breaks;
+  const [found] = invariant.violations;
   return found === undefined ? '' : reasonOf(invariant, found, screen);
 }
 

@@ -13,12 +13,12 @@ const base = { epoch: 0, entries: 0, summary: {} };
 
 /** The legend for the markers in the cluster diagram. */
 export function Legend() {
-  const { kind, profile } = useScreen();
+  const { kind, profile, isProjector } = useScreen();
   const terms = useProtocolTerms();
   if (kind === 'broadcast') return <BroadcastLegend />;
   return (
     <ul class="legend">
-      {profile.legend.map(({ text, info }) => (
+      {profile.legend.filter(({ isMinor }) => !(isProjector && isMinor)).map(({ text, info }) => (
         <li key={text}>
           <MessageMarker info={info} isExample />
           {terms.legend[text] ?? text}

@@ -4,7 +4,7 @@ import { type ClusterMember, useClusterMembers } from '../members.js';
 import { type LogColumn, lastReportedIndex, logCellAt, logColumnsOf } from '../model/log-strip.js';
 import { leaderOf } from '../model/node-appearance.js';
 import { rootFontPx } from '../parts/font.js';
-import { useProtocolTerms } from '../parts/protocol-terms.js';
+import { protocolStringsOf, useProtocolTerms } from '../parts/protocol-terms.js';
 import { useSize } from '../parts/useSize.js';
 import { redact } from '../redaction/redact.js';
 import { useScreen } from '../screen.js';
@@ -22,7 +22,7 @@ const compactRowEm = 3.1;
 /** Shows every node's log in its own row, aligned by index. */
 export function LogsPanel() {
   const screen = useScreen();
-  const title = useProtocolTerms().record;
+  const title = useProtocolTerms().stateTitle;
   const text = runStrings.value.logs;
   const { ref, size } = useSize<HTMLDivElement>();
   const members = useClusterMembers();
@@ -51,7 +51,7 @@ export function LogsPanel() {
       <div class="strips" ref={ref}>
         {last === 0 && <p class="empty">{text.empty}</p>}
         {last > 0 && (
-          <table class={isCompact ? 'close' : ''} style={{ '--row': `${rowPx}px` }}>
+          <table class={isCompact ? 'compact' : ''} style={{ '--row': `${rowPx}px` }}>
             <Head columns={columns} committed={committed} divergence={divergence} />
             <tbody>
               {members.map((member) => (
@@ -85,7 +85,7 @@ function useColumns(width: number, last: number): readonly LogColumn[] {
  * indexes, which it does not have.
  */
 function LogLegend(props: { readonly isMultiPaxos: boolean }) {
-  const text = runStrings.value.logs;
+  const text = protocolStringsOf(useScreen().profile).logs;
   return (
     <ul class="legend">
       <li>{text.solid}</li>
@@ -132,7 +132,7 @@ function Head(props: {
             <th
               key={column.index}
               scope="col"
-              class={`${column.index === props.committed ? 'committed' : ''} ${props.divergence.has(column.index) ? 'apart' : ''}`}
+              class={`${column.index === props.committed ? 'committed' : ''} ${props.divergence.has(column.index) ? 'divergent' : ''}`}
             >
               <LogIndexButton index={column.index} />
             </th>
@@ -193,7 +193,7 @@ type CellProps = {
 
 function CellView(props: CellProps) {
   const screen = useScreen();
-  const text = runStrings.value.logs;
+  const text = protocolStringsOf(screen.profile).logs;
   const terms = useProtocolTerms();
   const { column, observation, progress } = props;
   if (column.kind === 'fold') {
@@ -238,7 +238,7 @@ function CellView(props: CellProps) {
     <td class={`${cell.committed ? '' : 'uncommitted'} ${isFollowed ? 'followed' : ''}`}>
       {markers}
       <span
-        class={`entry ${cell.committed ? 'committed' : 'open'} ${own === undefined ? '' : 'own'} ${isDivergent ? 'apart' : ''}`}
+        class={`entry ${cell.committed ? 'committed' : 'open'} ${own === undefined ? '' : 'own'} ${isDivergent ? 'divergent' : ''}`}
         style={{ '--epoch': epochColourVar(cell.epoch) }}
         title={own === undefined ? description : `${description}: ${text.command(redact(own))}`}
       >

@@ -18,7 +18,7 @@ export function LoneViewChangeNote(props: { readonly members: readonly ClusterMe
   // The summaries describe the present, so hide the note while an earlier time is shown.
   if (away.length === 0 || screen.isProjector || screen.store.past.shown.value !== null) return null;
   return (
-    <p class="why stage-note" role="status">
+    <p class="hint cluster-note" role="status">
       <Sentence text={runStrings.value.divergence.loneViewChange(away.map(({ name }) => markName(name)))} />
     </p>
   );

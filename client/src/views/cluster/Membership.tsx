@@ -19,7 +19,7 @@ export function MembershipPanel() {
   const { quorate } = screen.app;
   const next = screen.groups.length > 0 ? null : nextVoters(screen.tabs, voters);
   return (
-    <section class="panel membership" aria-label={text.title}>
+    <section class="panel membership-panel" aria-label={text.title}>
       <header>
         <h2>{text.title}</h2>
       </header>
@@ -49,7 +49,7 @@ export function MembershipPanel() {
           </Button>
         ))}
       </div>
-      {others.length === 0 && <p class="why">{text.allVote}</p>}
+      {others.length === 0 && <p class="hint">{text.allVote}</p>}
       <UnsafeRecoveryOffer />
     </section>
   );
@@ -62,11 +62,11 @@ function Changing() {
   const screen = useScreen();
   const text = runStrings.value.membership;
   const { voters, incoming, learners } = screen.app.status.value;
-  if (incoming.length > 0) return <p class="why">{text.jointConsensus}</p>;
+  if (incoming.length > 0) return <p class="hint">{text.jointConsensus}</p>;
   if (learners.length === 0) return null;
   return (
     <div class="buttons">
-      <p class="why">{text.catchingUp(learners.map((id) => screen.nameOf(id)).join(', '))}</p>
+      <p class="hint">{text.catchingUp(learners.map((id) => screen.nameOf(id)).join(', '))}</p>
       <Button onClick={() => screen.act(() => screen.app.quorate.reconfigure(voters, screen.run))}>
         {text.cancel}
       </Button>
@@ -83,7 +83,7 @@ function UnsafeRecoveryOffer() {
   if (voters === null) return null;
   return (
     <>
-      <p class="why">{text.majorityGone(voters.filter((id) => here.has(id)).length, voters.length)}</p>
+      <p class="hint">{text.majorityGone(voters.filter((id) => here.has(id)).length, voters.length)}</p>
       <Button kind="fault" onClick={() => screen.act(() => screen.app.quorate.unsafeRecovery(screen.run))}>
         {text.unsafeRecovery}
       </Button>

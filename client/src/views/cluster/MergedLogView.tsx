@@ -3,6 +3,7 @@ import { type LogBranch, type LogSegment, mergeLogs, prepareProgressOf } from '.
 import { runStrings } from '../../strings/index.js';
 import { elideCommonPrefix } from '../parts/abbreviate.js';
 import { CheckIcon } from '../parts/icons.js';
+import { protocolStringsOf } from '../parts/protocol-terms.js';
 import { epochColourIndex } from '../protocol-profiles.js';
 import { redact } from '../redaction/redact.js';
 import { UserText } from '../redaction/UserText.js';
@@ -22,11 +23,11 @@ export function MergedLogView() {
   const { narration } = screen.store.panels.value;
   const nodes = screen.nodes.value;
   const { commonPrefix, branches } = useMemo(() => mergeLogs(narration, nodes), [narration, nodes.join()]);
-  const agreeing = prepareProgressOf(narration);
+  const preparing = prepareProgressOf(narration);
   const all = [commonPrefix, ...branches.map(({ segments }) => segments)];
-  const isEmpty = agreeing.length === 0 && !all.some((segments) => segments.some(isCommandSegment));
+  const isEmpty = preparing.length === 0 && !all.some((segments) => segments.some(isCommandSegment));
   return (
-    <section class={branches.length > 1 ? 'history forks' : 'history'} aria-label={text.history}>
+    <section class={branches.length > 1 ? 'merged-log forks' : 'merged-log'} aria-label={text.history}>
       {isEmpty ? (
         <p class="empty">{text.emptyLog}</p>
       ) : (
@@ -43,7 +44,7 @@ export function MergedLogView() {
               ))}
             </ul>
           )}
-          {agreeing.length > 0 && <PrepareProgressList items={agreeing} />}
+          {preparing.length > 0 && <PrepareProgressList items={preparing} />}
         </>
       )}
     </section>
@@ -51,25 +52,25 @@ export function MergedLogView() {
 }
 
 function isCommandSegment({ kind }: LogSegment): boolean {
-  return kind === 'word';
+  return kind === 'command';
 }
 
 /** Draws commands as blocks, which are solid once committed, and internal entries as thin slices. */
 function Segments(props: { readonly segments: readonly LogSegment[] }) {
   const screen = useScreen();
   const text = runStrings.value.narration;
-  const texts = props.segments.flatMap((segment) => (segment.kind === 'word' ? segment.entry.text : []));
+  const texts = props.segments.flatMap((segment) => (segment.kind === 'command' ? segment.entry.text : []));
   return (
-    <ol class="pieces">
+    <ol class="log-segments">
       {props.segments.slice(-maxSegments).map((segment, place) => {
         // Lay out the newest segment first, from the end of the line, so that older ones wrap onto a hidden
         // line.
         const order = -place;
-        if (segment.kind === 'wordless') {
+        if (segment.kind === 'internal') {
           return (
             <li
               key={segment.first}
-              class="wordless"
+              class="internal-entries"
               style={{ order }}
               title={text.internalEntries(segment.count)}
             >
@@ -84,7 +85,7 @@ function Segments(props: { readonly segments: readonly LogSegment[] }) {
         return (
           <li
             key={entry.index}
-            class={`word ${isCommitted ? 'solid' : 'open'} ${isOwn ? 'own' : ''}`}
+            class={`command-entry ${isCommitted ? 'solid' : 'open'} ${isOwn ? 'own' : ''}`}
             style={{ order, '--epoch': epochColourVar(epochColourIndex(screen.profile, entry.epoch)) }}
             title={redact(entry.text)}
           >
@@ -115,14 +116,14 @@ function Fork({ branchCount }: { readonly branchCount: number }) {
 /** Shows whether a branch is committed and which nodes store it. */
 function BranchStatus({ branch }: { readonly branch: LogBranch }) {
   const screen = useScreen();
-  const text = runStrings.value.narration;
+  const text = protocolStringsOf(screen.profile).narration;
   const { narration } = screen.store.panels.value;
   const isUp = (node: string): boolean => narration.members.get(node)?.isUp === true;
   const names = (nodes: readonly string[]): readonly string[] => nodes.map((node) => screen.nameOf(node));
-  const last = branch.segments.findLast((segment) => segment.kind === 'word');
+  const last = branch.segments.findLast((segment) => segment.kind === 'command');
   const state =
-    last?.kind !== 'word' ? text.continues : last.isCommitted ? text.committedLabel : text.uncommitted;
-  const soon = last?.kind === 'word' && last.isCommitted ? branch.behind.filter(isUp) : [];
+    last?.kind !== 'command' ? text.continues : last.isCommitted ? text.committedLabel : text.uncommitted;
+  const soon = last?.kind === 'command' && last.isCommitted ? branch.behind.filter(isUp) : [];
   const down = branch.upToDate.filter((node) => !isUp(node));
   const parts = [
     text.at(names(branch.upToDate.filter(isUp))),
@@ -130,7 +131,7 @@ function BranchStatus({ branch }: { readonly branch: LogBranch }) {
     soon.length === 0 ? '' : text.catchingUp(names(soon)),
   ];
   return (
-    <p class="where">
+    <p class="branch-status">
       <strong>{state}</strong> {parts.filter((part) => part !== '').join('; ')}
     </p>
   );

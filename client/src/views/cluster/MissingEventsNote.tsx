@@ -10,7 +10,7 @@ export function MissingEventsNote() {
   // Hide the note for an earlier time, because the recording omits some events on purpose.
   if (store.past.shown.value !== null || (events === 0 && reports === 0)) return null;
   return (
-    <p class="not-shown" title={text.hint}>
+    <p class="missing-events" title={text.hint}>
       {events > 0 && text.events(events)}
       {events > 0 && reports > 0 && ' · '}
       {reports > 0 && <strong>{text.verdict}</strong>}

@@ -12,8 +12,8 @@ export function useAvailablePanels(): readonly ButtonPanel[] {
   const isAvailable: { readonly [P in ButtonPanel]: boolean } = {
     messages: true,
     events: true,
-    rules: safety !== null,
-    votes: screen.supportsReconfiguration && screen.canControlCluster && screen.isRunActive,
+    invariants: safety !== null,
+    membership: screen.supportsReconfiguration && screen.canControlCluster && screen.isRunActive,
     costs: screen.kind === 'log' && screen.app.status.value.isMember,
     leases: [...nodes.values()].some(({ observation }) => observation?.lease !== undefined),
   };
@@ -32,10 +32,10 @@ export function SidePanelButtons() {
         <Button
           key={panel}
           pressed={screen.panel.value === panel}
-          kind={panel === 'rules' && rules?.isAlarm === true ? 'fault' : 'plain'}
+          kind={panel === 'invariants' && rules?.isAlarm === true ? 'fault' : 'plain'}
           onClick={() => screen.showPanel(screen.panel.value === panel ? null : panel)}
         >
-          {panel === 'rules' ? (rules?.text ?? '') : text[panel]}
+          {panel === 'invariants' ? (rules?.text ?? '') : text[panel]}
         </Button>
       ))}
     </div>

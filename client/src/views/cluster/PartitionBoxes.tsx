@@ -1,6 +1,7 @@
 import type { NetworkPartition } from '../../narration/index.js';
 import { runStrings } from '../../strings/index.js';
 import type { Box } from '../model/geometry.js';
+import { hasTwoLineTitle, titleLineEm } from '../model/partition-layout.js';
 import { quorumOf } from '../quorum.js';
 import { useScreen } from '../screen.js';
 
@@ -9,9 +10,6 @@ type Props = {
   readonly boxes: readonly Box[];
   readonly fontPx: number;
 };
-
-/** A box narrower than this shows only its number of voters, and not whether it has a quorum. */
-const titleWidthEm = 13;
 
 /**
  * Draws a box around each network partition, labelled with its voter count, its quorum status and its number
@@ -23,14 +21,15 @@ export function PartitionBoxes({ partitions, boxes, fontPx }: Props) {
   const { voters } = quorumOf(screen);
   const text = runStrings.value.partitions;
   return (
-    <g class="islands">
+    <g class="partitions">
       {partitions.map(({ nodes, clients, up, hasQuorum }, i) => {
         const box = boxes[i];
         if (box === undefined) return null;
         const middle = (box.left + box.right) / 2;
-        const isNarrow = box.right - box.left < fontPx * titleWidthEm;
+        const status = hasQuorum ? text.hasQuorum : text.noQuorum;
+        const isNarrow = hasTwoLineTitle(box, fontPx);
         return (
-          <g key={nodes.join()} class={hasQuorum || kind === 'broadcast' ? 'island' : 'island stuck'}>
+          <g key={nodes.join()} class={hasQuorum || kind === 'broadcast' ? 'partition' : 'partition no-quorum'}>
             <rect
               x={box.left + 1}
               y={box.top + 1}
@@ -38,12 +37,17 @@ export function PartitionBoxes({ partitions, boxes, fontPx }: Props) {
               height={box.bottom - box.top - 2}
               rx={fontPx * 1.6}
             />
-            <text class="island-title" x={middle} y={box.top + fontPx * 1.75}>
+            <text class="partition-title" x={middle} y={box.top + fontPx * 1.75}>
               <tspan>{text.count(up, voters.length)}</tspan>
-              {kind !== 'broadcast' && !isNarrow && `: ${hasQuorum ? text.hasQuorum : text.noQuorum}`}
+              {kind !== 'broadcast' && !isNarrow && `: ${status}`}
             </text>
+            {kind !== 'broadcast' && isNarrow && (
+              <text class="partition-title" x={middle} y={box.top + fontPx * (1.75 + titleLineEm)}>
+                {status}
+              </text>
+            )}
             {clients.length > 0 && (
-              <text class="island-clients" x={middle} y={box.bottom - fontPx * 0.9}>
+              <text class="partition-clients" x={middle} y={box.bottom - fontPx * 0.9}>
                 {text.clients(clients.length)}
               </text>
             )}

@@ -1,7 +1,7 @@
 import type { ProtocolKind } from '@quorate/shared/core';
 import { type Milestone, milestones } from '@quorate/shared/runtime';
 import { runStrings } from '../../strings/index.js';
-import { protocolTermsOf } from '../parts/protocol-terms.js';
+import { protocolStringsOf, protocolTermsOf } from '../parts/protocol-terms.js';
 import { type Screen, useScreen } from '../screen.js';
 
 const violationOption = 'break';
@@ -29,7 +29,7 @@ export function PauseConditionSelect() {
   const awaited = until ?? (pausesOnViolation ? violationOption : '');
   return (
     <select
-      class={awaited === '' ? 'button stop-when' : 'button stop-when armed'}
+      class={awaited === '' ? 'button pause-condition' : 'button pause-condition armed'}
       value={awaited}
       disabled={disabledReason !== null}
       title={disabledReason ?? text.pauseWhen}
@@ -61,7 +61,7 @@ export function PauseConditionSelect() {
 
 /** Describes a milestone in the protocol's own terms, such as `a candidate gets a vote`. */
 export function milestoneText(screen: Screen, milestone: Milestone): string {
-  const text = runStrings.value.step;
+  const text = protocolStringsOf(screen.profile).step;
   if (milestone === 'vote') return protocolTermsOf(screen.profile).voteBreakpoint;
   return milestone === 'commit' && screen.kind === 'decision'
     ? text.valueLearned

@@ -29,10 +29,10 @@ export function PendingEventsSection(props: { readonly node: string; readonly na
   const text = runStrings.value.inspector;
   const inbox = inboxOf(screen.store.panels.value, props.node);
   return (
-    <div class="part waits">
-      <div class="waits-head">
+    <div class="part pending-events">
+      <div class="pending-header">
         <h3>{text.waiting(props.name)}</h3>
-        {inbox.length > messagesShown && <p class="why">{text.count(inbox.length)}</p>}
+        {inbox.length > messagesShown && <p class="hint">{text.count(inbox.length)}</p>}
       </div>
       <PendingEventsList node={props.node} />
     </div>
@@ -48,12 +48,12 @@ export function PendingEventsList(props: { readonly node: string }) {
   const shown = inbox.slice(0, paused ? messagesShownPaused : messagesShown);
   const isEmpty = inbox.length === 0 && Object.keys(view.nodes.get(props.node)?.timers ?? {}).length === 0;
   return (
-    <ul class={`waits-list ${paused ? 'paused' : ''}`}>
+    <ul class={`pending-list ${paused ? 'paused' : ''}`}>
       <Timers node={props.node} />
       {shown.map((flight) => (
         <QueuedMessage key={flight.id} flight={flight} isFirst={isNextOnLink(view, flight)} />
       ))}
-      {isEmpty && <li class="why">{runStrings.value.inspector.nothingPending}</li>}
+      {isEmpty && <li class="hint">{runStrings.value.inspector.nothingPending}</li>}
     </ul>
   );
 }
@@ -101,7 +101,7 @@ function StepItem(props: {
 }) {
   const screen = useScreen();
   const { paused } = screen.app.status.value;
-  const look = `wait ${props.class ?? ''}`;
+  const look = `pending-item ${props.class ?? ''}`;
   if (!paused || screen.app.watching || screen.app.recorded !== undefined) {
     return (
       <li class={look} title={props.title}>
@@ -112,7 +112,7 @@ function StepItem(props: {
   const disabledReason = screen.controlsDisabledReason() ?? props.disabledReason;
   const { otherwise } = props;
   return (
-    <li class={otherwise === undefined ? '' : 'wait-choice'}>
+    <li class={otherwise === undefined ? '' : 'pending-choice'}>
       <button
         type="button"
         class={`${look} stepping`}

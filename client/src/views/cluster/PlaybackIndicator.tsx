@@ -15,7 +15,7 @@ export function PlaybackIndicator({ hint = '' }: { readonly hint?: string }) {
   if (!screen.isRunActive) return null;
   if (screen.store.past.shown.value !== null)
     return (
-      <p class="pace-mark paused" role="status">
+      <p class="playback-indicator paused" role="status">
         ◀ {runStrings.value.narration.past}
         {hint}
       </p>
@@ -23,18 +23,18 @@ export function PlaybackIndicator({ hint = '' }: { readonly hint?: string }) {
   const replayed = screen.app.room.value?.projectorReplay ?? null;
   if (replayed !== null && replayed.run === screen.run && !screen.isProjector)
     return (
-      <p class="pace-mark paused" role="status">
+      <p class="playback-indicator paused" role="status">
         ◀ {runStrings.value.narration.projectorShowsPast}
       </p>
     );
   if (paused)
     return (
-      <p class="pace-mark paused" role="status">
+      <p class="playback-indicator paused" role="status">
         <PauseIcon /> {pauseReasonText(screen, stoppedAt)}
         {hint}
       </p>
     );
-  return screen.isProjector ? <p class="pace-mark">{formatSpeed(pace)}</p> : null;
+  return screen.isProjector ? <p class="playback-indicator">{formatSpeed(pace)}</p> : null;
 }
 
 /** Describes why the run is paused, if a reason was given. */
@@ -43,11 +43,11 @@ export function pauseReasonText(screen: Screen, stoppedAt: Status['stoppedAt']):
   switch (stoppedAt) {
     case null:
       return strings.value.bar.paused;
-    case 'question':
+    case 'poll':
       // The playground has no polls.
-      return screen.app.playground === null ? text.reasons.question : strings.value.bar.paused;
-    case 'words':
-      return text.reasons.words;
+      return screen.app.playground === null ? text.reasons.poll : strings.value.bar.paused;
+    case 'commands':
+      return text.reasons.commands;
     default:
       return text.stopped(milestoneText(screen, stoppedAt));
   }

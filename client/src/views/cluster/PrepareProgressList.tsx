@@ -13,11 +13,11 @@ export function PrepareProgressList(props: { readonly items: readonly PreparePro
   const screen = useScreen();
   const { needed } = quorumOf(screen);
   return (
-    <ol class="agreeing">
+    <ol class="prepare-progress">
       {props.items.map(({ command, epoch, prepareCount }) => (
         <li
           key={`${command.author} ${command.request}`}
-          class="word open"
+          class="command-entry open"
           title={redact(command.text)}
           style={{ '--epoch': epochColourVar(epochColourIndex(screen.profile, epoch)) }}
         >

@@ -18,8 +18,8 @@ export function RejoinedVotersNotice() {
   const here = new Set(screen.tabs.filter(({ presence }) => presence === 'here').map(({ id }) => id));
   const isStuck = votersWithoutMajority(status.value, (id) => here.has(id)) !== null;
   return (
-    <div class="stage-note" role="status">
-      <p class="why">
+    <div class="cluster-note" role="status">
+      <p class="hint">
         <Sentence text={text.voters([...rejoined.values()].map(({ name }) => markName(name)))} />{' '}
         {screen.canControlCluster && !screen.supportsReconfiguration && text.stopFirst}
       </p>

@@ -2,9 +2,10 @@ import { runStrings } from '../../strings/index.js';
 import { findFirstDivergence } from '../model/digests.js';
 import { CoordinationPanel } from '../parts/CoordinationPanel.js';
 import { CustomMessageInput, MessageStatusLine, PresetButtons } from '../parts/MessageControls.js';
+import { ClusterPhase } from '../parts/PhaseIndicator.js';
 import { ProtocolInput } from '../parts/ProtocolInput.js';
 import { Tabs } from '../parts/Tabs.js';
-import { type RecordView, recordViews, useScreen } from '../screen.js';
+import { type ResultsView, resultsViews, useScreen } from '../screen.js';
 import { BallotsPanel } from './Ballots.js';
 import { CommittedCommands } from './CommittedCommands.js';
 import { DeliveriesPanel } from './Deliveries.js';
@@ -19,22 +20,23 @@ export function ResultsPane() {
   const text = runStrings.value;
   const views = useViews();
   const ask = text.command.title(screen.self?.name ?? text.common.you);
-  const title = screen.kind === 'log' ? text.record.title : null;
+  const title = screen.kind === 'log' ? text.results.title : null;
   return (
-    <div class="panel record">
+    <div class="panel results-pane">
       {title !== null && (
         <header>
           <h2>{title}</h2>
           {views.length > 1 && (
             <Tabs
               label={title}
-              of={views.map((view) => [view, text.record[view]])}
-              shown={shownOf(views, screen.record.value)}
-              show={(view) => screen.showRecord(view)}
+              of={views.map((view) => [view, text.results[view]])}
+              shown={shownOf(views, screen.resultsView.value)}
+              show={(view) => screen.showResults(view)}
             />
           )}
         </header>
       )}
+      <ClusterPhase />
       <ProtocolResults />
       {screen.kind === 'log' && <CommittedCommands />}
       {screen.app.recorded === undefined && <CommandInput title={ask} />}
@@ -52,7 +54,7 @@ function CommandInput(props: { readonly title: string }) {
 function MessageInput(props: { readonly title: string }) {
   const screen = useScreen();
   return (
-    <div class="record-say">
+    <div class="results-input">
       {screen.canTypeFreely ? <CustomMessageInput /> : <PresetButtons />}
       <MessageStatusLine />
       {screen.canTypeFreely && (
@@ -68,11 +70,11 @@ function MessageInput(props: { readonly title: string }) {
 /** Renders the protocol's results in the selected form, such as the merged log or each node's own log. */
 export function ProtocolResults() {
   const screen = useScreen();
-  const view = shownOf(useViews(), screen.record.value);
-  if (screen.kind === 'broadcast' || view === 'said') return <DeliveriesPanel />;
-  if (view === 'together') return <CoordinationPanel />;
+  const view = shownOf(useViews(), screen.resultsView.value);
+  if (screen.kind === 'broadcast' || view === 'deliveries') return <DeliveriesPanel />;
+  if (view === 'coordination') return <CoordinationPanel />;
   if (view === 'history') return <MergedLogView />;
-  switch (screen.profile.recordKind) {
+  switch (screen.profile.stateKind) {
     case 'log':
       return <LogsPanel />;
     case 'slots':
@@ -83,7 +85,7 @@ export function ProtocolResults() {
 }
 
 /** Returns the result tabs that are available for the current run. */
-function useViews(): readonly RecordView[] {
+function useViews(): readonly ResultsView[] {
   const screen = useScreen();
   const { kind, store, app, nodes } = screen;
   if (kind !== 'log') return ['nodes'];
@@ -91,18 +93,18 @@ function useViews(): readonly RecordView[] {
   const isOne =
     findFirstDivergence(store.panels.value.stores, nodes.value) === null &&
     agreementViolationOf(screen) === null;
-  return recordViews.filter(
+  return resultsViews.filter(
     (view) =>
       ({
         history: isOne,
         nodes: true,
-        said: store.panels.value.deliveries.size > 0,
+        deliveries: store.panels.value.deliveries.size > 0,
         // This tab shows the live store, so it is unavailable for an earlier time.
-        together: app.status.value.isMember && store.past.shown.value === null,
+        coordination: app.status.value.isMember && store.past.shown.value === null,
       })[view],
   );
 }
 
-function shownOf(views: readonly RecordView[], chosen: RecordView): RecordView {
+function shownOf(views: readonly ResultsView[], chosen: ResultsView): ResultsView {
   return views.includes(chosen) ? chosen : (views[0] ?? 'nodes');
 }

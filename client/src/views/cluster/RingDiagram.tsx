@@ -40,7 +40,7 @@ export function RingDiagram(props: Props) {
   const { members, ring, partitions = [], boxes = [] } = props;
   return (
     <>
-      <svg class="ground" width={ring.width} height={ring.height} aria-label={runStrings.value.cluster.links}>
+      <svg class="link-layer" width={ring.width} height={ring.height} aria-label={runStrings.value.cluster.links}>
         <PartitionBoxes partitions={partitions} boxes={boxes} fontPx={ring.fontPx} />
         <Links {...props} />
       </svg>
@@ -188,7 +188,7 @@ function Disc(props: DiscProps) {
   return (
     // biome-ignore lint/a11y/useSemanticElements: an SVG cannot contain a button element
     <g
-      class={`disc ${member.look} ${member.membershipRole} ${isPending(member) ? 'pending' : ''} ${member.byzantineStrategies === null ? '' : 'lying'}`}
+      class={`disc ${member.look} ${member.membershipRole} ${isPending(member) ? 'pending' : ''} ${member.byzantineStrategies === null ? '' : 'byzantine'}`}
       transform={`translate(${at.x} ${at.y})`}
       role="button"
       tabindex={0}
@@ -216,9 +216,10 @@ function Disc(props: DiscProps) {
   );
 }
 
-/** Returns whether the node is still collecting votes for the epoch that it shows. */
-function isPending({ node }: ClusterMember): boolean {
-  return node?.observation?.votesNeeded !== undefined;
+/** Returns whether the node is still collecting votes for its epoch, or has yet to deliver the latest broadcast. */
+function isPending(member: ClusterMember): boolean {
+  if (member.hasDelivered !== null) return !member.hasDelivered && !isMemberDown(member);
+  return member.node?.observation?.votesNeeded !== undefined;
 }
 
 /**

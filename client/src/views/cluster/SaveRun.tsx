@@ -17,12 +17,12 @@ export function SaveRunButtons() {
     const run = buildRecording(screen);
     saveLines(`quorate-${run.protocol}.${ending}`, linesOf(run));
     // Messages are not recorded at real-time speed, because there are too many.
-    const hasMessages = run.heard.some(({ type }) => type === 'delivered');
+    const hasMessages = run.events.some(({ type }) => type === 'delivered');
     if (linesOf === toShiViz && !hasMessages) setFeedback(text.noMessages);
   };
   return (
     <div class="buttons save-run">
-      <span class="soft">{text.save}</span>
+      <span class="muted">{text.save}</span>
       <Button title={text.saveRunTitle} onClick={() => save('jsonl', serialiseRecording)}>
         {text.saveRun}
       </Button>
@@ -30,7 +30,7 @@ export function SaveRunButtons() {
         {text.saveLog}
       </Button>
       {feedback !== null && (
-        <p class="why" role="status">
+        <p class="hint" role="status">
           {feedback}
         </p>
       )}
@@ -52,8 +52,8 @@ function buildRecording({ app, store, tabs, safety }: Screen): RecordedRun {
     names: Object.fromEntries(tabs.map(({ id, name }) => [id, name])),
     hiddenWords: app.room.peek()?.hiddenWords ?? [],
     byzantineNodes: safety.peek()?.excluded ?? [],
-    broken: null,
-    heard: store.past.receivedEvents.map(({ localMs: wallMs, what }) =>
+    failure: null,
+    events: store.past.receivedEvents.map(({ localMs: wallMs, what }) =>
       'event' in what
         ? { ...what.event, wallMs }
         : { type: what.isGone ? 'gone' : 'back', node: what.node, wallMs },

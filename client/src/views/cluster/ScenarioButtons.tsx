@@ -4,7 +4,7 @@ import { type ClusterMember, useClusterMembers } from '../members.js';
 import { isUp, leaderOf } from '../model/node-appearance.js';
 import { Button } from '../parts/Button.js';
 import { Menu } from '../parts/Menu.js';
-import { useProtocolTerms } from '../parts/protocol-terms.js';
+import { protocolStringsOf, useProtocolTerms } from '../parts/protocol-terms.js';
 import { SignalingButton } from '../parts/SignalingButton.js';
 import { submitPresets } from '../polls/close-poll.js';
 import { NewPollButton, SuggestedPollButton } from '../polls/PollButtons.js';
@@ -29,7 +29,7 @@ export function ScenarioButtons() {
 
 function LeaderScenarioButtons(props: { readonly members: readonly ClusterMember[] }) {
   const screen = useScreen();
-  const text = runStrings.value.cluster;
+  const text = protocolStringsOf(screen.profile).cluster;
   const terms = useProtocolTerms();
   const leader = leaderOf(screen.store.panels.value);
   const voters = props.members.map((member) => member.id);
@@ -53,7 +53,7 @@ function LeaderScenarioButtons(props: { readonly members: readonly ClusterMember
     startScenario('minority', async () => {
       await quorate.faults.set(partitionFaults(minority, rest, screen.clients), run);
       // Pause, so that both sides can submit a command before the leader in the minority steps down.
-      await quorate.pause(run, 'words');
+      await quorate.pause(run, 'commands');
     });
   };
   const areAllDown = props.members.every(({ look }) => !isUp(look));
@@ -63,7 +63,7 @@ function LeaderScenarioButtons(props: { readonly members: readonly ClusterMember
   // The leader's side is a minority of floor((n - 1) / 2) nodes, including the leader.
   const withLeader = leader === null ? [] : [leader, ...others.slice(0, Math.ceil(voters.length / 2) - 2)];
   return (
-    <fieldset class="setups" aria-label={text.scenarios}>
+    <fieldset class="scenario-buttons" aria-label={text.scenarios}>
       {areAllDown ? (
         <Button
           kind="main"

@@ -7,7 +7,7 @@ export function SecretFaultNote() {
   const scenario = activeSecretScenario(useScreen());
   if (scenario === null) return null;
   return (
-    <p class="why stage-note" role="status">
+    <p class="hint cluster-note" role="status">
       {runStrings.value.byzantine.scenarioActive[scenario]}
     </p>
   );

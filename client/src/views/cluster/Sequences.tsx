@@ -28,7 +28,7 @@ const compactRowEm = 2.55;
 export function SequencesPanel() {
   const screen = useScreen();
   const text = runStrings.value.sequences;
-  const title = useProtocolTerms().record;
+  const title = useProtocolTerms().stateTitle;
   const { ref, size } = useSize<HTMLDivElement>();
   const members = useClusterMembers();
   const leader = leaderOf(screen.store.panels.value);
@@ -56,7 +56,7 @@ export function SequencesPanel() {
         {columns.length === 0 && <p class="empty">{text.empty}</p>}
         {columns.length > 0 && (
           <table
-            class={rowPx < compactRowEm * fontPx ? 'sequences close' : 'sequences'}
+            class={rowPx < compactRowEm * fontPx ? 'sequences compact' : 'sequences'}
             style={{ '--row': `${rowPx}px` }}
           >
             <Head columns={columns} divergence={divergence} hasNames />
@@ -159,7 +159,7 @@ function BlockedReplicaLine(props: {
 function Watermarks(props: { readonly slots: readonly ObservedSlots[] }) {
   const newest = props.slots.toSorted((a, b) => b.low - a.low)[0];
   return (
-    <p class="why entry-line" role="status">
+    <p class="hint entry-line" role="status">
       {newest === undefined ? '' : runStrings.value.sequences.checkpoints(newest.low, newest.high)}
     </p>
   );
@@ -184,7 +184,7 @@ function Head(props: {
             <th
               key={column.index}
               scope="col"
-              class={props.divergence?.has(column.index) === true ? 'apart' : ''}
+              class={props.divergence?.has(column.index) === true ? 'divergent' : ''}
             >
               {column.index}
             </th>
@@ -271,12 +271,12 @@ function Slot(props: {
 }) {
   const text = runStrings.value.sequences;
   const { cell, quorum, isDivergent } = props;
-  const mark = isDivergent && <span class="apart-mark">≠</span>;
+  const mark = isDivergent && <span class="divergence-mark">≠</span>;
   if (cell.kind !== 'slot') {
     const isDone = cell.kind === 'stable' || cell.kind === 'executed';
     const title = cell.kind === 'free' ? undefined : text[cell.kind];
     return (
-      <span class={`slot ${cell.kind} ${isDivergent ? 'apart' : ''}`} title={title}>
+      <span class={`slot ${cell.kind} ${isDivergent ? 'divergent' : ''}`} title={title}>
         {mark}
         {isDone && <span class="tick">✓</span>}
       </span>
@@ -296,7 +296,7 @@ function Slot(props: {
   );
   return (
     <span
-      class={`slot ${isSolid ? 'solid' : 'open'} ${isDivergent ? 'apart' : ''}`}
+      class={`slot ${isSolid ? 'solid' : 'open'} ${isDivergent ? 'divergent' : ''}`}
       style={{ '--epoch': epochColourVar(epochColourIndex(props.profile, epoch)) }}
       role="img"
       aria-label={description}

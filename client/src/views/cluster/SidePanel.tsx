@@ -14,8 +14,8 @@ import { SpaceTimePanel } from './SpaceTime.js';
 const contents: { readonly [P in Panel]: () => JSX.Element | null } = {
   messages: SpaceTimePanel,
   events: EventLogPanel,
-  rules: InvariantsPanel,
-  votes: MembershipPanel,
+  invariants: InvariantsPanel,
+  membership: MembershipPanel,
   costs: CostsPanel,
   leases: () => <LeasesPanel />,
   node: NodeInspector,
@@ -47,11 +47,11 @@ function Drawer(props: { readonly panel: Panel; readonly children: JSX.Element }
     };
   }, []);
   return (
-    <div class={`edge ${props.panel}`} ref={ref}>
+    <div class={`side-panel ${props.panel}`} ref={ref}>
       {props.children}
       <button
         type="button"
-        class="edge-close"
+        class="side-panel-close"
         aria-label={strings.value.common.close}
         title={strings.value.common.close}
         onClick={() => screen.showPanel(null)}

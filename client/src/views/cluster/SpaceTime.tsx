@@ -54,7 +54,7 @@ export function SpaceTimePanel() {
     if (Math.abs(drawn - lines) > lines * 0.2) setLines(drawn);
   };
   return (
-    <section class="panel timeline" aria-label={text.time.label}>
+    <section class="panel space-time" aria-label={text.time.label}>
       <header>
         <h2>{text.panels.messages}</h2>
         <p>
@@ -65,7 +65,7 @@ export function SpaceTimePanel() {
       </header>
       <JumpBanner />
       <div
-        class="arena"
+        class="diagram"
         ref={ref}
         title={text.time.hint}
         onPointerMove={(event) => {

@@ -9,7 +9,7 @@ export function SingleStepHint() {
   return (
     <div class="part step">
       <h3>{text.title}</h3>
-      <p class="why">{text.choose}</p>
+      <p class="hint">{text.choose}</p>
     </div>
   );
 }

@@ -6,6 +6,7 @@ import {
   timelinePositionAt,
 } from '../../narration/index.js';
 import { runStrings } from '../../strings/index.js';
+import { protocolStringsOf } from '../parts/protocol-terms.js';
 import { epochColourIndex } from '../protocol-profiles.js';
 import { redact } from '../redaction/redact.js';
 import { type Screen, useScreen } from '../screen.js';
@@ -26,7 +27,7 @@ export function Timeline({ differsAt }: { readonly differsAt: number | null }) {
   const { narration } = screen.store.timelineView.value;
   const { events: timelineEvents } = narration;
   const past = screen.store.past.shown.value;
-  if (timelineEvents.length === 0) return <div class="moments" />;
+  if (timelineEvents.length === 0) return <div class="timeline" />;
   const maxShown = innerWidth < narrowPx ? maxLabels.narrow : maxLabels.wide;
   const nowMs = screen.store.liveMs();
   const now = screen.app.recorded === undefined ? text.now : runStrings.value.recordings.end;
@@ -44,14 +45,14 @@ export function Timeline({ differsAt }: { readonly differsAt: number | null }) {
   const rest = timelineEvents.length - end;
   return (
     <div
-      class="moments"
+      class="timeline"
       inert={screen.isProjector}
       style={{
         '--steps': shown.length,
         ...lanesOf(screen, leadershipSpansOf(timelineEvents, nowMs, first, end)),
       }}
     >
-      {first > 0 && <span class="moments-earlier">{text.earlier(first)}</span>}
+      {first > 0 && <span class="timeline-earlier">{text.earlier(first)}</span>}
       <input
         type="range"
         min={first}
@@ -66,7 +67,7 @@ export function Timeline({ differsAt }: { readonly differsAt: number | null }) {
         <span
           class="branch-difference"
           aria-hidden="true"
-          style={{ '--share': (differsAt - first) / shown.length }}
+          style={{ '--fraction': (differsAt - first) / shown.length }}
         >
           ≠
         </span>
@@ -91,17 +92,17 @@ export function Timeline({ differsAt }: { readonly differsAt: number | null }) {
 
 /** Returns a label of two or three words for a timeline event. */
 export function timelineEventLabel(screen: Screen, timelineEvent: TimelineEvent | undefined): string {
-  const text = runStrings.value.narration.timeline;
+  const text = protocolStringsOf(screen.profile).narration.timeline;
   const ofDecision = runStrings.value.paxosNarration.timeline;
   if (timelineEvent === undefined) return '';
   switch (timelineEvent.kind) {
-    case 'decided':
+    case 'committed':
       return timelineEvent.count === 1
         ? redact(timelineEvent.entry.text)
         : text.commands(timelineEvent.count);
-    case 'struck':
+    case 'overwritten':
       return text.overwritten(redact(timelineEvent.entry.text));
-    case 'asks':
+    case 'prepare':
       return ofDecision.prepares(screen.nameOf(timelineEvent.node));
     case 'proposes':
       return timelineEvent.isBound
@@ -115,7 +116,7 @@ export function timelineEventLabel(screen: Screen, timelineEvent: TimelineEvent 
       return text.crashed(timelineEvent.nodes.map((node) => screen.nameOf(node)));
     case 'cut':
       return partitionLabel(screen, timelineEvent.links);
-    case 'said':
+    case 'broadcast':
       return timelineEvent.count === 1 ? redact(timelineEvent.text) : text.commands(timelineEvent.count);
     case 'delivered-by-all':
       return runStrings.value.broadcastNarration.allDeliveredShort(redact(timelineEvent.text));

@@ -7,7 +7,7 @@ import { quorumOf } from '../quorum.js';
 import type { Screen } from '../screen.js';
 
 /** The scenarios with secret Byzantine nodes. Each name is also the key of its button's label. */
-export const byzantineScenarios = ['liar', 'silent', 'conspiracy'] as const;
+export const byzantineScenarios = ['equivocation', 'silent', 'collusion'] as const;
 export type ByzantineScenario = (typeof byzantineScenarios)[number];
 
 /**
@@ -32,7 +32,7 @@ export async function startByzantineScenario(
   };
   const others = screen.nodes.value.filter((node) => node !== screen.self?.id);
   switch (scenario) {
-    case 'liar': {
+    case 'equivocation': {
       await makeByzantine([leader], 'equivocating');
       // Commands that one tab submits together form one request and cannot be reordered, so wait for the
       // first to commit before submitting the second.
@@ -43,7 +43,7 @@ export async function startByzantineScenario(
     }
     case 'silent':
       return makeByzantine(sample(others, 1), 'silent');
-    case 'conspiracy': {
+    case 'collusion': {
       const colluders = sample(
         others.filter((node) => node !== leader),
         minColludersToBreakSafety(quorumOf(screen)) - 1,
@@ -54,9 +54,9 @@ export async function startByzantineScenario(
 }
 
 /** Returns the scenario started on this screen while its fault is active and still secret, or null. Reads signals. */
-export function activeSecretScenario(screen: Screen): 'silent' | 'conspiracy' | null {
+export function activeSecretScenario(screen: Screen): 'silent' | 'collusion' | null {
   const scenario = screen.scenarioName.value;
-  if ((scenario !== 'silent' && scenario !== 'conspiracy') || screen.store.past.shown.value !== null)
+  if ((scenario !== 'silent' && scenario !== 'collusion') || screen.store.past.shown.value !== null)
     return null;
   const { secret, hasDiverged } = byzantineKnowledgeOf(screen);
   const strategy = scenario === 'silent' ? 'silent' : 'colluding';

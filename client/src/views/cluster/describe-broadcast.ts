@@ -19,10 +19,10 @@ export function describeBroadcast(screen: Screen): { readonly text: string; read
   const headline = broadcastHeadline(view.narration, context, store.localNowMs());
   const name = (node: string): string => markName(screen.nameOf(node));
   switch (headline.kind) {
-    case 'nothing':
+    case 'idle':
       return { text: text.nothing, why: text.nothingWhy };
     case 'crashed':
-    case 'back':
+    case 'restarted':
       return { text: narration[headline.kind](headline.nodes.map(name)), why: text.upWhy(headline.up) };
   }
   const { has, of } = headline;
@@ -31,13 +31,13 @@ export function describeBroadcast(screen: Screen): { readonly text: string; read
   const mayExplain = store.localNowMs() - (crash?.seenMs ?? 0) >= explanationDelayMs;
   const leftBehindWhy = mayExplain ? (text.senderCrashedWhy[protocol ?? ''] ?? '') : '';
   switch (headline.kind) {
-    case 'spreads':
+    case 'spreading':
       return headline.isSenderDown
         ? { text: text.senderCrashed(by, message, has, of), why: leftBehindWhy }
         : { text: text.spreads(message, has, of), why: text.spreadsWhy[protocol ?? '']?.(by) ?? '' };
     case 'delivered-by-all':
       return { text: text.allDelivered(message), why: text.allDeliveredWhy(by, of) };
-    case 'half-way':
+    case 'partially-delivered':
       return {
         text: text.crashedMidBroadcast(by, message, has, of - has),
         why: mayExplain ? text.crashedMidBroadcastWhy : '',

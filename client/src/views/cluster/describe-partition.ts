@@ -18,9 +18,9 @@ export function describePartition(
   switch (shape.kind) {
     case 'none':
       return null;
-    case 'away':
+    case 'minority':
       return { text: text.partitioned(shape.nodes.map(name)), why: text.partitionedWhy };
-    case 'parts':
+    case 'split':
       return { text: text.parts(shape.count), why: text.partsWhy };
     case 'link': {
       const ends = [name(shape.from), name(shape.to)] as const;
@@ -28,8 +28,14 @@ export function describePartition(
         ? { text: text.link(...ends), why: text.linkWhy }
         : { text: text.oneWay(...ends), why: text.oneWayWhy(...ends) };
     }
-    case 'links':
-      return { text: text.links, why: text.linksWhy };
+    case 'links': {
+      const from = links[0]?.[0] ?? '';
+      const others = voters.filter((node) => node !== from);
+      const reached = others.filter((node) => !links.some(([, to]) => to === node)).length;
+      return voters.includes(from) && links.every(([each]) => each === from)
+        ? { text: text.from(name(from), reached, others.length), why: text.fromWhy }
+        : { text: text.links, why: text.linksWhy };
+    }
   }
 }
 
@@ -40,9 +46,9 @@ export function partitionLabel(screen: Screen, links: CutLinks): string {
   switch (shape.kind) {
     case 'none':
       return text.connected;
-    case 'away':
+    case 'minority':
       return text.partitioned(shape.nodes.map((node) => screen.nameOf(node)));
-    case 'parts':
+    case 'split':
       return text.parts(shape.count);
     case 'link':
       return text.link(screen.nameOf(shape.from), screen.nameOf(shape.to), shape.isBidirectional);

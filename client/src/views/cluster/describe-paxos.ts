@@ -12,11 +12,11 @@ export function describePaxos(screen: Screen): { readonly text: string; readonly
   const { of, needed } = headline;
   const name = (node: string): string => markName(screen.nameOf(node));
   switch (headline.kind) {
-    case 'nothing':
+    case 'idle':
       return { text: text.nothing, why: text.nothingWhy };
-    case 'too-few':
+    case 'no-quorum':
       return { text: text.noQuorum, why: narration.noQuorumWhy(headline.up, of, needed) };
-    case 'asks': {
+    case 'prepare': {
       const { node, ballot, promises, preempted } = headline;
       return {
         text:
@@ -39,7 +39,7 @@ export function describePaxos(screen: Screen): { readonly text: string; readonly
     case 'chosen':
       return { text: text.chosen(quoteUserText(headline.value)), why: text.chosenWhy(headline.votes, of) };
     case 'crashed':
-    case 'back': {
+    case 'restarted': {
       const { kind, nodes, up, chosen } = headline;
       return {
         text: narration[kind](nodes.map(name)),

@@ -1,5 +1,6 @@
 import type { TimelineEvent } from '../../narration/index.js';
-import { markName, runStrings } from '../../strings/index.js';
+import { markName } from '../../strings/index.js';
+import { protocolStringsOf } from '../parts/protocol-terms.js';
 import { quoteUserText } from '../redaction/redact.js';
 import type { Screen } from '../screen.js';
 import { describeEquivocation } from './describe-equivocation.js';
@@ -7,24 +8,24 @@ import { describePartition } from './describe-partition.js';
 
 /** Describes a timeline event in one sentence, in the same words as its headline. */
 export function describeTimelineEvent(screen: Screen, timelineEvent: TimelineEvent): string {
-  const { narration: text, paxosNarration, broadcastNarration } = runStrings.value;
+  const { narration: text, paxosNarration, broadcastNarration } = protocolStringsOf(screen.profile);
   const name = (node: string): string => markName(screen.nameOf(node));
   switch (timelineEvent.kind) {
-    case 'leads':
-      return text.leads(name(timelineEvent.node));
+    case 'elected':
+      return text.elected(name(timelineEvent.node));
     case 'crashed':
       return text.crashed(timelineEvent.nodes.map(name));
-    case 'back':
-      return text.back([name(timelineEvent.node)]);
+    case 'restarted':
+      return text.restarted([name(timelineEvent.node)]);
     case 'cut':
       return describePartition(screen, timelineEvent.links)?.text ?? text.timeline.connected;
-    case 'decided':
+    case 'committed':
       return text.committed(name(timelineEvent.entry.author), quoteUserText(timelineEvent.entry.text));
-    case 'struck':
+    case 'overwritten':
       return text.overwritten(name(timelineEvent.node), quoteUserText(timelineEvent.entry.text));
     case 'equivocation':
       return describeEquivocation(screen, timelineEvent).text;
-    case 'asks':
+    case 'prepare':
       return paxosNarration.prepares(name(timelineEvent.node));
     case 'proposes':
       return paxosNarration[timelineEvent.isBound ? 'bound' : 'proposes'](
@@ -33,7 +34,7 @@ export function describeTimelineEvent(screen: Screen, timelineEvent: TimelineEve
       );
     case 'chosen':
       return paxosNarration.chosen(quoteUserText(timelineEvent.value));
-    case 'said':
+    case 'broadcast':
     case 'delivered-by-all':
       return broadcastNarration.broadcast(name(timelineEvent.node), quoteUserText(timelineEvent.text));
   }

@@ -11,10 +11,10 @@ export function describeViolation(screen: Screen): { readonly text: string; read
   const violation = agreementViolationOf(screen);
   if (violation === null) return null;
   const text = runStrings.value.safety.violation;
-  const { rule, safety } = violation;
+  const { invariant, safety } = violation;
   const descriptions =
-    rule.kind === 'prepared' ? rule.breaks.flatMap((each) => describeConflict(screen, each) ?? []) : [];
-  const conflict = descriptions[0] ?? describeFirstConflict(rule, screen);
+    invariant.kind === 'prepared' ? invariant.violations.flatMap((each) => describeConflict(screen, each) ?? []) : [];
+  const conflict = descriptions[0] ?? describeFirstConflict(invariant, screen);
   if (safety.excluded.length === 0) return { text: text.title, why: conflict };
   const byzantine = namesOf(screen, safety.excluded);
   const { voters } = screen.app.status.value;

@@ -1,4 +1,4 @@
-import { runStrings } from '../../strings/index.js';
+import { protocolStringsOf } from '../parts/protocol-terms.js';
 import { quorumOf } from '../quorum.js';
 import type { Screen } from '../screen.js';
 
@@ -7,7 +7,7 @@ import type { Screen } from '../screen.js';
  * model, where replicas can hold different commands at one index.
  */
 export function explainCommit(screen: Screen, holders: number): string {
-  const text = runStrings.value.narration;
+  const text = protocolStringsOf(screen.profile).narration;
   const { voters, needed } = quorumOf(screen);
   if (!screen.toleratesByzantine) return text.committedWhy(holders, voters.length);
   return text.committedByQuorum(needed, voters.length, Math.floor((voters.length - 1) / 3));

@@ -67,7 +67,7 @@ export async function crashMidProposal(
     )
       return;
     await quorate.crash();
-    await quorate.pause(run ?? undefined, 'question');
+    await quorate.pause(run ?? undefined, 'poll');
   } finally {
     if (isRunning(quorate, run)) await quorate.faults.clear(run ?? undefined);
   }

@@ -43,7 +43,7 @@ export async function startSplitVoteScenario(screen: Screen): Promise<void> {
         ...bidirectionalFaults('delay', first[0], second[0]),
       ];
       for (const fault of faults) await quorate.faults.add(fault, run);
-      pauseForScenarioPolls(screen, 'split');
+      pauseForScenarioPolls(screen, 'split-vote');
       return quorate.resume(run);
     }
     await quorate.clearFaults(run);

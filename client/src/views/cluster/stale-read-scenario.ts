@@ -27,6 +27,6 @@ export async function startStaleReadScenario(
   const slow = leaseBreakingClockFault(leader, screen.app.status.value.pace);
   await quorate.faults.set([slow, ...partitionFaults([leader], others, screen.clients)], run);
   await waitForCondition(screen, ({ narration }) => leadersOf(narration).some((node) => node !== leader));
-  pauseForScenarioPolls(screen, 'clock');
+  pauseForScenarioPolls(screen, 'stale-read');
   await write(after);
 }

@@ -18,21 +18,21 @@ export function useAlarmHeadline(): { readonly text: string; readonly why: strin
   const screen = useScreen();
   const safety = screen.safety.value;
   const last = useRef({ what: '', sinceMs: 0 });
-  const violated = safety?.rules.filter(({ verdict }) => verdict === 'broken') ?? [];
+  const violated = safety?.invariants.filter(({ verdict }) => verdict === 'violated') ?? [];
   const accused = accusedAtDisplayedTime(screen).nodes;
-  const what = [...violated.map(({ rule }) => rule), ...accused].join();
+  const what = [...violated.map(({ invariant }) => invariant), ...accused].join();
   if (last.current.what !== what) last.current = { what, sinceMs: performance.now() };
   const isRecent = what !== '' && performance.now() - last.current.sinceMs < alarmMs;
   if (!isRecent || screen.store.past.shown.value !== null) return null;
   const text = runStrings.value.safety;
-  const [rule] = violated;
+  const [first] = violated;
   const { events: timelineEvents } = screen.store.panels.value.narration;
   const equivocation = timelineEvents.findLast(
     (timelineEvent) => timelineEvent.kind === 'equivocation' && accused.includes(timelineEvent.node),
   );
-  if (rule === undefined && equivocation?.kind === 'equivocation')
+  if (first === undefined && equivocation?.kind === 'equivocation')
     return describeEquivocation(screen, equivocation);
-  if (rule === undefined || safety === null)
+  if (first === undefined || safety === null)
     return { text: `${describeAccusedNodes(screen).description}.`, why: text.byzantineWhy };
-  return { text: text.isViolated(text.nameOf(rule.rule)), why: explainViolation(rule, safety, screen) };
+  return { text: text.isViolated(text.nameOf(first.invariant)), why: explainViolation(first, safety, screen) };
 }

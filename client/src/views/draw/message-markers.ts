@@ -255,7 +255,7 @@ export function paintMessageMarker(
   context.fillStyle = ink.back;
   context.lineWidth = 1.8;
   context.lineJoin = 'round';
-  if (info.answer !== undefined) paintAnswer(context, info.answer, size, shape === 'ask');
+  if (info.answer !== undefined) paintAnswer(context, info.answer, size, shape === 'vote');
   else if (shape === 'request') {
     path(context, [
       [0, -size * 0.6],
@@ -272,7 +272,7 @@ export function paintMessageMarker(
     context.fill();
     context.stroke();
   } else {
-    context.rotate(shape === 'ask' ? 0 : uprightAngle(place.angle));
+    context.rotate(shape === 'vote' ? 0 : uprightAngle(place.angle));
     outline(context, shape, size);
     if (info.entries > 0 || shape !== 'entries') context.fillStyle = ink.colour;
     context.fill();
@@ -282,7 +282,7 @@ export function paintMessageMarker(
   context.restore();
 }
 
-type Solid = Exclude<MessageShape, 'entries' | 'ask' | 'snapshot' | 'request'>;
+type Solid = Exclude<MessageShape, 'entries' | 'vote' | 'snapshot' | 'request'>;
 
 function isSolid(shape: MessageShape): shape is Solid {
   return Object.hasOwn(corners, shape) || shape === 'circle';
@@ -335,11 +335,11 @@ function uprightAngle(angle: number): number {
 
 function outline(
   context: CanvasRenderingContext2D,
-  shape: 'entries' | 'ask' | 'snapshot',
+  shape: 'entries' | 'vote' | 'snapshot',
   size: number,
 ): void {
   context.beginPath();
-  if (shape === 'ask') {
+  if (shape === 'vote') {
     path(context, [
       [0, -size],
       [size, 0],

@@ -152,7 +152,7 @@ function paintGrid(context: CanvasRenderingContext2D, axes: SpaceTimeAxes, scene
   const y = Math.round(axes.bottom) + 0.5;
   context.strokeStyle = colours.muted;
   strokeLine(context, fontPx * 5, y, width - fontPx, y);
-  context.fillStyle = colours.ink;
+  context.fillStyle = colours.text;
   context.fillText(scene.nowText, fontPx * 4.4, y);
 }
 
@@ -227,7 +227,7 @@ function paintColumns(
   for (const [id, x] of axes.x) {
     context.textAlign = 'center';
     context.textBaseline = 'middle';
-    context.fillStyle = colours.ink;
+    context.fillStyle = colours.text;
     context.font = `600 ${fontPx * 0.9}px ${fontFamily}`;
     context.fillText(clip(scene.nameOf(id), nameLetters), x, axes.top - fontPx);
     const spans = view.nodes.get(id)?.epochs ?? [];
@@ -297,14 +297,14 @@ function paintCount(
   scene: SpaceTimeScene,
 ): void {
   const { colours, fontPx } = scene;
-  context.fillStyle = colours.ground;
-  context.strokeStyle = colours.ink;
+  context.fillStyle = colours.background;
+  context.strokeStyle = colours.text;
   context.lineWidth = 1.5;
   context.beginPath();
   context.arc(x, y, fontPx * 0.68, 0, 2 * Math.PI);
   context.fill();
   context.stroke();
-  context.fillStyle = colours.ink;
+  context.fillStyle = colours.text;
   context.textAlign = 'center';
   context.textBaseline = 'middle';
   context.font = `600 ${fontPx * 0.87}px ${fontFamily}`;
@@ -324,14 +324,14 @@ function paintLabel(
   const half = context.measureText(text).width / 2 + 9;
   const x = Math.min(scene.width - half - 4, Math.max(half + 4, pointer.x));
   const y = Math.max(axes.top + 8, pointer.y - fontPx * 1.4);
-  context.fillStyle = colours.ground;
+  context.fillStyle = colours.background;
   context.strokeStyle = epochColour(colours, messageColourIndex(scene.profile, flight.info));
   context.lineWidth = 1;
   context.beginPath();
   context.roundRect(x - half, y - fontPx * 0.8, half * 2, fontPx * 1.6, fontPx * 0.8);
   context.fill();
   context.stroke();
-  context.fillStyle = colours.ink;
+  context.fillStyle = colours.text;
   context.textAlign = 'center';
   context.textBaseline = 'middle';
   context.fillText(text, x, y);

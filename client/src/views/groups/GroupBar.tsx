@@ -37,7 +37,7 @@ export function GroupBar() {
           </button>
         ))}
       </nav>
-      {isOverview && watching > 0 && <p class="soft">{text.watching(watching)}</p>}
+      {isOverview && watching > 0 && <p class="muted">{text.watching(watching)}</p>}
       <span class="space" />
       {isOverview && screen.canControlCluster && <PauseAll />}
     </div>

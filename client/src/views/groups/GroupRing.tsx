@@ -91,7 +91,7 @@ function Disc({ member, ring, at }: DiscProps) {
   const drop = isBeside ? '0.35em' : at.label === 'above' ? '0' : '0.8em';
   return (
     <g
-      class={`disc ${member.look} voter ${member.byzantineStrategies === null ? '' : 'lying'}`}
+      class={`disc ${member.look} voter ${member.byzantineStrategies === null ? '' : 'byzantine'}`}
       transform={`translate(${at.x} ${at.y})`}
     >
       <circle class="fill" r={disc} style={{ '--epoch': epochColourVar(member.tint) }} />

@@ -9,7 +9,7 @@ import { Button } from '../parts/Button.js';
 import { BoltIcon, CrownIcon, PauseIcon, PlayIcon } from '../parts/icons.js';
 import { PaxosOutcome } from '../parts/PaxosOutcome.js';
 import { protocolName } from '../parts/protocol-names.js';
-import { protocolTermsOf } from '../parts/protocol-terms.js';
+import { protocolStringsOf, protocolTermsOf } from '../parts/protocol-terms.js';
 import { Sentence } from '../parts/Sentence.js';
 import { formatSpeed } from '../parts/SpeedSlider.js';
 import { profileOf } from '../protocol-profiles.js';
@@ -45,16 +45,16 @@ function GroupCard(props: { readonly group: GroupInfo }) {
         </h2>
         <p>{protocolName(group.protocol)}</p>
       </header>
-      <div class="group-arena">
+      <div class="group-diagram">
         <GroupRing members={members} faults={group.faults} />
         {group.paused && (
-          <p class="pace-mark paused">
+          <p class="playback-indicator paused">
             <PauseIcon /> {runStrings.value.bar.paused}
           </p>
         )}
       </div>
       <footer>
-        <div class="group-words">
+        <div class="group-text">
           <GroupDivergence group={group} />
           <GroupState group={group} members={members} />
         </div>
@@ -72,7 +72,7 @@ type Props = { readonly group: GroupInfo; readonly members: readonly ClusterMemb
  */
 function GroupState({ group, members }: Props) {
   const screen = useScreen();
-  const text = runStrings.value.groups;
+  const text = protocolStringsOf(profileOf(group.protocol)).groups;
   const pace = group.pace < 1 ? formatSpeed(group.pace) : '';
   const problems = <GroupFaults group={group} members={members} />;
   const kind = findManifest(group.protocol)?.kind;
@@ -90,7 +90,7 @@ function GroupState({ group, members }: Props) {
             <PaxosOutcome nodeStates={paxosStatesOf(members)} />
           </p>
         )}
-        <p class="soft">
+        <p class="muted">
           {pace} {problems}
         </p>
       </>
@@ -112,7 +112,7 @@ function GroupState({ group, members }: Props) {
         )}
       </p>
       <RecentCommits group={group} />
-      <p class="soft">
+      <p class="muted">
         {[progress, pace].filter((each) => each !== '').join(' · ')} {problems}
       </p>
     </>
@@ -122,7 +122,7 @@ function GroupState({ group, members }: Props) {
 /** Lists the latest committed commands, newest first, because there may be room for only one. */
 function RecentCommits({ group }: Pick<Props, 'group'>) {
   if (group.decided.length === 0) return null;
-  return <p class="group-decided">{group.decided.toReversed().map(redact).join(' · ')}</p>;
+  return <p class="group-commits">{group.decided.toReversed().map(redact).join(' · ')}</p>;
 }
 
 /**
@@ -138,7 +138,7 @@ function GroupDivergence({ group }: Pick<Props, 'group'>) {
   if (first === null) return null;
   const who = first.nodes.map((id) => markName(screen.nameOf(id)));
   return (
-    <p class="apart">
+    <p class="divergent">
       ≠ <Sentence text={runStrings.value.divergence.entry(first.position, who)} />
     </p>
   );

@@ -11,12 +11,12 @@ const identityPollIntervalMs = 2000;
 
 /** The home page, where a user opens a room, joins one, or rejoins under a name stored in this browser. */
 export function HomePage() {
-  const text = strings.value.front;
+  const text = strings.value.home;
   return (
-    <main class="front">
+    <main class="home">
       <h1>Quorate</h1>
-      <p class="what">{text.intro}</p>
-      <div class="doors">
+      <p class="intro">{text.intro}</p>
+      <div class="entry-forms">
         <JoinForm />
         <HostForm />
       </div>
@@ -24,7 +24,7 @@ export function HomePage() {
         <a class="button" href="check/?host=1">
           {text.check}
         </a>
-        <a class="button" href="alone/">
+        <a class="button" href="playground/">
           {text.simulatedRoom}
         </a>
       </p>
@@ -35,32 +35,32 @@ export function HomePage() {
 
 function HostForm() {
   const screen = useScreen();
-  const text = strings.value.front;
+  const text = strings.value.home;
   const [name, setName] = useState('');
   const disabledReason = name.trim() === '' ? text.needName : null;
   const open = (): void => enterRoom(screen, { host: name.trim() });
   return (
     <form
-      class="panel door"
+      class="panel entry-form"
       onSubmit={(event) => {
         event.preventDefault();
         if (disabledReason === null) open();
       }}
     >
       <h2>{text.hostTitle}</h2>
-      <p class="soft">{text.hostText}</p>
+      <p class="muted">{text.hostText}</p>
       <Field id="host-name" label={text.name} value={name} set={setName} />
       <Button kind="main" disabledReason={disabledReason}>
         {text.hostButton}
       </Button>
-      {disabledReason !== null && <p class="why">{disabledReason}</p>}
+      {disabledReason !== null && <p class="hint">{disabledReason}</p>}
     </form>
   );
 }
 
 function JoinForm() {
   const screen = useScreen();
-  const text = strings.value.front;
+  const text = strings.value.home;
   const { invitedTo } = screen.app;
   const [code, setCode] = useState(invitedTo?.room ?? '');
   const [name, setName] = useState('');
@@ -73,14 +73,14 @@ function JoinForm() {
   const join = (): void => enterRoom(screen, { room, key, name: name.trim() });
   return (
     <form
-      class="panel door"
+      class="panel entry-form"
       onSubmit={(event) => {
         event.preventDefault();
         if (disabledReason === null) join();
       }}
     >
       <h2>{text.joinTitle}</h2>
-      <p class="soft">{text.joinText}</p>
+      <p class="muted">{text.joinText}</p>
       <Field id="join-code" label={text.code} value={code} set={setCode} hint={text.codeHint} isCode />
       <Field id="join-name" label={text.name} value={name} set={setName} focused={invitedTo !== null} />
       <div class="buttons">
@@ -95,7 +95,7 @@ function JoinForm() {
           {text.watchButton}
         </Button>
       </div>
-      {disabledReason !== null && <p class="why">{disabledReason}</p>}
+      {disabledReason !== null && <p class="hint">{disabledReason}</p>}
     </form>
   );
 }
@@ -137,7 +137,7 @@ function Field(props: FieldProps) {
 
 function StoredIdentities() {
   const screen = useScreen();
-  const text = strings.value.front;
+  const text = strings.value.home;
   const [identities, setIdentities] = useState<readonly StoredIdentity[]>([]);
   useEffect(() => {
     const refresh = (): void => {
@@ -154,9 +154,9 @@ function StoredIdentities() {
   }, [screen]);
   if (identities.length === 0) return null;
   return (
-    <section class="kept" aria-label={text.rejoinTitle}>
+    <section class="stored-identities" aria-label={text.rejoinTitle}>
       <h2>{text.rejoinTitle}</h2>
-      <p class="soft">{text.rejoinText}</p>
+      <p class="muted">{text.rejoinText}</p>
       <div class="buttons">
         {[...identities]
           .sort((a, b) => b.lastUsedMs - a.lastUsedMs)

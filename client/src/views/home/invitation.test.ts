@@ -9,7 +9,7 @@ describe('parseInvitation', () => {
     ['http://10.0.0.2:3000/?room=maple-otter-42', 'maple-otter-42', null],
     ['http://10.0.0.2:3000/?room=maple-otter-42&key=mq4zk7h2ws3apx6d', 'maple-otter-42', 'mq4zk7h2ws3apx6d'],
     [
-      'http://10.0.0.2:3000/?key=mq4zk7h2ws3apx6d&room=maple-otter-42#stage',
+      'http://10.0.0.2:3000/?key=mq4zk7h2ws3apx6d&room=maple-otter-42#cluster',
       'maple-otter-42',
       'mq4zk7h2ws3apx6d',
     ],

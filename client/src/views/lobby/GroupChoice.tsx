@@ -58,7 +58,7 @@ export function GroupPreview() {
         ))}
         {observers.length > 0 && <GroupLine title={text.watch} members={observers} />}
       </ul>
-      <p class="why">{text.byHand}</p>
+      <p class="hint">{text.byHand}</p>
     </section>
   );
 }

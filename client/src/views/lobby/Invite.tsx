@@ -36,14 +36,14 @@ export function InvitePanel() {
   return (
     <section class="invite" aria-label={text.scan}>
       <h1>{text.scan}</h1>
-      <p class="soft">{text.orOpen}</p>
+      <p class="muted">{text.orOpen}</p>
       <p class="address">
         {scheme && `${scheme}//`}
         {/* Browsers do not break a line before a digit, so offer a break here. */}
         <wbr />
         {host}
       </p>
-      <p class="soft">{text.andType}</p>
+      <p class="muted">{text.andType}</p>
       <p class="code">{formatRoomCode(invite.code)}</p>
       <QrCode text={invite.link} label={invite.link} />
       <div class="buttons">
@@ -51,7 +51,7 @@ export function InvitePanel() {
         {screen.canManageRoom && screen.poll.value === null && (
           <Button
             onClick={() => {
-              screen.overlay.value = 'ask';
+              screen.overlay.value = 'new-poll';
             }}
           >
             {text.ask}
@@ -73,11 +73,11 @@ export function InvitePanel() {
       </div>
       {hasCopyFailed && <CopyField label={text.copy} text={invite.link} hasFailed />}
       <HostKey />
-      <p class="why said" role="status">
+      <p class="hint feedback" role="status">
         {feedback}
       </p>
-      {mayShowCertificateWarning(new URL(invite.link)) && <p class="why warns">{text.certificateWarning}</p>}
-      {invite.isLocal && <p class="why">{text.noLan}</p>}
+      {mayShowCertificateWarning(new URL(invite.link)) && <p class="hint warns">{text.certificateWarning}</p>}
+      {invite.isLocal && <p class="hint">{text.noLan}</p>}
       <ServerStatusLine />
     </section>
   );

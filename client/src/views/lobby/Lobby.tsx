@@ -16,7 +16,7 @@ export function Lobby() {
   const waits = !screen.isRunActive && !screen.canControlCluster && !screen.app.watching;
   return (
     <main class={plan === null ? 'lobby' : 'lobby planning'}>
-      {screen.app.playground === null ? <InvitePanel /> : <RunScreen view="size" />}
+      {screen.app.playground === null ? <InvitePanel /> : <RunScreen view="playground-setup" />}
       <RunScreen view={plan === null ? 'mesh' : 'groups'} />
       {waits ? <WaitingPanel /> : <RunScreen view="start" />}
       <TabList

@@ -8,6 +8,7 @@ import { rootFontPx } from '../parts/font.js';
 import { initialOf } from '../parts/initial.js';
 import { useSize } from '../parts/useSize.js';
 import { useScreen } from '../screen.js';
+import { lobbyTextOf } from './protocol-choice.js';
 import { voterChoice } from './voter-choice.js';
 
 type LinkLook = 'up' | 'relayed' | 'forming' | 'none';
@@ -53,11 +54,11 @@ export function MeshDiagram() {
         <p>{text.reachable(there.length, tabs.length + unreached.length)}</p>
       </header>
       {unreached.length > 0 && (
-        <p class="trouble" role="status">
+        <p class="error" role="status">
           {text.unreached(unreached)}
         </p>
       )}
-      <div class="arena" ref={ref}>
+      <div class="diagram" ref={ref}>
         {size.width > 0 && (
           <svg class="ring" width={size.width} height={size.height} role="img" aria-label={text.mesh}>
             {tabs.flatMap((a, i) =>
@@ -89,7 +90,7 @@ export function MeshDiagram() {
           </svg>
         )}
       </div>
-      <p class="why legend-line">{text.meshLegend.join('  ·  ')}</p>
+      <p class="hint legend-line">{lobbyTextOf(screen).meshLegend.join('  ·  ')}</p>
     </section>
   );
 }

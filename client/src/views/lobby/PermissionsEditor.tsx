@@ -15,7 +15,7 @@ export function PermissionsEditor() {
     <>
       <StudentsChoice />
       <PresetsForm />
-      <p class="soft">{screen.isHost ? own.host : own.coHost}</p>
+      <p class="muted">{screen.isHost ? own.host : own.coHost}</p>
       {screen.isHost && <EndRoom />}
     </>
   );
@@ -26,13 +26,13 @@ function StudentsChoice() {
   const text = runStrings.value.roomSettings;
   const students = screen.app.room.value?.studentPermissions;
   return (
-    <fieldset class="students-may">
+    <fieldset class="student-permissions">
       <legend>{text.studentsMay}</legend>
       {choices.map((choice) => (
         <label key={choice}>
           <input
             type="radio"
-            name="students-may"
+            name="student-permissions"
             checked={students === choice}
             onChange={() => screen.act(() => screen.app.quorate.setStudentPermissions(choice))}
           />

@@ -12,14 +12,14 @@ export function PermissionsPanel() {
   const { watching } = screen.app;
   const students = screen.app.room.value?.studentPermissions ?? 'nothing';
   return (
-    <section class="panel rules" aria-label={text.title}>
+    <section class="panel permissions" aria-label={text.title}>
       <header>
         <h2>{text.title}</h2>
       </header>
       {screen.canManageRoom ? (
-        <RunScreen view="rules" />
+        <RunScreen view="permissions" />
       ) : (
-        <p class="soft">{text.own[watching ? 'watching' : students]}</p>
+        <p class="muted">{text.own[watching ? 'watching' : students]}</p>
       )}
     </section>
   );

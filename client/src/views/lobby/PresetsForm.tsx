@@ -27,7 +27,7 @@ export function PresetsForm() {
   };
   return (
     <form
-      class="words-form"
+      class="presets-form"
       onSubmit={(event) => {
         event.preventDefault();
         const form = new FormData(event.currentTarget);
@@ -62,11 +62,11 @@ function HiddenWords() {
   const text = runStrings.value.submit;
   if (hidden.length === 0) return null;
   return (
-    <section class="hidden-words" aria-label={text.hidden}>
+    <section class="hidden-texts" aria-label={text.hidden}>
       <h3>{text.hidden}</h3>
       <ul>
         {hidden.map((word) => (
-          <li key={word} class="hidden-word">
+          <li key={word} class="hidden-text">
             <span class="clip" title={word}>
               {word}
             </span>

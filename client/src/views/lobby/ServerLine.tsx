@@ -6,8 +6,8 @@ import { useScreen } from '../screen.js';
 export function ServerStatusLine() {
   const room = useScreen().app.room.value;
   const text = strings.value.lobby;
-  if (usesRelay(room?.tabs ?? [])) return <p class="why">{text.serverRelays}</p>;
-  if (room?.signalingEnabled === false) return <p class="why">{strings.value.signaling.waits}</p>;
-  if (room?.server === 'online') return <p class="why routine">{text.serverOnly}</p>;
-  return <p class="why">{room?.server === 'offline' ? text.serverOffline : text.serverConnecting}</p>;
+  if (usesRelay(room?.tabs ?? [])) return <p class="hint">{text.serverRelays}</p>;
+  if (room?.signalingEnabled === false) return <p class="hint">{strings.value.signaling.waits}</p>;
+  if (room?.server === 'online') return <p class="hint routine">{text.serverOnly}</p>;
+  return <p class="hint">{room?.server === 'offline' ? text.serverOffline : text.serverConnecting}</p>;
 }

@@ -10,7 +10,7 @@ import { offeredProtocols, profileOf } from '../protocol-profiles.js';
 import { type Screen, useScreen } from '../screen.js';
 import { GroupChoice, GroupMemberNames } from './GroupChoice.js';
 import { findPlanProblem } from './group-choice.js';
-import { chooseProtocol, chosenProtocol } from './protocol-choice.js';
+import { chooseProtocol, chosenProtocol, lobbyTextOf } from './protocol-choice.js';
 import { chooseVoters, type VoterChoice, voterChoice } from './voter-choice.js';
 import { LeaveButton } from './WaitingPanel.js';
 
@@ -56,7 +56,7 @@ export function StartPanel() {
         )}
         {!screen.app.watching && <LeaveButton />}
       </div>
-      <p class="why">{screen.isRunActive ? runningText(screen) : disabledReason}</p>
+      <p class="hint">{screen.isRunActive ? runningText(screen) : disabledReason}</p>
     </section>
   );
 }
@@ -93,7 +93,7 @@ function Protocols(props: { readonly chosen: string | null }) {
 /** Shows the number of voters, the faults that they tolerate and the speed control. */
 function Choices(props: VoterChoice & { readonly protocol: string }) {
   const screen = useScreen();
-  const text = strings.value;
+  const text = { ...strings.value, lobby: lobbyTextOf(screen) };
   const { voters, plan, next } = props;
   const pace = screen.isRunActive ? screen.app.status.value.pace : chosenTimeScale.value;
   const kind = findManifest(props.protocol)?.kind ?? 'log';
@@ -105,7 +105,7 @@ function Choices(props: VoterChoice & { readonly protocol: string }) {
         {text.lobby.voters} <strong>{voters.length}</strong>
         {kind !== 'broadcast' && (
           // Emphasise the text if there are too few voters to tolerate a Byzantine node.
-          <span class={toleratesNoByzantine ? '' : 'soft'}>
+          <span class={toleratesNoByzantine ? '' : 'muted'}>
             {' '}
             — {faultToleranceText(voters, plan, props.protocol)}
           </span>
@@ -131,7 +131,7 @@ function Choices(props: VoterChoice & { readonly protocol: string }) {
         />
       )}
       {kind === 'log' && profileOf(props.protocol).hasElections && (
-        <p class="soft">{text.lobby.electionTakes(text.common.ms(electionMs / pace))}</p>
+        <p class="muted">{text.lobby.electionTakes(text.common.ms(electionMs / pace))}</p>
       )}
     </div>
   );
@@ -187,7 +187,7 @@ function RunningButtons() {
   const isGrouped = screen.groups.length > 0;
   return (
     <>
-      <Button kind="main" onClick={() => screen.show('stage')}>
+      <Button kind="main" onClick={() => screen.show('cluster')}>
         {text.lobby.viewCluster}
       </Button>
       <Button
@@ -233,7 +233,7 @@ function start(screen: Screen, begin: () => Promise<unknown>): void {
     try {
       await screen.app.quorate.pace.set(chosenTimeScale.peek());
       await begin();
-      screen.show('stage');
+      screen.show('cluster');
     } finally {
       isStarting = false;
     }
@@ -249,7 +249,7 @@ function runningText(screen: Screen): string {
 
 /** Returns why a run cannot start now, or null if it can. */
 function startDisabledReason(screen: Screen, voters: readonly string[], protocol: string): string | null {
-  const text = strings.value.lobby;
+  const text = lobbyTextOf(screen);
   if (!screen.canControlCluster) return text.willStart(screen.hostName);
   const problem = findVotersProblem(voters, protocol);
   if (problem === null) return null;

@@ -37,7 +37,7 @@ export function TabActions(props: { readonly tab: TabInfo; readonly close: () =>
           spellcheck={false}
           onInput={(event) => setName(event.currentTarget.value)}
         />
-        <Button kind="main" disabledReason={name.trim() === '' ? strings.value.front.needName : null}>
+        <Button kind="main" disabledReason={name.trim() === '' ? strings.value.home.needName : null}>
           {text.save}
         </Button>
         <Button kind="quiet" onClick={() => setName(null)}>

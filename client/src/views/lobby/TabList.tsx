@@ -10,6 +10,7 @@ import { initialOf } from '../parts/initial.js';
 import { browserText, tabName } from '../parts/tab-text.js';
 import { useScreen } from '../screen.js';
 import { GroupSelect } from './GroupSelect.js';
+import { lobbyTextOf } from './protocol-choice.js';
 import { TabActions } from './TabActions.js';
 
 type Props = {
@@ -22,7 +23,7 @@ type Props = {
 /** Lists every tab with its name, browser and connection. The host selects the voters here. */
 export function TabList(props: Props) {
   const screen = useScreen();
-  const text = strings.value.lobby;
+  const text = lobbyTextOf(screen);
   const { tabs } = screen;
   const able = eligibleTabs(tabs);
   const { here, vote, watch, closed } = countTabs(tabs, props.voters);
@@ -68,7 +69,7 @@ function Removed() {
 
 function Row(props: Props & { readonly tab: TabInfo; readonly canVote: boolean }) {
   const screen = useScreen();
-  const text = strings.value;
+  const text = { ...strings.value, lobby: lobbyTextOf(screen) };
   const { tab } = props;
   const part = tabRoleOf(tab, props.voters);
   const votes = part === 'votes';

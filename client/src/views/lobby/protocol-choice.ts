@@ -1,4 +1,6 @@
 import { signal } from '@preact/signals';
+import { findManifest } from '@quorate/shared/manifest';
+import { strings } from '../../strings/index.js';
 import type { Screen } from '../screen.js';
 
 const picked = signal<string | null>(null);
@@ -6,6 +8,13 @@ const picked = signal<string | null>(null);
 /** The protocol to run next: the one picked since the page was opened, or else the one that ran last. */
 export function chosenProtocol({ app }: Screen): string {
   return picked.value ?? app.room.value?.lastProtocol ?? 'raft';
+}
+
+/** Returns the lobby's text for the running or chosen protocol. Broadcasts have core nodes instead of voters. */
+export function lobbyTextOf(screen: Screen): typeof strings.value.lobby {
+  const { lobby, broadcastLobby } = strings.value;
+  const kind = screen.isRunActive ? screen.kind : findManifest(chosenProtocol(screen))?.kind;
+  return kind === 'broadcast' ? { ...lobby, ...broadcastLobby } : lobby;
 }
 
 export function chooseProtocol(name: string): void {

@@ -5,7 +5,7 @@ import { byzantineStrategyChoices } from './byzantine-strategies.js';
 
 test('lists the featured Byzantine strategies first and includes every strategy for PBFT', () => {
   const { featured, others } = byzantineStrategyChoices(findManifest('pbft')?.mutator);
-  expect(featured).toEqual(['equivocating', 'silent', 'lie-to-clients']);
+  expect(featured).toEqual(['equivocating', 'silent', 'corrupt-replies']);
   expect([...featured, ...others].sort()).toEqual([...byzantineStrategies].sort());
 });
 

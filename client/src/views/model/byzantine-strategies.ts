@@ -1,7 +1,7 @@
 import { type ByzantineStrategy, supportedStrategies } from '@quorate/shared/faults';
 
 /** The Byzantine strategies with the most visible effects, which are listed first. */
-const featuredStrategies: readonly ByzantineStrategy[] = ['equivocating', 'silent', 'lie-to-clients'];
+const featuredStrategies: readonly ByzantineStrategy[] = ['equivocating', 'silent', 'corrupt-replies'];
 
 /** Returns the Byzantine strategies that apply to a protocol, split into the featured ones and the rest. */
 export function byzantineStrategyChoices(mutator: Parameters<typeof supportedStrategies>[0]): {

@@ -50,7 +50,7 @@ const voteNoteCodes: ReadonlySet<string> = new Set([
  * item.
  */
 const mergeKeysByCode: { readonly [code: string]: readonly string[] } = {
-  'note:node-suspected': ['node', 'hearsay'],
+  'note:node-suspected': ['node', 'isReported'],
   'note:node-trusted': ['node'],
   'note:node-confirmed': ['node'],
   'note:relays-for-suspected': ['origin'],
@@ -64,7 +64,7 @@ const mergeKeysByCode: { readonly [code: string]: readonly string[] } = {
   'note:looking': ['reason'],
   'note:votes-for': ['to', 'zxid'],
   'note:epoch-promised': ['to', 'term'],
-  'note:epoch-taken': ['leader', 'epoch'],
+  'note:epoch-adopted': ['leader', 'epoch'],
   'slot:pre-prepared': ['sequence', 'digest'],
   'slot:prepared': ['sequence', 'digest'],
   'slot:executed': ['sequence', 'digest'],

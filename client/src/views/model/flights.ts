@@ -43,7 +43,7 @@ export class FlightTracker {
       this.#flights.set(id, { ...known, sentMs: Math.min(atMs, known.sentMs) });
       return;
     }
-    const open = { endMs: null, end: 'flying', reason: null, touched: [] } as const;
+    const open = { endMs: null, end: 'in-transit', reason: null, touched: [] } as const;
     this.#flights.set(id, { id, from, to, instance, info, sentMs: atMs, ...open, seenMs: nowMs });
   }
 
@@ -113,5 +113,5 @@ export function hasExpiredFlights(flights: ReadonlyMap<MessageId, TrackedMessage
 }
 
 function isExpired({ end, seenMs }: TrackedMessage, nowMs: number): boolean {
-  return end === 'flying' && nowMs - seenMs > maxTransitMs;
+  return end === 'in-transit' && nowMs - seenMs > maxTransitMs;
 }

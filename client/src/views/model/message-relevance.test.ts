@@ -39,19 +39,19 @@ function contributingKinds(
 test.each([
   [
     'raft',
-    { leads: ['RequestVote', 'RequestVoteResponse'] },
-    { decided: ['AppendEntries', 'AppendEntriesResponse', 'ClientRequests'] },
+    { elected: ['RequestVote', 'RequestVoteResponse'] },
+    { committed: ['AppendEntries', 'AppendEntriesResponse', 'ClientRequests'] },
   ],
-  ['multi-paxos', { leads: ['Prepare', 'Promise'] }, { decided: ['Accept', 'Accepted', 'ClientRequests'] }],
+  ['multi-paxos', { elected: ['Prepare', 'Promise'] }, { committed: ['Accept', 'Accepted', 'ClientRequests'] }],
   [
     'zab',
     {
-      leads: ['Ack', 'AckEpoch', 'Diff', 'FollowerInfo', 'LeaderInfo', 'NewLeader', 'Notification'],
+      elected: ['Ack', 'AckEpoch', 'Diff', 'FollowerInfo', 'LeaderInfo', 'NewLeader', 'Notification'],
     },
-    { decided: ['Ack', 'ClientRequests', 'Commit', 'Propose'] },
+    { committed: ['Ack', 'ClientRequests', 'Commit', 'Propose'] },
   ],
   // PBFT's first primary is not elected.
-  ['pbft', { leads: [] }, { decided: ['Commit', 'PrePrepare', 'Prepare', 'Request'] }],
+  ['pbft', { elected: [] }, { committed: ['Commit', 'PrePrepare', 'Prepare', 'Request'] }],
   ['paxos', { proposes: ['Prepare', 'Promise', 'Refused'] }, { chosen: ['Accept', 'Accepted'] }],
 ] as const)(
   '%s: selects only the message kinds that contributed to an election or a commit',
@@ -79,17 +79,17 @@ function flight(
 
 test('counts a response to new entries as contributing to a commit, but not a response to a heartbeat', () => {
   const entry = { author: 'a', text: 'kimbap', request: 'a 1', index: 1, epoch: 1, seenMs: 0 };
-  const decided: TimelineEvent = { ...when, kind: 'decided', entry, count: 1 };
+  const committed: TimelineEvent = { ...when, kind: 'committed', entry, count: 1 };
   const completed = [flight('AppendEntries', 'ab', 0), flight('AppendEntries', 'ab', 20, { entries: 1 })];
   const answers = [5, 25].map((sentMs) => flight('AppendEntriesResponse', 'ba', sentMs, { answer: 'yes' }));
-  expect(answers.map((each) => contributedToEvent(decided, each, completed, profileOf('raft')))).toEqual([
+  expect(answers.map((each) => contributedToEvent(committed, each, completed, profileOf('raft')))).toEqual([
     false,
     true,
   ]);
 });
 
 test('counts only the ViewChange messages sent to the new PBFT primary as contributing to its election', () => {
-  const leads: TimelineEvent = { ...when, kind: 'leads', node: 'b', epoch: 1, untilMs: null };
+  const leads: TimelineEvent = { ...when, kind: 'elected', node: 'b', epoch: 1, untilMs: null };
   const messages = [flight('ViewChange', 'cb', 0), flight('ViewChange', 'cd', 0), flight('Status', 'cb', 0)];
   expect(messages.map((each) => contributedToEvent(leads, each, [], profileOf('pbft')))).toEqual([
     true,

@@ -19,7 +19,7 @@ export function contributedToEvent(
   const isAfterwards = messageShapeOf(profile, flight.info.kind) === 'request';
   const { info } = isBare && !isAfterwards ? (findRequest(flight, completed) ?? flight) : flight;
   const elects = profile.electionKinds.has(info.kind);
-  if (timelineEvent.kind === 'leads' || timelineEvent.kind === 'asks' || timelineEvent.kind === 'proposes')
+  if (timelineEvent.kind === 'elected' || timelineEvent.kind === 'prepare' || timelineEvent.kind === 'proposes')
     return elects && (flight.from === timelineEvent.node || flight.to === timelineEvent.node);
   const shape = messageShapeOf(profile, info.kind);
   const agrees = shape === 'square' || shape === 'circle';

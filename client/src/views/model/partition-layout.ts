@@ -17,9 +17,17 @@ const gapEm = 1;
 const paddingEm = 0.5;
 const minDiscEm = 0.9;
 const titleEm = 2.4;
-/** The width of a bold title such as `2 of 5: too few`. */
+/** The width of a title line such as `no quorum`, with margins. */
 const titleWidthEm = 8.6;
 const footEm = 1.9;
+/** The width in em below which a box's title wraps, and the height of its second line. */
+const oneLineTitleEm = 13;
+export const titleLineEm = 1.3;
+
+/** Returns whether the box is too narrow for its number of voters and its quorum status on one line. */
+export function hasTwoLineTitle({ left, right }: Box, fontPx: number): boolean {
+  return right - left < oneLineTitleEm * fontPx;
+}
 
 /**
  * Lays out one box per partition, side by side or in rows, whichever gives larger discs. Each box's width
@@ -85,7 +93,7 @@ function ringIn(
   crowned: ReadonlySet<number>,
 ): RingLayout {
   const left = box.left + paddingEm * fontPx;
-  const top = box.top + titleEm * fontPx;
+  const top = box.top + (titleEm + (hasTwoLineTitle(box, fontPx) ? titleLineEm : 0)) * fontPx;
   const width = box.right - left - paddingEm * fontPx;
   const height = box.bottom - top - footEm * fontPx;
   const own = new Set(partition.flatMap((node, i) => (crowned.has(node) ? [i] : [])));

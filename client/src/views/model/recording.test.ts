@@ -111,7 +111,7 @@ test('records no second crash when a node’s restart arrives before the room re
   recording.addDown(clock, wallMs + 60, new Set());
   const { members, events: timelineEvents } = recording.viewAt(clock, wallMs + 100).narration;
   expect(members.get(node)?.isUp).toBe(true);
-  expect(timelineEvents.slice(-2).map(({ kind }) => kind)).toEqual(['crashed', 'back']);
+  expect(timelineEvents.slice(-2).map(({ kind }) => kind)).toEqual(['crashed', 'restarted']);
 });
 
 test('dates the crash of a quiet node at the time a peer lost its link, not at its last event', () => {

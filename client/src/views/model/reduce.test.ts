@@ -142,9 +142,9 @@ describe('reduceView', () => {
     expect(gone.narration.members.get('a')?.isUp).toBe(false);
     const again = reduceView(gone, { run: 'r1', events: [], nowMs: 1600, down: [] });
     expect(again.narration.members.get('a')?.isUp).toBe(true);
-    expect(reported(again)).toEqual(['crashed', 'back']);
+    expect(reported(again)).toEqual(['crashed', 'restarted']);
     const begun = event('a', { type: 'started', recovered: true }, { incarnation: 2, wallMs: 1700 });
-    expect(reported(feed(again, [begun], 1700))).toEqual(['crashed', 'back']);
+    expect(reported(feed(again, [begun], 1700))).toEqual(['crashed', 'restarted']);
   });
 
   it('ignores observations from instances other than the server', () => {
@@ -239,7 +239,7 @@ describe('reduceView', () => {
     const suspects: TraceBody = {
       type: 'note',
       code: 'node-suspected',
-      data: { node: 'd', originIncarnation: 1, unsignedClaims: false },
+      data: { node: 'd', incarnation: 1, isReported: false },
     };
     const start = ['a', 'b', 'c'].map((node) => event(node, keyframe(1)));
     const notes = (

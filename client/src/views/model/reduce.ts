@@ -181,7 +181,7 @@ class ViewStateDraft {
       case 'lost':
         this.#flights.ended(event.message, 'lost', atMs, event.reason);
         return true;
-      case 'touched':
+      case 'faultApplied':
         this.#flights.touched(event.message, event.by);
         return true;
       default:

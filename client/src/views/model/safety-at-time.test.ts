@@ -9,16 +9,16 @@ test('shows an invariant as holding until the second of two conflicting reports,
     nodes: [node],
     event: { node, incarnation: 1, seq: 1, wallMs },
   });
-  const rule = {
-    ...({ rule: 'election-safety', sentence: '', kind: 'leads', verdict: 'broken' } as const),
+  const invariant = {
+    ...({ invariant: 'election-safety', description: '', kind: 'leads', verdict: 'violated' } as const),
     ...{ checked: 2, forgotten: 0, count: 1, unless: [] },
-    breaks: [{ subject: '1', sides: [side('a', 1_000), side('b', 2_000)], unless: [] }],
+    violations: [{ subject: '1', sides: [side('a', 1_000), side('b', 2_000)], unless: [] }],
   };
   const safety: SafetyReport = {
-    ...{ run: 'r', rules: [rule], missing: 0, reporters: 2, byzantineTolerated: 0, excluded: [] },
+    ...{ run: 'r', invariants: [invariant], missing: 0, reporters: 2, byzantineTolerated: 0, excluded: [] },
   };
   // The clock of b's machine is 500 ms behind.
   const clock = { ...newViewClock(), offsets: new Map([['b', 500]]) };
-  const at = (localMs: number) => safetyAtTime(safety, clock, localMs).rules[0]?.verdict;
-  expect([at(500), at(2_200), at(2_500)]).toEqual(['holds', 'holds', 'broken']);
+  const at = (localMs: number) => safetyAtTime(safety, clock, localMs).invariants[0]?.verdict;
+  expect([at(500), at(2_200), at(2_500)]).toEqual(['holds', 'holds', 'violated']);
 });

@@ -10,17 +10,17 @@ const toleranceMs = 1;
  * two conflicting reports have occurred.
  */
 export function safetyAtTime(safety: SafetyReport, clock: ViewClock, localMs: number): SafetyReport {
-  return { ...safety, rules: safety.rules.map((invariant) => invariantAtTime(invariant, clock, localMs)) };
+  return { ...safety, invariants: safety.invariants.map((invariant) => invariantAtTime(invariant, clock, localMs)) };
 }
 
 function invariantAtTime(invariant: InvariantVerdict, clock: ViewClock, localMs: number): InvariantVerdict {
-  if (invariant.verdict !== 'broken') return invariant;
-  const breaks = invariant.breaks.filter(({ sides }) => {
+  if (invariant.verdict !== 'violated') return invariant;
+  const violations = invariant.violations.filter(({ sides }) => {
     const then = sides.filter(
       ({ event }) => localTimeOfEvent(clock, event.node, event.wallMs) <= localMs + toleranceMs,
     );
     return then.length > 1;
   });
-  if (breaks.length === invariant.breaks.length) return invariant;
-  return { ...invariant, breaks, count: breaks.length, verdict: breaks.length > 0 ? 'broken' : 'holds' };
+  if (violations.length === invariant.violations.length) return invariant;
+  return { ...invariant, violations, count: violations.length, verdict: violations.length > 0 ? 'violated' : 'holds' };
 }

@@ -11,7 +11,7 @@ export type SlotCell =
   /** Above the high watermark, where the replica accepts no proposals. */
   | { readonly kind: 'outside' }
   /** Proposed, but beyond the slots that the replica reports individually. */
-  | { readonly kind: 'untold' }
+  | { readonly kind: 'unreported' }
   | {
       readonly kind: 'slot';
       readonly slot: ObservedSlot;
@@ -38,7 +38,7 @@ export function slotCellAt(slots: ObservedSlots, sequence: number): SlotCell {
   }
   if (sequence <= slots.executed) return { kind: 'executed' };
   const lastReported = slots.shown.at(-1)?.sequence ?? 0;
-  return { kind: sequence > lastReported && sequence <= slots.last ? 'untold' : 'free' };
+  return { kind: sequence > lastReported && sequence <= slots.last ? 'unreported' : 'free' };
 }
 
 /**

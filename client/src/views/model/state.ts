@@ -32,7 +32,7 @@ export type NodeView = {
 };
 
 /**
- * One protocol message and its progress. It is `flying` from sending until its arrival is reported, and then
+ * One protocol message and its progress. It is `in-transit` from sending until its arrival is reported, and then
  * `waiting` in the receiver's inbox until `endMs`. `seenMs` is when this tab first learned of it, on the
  * tab's own clock.
  */
@@ -48,7 +48,7 @@ export type TrackedMessage = {
   readonly info: MessageInfo;
   readonly sentMs: number;
   readonly endMs: number | null;
-  readonly end: 'flying' | 'waiting' | 'delivered' | 'lost';
+  readonly end: 'in-transit' | 'waiting' | 'delivered' | 'lost';
   readonly reason: LossReason | null;
   readonly touched: readonly MessageFaultKind[];
   readonly seenMs: number;

@@ -20,7 +20,7 @@ export function MyDisc(props: { readonly member: ClusterMember }) {
     places: [{ ...place, label: 'below' as const, labelWidth: size.width }],
   };
   return (
-    <div class="my-disc arena" inert>
+    <div class="my-disc diagram" inert>
       <RingDiagram members={[{ ...member, name: '', isSelf: false }]} ring={ring} />
       <Canvas
         class="over"

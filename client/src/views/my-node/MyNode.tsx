@@ -12,6 +12,7 @@ import { CoordinationPanel } from '../parts/CoordinationPanel.js';
 import { KeepScreenOnHint } from '../parts/KeepScreenOnHint.js';
 import { MessageStatusPanel, MessageTally, PresetButtons } from '../parts/MessageControls.js';
 import { NodeFaultControls } from '../parts/NodeFaults.js';
+import { OwnPhase } from '../parts/PhaseIndicator.js';
 import { ProtocolInput } from '../parts/ProtocolInput.js';
 import { useProtocolTerms } from '../parts/protocol-terms.js';
 import { useTransientText } from '../parts/useTransientText.js';
@@ -31,8 +32,8 @@ export function MyNode() {
   const isCrashed = self.nodeState === 'crashed';
   const member = takesPart ? members.find((each) => each.id === self.id) : undefined;
   return (
-    <main class="mine">
-      <div class="mine-head">
+    <main class="my-node">
+      <div class="my-node-header">
         <h1>
           {self.name}
           {screen.ownGroup !== undefined && (
@@ -43,6 +44,7 @@ export function MyNode() {
       </div>
       <PlaybackIndicator />
       <RoleCard member={member} />
+      {member !== undefined && !isCrashed && <OwnPhase member={member} />}
       {member !== undefined && isCrashed && <OwnFaults member={member} />}
       {takesPart && member === undefined && <Voters />}
       {takesPart && <MessageSection />}
@@ -73,7 +75,7 @@ function Voters() {
   if (run === null || protocol === null) return null;
   const faults = screen.faults.value;
   return (
-    <section class="around" aria-label={runStrings.value.myNode.voters}>
+    <section class="voter-diagram" aria-label={runStrings.value.myNode.voters}>
       <GroupRing members={groupMembersOf(screen, { run, protocol, voters, nodes, faults })} faults={faults} />
     </section>
   );
@@ -84,7 +86,7 @@ function MessageSection() {
   const screen = useScreen();
   const text = runStrings.value;
   return (
-    <section class="say-part" aria-label={screen.presets.topic}>
+    <section class="message-section" aria-label={screen.presets.topic}>
       <h2>{screen.presets.topic}</h2>
       <PresetButtons />
       <MessageStatusPanel />
@@ -110,12 +112,12 @@ function OwnNode(props: { readonly member: ClusterMember }) {
       {screen.kind === 'broadcast' ? (
         <DeliveriesPanel />
       ) : (
-        <section class="panel" aria-label={texts.record}>
+        <section class="panel" aria-label={texts.stateTitle}>
           <header>
-            <h2>{texts.record}</h2>
+            <h2>{texts.stateTitle}</h2>
             <p>{texts.summary(observation)}</p>
           </header>
-          <OwnRecord node={props.member.id} observation={observation} />
+          <OwnState node={props.member.id} observation={observation} />
         </section>
       )}
       <OwnInbox member={props.member} />
@@ -124,11 +126,11 @@ function OwnNode(props: { readonly member: ClusterMember }) {
 }
 
 /** Shows this node's log, PBFT sequence numbers or Paxos ballots, depending on the protocol. */
-function OwnRecord(props: { readonly node: string; readonly observation: Observation }) {
+function OwnState(props: { readonly node: string; readonly observation: Observation }) {
   const text = runStrings.value;
   const { profile } = useScreen();
   const { slots, lastIndex } = props.observation;
-  if (profile.recordKind === 'ballots') return <OwnBallots observation={props.observation} />;
+  if (profile.stateKind === 'ballots') return <OwnBallots observation={props.observation} />;
   if (slots !== undefined)
     return slots.last === 0 ? <p class="empty">{text.sequences.empty}</p> : <OwnSequences slots={slots} />;
   if (lastIndex === 0) return <p class="empty">{text.logs.empty}</p>;

@@ -1,6 +1,6 @@
 import type { Observation } from '@quorate/shared/core';
-import { runStrings } from '../../strings/index.js';
 import { CheckIcon } from '../parts/icons.js';
+import { protocolStringsOf } from '../parts/protocol-terms.js';
 import { UserText } from '../redaction/UserText.js';
 import { useScreen } from '../screen.js';
 
@@ -16,11 +16,11 @@ export function OwnCommands({
   readonly observation: Observation;
 }) {
   const { decided = [] } = useScreen().app.status.value.nodes[node] ?? {};
-  const { narration } = runStrings.value;
+  const { narration } = protocolStringsOf(useScreen().profile);
   const open = observation.lastIndex - observation.commitIndex;
   if (decided.length === 0 && open <= 0) return <p class="empty">{narration.noCommands}</p>;
   return (
-    <ol class="own-words">
+    <ol class="own-commands">
       {decided.map((command, i) => (
         <li key={i}>
           <UserText text={command} /> <CheckIcon />

@@ -6,7 +6,7 @@ import { nextTimer } from '../model/node-appearance.js';
 import { findRejoinedVoters } from '../model/rejoined-voters.js';
 import { isTabRunning } from '../model/waiting.js';
 import { ownPartition } from '../parts/own-partition.js';
-import { protocolTermsOf } from '../parts/protocol-terms.js';
+import { protocolStringsOf, protocolTermsOf } from '../parts/protocol-terms.js';
 import { Sentence } from '../parts/Sentence.js';
 import { useTick } from '../parts/useTick.js';
 import { type Screen, useScreen } from '../screen.js';
@@ -27,13 +27,14 @@ export function RoleCard(props: { readonly member: ClusterMember | undefined }) 
             <Sentence text={of} />
           </p>
         )}
-        {part !== '' && <p>{part}</p>}
-        {next !== '' && (
-          <p>
-            <Sentence text={next} />
-          </p>
-        )}
       </div>
+      {part !== '' && <p>{part}</p>}
+      {next !== '' && (
+        <p>
+          <Sentence text={next} />
+        </p>
+      )}
+      {props.member !== undefined && screen.self?.nodeState !== 'crashed' && <OwnPartitionNote />}
     </section>
   );
 }
@@ -49,33 +50,43 @@ function roleTextOf(screen: Screen, member: ClusterMember | undefined): RoleText
   if (screen.groups.length > 0 && screen.ownGroup === undefined)
     return only(groups.outside, groups.outsideText);
   const observation = member?.node?.observation ?? null;
+  // Broadcast protocols have neither a leader nor votes.
+  if (screen.kind === 'broadcast') return only(text.member, text.memberText);
   if (member === undefined || observation === null) return nonVoterRoleText(screen);
-  // Broadcast protocols have no leader, and every node has the role `member`.
-  if (observation.role === 'member') return only(text.member, text.memberText);
   return serverRoleText(screen, member, observation);
 }
 
 /** Describes the leader that this tab's commands reach and, during a partition, which side this tab is on. */
 function describeLeader(screen: Screen): string {
-  const { submit, narration } = runStrings.value;
+  const { submit, narration } = protocolStringsOf(screen.profile);
   const { leader, nodes, voters } = screen.app.status.value;
   const isUp = (id: string): boolean => screen.tabs.some((tab) => tab.id === id && isTabRunning(tab));
   const own = ownPartition(screen);
   const name = (id: string): string => markName(screen.nameOf(id));
-  if (own === undefined) return leader === null ? submit.noLeader : narration.leads(name(leader));
+  if (own === undefined) return leader === null ? submit.noLeader : narration.elected(name(leader));
   const there = own.nodes.filter(isUp);
   const led = findLeader(there.flatMap((id) => (nodes[id] ? [[id, nodes[id].observation]] : [])));
-  return submit.partition(led === null ? null : name(led), own.up, voters.length, own.hasQuorum);
+  const side = submit.partition(led === null ? submit.leaderless : submit.ledBy(name(led)), own.up, voters.length);
+  return own.hasQuorum ? side : `${side} ${submit.noQuorum}`;
+}
+
+/** Says which side of a network partition the user's own node is on. Renders nothing without a partition. */
+function OwnPartitionNote() {
+  const screen = useScreen();
+  const own = ownPartition(screen);
+  if (own === undefined || screen.kind === 'broadcast') return null;
+  const { length } = screen.app.status.value.voters;
+  return <p class="own-partition">{runStrings.value.partitions.own(own.up, length, own.hasQuorum)}</p>;
 }
 
 /** Returns the role text for a client or a non-voting server. */
 function nonVoterRoleText(screen: Screen): RoleText {
   const text = runStrings.value.myNode;
   const { nodes } = screen.app.status.value;
-  const { asks, roleDescriptions } = protocolTermsOf(screen.profile).myNode;
+  const { electionTitles, roleDescriptions } = protocolTermsOf(screen.profile).myNode;
   const role = nodes[screen.self?.id ?? '']?.observation.role ?? '';
   return {
-    title: asks[role] ?? text.client,
+    title: electionTitles[role] ?? text.client,
     of: describeLeader(screen),
     // Omit the description of a client when its partition has no quorum, because it would not be true.
     part: roleDescriptions[role] ?? (ownPartition(screen)?.hasQuorum === false ? '' : text.clientText),
@@ -112,13 +123,13 @@ function serverRoleText(screen: Screen, member: ClusterMember, observation: Obse
         ? null
         : runStrings.value.divergence.ownLoneViewChange(markName(screen.nameOf(primary)));
     const next = [terms.votesSoFar(yes, needed), alone ?? then ?? []].flat().join(' ');
-    return { title: terms.asks[role] ?? role, of: terms.epoch(epoch), part: '', next };
+    return { title: terms.electionTitles[role] ?? role, of: terms.epoch(epoch), part: '', next };
   }
-  const title = leader === member.id ? terms.lead : isLed ? terms.follow : (terms.asks[role] ?? terms.follow);
+  const title = leader === member.id ? terms.lead : isLed ? terms.follow : (terms.electionTitles[role] ?? terms.follow);
   if (left === null) return { title, of, part, next: '' };
   const next =
     leader === member.id
-      ? terms.leads?.(left)
+      ? terms.ifLeading?.(left)
       : isLed
         ? terms.ifSilent?.(name, left)
         : terms.ifNoLeader?.(left);

@@ -4,15 +4,15 @@ import { Button } from '../parts/Button.js';
 /** The start page of the network check, which offers to join a check by code or to host a new one. */
 export function CheckStartPage() {
   const { title, what, entry } = networkCheckStrings.value;
-  const { codeHint } = strings.value.front;
+  const { codeHint } = strings.value.home;
   return (
-    <main class="front">
+    <main class="home">
       <h1>{title}</h1>
-      <p class="what">{what}</p>
-      <div class="doors">
-        <form class="panel door">
+      <p class="intro">{what}</p>
+      <div class="entry-forms">
+        <form class="panel entry-form">
           <h2>{entry.phoneTitle}</h2>
-          <p class="soft">{entry.phoneText}</p>
+          <p class="muted">{entry.phoneText}</p>
           <label for="check-code">{entry.code}</label>
           <input
             id="check-code"
@@ -26,9 +26,9 @@ export function CheckStartPage() {
           />
           <Button kind="main">{entry.phoneButton}</Button>
         </form>
-        <section class="panel door">
+        <section class="panel entry-form">
           <h2>{entry.hostTitle}</h2>
-          <p class="soft">{entry.hostText}</p>
+          <p class="muted">{entry.hostText}</p>
           <a class="button" href="?host=1">
             {entry.hostButton}
           </a>

@@ -35,7 +35,7 @@ export function CheckHostPage({ check }: { readonly check: HostNetworkCheck }) {
         <Invitation opened={opened} />
         <div class="check-results">
           <HostSummary check={check} />
-          {summariseChecks(all)?.needsSecondPhone && <p class="soft">{text.second}</p>}
+          {summariseChecks(all)?.needsSecondPhone && <p class="muted">{text.second}</p>}
           <div>
             <Button onClick={() => window.print()}>{text.print}</Button>
           </div>
@@ -76,13 +76,13 @@ function Invitation({ opened: { code, addresses } }: { readonly opened: OpenChec
     <section class="check-invite" aria-label={text.scan}>
       <h2>{text.scan}</h2>
       <QrCode text={link} label={link} />
-      <p class="soft">{orOpen}</p>
+      <p class="muted">{orOpen}</p>
       <p class="address">{formatAddress(addresses.page)}</p>
-      <p class="soft">{andType}</p>
+      <p class="muted">{andType}</p>
       <p class="code">{formatRoomCode(code)}</p>
-      {mayShowCertificateWarning(addresses.page) && <p class="soft">{certificateWarning}</p>}
+      {mayShowCertificateWarning(addresses.page) && <p class="muted">{certificateWarning}</p>}
       {isLoopback(addresses.page) && (
-        <p class="trouble">
+        <p class="error">
           <TextWithCode text={text.noLan} />
         </p>
       )}

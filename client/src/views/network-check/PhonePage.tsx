@@ -47,7 +47,7 @@ export function CheckPhonePage({ check }: { readonly check: PhoneNetworkCheck })
             {text.otherCode}
           </a>
         )}
-        {check.number.value !== null && <p class="soft">{text.number(check.number.value)}</p>}
+        {check.number.value !== null && <p class="muted">{text.number(check.number.value)}</p>}
       </div>
     </main>
   );

@@ -17,7 +17,7 @@ export function PrintableReport({ opened, all }: Props) {
   const text = networkCheckStrings.value.sheet;
   const checked = all.filter((found) => phoneVerdict(found) !== null);
   return (
-    <article class="check-sheet">
+    <article class="check-report">
       <h1>{text.title}</h1>
       <p>{text.what}</p>
       <h2>

@@ -1,5 +1,5 @@
 import '../styles/index.css';
-import '../styles/check.css';
+import '../styles/network-check.css';
 import { render } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { HostNetworkCheck, PhoneNetworkCheck } from '../../network-check/index.js';
@@ -11,7 +11,7 @@ import { CheckHostPage } from './HostPage.js';
 import { CheckPhonePage } from './PhonePage.js';
 
 export type NetworkCheckPage =
-  | { readonly page: 'doors' }
+  | { readonly page: 'start' }
   | { readonly page: 'host'; readonly check: HostNetworkCheck }
   | { readonly page: 'phone'; readonly check: PhoneNetworkCheck };
 
@@ -46,18 +46,18 @@ function Frame({ shown }: { readonly shown: NetworkCheckPage }) {
         <a class="brand" href="../">
           Quorate
         </a>
-        <span class="soft">{title}</span>
+        <span class="muted">{title}</span>
         <span class="space" />
         <div class="preferences">
           <LanguageAndTheme act={act} />
         </div>
       </header>
       {error !== null && (
-        <p class="trouble notice" role="alert">
+        <p class="error notice" role="alert">
           {error}
         </p>
       )}
-      {shown.page === 'doors' && <CheckStartPage />}
+      {shown.page === 'start' && <CheckStartPage />}
       {shown.page === 'host' && <CheckHostPage check={shown.check} />}
       {shown.page === 'phone' && <CheckPhonePage check={shown.check} />}
     </>

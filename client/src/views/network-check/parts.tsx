@@ -3,7 +3,7 @@ import type { CheckStatus } from '../../network-check/index.js';
 const glyphs: { readonly [mark in CheckStatus]: string } = {
   ok: 'M3 8.5l3.5 3.5 6.5-8',
   failed: 'M4 4l8 8M12 4l-8 8',
-  mind: 'M8 3v6M8 12.9v.1',
+  warning: 'M8 3v6M8 12.9v.1',
   none: 'M4.5 8h7',
   trying: 'M3 8h.1M8 8h.1M13 8h.1',
 };

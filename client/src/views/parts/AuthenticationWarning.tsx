@@ -24,7 +24,7 @@ export function AuthenticationWarning() {
       ? [text.tampered[problem](who), text.discarded(who)]
       : [text.kinds[problem](who), text.signaledBy(by)];
   return (
-    <p class="trouble notice" role="alert">
+    <p class="error notice" role="alert">
       <Sentence text={sentences.join(' ')} />{' '}
       <Button
         onClick={() => {

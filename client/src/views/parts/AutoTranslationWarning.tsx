@@ -11,7 +11,7 @@ export function AutoTranslationWarning() {
   useTick(checkIntervalMs);
   if (document.querySelector('#app font') === null) return null;
   return (
-    <p class="trouble notice" role="alert">
+    <p class="error notice" role="alert">
       {runStrings.value.offline.translated}
     </p>
   );

@@ -11,7 +11,7 @@ export function BroadcastNumbersButton() {
   const screen = useScreen();
   const text = runStrings.value.chat;
   const broadcast = (): void => {
-    screen.showRecord('said');
+    screen.showResults('deliveries');
     screen.act(() => broadcastNumbers(screen.app.quorate, screen.self?.name ?? ''));
   };
   return (

@@ -36,7 +36,7 @@ export function Button(props: Props) {
     >
       {props.children}
       {isDisabled && (
-        <span id={id} class="unseen">
+        <span id={id} class="visually-hidden">
           {disabledReason}
         </span>
       )}

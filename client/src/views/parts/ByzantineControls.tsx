@@ -29,7 +29,7 @@ export function ByzantineControls(props: Props) {
   const canManage = room !== null && (room.host || room.coHost);
   if (!screen.isRunActive || (!isOwn && !member.isSelf && !canManage)) return null;
   return (
-    <div class="lies" ref={ref}>
+    <div class="byzantine-controls" ref={ref}>
       <div class="buttons">
         <Button pressed={isOpen} onClick={() => setOpen(!isOpen)}>
           {isOwn ? text.own : screen.app.playground === null ? text.makeByzantineInClass : text.makeByzantine}
@@ -67,8 +67,8 @@ function StrategyChoices(props: { readonly member: ClusterMember; readonly disab
     />
   );
   return (
-    <div class="lie-choice">
-      <p class="soft">{disabledReason ?? text.choose}</p>
+    <div class="strategy-list">
+      <p class="muted">{disabledReason ?? text.choose}</p>
       {featured.map(renderStrategy)}
       {others.length > 0 && (
         <details open={isAll}>
@@ -119,7 +119,7 @@ function StrategyCheckbox(props: {
     strategy
   ];
   return (
-    <label class="lie-way">
+    <label class="strategy">
       <input
         type="checkbox"
         checked={isPending ? pending.isOn : isOn}
@@ -148,7 +148,7 @@ function Outcome(props: {
   const nothing = behaviours.length === 0 && !isSuspect ? text.nothingToReveal : null;
   return (
     <>
-      <p class="lie-now" role="status">
+      <p class="byzantine-status" role="status">
         {outcomeText(screen, member, behaviours)}
       </p>
       <div class="buttons">

@@ -58,11 +58,11 @@ export function CommandBox(props: { readonly title: string }) {
         <Button disabledReason={disabledReason}>{text.send}</Button>
       </div>
       {problem === null ? (
-        <p class="why" title={text.helpLong}>
+        <p class="hint" title={text.helpLong}>
           {disabledReason ?? text.help}
         </p>
       ) : (
-        <p class="trouble" role="alert">
+        <p class="error" role="alert">
           {text.problems[problem]}
         </p>
       )}
@@ -80,7 +80,7 @@ function Result(props: { readonly sent: SentCommand }) {
   const { outcome } = sent;
   const isDone = outcome.type === 'result' && outcome.result.ok;
   return (
-    <li class={outcome.type === 'error' ? 'trouble' : isDone ? 'done' : ''}>
+    <li class={outcome.type === 'error' ? 'error' : isDone ? 'done' : ''}>
       <code>{redact(sent.text)}</code> {isDone && <CheckIcon />} {outcomeText(outcome, screen)}
     </li>
   );

@@ -41,12 +41,12 @@ export function CoordinationPanel() {
   useFollowed(lock);
   if (screen.kind !== 'log' || !screen.app.status.value.isMember) return null;
   return (
-    <section class="panel together" aria-label={text.title}>
+    <section class="panel coordination" aria-label={text.title}>
       <header>
         <h2>{text.title}</h2>
         <p>{text.hint}</p>
       </header>
-      <div class="together-parts">
+      <div class="coordination-parts">
         <Attendance queue={attendance} />
         <LockQueue queue={lock} />
       </div>
@@ -62,7 +62,7 @@ function useFollowed(queue: DistributedQueue): void {
   const screen = useScreen();
   const isLoaded = queue.entries.value !== null;
   const follows =
-    screen.view.value === 'stage' && screen.kind === 'log' && screen.sendDisabledReason() === null;
+    screen.view.value === 'cluster' && screen.kind === 'log' && screen.sendDisabledReason() === null;
   useEffect(() => {
     if (follows && !isLoaded) screen.actInBackground(() => queue.follow());
   }, [screen, queue, follows, isLoaded]);

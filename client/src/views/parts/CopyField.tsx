@@ -19,7 +19,7 @@ export function CopyField({ label, text, hasFailed }: Props) {
         onFocus={({ currentTarget }) => currentTarget.select()}
       />
       {hasFailed && (
-        <p class="trouble" role="alert">
+        <p class="error" role="alert">
           {strings.value.common.notCopied}
         </p>
       )}

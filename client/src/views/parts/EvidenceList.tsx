@@ -48,7 +48,7 @@ export function EvidenceList() {
           </Button>
         )}
       </header>
-      {piece === undefined ? <p class="soft">{text.none}</p> : <Contradiction piece={piece} />}
+      {piece === undefined ? <p class="muted">{text.none}</p> : <Contradiction piece={piece} />}
     </section>
   );
 }
@@ -74,7 +74,7 @@ function Contradiction({ piece }: { readonly piece: Piece }) {
   const { kind, a, b } = parseEvidenceSlot(piece.slot);
   return (
     <>
-      <p class="evidence-says" role="status">
+      <p class="evidence-summary" role="status">
         {kind === 'pre-prepare' || kind === 'prepare'
           ? text.conflicting(sender, kind.toUpperCase(), a, b)
           : text.equivocates(sender, text.place(kind, a, b))}
@@ -92,7 +92,7 @@ function Contradiction({ piece }: { readonly piece: Piece }) {
         <thead>
           <tr>
             <th scope="col">
-              <span class="unseen">{piece.slot}</span>
+              <span class="visually-hidden">{piece.slot}</span>
             </th>
             {headsOf(piece, (node) => screen.nameOf(node)).map(({ title, note }) => (
               <th scope="col" key={title}>
@@ -169,7 +169,7 @@ function Row({ row }: { readonly row: EvidenceRow }) {
         {differs && (
           <span title={runStrings.value.evidence.differs}>
             {' '}
-            ≠<span class="unseen">{runStrings.value.evidence.differs}</span>
+            ≠<span class="visually-hidden">{runStrings.value.evidence.differs}</span>
           </span>
         )}
       </th>

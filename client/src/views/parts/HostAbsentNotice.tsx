@@ -28,7 +28,7 @@ export function HostAbsentNotice() {
   )
     return null;
   return (
-    <section class="question" role="status">
+    <section class="prompt" role="status">
       <p>
         <Sentence text={wasHost ? text.youHosted : text.host(markName(host.name))} />{' '}
         {coHosts.length > 0 && <Sentence text={text.coHosts(coHosts.map(({ name }) => markName(name)))} />}

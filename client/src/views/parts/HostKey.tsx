@@ -10,13 +10,13 @@ export function HostKey() {
   return (
     <div class={`host-key ${room.trust}`}>
       <p>
-        <span class="soft">
+        <span class="muted">
           {room.trust === 'first-use' && <span aria-hidden="true">△ </span>}
           {text.hostKey}
         </span>{' '}
         <span class="mono">{inGroups(room.hostKey)}</span>
       </p>
-      <p class="why">{text.trust[room.trust]}</p>
+      <p class="hint">{text.trust[room.trust]}</p>
     </div>
   );
 }

@@ -29,7 +29,7 @@ function Headlines(props: { readonly joinedMs: number }) {
   }, [screen]);
   if (timelineEvents.length === 0) return null;
   return (
-    <section class="question late" aria-label={text.recap}>
+    <section class="prompt recap" aria-label={text.recap}>
       <h2>{text.recap}</h2>
       <ol>
         {timelineEvents.map((timelineEvent) => (

@@ -13,6 +13,7 @@ import { type Screen, type SentMessage, useScreen } from '../screen.js';
 import { Button } from './Button.js';
 import { CheckIcon } from './icons.js';
 import { ownPartition } from './own-partition.js';
+import { protocolStringsOf } from './protocol-terms.js';
 import { Sentence } from './Sentence.js';
 
 /**
@@ -28,8 +29,8 @@ export function PresetButtons() {
   const { values } = screen.presets;
   const sent = screen.visibleLastMessage?.text;
   return (
-    <div class="say">
-      <div class="say-ready">
+    <div class="message-controls">
+      <div class="message-presets">
         {values.map((message) => (
           <Button
             key={message}
@@ -70,7 +71,7 @@ export function CustomMessageInput() {
   const disabledReason = screen.sendDisabledReason();
   return (
     <form
-      class="say-own"
+      class="message-custom"
       onSubmit={(event) => {
         event.preventDefault();
         if (disabledReason !== null || message.trim() === '') return;
@@ -102,11 +103,11 @@ export function MessageStatusPanel() {
   const sent = screen.visibleLastMessage;
   const { title, why, isDone } = sent === null ? emptyStatus(screen) : describeMessageStatus(screen, sent);
   return (
-    <div class="panel became" role="status">
-      <p class="became-title">
+    <div class="panel message-status" role="status">
+      <p class="message-status-title">
         <Sentence text={title} /> {isDone && <CheckIcon />}
       </p>
-      <p class="soft">
+      <p class="muted">
         <Sentence text={why} />
       </p>
     </div>
@@ -122,7 +123,7 @@ export function MessageStatusLine() {
   const sent = screen.visibleLastMessage;
   const { title, why } = sent === null ? { title: '', why: '' } : describeMessageStatus(screen, sent);
   return (
-    <p class="became-line soft" role="status">
+    <p class="message-status-line muted" role="status">
       <Sentence text={`${title} ${why}`} />
     </p>
   );
@@ -136,7 +137,7 @@ function emptyStatus(screen: Screen): MessageStatus {
 
 /** Describes the outcome of a submitted message, or why it is still waiting. */
 export function describeMessageStatus(screen: Screen, { text: sent, outcome }: SentMessage): MessageStatus {
-  const { submit: text, propose } = runStrings.value;
+  const { submit: text, propose } = protocolStringsOf(screen.profile);
   const status = screen.app.status.value;
   const message = markName(redact(sent));
   switch (outcome.type) {
@@ -148,7 +149,7 @@ export function describeMessageStatus(screen: Screen, { text: sent, outcome }: S
       return { title: text.failed(message), why: outcome.message, isDone: false };
     case 'chosen':
       return { title: choiceText(screen, sent, outcome.choice), why: text.chosenWhy, isDone: true };
-    case 'said': {
+    case 'sent': {
       if (screen.kind === 'broadcast') {
         const why = isPollPending(screen) ? '' : (text.guarantees[status.protocol ?? ''] ?? '');
         return { title: text.broadcast(message), why, isDone: false };
@@ -162,11 +163,11 @@ export function describeMessageStatus(screen: Screen, { text: sent, outcome }: S
 }
 
 function waitsWhy(screen: Screen, sent: string): string {
-  const { pendingWhy, noReply, replyPending } = runStrings.value.submit;
+  const { pendingWhy, noReply, replyPending } = protocolStringsOf(screen.profile).submit;
   const last = screen.store.now.value.narration.events.at(-1);
-  const isDecided =
-    last?.kind === 'decided' && last.entry.author === screen.self?.id && last.entry.text === sent;
-  if (isDecided && screen.app.status.value.stoppedAt === 'commit') return replyPending;
+  const isCommitted =
+    last?.kind === 'committed' && last.entry.author === screen.self?.id && last.entry.text === sent;
+  if (isCommitted && screen.app.status.value.stoppedAt === 'commit') return replyPending;
   const { voters, needed } = quorumOf(screen);
   const waitReason = commandWaitReason(screen.app.status.value, screen.tabs);
   return waitReason === 'on-its-way' ? noReply(needed, voters.length) : pendingWhy[waitReason];
@@ -198,14 +199,14 @@ export function MessageTally() {
   const latest = latestTallyOf(Object.fromEntries(reports), isRunning);
   const tally = latest?.tally ?? [];
   return (
-    <section class="panel so-far" aria-label={submit.latestChoices}>
+    <section class="panel message-tally" aria-label={submit.latestChoices}>
       <h2>{submit.latestChoices}</h2>
       {latest !== null && tally.length > 0 && (
-        <p class="soft">
+        <p class="muted">
           <Sentence text={submit.reportedBy(markName(screen.nameOf(latest.reporter)))} />
         </p>
       )}
-      {tally.length === 0 && <p class="soft">{submit.nothing}</p>}
+      {tally.length === 0 && <p class="muted">{submit.nothing}</p>}
       <ul>
         {tally.map(([message, count]) => (
           <li key={message}>

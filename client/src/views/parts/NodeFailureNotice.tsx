@@ -11,13 +11,13 @@ export function NodeFailureNotice() {
   const text = strings.value.nodeFailure;
   const { isDiskUnreadable, reason } = failure;
   return (
-    <section class="question">
+    <section class="prompt">
       <div role="alert">
-        <p class="trouble">
+        <p class="error">
           {isDiskUnreadable ? text.diskUnreadable : text.stopped}{' '}
           {isDiskUnreadable && screen.isHost && text.hostWarning}
         </p>
-        <p class="soft failure-detail" lang="en">
+        <p class="muted failure-detail" lang="en">
           {reason}
         </p>
       </div>

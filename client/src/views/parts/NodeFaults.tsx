@@ -201,7 +201,7 @@ function FaultToggle(props: ToggleProps) {
 
 /** Shows why some of the buttons above are disabled. */
 function DisabledReasonText(props: { readonly reason: string | null }) {
-  return props.reason === null ? null : <p class="why">{props.reason}</p>;
+  return props.reason === null ? null : <p class="hint">{props.reason}</p>;
 }
 
 /** Returns why this tab may not crash the node, or null if it may. */

@@ -57,9 +57,9 @@ function Code() {
     <div class="code-overlay">
       <QrCode text={invite.link} label={invite.link} />
       <div>
-        <p class="soft">{text.orOpen}</p>
+        <p class="muted">{text.orOpen}</p>
         <p class="address">{invite.address}</p>
-        <p class="soft">{text.andType}</p>
+        <p class="muted">{text.andType}</p>
         <p class="code">{formatRoomCode(invite.code)}</p>
         <HostKey />
       </div>

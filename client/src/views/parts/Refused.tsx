@@ -14,7 +14,7 @@ export function RefusedChip() {
   return (
     <button
       type="button"
-      class={`chip refused ${hasUnseen ? 'news' : ''}`}
+      class={`chip refused ${hasUnseen ? 'has-updates' : ''}`}
       title={text.refusedText}
       onClick={() => {
         screen.overlay.value = 'refused';

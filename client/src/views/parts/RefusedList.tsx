@@ -16,16 +16,16 @@ export function RefusedList() {
   return (
     <>
       <h2>{text.refusedTitle}</h2>
-      <p class="soft">{runStrings.value.control.refusedText}</p>
+      <p class="muted">{runStrings.value.control.refusedText}</p>
       <ul class="refused-list">
         {[...entries].reverse().map((entry) => {
           const sentence = text.refusedKinds[entry.kind]?.(markName(screen.nameOf(entry.from)));
           return (
             <li key={`${entry.kind} ${entry.from} ${entry.message}`} title={entry.message}>
-              <span class="mono soft">{formatTimeOfDay(entry.atMs)}</span>
+              <span class="mono muted">{formatTimeOfDay(entry.atMs)}</span>
               <span>
                 <Sentence text={sentence ?? entry.message} />
-                {entry.count > 1 && <span class="soft"> · {text.times(entry.count)}</span>}
+                {entry.count > 1 && <span class="muted"> · {text.times(entry.count)}</span>}
               </span>
             </li>
           );

@@ -13,7 +13,7 @@ export function ReopenedRoomPrompt() {
   const savedAtMs = app.reopened.value;
   if (savedAtMs === null) return null;
   return (
-    <section class="question" role="status">
+    <section class="prompt" role="status">
       <p>{text.reopened(formatDateTime(savedAtMs))}</p>
       <div class="buttons">
         <Button kind="main" onClick={() => app.continueRoom()}>

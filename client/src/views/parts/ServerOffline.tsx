@@ -23,7 +23,7 @@ function Banner({ isIsolated }: { readonly isIsolated: boolean }) {
   const [isDismissed, setDismissed] = useState(false);
   if (isDismissed && !isIsolated) return null;
   return (
-    <section class="question" role="status">
+    <section class="prompt" role="status">
       <p>{isIsolated ? text.isolated : text.connected}</p>
       {!isIsolated && (
         <Button kind="quiet" onClick={() => setDismissed(true)}>

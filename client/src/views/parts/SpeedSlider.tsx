@@ -34,7 +34,7 @@ export function SpeedSlider(props: Props) {
   const position = requested ?? sliderPositionOfSpeed(pace);
   const shown = formatSpeed(requested === null ? pace : speedAtSliderPosition(requested));
   return (
-    <label class="pace" title={disabledReason ?? undefined}>
+    <label class="speed" title={disabledReason ?? undefined}>
       <span>{text.speed}</span>
       <input
         type="range"

@@ -42,7 +42,7 @@ export function TextLineInput(props: Props) {
         />
         <Button disabledReason={disabledReason}>{runStrings.value.command.send}</Button>
       </div>
-      <p class="why" role="status">
+      <p class="hint" role="status">
         {disabledReason ?? props.help}
       </p>
     </form>

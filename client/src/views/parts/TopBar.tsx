@@ -58,7 +58,7 @@ function ProjectorButton() {
     <Button
       title={text.projectorTitle}
       onClick={() => {
-        const page = window.open(`?${query}&watch=1`, 'quorate-wall');
+        const page = window.open(`?${query}&watch=1`, 'quorate-projector');
         if (page === null) setFeedback(strings.peek().lobby.blocked);
       }}
     >
@@ -77,10 +77,15 @@ function RunChip() {
   const watching = eligibleTabs(screen.tabs).filter((tab) => !voters.includes(tab.id)).length;
   const isAll = groups.length > 0 && showsAllGroups(screen);
   const shown = groups.find((group) => group.shown);
+  // Under a broadcast protocol, every tab is a node and none votes.
+  const isBroadcast = screen.kind === 'broadcast';
+  const size = isBroadcast
+    ? text.bar.nodes(status.voters.length + (groups.length === 0 ? watching : 0))
+    : text.bar.voters(status.voters.length);
   const what = [
     shown === undefined || isAll ? '' : text.groups.name(shown.number),
-    isAll ? text.groups.count(groups.length) : text.bar.voters(status.voters.length),
-    watching === 0 || (shown !== undefined && !isAll)
+    isAll ? text.groups.count(groups.length) : size,
+    watching === 0 || ((shown !== undefined || isBroadcast) && !isAll)
       ? ''
       : text.bar[isAll ? 'watching' : 'clients'](watching),
   ];
@@ -99,13 +104,13 @@ function RunChip() {
 /** Returns whether the current view covers all groups instead of a single one. */
 function showsAllGroups(screen: Screen): boolean {
   const view = screen.view.value;
-  return view === 'lobby' || (view === 'stage' && screen.isOverview.value);
+  return view === 'lobby' || (view === 'cluster' && screen.isOverview.value);
 }
 
 function ViewTabs() {
   const screen = useScreen();
   const text = strings.value.views;
-  const views: readonly ViewName[] = ['lobby', 'stage', 'mine'];
+  const views: readonly ViewName[] = ['lobby', 'cluster', 'my-node'];
   return (
     <Tabs
       label={text.label}

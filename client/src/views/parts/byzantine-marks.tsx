@@ -4,8 +4,8 @@
 export function ByzantineDiscMarks(props: { readonly disc: number }) {
   return (
     <>
-      <path class="lie-stripes" d={stripes(props.disc)} />
-      <path class="lie-ring" d={jagged(22, props.disc * 1.26, props.disc * 1.38)} />
+      <path class="byzantine-stripes" d={stripes(props.disc)} />
+      <path class="byzantine-ring" d={jagged(22, props.disc * 1.26, props.disc * 1.38)} />
     </>
   );
 }
@@ -14,7 +14,7 @@ export function ByzantineDiscMarks(props: { readonly disc: number }) {
 export function ByzantineIcon() {
   return (
     <svg class="mark" viewBox="-12 -12 24 24" aria-hidden="true">
-      <path class="lie-ring" d={jagged(9, 7, 11)} />
+      <path class="byzantine-ring" d={jagged(9, 7, 11)} />
     </svg>
   );
 }

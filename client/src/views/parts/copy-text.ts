@@ -13,7 +13,7 @@ function copySelection(text: string): boolean {
   const focused = document.activeElement;
   const field = Object.assign(document.createElement('textarea'), {
     value: text,
-    className: 'unseen',
+    className: 'visually-hidden',
     readOnly: true,
   });
   document.body.append(field);

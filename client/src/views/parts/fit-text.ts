@@ -24,7 +24,7 @@ export function fitTextParts(
 
 /**
  * Fits text parts into at most `maxLines` lines. If the first part is too long for one line, it is wrapped at
- * spaces.
+ * spaces and hyphens.
  */
 export function fitTextLines(
   parts: readonly string[],
@@ -35,8 +35,8 @@ export function fitTextLines(
   const first = parts[0] ?? '';
   if (widthOf(first, fontPx, 400) <= maxWidth) return [fitTextParts(parts, maxWidth, fontPx, 400)];
   const lines: string[] = [];
-  for (const word of first.split(' ')) {
-    const longer = `${lines.at(-1)} ${word}`;
+  for (const word of first.replaceAll('-', '- ').split(' ')) {
+    const longer = `${lines.at(-1)}${lines.at(-1)?.endsWith('-') ? '' : ' '}${word}`;
     const isOnLine = lines.length === maxLines || widthOf(longer, fontPx, 400) <= maxWidth;
     if (lines.length > 0 && isOnLine) lines[lines.length - 1] = longer;
     else lines.push(word);

@@ -34,14 +34,14 @@ export function NewPollForm() {
   };
   return (
     <form
-      class="ask-own"
+      class="new-poll"
       onSubmit={(event) => {
         event.preventDefault();
         if (isComplete) ask({ topic: 'own', about: [about.trim()], choices: given });
       }}
     >
       <h2>{text.startPoll}</h2>
-      <ul class="ready">
+      <ul class="suggested-polls">
         {!screen.isRunActive && (
           <li>
             <Button onClick={() => ask(warmUp(screen.presets.values))}>

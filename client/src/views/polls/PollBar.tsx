@@ -10,7 +10,7 @@ export function PollBar() {
   const question = screen.poll.value;
   if (question === null || !screen.isPollOwner) return null;
   return (
-    <section class="asked-bar">
+    <section class="poll-bar">
       <div>
         <h2>
           <Sentence text={pollTextOf(screen, question).ask} />

@@ -50,7 +50,7 @@ export function NewPollButton() {
     <Button
       disabledReason={screen.historyDisabledReason()}
       onClick={() => {
-        screen.overlay.value = 'ask';
+        screen.overlay.value = 'new-poll';
       }}
     >
       {runStrings.value.lobby.ask}

@@ -27,12 +27,12 @@ export function PollControls(props: { readonly question: PollInfo }) {
     if (question.topic === 'warm-up') return polls.reveal(question.choices.indexOf(question.about[0] ?? ''));
     return closePollAndResume(screen, question);
   };
-  const isOver = question.phase === 'told';
+  const isOver = question.phase === 'revealed';
   const asleep = takesAnswers ? unresponsiveNodesOf(question, screen.tabs) : [];
   return (
-    <div class="buttons headline-ways">
+    <div class="buttons time-controls">
       {asleep.length > 0 && (
-        <p class="asleep" role="status">
+        <p class="unresponsive" role="status">
           {text.asleep(asleep.map((node) => screen.nameOf(node)))}
         </p>
       )}
@@ -72,7 +72,7 @@ function Counts({ question }: { readonly question: PollInfo }) {
       {choices.map(({ letter, text }, i) => (
         <li key={letter} class={question.correctChoice === i ? 'right' : ''}>
           <span>{text}</span>
-          <span class="count-bar" style={{ '--share': (last[i] ?? 0) / most }} />
+          <span class="count-bar" style={{ '--fraction': (last[i] ?? 0) / most }} />
           <span>
             {first !== null && `${first[i] ?? 0} → `}
             <strong>{last[i] ?? 0}</strong>

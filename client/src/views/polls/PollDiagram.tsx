@@ -25,7 +25,7 @@ export function PollDiagram({ question, texts }: Props) {
   const { disc } = ring;
   const reach = disc * 1.22;
   return (
-    <div class="question-picture" ref={ref}>
+    <div class="poll-diagram" ref={ref}>
       {size.width > 0 && (
         <svg
           width={size.width}
@@ -73,7 +73,7 @@ export function PollDiagram({ question, texts }: Props) {
                   <text class="name" x={x} y={y} dy={isBeside ? '-0.1em' : '0.85em'}>
                     {fitTextParts([screen.nameOf(fact.node)], at.labelWidth, fontPx, 600)}
                   </text>
-                  <text class="question-fact" x={x} y={y} dy={isBeside ? '1.1em' : '2.05em'}>
+                  <text class="poll-fact" x={x} y={y} dy={isBeside ? '1.1em' : '2.05em'}>
                     {fitTextParts([more], at.labelWidth, fontPx * 0.9, 400)}
                   </text>
                 </g>

@@ -38,7 +38,7 @@ function Step({ question, texts }: Props) {
       return <OpenPoll question={question} texts={texts} />;
     case 'closed':
       return <ClosedPoll question={question} texts={texts} />;
-    case 'told':
+    case 'revealed':
       return <PollResult question={question} texts={texts} />;
   }
 }
@@ -53,15 +53,15 @@ function OpenPoll({ question, texts }: Props) {
   const isDelayed = useSustained(pending !== null, delayNoticeMs);
   const answer = (choice: number): void => screen.act(() => screen.app.quorate.polls.answer(choice));
   return (
-    <main class="mine asked">
-      <p class="question-before">
+    <main class="my-node poll-page">
+      <p class="poll-before">
         <Sentence text={texts.before} />
       </p>
       <h1>
         <Sentence text={texts.ask} />
       </h1>
       <PollDiagram question={question} texts={texts} />
-      {texts.hint !== '' && <p class="soft">{texts.hint}</p>}
+      {texts.hint !== '' && <p class="muted">{texts.hint}</p>}
       <ul class="answer-list">
         {texts.choices.map(({ letter, text: choice, node }, i) => (
           <li key={letter}>
@@ -74,12 +74,12 @@ function OpenPoll({ question, texts }: Props) {
         ))}
       </ul>
       {isDelayed && (
-        <p class="question-talk" role="status">
+        <p class="poll-discussion" role="status">
           {text.stillSending}
         </p>
       )}
-      {question.phase === 'discuss' && <p class="question-talk">{text.discussNow}</p>}
-      <p class="soft">{text.canChange}</p>
+      {question.phase === 'discuss' && <p class="poll-discussion">{text.discussNow}</p>}
+      <p class="muted">{text.canChange}</p>
     </main>
   );
 }
@@ -89,7 +89,7 @@ function ClosedPoll({ question, texts }: Props) {
   const text = runStrings.value.polls;
   const own = question.ownAnswer === null ? undefined : texts.choices[question.ownAnswer];
   return (
-    <main class="mine asked look-up">
+    <main class="my-node poll-page poll-waiting">
       <h1>{text.watchProjector}</h1>
       <p>{own === undefined ? text.notAnswered : text.yourAnswer(own.text)}</p>
     </main>
@@ -104,8 +104,8 @@ function PollResult({ question, texts }: Props) {
   const correct = correctChoice === null ? undefined : texts.choices[correctChoice];
   const why = explainPollResult(screen, question);
   return (
-    <main class="mine asked look-up">
-      <p class="question-before">
+    <main class="my-node poll-page poll-waiting">
+      <p class="poll-before">
         <Sentence text={texts.ask} />
       </p>
       <h1>

@@ -41,7 +41,7 @@ export function PollResolver() {
         if (secretPollTopics.has(question.topic)) screen.setScenario(null);
         // Reveal the Byzantine node, so that it stays marked after the poll is dismissed.
         const byzantineNode =
-          question.topic === 'who-lies' && right !== 'none' ? question.choices[right] : undefined;
+          question.topic === 'who-is-byzantine' && right !== 'none' ? question.choices[right] : undefined;
         if (byzantineNode !== undefined && isSecret(screen, byzantineNode))
           await screen.app.quorate.reveal(byzantineNode);
       } catch (error) {

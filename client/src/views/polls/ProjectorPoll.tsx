@@ -12,10 +12,10 @@ export function ProjectorPoll(props: { readonly question: PollInfo; readonly tex
   const text = runStrings.value.polls;
   const invite = useInvite();
   return (
-    <main class="question-wall">
+    <main class="projector-poll">
       <header>
         <div>
-          <p class="question-before">
+          <p class="poll-before">
             <Sentence text={texts.before} />
           </p>
           <h1>
@@ -27,9 +27,9 @@ export function ProjectorPoll(props: { readonly question: PollInfo; readonly tex
           <small>{text.haveAnswered}</small>
         </p>
       </header>
-      <div class="question-body">
+      <div class="poll-body">
         {question.topic === 'warm-up' ? (
-          <strong class="on-the-wall">{redact(question.about[0] ?? '')}</strong>
+          <strong class="projector-value">{redact(question.about[0] ?? '')}</strong>
         ) : (
           <PollDiagram question={question} texts={texts} />
         )}
@@ -41,7 +41,7 @@ export function ProjectorPoll(props: { readonly question: PollInfo; readonly tex
           ))}
         </ol>
       </div>
-      <footer class="question-foot">
+      <footer class="poll-footer">
         <p>
           {texts.hint} {question.phase === 'discuss' && text.discussNow}
         </p>

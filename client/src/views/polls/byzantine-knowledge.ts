@@ -8,7 +8,7 @@ import type { Screen } from '../screen.js';
  * The scenarios that start with secret Byzantine nodes. Outside them, no button may hint at a secret node,
  * because the cluster view may be projected.
  */
-const secretByzantineScenarios: ReadonlySet<string | null> = new Set(['silent', 'conspiracy']);
+const secretByzantineScenarios: ReadonlySet<string | null> = new Set(['silent', 'collusion']);
 
 /** Returns this tab's knowledge of the Byzantine nodes in the displayed run. Reads signals. */
 export function byzantineKnowledgeOf(screen: Screen): ByzantineKnowledge {

@@ -26,7 +26,7 @@ function submittedPresets(own: { readonly running: boolean }): readonly string[]
       room: signal({ byzantineNodes: [{ node: 'ada' }] }),
     },
     self: { id: 'host' },
-    words: { values: ['kimbap', 'tea', 'pizza'] },
+    presets: { values: ['kimbap', 'tea', 'pizza'] },
     store: { now: signal({ narration: { ...emptyNarration, members } }) },
     sendMessage: (message: string) => submitted.push(`host: ${message}`),
     act: (action: () => unknown) => action(),

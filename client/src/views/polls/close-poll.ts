@@ -5,13 +5,13 @@ import type { Screen } from '../screen.js';
 /** For each poll topic, the action that produces the answer after the poll has closed. */
 const followUpActions: { readonly [topic: string]: (screen: Screen, about: readonly string[]) => void } = {
   // This poll asks what happens once the partition heals.
-  'is-struck': (screen) => screen.act(() => screen.app.quorate.faults.clear(screen.run)),
-  'what-is-read': (screen, [reader = '', path = '']) =>
+  'is-overwritten': (screen) => screen.act(() => screen.app.quorate.faults.clear(screen.run)),
+  'stale-read': (screen, [reader = '', path = '']) =>
     screen.act(() => screen.app.quorate.submitAt(reader, { op: 'get', path: `/${path}` }, screen.run)),
-  'is-next-decided': (screen) => submitPresets(screen, 1),
-  'same-for-all': (screen) => submitPresets(screen, 2),
+  'next-commits': (screen) => submitPresets(screen, 1),
+  'agreement-holds': (screen) => submitPresets(screen, 2),
   // Without relaying, the only remaining event that matters is the sender's restart.
-  'will-hear': (screen, [sender]) => {
+  'will-deliver': (screen, [sender]) => {
     if (hasNoRelaying(screen.app.status.value.protocol)) screen.act(() => screen.app.quorate.restart(sender));
   },
 };

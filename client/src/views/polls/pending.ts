@@ -6,5 +6,5 @@ import type { Screen } from '../screen.js';
  */
 export function isPollPending({ app }: Screen): boolean {
   const { paused, stoppedAt } = app.status.value;
-  return paused && stoppedAt === 'question' && app.playground === null;
+  return paused && stoppedAt === 'poll' && app.playground === null;
 }

@@ -6,7 +6,7 @@ import { explainPollResult, pollTextOf } from './poll-text.js';
 
 test('shows a poll with an unknown topic verbatim, even if the topic is named like an Object property', () => {
   const screen = {
-    profile: { words: 'raft' },
+    profile: { terminology: 'raft' },
     tab: () => undefined,
     nameOf: (id: string) => id,
   } as unknown as Screen;
@@ -15,7 +15,7 @@ test('shows a poll with an unknown topic verbatim, even if the topic is named li
     expect(pollText).toMatchObject({ ask: 'Why?', before: '', hint: '' });
     expect(pollText.choices.map(({ text }) => text)).toEqual(['constructor', 'tea']);
   }
-  const ready = pollTextOf(screen, { topic: 'who-leads', about: ['a'], choices: ['constructor', 'b'] });
+  const ready = pollTextOf(screen, { topic: 'next-leader', about: ['a'], choices: ['constructor', 'b'] });
   expect(ready.choices.map(({ text }) => text)).toEqual(['constructor', 'b']);
 });
 
@@ -24,8 +24,8 @@ test('explains the outcome of an election with a reason specific to each protoco
   const why = (terminology: string, ownAnswer: number | null): string => {
     const screen = { tab: (id: string) => tabs.find((tab) => tab === id), nameOf: (id: string) => id };
     const fact = { isUp: true, missingCommand: null };
-    const question: Partial<PollInfo> = {
-      topic: 'who-leads',
+    const poll: Partial<PollInfo> = {
+      topic: 'next-leader',
       about: ['ada', '1'],
       choices: ['lea', 'jun', 'nobody'],
       nodeStates: [
@@ -36,15 +36,15 @@ test('explains the outcome of an election with a reason specific to each protoco
       ownAnswer,
     };
     const description = explainPollResult(
-      { ...screen, profile: { words: terminology } } as unknown as Screen,
-      question as PollInfo,
+      { ...screen, profile: { terminology } } as unknown as Screen,
+      poll as PollInfo,
     );
     return splitSentence(description)
       .map(({ text }) => text)
       .join('');
   };
-  expect(why('raft', null)).toBe('lea lacked tea.');
-  expect(why('zab', 0)).toBe('lea lacked tea.');
-  expect(why('pbft', 0)).toBe('It was jun’s turn.');
-  expect(why('multi-paxos', 0)).toBe('A majority promised to follow jun.');
+  expect(why('raft', null)).toBe('lea’s log was behind: it lacked tea.');
+  expect(why('zab', 0)).toBe('lea’s log was behind: it lacked tea.');
+  expect(why('pbft', 0)).toBe('Each view change rotates the primary, and jun was next.');
+  expect(why('multi-paxos', 0)).toBe('jun got promises from a quorum in phase 1.');
 });

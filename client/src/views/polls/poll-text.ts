@@ -21,7 +21,7 @@ export function pollTextOf(
   screen: Screen,
   { topic, about, choices }: Pick<PollInput, 'topic' | 'about' | 'choices'>,
 ): PollText {
-  const words = topicOf(topic);
+  const words = topicOf(screen, topic);
   const named = about.map((each) =>
     markName(screen.tab(each) === undefined ? redact(each) : screen.nameOf(each)),
   );
@@ -44,18 +44,18 @@ export function pollTextOf(
 }
 
 /** Returns the explanation of a poll's correct answer, or an empty string if there is none. */
-export function explainPollResult(screen: Screen, question: PollInfo): string {
-  const { topic, choices, correctChoice } = question;
+export function explainPollResult(screen: Screen, poll: PollInfo): string {
+  const { topic, choices, correctChoice } = poll;
   const choice = choices[correctChoice ?? -1];
   if (choice === undefined) return '';
   const text = markName(screen.tab(choice) === undefined ? redact(choice) : screen.nameOf(choice));
   const { terminology } = screen.profile;
   return (
-    topicOf(topic)?.why({
+    topicOf(screen, topic)?.why({
       choice,
       text,
       protocol: terminology,
-      lacking: lackingOf(screen, question, choice),
+      lacking: lackingOf(screen, poll, choice),
     }) ?? ''
   );
 }
@@ -81,9 +81,10 @@ function lackingOf(
  * Looks up a topic's texts. The topic comes from another tab, so inherited keys such as `constructor` must
  * not match.
  */
-function topicOf(topic: string): PollTopicText | undefined {
-  const { topics } = runStrings.value.polls;
-  return Object.hasOwn(topics, topic) ? topics[topic] : undefined;
+function topicOf({ profile }: Screen, topic: string): PollTopicText | undefined {
+  const { polls, variants } = runStrings.value;
+  const shared = Object.hasOwn(polls.topics, topic) ? polls.topics[topic] : undefined;
+  return shared && { ...shared, ...variants[profile.terminology]?.pollTopics?.[topic] };
 }
 
 /** Returns the letter of the choice at an index: A for 0, B for 1, and so on. */

@@ -33,7 +33,7 @@ test('voids a poll if a node has crashed or restarted since it started and no st
     up: readonly string[],
     last: readonly number[],
     change: Partial<TabInfo> = {},
-    topic = 'who-leads',
+    topic = 'next-leader',
   ) => {
     const members = new Map(nodeStates.map(({ node }) => [node, { ...member, isUp: up.includes(node) }]));
     return isPollVoid(
@@ -50,5 +50,5 @@ test('voids a poll if a node has crashed or restarted since it started and no st
   // One student predicted the outcome.
   expect(after(['ada'], [1, 8])).toBe(false);
   // For this topic, the restart is itself the answer.
-  expect(after(['ada', 'tomas', 'jun'], [0, 9], {}, 'when-decided')).toBe(false);
+  expect(after(['ada', 'tomas', 'jun'], [0, 9], {}, 'when-committed')).toBe(false);
 });

@@ -3,12 +3,12 @@ import type { Narration, PollTopic } from '../../narration/index.js';
 
 /** The poll topics whose answer depends on which nodes are running. */
 const livenessDependentTopics: ReadonlySet<string> = new Set<PollTopic>([
-  'who-leads',
-  'who-wins',
-  'whose-word',
+  'next-leader',
+  'split-vote-winner',
+  'which-entry-commits',
   'which-value',
-  'is-next-decided',
-  'same-for-all',
+  'next-commits',
+  'agreement-holds',
 ]);
 
 /**

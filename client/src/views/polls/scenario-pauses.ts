@@ -5,15 +5,15 @@ import { pollContextOf } from './poll-context.js';
 
 /** The poll topics for which each scenario pauses the run. */
 const topicsByScenario = {
-  crash: ['who-leads'],
-  split: ['who-wins'],
-  'half-way': ['will-hear'],
-  value: ['which-value'],
-  clock: ['what-is-read'],
-  minority: ['whose-word', 'is-struck', 'is-lost'],
-  liar: ['who-lies'],
-  silent: ['is-next-decided'],
-  conspiracy: ['same-for-all'],
+  crash: ['next-leader'],
+  'split-vote': ['split-vote-winner'],
+  'mid-broadcast-crash': ['will-deliver'],
+  'interrupted-proposal': ['which-value'],
+  'stale-read': ['stale-read'],
+  minority: ['which-entry-commits', 'is-overwritten', 'retry-outcome'],
+  equivocation: ['who-is-byzantine'],
+  silent: ['next-commits'],
+  collusion: ['agreement-holds'],
 } as const satisfies { readonly [scenario: string]: readonly PollTopic[] };
 /** Maximum number of polls to remember, so that the run pauses only once for each. */
 const maxSeenPolls = 64;
@@ -22,7 +22,7 @@ const maxSeenPolls = 64;
  * The poll topics about Byzantine nodes that only this tab knows of. Each is asked once, and its answer ends
  * the scenario.
  */
-export const secretPollTopics: ReadonlySet<string> = new Set(['is-next-decided', 'same-for-all']);
+export const secretPollTopics: ReadonlySet<string> = new Set(['next-commits', 'agreement-holds']);
 
 /** Returns whether a run is still in progress, whether or not it is displayed. */
 function isRunActive(screen: Screen, run: string | undefined): boolean {
@@ -37,7 +37,7 @@ export function pauseForScenarioPolls(screen: Screen, scenario: keyof typeof top
   const { run } = screen;
   const topics: readonly PollTopic[] = topicsByScenario[scenario];
   // Dismiss the previous poll's result, which would otherwise stay on screen until the host presses "Done".
-  if (screen.poll.peek()?.phase === 'told') screen.act(() => screen.app.quorate.polls.withdraw());
+  if (screen.poll.peek()?.phase === 'revealed') screen.act(() => screen.app.quorate.polls.withdraw());
   let seen: readonly string[] = [];
   const end = effect(() => {
     screen.store.now.value;
@@ -51,7 +51,7 @@ export function pauseForScenarioPolls(screen: Screen, scenario: keyof typeof top
       return;
     }
     // A poll whose result is still displayed does not block the next one.
-    const isOpen = screen.poll.value !== null && screen.poll.value.phase !== 'told';
+    const isOpen = screen.poll.value !== null && screen.poll.value.phase !== 'revealed';
     if (run !== screen.run || paused || isOpen) return;
     const found = suggestPolls(untracked(() => pollContextOf(screen))).find(({ topic }) =>
       topics.includes(topic),
@@ -62,7 +62,7 @@ export function pauseForScenarioPolls(screen: Screen, scenario: keyof typeof top
     const key = secretPollTopics.has(found.topic) ? found.topic : [found.topic, ...found.about].join(' ');
     if (seen.includes(key)) return;
     seen = [...seen, key].slice(-maxSeenPolls);
-    untracked(() => screen.act(() => screen.app.quorate.pause(run, 'question')));
+    untracked(() => screen.act(() => screen.app.quorate.pause(run, 'poll')));
   });
   screen.setScenario(end, scenario);
 }

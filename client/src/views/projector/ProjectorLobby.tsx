@@ -11,7 +11,7 @@ export function ProjectorLobby() {
   const invite = useInvite();
   const here = screen.tabs.filter(({ presence, watching }) => presence === 'here' && !watching);
   return (
-    <main class="gathering">
+    <main class="projector-lobby">
       <section>
         <h1>{text.lobby.scan}</h1>
         <QrCode text={invite.link} label={invite.link} />

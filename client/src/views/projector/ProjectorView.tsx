@@ -1,9 +1,12 @@
+import { runStrings } from '../../strings/index.js';
 import { ClusterPanel } from '../cluster/ClusterPanel.js';
 import { HeadlineBar } from '../cluster/HeadlineBar.js';
+import { Legend } from '../cluster/Legend.js';
 import { PlaybackIndicator } from '../cluster/PlaybackIndicator.js';
 import { ProtocolResults } from '../cluster/ResultsPane.js';
 import { GroupOverview } from '../groups/Overview.js';
 import { formatRoomCode, useInvite } from '../parts/invite.js';
+import { ClusterPhase } from '../parts/PhaseIndicator.js';
 import { protocolName } from '../parts/protocol-names.js';
 import { useScreen } from '../screen.js';
 import { ProjectorLobby } from './ProjectorLobby.js';
@@ -18,22 +21,24 @@ export function ProjectorView() {
   const { protocol } = screen.app.status.value;
   if (screen.view.value === 'lobby') return <ProjectorLobby />;
   return (
-    <main class="wall">
+    <main class="projector">
       {screen.isOverview.value ? (
         <GroupOverview />
       ) : (
         <>
           <HeadlineBar />
-          <div class="wall-halves" inert>
+          <div class="projector-panes" inert>
             <ClusterPanel />
-            <div class="panel record">
+            <div class="panel results-pane">
+              {protocol === 'raft' ? <h2>{runStrings.value.narration.history}</h2> : <ClusterPhase />}
               <ProtocolResults />
+              <Legend />
             </div>
           </div>
         </>
       )}
       {/* The join address, for students who arrive late. */}
-      <footer class="wall-foot">
+      <footer class="projector-footer">
         <p>
           {invite.address} <strong>{formatRoomCode(invite.code)}</strong>
         </p>

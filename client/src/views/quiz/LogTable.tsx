@@ -22,8 +22,8 @@ export function LogComparisonTable({ stop: { known, asked } }: { readonly stop: 
     return index < last.index ? <span class="log-unseen">…</span> : null;
   };
   return (
-    <table class="be-node-logs">
-      <caption class="unseen">{text.logs}</caption>
+    <table class="quiz-logs">
+      <caption class="visually-hidden">{text.logs}</caption>
       <thead>
         <tr>
           <th scope="col">{text.entry}</th>

@@ -10,7 +10,7 @@ import { QuizRunner } from './QuizRunner.js';
 export type QuizState = {
   readonly protocol: QuizProtocol;
   readonly seed: number;
-  readonly given: readonly QuizQuestion['answer'][];
+  readonly answers: readonly QuizQuestion['answer'][];
 };
 
 /** Supplies the quiz page with its initial state and with the steps of each quiz. */
@@ -28,7 +28,7 @@ export function QuizPage({ first, play, updateUrl }: QuizSource) {
   const text = runStrings.value.quiz;
   const [run, setRun] = useState(first);
   const [error, setError] = useState<string | null>(null);
-  const { protocol, seed, given } = run;
+  const { protocol, seed, answers } = run;
   const act = (action: () => Promise<unknown>): void => {
     setError(null);
     action().catch((cause: unknown) => setError(cause instanceof Error ? cause.message : String(cause)));
@@ -45,11 +45,11 @@ export function QuizPage({ first, play, updateUrl }: QuizSource) {
           label={text.title}
           of={protocols.map((each) => [each, protocolName(each)])}
           shown={protocol}
-          show={(next) => next !== protocol && setRun({ protocol: next, seed, given: [] })}
+          show={(next) => next !== protocol && setRun({ protocol: next, seed, answers: [] })}
           arePages
         />
         <span class="space" />
-        <a class="button" href="?exercise">
+        <a class="button" href="?challenge">
           {text.toChallenges}
         </a>
         <div class="preferences">
@@ -57,16 +57,16 @@ export function QuizPage({ first, play, updateUrl }: QuizSource) {
         </div>
       </header>
       {error !== null && (
-        <p class="trouble notice" role="alert">
+        <p class="error notice" role="alert">
           {error}
         </p>
       )}
       <QuizRunner
         key={`${protocol} ${seed}`}
         play={(show) => act(async () => show(await play(run)))}
-        answers={given}
-        onAnswer={(answer) => setRun({ ...run, given: [...given, answer] })}
-        playNext={() => setRun({ protocol, seed: seed + 1, given: [] })}
+        answers={answers}
+        onAnswer={(answer) => setRun({ ...run, answers: [...answers, answer] })}
+        playNext={() => setRun({ protocol, seed: seed + 1, answers: [] })}
       />
     </>
   );

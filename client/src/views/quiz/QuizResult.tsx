@@ -27,7 +27,7 @@ export function QuizResult({ stops, answers, children }: Props) {
       <h1>{text.result(stops.length - wrong.length, stops.length, name)}</h1>
       {rules.length > 0 && <p>{text.review}</p>}
       {rules.map((rule) => (
-        <section key={rule} class="be-node-rule">
+        <section key={rule} class="quiz-rule">
           <h2>{rule}</h2>
           {wrong
             .filter((stop) => describeProtocolRule(stop) === rule)

@@ -22,15 +22,15 @@ export function QuizRunner({ play, answers, onAnswer, playNext }: Props) {
   const stop = stops[at];
   if (stops.length === 0)
     return (
-      <main class="be-node">
-        <p class="soft" role="status">
+      <main class="quiz">
+        <p class="muted" role="status">
           {text.loading}
         </p>
       </main>
     );
   return (
-    <main class="be-node">
-      <ol class="be-node-way" aria-label={text.progress(Math.min(at + 1, stops.length), stops.length)}>
+    <main class="quiz">
+      <ol class="quiz-progress" aria-label={text.progress(Math.min(at + 1, stops.length), stops.length)}>
         {stops.map(({ answer }, i) => {
           const given = answers[i];
           const isRight = given === answer;

@@ -27,7 +27,7 @@ export function QuizStepView({ stop, isFirst, given, onAnswer, onNext }: Props) 
   const own = text[stop.protocol];
   return (
     <>
-      {isFirst && <p class="soft">{own.task}</p>}
+      {isFirst && <p class="muted">{own.task}</p>}
       <h1>
         <Sentence text={describeIncomingMessage(stop)} />
       </h1>
@@ -35,7 +35,7 @@ export function QuizStepView({ stop, isFirst, given, onAnswer, onNext }: Props) 
         <Sentence text={describeNodeState(stop)} />
       </p>
       {stop.protocol === 'raft' && <LogComparisonTable stop={stop} />}
-      <div class="be-node-choices">
+      <div class="quiz-choices">
         {Object.entries(choiceLabelsOf(stop)).map(([choice, label]) => (
           <Button
             key={choice}
@@ -49,14 +49,14 @@ export function QuizStepView({ stop, isFirst, given, onAnswer, onNext }: Props) 
           </Button>
         ))}
       </div>
-      <div class="be-node-verdict" role="status">
+      <div class="quiz-verdict" role="status">
         {given !== null && (
           <>
-            <p class="said">{describeCorrectAnswer(stop, given === stop.answer)}</p>
+            <p class="feedback">{describeCorrectAnswer(stop, given === stop.answer)}</p>
             <p>
               <Sentence text={explainAnswer(stop)} />
             </p>
-            <p class="soft">{describeProtocolRule(stop)}</p>
+            <p class="muted">{describeProtocolRule(stop)}</p>
           </>
         )}
       </div>
@@ -65,7 +65,7 @@ export function QuizStepView({ stop, isFirst, given, onAnswer, onNext }: Props) 
           {text.next}
         </Button>
       )}
-      <details class="be-node-words" open={isFirst}>
+      <details class="quiz-glossary" open={isFirst}>
         <summary>{own.glossaryTitle}</summary>
         {own.glossary.map((line) => (
           <p key={line}>{line}</p>

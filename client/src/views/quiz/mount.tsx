@@ -1,6 +1,6 @@
 import '../styles/index.css';
 import '../styles/epochs.css';
-import '../styles/be-node.css';
+import '../styles/quiz.css';
 import { render } from 'preact';
 import { restoreLanguage } from '../../strings/index.js';
 import { applyTheme, theme } from '../theme.js';

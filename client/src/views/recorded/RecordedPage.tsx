@@ -37,7 +37,7 @@ export function RecordedPage({ runs }: Props) {
     document.documentElement.lang = language.value;
   }, [language.value]);
   useEffect(() => {
-    document.documentElement.dataset['screen'] = recorded === null ? 'front' : 'stage';
+    document.documentElement.dataset['screen'] = recorded === null ? 'home' : 'cluster';
   }, [recorded]);
   useEffect(() => onFileDropped((file) => runs.open(file)), [runs]);
   return (
@@ -52,35 +52,35 @@ export function RecordedPage({ runs }: Props) {
         )}
         <span class="space" />
         {recorded !== null && <OpenFileButton runs={runs} text={text.another} />}
-        <a class="button" href="?free">
+        <a class="button" href="?tabs">
           {text.toPlayground}
         </a>
         <Preferences />
       </header>
       {error !== null && (
-        <p class="trouble notice" role="alert">
+        <p class="error notice" role="alert">
           {error}
         </p>
       )}
       {runs.isPlaying.value ? (
-        <main class="front">
+        <main class="home">
           <h1>{text.title}</h1>
-          <p class="what" role="status">
+          <p class="intro" role="status">
             {text.replaying}
           </p>
         </main>
       ) : recorded === null ? (
-        <main class="front">
+        <main class="home">
           <h1>{text.title}</h1>
-          <p class="what">{text.about}</p>
+          <p class="intro">{text.about}</p>
           <div class="buttons">
             <OpenFileButton runs={runs} text={text.choose} isMain />
           </div>
-          <p class="soft">{text.drop}</p>
+          <p class="muted">{text.drop}</p>
         </main>
       ) : (
         <>
-          {recorded.broken !== null && <FailureBanner {...{ screen }} broken={recorded.broken} />}
+          {recorded.failure !== null && <FailureBanner {...{ screen }} failure={recorded.failure} />}
           <RunLayout key={recorded.run} />
         </>
       )}
@@ -92,24 +92,24 @@ export function RecordedPage({ runs }: Props) {
 /** Describes the failure that the simulator found: the violated invariant and its cause. */
 function FailureBanner({
   screen,
-  broken,
+  failure,
 }: {
   readonly screen: RecordedScreen;
-  readonly broken: RecordedFailure;
+  readonly failure: RecordedFailure;
 }) {
   const text = runStrings.value.recordings;
   const { safety } = runStrings.value;
-  const { rule, sentence, why, atMs } = broken;
+  const { invariant, description, reason, atMs } = failure;
   const isUnreported =
-    rule !== null && screen.safety.value?.rules.every(({ verdict }) => verdict !== 'broken') === true;
+    invariant !== null && screen.safety.value?.invariants.every(({ verdict }) => verdict !== 'violated') === true;
   return (
-    <section class="went-wrong" role="alert">
+    <section class="failure-banner" role="alert">
       <div>
-        <h2>{rule === null ? text.unexpected : text.violated(safety.nameOf(rule))}</h2>
-        <p>{rule === null ? sentence : safety.sentenceOf(rule, sentence)}</p>
-        <p class="soft">{why}</p>
-        {atMs === null && <p class="soft">{text.whole}</p>}
-        {isUnreported && <p class="soft">{text.unreported}</p>}
+        <h2>{invariant === null ? text.unexpected : text.violated(safety.nameOf(invariant))}</h2>
+        <p>{invariant === null ? description : safety.sentenceOf(invariant, description)}</p>
+        <p class="muted">{reason}</p>
+        {atMs === null && <p class="muted">{text.whole}</p>}
+        {isUnreported && <p class="muted">{text.unreported}</p>}
       </div>
       {atMs !== null && (
         <div class="buttons">

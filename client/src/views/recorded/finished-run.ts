@@ -6,7 +6,7 @@ import { emptyViewState } from '../model/state.js';
 import type { FinishedRun } from '../time-travel.js';
 
 /** Reduces a recording's events to the view state that the screens draw. */
-export function finishedRunOf({ run, heard: events }: RecordedRun): FinishedRun {
+export function finishedRunOf({ run, events }: RecordedRun): FinishedRun {
   const localMs = events.at(-1)?.wallMs ?? 0;
   // Reconstructing the clock needs only the first event and the changes of speed.
   const clockEvents = events

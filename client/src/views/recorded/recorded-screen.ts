@@ -23,9 +23,9 @@ export class RecordedScreen extends Screen {
   constructor(app: App) {
     super(app, signal(reducers));
     const { recorded = null } = app;
-    this.chosenView.value = 'stage';
+    this.chosenView.value = 'cluster';
     const finished = recorded === null ? null : finishedRunOf(recorded);
-    const atMs = recorded?.broken?.atMs ?? null;
+    const atMs = recorded?.failure?.atMs ?? null;
     this.#failureMs = finished === null || atMs === null ? null : clusterTimeAt(finished.view.clock, atMs);
     this.store.past.finished.value = finished;
     if (finished !== null) this.showFailure();

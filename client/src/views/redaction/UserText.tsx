@@ -32,7 +32,7 @@ export function UserText({ text, short = text, isRepeat = false }: Props) {
   return (
     <button
       type="button"
-      class="written-word clip"
+      class="user-text clip"
       title={`${redacted} · ${isHidden ? show : hide}`}
       tabIndex={isRepeat ? -1 : 0}
       onClick={() => screen.act(press)}

@@ -240,8 +240,8 @@ describe('limits', () => {
     a.propose(1, 'x');
     expect(a.propose(2, 'y')).toContainEqual({
       type: 'note',
-      code: 'broadcast-given-up',
-      data: { to: 'b', originIncarnation: 1, sequence: 1 },
+      code: 'broadcast-dropped',
+      data: { to: 'b', incarnation: 1, sequence: 1 },
     });
   });
 
@@ -277,7 +277,7 @@ test('reports the number of deliveries per origin across its incarnations', () =
   ] as const)
     a.deliver('b', message(sequence, 1, incarnation));
   expect(bestEffortServer.observe(a.state).detail).toEqual({
-    originIncarnation: 1,
+    incarnation: 1,
     broadcast: 1,
     pending: 2,
     givenUp: 0,

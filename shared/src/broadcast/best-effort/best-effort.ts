@@ -153,7 +153,7 @@ function dropExcessPending(step: Step, node: NodeId, { pending }: PeerState): vo
     assert(oldest !== undefined, 'the pending queue must not be empty');
     step.state.givenUp += 1;
     const data = { to: node, incarnation: step.state.incarnation, sequence: oldest.sequence };
-    step.effects.push({ type: 'note', code: 'broadcast-given-up', data });
+    step.effects.push({ type: 'note', code: 'broadcast-dropped', data });
   }
 }
 
@@ -216,7 +216,7 @@ function onBroadcast(step: Step, from: NodeId, message: BroadcastMessage): void 
   origin.delivered += 1;
   effects.push({
     type: 'indicate',
-    output: { type: 'delivery', origin: from, incarnation: originIncarnation, sequence, payload },
+    output: { type: 'delivery', origin: from, originIncarnation, sequence, payload },
   });
 }
 

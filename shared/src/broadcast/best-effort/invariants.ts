@@ -45,7 +45,7 @@ export class BestEffortChecker extends BroadcastChecker<BestEffortState, BestEff
     effects: readonly Effect<BestEffortMessage>[],
   ): Violation | null {
     for (const effect of effects) {
-      if (effect.type === 'note' && effect.code === 'broadcast-given-up') {
+      if (effect.type === 'note' && effect.code === 'broadcast-dropped') {
         const { to, incarnation, sequence } = effect.data;
         this.#givenUp.add(`${node}/${incarnation}/${sequence} to ${to}`);
       }
@@ -72,9 +72,9 @@ export class BestEffortChecker extends BroadcastChecker<BestEffortState, BestEff
         const incarnationThen = this.#receivers.get(name)?.get(node);
         if (incarnationThen === undefined || !this.hasNotCrashedSince(node, incarnationThen)) continue;
         return {
-          rule: 'validity',
+          invariant: 'validity',
           node,
-          why: `it never delivered ${name}, although the origin has not crashed since`,
+          reason: `it never delivered ${name}, although the origin has not crashed since`,
         };
       }
     }

@@ -52,9 +52,9 @@ export function describe(message: BestEffortMessage): MessageInfo {
       epoch: 0,
       entries: 0,
       answer: 'yes',
-      summary: { incarnation: originIncarnation, sequence },
+      summary: { originIncarnation, sequence },
     };
   }
-  const summary = { incarnation: originIncarnation, sequence, bytes: message.payload.length };
+  const summary = { originIncarnation, sequence, bytes: message.payload.length };
   return { kind: 'Broadcast', epoch: 0, entries: 1, summary };
 }

@@ -19,10 +19,10 @@ export type BestEffortOptions = {
 };
 
 const optionSpecs = {
-  retransmitMs: { byDefault: 200, min: 0, max: 5_000 },
-  windowMax: { byDefault: 64, min: 1, max: 1_024 },
-  pendingMax: { byDefault: 1_024, min: 1, max: 16_384 },
-  payloadBytesMax: { byDefault: 16 * 1024, min: 256, max: payloadBytesLimit },
+  retransmitMs: { defaultValue: 200, min: 0, max: 5_000 },
+  windowMax: { defaultValue: 64, min: 1, max: 1_024 },
+  pendingMax: { defaultValue: 1_024, min: 1, max: 16_384 },
+  payloadBytesMax: { defaultValue: 16 * 1024, min: 256, max: payloadBytesLimit },
 } as const;
 
 const minRetransmitMs = 10;

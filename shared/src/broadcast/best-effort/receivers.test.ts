@@ -126,15 +126,15 @@ describe('a sender', () => {
     const a = started('b');
     a.propose(1, 'x');
     const effects = a.deliver('b', acknowledge(1, ['m', 'n']));
-    expect(effects).toContainEqual({ type: 'setTimer', timer: 'let-go', afterMs: 60_000 });
+    expect(effects).toContainEqual({ type: 'setTimer', timer: 'release-links', afterMs: 60_000 });
     a.step({ type: 'peerUp', peer: 'm' });
     a.deliver('m', acknowledge(1));
-    const after = a.fire('let-go', 60_000);
+    const after = a.fire('release-links', 60_000);
     expect(linkRequests(after)).toEqual(['-m']);
-    expect(after).toContainEqual({ type: 'setTimer', timer: 'let-go', afterMs: 60_000 });
+    expect(after).toContainEqual({ type: 'setTimer', timer: 'release-links', afterMs: 60_000 });
     a.step({ type: 'peerUp', peer: 'n' });
     a.deliver('n', acknowledge(1));
-    expect(a.fire('let-go', 60_000)).toEqual([{ type: 'disconnect', peer: 'n' }]);
+    expect(a.fire('release-links', 60_000)).toEqual([{ type: 'disconnect', peer: 'n' }]);
   });
 
   test('requests a link again if it closes while messages are pending', () => {

@@ -9,7 +9,7 @@ import type { Step } from './step.js';
  * lacks.
  */
 
-export const releaseLinksTimer = 'let-go';
+export const releaseLinksTimer = 'release-links';
 /** How long links to non-voters stay open after the last broadcast, in milliseconds of cluster time. */
 const linkIdleTimeoutMs = 60_000;
 

@@ -11,7 +11,7 @@ const acceptedSchema = v.strictObject({
 
 /** Encodes the reply to a broadcast request, which is the id assigned to the broadcast. */
 export function encodeBroadcastReply({ origin, originIncarnation, sequence }: BroadcastId): Uint8Array {
-  return encodeValue({ origin, incarnation: originIncarnation, sequence });
+  return encodeValue({ origin, originIncarnation, sequence });
 }
 
 /** Decodes the reply to a broadcast request. Throws if the bytes are not a valid reply. */

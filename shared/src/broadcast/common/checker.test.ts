@@ -62,12 +62,12 @@ function checkerAfterOneBroadcast(acrossRestarts = true): Checker {
 
 describe('the integrity invariant', () => {
   test('is violated when a node delivers a message that was never broadcast', () => {
-    expect(checkerAfterOneBroadcast().does('b', deliver(2, 'y'))?.rule).toBe('integrity');
+    expect(checkerAfterOneBroadcast().does('b', deliver(2, 'y'))?.invariant).toBe('integrity');
   });
 
   test('is violated when a payload that was broadcast once is delivered under a second id', () => {
     const checker = checkerAfterOneBroadcast();
-    expect(checker.does('b', deliver(2, 'x'))?.rule).toBe('integrity');
+    expect(checker.does('b', deliver(2, 'x'))?.invariant).toBe('integrity');
     const twice = checkerAfterOneBroadcast();
     twice.propose('a', 2, 'x');
     expect(twice.does('b', deliver(2, 'x'))).toBeNull();
@@ -76,25 +76,25 @@ describe('the integrity invariant', () => {
   test('is violated when one id is delivered with different payloads', () => {
     const checker = checkerAfterOneBroadcast();
     checker.propose('a', 2, 'y');
-    expect(new Checker().does('b', deliver(1, 'y'))?.rule).toBe('integrity');
+    expect(new Checker().does('b', deliver(1, 'y'))?.invariant).toBe('integrity');
     checker.does('a', reply(2, 2), deliver(2, 'y'));
-    expect(checker.does('b', deliver(2, 'x'))?.rule).toBe('integrity');
+    expect(checker.does('b', deliver(2, 'x'))?.invariant).toBe('integrity');
   });
 
   test('is violated when a node accepts a broadcast that was never requested', () => {
-    expect(new Checker().does('a', reply(1, 1))?.rule).toBe('integrity');
+    expect(new Checker().does('a', reply(1, 1))?.invariant).toBe('integrity');
   });
 });
 
 describe('the no-duplication invariant', () => {
   test('is violated when a node delivers a broadcast twice', () => {
-    expect(checkerAfterOneBroadcast().does('b', deliver(1, 'x'))?.rule).toBe('no-duplication');
+    expect(checkerAfterOneBroadcast().does('b', deliver(1, 'x'))?.invariant).toBe('no-duplication');
   });
 
   test('is violated by a redelivery after a restart only if the protocol guarantees it across restarts', () => {
     const logged = checkerAfterOneBroadcast();
     logged.afterCrash('b');
-    expect(logged.does('b', deliver(1, 'x'))?.rule).toBe('no-duplication');
+    expect(logged.does('b', deliver(1, 'x'))?.invariant).toBe('no-duplication');
     const forgetful = checkerAfterOneBroadcast(false);
     forgetful.afterCrash('b');
     expect(forgetful.does('b', deliver(1, 'x'))).toBeNull();
@@ -105,7 +105,7 @@ test('the new-incarnation invariant is violated when a restarted node reuses its
   const checker = checkerAfterOneBroadcast();
   checker.afterCrash('a');
   checker.propose('a', 1, 'y');
-  expect(checker.does('a', reply(1, 2, 1))?.rule).toBe('new-incarnation');
+  expect(checker.does('a', reply(1, 2, 1))?.invariant).toBe('new-incarnation');
   const fresh = checkerAfterOneBroadcast();
   fresh.afterCrash('a');
   fresh.propose('a', 1, 'y');

@@ -152,15 +152,15 @@ export abstract class BroadcastChecker<State, Message> implements InvariantCheck
     const id = decodeBroadcastReply(result);
     const name = formatBroadcastId(id);
     if (payload === undefined || id.origin !== node) {
-      return { rule: 'integrity', node, why: `it accepted ${name}, which was never requested` };
+      return { invariant: 'integrity', node, reason: `it accepted ${name}, which was never requested` };
     }
     const { originIncarnation } = id;
     if (
       originIncarnation < last.number ||
       (originIncarnation === last.number && crashCount > last.crashCount)
     ) {
-      const why = `it broadcasts ${name}, but used incarnation ${last.number} before a restart`;
-      return { rule: 'new-incarnation', node, why };
+      const reason = `it broadcasts ${name}, but used incarnation ${last.number} before a restart`;
+      return { invariant: 'new-incarnation', node, reason };
     }
     member.incarnation = { number: originIncarnation, crashCount };
     const violation = this.#checkIdAndPayload(node, id, payload);
@@ -175,7 +175,7 @@ export abstract class BroadcastChecker<State, Message> implements InvariantCheck
     const before = delivered.get(name);
     if (before !== undefined && (this.#acrossRestarts || before === crashCount)) {
       const when = before === crashCount ? 'twice' : 'again after a restart';
-      return { rule: 'no-duplication', node, why: `it delivers ${name} ${when}` };
+      return { invariant: 'no-duplication', node, reason: `it delivers ${name} ${when}` };
     }
     delivered.set(name, crashCount);
     return this.#checkIntegrity(node, delivery);
@@ -198,13 +198,13 @@ export abstract class BroadcastChecker<State, Message> implements InvariantCheck
     const known = this.known.get(name);
     if (known !== undefined) {
       if (known.payload === payload) return null;
-      return { rule: 'integrity', node, why: `${name} has a different payload here than at another node` };
+      return { invariant: 'integrity', node, reason: `${name} has a different payload here than at another node` };
     }
     const broadcasts = this.#broadcastsOf(origin, payload);
     broadcasts.names.add(name);
     if (broadcasts.names.size > broadcasts.requestCount) {
       const often = `${origin} was asked to broadcast its payload ${broadcasts.requestCount} times`;
-      return { rule: 'integrity', node, why: `${name} was not broadcast: ${often}` };
+      return { invariant: 'integrity', node, reason: `${name} was not broadcast: ${often}` };
     }
     this.known.set(name, { id, payload, acceptedIn: null });
     return null;

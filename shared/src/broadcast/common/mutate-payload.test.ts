@@ -11,38 +11,38 @@ const context = (seed = 1): MutationContext => ({
   reorderedDigests: new Map(),
   savedMessages: new Map<string, never>(),
 });
-const named = { incarnation: 1, sequence: 5, payload: encodeValue('meet at 5') };
+const named = { originIncarnation: 1, sequence: 5, payload: encodeValue('meet at 5') };
 const message = { origin: 'a', ...named };
 const holdings = [{ origin: 'b', upTo: 4, ahead: [7] }];
-const id = { origin: 'b', incarnation: 1, sequence: 5 };
+const id = { origin: 'b', originIncarnation: 1, sequence: 5 };
 
-const changed: readonly MutationKind[] = ['other-order', 'other-digest', 'other-sequence'];
+const changed: readonly MutationKind[] = ['reorder', 'alter-digest', 'alter-sequence'];
 type OriginalMessage = { readonly type: string; readonly [field: string]: unknown };
 const cases: readonly (readonly [AnyProtocol, OriginalMessage, readonly MutationKind[]])[] = [
   [bestEffort, { type: 'broadcast', base: 1, ...named }, changed],
-  [bestEffort, { type: 'acknowledge', incarnation: 1, sequence: 5 }, []],
+  [bestEffort, { type: 'acknowledge', originIncarnation: 1, sequence: 5 }, []],
   [reliable, { type: 'broadcast', messages: [message] }, changed],
   [reliable, { type: 'relay', messages: [{ ...message, origin: 'b' }] }, changed],
-  [reliable, { type: 'acknowledge', holdings }, ['other-state']],
-  [reliable, { type: 'digest', holdings, asks: true }, ['other-state']],
-  [reliable, { type: 'dropped', holdings }, ['other-state']],
+  [reliable, { type: 'acknowledge', holdings }, ['alter-state']],
+  [reliable, { type: 'digest', holdings, asks: true }, ['alter-state']],
+  [reliable, { type: 'dropped', holdings }, ['alter-state']],
   [gossip, { type: 'gossip', message, round: 0, isRepair: false }, changed],
   [gossip, { type: 'repair', messages: [{ message, round: 2 }], more: false }, changed],
-  [gossip, { type: 'ihave', announcements: [{ ...id, round: 2 }] }, ['other-sequence']],
+  [gossip, { type: 'ihave', announcements: [{ ...id, round: 2 }] }, ['alter-sequence']],
   [
     gossip,
     {
       type: 'digest',
       after: null,
       upTo: null,
-      streams: [{ origin: 'b', incarnation: 1, ranges: [[2, 3]] }],
+      streams: [{ origin: 'b', originIncarnation: 1, ranges: [[2, 3]] }],
       isReply: false,
     },
-    ['other-state'],
+    ['alter-state'],
   ],
   [gossip, { type: 'keepalive' }, []],
 ];
-const mutations: readonly MutationKind[] = [...changed, 'left-out', 'other-state', 'other-result'];
+const mutations: readonly MutationKind[] = [...changed, 'omit', 'alter-state', 'alter-result'];
 
 describe('broadcast message mutators', () => {
   it.each(
@@ -68,11 +68,11 @@ describe('broadcast message mutators', () => {
   );
 
   it('produces the same conflicting payload regardless of the random seed', () => {
-    const applicable = [1, 2, 3].map((seed) => mutateBroadcast(message, 'other-order', seedRandom(seed)));
+    const applicable = [1, 2, 3].map((seed) => mutateBroadcast(message, 'reorder', seedRandom(seed)));
     expect(applicable.map((mutated) => decodeValue(mutated?.payload ?? new Uint8Array()))).toEqual(
       Array(3).fill('meet at 4'),
     );
-    const nothing = mutateBroadcast({ ...message, payload: new Uint8Array() }, 'other-order', seedRandom(1));
+    const nothing = mutateBroadcast({ ...message, payload: new Uint8Array() }, 'reorder', seedRandom(1));
     expect(nothing?.payload).toHaveLength(1);
   });
 });

@@ -4,8 +4,8 @@ import { type MutationKind, nextInt, type RandomState } from '../../core/index.j
 type SequencedPayload = { readonly sequence: number; readonly payload: Uint8Array };
 
 /**
- * Corrupts a broadcast message. `other-order` alters the payload in the same way for all receivers,
- * `other-digest` alters a random byte, and `other-sequence` changes the sequence number. Returns null for
+ * Corrupts a broadcast message. `reorder` alters the payload in the same way for all receivers,
+ * `alter-digest` alters a random byte, and `alter-sequence` changes the sequence number. Returns null for
  * other mutations.
  */
 export function mutateBroadcast<Message extends SequencedPayload>(
@@ -15,11 +15,11 @@ export function mutateBroadcast<Message extends SequencedPayload>(
 ): Message | null {
   const { payload, sequence } = message;
   switch (mutation) {
-    case 'other-order':
+    case 'reorder':
       return { ...message, payload: flipBit(payload, payload.length - 1) };
-    case 'other-digest':
+    case 'alter-digest':
       return { ...message, payload: flipBit(payload, nextInt(random, 0, Math.max(0, payload.length - 1))) };
-    case 'other-sequence':
+    case 'alter-sequence':
       return { ...message, sequence: inflateSequence(sequence, random) };
     default:
       return null;

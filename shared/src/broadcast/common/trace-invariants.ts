@@ -11,7 +11,7 @@ export function deliveryInvariants(fifo: string | null): readonly TraceInvariant
       : [
           {
             name: fifo,
-            sentence:
+            description:
               'Broadcasts from one incarnation of an origin are delivered in the order in which they were sent.',
             kind: 'fifo',
           },
@@ -19,12 +19,12 @@ export function deliveryInvariants(fifo: string | null): readonly TraceInvariant
   return [
     {
       name: 'no-duplication',
-      sentence: 'No node delivers a broadcast twice in one incarnation.',
+      description: 'No node delivers a broadcast twice in one incarnation.',
       kind: 'delivered-once',
     },
     {
       name: 'integrity',
-      sentence:
+      description:
         'A node delivers only messages that their origin broadcast, with the original payload and id.',
       kind: 'same-content',
     },

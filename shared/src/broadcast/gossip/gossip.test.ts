@@ -16,11 +16,11 @@ import {
 } from './testing/node.js';
 
 describe('broadcasting', () => {
-  const start = (originIncarnation: number) =>
+  const start = (incarnation: number) =>
     ({
       type: 'start',
       now: 0,
-      disk: { ...emptyDisk, values: originIncarnation > 0 ? { originIncarnation } : {} },
+      disk: { ...emptyDisk, values: incarnation > 0 ? { incarnation } : {} },
     }) as const;
   const ask = (request: number) =>
     ({ type: 'propose', now: 0, request, operation: textToBytes('m') }) as const;

@@ -48,7 +48,7 @@ class CheckerHarness {
     event: Event = tick,
     effects: readonly Effect<GossipMessage>[] = [],
   ): string | null {
-    return this.checker.afterStep(node, this.state(node), event, effects)?.rule ?? null;
+    return this.checker.afterStep(node, this.state(node), event, effects)?.invariant ?? null;
   }
 
   /** Adds `to` to the active view of `from`, but not the reverse. */
@@ -95,7 +95,7 @@ class CheckerHarness {
   }
 
   checkAtQuiescence(remaining: readonly string[] = ['a', 'b', 'c']): string | null {
-    return this.checker.atQuiescence(remaining)?.rule ?? null;
+    return this.checker.atQuiescence(remaining)?.invariant ?? null;
   }
 }
 
@@ -144,7 +144,7 @@ describe('invariants checked after each step', () => {
     expect(harness.deliver('b', harness.message('a', 1))).toBeNull();
     expect(harness.deliver('b', harness.message('a', 3))).toBe('fifo');
     const data = { origin: 'a', originIncarnation: 1, from: 1, to: 3 };
-    harness.checkStep('c', tick, [{ type: 'note', code: 'gap-given-up', data }]);
+    harness.checkStep('c', tick, [{ type: 'note', code: 'gap-abandoned', data }]);
     expect(harness.deliver('c', harness.message('a', 4))).toBeNull();
   });
 
@@ -184,7 +184,7 @@ describe('invariants checked after each step', () => {
     const connect = Array.from({ length: 100 }, () => ({ type: 'connect', peer: 'b' }) as const);
     for (let now = 1; now <= 10; now++) expect(harness.checkStep('a', { ...tick, now }, connect)).toBeNull();
     for (let i = 0; i < 4; i++) expect(harness.checkStep('a', { ...tick, now: 10 }, connect)).toBeNull();
-    expect(harness.checkStep('a', { ...tick, now: 10 }, connect)).toBe('few-tries');
+    expect(harness.checkStep('a', { ...tick, now: 10 }, connect)).toBe('bounded-connect-attempts');
   });
 });
 
@@ -198,7 +198,7 @@ describe('invariants checked at quiescence', () => {
       harness.deliver('c', harness.message('a', 1));
       expect(harness.checkAtQuiescence()).toBe('agreement');
       const data = { origin: 'a', originIncarnation: 1, from: 1, to: 1 };
-      harness.checkStep('b', tick, [{ type: 'note', code: 'gap-given-up', data }]);
+      harness.checkStep('b', tick, [{ type: 'note', code: 'gap-abandoned', data }]);
       expect(harness.checkAtQuiescence()).toBe(fifo ? null : 'agreement');
     },
   );

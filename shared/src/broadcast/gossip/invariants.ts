@@ -35,7 +35,7 @@ const descriptions = {
   'views-capped': 'Neither view exceeds its maximum size.',
   'tree-on-active-view': 'The eager and lazy peers are disjoint and together form the active view.',
   'stores-bounded': 'Every collection that a node keeps stays within its limit.',
-  'few-tries':
+  'bounded-connect-attempts':
     'A node that reaches no peers makes a limited number of connection attempts and retries later.',
   agreement:
     'At quiescence, every message that a node still stores has been delivered by all its neighbours.',
@@ -98,7 +98,7 @@ export class GossipChecker extends BroadcastChecker<GossipState, GossipMessage> 
   ): Violation | null {
     const record = this.#recordOf(node);
     if (event.type === 'persisted') record.durable = record.claimed;
-    const why =
+    const reason =
       this.#checkEffects(node, record, effects) ??
       checkConnectAttempts(record, event.now, effects) ??
       checkBounds(state) ??
@@ -114,7 +114,7 @@ export class GossipChecker extends BroadcastChecker<GossipState, GossipMessage> 
       order.at(-1) !== record.storedKeys.at(-1)
     )
       record.storedKeys = [...order];
-    return why === null ? null : { node, ...why };
+    return reason === null ? null : { node, ...reason };
   }
 
   protected checkAtQuiescence(remaining: readonly NodeId[]): Violation | null {
@@ -153,7 +153,7 @@ export class GossipChecker extends BroadcastChecker<GossipState, GossipMessage> 
         for (const op of effect.ops) if (op.kind === 'set') record.claimed = Number(op.value);
       }
       if (effect.type === 'reply') taken += 1;
-      if (effect.type === 'note' && effect.code === 'gap-given-up') recordSkippedGap(record, effect.data);
+      if (effect.type === 'note' && effect.code === 'gap-abandoned') recordSkippedGap(record, effect.data);
       if (effect.type === 'send' && effect.message.type === 'gossip') {
         const { origin, originIncarnation } = effect.message.message;
         if (origin === node && originIncarnation > record.durable && originIncarnation >= record.claimed)
@@ -194,9 +194,9 @@ export class GossipChecker extends BroadcastChecker<GossipState, GossipMessage> 
           const name = key.replaceAll(' ', '/');
           if (delivered.get(name) === record || this.#hasGivenUp(node, key)) continue;
           return {
-            rule: 'agreement',
+            invariant: 'agreement',
             node,
-            why: `it has not delivered ${name}, which its neighbour ${at} stores`,
+            reason: `it has not delivered ${name}, which its neighbour ${at} stores`,
           };
         }
       }
@@ -212,15 +212,15 @@ export class GossipChecker extends BroadcastChecker<GossipState, GossipMessage> 
   }
 }
 
-type InvariantFinding = { readonly rule: InvariantName; readonly why: string };
+type InvariantFinding = { readonly invariant: InvariantName; readonly reason: string };
 
-function finding(rule: InvariantName, why: string): InvariantFinding {
-  return { rule, why };
+function finding(invariant: InvariantName, reason: string): InvariantFinding {
+  return { invariant, reason };
 }
 
 function recordSkippedGap(record: IncarnationRecord, data: { readonly [key: string]: unknown }): void {
-  const { origin, incarnation, from, to } = data;
-  const stream = streamKey({ origin: String(origin), originIncarnation: Number(incarnation) });
+  const { origin, originIncarnation, from, to } = data;
+  const stream = streamKey({ origin: String(origin), originIncarnation: Number(originIncarnation) });
   const ranges = record.givenUp.get(stream) ?? [];
   ranges.push([Number(from), Number(to)]);
   ranges.sort(([a], [b]) => a - b);
@@ -236,7 +236,7 @@ function checkConnectAttempts(
   record.tries.count += effects.filter(({ type }) => type === 'connect').length;
   return record.tries.count <= maxConnectAttempts
     ? null
-    : finding('few-tries', `it has requested ${record.tries.count} links at once`);
+    : finding('bounded-connect-attempts', `it has requested ${record.tries.count} links at once`);
 }
 
 function checkFifo(
@@ -273,13 +273,13 @@ function checkBounds({ store, options }: GossipState): InvariantFinding | null {
 }
 
 function checkSizes(
-  rule: InvariantName,
+  invariant: InvariantName,
   sizes: readonly (readonly [what: string, size: number, max: number])[],
 ): InvariantFinding | null {
   const beyond = sizes.find(([, size, max]) => size > max);
   return beyond === undefined
     ? null
-    : finding(rule, `it has ${beyond[1]} ${beyond[0]}, but the limit is ${beyond[2]}`);
+    : finding(invariant, `it has ${beyond[1]} ${beyond[0]}, but the limit is ${beyond[2]}`);
 }
 
 /** Checks the overlay invariants that must hold at a node after every step. */

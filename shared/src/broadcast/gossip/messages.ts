@@ -88,7 +88,7 @@ export type StreamDigest = {
 };
 /**
  * Lists what the sender has received in the streams whose keys are above `after` and at most `upTo` (null
- * means unbounded). The receiver answers with a `repair` of the messages that the sender lacks, and with its
+ * means unbounded). The receiver replies with a `repair` of the messages that the sender lacks, and with its
  * own digest if it lacks any itself.
  */
 export type AntiEntropyDigest = {

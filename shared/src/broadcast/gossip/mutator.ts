@@ -52,7 +52,7 @@ function mutate(
       return messages.length === 0 ? null : { ...message, messages };
     }
     case 'ihave': {
-      if (mutation !== 'other-sequence') return null;
+      if (mutation !== 'alter-sequence') return null;
       const announcements = message.announcements.map((each) => ({
         ...each,
         sequence: inflateSequence(each.sequence, random),
@@ -60,7 +60,7 @@ function mutate(
       return { ...message, announcements };
     }
     case 'digest': {
-      if (mutation !== 'other-state' || message.streams.length === 0) return null;
+      if (mutation !== 'alter-state' || message.streams.length === 0) return null;
       const streams = message.streams.map(
         (stream): StreamDigest => ({
           ...stream,

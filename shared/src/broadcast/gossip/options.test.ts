@@ -7,7 +7,7 @@ import { sampleOptions } from './sample-options.js';
 
 test('the README lists each option with its default and its range', () => {
   const rows = parseOptionsTable(readFileSync(new URL('README.md', import.meta.url), 'utf8'));
-  expect(Object.fromEntries(rows.map(({ name, byDefault }) => [name, byDefault]))).toEqual(
+  expect(Object.fromEntries(rows.map(({ name, defaultValue }) => [name, defaultValue]))).toEqual(
     Object.fromEntries(Object.entries(defaultOptions).map(([name, value]) => [name, String(value)])),
   );
   for (const { name, min, max } of rows.filter((row) => Number.isFinite(row.min)))
@@ -21,7 +21,7 @@ test('samples the minimum, default and maximum of every option', () => {
   const sampled = Array.from({ length: 400 }, (_, seed) => sampleOptions(seedRandom(seed, 'options')));
   for (const [name, option] of Object.entries(optionSpecs)) {
     const values = new Set(sampled.map((options) => options[name as keyof typeof optionSpecs]));
-    const ends = typeof option === 'boolean' ? [false, true] : [option.min, option.byDefault, option.max];
+    const ends = typeof option === 'boolean' ? [false, true] : [option.min, option.defaultValue, option.max];
     expect([name, ...ends.filter((end) => !values.has(end))]).toEqual([name]);
   }
 });

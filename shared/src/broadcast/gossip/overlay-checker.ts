@@ -70,12 +70,12 @@ export class OverlayChecker {
     for (const node of remaining) {
       for (const other of this.#active.get(node) ?? []) {
         if (!remaining.includes(other))
-          return { rule: 'symmetry', node, why: `its neighbour ${other} is not running` };
+          return { invariant: 'symmetry', node, reason: `its neighbour ${other} is not running` };
         if (this.#active.get(other)?.includes(node) === true) continue;
         // The asymmetry is temporary, because a reply or a DISCONNECT is in flight.
         if (this.#asked.get(other)?.includes(node) === true || this.#leaving.has(`${other} ${node}`))
           continue;
-        return { rule: 'symmetry', node, why: `it is not in the active view of its neighbour ${other}` };
+        return { invariant: 'symmetry', node, reason: `it is not in the active view of its neighbour ${other}` };
       }
     }
     return null;
@@ -91,9 +91,9 @@ export class OverlayChecker {
     const lone = remaining.find((node) => !reached.has(node));
     if (lone === undefined) return null;
     return {
-      rule: 'connectivity',
+      invariant: 'connectivity',
       node: lone,
-      why: `it is not reachable from ${first} through active views`,
+      reason: `it is not reachable from ${first} through active views`,
     };
   }
 }

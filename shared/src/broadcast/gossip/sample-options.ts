@@ -21,8 +21,8 @@ export function sampleOptions(random: RandomState): GossipOptions {
  * Returns the default half of the time. Otherwise returns one end of the range or a log-uniform value within
  * it.
  */
-function sampleNumber(random: RandomState, { byDefault, min, max }: NumberOption): number {
-  if (nextChance(random, 0.5)) return byDefault;
+function sampleNumber(random: RandomState, { defaultValue, min, max }: NumberOption): number {
+  if (nextChance(random, 0.5)) return defaultValue;
   if (nextChance(random, 0.4)) return pick(random, [min, max]);
   const lowest = Math.max(1, min);
   return Math.round(lowest * power(max / lowest, nextFloat(random)));

@@ -6,7 +6,7 @@ const digestOf = (ranges: unknown): object => ({
   type: 'digest',
   after: null,
   upTo: null,
-  streams: [{ origin: 'a', incarnation: 1, ranges }],
+  streams: [{ origin: 'a', originIncarnation: 1, ranges }],
   isReply: false,
 });
 const shuffle = { type: 'shuffle', shuffle: 1, timeToLive: 16, path: ids(17), nodes: ids(49) };
@@ -27,8 +27,8 @@ test.each([
     ]),
   ],
   ['an incomplete range', digestOf([[1]])],
-  ['a stream without an origin', { ...digestOf([]), streams: [{ incarnation: 1, ranges: [] }] }],
-  ['an invalid origin id', { ...digestOf([]), streams: [{ origin: 'a b', incarnation: 1, ranges: [] }] }],
+  ['a stream without an origin', { ...digestOf([]), streams: [{ originIncarnation: 1, ranges: [] }] }],
+  ['an invalid origin id', { ...digestOf([]), streams: [{ origin: 'a b', originIncarnation: 1, ranges: [] }] }],
   ['a cursor that is too long', { ...digestOf([]), after: 'x'.repeat(200) }],
   ['a path that is too long', { ...shuffle, path: ids(18) }],
   ['an empty path', { ...shuffle, path: [] }],
@@ -47,20 +47,20 @@ test.each([
   expect(parseMessage(message, 'server')).toEqual(message);
 });
 
-const message = { origin: 'a', incarnation: 1, sequence: 2, payload: 'hi' };
+const message = { origin: 'a', originIncarnation: 1, sequence: 2, payload: 'hi' };
 const { payload: _, ...id } = message;
 
 test.each([
   [
     { type: 'forwardJoin', newNode: 'b', timeToLive: 3 },
-    'ForwardJoinMessage',
+    'ForwardJoin',
     { newNode: 'b', timeToLive: 3 },
   ],
   [{ type: 'neighbor', priority: 'high' }, 'Neighbor', { priority: 'high' }],
   [shuffle, 'Shuffle', { origin: 'n0', timeToLive: 16, nodes: 49 }],
   [
     { type: 'shuffleReply', shuffle: 1, path: ids(2), nodes: ids(3) },
-    'ShuffleReplyMessage',
+    'ShuffleReply',
     { origin: 'n0', nodes: 3 },
   ],
   [{ type: 'ihave', announcements: [{ ...id, round: 1 }] }, 'IHave', { message: 'a/1/2', announcements: 1 }],

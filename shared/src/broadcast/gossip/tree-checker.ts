@@ -62,7 +62,7 @@ export class TreeChecker {
     for (const node of reached) {
       for (const other of this.#eager.get(node) ?? []) {
         if (this.#eager.get(other)?.includes(node) !== true)
-          return { rule: 'spanning-tree', node, why: `its link to ${other} is eager only at this end` };
+          return { invariant: 'spanning-tree', node, reason: `its link to ${other} is eager only at this end` };
         reached.add(other);
         ends += 1;
       }
@@ -70,13 +70,13 @@ export class TreeChecker {
     const lone = remaining.find((node) => !reached.has(node));
     if (lone !== undefined)
       return {
-        rule: 'spanning-tree',
+        invariant: 'spanning-tree',
         node: lone,
-        why: `it is not reachable from ${first} through eager links`,
+        reason: `it is not reachable from ${first} through eager links`,
       };
     const links = ends / 2;
     if (links === remaining.length - 1) return null;
-    return { rule: 'spanning-tree', node: first, why: `${links} eager links join ${remaining.length} nodes` };
+    return { invariant: 'spanning-tree', node: first, reason: `${links} eager links join ${remaining.length} nodes` };
   }
 }
 

@@ -57,7 +57,7 @@ class CheckerHarness {
   }
 }
 
-describe('the promise-needs-disk invariant', () => {
+describe('the durable-before-send invariant', () => {
   test.each<[string, ReliableMessage]>([
     ['sends an unwritten message', { type: 'broadcast', messages: [x] }],
     ['relays an unwritten message', { type: 'relay', messages: [x] }],
@@ -71,37 +71,37 @@ describe('the promise-needs-disk invariant', () => {
     ],
   ])('is violated when a node %s', (_what, message) => {
     const harness = new CheckerHarness();
-    expect(harness.does('b', { type: 'send', to: 'c', message })?.rule).toBe('promise-needs-disk');
+    expect(harness.does('b', { type: 'send', to: 'c', message })?.invariant).toBe('durable-before-send');
     const correct = new CheckerHarness().writes('b', { kind: 'message', message: x });
     expect(correct.does('b', { type: 'send', to: 'c', message })).toBeNull();
   });
 });
 
 test('reports a delivery that is indicated before it is on disk', () => {
-  expect(new CheckerHarness().does('a', delivery(x))?.rule).toBe('delivery-needs-disk');
+  expect(new CheckerHarness().does('a', delivery(x))?.invariant).toBe('delivery-needs-disk');
   expect(new CheckerHarness().delivers('a', x)).toBeNull();
   const uniform = new CheckerHarness({ uniform: true });
   for (const node of voters) uniform.writes(node, { kind: 'message', message: x });
-  expect(uniform.does('a', delivery(x))?.rule).toBe('delivery-needs-disk');
+  expect(uniform.does('a', delivery(x))?.invariant).toBe('delivery-needs-disk');
 });
 
 test('reports a uniform delivery of a message that fewer than a majority have on disk', () => {
   const marked: LogEntry = { kind: 'delivered', origin: 'a', sequence: 1 };
   const harness = new CheckerHarness({ uniform: true }).writes('a', { kind: 'message', message: x }, marked);
-  expect(harness.does('a', delivery(x))?.rule).toBe('delivery-needs-majority');
+  expect(harness.does('a', delivery(x))?.invariant).toBe('delivery-needs-majority');
   const enough = new CheckerHarness({ uniform: true }).writes('a', { kind: 'message', message: x }, marked);
   enough.writes('b', { kind: 'message', message: x });
   expect(enough.does('a', delivery(x))).toBeNull();
 });
 
 test('reports an out-of-order delivery only when FIFO order is enabled', () => {
-  expect(new CheckerHarness({ fifo: true }).delivers('b', y)?.rule).toBe('fifo-order');
+  expect(new CheckerHarness({ fifo: true }).delivers('b', y)?.invariant).toBe('fifo-order');
   expect(new CheckerHarness().delivers('b', y)).toBeNull();
 });
 
 test('reports a node that abandons a message that no node has dropped', () => {
   const data = { origin: 'a', first: 1, last: 1 };
-  expect(new CheckerHarness().does('b', { type: 'note', code: 'broadcast-missed', data })?.rule).toBe(
+  expect(new CheckerHarness().does('b', { type: 'note', code: 'broadcast-missed', data })?.invariant).toBe(
     'missed-needs-dropped',
   );
 });
@@ -111,7 +111,7 @@ describe('checks at quiescence', () => {
     const harness = new CheckerHarness();
     harness.delivers('a', x);
     harness.delivers('b', x);
-    expect(harness.checker.atQuiescence(['a', 'b', 'c'])).toMatchObject({ rule: 'agreement', node: 'c' });
+    expect(harness.checker.atQuiescence(['a', 'b', 'c'])).toMatchObject({ invariant: 'agreement', node: 'c' });
     expect(harness.checker.atQuiescence(['a', 'b'])).toBeNull();
     // The nodes that delivered the message have crashed permanently, and no other node has it.
     expect(harness.checker.atQuiescence(['c'])).toBeNull();
@@ -122,13 +122,13 @@ describe('checks at quiescence', () => {
     const marked: LogEntry = { kind: 'delivered', origin: 'a', sequence: 1 };
     for (const node of ['a', 'b']) harness.writes(node, { kind: 'message', message: x });
     harness.writes('a', marked).does('a', delivery(x));
-    expect(harness.checker.atQuiescence(['b', 'c'])).toMatchObject({ rule: 'uniform-agreement' });
+    expect(harness.checker.atQuiescence(['b', 'c'])).toMatchObject({ invariant: 'uniform-agreement' });
   });
 
   test('requires a surviving origin to deliver a broadcast that it accepted', () => {
     const harness = new CheckerHarness();
     harness.does('a', { type: 'reply', request: 0, result: encodeBroadcastReply(x) });
-    expect(harness.checker.atQuiescence(['a', 'b'])).toMatchObject({ rule: 'validity', node: 'a' });
+    expect(harness.checker.atQuiescence(['a', 'b'])).toMatchObject({ invariant: 'validity', node: 'a' });
     expect(harness.checker.atQuiescence(['b'])).toBeNull();
   });
 });

@@ -36,7 +36,7 @@ const descriptions = {
     'With uniform delivery, a message is delivered only after a majority of the voters has it on disk.',
   'delivery-needs-disk':
     'A delivery is on disk before it is indicated, so that a restart does not repeat it.',
-  'promise-needs-disk': 'A node sends or acknowledges a message only after it is on disk.',
+  'durable-before-send': 'A node sends or acknowledges a message only after it is on disk.',
   'fifo-order':
     'With FIFO order, the broadcasts of one origin are delivered in the order in which they were sent.',
   'missed-needs-dropped': 'A node abandons a message only if another node has dropped it from a full store.',
@@ -93,17 +93,17 @@ export class ReliableChecker extends BroadcastChecker<ReliableState, ReliableMes
       const mustHave = acceptedIn !== null && remaining.includes(id.origin);
       if (mustHave && !this.memberOf(id.origin).delivered.has(name)) {
         return {
-          rule: 'validity',
+          invariant: 'validity',
           node: id.origin,
-          why: `it never delivered ${name}, which it had accepted`,
+          reason: `it never delivered ${name}, which it had accepted`,
         };
       }
       if (!delivered.has(name)) continue;
       for (const node of remaining) {
         if (this.memberOf(node).delivered.has(name)) continue;
         if (this.#missed.get(node)?.has(`${id.origin}/${id.sequence}`)) continue;
-        const rule = uniform ? 'uniform-agreement' : 'agreement';
-        return { rule, node, why: `it never delivered ${name}, which another node delivered` };
+        const invariant = uniform ? 'uniform-agreement' : 'agreement';
+        return { invariant, node, reason: `it never delivered ${name}, which another node delivered` };
       }
     }
     return null;
@@ -140,12 +140,12 @@ export class ReliableChecker extends BroadcastChecker<ReliableState, ReliableMes
     const name = formatBroadcastId(delivery);
     const delivered = mirror.origins[origin]?.delivered;
     if (delivered === undefined || !(sequence <= delivered.upTo || delivered.ahead.includes(sequence))) {
-      return { rule: 'delivery-needs-disk', node, why: `it delivers ${name} before the delivery is on disk` };
+      return { invariant: 'delivery-needs-disk', node, reason: `it delivers ${name} before the delivery is on disk` };
     }
     const holders = this.#voters.filter((voter) => hasMessageOnDisk(this.#mirrorOf(voter), origin, sequence));
     if (this.#options.uniform && holders.length < majority(this.#voters.length)) {
-      const why = `it delivers ${name}, which only (${holders.join(', ')}) have on disk`;
-      return { rule: 'delivery-needs-majority', node, why };
+      const reason = `it delivers ${name}, which only (${holders.join(', ')}) have on disk`;
+      return { invariant: 'delivery-needs-majority', node, reason };
     }
     return this.#checkOrder(node, delivery);
   }
@@ -157,10 +157,10 @@ export class ReliableChecker extends BroadcastChecker<ReliableState, ReliableMes
     if (!this.#options.fifo) return null;
     for (let between = before + 1; between < sequence; between++) {
       if (this.#missed.get(node)?.has(`${origin}/${between}`)) continue;
-      return { rule: 'fifo-order', node, why: `it delivers ${sequence} of ${origin} before ${between}` };
+      return { invariant: 'fifo-order', node, reason: `it delivers ${sequence} of ${origin} before ${between}` };
     }
     if (sequence > before) return null;
-    return { rule: 'fifo-order', node, why: `it delivers ${sequence} of ${origin} after ${before}` };
+    return { invariant: 'fifo-order', node, reason: `it delivers ${sequence} of ${origin} after ${before}` };
   }
 
   #recover(node: NodeId, deliveries: readonly Delivery[]): Violation | null {
@@ -194,8 +194,8 @@ export class ReliableChecker extends BroadcastChecker<ReliableState, ReliableMes
     for (let sequence = Number(first); sequence <= Number(last); sequence++) {
       missed.add(`${origin}/${sequence}`);
       if (this.#dropped.get(String(origin))?.has(sequence)) continue;
-      const why = `it abandons ${sequence} of ${origin}, which no node has dropped`;
-      return { rule: 'missed-needs-dropped', node, why };
+      const reason = `it abandons ${sequence} of ${origin}, which no node has dropped`;
+      return { invariant: 'missed-needs-dropped', node, reason };
     }
     return null;
   }
@@ -235,9 +235,9 @@ function checkSentIsDurable(
   message: ReliableMessage,
 ): Violation | null {
   const broken = (what: string): Violation => ({
-    rule: 'promise-needs-disk',
+    invariant: 'durable-before-send',
     node,
-    why: `it ${what}, which its disk does not hold yet`,
+    reason: `it ${what}, which its disk does not hold yet`,
   });
   switch (message.type) {
     case 'broadcast':

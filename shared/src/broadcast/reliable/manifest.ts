@@ -23,7 +23,7 @@ export const manifest = {
       'corrupt-digest',
       'vote-for-all',
       'forge-votes',
-      'lie-in-checkpoint',
+      'corrupt-checkpoint',
       'colluding',
     ],
   },

@@ -8,8 +8,8 @@ import { reliableServer } from './reliable.js';
 import type { ReliableState } from './state.js';
 
 const context: MutationContext = {
-  self: 'liar',
-  voters: ['a', 'b', 'liar'],
+  self: 'byzantine',
+  voters: ['a', 'b', 'byzantine'],
   random: seedRandom(1),
   reorderedDigests: new Map(),
   savedMessages: new Map<string, never>(),
@@ -24,7 +24,7 @@ function solo(options: object): ProcessHarness<ReliableState, ReliableMessage> {
     options: parseOptions(options),
     voters: context.voters,
   });
-  a.start('b', 'liar');
+  a.start('b', 'byzantine');
   return a;
 }
 
@@ -36,7 +36,7 @@ describe('a Byzantine node with the vote-for-all strategy', () => {
     expect(deliveredBroadcasts(onDisk)).toEqual([]);
     const [vote] = reliableMutator.voteFor(broadcast('a', 'x'), context);
     if (vote === undefined) throw new Error('it votes');
-    a.deliver('liar', vote);
+    a.deliver('byzantine', vote);
     expect(deliveredBroadcasts(a.flush())).toEqual(['a/1 x']);
   });
 
@@ -53,11 +53,11 @@ describe('a Byzantine node with the vote-for-all strategy', () => {
 describe('a Byzantine node that impersonates others', () => {
   it('gets a forged relay delivered in place of the origin’s real message', () => {
     const a = solo({});
-    const forged = reliableMutator.impersonate(broadcast('liar', 'a lie'), 'b', context);
+    const forged = reliableMutator.impersonate(broadcast('byzantine', 'forged'), 'b', context);
     if (forged === null) throw new Error('impersonation failed');
-    a.deliver('liar', forged);
-    expect(deliveredBroadcasts(a.flush())).toEqual(['b/1 a lie']);
-    a.deliver('b', broadcast('b', 'the truth'));
+    a.deliver('byzantine', forged);
+    expect(deliveredBroadcasts(a.flush())).toEqual(['b/1 forged']);
+    a.deliver('b', broadcast('b', 'genuine'));
     expect(deliveredBroadcasts(a.flush())).toEqual([]);
   });
 
@@ -74,10 +74,10 @@ it('does not send messages to a peer whose digest falsely claims to have them', 
     holdings: [{ origin: 'a', upTo: 0, ahead: [] }],
     asks: false,
   };
-  const mutated = reliableMutator.mutate(digest, 'other-state', context);
+  const mutated = reliableMutator.mutate(digest, 'alter-state', context);
   if (mutated === null) throw new Error('the mutation failed');
   a.deliver('b', digest);
-  a.deliver('liar', mutated);
+  a.deliver('byzantine', mutated);
   a.propose(1, 'x');
   const given = sentMessages(a.flush()).filter(([, { type }]) => type === 'broadcast');
   expect(given.map(([to]) => to)).toEqual(['b']);

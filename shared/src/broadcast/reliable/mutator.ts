@@ -41,7 +41,7 @@ function mutate(
     const messages = message.messages.flatMap((each) => mutateBroadcast(each, mutation, random) ?? []);
     return messages.length === 0 ? null : { ...message, messages };
   }
-  if (mutation !== 'other-state' || message.holdings.length === 0) return null;
+  if (mutation !== 'alter-state' || message.holdings.length === 0) return null;
   const holdings = message.holdings.map((holding) => ({
     ...holding,
     upTo: inflateSequence(holding.upTo, random),

@@ -40,6 +40,8 @@ const entrySchema = v.variant('kind', [
     last: positiveIntegerSchema,
   }),
 ]);
+/** Matches a message entry of the previous format, in which `originIncarnation` was called `incarnation`. */
+const outdatedEntrySchema = v.object({ message: v.object({ incarnation: v.number() }) });
 
 /** The state that a node of reliable broadcast keeps on disk. */
 export type PersistedState = {
@@ -64,6 +66,8 @@ export function readDisk({ values, log, ...rest }: DiskContents, isUniform: bool
   const offset = (log[0]?.index ?? 1) - 1;
   const entries = log.map(({ index, value }, i) => {
     assert(index === offset + i + 1, 'the log on disk has a gap');
+    if (v.is(outdatedEntrySchema, value))
+      throw new Error('an older version of this page wrote this log: start a new run');
     const entry = v.parse(entrySchema, value);
     const origin = getOwn(origins, originOfEntry(entry)) ?? createOrigin();
     origins[originOfEntry(entry)] = origin;

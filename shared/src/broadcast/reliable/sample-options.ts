@@ -20,7 +20,7 @@ export function sampleOptions(random: RandomState): ReliableOptions {
       : nextLogUniformInt(random, minSyncEveryMs, optionSpecs.syncEveryMs.max),
     windowMax: sample('windowMax'),
     pendingMax: sample('pendingMax'),
-    storeMax: nextChance(random, 0.5) ? optionSpecs.storeMax.byDefault : sample('storeMax'),
+    storeMax: nextChance(random, 0.5) ? optionSpecs.storeMax.defaultValue : sample('storeMax'),
     storeBytesMax,
     payloadBytesMax: Math.min(sample('payloadBytesMax'), Math.floor(storeBytesMax / 2)),
     detector: sampleDetectorOptions(random),

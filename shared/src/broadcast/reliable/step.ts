@@ -89,8 +89,8 @@ function isInUse({ messages, writing, early }: OriginState): boolean {
   return writing.length > 0 || !isEmpty(messages) || !isEmpty(early);
 }
 
-export function isEmpty(recordDiskOp: object): boolean {
-  for (const _ in recordDiskOp) return false;
+export function isEmpty(record: object): boolean {
+  for (const _ in record) return false;
   return true;
 }
 

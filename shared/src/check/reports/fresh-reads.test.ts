@@ -20,7 +20,7 @@ function createHarness(offsets: { readonly [node: string]: number }) {
     checker.add({ ...body, ...rest, node, incarnation: 1, seq: report, report } as TraceEvent, atMs + 20);
   };
   const verdict = (...byzantineNodes: string[]): InvariantVerdict | undefined =>
-    checker.verdict(new Set(byzantineNodes)).rules.find(({ rule }) => rule === 'fresh-reads');
+    checker.verdict(new Set(byzantineNodes)).invariants.find(({ invariant }) => invariant === 'fresh-reads');
   return { emit, verdict };
 }
 
@@ -29,7 +29,7 @@ const read = (index: number): TraceBody => ({
   type: 'note',
   code: 'read-by-lease',
   data: { index, client: 'c' },
-  proves: true,
+  isReport: true,
 });
 
 it('a read that misses an entry applied elsewhere well before it is stale, regardless of clock offsets', () => {
@@ -41,8 +41,8 @@ it('a read that misses an entry applied elsewhere well before it is stale, regar
   emit('b', 4_000, applied(6));
   expect(verdict()?.verdict).toBe('holds');
   emit('a', 8_000, read(5));
-  expect(verdict()).toMatchObject({ verdict: 'broken', count: 1, breaks: [{ subject: 'c' }] });
-  expect(verdict()?.breaks[0]?.sides.map(({ value, nodes }) => [value, nodes])).toEqual([
+  expect(verdict()).toMatchObject({ verdict: 'violated', count: 1, violations: [{ subject: 'c' }] });
+  expect(verdict()?.violations[0]?.sides.map(({ value, nodes }) => [value, nodes])).toEqual([
     ['5', ['a']],
     ['6', ['b']],
   ]);
@@ -66,7 +66,7 @@ it('finds one stale read among many fresh ones', () => {
   emit('b', 1_000, applied(6));
   emit('a', 3_000, read(5));
   for (let i = 0; i < 100; i += 1) emit('a', 3_001 + i, read(6));
-  expect(verdict()).toMatchObject({ verdict: 'broken', count: 1 });
+  expect(verdict()).toMatchObject({ verdict: 'violated', count: 1 });
 });
 
 it('does not report a read that is within the clock margin of the newer write', () => {
@@ -78,6 +78,6 @@ it('does not report a read that is within the clock margin of the newer write', 
 });
 
 it('the fresh-reads invariant is absent when leases are off', () => {
-  const rules = raft.invariants.traceInvariants?.(raft.parseOptions({})) ?? [];
-  expect(rules.map(({ name }) => name)).not.toContain('fresh-reads');
+  const invariants = raft.invariants.traceInvariants?.(raft.parseOptions({})) ?? [];
+  expect(invariants.map(({ name }) => name)).not.toContain('fresh-reads');
 });

@@ -67,24 +67,24 @@ export class StaleReadDetector {
     return true;
   }
 
-  verdict(rule: TraceInvariant, byzantineNodes: ReadonlySet<NodeId>): InvariantVerdict {
+  verdict(invariant: TraceInvariant, byzantineNodes: ReadonlySet<NodeId>): InvariantVerdict {
     const found = this.#stale.filter(
       ({ read, decided }) => !byzantineNodes.has(read.event.node) && !byzantineNodes.has(decided.event.node),
     );
-    const breaks = found.slice(0, maxViolationsShown).map(({ read, decided }) => ({
+    const violations = found.slice(0, maxViolationsShown).map(({ read, decided }) => ({
       subject: read.client,
       sides: [read, decided].map(({ index, event }) => ({ value: `${index}`, nodes: [event.node], event })),
       unless: [read.event.node, decided.event.node],
     }));
     return {
-      rule: rule.name,
-      sentence: rule.sentence,
-      kind: rule.kind,
-      verdict: found.length > 0 ? 'broken' : this.#checked === 0 ? 'unchecked' : 'holds',
+      invariant: invariant.name,
+      description: invariant.description,
+      kind: invariant.kind,
+      verdict: found.length > 0 ? 'violated' : this.#checked === 0 ? 'unchecked' : 'holds',
       checked: this.#checked,
       forgotten: 0,
       count: found.length < this.#stale.length ? found.length : this.#count,
-      breaks,
+      violations,
       unless: [],
     };
   }

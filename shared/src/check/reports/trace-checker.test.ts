@@ -20,12 +20,12 @@ function createHarness(protocol: string, options: unknown = {}) {
     const rest = { run: 'r', instance, clock: report, atMs: report, wallMs: report, count: report };
     checker.add({ ...body, ...rest, node, incarnation, seq: report, report } as TraceEvent);
   };
-  const rule = (name: string, byzantineNodes = noNodes): InvariantVerdict => {
-    const found = checker.verdict(byzantineNodes).rules.find((each) => each.rule === name);
+  const invariant = (name: string, byzantineNodes = noNodes): InvariantVerdict => {
+    const found = checker.verdict(byzantineNodes).invariants.find((each) => each.invariant === name);
     if (found === undefined) throw new Error(`Unknown invariant ${name}.`);
     return found;
   };
-  return { checker, emit, rule };
+  return { checker, emit, invariant };
 }
 
 const role = (name: string, epoch: number): TraceBody => ({ type: 'role', role: name, epoch, leader: null });
@@ -39,7 +39,7 @@ const vote = (to: string, term: number): TraceBody => ({
   type: 'note',
   code: 'vote-granted',
   data: { to, term },
-  proves: true,
+  isReport: true,
 });
 const delivery = (sequence: number, digest = 'd', isRecovered = false): TraceBody => ({
   type: 'delivery',
@@ -53,46 +53,46 @@ const delivery = (sequence: number, digest = 'd', isRecovered = false): TraceBod
 });
 
 test('an invariant is unchecked until a relevant report arrives, and then holds', () => {
-  const { emit, rule } = createHarness('raft');
-  expect(rule('election-safety').verdict).toBe('unchecked');
+  const { emit, invariant } = createHarness('raft');
+  expect(invariant('election-safety').verdict).toBe('unchecked');
   emit('a', role('leader', 1));
-  expect(rule('election-safety').verdict).toBe('holds');
-  expect(rule('state-machine-safety').verdict).toBe('unchecked');
+  expect(invariant('election-safety').verdict).toBe('holds');
+  expect(invariant('state-machine-safety').verdict).toBe('unchecked');
 });
 
 describe('Raft', () => {
   test('two leaders in one term violate election safety, unless one of them is Byzantine', () => {
-    const { emit, rule } = createHarness('raft');
+    const { emit, invariant } = createHarness('raft');
     emit('a', role('leader', 3));
     emit('b', role('leader', 3));
-    const { verdict, unless, breaks } = rule('election-safety');
-    expect({ verdict, unless }).toEqual({ verdict: 'broken', unless: ['a', 'b'] });
-    expect(breaks[0]?.subject).toBe('3');
-    expect(breaks[0]?.sides.map(({ value, event }) => [value, event.node, event.seq])).toEqual([
+    const { verdict, unless, violations } = invariant('election-safety');
+    expect({ verdict, unless }).toEqual({ verdict: 'violated', unless: ['a', 'b'] });
+    expect(violations[0]?.subject).toBe('3');
+    expect(violations[0]?.sides.map(({ value, event }) => [value, event.node, event.seq])).toEqual([
       ['a', 'a', 1],
       ['b', 'b', 1],
     ]);
   });
 
   test("a leader's report of a second leader counts only if both nodes are trusted", () => {
-    const { emit, rule } = createHarness('raft');
+    const { emit, invariant } = createHarness('raft');
     emit('a', role('leader', 3));
-    emit('a', { type: 'note', code: 'second-leader', data: { from: 'b', term: 3 }, proves: true });
-    expect(rule('election-safety').unless).toEqual(['a', 'b']);
-    expect(rule('election-safety', new Set(['b'])).verdict).toBe('unchecked');
+    emit('a', { type: 'note', code: 'second-leader', data: { from: 'b', term: 3 }, isReport: true });
+    expect(invariant('election-safety').unless).toEqual(['a', 'b']);
+    expect(invariant('election-safety', new Set(['b'])).verdict).toBe('unchecked');
   });
 
   test('two votes in one term violate the invariant within an incarnation, but not across a restart', () => {
-    const { emit, rule } = createHarness('raft');
+    const { emit, invariant } = createHarness('raft');
     emit('a', vote('b', 1));
     emit('a', vote('c', 1), 2);
-    expect(rule('one-vote-a-term').verdict).toBe('holds');
+    expect(invariant('one-vote-per-term').verdict).toBe('holds');
     emit('a', vote('b', 1), 2);
-    expect(rule('one-vote-a-term')).toMatchObject({ verdict: 'broken', unless: ['a'] });
+    expect(invariant('one-vote-per-term')).toMatchObject({ verdict: 'violated', unless: ['a'] });
   });
 
   test('different digests at one index violate state machine safety, including earlier indexes in a report', () => {
-    const { emit, rule } = createHarness('raft');
+    const { emit, invariant } = createHarness('raft');
     emit('a', {
       type: 'applied',
       first: 1,
@@ -104,41 +104,41 @@ describe('Raft', () => {
       ],
     });
     emit('b', applied(1, 2, 'y'));
-    expect(rule('state-machine-safety').verdict).toBe('holds');
+    expect(invariant('state-machine-safety').verdict).toBe('holds');
     emit('c', applied(1, 1, 'other'));
-    expect(rule('state-machine-safety')).toMatchObject({ verdict: 'broken', unless: ['a', 'c'], count: 1 });
+    expect(invariant('state-machine-safety')).toMatchObject({ verdict: 'violated', unless: ['a', 'c'], count: 1 });
   });
 
   test('an incarnation must apply entries consecutively, except after a snapshot or a lost report', () => {
-    const { emit, rule } = createHarness('raft');
+    const { emit, invariant } = createHarness('raft');
     emit('a', applied(1, 2, 'x'));
     emit('a', { type: 'snapshot', phase: 'installed', index: 9, peer: null, bytes: 1 });
     emit('a', applied(9, 9, 'y'));
     emit('a', applied(12, 12, 'z'), 1, 1);
     emit('a', applied(1, 1, 'w'), 2);
-    expect(rule('commit-monotonic').verdict).toBe('holds');
+    expect(invariant('commit-monotonic').verdict).toBe('holds');
     emit('a', applied(14, 14, 'v'));
-    expect(rule('commit-monotonic')).toMatchObject({ verdict: 'broken', unless: ['a'] });
+    expect(invariant('commit-monotonic')).toMatchObject({ verdict: 'violated', unless: ['a'] });
   });
 
   test('a node that rejoins its group may apply its log again within the same incarnation', () => {
-    const { emit, rule } = createHarness('raft');
+    const { emit, invariant } = createHarness('raft');
     for (const first of [1, 20, 1]) {
       emit('a', { type: 'started', recovered: first > 1 });
       emit('a', applied(first, first, `${first}`));
       emit('a', applied(first + 1, 20 + first, 'x'));
       emit('a', { type: 'stopped' });
     }
-    expect(rule('commit-monotonic').verdict).toBe('holds');
+    expect(invariant('commit-monotonic').verdict).toBe('holds');
   });
 
   test('a term may decrease across a crash, but never within an incarnation', () => {
-    const { emit, rule } = createHarness('raft');
+    const { emit, invariant } = createHarness('raft');
     emit('a', role('candidate', 4));
     emit('a', role('follower', 3), 2);
-    expect(rule('term-monotonic').verdict).toBe('holds');
+    expect(invariant('term-monotonic').verdict).toBe('holds');
     emit('a', role('follower', 2), 2);
-    expect(rule('term-monotonic').verdict).toBe('broken');
+    expect(invariant('term-monotonic').verdict).toBe('violated');
   });
 });
 
@@ -151,51 +151,51 @@ describe('with a Byzantine node', () => {
   }
 
   test('agreement is violated while the node is secret, and holds once its reports are excluded', () => {
-    const { rule } = split();
-    expect(rule('agreement')).toMatchObject({ verdict: 'broken', unless: ['d'] });
-    expect(rule('agreement', new Set(['d'])).verdict).toBe('holds');
+    const { invariant } = split();
+    expect(invariant('agreement')).toMatchObject({ verdict: 'violated', unless: ['d'] });
+    expect(invariant('agreement', new Set(['d'])).verdict).toBe('holds');
   });
 
   test('no single node explains a conflict with at least two nodes on each side', () => {
-    const { rule, emit } = split();
+    const { invariant, emit } = split();
     emit('e', applied(1, 1, 'false'));
-    expect(rule('agreement')).toMatchObject({ verdict: 'broken', unless: [] });
-    expect(rule('agreement', new Set(['d']))).toMatchObject({ verdict: 'broken', unless: ['e'] });
+    expect(invariant('agreement')).toMatchObject({ verdict: 'violated', unless: [] });
+    expect(invariant('agreement', new Set(['d']))).toMatchObject({ verdict: 'violated', unless: ['e'] });
   });
 
   test('no single node explains two violations that have different suspects', () => {
-    const { rule, emit } = split();
+    const { invariant, emit } = split();
     for (const node of ['a', 'b', 'd']) emit(node, applied(2, 2, 'true'));
     emit('c', applied(2, 2, 'false'));
-    expect(rule('agreement')).toMatchObject({ count: 2, unless: [] });
+    expect(invariant('agreement')).toMatchObject({ count: 2, unless: [] });
   });
 });
 
 describe('a broadcast', () => {
   test('may be delivered only once per incarnation, but may be reported again after a restart', () => {
-    const { emit, rule } = createHarness('reliable');
+    const { emit, invariant } = createHarness('reliable');
     emit('b', delivery(1));
     emit('b', delivery(1, 'd', true), 2);
-    expect(rule('no-duplication').verdict).toBe('holds');
+    expect(invariant('no-duplication').verdict).toBe('holds');
     emit('b', delivery(1));
-    expect(rule('no-duplication')).toMatchObject({ verdict: 'broken', unless: ['b'] });
+    expect(invariant('no-duplication')).toMatchObject({ verdict: 'violated', unless: ['b'] });
   });
 
   test('must have the same content on every node', () => {
-    const { emit, rule } = createHarness('best-effort');
+    const { emit, invariant } = createHarness('best-effort');
     emit('b', delivery(1));
     emit('c', delivery(1, 'other'));
-    expect(rule('integrity').verdict).toBe('broken');
+    expect(invariant('integrity').verdict).toBe('violated');
   });
 
   test("must be delivered in its origin's order if FIFO is enabled", () => {
-    const { emit, rule } = createHarness('reliable', { fifo: true });
+    const { emit, invariant } = createHarness('reliable', { fifo: true });
     emit('b', delivery(1));
     emit('b', delivery(3));
-    expect(rule('fifo-order').verdict).toBe('holds');
+    expect(invariant('fifo-order').verdict).toBe('holds');
     emit('b', delivery(2));
-    expect(rule('fifo-order').verdict).toBe('broken');
-    expect(() => createHarness('reliable').rule('fifo-order')).toThrow();
+    expect(invariant('fifo-order').verdict).toBe('violated');
+    expect(() => createHarness('reliable').invariant('fifo-order')).toThrow();
   });
 });
 
@@ -225,24 +225,24 @@ test('counts no missing reports for a node without a server, whatever its report
 });
 
 test('evicts old subjects at capacity and counts them, but keeps detected violations', () => {
-  const { emit, rule } = createHarness('raft');
+  const { emit, invariant } = createHarness('raft');
   emit('a', applied(1, 1, 'x'));
   emit('b', applied(1, 1, 'y'));
   for (let index = 2; index <= maxClaims + maxContestedSubjects; index++)
     emit('a', applied(index, index, 'x'));
-  const { forgotten, verdict, count } = rule('state-machine-safety');
+  const { forgotten, verdict, count } = invariant('state-machine-safety');
   expect(forgotten).toBeGreaterThan(0);
-  expect({ verdict, count }).toEqual({ verdict: 'broken', count: 1 });
+  expect({ verdict, count }).toEqual({ verdict: 'violated', count: 1 });
 });
 
 test('every Raft and PBFT trace invariant has a description', () => {
   for (const protocol of [raft, pbft])
-    for (const { sentence } of protocol.invariants.traceInvariants?.({} as never) ?? [])
-      expect(sentence).not.toBe('');
+    for (const { description } of protocol.invariants.traceInvariants?.({} as never) ?? [])
+      expect(description).not.toBe('');
 });
 
 test('two batches prepared at one view and sequence number are a violation, and unprepared batches are ignored', () => {
-  const { checker, rule } = createHarness('pbft');
+  const { checker, invariant } = createHarness('pbft');
   let seq = 0;
   const show = (node: string, digest: string, prepares: number, epoch = 0): void => {
     seq += 1;
@@ -264,11 +264,11 @@ test('two batches prepared at one view and sequence number are a violation, and 
   show('b', 'x', 3);
   show('c', 'y', 2);
   show('c', 'y', 3, 1);
-  expect(rule('one-prepared')).toMatchObject({ verdict: 'holds', checked: 2 });
+  expect(invariant('one-prepared')).toMatchObject({ verdict: 'holds', checked: 2 });
   show('c', 'y', 3);
-  const { verdict, breaks, unless } = rule('one-prepared');
-  expect({ verdict, unless }).toEqual({ verdict: 'broken', unless: ['b', 'c'] });
-  expect(breaks[0]).toMatchObject({ subject: '0 7', sides: [{ nodes: ['b'] }, { nodes: ['c'] }] });
+  const { verdict, violations, unless } = invariant('one-prepared');
+  expect({ verdict, unless }).toEqual({ verdict: 'violated', unless: ['b', 'c'] });
+  expect(violations[0]).toMatchObject({ subject: '0 7', sides: [{ nodes: ['b'] }, { nodes: ['c'] }] });
   expect(checker.verdict(noNodes).missing).toBe(0);
 });
 
@@ -277,10 +277,10 @@ test('an invariant is unchecked when fewer than two trusted nodes remain', () =>
   for (const [node, digest] of Object.entries({ a: 'x', b: 'x', c: 'x', d: 'y' }))
     emit(node, applied(1, 1, digest));
   const verdicts = (...byzantineNodes: string[]): unknown => {
-    const { rules, reporters } = checker.verdict(new Set(byzantineNodes));
-    return [reporters, rules.find(({ rule }) => rule === 'agreement')?.verdict];
+    const { invariants, reporters } = checker.verdict(new Set(byzantineNodes));
+    return [reporters, invariants.find(({ invariant }) => invariant === 'agreement')?.verdict];
   };
-  expect(verdicts('a', 'b')).toEqual([2, 'broken']);
+  expect(verdicts('a', 'b')).toEqual([2, 'violated']);
   expect(verdicts('a', 'b', 'c')).toEqual([1, 'unchecked']);
   expect(verdicts('a', 'b', 'c', 'd')).toEqual([0, 'unchecked']);
   expect(verdicts('d')).toEqual([3, 'holds']);

@@ -29,26 +29,26 @@ export type TraceViolation = {
 };
 
 export type InvariantVerdict = {
-  readonly rule: string;
-  readonly sentence: string;
+  readonly invariant: string;
+  readonly description: string;
   readonly kind: TraceInvariant['kind'];
   /**
    * `holds`: no received report contradicts another. `unchecked`: no relevant report has arrived, or too few
    * nodes remain to compare after excluding the Byzantine ones.
    */
-  readonly verdict: 'holds' | 'broken' | 'unchecked';
+  readonly verdict: 'holds' | 'violated' | 'unchecked';
   /** Number of reports checked. `forgotten` is the number of subjects evicted for lack of capacity. */
   readonly checked: number;
   readonly forgotten: number;
-  /** Number of subjects with conflicting reports. `breaks` lists the first few. */
+  /** Number of subjects with conflicting reports. `violations` lists the first few. */
   readonly count: number;
-  readonly breaks: readonly TraceViolation[];
+  readonly violations: readonly TraceViolation[];
   /** The nodes whose exclusion alone would make the invariant hold. */
   readonly unless: readonly NodeId[];
 };
 
 export type SafetyReport = {
-  readonly rules: readonly InvariantVerdict[];
+  readonly invariants: readonly InvariantVerdict[];
   /** Number of missing reports. If it is above 0, a `holds` verdict is incomplete. */
   readonly missing: number;
   /** Number of nodes whose reports are taken into account. */
@@ -58,7 +58,7 @@ export type SafetyReport = {
 /** Maximum number of violations included in a verdict. */
 const maxViolationsShown = 4;
 /** An invariant with the claims collected for it. */
-type TrackedInvariant = { readonly rule: TraceInvariant; readonly claims: ClaimStore };
+type TrackedInvariant = { readonly invariant: TraceInvariant; readonly claims: ClaimStore };
 
 /**
  * Checks a run's invariants by comparing the trace reports of all nodes as they arrive. Reports of one
@@ -78,9 +78,9 @@ export class TraceChecker {
    * `recoveredNode` is the node whose log from an earlier run seeded this one through unsafe recovery, if
    * any.
    */
-  constructor(rules: readonly TraceInvariant[], recoveredNode: NodeId | null = null) {
+  constructor(invariants: readonly TraceInvariant[], recoveredNode: NodeId | null = null) {
     this.#recoveredNode = recoveredNode;
-    this.#invariants = rules.map((rule) => ({ rule, claims: new ClaimStore() }));
+    this.#invariants = invariants.map((invariant) => ({ invariant, claims: new ClaimStore() }));
   }
 
   /**
@@ -106,8 +106,8 @@ export class TraceChecker {
     track.report = event.report;
     if (event.instance !== serverInstance) return;
     for (const tracked of this.#invariants) {
-      if (tracked.rule.kind !== 'fresh-reads') checkEvent(tracked, event, track);
-      else if (receivedMs !== null) this.#reads.add(tracked.rule, event, receivedMs);
+      if (tracked.invariant.kind !== 'fresh-reads') checkEvent(tracked, event, track);
+      else if (receivedMs !== null) this.#reads.add(tracked.invariant, event, receivedMs);
     }
     updateProgress(track, event);
   }
@@ -120,12 +120,12 @@ export class TraceChecker {
     const { slots } = event.observation;
     if (slots === undefined) return;
     const claim = { nodes: [event.node], event: refOf(event) };
-    for (const { rule, claims } of this.#invariants)
+    for (const { invariant, claims } of this.#invariants)
       for (const { epoch, sequence, digest, prepares, commits } of slots.shown) {
-        if (rule.kind === 'prepared' && prepares >= slots.quorum)
+        if (invariant.kind === 'prepared' && prepares >= slots.quorum)
           claims.add(`${epoch} ${sequence}`, digest, claim);
         // Stores report a digest only after a whole batch, so conflicting batches of different lengths leave no index to compare.
-        if (rule.kind === 'applied' && commits >= slots.quorum)
+        if (invariant.kind === 'applied' && commits >= slots.quorum)
           claims.add(`sequence ${sequence}`, digest, claim);
       }
   }
@@ -134,20 +134,20 @@ export class TraceChecker {
   verdict(byzantineNodes: ReadonlySet<NodeId>): SafetyReport {
     const reporters = this.#tracks.reporters(byzantineNodes).size;
     const isAlone = byzantineNodes.size > 0 && reporters < 2;
-    const rules = this.#invariants
+    const invariants = this.#invariants
       .map((tracked) =>
-        tracked.rule.kind === 'fresh-reads'
-          ? this.#reads.verdict(tracked.rule, byzantineNodes)
+        tracked.invariant.kind === 'fresh-reads'
+          ? this.#reads.verdict(tracked.invariant, byzantineNodes)
           : verdictOf(tracked, byzantineNodes),
       )
-      .map((rule) =>
-        isAlone && rule.verdict === 'holds' ? { ...rule, verdict: 'unchecked' as const } : rule,
+      .map((invariant) =>
+        isAlone && invariant.verdict === 'holds' ? { ...invariant, verdict: 'unchecked' as const } : invariant,
       );
-    return { rules, missing: this.#tracks.missing(byzantineNodes), reporters };
+    return { invariants, missing: this.#tracks.missing(byzantineNodes), reporters };
   }
 }
 
-function checkEvent({ rule, claims }: TrackedInvariant, event: TraceEvent, track: IncarnationProgress): void {
+function checkEvent({ invariant, claims }: TrackedInvariant, event: TraceEvent, track: IncarnationProgress): void {
   const at = refOf(event);
   const addClaim = (subject: string, value: string, nodes: readonly NodeId[] = [event.node]): void =>
     claims.add(subject, value, { nodes, event: at });
@@ -161,20 +161,20 @@ function checkEvent({ rule, claims }: TrackedInvariant, event: TraceEvent, track
     claims.add(subject, `${before.value}`, { nodes: [event.node], event: before.event });
     claims.add(subject, `${now} `, { nodes: [event.node], event: at });
   };
-  switch (rule.kind) {
+  switch (invariant.kind) {
     case 'leads':
-      if (event.type === 'role' && event.role === rule.role) addClaim(`${event.epoch}`, event.node);
-      if (event.type !== 'note' || event.code !== rule.rivalNote) return;
+      if (event.type === 'role' && event.role === invariant.role) addClaim(`${event.epoch}`, event.node);
+      if (event.type !== 'note' || event.code !== invariant.rivalNote) return;
       addClaim(`${event.data['term']}`, event.node);
       addClaim(`${event.data['term']}`, `${event.data['from']}`, [event.node, `${event.data['from']}`]);
       return;
     case 'votes':
-      if (event.type !== 'note' || event.code !== rule.note) return;
+      if (event.type !== 'note' || event.code !== invariant.note) return;
       return addClaim(`${incarnationKey} ${event.data['term']}`, `${event.data['to']}`);
     case 'one-value':
-      if (event.type !== 'note' || event.code !== rule.note) return;
+      if (event.type !== 'note' || event.code !== invariant.note) return;
       return addClaim(
-        rule.subject === null ? '' : `${event.data[rule.subject]}`,
+        invariant.subject === null ? '' : `${event.data[invariant.subject]}`,
         `${event.data['by']} ${event.data['digest']}`,
       );
     case 'applied':
@@ -193,7 +193,7 @@ function checkEvent({ rule, claims }: TrackedInvariant, event: TraceEvent, track
       if (track.epoch !== null && event.epoch < track.epoch.value) contradict(track.epoch, event.epoch);
       return;
     default:
-      if (event.type === 'delivery') checkDelivery({ rule, claims }, event, track, { addClaim, contradict });
+      if (event.type === 'delivery') checkDelivery({ invariant, claims }, event, track, { addClaim, contradict });
   }
 }
 
@@ -206,18 +206,18 @@ type ClaimSink = {
 };
 
 function checkDelivery(
-  { rule, claims }: TrackedInvariant,
+  { invariant, claims }: TrackedInvariant,
   event: TraceEvent & { readonly type: 'delivery' },
   track: IncarnationProgress,
   { addClaim, contradict }: ClaimSink,
 ): void {
   const name = formatBroadcastId(event);
-  if (rule.kind === 'same-content') return addClaim(name, event.digest);
+  if (invariant.kind === 'same-content') return addClaim(name, event.digest);
   // A restarted node reports its earlier deliveries again, which does not count as delivering them twice.
   if (event.isRecovered) return;
   // Use the event's sequence number as the value, so that a second delivery of the same broadcast conflicts
   // with the first.
-  if (rule.kind === 'delivered-once')
+  if (invariant.kind === 'delivered-once')
     return addClaim(`${event.node} ${event.incarnation} ${name}`, `${event.seq}`);
   claims.count();
   const before = track.delivered.get(originOf(event));
@@ -249,10 +249,10 @@ function refOf({ node, incarnation, seq, wallMs }: TraceEvent): TraceEventRef {
 }
 
 function verdictOf(
-  { rule, claims }: TrackedInvariant,
+  { invariant, claims }: TrackedInvariant,
   byzantineNodes: ReadonlySet<NodeId>,
 ): InvariantVerdict {
-  const broken = claims
+  const violated = claims
     .contested()
     .map(({ subject, sides }) => ({ subject, sides: excludingNodes(sides, byzantineNodes) }))
     .filter(({ sides }) => sides.length > 1)
@@ -265,16 +265,16 @@ function verdictOf(
       })),
       unless: suspects(sides),
     }));
-  const [first, ...others] = broken;
+  const [first, ...others] = violated;
   return {
-    rule: rule.name,
-    sentence: rule.sentence,
-    kind: rule.kind,
-    verdict: broken.length > 0 ? 'broken' : claims.checked === 0 ? 'unchecked' : 'holds',
+    invariant: invariant.name,
+    description: invariant.description,
+    kind: invariant.kind,
+    verdict: violated.length > 0 ? 'violated' : claims.checked === 0 ? 'unchecked' : 'holds',
     checked: claims.checked,
     forgotten: claims.forgotten,
-    count: broken.length,
-    breaks: broken.slice(0, maxViolationsShown),
+    count: violated.length,
+    violations: violated.slice(0, maxViolationsShown),
     unless: (first?.unless ?? []).filter((node) => others.every(({ unless }) => unless.includes(node))),
   };
 }

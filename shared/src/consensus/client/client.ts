@@ -358,7 +358,7 @@ function onRetryTimeout(step: Step): void {
   state.wakeAt = null;
   for (const request of state.requests)
     if (request.mode === 'localRead' && request.resendAt <= now) fallBackToLeader(request);
-  // Reaching a deadline also counts as a timeout. Control requests can legitimately take long, so judge the
+  // Reaching a deadline also counts as a timeout. Control requests can legitimately take long, so evaluate the
   // server by commands if there are any.
   const commands = state.requests.filter(({ action }) => action === null);
   const isSilent = (commands.length > 0 ? commands : state.requests).some(

@@ -93,9 +93,9 @@ describe('a control request', () => {
   it('is refused with the leader’s reason', () => {
     const client = new Client();
     const [sent] = controlRequestsIn(client.control(action, 9));
-    const response = { request: sent?.id ?? 0, status: 'refused', reason: 'another-under-way' } as const;
+    const response = { request: sent?.id ?? 0, status: 'refused', reason: 'change-in-progress' } as const;
     expect(client.answer('s1', response)).toEqual([
-      { type: 'refuse', request: 9, error: 'another-under-way' },
+      { type: 'refuse', request: 9, error: 'change-in-progress' },
     ]);
   });
 

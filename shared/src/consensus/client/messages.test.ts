@@ -93,7 +93,7 @@ test.each<[string, unknown]>([
 
 test('validates the retry options and samples them across their whole range', () => {
   const defaults = Object.fromEntries(
-    Object.entries(clientOptionSpecs).map(([name, { byDefault }]) => [name, byDefault]),
+    Object.entries(clientOptionSpecs).map(([name, { defaultValue }]) => [name, defaultValue]),
   ) as ClientOptions;
   expect(() => checkClientOptions({ ...defaults, retryMinMs: 2_000 })).not.toThrow();
   expect(() => checkClientOptions({ ...defaults, retryMinMs: 2_001 })).toThrow(

@@ -43,7 +43,7 @@ export type ControlRequest = {
 };
 /** The reasons for which a leader can refuse an administrator's request. */
 export const controlRefusals = [
-  'another-under-way',
+  'change-in-progress',
   'bad-voters',
   'not-caught-up',
   'not-transferred',

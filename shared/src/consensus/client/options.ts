@@ -26,14 +26,14 @@ const retryMs = { min: 20, max: 5_000 } as const;
 
 /** The default value and valid range of each client option. */
 export const clientOptionSpecs = {
-  commandBytesMax: { byDefault: 64 * 1024, min: 1_024, max: 256 * 1024 },
+  commandBytesMax: { defaultValue: 64 * 1024, min: 1_024, max: 256 * 1024 },
   // The maximum matches the runtime's own limit on pending requests.
-  clientRequestsMax: { byDefault: 1_024, min: 1, max: 4_096 },
+  clientRequestsMax: { defaultValue: 1_024, min: 1, max: 4_096 },
   // Queueing at the leader can take over a second on slow links. With a shorter timeout, no request might
   // ever succeed.
-  requestTimeoutMs: { byDefault: 60_000, min: 5_000, max: 600_000 },
-  retryMinMs: { byDefault: 250, ...retryMs },
-  retryMaxMs: { byDefault: 2_000, ...retryMs },
+  requestTimeoutMs: { defaultValue: 60_000, min: 5_000, max: 600_000 },
+  retryMinMs: { defaultValue: 250, ...retryMs },
+  retryMaxMs: { defaultValue: 2_000, ...retryMs },
 } as const;
 
 /**

@@ -66,7 +66,7 @@ function after(ms: number): readonly string[] {
 }
 
 beforeEach(() => {
-  const defaults = Object.entries(clientOptionSpecs).map(([name, { byDefault }]) => [name, byDefault]);
+  const defaults = Object.entries(clientOptionSpecs).map(([name, { defaultValue }]) => [name, defaultValue]);
   const options = Object.fromEntries(defaults) as ClientOptions;
   state = leaderClient.create({ self: 'z', run: 'run', voters: ['s1'], options, seed: 1 });
   nowMs = 0;

@@ -36,7 +36,7 @@ type Step = {
  */
 export function recordProposal({ state: { ownership }, now }: Step, operation: Uint8Array): void {
   if (ownership.sessionMs === 0 && !isWatch(operation)) return;
-  if (ownership.sessionMs === 0) ownership.sessionMs = storeLimits.sessionMs.byDefault;
+  if (ownership.sessionMs === 0) ownership.sessionMs = storeLimits.sessionMs.defaultValue;
   scheduleRenewal(ownership, now);
 }
 

@@ -40,8 +40,8 @@ export function leaseClockAssumptions({
 
 /** Returns the trace invariant that detects stale lease reads, or an empty list if lease reads are off. */
 export function leaseInvariants({ leaseReads }: LeaseOptions): readonly TraceInvariant[] {
-  const sentence = 'A read reflects every write that was committed before the read began.';
-  return leaseReads ? [{ name: 'fresh-reads', sentence, kind: 'fresh-reads', note: leaseReadNote }] : [];
+  const description = 'A read reflects every write that was committed before the read began.';
+  return leaseReads ? [{ name: 'fresh-reads', description, kind: 'fresh-reads', note: leaseReadNote }] : [];
 }
 
 /**

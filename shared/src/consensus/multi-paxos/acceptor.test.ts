@@ -151,7 +151,7 @@ describe('a heartbeat', () => {
     expect(formatLines(a.deliver('b', heartbeat(2)))).toEqual(['election timer reset']);
     expect(formatLines(a.deliver('b', heartbeat(2, 0, 7)))).toEqual([
       'election timer reset',
-      'b <- heard, ballot 2, round 7 (write 1)',
+      'b <- heartbeatAck, ballot 2, round 7 (write 1)',
     ]);
   });
 

@@ -107,7 +107,7 @@ export function onAccept(step: Step, from: NodeId, message: Accept): void {
 export function onHeartbeat(step: Step, from: NodeId, message: Heartbeat): void {
   const { ballot, round, chosenIndex, speed } = message;
   if (!followLeader(step, from, ballot, chosenIndex, speed)) return;
-  if (round > 0) sendWhenDurable(step, from, { type: 'heard', ballot, round });
+  if (round > 0) sendWhenDurable(step, from, { type: 'heartbeatAck', ballot, round });
 }
 
 /**

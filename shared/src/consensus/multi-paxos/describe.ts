@@ -31,9 +31,9 @@ export function describe(message: MultiPaxosMessage): MessageInfo {
       const { ballot: epoch, chosenIndex, round } = message;
       return { kind: 'Heartbeat', epoch, entries: 0, summary: { chosenIndex, round } };
     }
-    case 'heard':
+    case 'heartbeatAck':
       return {
-        kind: 'Heard',
+        kind: 'HeartbeatAck',
         epoch: message.ballot,
         entries: 0,
         answer: 'yes',

@@ -1,11 +1,11 @@
 import { defineInvariants } from '../../core/index.js';
 
 const descriptions = {
-  'one-value-a-ballot': 'Each ballot proposes at most one value per slot.',
+  'one-value-per-ballot': 'Each ballot proposes at most one value per slot.',
   'one-value-chosen': 'At most one value is chosen in each slot.',
   'promise-kept':
     'The promised ballot of a server never decreases and it accepts no lower ballot, even across crashes.',
-  'promise-needs-disk': 'A server sends a promise or an acceptance only after it is on disk.',
+  'durable-before-send': 'A server sends a promise or an acceptance only after it is on disk.',
   'new-ballot': 'A server never reuses a ballot from an earlier incarnation.',
   'chosen-needs-majority':
     'A value enters a log only after a majority has durably accepted it in one ballot.',

@@ -36,7 +36,7 @@ type NodeHistory = {
   readonly selfMessageWrites: Map<MultiPaxosMessage, WriteId>;
 };
 type Vote = { readonly value: Value; readonly voters: Set<NodeId> };
-type Finding = readonly [rule: InvariantName, why: string];
+type Finding = readonly [invariant: InvariantName, reason: string];
 
 /**
  * Checks the Multi-Paxos invariants from the nodes' messages and disks. A value counts as chosen once it is
@@ -81,7 +81,7 @@ export class MultiPaxosChecker implements InvariantChecker<MultiPaxosState, Mult
     history.commitIndex = state.commitIndex;
     history.appliedIndex = state.appliedIndex;
     this.#prune();
-    return found === null ? null : { rule: found[0], node, why: found[1] };
+    return found === null ? null : { invariant: found[0], node, reason: found[1] };
   }
 
   afterCrash(node: NodeId): void {
@@ -116,7 +116,7 @@ export class MultiPaxosChecker implements InvariantChecker<MultiPaxosState, Mult
     const vote = ballots.get(ballot) ?? { value, voters: new Set() };
     ballots.set(ballot, vote);
     if (!isSame(vote.value, value))
-      return ['one-value-a-ballot', `ballot ${ballot} has two values in slot ${slot}`];
+      return ['one-value-per-ballot', `ballot ${ballot} has two values in slot ${slot}`];
     vote.voters.add(node);
     if (vote.voters.size < majority(this.#voters.length)) return null;
     const before = this.#chosen.get(slot);
@@ -138,10 +138,10 @@ export class MultiPaxosChecker implements InvariantChecker<MultiPaxosState, Mult
       if (to === node && after > 0) history.selfMessageWrites.set(message, after);
       const promised = (durableValueAfter(mirror, after, promisedKey) as Epoch | undefined) ?? 0;
       const { type, ballot } = message;
-      if (type === 'promise' || type === 'accepted' || type === 'heard' || type === 'prepare') {
+      if (type === 'promise' || type === 'accepted' || type === 'heartbeatAck' || type === 'prepare') {
         if (promised < ballot)
           return [
-            'promise-needs-disk',
+            'durable-before-send',
             `${type} of ballot ${ballot} is sent with ballot ${promised} on disk`,
           ];
         if (ballot < currentPromise)
@@ -172,7 +172,7 @@ export class MultiPaxosChecker implements InvariantChecker<MultiPaxosState, Mult
         | SlotProposal
         | undefined;
       if (held?.slot !== at || held.ballot !== ballot)
-        return ['promise-needs-disk', `slot ${at} is acknowledged in ballot ${ballot} before it is on disk`];
+        return ['durable-before-send', `slot ${at} is acknowledged in ballot ${ballot} before it is on disk`];
     }
     return null;
   }

@@ -15,7 +15,7 @@ import {
   to,
 } from './testing/server.js';
 
-const heartbeatAck = (round: number, ballot = 1): MultiPaxosMessage => ({ type: 'heard', ballot, round });
+const heartbeatAck = (round: number, ballot = 1): MultiPaxosMessage => ({ type: 'heartbeatAck', ballot, round });
 
 /** Returns the slots of each accept message sent to `node`. */
 function slotsSent(node: string, messages: SentMessages): number[][] {

@@ -14,7 +14,7 @@ const read: MultiPaxosMessage = {
   configuration: { term: 0, index: 0 },
   requests: [{ request: 1, mode: 'read', body: bytes('r') }],
 };
-const heartbeatAck = (round: number, ballot = 1): MultiPaxosMessage => ({ type: 'heard', ballot, round });
+const heartbeatAck = (round: number, ballot = 1): MultiPaxosMessage => ({ type: 'heartbeatAck', ballot, round });
 const prepare = (ballot: number): MultiPaxosMessage => ({ type: 'prepare', ballot, after: 0 });
 const heartbeat = (ballot: number): MultiPaxosMessage => ({
   type: 'heartbeat',

@@ -13,7 +13,7 @@ const messages: readonly MultiPaxosMessage[] = [
   accept(1, 1, 'x'),
   accepted(1, 1),
   heartbeat(1),
-  { type: 'heard', ballot: 1, round: 1 },
+  { type: 'heartbeatAck', ballot: 1, round: 1 },
   { type: 'fetch', from: 1 },
   { type: 'learn', from: 1, chosen: [proposal, { ballot: 2, value: null }], chosenIndex: 2 },
   { type: 'snapshot', index: 1, ballot: 2 },

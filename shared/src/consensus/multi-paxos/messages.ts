@@ -65,7 +65,7 @@ export type Heartbeat = {
   readonly speed?: Speed;
 };
 /** Acknowledges a heartbeat round, confirming that the sender has promised no higher ballot. */
-export type HeartbeatAck = { readonly type: 'heard'; readonly ballot: Epoch; readonly round: number };
+export type HeartbeatAck = { readonly type: 'heartbeatAck'; readonly ballot: Epoch; readonly round: number };
 /** A learner's request for the chosen values from slot `from` onwards. */
 export type Fetch = { readonly type: 'fetch'; readonly from: Index };
 export type Learn = {
@@ -135,7 +135,7 @@ export const parseMessage = createMessageParser<MultiPaxosMessage>('Multi-Paxos'
     round: number,
     speed: v.exactOptional(speedSchema),
   }),
-  heard: v.strictObject({ type: v.literal('heard'), ballot: positiveCounter, round: number }),
+  heartbeatAck: v.strictObject({ type: v.literal('heartbeatAck'), ballot: positiveCounter, round: number }),
   fetch: v.strictObject({ type: v.literal('fetch'), from: positiveCounter }),
   learn: v.strictObject({
     type: v.literal('learn'),

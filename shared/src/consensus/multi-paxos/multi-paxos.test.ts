@@ -76,7 +76,7 @@ describe('a new leader', () => {
     a.deliver('b', { type: 'clientRequests', client: 'b', hops: 0, configuration, requests });
     const hasQuery = (effects: readonly Effect<MultiPaxosMessage>[]): boolean =>
       effects.some(({ type }) => type === 'query');
-    const heartbeatAck: MultiPaxosMessage = { type: 'heard', ballot: 4, round: 1_000 };
+    const heartbeatAck: MultiPaxosMessage = { type: 'heartbeatAck', ballot: 4, round: 1_000 };
     a.fire('heartbeat', 50);
     expect(hasQuery(a.deliver('b', heartbeatAck))).toBe(false);
     a.deliver('b', accepted(4, 1));

@@ -139,7 +139,7 @@ function onServerMessage(step: Step, from: NodeId, message: ServerMessage): void
     case 'accepted':
       if (role.name === 'leading') onAccepted(step, role, from, message);
       return;
-    case 'heard':
+    case 'heartbeatAck':
       if (role.name === 'leading') onHeartbeatAck(step, role, from, message);
       return;
     case 'refused':

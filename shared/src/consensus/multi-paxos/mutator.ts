@@ -44,15 +44,15 @@ function mutate(
 ): MultiPaxosMessage | null {
   switch (message.type) {
     case 'accept':
-      if (mutation === 'other-digest')
+      if (mutation === 'alter-digest')
         return { ...message, values: message.values.map((value) => corruptValue(value, random)) };
-      return mutation === 'other-order' ? { ...message, values: reorderValues(message.values) } : null;
+      return mutation === 'reorder' ? { ...message, values: reorderValues(message.values) } : null;
     case 'promise':
-      return mutation === 'left-out' || mutation === 'other-digest'
+      return mutation === 'omit' || mutation === 'alter-digest'
         ? { ...message, chosenIndex: 0, accepted: [] }
         : null;
     case 'clientResponses':
-      return mutation === 'other-result' ? corruptResponses(message, random) : null;
+      return mutation === 'alter-result' ? corruptResponses(message, random) : null;
     default:
       return null;
   }

@@ -7,7 +7,7 @@ import { parseOptions, sampleOptions } from './options.js';
 test('the README lists each option with its default and its range', () => {
   const rows = parseOptionsTable(readFileSync(new URL('README.md', import.meta.url), 'utf8'));
   const defaults = Object.entries(parseOptions({})).map(([name, value]) => [name, String(value)]);
-  expect(rows.map(({ name, byDefault }) => [name, byDefault])).toEqual(defaults);
+  expect(rows.map(({ name, defaultValue }) => [name, defaultValue])).toEqual(defaults);
   for (const { name, min, max } of rows.filter(({ min }) => !Number.isNaN(min)))
     expect(() => parseOptions({ [name]: max + 1 })).toThrow(
       `${name} must be a whole number from ${min} to ${max}`,

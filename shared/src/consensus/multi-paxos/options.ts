@@ -43,17 +43,17 @@ export type MultiPaxosOptions = ClientOptions & {
 };
 
 export const optionSpecs = {
-  electionTimeoutMinMs: { byDefault: 150, min: 100, max: 60_000 },
-  electionTimeoutMaxMs: { byDefault: 300, min: 100, max: 60_000 },
-  heartbeatMs: { byDefault: 50, min: 5, max: 30_000 },
+  electionTimeoutMinMs: { defaultValue: 150, min: 100, max: 60_000 },
+  electionTimeoutMaxMs: { defaultValue: 300, min: 100, max: 60_000 },
+  heartbeatMs: { defaultValue: 50, min: 5, max: 30_000 },
   leaseReads: true,
-  clockDriftPercent: { byDefault: 10, min: 0, max: 1_000 },
-  window: { byDefault: 1_024, min: 1, max: 4_096 },
-  valuesPerMessageMax: { byDefault: 512, min: 1, max: maxValuesPerMessage },
-  bytesPerMessageMax: { byDefault: 128 * 1024, min: 1_024, max: 512 * 1024 },
-  snapshotEverySlots: { byDefault: 4_096, min: 1, max: 1_000_000 },
-  snapshotTrailingSlots: { byDefault: 512, min: 0, max: 1_000_000 },
-  pendingRequestsMax: { byDefault: 4_096, min: 64, max: 65_536 },
+  clockDriftPercent: { defaultValue: 10, min: 0, max: 1_000 },
+  window: { defaultValue: 1_024, min: 1, max: 4_096 },
+  valuesPerMessageMax: { defaultValue: 512, min: 1, max: maxValuesPerMessage },
+  bytesPerMessageMax: { defaultValue: 128 * 1024, min: 1_024, max: 512 * 1024 },
+  snapshotEverySlots: { defaultValue: 4_096, min: 1, max: 1_000_000 },
+  snapshotTrailingSlots: { defaultValue: 512, min: 0, max: 1_000_000 },
+  pendingRequestsMax: { defaultValue: 4_096, min: 64, max: 65_536 },
   ...clientOptionSpecs,
 } as const;
 

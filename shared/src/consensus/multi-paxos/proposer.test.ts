@@ -86,7 +86,7 @@ describe('phase 1a', () => {
 
   test('ignores phase 2 replies', () => {
     expect(candidate().deliver('b', accepted(4, 1))).toEqual([]);
-    expect(candidate().deliver('b', { type: 'heard', ballot: 4, round: 1 })).toEqual([]);
+    expect(candidate().deliver('b', { type: 'heartbeatAck', ballot: 4, round: 1 })).toEqual([]);
   });
 
   test('ignores a timer of another role', () => {

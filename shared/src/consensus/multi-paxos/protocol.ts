@@ -18,7 +18,7 @@ const senders: Senders<MultiPaxosMessage> = {
   accept: 'server',
   accepted: 'server',
   heartbeat: 'server',
-  heard: 'server',
+  heartbeatAck: 'server',
   fetch: 'server',
   learn: 'server',
   snapshot: 'server',

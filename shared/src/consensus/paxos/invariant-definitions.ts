@@ -2,7 +2,7 @@ import { defineInvariants } from '../../core/index.js';
 
 const descriptions = {
   'new-ballot': 'A proposer never reuses a ballot number.',
-  'one-value-a-ballot': 'At most one value is proposed in each ballot.',
+  'one-value-per-ballot': 'At most one value is proposed in each ballot.',
   'safe-proposal':
     'A value is proposed only if no other value has been chosen, or can still be chosen, in a lower ballot.',
   'promise-kept': 'An acceptor that has promised a ballot accepts no lower ballot.',

@@ -161,7 +161,7 @@ export class PaxosChecker implements InvariantChecker<PaxosState, PaxosMessage> 
     const before = member.votes.get(ballot) ?? name;
     if (before !== name)
       return violationOf(
-        'one-value-a-ballot',
+        'one-value-per-ballot',
         node,
         `it accepts ${name} in ballot ${ballot} after accepting ${before}`,
       );
@@ -202,7 +202,7 @@ export class PaxosChecker implements InvariantChecker<PaxosState, PaxosMessage> 
     const before = this.#proposed.get(ballot);
     if (before === name) return null;
     if (before !== undefined)
-      return violationOf('one-value-a-ballot', node, `ballot ${ballot} proposes both ${name} and ${before}`);
+      return violationOf('one-value-per-ballot', node, `ballot ${ballot} proposes both ${name} and ${before}`);
     this.#proposed.set(ballot, name);
     // Compare in both directions, because a lower ballot may propose its value after a higher one has.
     for (const [known, other] of this.#proposed) {
@@ -292,6 +292,6 @@ function lastDurableWrite(
   return received?.after ?? durable;
 }
 
-function violationOf(rule: InvariantName, node: NodeId, why: string): Violation {
-  return { rule, node, why };
+function violationOf(invariant: InvariantName, node: NodeId, reason: string): Violation {
+  return { invariant, node, reason };
 }

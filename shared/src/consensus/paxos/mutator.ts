@@ -45,13 +45,13 @@ function mutate(
   switch (message.type) {
     case 'accept':
     case 'accepted':
-      return mutation === 'other-order' || mutation === 'other-digest'
+      return mutation === 'reorder' || mutation === 'alter-digest'
         ? { ...message, value: otherValue(message.value, mutation, random) }
         : null;
     case 'promise':
-      return mutation === 'left-out' || mutation === 'other-digest' ? { ...message, accepted: null } : null;
+      return mutation === 'omit' || mutation === 'alter-digest' ? { ...message, accepted: null } : null;
     case 'chosen':
-      return mutation === 'other-result'
+      return mutation === 'alter-result'
         ? { ...message, value: otherValue(message.value, mutation, random) }
         : null;
     default:
@@ -66,7 +66,7 @@ function mutate(
 function otherValue({ by, payload }: Value, mutation: MutationKind, random: RandomState): Value {
   const other = payload.slice();
   const at =
-    other.length - 1 - (mutation === 'other-digest' ? nextInt(random, 0, Math.max(0, other.length - 1)) : 0);
+    other.length - 1 - (mutation === 'alter-digest' ? nextInt(random, 0, Math.max(0, other.length - 1)) : 0);
   if (other.length > 0) other[at] = (other[at] ?? 0) ^ 1;
   return { by, payload: other };
 }

@@ -7,7 +7,7 @@ import { assignRoles } from './roles.js';
 
 test('the README lists each option with its default and range', () => {
   const rows = parseOptionsTable(readFileSync(new URL('README.md', import.meta.url), 'utf8'));
-  expect(Object.fromEntries(rows.map(({ name, byDefault }) => [name, Number(byDefault)]))).toEqual(
+  expect(Object.fromEntries(rows.map(({ name, defaultValue }) => [name, Number(defaultValue)]))).toEqual(
     defaultOptions,
   );
   for (const { name, min, max } of rows) {

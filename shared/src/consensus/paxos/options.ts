@@ -24,12 +24,12 @@ export type PaxosOptions = {
 };
 
 const optionSpecs = {
-  proposers: { byDefault: 0, min: 0, max: 8 },
-  retryMs: { byDefault: 300, min: 20, max: 5_000 },
-  backoffMs: { byDefault: 100, min: 0, max: 1_000 },
-  askMs: { byDefault: 400, min: 20, max: 2_000 },
-  requestTimeoutMs: { byDefault: 60_000, min: 1_000, max: 600_000 },
-  valueBytesMax: { byDefault: 16 * 1024, min: 1_024, max: maxValueBytesLimit },
+  proposers: { defaultValue: 0, min: 0, max: 8 },
+  retryMs: { defaultValue: 300, min: 20, max: 5_000 },
+  backoffMs: { defaultValue: 100, min: 0, max: 1_000 },
+  askMs: { defaultValue: 400, min: 20, max: 2_000 },
+  requestTimeoutMs: { defaultValue: 60_000, min: 1_000, max: 600_000 },
+  valueBytesMax: { defaultValue: 16 * 1024, min: 1_024, max: maxValueBytesLimit },
 } as const;
 
 /** Validates user-supplied Paxos options and fills in defaults. Throws `OptionsError` if they are invalid. */

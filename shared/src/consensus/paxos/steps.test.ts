@@ -103,7 +103,7 @@ test('a proposer retries unanswered requests until a value is chosen, then annou
       [
         `write 3: chosen = {ballot 1, ${ownShown}}`,
         `chosen, ballot 1, ${ownSummary}, holders a c`,
-        'indicate, output {type delivery, origin a, incarnation 1, sequence 1, payload "own"}',
+        'indicate, output {type delivery, origin a, originIncarnation 1, sequence 1, payload "own"}',
         'no ask',
         'no ballot',
         ...[1, 2].map((request) => `reply, request ${request}, result ${ownAnswer}`),
@@ -124,7 +124,7 @@ test('a proposer retries unanswered requests until a value is chosen, then annou
       [
         'connect, peer b',
         'connect, peer c',
-        'indicate, output {type recovery, deliveries [{type delivery, origin a, incarnation 1, sequence 1, payload "own"}]}',
+        'indicate, output {type recovery, deliveries [{type delivery, origin a, originIncarnation 1, sequence 1, payload "own"}]}',
         `b <- chosen, ballot 1, ${ownShown}`,
       ],
     ],

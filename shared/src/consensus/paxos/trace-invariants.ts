@@ -5,7 +5,7 @@ const invariant = (name: string) => getInvariant(invariants, name);
 
 /** The Paxos invariants that can be checked from the accepted and learned values in traces. */
 export const traceInvariants: readonly TraceInvariant[] = [
-  { ...invariant('one-value-a-ballot'), kind: 'one-value', note: 'accepted', subject: 'ballot' },
+  { ...invariant('one-value-per-ballot'), kind: 'one-value', note: 'accepted', subject: 'ballot' },
   { ...invariant('one-value-chosen'), kind: 'one-value', note: 'chosen', subject: null },
   { ...invariant('promise-kept'), kind: 'epoch-monotonic' },
 ];

@@ -55,8 +55,8 @@ export function checkNewView(group: CheckerGroup, { newView, viewChanges }: NewV
   const signers = new Set(viewChanges.map(({ signer }) => signer));
   if (signers.size < group.quorum) return `started with view changes from only ${signers.size} replicas`;
   for (const viewChange of viewChanges) {
-    const why = checkViewChange(group, viewChange, view);
-    if (why !== null) return `started with a view change from ${viewChange.signer} ${why}`;
+    const reason = checkViewChange(group, viewChange, view);
+    if (reason !== null) return `started with a view change from ${viewChange.signer} ${reason}`;
   }
   const given = new Map(prePrepares.map(({ body }) => [body.sequence, body]));
   const minS = Math.max(...viewChanges.map(({ body }) => body.stable.sequence));
@@ -65,16 +65,16 @@ export function checkNewView(group: CheckerGroup, { newView, viewChanges }: NewV
   if (given.size !== maxS - minS || prePrepares.length !== given.size)
     return `started with ${prePrepares.length} pre-prepares, but ${minS + 1} to ${maxS} are required`;
   for (let sequence = minS + 1; sequence <= maxS; sequence++) {
-    const why = checkRequiredPrePrepare(certificates, given.get(sequence), view, sequence);
-    if (why !== null) return why;
+    const reason = checkRequiredPrePrepare(certificates, given.get(sequence), view, sequence);
+    if (reason !== null) return reason;
   }
   return null;
 }
 
 function checkViewChange(group: CheckerGroup, { body }: SignedViewChange, view: Epoch): string | null {
   if (body.view !== view) return `for view ${body.view}`;
-  const why = checkCheckpointProof(group, body.stable);
-  if (why !== null) return `with a checkpoint ${why}`;
+  const reason = checkCheckpointProof(group, body.stable);
+  if (reason !== null) return `with a checkpoint ${reason}`;
   for (const certificate of body.prepared) {
     const error = checkCertificate(group, certificate);
     if (error !== null) return `with a certificate ${error}`;

@@ -21,7 +21,7 @@ import type {
 } from './messages.js';
 import type { PbftState } from './state.js';
 
-export type InvariantFinding = readonly [rule: InvariantName, why: string];
+export type InvariantFinding = readonly [invariant: InvariantName, reason: string];
 type PersistedView = { readonly view: Epoch; readonly isActive: boolean };
 
 /** The checker's record of one replica's earlier state, against which its next step is checked. */
@@ -122,7 +122,7 @@ export function checkViewChangeSent(
 ): InvariantFinding | null {
   const persisted = durableValueAfter(memory.mirror, after, 'view') as PersistedView | undefined;
   if ((persisted?.view ?? 0) < body.view) {
-    return ['promise-needs-disk', `sends VIEW-CHANGE for view ${body.view} before persisting the view`];
+    return ['durable-before-send', `sends VIEW-CHANGE for view ${body.view} before persisting the view`];
   }
   const reported = new Map(
     body.prepared.map(({ prePrepare }) => [prePrepare.body.sequence, prePrepare.body]),

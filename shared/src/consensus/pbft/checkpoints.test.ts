@@ -210,7 +210,7 @@ describe('a replica that lags behind a stable checkpoint', () => {
       return group.state('r3').stable.sequence;
     });
     expect(lowWatermarks).toEqual([0, 0, 4]);
-    expect(group.nodesThatNoted('state-asked')).toEqual(['r3']);
+    expect(group.nodesThatNoted('state-requested')).toEqual(['r3']);
     expect(group.state('r3')).toMatchObject({ ahead: null, slots: {}, nextSequence: 5 });
   });
 
@@ -262,7 +262,7 @@ describe('a replica that lags behind a stable checkpoint', () => {
     expect(group.state('r3')).toMatchObject({ stable: { sequence: 0 }, aheadTicks: 0, fetch: null });
     group.flush('r3');
     expect(group.state('r3')).toMatchObject({ stable: { sequence: 4 }, ahead: null });
-    expect(group.nodesThatNoted('state-asked')).toEqual([]);
+    expect(group.nodesThatNoted('state-requested')).toEqual([]);
   });
 });
 

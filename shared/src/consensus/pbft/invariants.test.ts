@@ -46,7 +46,7 @@ class CheckerHarness {
 
   /** Checks one step, and returns the name of the violated invariant or null. */
   checkStep(node: string, event = tick, effects: readonly Effect<PbftMessage>[] = []): string | null {
-    return this.checker.afterStep(node, this.state(node), event, effects)?.rule ?? null;
+    return this.checker.afterStep(node, this.state(node), event, effects)?.invariant ?? null;
   }
 
   sends(node: string, message: PbftMessage): string | null {
@@ -195,13 +195,13 @@ describe('PbftChecker', () => {
   it('detects votes that are sent before they are durable or after leaving the view', () => {
     const harness = new CheckerHarness();
     expect(harness.sends('r1', { type: 'prepare', prepare: makePrepare('r1', both) })).toBe(
-      'promise-needs-disk',
+      'durable-before-send',
     );
-    expect(harness.sends('r1', { type: 'commit', ...both })).toBe('promise-needs-disk');
+    expect(harness.sends('r1', { type: 'commit', ...both })).toBe('durable-before-send');
     harness.accepts('r1', a);
     expect(harness.sends('r1', { type: 'prepare', prepare: makePrepare('r1', both) })).toBeNull();
     harness.state('r1').isActive = false;
-    expect(harness.sends('r1', { type: 'prepare', prepare: makePrepare('r1', both) })).toBe('left-view');
+    expect(harness.sends('r1', { type: 'prepare', prepare: makePrepare('r1', both) })).toBe('no-messages-in-old-view');
   });
 
   it('detects a view number that decreases across a crash', () => {
@@ -321,7 +321,7 @@ describe('PbftChecker', () => {
         type: 'checkpoint',
         checkpoints: [makeStatement(node, 'checkpoint', { ...checkpoint, digest })],
       });
-    expect(states('r1', checkpoint.digest)).toBe('promise-needs-disk');
+    expect(states('r1', checkpoint.digest)).toBe('durable-before-send');
     const meta = { sequence: 4, index: 4, sessions: [], newest: [] };
     for (const node of ['r1', 'r2']) {
       harness.checkStep(node, tick, [{ type: 'takeSnapshot', index: 4, meta, ops: [] }]);
@@ -345,7 +345,7 @@ describe('PbftChecker', () => {
     harness.state('r0').stable = { sequence: 4, digest: 'a'.repeat(64), proof: [] };
     harness.state('r0').executed = 4;
     harness.checkStep('r0');
-    expect(harness.checker.atQuiescence(['r0', 'r2'])).toMatchObject({ rule: 'catches-up', node: 'r2' });
+    expect(harness.checker.atQuiescence(['r0', 'r2'])).toMatchObject({ invariant: 'catches-up', node: 'r2' });
     expect(harness.checker.atQuiescence(['r0'])).toBeNull();
     harness.checker.markByzantine('r2');
     expect(harness.checker.atQuiescence(['r0', 'r2'])).toBeNull();

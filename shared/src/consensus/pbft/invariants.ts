@@ -102,7 +102,7 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
     for (const effect of effects) found ??= this.#checkEffect(node, memory, state, effect);
     found ??= this.#checkExecuted(node, memory, state);
     recordProgress(memory, state);
-    return found === null ? null : { rule: found[0], node, why: found[1] };
+    return found === null ? null : { invariant: found[0], node, reason: found[1] };
   }
 
   afterCrash(node: NodeId): void {
@@ -128,9 +128,9 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
       const executed = this.#nodes.get(node)?.executed ?? low;
       if (executed < low)
         return {
-          rule: 'catches-up',
+          invariant: 'catches-up',
           node,
-          why: `has executed only up to ${executed}, but checkpoint ${low} is stable on another replica`,
+          reason: `has executed only up to ${executed}, but checkpoint ${low} is stable on another replica`,
         };
     }
     return null;
@@ -283,8 +283,8 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
 
   #checkPrepared(state: PbftState, certificate: PreparedCertificate): InvariantFinding | null {
     const { view, sequence, digest } = certificate.prePrepare.body;
-    const why = checkCertificate(this.#group, certificate);
-    if (why !== null) return ['prepared-needs-quorum', `prepared ${sequence} in view ${view} ${why}`];
+    const reason = checkCertificate(this.#group, certificate);
+    if (reason !== null) return ['prepared-needs-quorum', `prepared ${sequence} in view ${view} ${reason}`];
     if (view !== state.view)
       return ['prepared-needs-quorum', `prepared ${sequence} of view ${view} in view ${state.view}`];
     for (const { signer } of [certificate.prePrepare, ...certificate.prepares]) {
@@ -305,8 +305,8 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
 
   #checkNewView(node: NodeId, newViewRecord: NewViewRecord): InvariantFinding | null {
     const { view, prePrepares } = newViewRecord.newView.body;
-    const why = checkNewView(this.#group, newViewRecord);
-    if (why !== null) return ['new-view-valid', `view ${view} is ${why}`];
+    const reason = checkNewView(this.#group, newViewRecord);
+    if (reason !== null) return ['new-view-valid', `view ${view} is ${reason}`];
     for (const { body } of prePrepares) {
       const found = this.#checkSurvives(node, body, body.digest);
       if (found !== null) return found;
@@ -315,8 +315,8 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
   }
 
   #checkStable(stable: StableCheckpoint): InvariantFinding | null {
-    const why = checkCheckpointProof(this.#group, stable);
-    if (why !== null) return ['stable-needs-quorum', `the checkpoint at ${stable.sequence} is ${why}`];
+    const reason = checkCheckpointProof(this.#group, stable);
+    if (reason !== null) return ['stable-needs-quorum', `the checkpoint at ${stable.sequence} is ${reason}`];
     const known = this.#recordOf(stable.sequence).checkpoint;
     if (known === null || known === stable.digest) return null;
     return [
@@ -345,10 +345,10 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
   #checkInstalled(meta: StateMeta, { installing }: PbftState): InvariantFinding | null {
     const checkpoint = installing?.checkpoint;
     const weak = byzantineFaultsTolerated(this.#group.replicas.length) + 1;
-    const why =
+    const reason =
       checkpoint === undefined ? 'without a proof' : checkCheckpointProof(this.#group, checkpoint, weak);
-    if (why !== null)
-      return ['stable-needs-quorum', `installs the state at ${meta.sequence}, which is ${why}`];
+    if (reason !== null)
+      return ['stable-needs-quorum', `installs the state at ${meta.sequence}, which is ${reason}`];
     const known = this.#records.get(meta.sequence)?.checkpoint ?? null;
     if (known === null || known === checkpoint?.digest) return null;
     return ['equal-checkpoints', `installs a state at ${meta.sequence} that no correct replica has`];
@@ -373,7 +373,7 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
         const { view } = message.newView.body;
         const held = durableValueAfter(memory.mirror, after, 'newView') as NewViewRecord | null | undefined;
         if (message.newView.signer !== node || held?.newView.body.view === view) return null;
-        return ['promise-needs-disk', `sends NEW-VIEW for view ${view} before persisting it`];
+        return ['durable-before-send', `sends NEW-VIEW for view ${view} before persisting it`];
       }
       case 'checkpoint':
         return this.#checkCheckpointSent(
@@ -395,7 +395,7 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
     const { view, sequence, digest } = body;
     if (view !== state.view || !state.isActive)
       return [
-        'left-view',
+        'no-messages-in-old-view',
         `sends a message for ${sequence} in view ${view} after moving to view ${state.view}`,
       ];
     const held = durableValueAfter(memory.mirror, after, this.#key('accepted', sequence)) as
@@ -405,7 +405,7 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
     if (persisted?.view === view && persisted.sequence === sequence && persisted.digest === digest)
       return null;
     return [
-      'promise-needs-disk',
+      'durable-before-send',
       `announces that it accepted ${sequence} in view ${view} before persisting it`,
     ];
   }
@@ -418,7 +418,7 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
   ): InvariantFinding | null {
     const { view, sequence, digest } = body;
     if (view !== state.view || !state.isActive)
-      return ['left-view', `sends COMMIT for ${sequence} in view ${view} after moving to view ${state.view}`];
+      return ['no-messages-in-old-view', `sends COMMIT for ${sequence} in view ${view} after moving to view ${state.view}`];
     const held = durableValueAfter(memory.mirror, after, this.#key('prepared', sequence)) as
       | PreparedCertificate
       | undefined;
@@ -426,7 +426,7 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
     if (persisted?.view === view && persisted.sequence === sequence && persisted.digest === digest)
       return null;
     return [
-      'promise-needs-disk',
+      'durable-before-send',
       `sends COMMIT for ${sequence} in view ${view} before persisting the certificate`,
     ];
   }
@@ -438,7 +438,7 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
   ): InvariantFinding | null {
     for (const { body } of checkpoints) {
       if ((snapshotMetaOf(mirror)?.sequence ?? 0) < body.sequence) {
-        return ['promise-needs-disk', `announces a checkpoint at ${body.sequence} before persisting it`];
+        return ['durable-before-send', `announces a checkpoint at ${body.sequence} before persisting it`];
       }
       const record = this.#recordOf(body.sequence);
       record.checkpoint ??= body.digest;

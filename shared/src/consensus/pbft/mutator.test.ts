@@ -60,17 +60,17 @@ const of: { readonly [type: string]: PbftMessage } = {
   readReply: { type: 'readReply', view: 0, number: 1, result: Uint8Array.of(1, 2) },
 };
 const mutationCases: readonly (readonly [string, MutationKind])[] = [
-  ['prePrepare', 'other-order'],
-  ['prePrepare', 'other-digest'],
-  ['prePrepare', 'other-sequence'],
-  ['prepare', 'other-digest'],
-  ['prepare', 'other-sequence'],
-  ['commit', 'other-digest'],
-  ['checkpoint', 'other-state'],
-  ['viewChange', 'left-out'],
-  ['newView', 'left-out'],
-  ['reply', 'other-result'],
-  ['readReply', 'other-result'],
+  ['prePrepare', 'reorder'],
+  ['prePrepare', 'alter-digest'],
+  ['prePrepare', 'alter-sequence'],
+  ['prepare', 'alter-digest'],
+  ['prepare', 'alter-sequence'],
+  ['commit', 'alter-digest'],
+  ['checkpoint', 'alter-state'],
+  ['viewChange', 'omit'],
+  ['newView', 'omit'],
+  ['reply', 'alter-result'],
+  ['readReply', 'alter-result'],
 ];
 
 describe('PBFT message mutator', () => {
@@ -102,10 +102,10 @@ describe('PBFT message mutator', () => {
     pbftMutator.recordProposal(again, byzantineContext);
     const vote: PbftMessage = { type: 'commit', ...body, view: 4 };
     for (const original of [again, vote])
-      expect(pbftMutator.mutate(original, 'other-order', byzantineContext)).toBeNull();
+      expect(pbftMutator.mutate(original, 'reorder', byzantineContext)).toBeNull();
     const next = prePrepare('r0', 4, 6, batch);
     pbftMutator.recordProposal(next, byzantineContext);
-    expect(pbftMutator.mutate(next, 'other-order', byzantineContext)).not.toBeNull();
+    expect(pbftMutator.mutate(next, 'reorder', byzantineContext)).not.toBeNull();
   });
 
   it('uses the same conflicting digest in proposals and votes at every node that has seen the proposal', () => {
@@ -115,17 +115,17 @@ describe('PBFT message mutator', () => {
     const primary = context('r0');
     const other = { ...context('r3'), reorderedDigests: new Map<string, string>() };
     for (const each of [primary, other]) pbftMutator.recordProposal(original, each);
-    const mutated = pbftMutator.mutate(original, 'other-order', primary);
+    const mutated = pbftMutator.mutate(original, 'reorder', primary);
     const sent = mutated?.type === 'prePrepare' ? mutated : null;
     expect(sent?.prePrepare.body.digest).toBe(batchDigest([...batch].reverse()));
     const ownVote: PbftMessage = { type: 'prepare', prepare: makePrepare('r3', body) };
-    const mutatedVote = pbftMutator.mutate(ownVote, 'other-order', other);
+    const mutatedVote = pbftMutator.mutate(ownVote, 'reorder', other);
     expect(mutatedVote?.type === 'prepare' ? mutatedVote.prepare.body.digest : null).toBe(
       sent?.prePrepare.body.digest,
     );
-    const mutatedCommit = pbftMutator.mutate(commit, 'other-order', other);
+    const mutatedCommit = pbftMutator.mutate(commit, 'reorder', other);
     expect(mutatedCommit?.type === 'commit' ? mutatedCommit.digest : null).toBe(sent?.prePrepare.body.digest);
-    expect(pbftMutator.mutate(commit, 'other-order', context('r3'))).toBeNull();
+    expect(pbftMutator.mutate(commit, 'reorder', context('r3'))).toBeNull();
   });
 
   it('swaps the order of two consecutive single requests consistently at all Byzantine nodes', () => {
@@ -135,14 +135,14 @@ describe('PBFT message mutator', () => {
       const sent = proposals.map((original) => {
         pbftMutator.recordProposal(original, byzantineContext);
         const vote: PbftMessage = { type: 'commit', ...original.prePrepare.body };
-        const mutated = pbftMutator.mutate(vote, 'other-order', byzantineContext);
+        const mutated = pbftMutator.mutate(vote, 'reorder', byzantineContext);
         return mutated?.type === 'commit' ? mutated.digest : null;
       });
       expect(sent).toEqual([batchDigest([]), batchDigest([two, one])]);
     }
     const primary = context('r0');
     for (const original of proposals) pbftMutator.recordProposal(original, primary);
-    const last = proposals[1] === undefined ? null : pbftMutator.mutate(proposals[1], 'other-order', primary);
+    const last = proposals[1] === undefined ? null : pbftMutator.mutate(proposals[1], 'reorder', primary);
     expect(last).toMatchObject({ batch: [two, one] });
   });
 
@@ -174,7 +174,7 @@ describe('PBFT message mutator', () => {
         byzantineContext,
       );
       pbftMutator.recordProposal(prePrepare('r1', 1, 7, batch), byzantineContext);
-      const mutated = pbftMutator.mutate(original, 'left-out', byzantineContext);
+      const mutated = pbftMutator.mutate(original, 'omit', byzantineContext);
       if (mutated?.type !== 'viewChange') throw new Error('the mutation changed the message type');
       const { prepared } = mutated.viewChange.body;
       const others = prepared

@@ -138,11 +138,11 @@ function mutate(
       return changed === null ? null : { type: 'commit', ...changed };
     }
     case 'viewChange':
-      return mutation === 'left-out' ? mutateViewChange(message, context) : null;
+      return mutation === 'omit' ? mutateViewChange(message, context) : null;
     case 'newView':
-      return mutation === 'left-out' ? mutateNewView(message, context) : null;
+      return mutation === 'omit' ? mutateNewView(message, context) : null;
     case 'checkpoint': {
-      if (mutation !== 'other-state') return null;
+      if (mutation !== 'alter-state') return null;
       const mutated = message.checkpoints.map(({ signer, body, ...rest }) =>
         signer === context.self
           ? ownStatement(context, 'checkpoint', { ...body, digest: randomDigest(context.random) })
@@ -151,9 +151,9 @@ function mutate(
       return { type: 'checkpoint', checkpoints: mutated };
     }
     case 'reply':
-      return mutation === 'other-result' ? mutateReply(message, context.random) : null;
+      return mutation === 'alter-result' ? mutateReply(message, context.random) : null;
     case 'readReply':
-      return mutation === 'other-result'
+      return mutation === 'alter-result'
         ? { ...message, result: corruptBytes(message.result, context.random) }
         : null;
     default:
@@ -168,7 +168,7 @@ function mutatePrePrepare(
 ): PbftMessage | null {
   const { prePrepare } = message;
   if (prePrepare.signer !== context.self) return null;
-  if (mutation !== 'other-order') {
+  if (mutation !== 'reorder') {
     const changed = mutateProposalBody(prePrepare.body, mutation, context);
     return changed === null
       ? null
@@ -187,13 +187,13 @@ function mutateProposalBody(
 ): ProposalBody | null {
   const { random, reorderedDigests } = context;
   switch (mutation) {
-    case 'other-order': {
+    case 'reorder': {
       const digest = reorderedDigests.get(orderKey(body));
       return digest === undefined || digest === body.digest ? null : { ...body, digest };
     }
-    case 'other-digest':
+    case 'alter-digest':
       return { ...body, digest: randomDigest(random) };
-    case 'other-sequence':
+    case 'alter-sequence':
       return { ...body, sequence: Math.max(1, body.sequence + nextInt(random, -3, 3)) };
     default:
       return null;

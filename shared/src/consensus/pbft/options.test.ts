@@ -8,7 +8,7 @@ import { sampleOptions } from './sample-options.js';
 const rows = parseOptionsTable(readFileSync(new URL('README.md', import.meta.url), 'utf8'));
 
 test('the README lists each option with its default and its range', () => {
-  const listed = Object.fromEntries(rows.map(({ name, byDefault }) => [name, byDefault]));
+  const listed = Object.fromEntries(rows.map(({ name, defaultValue }) => [name, defaultValue]));
   expect(listed).toEqual(
     Object.fromEntries(Object.entries(defaultOptions).map(([name, value]) => [name, String(value)])),
   );

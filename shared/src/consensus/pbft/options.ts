@@ -48,20 +48,20 @@ export type PbftOptions = ClientOptions & {
 };
 
 const optionSpecs = {
-  requestsPerBatchMax: { byDefault: 64, min: 1, max: maxBatchRequests },
-  bytesPerBatchMax: { byDefault: 256 * 1024, min: 1_024, max: 512 * 1024 },
-  pipelineMax: { byDefault: 8, min: 1, max: maxWindow },
+  requestsPerBatchMax: { defaultValue: 64, min: 1, max: maxBatchRequests },
+  bytesPerBatchMax: { defaultValue: 256 * 1024, min: 1_024, max: 512 * 1024 },
+  pipelineMax: { defaultValue: 8, min: 1, max: maxWindow },
   // Section 4.3 uses 128 and 256. Students submit few commands and should still see a checkpoint, which also
   // lets a misled replica catch up.
-  checkpointInterval: { byDefault: 16, min: 1, max: maxWindow / 2 },
-  window: { byDefault: 64, min: 2, max: maxWindow },
-  viewTimeoutMs: { byDefault: 1_000, min: 50, max: 60_000 },
-  viewTimeoutMaxMs: { byDefault: 16_000, min: 50, max: 600_000 },
-  statusMs: { byDefault: 150, min: 20, max: 5_000 },
-  fetchMs: { byDefault: 2_000, min: 100, max: 10_000 },
+  checkpointInterval: { defaultValue: 16, min: 1, max: maxWindow / 2 },
+  window: { defaultValue: 64, min: 2, max: maxWindow },
+  viewTimeoutMs: { defaultValue: 1_000, min: 50, max: 60_000 },
+  viewTimeoutMaxMs: { defaultValue: 16_000, min: 50, max: 600_000 },
+  statusMs: { defaultValue: 150, min: 20, max: 5_000 },
+  fetchMs: { defaultValue: 2_000, min: 100, max: 10_000 },
   // The minimum covers the quotas of sixteen clients, so that a flooding client leaves capacity for others.
   pendingRequestsMax: {
-    byDefault: 1_024,
+    defaultValue: 1_024,
     min: 16 * maxRequestsPerClient,
     max: maxClients * maxRequestsPerClient,
   },
@@ -69,8 +69,8 @@ const optionSpecs = {
   readOnlyOptimisation: false,
   ...clientOptionSpecs,
   // A PBFT client retransmits to all replicas, which costs more than retrying a single server.
-  retryMinMs: { ...clientOptionSpecs.retryMinMs, byDefault: 300 },
-  retryMaxMs: { ...clientOptionSpecs.retryMaxMs, byDefault: 4_000 },
+  retryMinMs: { ...clientOptionSpecs.retryMinMs, defaultValue: 300 },
+  retryMaxMs: { ...clientOptionSpecs.retryMaxMs, defaultValue: 4_000 },
 } as const;
 
 /**

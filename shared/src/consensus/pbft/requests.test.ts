@@ -109,7 +109,7 @@ describe('request handling', () => {
     const group = new TestGroup(4, { pipelineMax: 1 });
     const asks = (first: number, count: number, ...to: readonly string[]): void => {
       for (let number = first; number < first + count; number++)
-        group.sendFrom('liar', { type: 'request', request: makeRequest('liar', number) }, ...to);
+        group.sendFrom('byzantine', { type: 'request', request: makeRequest('byzantine', number) }, ...to);
     };
     // The client's quota at the primary is full when the backups forward its last request.
     asks(1, 9, 'r0');

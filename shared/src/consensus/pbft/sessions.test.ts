@@ -92,10 +92,10 @@ describe('sessions under PBFT', () => {
 
   it('evicts only a client’s own sessions when it opens too many', () => {
     const group = new TestGroup();
-    submit(group, asked('honest', 1, encodeOpenSession('honest', 'a')));
+    submit(group, asked('correct', 1, encodeOpenSession('correct', 'a')));
     const opening = Array.from({ length: 256 }, (_, i) => encodeOpenSession('greedy', `${i}`));
     for (let number = 1; number <= 5; number++) submit(group, asked('greedy', number, ...opening));
-    submit(group, asked('honest', 2, put('honest', 1, 1, 1)));
+    submit(group, asked('correct', 2, put('correct', 1, 1, 1)));
     expect(lastAnswers(group)).toEqual(['result']);
   });
 

@@ -12,8 +12,8 @@ export const traceInvariants: readonly TraceInvariant[] = [
   { ...invariant('one-prepared'), kind: 'prepared' },
   { ...invariant('executed-in-order'), kind: 'in-order' },
   {
-    name: 'one-primary-a-view',
-    sentence: 'At most one replica is the primary of a view.',
+    name: 'one-primary-per-view',
+    description: 'At most one replica is the primary of a view.',
     kind: 'leads',
     role: 'primary',
   },

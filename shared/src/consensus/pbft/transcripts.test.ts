@@ -59,14 +59,14 @@ const scenarios: { readonly [name: string]: () => readonly string[] } = {
     group.advanceTime(1_400);
     return lines;
   },
-  'who-was-away': () => {
+  'lagging-replica': () => {
     const group = new TestGroup(4, small);
     group.orderRequests(3, 'r0', without('r3'));
     const lines = recordTranscript(group, 'r3');
     group.advanceTime(2_200);
     return lines;
   },
-  'who-helps-it': () => {
+  'helping-a-lagging-replica': () => {
     const group = new TestGroup(4, small);
     group.orderRequests(3, 'r0', without('r3'));
     const lines = recordTranscript(group, 'r0');

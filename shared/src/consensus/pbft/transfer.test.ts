@@ -112,7 +112,7 @@ describe('state transfer (section 4.6.2)', () => {
   });
 
   it('rejects metadata that does not match the proof', () => {
-    const owner = { session: 1, client: 'liar', number: 1, at: 0, usedAt: 1 };
+    const owner = { session: 1, client: 'byzantine', number: 1, at: 0, usedAt: 1 };
     expectStateRejected(behind(), (message, snapshot) => ({
       from: 'r1',
       to: 'r3',
@@ -172,7 +172,7 @@ describe('requesting the state', () => {
     group.orderRequests(5, 'r0', without('r3'));
     overtake(group);
     const asked = (): readonly object[] =>
-      group.notes.flatMap(({ code, data }) => (code === 'state-asked' ? [data] : []));
+      group.notes.flatMap(({ code, data }) => (code === 'state-requested' ? [data] : []));
     expect(asked()).toEqual([{ from: 'r0', sequence: 4 }]);
     for (let i = 0; i < 3; i++) {
       expect(group.timerRemainingMs('r3', 'fetch')).toBe(500);

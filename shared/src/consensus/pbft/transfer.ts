@@ -29,7 +29,7 @@ function sendFetch(step: Step): void {
   if (fetch === null || from === undefined) return;
   send(step, from, { type: 'fetch', sequence: fetch.sequence });
   step.effects.push({ type: 'setTimer', timer: fetchTimer, afterMs: options.fetchMs });
-  note(step, 'state-asked', { from, sequence: fetch.sequence });
+  note(step, 'state-requested', { from, sequence: fetch.sequence });
 }
 
 export function endFetch(step: Step): void {

@@ -15,7 +15,7 @@ type ViewChangeReason =
   | 'request-not-executed'
   | 'no-new-view'
   | 'others-left'
-  | 'one-left-alone'
+  | 'lone-view-change'
   | 'new-view-refused';
 
 /**
@@ -131,7 +131,7 @@ export function followLoneViewChange(step: Step): void {
   else state.laterViewSeenAt ??= now;
   if (state.laterViewSeenAt === null || now - state.laterViewSeenAt < options.viewTimeoutMaxMs) return;
   state.laterViewSeenAt = null;
-  startViewChange(step, Math.min(...later), 'one-left-alone');
+  startViewChange(step, Math.min(...later), 'lone-view-change');
 }
 
 /** Counts the replicas that have sent VIEW-CHANGE for this view or a later one. */

@@ -4,7 +4,7 @@ const descriptions = {
   'election-safety': 'At most one leader is elected in a term.',
   'election-needs-quorum':
     'A server becomes leader only with the durable votes of a quorum, which in a joint configuration means both majorities.',
-  'one-vote-a-term': 'A server votes for at most one candidate in a term, even across crashes.',
+  'one-vote-per-term': 'A server votes for at most one candidate in a term, even across crashes.',
   'vote-for-newer-logs': 'A server never votes for a candidate whose log is less up to date than its own.',
   'leader-append-only': 'A leader never overwrites or deletes entries in its own log.',
   'log-matching':
@@ -21,7 +21,7 @@ const descriptions = {
     'A leader changes the configuration only after it has committed an entry of its own term.',
   'joint-first':
     'Voters change only through a joint configuration, which needs majorities of both the old and the new voters.',
-  'promise-needs-disk': 'A server sends a term, a vote or an acknowledgement only after it is on disk.',
+  'durable-before-send': 'A server sends a term, a vote or an acknowledgement only after it is on disk.',
   'index-order': 'snapshot <= applied <= committed <= last, at every server.',
   'term-monotonic': 'The term of a server never decreases, even across crashes.',
   'commit-monotonic': 'The commit index and the applied index never decrease within an incarnation.',

@@ -9,7 +9,7 @@ import { CheckerHarness, command, harnessVoters, neutralEvent, nowMs, TestCluste
 describe('the Raft invariant checker', () => {
   it('gives each invariant a unique name and a description', () => {
     expect(new Set(invariants.map(({ name }) => name)).size).toBe(invariants.length);
-    for (const { sentence } of invariants) expect(sentence).toMatch(/^[A-Zs].*\.$/);
+    for (const { description } of invariants) expect(description).toMatch(/^[A-Zs].*\.$/);
   });
 
   it('reports no violation for a correct cluster', () => {
@@ -36,7 +36,7 @@ describe('the Raft invariant checker', () => {
     Object.assign(harness.state('a'), { currentTerm: 1, votedFor: 'b' });
     expect(harness.check('a')).toBeNull();
     harness.state('a').votedFor = 'c';
-    expect(harness.check('a')).toBe('one-vote-a-term');
+    expect(harness.check('a')).toBe('one-vote-per-term');
   });
 
   it('detects a durable vote that changes across a restart', () => {
@@ -50,7 +50,7 @@ describe('the Raft invariant checker', () => {
     harness.checker.afterCrash('a');
     Object.assign(harness.state('a'), { currentTerm: 1, votedFor: 'c' });
     const disk = { ...emptyDisk, values: { hardState: value } };
-    expect(harness.check('a', { type: 'start', now: nowMs, disk })).toBe('one-vote-a-term');
+    expect(harness.check('a', { type: 'start', now: nowMs, disk })).toBe('one-vote-per-term');
   });
 
   it('allows a different vote if a crash lost the first one before it was durable', () => {
@@ -159,15 +159,15 @@ describe('the Raft invariant checker', () => {
     const persist = { type: 'persist', write: 1, ops: [{ kind: 'set', key: 'hardState', value }] } as const;
     const vote = { type: 'send', to: 'b', message: ask } as const;
     expect(harness.check('a', neutralEvent, [persist, { ...vote, after: 1 }])).toBeNull();
-    expect(harness.check('a', neutralEvent, [vote])).toBe('promise-needs-disk');
+    expect(harness.check('a', neutralEvent, [vote])).toBe('durable-before-send');
     harness.check('a', { type: 'persisted', now: nowMs, write: 1 });
     expect(harness.check('a', neutralEvent, [vote])).toBeNull();
-    expect(harness.check('a', neutralEvent, [{ ...vote, to: 'c' }])).toBe('promise-needs-disk');
+    expect(harness.check('a', neutralEvent, [{ ...vote, to: 'c' }])).toBe('durable-before-send');
     const accepted = { type: 'appendEntriesResponse', success: true, term: 1, round: 0 } as const;
     const acknowledge = (matchIndex: number) =>
       harness.check('a', neutralEvent, [{ type: 'send', to: 'c', message: { ...accepted, matchIndex } }]);
     expect(acknowledge(0)).toBeNull();
-    expect(acknowledge(1)).toBe('promise-needs-disk');
+    expect(acknowledge(1)).toBe('durable-before-send');
     harness.append('a', [command(1)]);
     expect(acknowledge(1)).toBeNull();
   });
@@ -179,7 +179,7 @@ describe('the Raft invariant checker', () => {
     expect(harness.check('a')).toBeNull();
     harness.append('a', [command(1)], false);
     harness.state('a').durability.durableIndex = 2;
-    expect(harness.check('a')).toBe('promise-needs-disk');
+    expect(harness.check('a')).toBe('durable-before-send');
   });
 
   it('detects a vote for a candidate whose log is behind', () => {

@@ -46,7 +46,7 @@ type NodeHistory = {
 
 type LoggedEntry = { readonly term: Epoch; readonly prevTerm: Epoch; readonly command: Uint8Array | null };
 type Committed = { readonly term: Epoch; readonly command: Uint8Array | null };
-type Finding = readonly [rule: InvariantName, why: string];
+type Finding = readonly [invariant: InvariantName, reason: string];
 
 /**
  * Checks Raft's safety invariants after each step. The cost depends on the entries that the step appends or
@@ -106,7 +106,7 @@ export class RaftChecker implements InvariantChecker<RaftState, RaftMessage> {
       checkIndexes(history, state);
     remember(history, state);
     if (history.offset > this.#prunedIndex) this.#prune();
-    return found === null ? null : { rule: found[0], node, why: found[1] };
+    return found === null ? null : { invariant: found[0], node, reason: found[1] };
   }
 
   afterCrash(node: NodeId): void {
@@ -333,7 +333,7 @@ function checkTermAndVote(history: NodeHistory, state: RaftState): Finding | nul
   const { currentTerm, votedFor } = state;
   if (currentTerm < history.term) return ['term-monotonic', `from term ${history.term} to ${currentTerm}`];
   if (currentTerm === history.term && history.votedFor !== null && votedFor !== history.votedFor) {
-    return ['one-vote-a-term', `voted for ${history.votedFor} and ${votedFor} in term ${currentTerm}`];
+    return ['one-vote-per-term', `voted for ${history.votedFor} and ${votedFor} in term ${currentTerm}`];
   }
   return null;
 }
@@ -356,8 +356,8 @@ function checkVote(
       effect.type === 'send' && effect.message.type === 'requestVoteResponse' && effect.message.voteGranted,
   );
   if (!votes || !isBehind) return null;
-  const why = `votes for ${event.from}, whose last entry is ${lastLogIndex} of term ${lastLogTerm}, although its own is ${index} of term ${term}`;
-  return ['vote-for-newer-logs', why];
+  const reason = `votes for ${event.from}, whose last entry is ${lastLogIndex} of term ${lastLogTerm}, although its own is ${index} of term ${term}`;
+  return ['vote-for-newer-logs', reason];
 }
 
 /** Checks the configuration entries that a leader appends. Followers only copy them. */
@@ -366,12 +366,12 @@ function checkChanges(state: RaftState, entered: readonly ConfigurationTransitio
   if (role.name !== 'leader') return null;
   for (const { before, now } of entered) {
     if (before.index > commitIndex) {
-      const why = `appends a configuration at ${now.index} while the one at ${before.index} is not committed`;
-      return ['one-change-at-a-time', why];
+      const reason = `appends a configuration at ${now.index} while the one at ${before.index} is not committed`;
+      return ['one-change-at-a-time', reason];
     }
     if (termAt(log, commitIndex) !== currentTerm) {
-      const why = `appends a configuration at ${now.index} while the last committed entry, ${commitIndex}, is from term ${termAt(log, commitIndex)}`;
-      return ['change-needs-own-commit', why];
+      const reason = `appends a configuration at ${now.index} while the last committed entry, ${commitIndex}, is from term ${termAt(log, commitIndex)}`;
+      return ['change-needs-own-commit', reason];
     }
     if (!isValidTransition(before.configuration, now.configuration)) {
       return [
@@ -398,8 +398,8 @@ function checkCurrentConfiguration(
     const held = trackedAt(seen, effect.index);
     const { index: carried, configuration: shown } = meta.configuration;
     if (held === null || (held.index === carried && sameConfiguration(held.configuration, shown))) continue;
-    const why = `the snapshot at ${effect.index} contains the wrong configuration, from entry ${carried}`;
-    return ['configuration-in-force', why];
+    const reason = `the snapshot at ${effect.index} contains the wrong configuration, from entry ${carried}`;
+    return ['configuration-in-force', reason];
   }
   return null;
 }
@@ -433,16 +433,16 @@ function checkPromises(mirror: DiskMirror, effects: readonly Effect<RaftMessage>
     const heldIndex = durableLastIndexAfter(mirror, after);
     if (message.term > held)
       return [
-        'promise-needs-disk',
+        'durable-before-send',
         `${message.type} of term ${message.term} is sent with term ${held} on disk`,
       ];
     const isVote = message.type === 'requestVoteResponse' && message.voteGranted;
     if (isVote && message.term === held && votedFor !== to) {
-      return ['promise-needs-disk', `a vote for ${to} is sent with a vote for ${votedFor} on disk`];
+      return ['durable-before-send', `a vote for ${to} is sent with a vote for ${votedFor} on disk`];
     }
     const claimed = 'matchIndex' in message ? message.matchIndex : 0;
     if (claimed > heldIndex) {
-      return ['promise-needs-disk', `entries up to ${claimed} are acknowledged with ${heldIndex} on disk`];
+      return ['durable-before-send', `entries up to ${claimed} are acknowledged with ${heldIndex} on disk`];
     }
   }
   return null;
@@ -457,7 +457,7 @@ function checkDurable(mirror: DiskMirror, { durability, log }: RaftState): Findi
   const term = termAt(log, durableIndex);
   if (term === null || durableIndex === 0 || hasDurableEntry(mirror, durableIndex, term)) return null;
   return [
-    'promise-needs-disk',
+    'durable-before-send',
     `treats entry ${durableIndex} of term ${term} as durable, but it is not on disk`,
   ];
 }

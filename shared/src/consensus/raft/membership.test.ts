@@ -67,7 +67,7 @@ describe('changing the voters (section 6, dissertation 4.3)', () => {
     expect(cluster.responses).toContainEqual({
       request: other,
       status: 'refused',
-      reason: 'another-under-way',
+      reason: 'change-in-progress',
     });
     cluster.advance(1_000);
     for (const request of [first, same]) {

@@ -40,7 +40,7 @@ export function onReconfigure(
   if (leader.transfer !== null) return respondToControl(step, [requester], 'busy');
   const isOther = pendingTarget !== null && !areSameNodes(pendingTarget, target);
   if (isOther && !canCancelChange(state.configuration, target)) {
-    return respondToControl(step, [requester], 'another-under-way');
+    return respondToControl(step, [requester], 'change-in-progress');
   }
   if (change !== null && !isOther) {
     if (!addRequester(change.requesters, requester)) respondToControl(step, [requester], 'busy');

@@ -60,7 +60,7 @@ const messages: readonly RaftMessage[] = [
     responses: [
       { request: 1, status: 'ok', result: Uint8Array.of(2) },
       { request: 2, status: 'retry' },
-      { request: 3, status: 'refused', reason: 'another-under-way' },
+      { request: 3, status: 'refused', reason: 'change-in-progress' },
     ],
   },
   { type: 'timeoutNow', term: 2 },

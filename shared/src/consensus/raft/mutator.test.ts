@@ -23,11 +23,11 @@ const append = (...texts: readonly string[]): RaftMessage => ({
 
 describe('the Raft message mutator', () => {
   it('replaces commands while keeping their terms and indexes', () => {
-    const swapped = mutator.mutate(append('x', 'y'), 'other-order', context());
+    const swapped = mutator.mutate(append('x', 'y'), 'reorder', context());
     expect(swapped).toEqual(append('y', 'x'));
-    const alone = mutator.mutate(append('x'), 'other-order', context());
+    const alone = mutator.mutate(append('x'), 'reorder', context());
     expect(alone).toMatchObject({ entries: [{ kind: 'noop' }, { term: 2, kind: 'noop' }] });
-    expect(mutator.mutate(append('x'), 'other-digest', context())).not.toEqual(append('x'));
+    expect(mutator.mutate(append('x'), 'alter-digest', context())).not.toEqual(append('x'));
   });
 
   it('inflates the match index and inverts votes', () => {
@@ -38,19 +38,19 @@ describe('the Raft message mutator', () => {
       matchIndex: 5,
       round: 0,
     };
-    const claimed = mutator.mutate(copies, 'other-digest', context());
+    const claimed = mutator.mutate(copies, 'alter-digest', context());
     expect(
       claimed?.type === 'appendEntriesResponse' && claimed.success ? claimed.matchIndex : 0,
     ).toBeGreaterThan(5);
     const vote: RaftMessage = { type: 'requestVoteResponse', term: 2, voteGranted: false };
-    expect(mutator.mutate(vote, 'other-digest', context())).toEqual({ ...vote, voteGranted: true });
+    expect(mutator.mutate(vote, 'alter-digest', context())).toEqual({ ...vote, voteGranted: true });
   });
 
   it('makes a candidate claim a longer and newer log', () => {
     const asked = { term: 9, lastLogIndex: 4, lastLogTerm: 2, leadershipTransfer: false };
     const original: RaftMessage = { type: 'requestVote', ...asked };
     expect(mutator.classify(original, [])).toMatchObject({ kind: 'view-change' });
-    expect(mutator.mutate(original, 'left-out', context())).toEqual({
+    expect(mutator.mutate(original, 'omit', context())).toEqual({
       ...original,
       lastLogIndex: 1_004,
       lastLogTerm: 8,
@@ -64,7 +64,7 @@ describe('the Raft message mutator', () => {
       leader: 'a',
       responses: [{ request: 1, status: 'ok', result: Uint8Array.of(4) }],
     };
-    const mutation = mutator.mutate(original, 'other-result', context());
+    const mutation = mutator.mutate(original, 'alter-result', context());
     expect(mutation).toMatchObject({ responses: [{ request: 1, status: 'ok' }] });
     expect(mutation).not.toEqual(original);
   });
@@ -81,8 +81,8 @@ describe('the Raft message mutator', () => {
 
   it('produces messages that pass validation, and cannot impersonate other nodes', () => {
     for (const [original, mutation] of [
-      [append('x', 'y'), 'other-order'],
-      [append('x'), 'other-digest'],
+      [append('x', 'y'), 'reorder'],
+      [append('x'), 'alter-digest'],
     ] as const) {
       const mutated = mutator.mutate(original, mutation, context());
       expect(parseMessage(structuredClone(mutated))).toEqual(mutated);

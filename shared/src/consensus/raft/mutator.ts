@@ -51,17 +51,17 @@ function mutate(
     case 'appendEntries':
       return mutateEntries(message, mutation, random);
     case 'appendEntriesResponse': {
-      if (mutation !== 'other-digest' || !message.success) return null;
+      if (mutation !== 'alter-digest' || !message.success) return null;
       return { ...message, matchIndex: message.matchIndex + nextInt(random, 1, 3) };
     }
     case 'requestVoteResponse':
     case 'requestPreVoteResponse':
-      return mutation === 'other-digest' ? { ...message, voteGranted: !message.voteGranted } : null;
+      return mutation === 'alter-digest' ? { ...message, voteGranted: !message.voteGranted } : null;
     case 'requestVote':
     case 'requestPreVote':
-      return mutation === 'left-out' ? withInflatedLog(message) : null;
+      return mutation === 'omit' ? withInflatedLog(message) : null;
     case 'clientResponses':
-      return mutation === 'other-result' ? corruptResponses(message, random) : null;
+      return mutation === 'alter-result' ? corruptResponses(message, random) : null;
     default:
       return null;
   }
@@ -84,9 +84,9 @@ function mutateEntries(
 ): RaftMessage | null {
   const { entries } = message;
   if (entries.length === 0) return null;
-  if (mutation === 'other-digest')
+  if (mutation === 'alter-digest')
     return { ...message, entries: entries.map((entry) => corrupted(entry, random)) };
-  return mutation === 'other-order' ? { ...message, entries: reorderCommands(entries) } : null;
+  return mutation === 'reorder' ? { ...message, entries: reorderCommands(entries) } : null;
 }
 
 /**

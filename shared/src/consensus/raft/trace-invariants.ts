@@ -9,7 +9,7 @@ const invariant = (name: string) => getInvariant(invariants, name);
  */
 export const traceInvariants: readonly TraceInvariant[] = [
   { ...invariant('election-safety'), kind: 'leads', role: 'leader', rivalNote: 'second-leader' },
-  { ...invariant('one-vote-a-term'), kind: 'votes', note: 'vote-granted' },
+  { ...invariant('one-vote-per-term'), kind: 'votes', note: 'vote-granted' },
   { ...invariant('state-machine-safety'), kind: 'applied' },
   { ...invariant('commit-monotonic'), kind: 'in-order' },
   { ...invariant('term-monotonic'), kind: 'epoch-monotonic' },

@@ -136,7 +136,7 @@ describe('leadership transfer (dissertation 3.10)', () => {
     expect(isAsked(deliver(state, 'b', accepted(1, 1)))).toBe(false);
     expect(isAsked(timeout(state, 'heartbeat', nowMs + 50))).toBe(true);
     expect(notes(timeout(state, 'heartbeat', nowMs + 150))).toEqual([
-      { code: 'transfer-given-up', data: { to: 'b' } },
+      { code: 'transfer-aborted', data: { to: 'b' } },
     ]);
   });
 
@@ -172,7 +172,7 @@ describe('leadership transfer (dissertation 3.10)', () => {
     ]);
     expect(answer(deliver(state, 'z', transfer(3, 'b')))).toEqual([]);
     expect(answer(deliver(state, 'z', transfer(4, 'c')))).toEqual([
-      { request: 4, status: 'refused', reason: 'another-under-way' },
+      { request: 4, status: 'refused', reason: 'change-in-progress' },
     ]);
     expect(answer(deliver(state, 'z', transfer(5, 'b')))).toEqual([]);
   });

@@ -25,7 +25,7 @@ export function onTransferLeadership(
   if (transfer === null) {
     if (to === self) respondToControl(step, [requester], 'done');
     else beginTransfer(step, leader, to, [requester]);
-  } else if (transfer.to !== to) respondToControl(step, [requester], 'another-under-way');
+  } else if (transfer.to !== to) respondToControl(step, [requester], 'change-in-progress');
   else if (!addRequester(transfer.requesters, requester)) respondToControl(step, [requester], 'busy');
 }
 
@@ -63,7 +63,7 @@ export function tickTransfer(step: Step, leader: LeaderRole): void {
     return;
   }
   leader.transfer = null;
-  note(step, 'transfer-given-up', { to: transfer.to });
+  note(step, 'transfer-aborted', { to: transfer.to });
   respondToControl(step, transfer.requesters, 'not-transferred');
 }
 

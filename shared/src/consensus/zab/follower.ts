@@ -124,7 +124,7 @@ function enterBroadcast(step: Step, role: FollowingRole): void {
   role.phase = 'broadcast';
   state.leader = leader;
   if (!isNewLeader) return;
-  effects.push({ type: 'note', code: 'epoch-taken', data: { leader, epoch } });
+  effects.push({ type: 'note', code: 'epoch-adopted', data: { leader, epoch } });
   notifyLocalClientOfLeader(step);
 }
 

@@ -1,10 +1,10 @@
 import { defineInvariants } from '../../core/index.js';
 
 const descriptions = {
-  'one-leader-an-epoch': 'At most one leader is established in an epoch.',
+  'one-leader-per-epoch': 'At most one leader is established in an epoch.',
   'epoch-needs-quorum':
     'A leader is established only after a quorum has its epoch and its initial history on disk.',
-  'one-promise-an-epoch': 'A server promises an epoch to at most one leader, even across crashes.',
+  'one-promise-per-epoch': 'A server promises an epoch to at most one leader, even across crashes.',
   'epochs-monotonic':
     'The accepted and current epochs of a server never decrease, and it adopts only epochs that it has promised.',
   'primary-integrity':
@@ -16,7 +16,7 @@ const descriptions = {
   agreement: 'No two servers deliver different transactions at the same index, and no server skips an index.',
   'commit-needs-quorum':
     'A transaction is committed only when it is durable on a quorum that has adopted the leader’s epoch.',
-  'promise-needs-disk': 'A server sends an epoch or an acknowledgement only after it is on disk.',
+  'durable-before-send': 'A server sends an epoch or an acknowledgement only after it is on disk.',
   'index-order': 'snapshot <= applied <= committed <= last, at every server.',
   'commit-monotonic': 'The commit index and the applied index never decrease within an incarnation.',
 } as const;

@@ -41,7 +41,7 @@ type NodeHistory = {
 
 type Delivered = { readonly epoch: Epoch; readonly command: Uint8Array | null };
 type LoggedTransaction = { readonly transaction: Transaction; readonly before: Zxid };
-type Finding = readonly [rule: InvariantName, why: string];
+type Finding = readonly [invariant: InvariantName, reason: string];
 
 /**
  * Checks ZAB's safety invariants after each step. The cost depends on the transactions that the step appends
@@ -100,7 +100,7 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
       checkIndexes(tracked, state);
     remember(tracked, state);
     if (tracked.offset > this.#prunedIndex) this.#prune();
-    return found === null ? null : { rule: found[0], node, why: found[1] };
+    return found === null ? null : { invariant: found[0], node, reason: found[1] };
   }
 
   afterCrash(node: NodeId): void {
@@ -133,7 +133,7 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
       this.#promised.set(name, acceptedFrom);
       evictOldest(this.#promised, maxPromises);
       if (other !== acceptedFrom)
-        return ['one-promise-an-epoch', `epoch ${acceptedEpoch} is promised to ${other} and ${acceptedFrom}`];
+        return ['one-promise-per-epoch', `epoch ${acceptedEpoch} is promised to ${other} and ${acceptedFrom}`];
     }
     return null;
   }
@@ -154,7 +154,7 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
     const { epoch, initialIndex } = role;
     const other = this.#leaders.get(epoch) ?? node;
     if (other !== node)
-      return ['one-leader-an-epoch', `${other} and ${node} are both leaders of epoch ${epoch}`];
+      return ['one-leader-per-epoch', `${other} and ${node} are both leaders of epoch ${epoch}`];
     this.#leaders.set(epoch, node);
     const holders = this.#holdersOf(epoch, initialIndex);
     if (holders.length < majority(this.#voters.length)) {
@@ -359,7 +359,7 @@ function checkSentEpochs({ epochs }: ZabState, effects: readonly Effect<ZabMessa
         `${message.type} of epoch ${message.epoch}, after ${acceptedEpoch} was promised`,
       ];
     if (message.type === 'ackEpoch' && message.isPromise && acceptedFrom !== to)
-      return ['one-promise-an-epoch', `epoch ${message.epoch} is promised to ${acceptedFrom} and ${to}`];
+      return ['one-promise-per-epoch', `epoch ${message.epoch} is promised to ${acceptedFrom} and ${to}`];
   }
   return null;
 }
@@ -374,19 +374,19 @@ function checkPromises(mirror: DiskMirror, effects: readonly Effect<ZabMessage>[
     const held = (durableValueAfter(mirror, after, epochsKey) as Epochs | undefined) ?? noEpochs;
     if ('epoch' in message && message.epoch > held.acceptedEpoch)
       return [
-        'promise-needs-disk',
+        'durable-before-send',
         `${message.type} of epoch ${message.epoch} is sent with epoch ${held.acceptedEpoch} on disk`,
       ];
     if (message.type !== 'ack') continue;
     if (message.follows && held.currentEpoch !== message.epoch)
       return [
-        'promise-needs-disk',
+        'durable-before-send',
         `epoch ${message.epoch} is acknowledged as adopted with epoch ${held.currentEpoch} on disk`,
       ];
     const last = durableLastIndexAfter(mirror, after);
     if (message.index > last)
       return [
-        'promise-needs-disk',
+        'durable-before-send',
         `transactions up to ${message.index} are acknowledged with ${last} on disk`,
       ];
   }

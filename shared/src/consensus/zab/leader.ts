@@ -28,7 +28,7 @@ export function becomeProspectiveLeader(step: Step): void {
     ...createLeaderRequests(),
   };
   state.role = role;
-  note(step, 'would-lead', { round: state.round });
+  note(step, 'prospective-leader-elected', { round: state.round });
   proposeEpoch(step, role);
   startTicking(step);
 }

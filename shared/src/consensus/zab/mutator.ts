@@ -42,23 +42,23 @@ function classify(message: ZabMessage): MessageClass {
 function mutate(message: ZabMessage, mutation: MutationKind, { random }: MutationContext): ZabMessage | null {
   switch (message.type) {
     case 'propose':
-      if (mutation === 'other-digest')
+      if (mutation === 'alter-digest')
         return {
           ...message,
           transactions: message.transactions.map((each) => corruptTransaction(each, random)),
         };
-      return mutation === 'other-order'
+      return mutation === 'reorder'
         ? { ...message, transactions: reorderCommands(message.transactions) }
         : null;
     case 'ack':
-      return mutation === 'other-digest'
+      return mutation === 'alter-digest'
         ? { ...message, index: message.index + nextInt(random, 1, 3) }
         : null;
     case 'notification':
     case 'ackEpoch':
-      return mutation === 'left-out' ? withEmptyHistory(message) : null;
+      return mutation === 'omit' ? withEmptyHistory(message) : null;
     case 'clientResponses':
-      return mutation === 'other-result' ? corruptResponses(message, random) : null;
+      return mutation === 'alter-result' ? corruptResponses(message, random) : null;
     default:
       return null;
   }

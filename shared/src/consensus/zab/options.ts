@@ -43,17 +43,17 @@ export type ZabOptions = ClientOptions & {
  * pings, a disk write and a round trip.
  */
 export const optionSpecs = {
-  tickMs: { byDefault: 50, min: 20, max: 250 },
-  syncLimit: { byDefault: 8, min: 4, max: 20 },
-  initLimit: { byDefault: 40, min: 4, max: 100 },
-  transactionsPerMessageMax: { byDefault: 512, min: 1, max: maxTransactionsPerMessage },
-  bytesPerMessageMax: { byDefault: 128 * 1024, min: 1_024, max: 1024 * 1024 },
-  inflightMessagesMax: { byDefault: 8, min: 1, max: 256 },
-  snapshotEveryTransactions: { byDefault: 4_096, min: 1, max: 1_000_000 },
-  snapshotTrailingTransactions: { byDefault: 512, min: 0, max: 1_000_000 },
+  tickMs: { defaultValue: 50, min: 20, max: 250 },
+  syncLimit: { defaultValue: 8, min: 4, max: 20 },
+  initLimit: { defaultValue: 40, min: 4, max: 100 },
+  transactionsPerMessageMax: { defaultValue: 512, min: 1, max: maxTransactionsPerMessage },
+  bytesPerMessageMax: { defaultValue: 128 * 1024, min: 1_024, max: 1024 * 1024 },
+  inflightMessagesMax: { defaultValue: 8, min: 1, max: 256 },
+  snapshotEveryTransactions: { defaultValue: 4_096, min: 1, max: 1_000_000 },
+  snapshotTrailingTransactions: { defaultValue: 512, min: 0, max: 1_000_000 },
   // The minimum allows one request from each of about sixty clients. With less, some clients would starve.
-  pendingRequestsMax: { byDefault: 4_096, min: 64, max: 65_536 },
-  outstandingMax: { byDefault: 16_384, min: 64, max: 1_000_000 },
+  pendingRequestsMax: { defaultValue: 4_096, min: 64, max: 65_536 },
+  outstandingMax: { defaultValue: 16_384, min: 64, max: 1_000_000 },
   localReads: false,
   ...clientOptionSpecs,
 } as const;

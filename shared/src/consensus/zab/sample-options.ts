@@ -16,7 +16,7 @@ export function sampleOptions(random: RandomState): ZabOptions {
     transactionsPerMessageMax: pick(random, [1, 2, 8, 512, maxTransactionsPerMessage]),
     bytesPerMessageMax: pick(random, [
       bytesPerMessageMax.min,
-      bytesPerMessageMax.byDefault,
+      bytesPerMessageMax.defaultValue,
       bytesPerMessageMax.max,
     ]),
     inflightMessagesMax: pick(random, [1, 2, 8, 256]),

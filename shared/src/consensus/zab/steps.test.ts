@@ -92,7 +92,7 @@ test('a leader emits the expected effects from election through discovery to its
       [
         'no vote',
         'no settle',
-        'would-lead, round 2',
+        'prospective-leader-elected, round 2',
         'tick in 50 ms',
         `b <- ${leadingNotification}`,
         `c <- ${leadingNotification}`,
@@ -194,7 +194,7 @@ test('a follower emits the expected effects as it synchronizes, commits, truncat
       deliver('c', newLeader),
       [
         'write 3: epochs = {acceptedEpoch 2, acceptedFrom c, currentEpoch 2}',
-        'epoch-taken, leader c, epoch 2',
+        'epoch-adopted, leader c, epoch 2',
         'a/client <- clientResponses, leader c, applied 0, responses []',
         'c <- ack, epoch 2, follows true, index 2, next 3, round 0 (write 3)',
       ],

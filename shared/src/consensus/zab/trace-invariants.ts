@@ -5,8 +5,8 @@ const invariant = (name: InvariantName) => getInvariant(invariants, name);
 
 /** The ZAB invariants that can be checked from the roles, promises and digests in traces. */
 export const traceInvariants: readonly TraceInvariant[] = [
-  { ...invariant('one-leader-an-epoch'), kind: 'leads', role: 'leading' },
-  { ...invariant('one-promise-an-epoch'), kind: 'votes', note: 'epoch-promised' },
+  { ...invariant('one-leader-per-epoch'), kind: 'leads', role: 'leading' },
+  { ...invariant('one-promise-per-epoch'), kind: 'votes', note: 'epoch-promised' },
   { ...invariant('agreement'), kind: 'applied' },
   { ...invariant('commit-monotonic'), kind: 'in-order' },
   { ...invariant('epochs-monotonic'), kind: 'epoch-monotonic' },

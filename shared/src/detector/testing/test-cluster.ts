@@ -111,7 +111,7 @@ export class TestCluster {
     const state = this.state(node);
     const effects = detector.step(state, event);
     const violation = this.#checker.afterStep(node, state, event, effects);
-    if (violation !== null) throw new Error(`${violation.rule} at ${node}, ${this.now} ms: ${violation.why}`);
+    if (violation !== null) throw new Error(`${violation.invariant} at ${node}, ${this.now} ms: ${violation.reason}`);
     for (const effect of effects) {
       if (effect.type === 'persist') {
         this.#after(1, () => this.#step(node, { type: 'persisted', write: effect.write }));

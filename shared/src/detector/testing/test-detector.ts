@@ -28,7 +28,7 @@ type Body =
     : never;
 type PiggybackOptions = {
   readonly incarnation?: number;
-  readonly accuses?: number;
+  readonly suspectedIncarnation?: number;
   readonly updates?: readonly MemberUpdate[];
 };
 
@@ -191,12 +191,12 @@ export class TestDetector {
 
 const initialStatus: StatusReport = { status: 'alive', incarnation: 0 };
 
-function carried({ incarnation = 1, accuses, updates = [] }: PiggybackOptions): {
+function carried({ incarnation = 1, suspectedIncarnation, updates = [] }: PiggybackOptions): {
   readonly incarnation: number;
-  readonly accuses: number | null;
+  readonly suspectedIncarnation: number | null;
   readonly updates: readonly MemberUpdate[];
 } {
-  return { incarnation, accuses: accuses ?? null, updates };
+  return { incarnation, suspectedIncarnation: suspectedIncarnation ?? null, updates };
 }
 
 export function makePing(

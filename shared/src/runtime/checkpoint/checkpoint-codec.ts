@@ -5,7 +5,7 @@ import { decodeValue, encodeValue, WireError } from '../../wire/index.js';
  * The checkpoint format version. Increase it whenever the contents change, including the state of any
  * `Process`.
  */
-const version = 2;
+const version = 3;
 /** Large enough for a store, its last snapshot and a log. */
 const limits = { maxStringBytes: 1024 * 1024, maxBinaryBytes: 64 * 1024 * 1024, maxItems: 1_000_000 };
 

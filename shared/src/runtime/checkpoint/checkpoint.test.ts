@@ -243,6 +243,11 @@ describe('reading a checkpoint', () => {
       /version 99.*open it with the page that created it/,
     ],
     [
+      'a checkpoint of the previous version',
+      encodeValue([2, {}]),
+      /version 2.*open it with the page that created it/,
+    ],
+    [
       'a checkpoint without a clock',
       edited(checkpoint, (fields) => delete fields['clock']),
       /damaged: clock/,

@@ -6,16 +6,16 @@ import type { RunCheckpoint, RuntimeCheckpoint } from './types.js';
 const number = v.pipe(v.number(), v.finite());
 const name = v.string();
 const bytes = v.instance(Uint8Array);
-const place = v.tuple([number, CounterSchema]);
+const timerPosition = v.tuple([number, CounterSchema]);
 const random = v.strictObject({ a: number, b: number, c: number, counter: number });
 
 const clock = v.strictObject({
   clusterMs: number,
   realMs: number,
-  shownMs: number,
+  floorMs: number,
   timeScale: v.pipe(number, v.gtValue(0)),
   paused: v.boolean(),
-  wakes: v.nullable(v.strictObject({ forMs: number, at: place })),
+  wakeTimer: v.nullable(v.strictObject({ forMs: number, at: timerPosition })),
 });
 
 const item = v.strictObject({ frame: bytes, snapshot: v.nullable(bytes) });
@@ -23,7 +23,7 @@ const waiting = v.strictObject({
   item,
   bytes: CounterSchema,
   dueMs: number,
-  place: CounterSchema,
+  sequence: CounterSchema,
   isSigned: v.boolean(),
   isRefused: v.boolean(),
 });
@@ -31,19 +31,19 @@ const inbox = v.array(
   v.strictObject({
     from: name,
     dueMs: number,
-    places: CounterSchema,
-    wakes: place,
+    lastSequence: CounterSchema,
+    wakeTimer: timerPosition,
     waiting: v.pipe(v.array(waiting), v.minLength(1)),
   }),
 );
 
 const snapshot = v.strictObject({ serial: CounterSchema, index: CounterSchema, data: bytes });
-const parcel = v.strictObject({ name, to: name, announcement: v.unknown(), snapshot });
+const outgoingSnapshot = v.strictObject({ name, to: name, announcement: v.unknown(), snapshot });
 const sending = v.strictObject({
   offset: CounterSchema,
   retries: CounterSchema,
   restarts: CounterSchema,
-  repeats: place,
+  retryTimer: timerPosition,
 });
 const receiving = v.strictObject({
   transfer: CounterSchema,
@@ -53,21 +53,21 @@ const receiving = v.strictObject({
   received: CounterSchema,
   isWaiting: v.boolean(),
   lastChunkAtMs: number,
-  isCutOff: v.boolean(),
+  isDisconnected: v.boolean(),
 });
 const snapshots = v.strictObject({
   inbox,
   receivers: v.array(v.tuple([name, v.array(v.tuple([name, receiving]))])),
-  transfers: v.array(v.tuple([CounterSchema, parcel, sending])),
+  transfers: v.array(v.tuple([CounterSchema, outgoingSnapshot, sending])),
   unfinished: v.array(v.tuple([name, v.strictObject({ transfer: CounterSchema, serial: CounterSchema })])),
-  waiting: v.array(v.tuple([parcel, place])),
+  waiting: v.array(v.tuple([outgoingSnapshot, timerPosition])),
   nextTransfer: CounterSchema,
-  forgets: v.nullable(place),
+  cleanupTimer: v.nullable(timerPosition),
 });
 
 const request = CounterSchema;
 const operation = bytes;
-const asked = v.variant('type', [
+const requestBody = v.variant('type', [
   v.strictObject({ type: v.picklist(['propose', 'read']), request, operation }),
   v.strictObject({
     type: v.literal('control'),
@@ -78,7 +78,7 @@ const asked = v.variant('type', [
     ]),
   }),
 ]);
-const silent = v.strictObject({
+const idleSession = v.strictObject({
   lastUse: CounterSchema,
   sinceMs: number,
   isClaimed: v.boolean(),
@@ -88,19 +88,19 @@ const instance = v.strictObject({
   // Only a `Process` knows the shape of its state. Invalid state fails the node at its next step, like a
   // failed assertion.
   state: v.unknown(),
-  timers: v.array(v.tuple([name, number, place])),
+  timers: v.array(v.tuple([name, number, timerPosition])),
   lastDurable: CounterSchema,
   stores: v.strictObject({ committed: v.nullable(bytes), tentative: v.nullable(bytes) }),
   sessionExpiry: v.strictObject({
     epoch: number,
-    silent: v.array(v.tuple([CounterSchema, silent])),
-    looks: v.nullable(place),
+    idleSessions: v.array(v.tuple([CounterSchema, idleSession])),
+    checkTimer: v.nullable(timerPosition),
   }),
   queries: v.array(
     v.strictObject({ type: v.literal('query'), query: CounterSchema, operation, atIndex: CounterSchema }),
   ),
   snapshot: v.nullable(snapshot),
-  pausedRequests: v.array(v.tuple([asked, place])),
+  pausedRequests: v.array(v.tuple([requestBody, timerPosition])),
   role: v.string(),
   lastTracedState: v.string(),
 });
@@ -112,16 +112,16 @@ const evidence = v.strictObject({
   statements: v.array(
     v.strictObject({ signer: name, provenCount: CounterSchema, slots: v.array(v.tuple([v.string(), held])) }),
   ),
-  rests: v.array(
+  dependencies: v.array(
     v.tuple([
       name,
       v.array(v.tuple([v.string(), v.strictObject({ what: v.string(), by: name, slot: v.string() })])),
     ]),
   ),
-  asked: v.array(v.tuple([v.string(), number])),
-  questions: tokens,
-  answers: tokens,
-  checks: tokens,
+  requestedAtMs: v.array(v.tuple([v.string(), number])),
+  requestLimiter: tokens,
+  replyLimiter: tokens,
+  verificationLimiter: tokens,
 });
 const equivocationDetector = v.strictObject({
   evidence: v.nullable(evidence),
@@ -144,15 +144,15 @@ const run: v.GenericSchema<unknown, RunCheckpoint> = v.strictObject({
   clockFaults: v.strictObject({ done: v.nullable(v.array(v.string())), rate: number }),
   peersUp: v.array(name),
   instances: v.array(v.tuple([name, instance, v.array(name)])),
-  arrivals: v.array(v.tuple([name, inbox])),
+  inbound: v.array(v.tuple([name, inbox])),
   snapshots,
-  withheldSnapshots: v.array(parcel),
+  withheldSnapshots: v.array(outgoingSnapshot),
   equivocationDetector,
   requests: v.strictObject({ next: request, open: v.array(request) }),
   recentCommands: v.array(
     v.union([v.strictObject({ command: v.nullable(bytes) }), v.strictObject({ payload: bytes })]),
   ),
-  words: v.strictObject({ waiting: v.array(entry), emitted: v.array(v.string()) }),
+  commandReporter: v.strictObject({ waiting: v.array(entry), emitted: v.array(v.string()) }),
   proposals: v.array(
     v.strictObject({
       sequence: CounterSchema,

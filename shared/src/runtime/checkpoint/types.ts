@@ -28,13 +28,13 @@ export type RunCheckpoint = Pick<RunSpec, 'run' | 'voters' | 'options'> & {
     instance: InstanceCheckpoint,
     connectionRequests: readonly NodeId[],
   ])[];
-  readonly arrivals: InboundCheckpoint;
+  readonly inbound: InboundCheckpoint;
   readonly snapshots: SnapshotExchangeCheckpoint;
   readonly withheldSnapshots: readonly OutgoingSnapshot[];
   readonly equivocationDetector: EquivocationDetectorCheckpoint;
   readonly requests: RequestsCheckpoint;
   readonly recentCommands: RecentCommandsCheckpoint;
-  readonly words: CommandReporterCheckpoint;
+  readonly commandReporter: CommandReporterCheckpoint;
   readonly proposals: readonly Proposal[];
 };
 

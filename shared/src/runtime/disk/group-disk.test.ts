@@ -172,7 +172,7 @@ describe('GroupCommitDisk', () => {
     const fixture = new DiskFixture().open('a');
     fixture.write('a', append(1));
     fixture.completeCommit(new DiskError('superseded', 'another tab has it'));
-    expect(fixture.answers).toEqual(['a succeeded']);
+    expect(fixture.answers).toEqual(['a superseded']);
   });
 
   it('writes nothing from a rejected batch or any later batch', () => {

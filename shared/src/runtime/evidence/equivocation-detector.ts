@@ -89,7 +89,7 @@ export class EquivocationDetector {
     this.#inbox.restore(inbox, ({ frame }) => {
       const read = decodeFrame(frame);
       assert(
-        read.kind === 'statements' || read.kind === 'statementsWanted',
+        read.kind === 'statements' || read.kind === 'statementRequest',
         'this inbox holds only statement requests and replies',
       );
       return read;

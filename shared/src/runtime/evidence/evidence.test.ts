@@ -40,7 +40,7 @@ const exclusiveToys = {
   mutator,
 };
 
-type Question = Extract<Frame, { kind: 'statementsWanted' }>;
+type Question = Extract<Frame, { kind: 'statementRequest' }>;
 
 /** A cluster of four nodes. `frames` records all runtime-to-runtime frames. */
 class Cluster {
@@ -85,7 +85,7 @@ class Cluster {
   }
 
   get questions(): readonly Question[] {
-    return this.frames.flatMap(({ frame }) => (frame.kind === 'statementsWanted' ? [frame] : []));
+    return this.frames.flatMap(({ frame }) => (frame.kind === 'statementRequest' ? [frame] : []));
   }
 }
 
@@ -251,7 +251,7 @@ describe('exchanging statements between runtimes', () => {
     const cluster = new Cluster();
     cluster.sendClaim(1, 3, 'a=x');
     const { runtime } = cluster.harness.node(3);
-    const question = encodeFrame({ kind: 'statementsWanted', run: harnessRun, slots: [['n1', 'a']] });
+    const question = encodeFrame({ kind: 'statementRequest', run: harnessRun, slots: [['n1', 'a']] });
     const answersAfter = (ms: number): number => {
       cluster.harness.run(ms);
       return cluster.frames.length;
@@ -274,7 +274,7 @@ describe('exchanging statements between runtimes', () => {
     const ask = (node: NodeId, slot: string): void =>
       runtime.receive(
         node,
-        encodeFrame({ kind: 'statementsWanted', run: harnessRun, slots: [['n1', slot]] }),
+        encodeFrame({ kind: 'statementRequest', run: harnessRun, slots: [['n1', slot]] }),
       );
     const answered = () => cluster.frames.map(({ to }) => to);
     runtime.setTimeScale(1, true);
@@ -302,7 +302,7 @@ describe('exchanging statements between runtimes', () => {
       const slots = [['n1', 'a']] as const;
       cluster.harness
         .node(3)
-        .runtime.receive(node, encodeFrame({ kind: 'statementsWanted', run: harnessRun, slots }));
+        .runtime.receive(node, encodeFrame({ kind: 'statementRequest', run: harnessRun, slots }));
       cluster.harness.run(20);
     };
     const answers = () =>

@@ -21,7 +21,7 @@ import {
 } from './statements.js';
 import { PerNodeRateLimiter, type RateLimiterCheckpoint } from './token-bucket.js';
 
-export type EvidenceFrame = Extract<Frame, { kind: 'statementsWanted' | 'statements' }>;
+export type EvidenceFrame = Extract<Frame, { kind: 'statementRequest' | 'statements' }>;
 
 export type EvidenceContext = {
   readonly self: NodeId;
@@ -61,11 +61,11 @@ type Slot = readonly [NodeId, string];
 
 export type EvidenceCheckpoint = {
   readonly statements: StatementsCheckpoint;
-  readonly rests: readonly (readonly [by: NodeId, slots: readonly (readonly [key: string, Dependency])[]])[];
-  readonly asked: readonly (readonly [key: string, atMs: number])[];
-  readonly questions: RateLimiterCheckpoint;
-  readonly answers: RateLimiterCheckpoint;
-  readonly checks: RateLimiterCheckpoint;
+  readonly dependencies: readonly (readonly [by: NodeId, slots: readonly (readonly [key: string, Dependency])[]])[];
+  readonly requestedAtMs: readonly (readonly [key: string, atMs: number])[];
+  readonly requestLimiter: RateLimiterCheckpoint;
+  readonly replyLimiter: RateLimiterCheckpoint;
+  readonly verificationLimiter: RateLimiterCheckpoint;
 };
 
 /**
@@ -94,21 +94,21 @@ export class EvidenceCollector {
   checkpoint(): EvidenceCheckpoint {
     return {
       statements: this.#statements.checkpoint(),
-      rests: [...this.#dependencies].map(([by, slots]) => [by, [...slots]] as const),
-      asked: [...this.#requestedAtMs],
-      questions: this.#requestLimiter.checkpoint(),
-      answers: this.#replyLimiter.checkpoint(),
-      checks: this.#verificationLimiter.checkpoint(),
+      dependencies: [...this.#dependencies].map(([by, slots]) => [by, [...slots]] as const),
+      requestedAtMs: [...this.#requestedAtMs],
+      requestLimiter: this.#requestLimiter.checkpoint(),
+      replyLimiter: this.#replyLimiter.checkpoint(),
+      verificationLimiter: this.#verificationLimiter.checkpoint(),
     };
   }
 
-  restore({ statements, rests, asked, questions, answers, checks }: EvidenceCheckpoint): void {
+  restore({ statements, dependencies, requestedAtMs, requestLimiter, replyLimiter, verificationLimiter }: EvidenceCheckpoint): void {
     this.#statements.restore(statements);
-    for (const [by, slots] of rests) this.#dependencies.set(by, new Map(slots));
-    for (const [key, atMs] of asked) this.#requestedAtMs.set(key, atMs);
-    this.#requestLimiter.restore(questions);
-    this.#replyLimiter.restore(answers);
-    this.#verificationLimiter.restore(checks);
+    for (const [by, slots] of dependencies) this.#dependencies.set(by, new Map(slots));
+    for (const [key, atMs] of requestedAtMs) this.#requestedAtMs.set(key, atMs);
+    this.#requestLimiter.restore(requestLimiter);
+    this.#replyLimiter.restore(replyLimiter);
+    this.#verificationLimiter.restore(verificationLimiter);
   }
 
   /** Records the statements in a delivered message whose signatures have been verified. */
@@ -128,7 +128,7 @@ export class EvidenceCollector {
   receive(from: NodeId, frame: EvidenceFrame, colluders: readonly NodeId[] = []): void {
     const { voters, self } = this.#context;
     if (!voters.includes(from) || from === self) return;
-    if (frame.kind === 'statementsWanted') this.#reply(from, frame, colluders);
+    if (frame.kind === 'statementRequest') this.#reply(from, frame, colluders);
     else if (colluders.length === 0)
       for (const [bytes, signature] of frame.statements) this.#verifyAndRecord({ bytes, signature, from });
   }
@@ -207,12 +207,12 @@ export class EvidenceCollector {
       this.#requestedAtMs.delete(keyOf(node, name));
       remember(this.#requestedAtMs, keyOf(node, name), nowMs, maxRequestedSlots);
     }
-    for (const to of voters) if (to !== self) send(to, { kind: 'statementsWanted', run, slots: open });
+    for (const to of voters) if (to !== self) send(to, { kind: 'statementRequest', run, slots: open });
   }
 
   #reply(
     to: NodeId,
-    { slots }: Extract<EvidenceFrame, { kind: 'statementsWanted' }>,
+    { slots }: Extract<EvidenceFrame, { kind: 'statementRequest' }>,
     colluders: readonly NodeId[],
   ): void {
     const { run, clock, send } = this.#context;

@@ -82,7 +82,7 @@ class CollectorFixture {
   /** Returns the slots of each request sent since the last call. */
   takeRequests(): string[] {
     return this.sent.splice(0).flatMap(([to, frame]) => {
-      if (to !== 'a' || frame.kind !== 'statementsWanted') return [];
+      if (to !== 'a' || frame.kind !== 'statementRequest') return [];
       return [frame.slots.map(([node, slot]) => `${node} ${slot}`).join()];
     });
   }
@@ -110,7 +110,7 @@ describe('requesting statements', () => {
       ['b', 'vote'],
     ];
     expect(fixture.sent).toEqual(
-      ['a', 'b', 'c'].map((to) => [to, { kind: 'statementsWanted', run: 'run1', slots }]),
+      ['a', 'b', 'c'].map((to) => [to, { kind: 'statementRequest', run: 'run1', slots }]),
     );
   });
 
@@ -161,7 +161,7 @@ describe('replying to statement requests', () => {
     ...slots: readonly (readonly [NodeId, string])[]
   ): number[] => {
     fixture.sent.length = 0;
-    fixture.evidence.receive(from, { kind: 'statementsWanted', run: 'run1', slots });
+    fixture.evidence.receive(from, { kind: 'statementRequest', run: 'run1', slots });
     return fixture.sent.map(([, frame]) => (frame.kind === 'statements' ? frame.statements.length : 0));
   };
 

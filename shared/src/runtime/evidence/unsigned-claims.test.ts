@@ -12,17 +12,17 @@ describe('UnsignedClaims', () => {
     unsignedClaims.add('n2', [claim('a', 'y')]);
     expect(unsignedClaims.drain()).toEqual([
       {
-        type: 'told',
+        type: 'claims',
         from: 'n1',
         claims: [
           ['a', 'x'],
           ['b', 'x'],
         ],
       },
-      { type: 'told', from: 'n2', claims: [['a', 'y']] },
+      { type: 'claims', from: 'n2', claims: [['a', 'y']] },
     ]);
     unsignedClaims.add('n1', [claim('a'), claim('b', 'other')]);
-    expect(unsignedClaims.drain()).toEqual([{ type: 'told', from: 'n1', claims: [['b', 'other']] }]);
+    expect(unsignedClaims.drain()).toEqual([{ type: 'claims', from: 'n1', claims: [['b', 'other']] }]);
     expect(unsignedClaims.drain()).toEqual([]);
   });
 

@@ -62,11 +62,11 @@ export class UnsignedClaims {
   }
 
   /** Removes the pending claims and returns them as trace events. */
-  drain(): Extract<TraceBody, { type: 'told' }>[] {
-    const bodies: Extract<TraceBody, { type: 'told' }>[] = [];
+  drain(): Extract<TraceBody, { type: 'claims' }>[] {
+    const bodies: Extract<TraceBody, { type: 'claims' }>[] = [];
     for (const [from, { claimsBySlot }] of this.#waiting) {
       const claims = [...claimsBySlot].map(([slot, { what }]) => [slot, what] as const);
-      if (claims.length > 0) bodies.push({ type: 'told', from, claims });
+      if (claims.length > 0) bodies.push({ type: 'claims', from, claims });
       this.#remember(from, claims);
     }
     this.#waiting.clear();

@@ -110,7 +110,7 @@ describe('links in the simulator', () => {
       id: 'n1',
       seed: 1,
       scheduler,
-      spec: () => simulatedRunSpec('run', toyProtocol, ['n1'], { faultsOnLink: { start: [connect('p')] } }),
+      spec: () => simulatedRunSpec('run', toyProtocol, ['n1'], { on: { start: [connect('p')] } }),
       flushMs: () => 1,
       send: () => undefined,
       onStep: (_node, instance, _state, event) => {

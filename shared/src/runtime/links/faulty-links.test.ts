@@ -17,7 +17,7 @@ describe('faults on outgoing messages', () => {
     const links = linksWith({ kind: 'delay', ms: 9, ...there }, { kind: 'duplicate', ...there });
     expect(links.applyOnSend('b')).toEqual({
       copies: 2,
-      touched: [{ by: 'duplicate', fault: 'f2' }],
+      hits: [{ by: 'duplicate', fault: 'f2' }],
       lostTo: null,
     });
     const lossy = linksWith(
@@ -25,12 +25,12 @@ describe('faults on outgoing messages', () => {
       { kind: 'drop', ...there },
       { kind: 'cut', ...there },
     );
-    const touched = [
+    const hits = [
       { by: 'duplicate', fault: 'f1' },
       { by: 'drop', fault: 'f2' },
     ];
-    expect(lossy.applyOnSend('b')).toEqual({ copies: 0, touched, lostTo: 'drop' });
-    expect(lossy.applyOnSend('c')).toEqual({ copies: 1, touched: [], lostTo: null });
+    expect(lossy.applyOnSend('b')).toEqual({ copies: 0, hits, lostTo: 'drop' });
+    expect(lossy.applyOnSend('c')).toEqual({ copies: 1, hits: [], lostTo: null });
     expect(lossy.counts()).toEqual({ f1: 1, f2: 1 });
   });
 
@@ -55,12 +55,12 @@ describe('faults on incoming messages', () => {
       { kind: 'delay', ms: 5, from: '*', to: 'a' },
       { kind: 'delay', ms: 900, ...there },
     );
-    const touched = [
+    const hits = [
       { by: 'delay', fault: 'f1' },
       { by: 'delay', fault: 'f3' },
     ];
-    expect(links.delay('b')).toEqual({ delayMs: 25, touched });
-    expect(links.delay('c')).toEqual({ delayMs: 5, touched: touched.slice(1) });
+    expect(links.delay('b')).toEqual({ delayMs: 25, hits });
+    expect(links.delay('c')).toEqual({ delayMs: 5, hits: hits.slice(1) });
     expect(links.counts()).toEqual({ f1: 1, f3: 2 });
   });
 

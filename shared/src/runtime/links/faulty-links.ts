@@ -8,7 +8,7 @@ import type { MessageFaultKind } from '../../trace/index.js';
  */
 export type SendOutcome = {
   readonly copies: number;
-  readonly touched: readonly FaultHit[];
+  readonly hits: readonly FaultHit[];
   readonly lostTo: MessageFaultKind | null;
 };
 export type FaultHit = { readonly by: MessageFaultKind; readonly fault: string };
@@ -53,30 +53,30 @@ export class FaultyLinks {
   }
 
   applyOnSend(to: NodeId): SendOutcome {
-    const touched: FaultHit[] = [];
+    const hits: FaultHit[] = [];
     let copies = 1;
     for (const entry of this.#table.faultsOnLink(this.#self, to)) {
       const by = this.#sampleFault(entry);
       if (by === null || by === 'delay') continue;
       this.#table.recordHit(entry);
-      touched.push({ by, fault: entry.id });
+      hits.push({ by, fault: entry.id });
       if (by === 'duplicate') copies = 2;
-      else return { copies: 0, touched, lostTo: by };
+      else return { copies: 0, hits, lostTo: by };
     }
-    return { copies, touched, lostTo: null };
+    return { copies, hits, lostTo: null };
   }
 
   /** Returns how long delay faults hold back a message from `from`, in cluster ms. */
-  delay(from: NodeId): { readonly delayMs: number; readonly touched: readonly FaultHit[] } {
-    const touched: FaultHit[] = [];
+  delay(from: NodeId): { readonly delayMs: number; readonly hits: readonly FaultHit[] } {
+    const hits: FaultHit[] = [];
     let delayMs = 0;
     for (const entry of this.#table.faultsOnLink(from, this.#self)) {
       if (entry.fault.kind !== 'delay' || this.#sampleFault(entry) === null) continue;
       this.#table.recordHit(entry);
-      touched.push({ by: 'delay', fault: entry.id });
+      hits.push({ by: 'delay', fault: entry.id });
       delayMs += entry.fault.ms;
     }
-    return { delayMs, touched };
+    return { delayMs, hits };
   }
 
   /** Returns the cut that blocks an incoming message, if any, and counts the hit. */

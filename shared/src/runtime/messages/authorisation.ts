@@ -9,7 +9,7 @@ const frameSenders: { readonly [Kind in Frame['kind']]: Sender } = {
   snapshotChunk: 'server',
   // Observers also receive snapshots.
   snapshotAck: 'participant',
-  statementsWanted: 'server',
+  statementRequest: 'server',
   statements: 'server',
 };
 

@@ -24,7 +24,7 @@ const mutator: MessageMutator<ToyMessage> = {
   classify: ({ type }) => ({ kind: type === 'claim' ? 'vote' : 'reply', leader: null }),
   recordProposal: () => undefined,
   mutate: (message, mutation, { self }) =>
-    message.type === 'claim' && mutation !== 'other-result'
+    message.type === 'claim' && mutation !== 'alter-result'
       ? { type: 'claim', claim: claim(self, mutation) }
       : null,
   voteFor: (message, { self }) =>
@@ -60,10 +60,10 @@ const claimTo = (harness: RuntimeHarness, instance = 'server'): void =>
 
 describe('a Byzantine node', () => {
   it('signs mutated messages with its own key', () => {
-    const harness = harnessWith('lie-in-checkpoint');
+    const harness = harnessWith('corrupt-checkpoint');
     claimTo(harness);
     harness.run(20);
-    expect(harness.node(2).texts()).toEqual(['other-state']);
+    expect(harness.node(2).texts()).toEqual(['alter-state']);
     expect(harness.node(2).traced('lost')).toEqual([]);
   });
 
@@ -181,7 +181,7 @@ describe('secrecy of Byzantine behaviour', () => {
         harness.node(1).trace,
         harness.node(1).runtime.inputs(harnessRun, 'server'),
       ]);
-      expect(exported).not.toMatch(new RegExp(`"${strategy}"|liar|byzantine`, 'i'));
+      expect(exported).not.toMatch(new RegExp(`"${strategy}"|adversary|colluders|byzantine`, 'i'));
       expect(exported.length).toBeGreaterThan(100);
     },
   );

@@ -22,10 +22,10 @@ export class HeldSends<Send extends { readonly to: NodeId; readonly after?: Writ
   }
 
   /**
-   * Holds a message if its write is not durable yet. Returns `due` if it can be sent now, `waits` if it is
+   * Holds a message if its write is not durable yet. Returns `due` if it can be sent now, `held` if it is
    * held, and `lost` if the buffer is full.
    */
-  hold(send: Send): 'due' | 'waits' | 'lost' {
+  hold(send: Send): 'due' | 'held' | 'lost' {
     const { after, to } = send;
     if (after === undefined || after <= this.#lastDurable) return 'due';
     const count = (this.#counts.get(to) ?? 0) + 1;
@@ -35,7 +35,7 @@ export class HeldSends<Send extends { readonly to: NodeId; readonly after?: Writ
     const held = this.#held.get(after);
     if (held === undefined) this.#held.set(after, [send]);
     else held.push(send);
-    return 'waits';
+    return 'held';
   }
 
   /**

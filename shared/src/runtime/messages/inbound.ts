@@ -27,7 +27,7 @@ export type InboundContext = {
   readonly links: FaultyLinks;
   readonly signing: MessageSigner;
   readonly trace: (name: InstanceName, body: TraceBody) => void;
-  readonly touched: (name: InstanceName, message: string, touches: readonly FaultHit[]) => void;
+  readonly onFaultHits: (name: InstanceName, message: string, hits: readonly FaultHit[]) => void;
   readonly lost: (name: InstanceName, message: string, from: NodeId, to: NodeId, reason: LossReason) => void;
   /** Returns the part of `fullMs` that slow motion adds as transit time, in cluster ms. */
   readonly transitMs: (fullMs: number) => number;
@@ -98,7 +98,7 @@ export class InboundPipeline {
    * `parseMessage`.
    */
   receiveMessage(from: NodeId, frame: MessageFrame, bytes: Uint8Array): void {
-    const { runtime, spec, authorisation, links, signing, trace, touched, lost, transitMs } = this.#context;
+    const { runtime, spec, authorisation, links, signing, trace, onFaultHits, lost, transitMs } = this.#context;
     const { self, clock, recorder, tracing } = runtime;
     const id = messageId(from, frame);
     let message: unknown;
@@ -112,7 +112,7 @@ export class InboundPipeline {
       return lost(frame.to, id, from, self, 'unauthorised');
     recorder.merge(frame.clock);
     const delay = links.delay(from);
-    touched(frame.to, id, delay.touched);
+    onFaultHits(frame.to, id, delay.hits);
     const afterMs = delay.delayMs + transitMs(slowMotionTransitMs);
     if (tracing && (afterMs > 0 || clock.paused)) {
       const info = spec.protocol.describe(message);
@@ -143,7 +143,7 @@ export class InboundPipeline {
   /** Delivers or drops one message immediately, regardless of its due time. Returns null on success. */
   deliverOrDrop(message: string, isLost: boolean): StepError | null {
     const { runtime, lost } = this.#context;
-    let error: StepError = 'nothing-waits';
+    let error: StepError = 'not-pending';
     for (const [name, inbox] of this.#inboxes) {
       const outcome = inbox.takeNow(
         ({ id }) => id === message,
@@ -177,12 +177,12 @@ export class InboundPipeline {
 
   /** Handles an item that has left the inbox. Returns true if a cut link drops it. */
   #dropIfCut(name: InstanceName, from: NodeId, { id, snapshot }: InboundItem): boolean {
-    const { runtime, links, touched, lost, onSnapshotDequeued } = this.#context;
+    const { runtime, links, onFaultHits, lost, onSnapshotDequeued } = this.#context;
     if (snapshot !== null) onSnapshotDequeued(name, from);
-    const dropCutMessages = links.cutOnArrival(from);
-    if (dropCutMessages === null) return false;
+    const cut = links.cutOnArrival(from);
+    if (cut === null) return false;
     if (id === null) return true;
-    touched(name, id, [dropCutMessages]);
+    onFaultHits(name, id, [cut]);
     lost(name, id, from, runtime.self, 'cut');
     return true;
   }

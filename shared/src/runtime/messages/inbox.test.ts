@@ -171,7 +171,7 @@ describe('messages from one peer', () => {
     add('b', 'other');
     add('a', 'signed', of('signed'));
     add('a', 'plain');
-    expect(deliver('signed')).toBe('nothing-waits');
+    expect(deliver('signed')).toBe('not-pending');
     end('signed');
     expect([deliver('plain'), deliver('signed'), deliver('plain')]).toEqual(['not-first', 'taken', 'taken']);
     expect(out).toEqual(['a signed', 'a plain']);

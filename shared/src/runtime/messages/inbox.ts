@@ -26,7 +26,7 @@ type Waiting<Item> = {
   state: 'checking' | 'ready' | 'refused';
   readonly dueMs: number;
   /** The item's position among the peer's messages. */
-  readonly place: number;
+  readonly sequence: number;
 };
 /** The waiting messages of one peer. */
 type Queue<Item> = {
@@ -36,7 +36,7 @@ type Queue<Item> = {
   bytes: number;
   /** The due time of the latest message, and the number of messages received. */
   dueMs: number;
-  places: number;
+  lastSequence: number;
   /** Messages whose verification has not started. */
   readonly unchecked: { readonly waiting: Waiting<Item>; readonly check: Check }[];
   checks: number;
@@ -55,13 +55,13 @@ export type FramedItem = { readonly frame: Uint8Array; readonly snapshot: Uint8A
 export type InboxCheckpoint = readonly {
   readonly from: NodeId;
   readonly dueMs: number;
-  readonly places: number;
-  readonly wakes: TimerPosition;
+  readonly lastSequence: number;
+  readonly wakeTimer: TimerPosition;
   readonly waiting: readonly {
     readonly item: FramedItem;
     readonly bytes: number;
     readonly dueMs: number;
-    readonly place: number;
+    readonly sequence: number;
     readonly isSigned: boolean;
     readonly isRefused: boolean;
   }[];
@@ -77,7 +77,7 @@ export class Inbox<Item> {
   readonly #receiver: InboxReceiver<Item>;
   readonly #limits: InboxLimits;
   readonly #peers = new Map<NodeId, Queue<Item>>();
-  readonly #wakes = new Map<NodeId, Cancel>();
+  readonly #wakeTimers = new Map<NodeId, Cancel>();
   #count = 0;
   #bytes = 0;
 
@@ -101,9 +101,9 @@ export class Inbox<Item> {
     this.#peers.set(from, queue);
     // Channels are ordered, so a message is never due before an earlier one.
     queue.dueMs = Math.max(this.#clock.nowMs() + delayMs, queue.dueMs);
-    queue.places += 1;
+    queue.lastSequence += 1;
     const state = check === undefined ? 'ready' : 'checking';
-    const waiting: Waiting<Item> = { item, bytes, state, dueMs: queue.dueMs, place: queue.places };
+    const waiting: Waiting<Item> = { item, bytes, state, dueMs: queue.dueMs, sequence: queue.lastSequence };
     (check === undefined ? queue.plain : queue.signed).push(waiting);
     queue.bytes += bytes;
     this.#count += 1;
@@ -123,7 +123,7 @@ export class Inbox<Item> {
   takeNow(
     matches: (item: Item) => boolean,
     take: (from: NodeId, item: Item) => void,
-  ): 'taken' | 'not-first' | 'nothing-waits' {
+  ): 'taken' | 'not-first' | 'not-pending' {
     for (const [from, queue] of this.#peers) {
       const match = inOrder(queue).find(({ item, state }) => state === 'ready' && matches(item));
       if (match === undefined) continue;
@@ -133,7 +133,7 @@ export class Inbox<Item> {
       this.#drain(from);
       return 'taken';
     }
-    return 'nothing-waits';
+    return 'not-pending';
   }
 
   /** Returns the item that is next in line from each sender. */
@@ -150,8 +150,8 @@ export class Inbox<Item> {
   drop(from: NodeId): readonly Item[] {
     const queue = this.#peers.get(from) ?? emptyQueue<Item>();
     this.#peers.delete(from);
-    this.#wakes.get(from)?.();
-    this.#wakes.delete(from);
+    this.#wakeTimers.get(from)?.();
+    this.#wakeTimers.delete(from);
     this.#count -= lengthOf(queue);
     this.#bytes -= queue.bytes;
     queue.unchecked.length = 0;
@@ -163,20 +163,20 @@ export class Inbox<Item> {
    */
   checkpoint(write: (item: Item) => FramedItem): InboxCheckpoint {
     return [...this.#peers].map(([from, queue]) => {
-      const wakes = this.#clock.positionOf(this.#wakes.get(from) ?? null);
-      assert(wakes !== null && queue.checks === 0, 'every item in an idle inbox waits only for its due time');
+      const wakeTimer = this.#clock.positionOf(this.#wakeTimers.get(from) ?? null);
+      assert(wakeTimer !== null && queue.checks === 0, 'every item in an idle inbox waits only for its due time');
       const written = (isSigned: boolean) => (one: Waiting<Item>) => {
-        const { item, bytes, dueMs, place, state } = one;
-        return { item: write(item), bytes, dueMs, place, isSigned, isRefused: state === 'refused' };
+        const { item, bytes, dueMs, sequence, state } = one;
+        return { item: write(item), bytes, dueMs, sequence, isSigned, isRefused: state === 'refused' };
       };
       const waiting = [...queue.signed.map(written(true)), ...queue.plain.map(written(false))];
-      return { from, dueMs: queue.dueMs, places: queue.places, wakes, waiting };
+      return { from, dueMs: queue.dueMs, lastSequence: queue.lastSequence, wakeTimer, waiting };
     });
   }
 
   restore(checkpoint: InboxCheckpoint, read: (item: FramedItem, from: NodeId) => Item): void {
-    for (const { from, dueMs, places, wakes, waiting } of checkpoint) {
-      const queue: Queue<Item> = { ...emptyQueue(), dueMs, places };
+    for (const { from, dueMs, lastSequence, wakeTimer, waiting } of checkpoint) {
+      const queue: Queue<Item> = { ...emptyQueue(), dueMs, lastSequence };
       this.#peers.set(from, queue);
       for (const { item, isSigned, isRefused, ...one } of waiting) {
         const state = isRefused ? 'refused' : 'ready';
@@ -185,9 +185,9 @@ export class Inbox<Item> {
         this.#bytes += one.bytes;
         this.#count += 1;
       }
-      this.#wakes.set(
+      this.#wakeTimers.set(
         from,
-        this.#clock.scheduleAt(wakes, () => this.#onWake(from)),
+        this.#clock.scheduleAt(wakeTimer, () => this.#onWake(from)),
       );
     }
   }
@@ -195,8 +195,8 @@ export class Inbox<Item> {
   /** Discards all items and stops delivery. */
   close(): void {
     for (const from of this.senders()) this.drop(from);
-    for (const cancel of this.#wakes.values()) cancel();
-    this.#wakes.clear();
+    for (const cancel of this.#wakeTimers.values()) cancel();
+    this.#wakeTimers.clear();
   }
 
   /**
@@ -243,15 +243,15 @@ export class Inbox<Item> {
   }
 
   #scheduleWake(from: NodeId, dueMs: number): void {
-    this.#wakes.get(from)?.();
-    this.#wakes.set(
+    this.#wakeTimers.get(from)?.();
+    this.#wakeTimers.set(
       from,
       this.#clock.schedule(dueMs - this.#clock.nowMs(), () => this.#onWake(from)),
     );
   }
 
   #onWake(from: NodeId): void {
-    this.#wakes.delete(from);
+    this.#wakeTimers.delete(from);
     this.#drain(from);
   }
 }
@@ -261,11 +261,11 @@ export class Inbox<Item> {
  */
 function nextOf<Item>({ signed: [signed], plain: [plain] }: Queue<Item>): Waiting<Item> | undefined {
   if (signed === undefined || signed.state === 'checking') return plain;
-  return plain !== undefined && plain.place < signed.place ? plain : signed;
+  return plain !== undefined && plain.sequence < signed.sequence ? plain : signed;
 }
 
 function inOrder<Item>({ signed, plain }: Queue<Item>): readonly Waiting<Item>[] {
-  return [...signed, ...plain].sort((a, b) => a.place - b.place);
+  return [...signed, ...plain].sort((a, b) => a.sequence - b.sequence);
 }
 
 function lengthOf<Item>({ signed, plain }: Queue<Item>): number {
@@ -278,7 +278,7 @@ function emptyQueue<Item>(): Queue<Item> {
     plain: [],
     bytes: 0,
     dueMs: 0,
-    places: 0,
+    lastSequence: 0,
     unchecked: [],
     checks: 0,
     isStartingChecks: false,

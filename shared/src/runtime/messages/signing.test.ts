@@ -63,15 +63,15 @@ describe('verifying a message with many signatures', () => {
 
   it('stops if the outermost signature is invalid', () => {
     const { check, verified } = signingOf('me');
-    expect(check([forged('liar'), ...many(40)])).toBe(false);
-    expect(verified).toEqual(['liar']);
+    expect(check([forged('forger'), ...many(40)])).toBe(false);
+    expect(verified).toEqual(['forger']);
   });
 
   it('stops after the group that contains the first invalid signature', () => {
     const { check, verified } = signingOf('me');
     const [outer, ...inner] = many(90);
     if (outer === undefined) throw new Error('there are ninety');
-    expect(check([outer, forged('liar'), ...inner])).toBe(false);
+    expect(check([outer, forged('forger'), ...inner])).toBe(false);
     expect(verified).toHaveLength(17);
   });
 

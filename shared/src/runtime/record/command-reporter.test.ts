@@ -18,7 +18,7 @@ describe('CommandReporter', () => {
     const tea = { index: 4, epoch: 2, command: put('tea') };
     reporter.add([tea]);
     expect(reporter.takeEvent()).toEqual({
-      type: 'written',
+      type: 'entryText',
       entries: [[4, 2, 'n2', 'put /lunch tea', '1/1']],
     });
     reporter.add([tea]);

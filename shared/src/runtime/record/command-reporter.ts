@@ -35,8 +35,8 @@ export class CommandReporter {
     this.#waiting = [...this.#waiting, ...entries].slice(-maxWrittenEntries);
   }
 
-  /** Returns a `written` event for the entries not yet reported, or null if none of them has text. */
-  takeEvent(): Extract<TraceBody, { type: 'written' }> | null {
+  /** Returns a `entryText` event for the entries not yet reported, or null if none of them has text. */
+  takeEvent(): Extract<TraceBody, { type: 'entryText' }> | null {
     const waiting = this.#waiting;
     if (waiting.length === 0) return null;
     this.#waiting = [];
@@ -47,7 +47,7 @@ export class CommandReporter {
       const { author, text, request } = written;
       return [[index, epoch, author, truncateText(text, maxCommandTextLength), request] as const];
     });
-    return entries.length === 0 ? null : { type: 'written', entries };
+    return entries.length === 0 ? null : { type: 'entryText', entries };
   }
 
   #isNew(position: string): boolean {

@@ -146,7 +146,7 @@ describe('runtime tracing', () => {
     }
     harness.run(50);
     const votes = node.traced('note').filter(({ code }) => code === 'a-vote');
-    expect(votes.map(({ data, proves }) => [data['i'], proves])).toEqual(
+    expect(votes.map(({ data, isReport }) => [data['i'], isReport])).toEqual(
       Array.from({ length: 40 }, (_, i) => [i, true]),
     );
     expect(node.traced('note').length).toBeLessThan(80);

@@ -62,7 +62,7 @@ export type SnapshotExchangeCheckpoint = {
   /** Transfers that start when the cluster resumes. */
   readonly waiting: readonly (readonly [outgoingSnapshot: OutgoingSnapshot, at: TimerPosition])[];
   readonly nextTransfer: number;
-  readonly forgets: TimerPosition | null;
+  readonly cleanupTimer: TimerPosition | null;
 };
 
 /** The services that a `SnapshotExchange` needs from its run. */
@@ -143,7 +143,7 @@ export class SnapshotExchange {
         return at === null ? [] : [[outgoingSnapshot, at] as const];
       }),
       nextTransfer: this.#nextTransfer,
-      forgets: clock.positionOf(this.#cancelCleanup),
+      cleanupTimer: clock.positionOf(this.#cancelCleanup),
     };
   }
 
@@ -154,7 +154,7 @@ export class SnapshotExchange {
     unfinished,
     waiting,
     nextTransfer,
-    forgets,
+    cleanupTimer,
   }: SnapshotExchangeCheckpoint): void {
     const { clock } = this.#context.runtime;
     this.#inbox.restore(inbox, ({ frame }) => this.#parse(decodeFrame(frame)));
@@ -168,7 +168,7 @@ export class SnapshotExchange {
         clock.scheduleAt(at, () => this.#beginDeferred(outgoingSnapshot)),
       );
     this.#nextTransfer = nextTransfer;
-    this.#cancelCleanup = forgets && clock.scheduleAt(forgets, () => this.#cleanUp());
+    this.#cancelCleanup = cleanupTimer && clock.scheduleAt(cleanupTimer, () => this.#cleanUp());
   }
 
   /**
@@ -312,10 +312,10 @@ export class SnapshotExchange {
   #cleanUp(): void {
     const { clock } = this.#context.runtime;
     this.#cancelCleanup = null;
-    const onDequeued = [...this.#receivers.values()].filter((receiver) =>
+    const remaining = [...this.#receivers.values()].filter((receiver) =>
       receiver.removeAbandoned(clock.nowMs()),
     );
-    if (onDequeued.length > 0) this.#scheduleCleanup();
+    if (remaining.length > 0) this.#scheduleCleanup();
   }
 
   #receiver(name: InstanceName): SnapshotReceiver {

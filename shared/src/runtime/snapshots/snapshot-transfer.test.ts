@@ -157,12 +157,12 @@ describe('SnapshotReceiver', () => {
   });
 
   it('discards a transfer without progress after a timeout, which is longer if its link is down', () => {
-    const at = (nowMs: number, ...isCutOff: readonly true[]): number | null => {
+    const at = (nowMs: number, ...isDisconnected: readonly true[]): number | null => {
       const receiver = new SnapshotReceiver(1, voters);
       receiver.handleChunk('v1', chunk(0), 1_000);
       // A duplicate chunk does not count as progress.
       receiver.handleChunk('v1', chunk(0), 2_000);
-      if (isCutOff.length > 0) receiver.markDisconnected('v1');
+      if (isDisconnected.length > 0) receiver.markDisconnected('v1');
       return received(receiver, 'v1', chunk(snapshotChunkBytes), 1_000 + nowMs);
     };
     expect([at(snapshotAbandonedMs - 1), at(snapshotAbandonedMs)]).toEqual([2 * snapshotChunkBytes, 0]);

@@ -14,12 +14,12 @@ type Address = { readonly run: string; readonly to: string };
 type ChunkFrame = Extract<Frame, { kind: 'snapshotChunk' }>;
 type AckFrame = Extract<Frame, { kind: 'snapshotAck' }>;
 
-/** The progress of a `SnapshotSender`. `repeats` is the queue position of its retry timer. */
+/** The progress of a `SnapshotSender`. `retryTimer` is the queue position of its retry timer. */
 export type SenderCheckpoint = {
   readonly offset: number;
   readonly retries: number;
   readonly restarts: number;
-  readonly repeats: TimerPosition;
+  readonly retryTimer: TimerPosition;
 };
 
 export type SnapshotSenderOptions = {
@@ -52,14 +52,14 @@ export class SnapshotSender {
       this.#offset = checkpoint.offset;
       this.#retries = checkpoint.retries;
       this.#restarts = checkpoint.restarts;
-      this.#cancel = options.clock.scheduleAt(checkpoint.repeats, () => this.#retry());
+      this.#cancel = options.clock.scheduleAt(checkpoint.retryTimer, () => this.#retry());
     }
   }
 
   checkpoint(): SenderCheckpoint {
-    const repeats = this.#options.clock.positionOf(this.#cancel);
-    assert(repeats !== null, 'an active transfer has a retry timer');
-    return { offset: this.#offset, retries: this.#retries, restarts: this.#restarts, repeats };
+    const retryTimer = this.#options.clock.positionOf(this.#cancel);
+    assert(retryTimer !== null, 'an active transfer has a retry timer');
+    return { offset: this.#offset, retries: this.#retries, restarts: this.#restarts, retryTimer };
   }
 
   handleAck({ ok, received }: AckFrame): void {
@@ -132,7 +132,7 @@ type IncomingTransfer = {
   /** When the last new chunk arrived, in cluster ms. */
   lastChunkAtMs: number;
   /** Whether the link to the sender has gone down since the last chunk. */
-  isCutOff: boolean;
+  isDisconnected: boolean;
 };
 
 export type CompleteSnapshot = { readonly announcement: unknown; readonly data: Uint8Array };
@@ -178,12 +178,12 @@ export class SnapshotReceiver {
       const { transfer, announcement, total, offset } = frame;
       const isAccepted = total > 0 && total <= maxSnapshotBytes && this.#reserveSlot(from);
       if (offset !== 0 || !isAccepted) return { ack: this.refuse(frame, isAccepted), whole: null };
-      const begun = { chunks: [], received: 0, isWaiting: false, isCutOff: false };
+      const begun = { chunks: [], received: 0, isWaiting: false, isDisconnected: false };
       receiving = { transfer, announcement, total, lastChunkAtMs: nowMs, ...begun };
       this.#from.set(from, receiving);
     }
     const { total, received } = receiving;
-    receiving.isCutOff = false;
+    receiving.isDisconnected = false;
     if (frame.offset === 0) receiving.announcement = frame.announcement;
     // Require full chunks, because one-byte chunks would take a hundred times their size in memory.
     const size = Math.min(snapshotChunkBytes, total - frame.offset);
@@ -210,7 +210,7 @@ export class SnapshotReceiver {
   /** Marks the link to `from` as down, so that its partial snapshot is evicted first. */
   markDisconnected(from: NodeId): void {
     const receiving = this.#from.get(from);
-    if (receiving !== undefined) receiving.isCutOff = true;
+    if (receiving !== undefined) receiving.isDisconnected = true;
   }
 
   /**
@@ -218,8 +218,8 @@ export class SnapshotReceiver {
    * which case it must be called again.
    */
   removeAbandoned(nowMs: number): boolean {
-    for (const [from, { isCutOff, isWaiting, lastChunkAtMs }] of this.#from) {
-      const timeoutMs = isCutOff ? partialSnapshotRetentionMs : snapshotAbandonedMs;
+    for (const [from, { isDisconnected, isWaiting, lastChunkAtMs }] of this.#from) {
+      const timeoutMs = isDisconnected ? partialSnapshotRetentionMs : snapshotAbandonedMs;
       if (!isWaiting && nowMs - lastChunkAtMs >= timeoutMs) this.#from.delete(from);
     }
     return this.#from.size > 0;
@@ -242,7 +242,7 @@ export class SnapshotReceiver {
     if (others.length < this.#slots) return true;
     const begun = others.filter(([, receiving]) => isIncomplete(receiving));
     const [evicted] =
-      begun.find(([, { isCutOff }]) => isCutOff) ??
+      begun.find(([, { isDisconnected }]) => isDisconnected) ??
       (this.#isVoter(from) ? begun.find(([other]) => !this.#isVoter(other)) : undefined) ??
       [];
     return evicted !== undefined && this.#from.delete(evicted);

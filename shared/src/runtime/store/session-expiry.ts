@@ -21,16 +21,16 @@ type IdleSession = {
  */
 export type SessionExpiryCheckpoint = {
   readonly epoch: number;
-  readonly silent: readonly (readonly [session: number, IdleSession])[];
-  readonly looks: TimerPosition | null;
+  readonly idleSessions: readonly (readonly [session: number, IdleSession])[];
+  readonly checkTimer: TimerPosition | null;
 };
 
 export type SessionExpiryContext = {
   readonly self: NodeId;
   readonly clock: ClusterClock;
-  readonly expiring: Store['expirableSessions'];
+  readonly expirableSessions: Store['expirableSessions'];
   readonly isRemoved: (client: NodeId) => boolean;
-  readonly standing: () => LeadershipStatus;
+  readonly leadershipStatus: () => LeadershipStatus;
   /**
    * False under Byzantine fault tolerance, where every server measures idle time and several must make the
    * same claim.
@@ -72,18 +72,18 @@ export class SessionExpiry {
   }
 
   checkpoint(): SessionExpiryCheckpoint {
-    const looks = this.#context.clock.positionOf(this.#cancel);
-    return { epoch: this.#epoch, silent: [...this.#idleSessions], looks };
+    const checkTimer = this.#context.clock.positionOf(this.#cancel);
+    return { epoch: this.#epoch, idleSessions: [...this.#idleSessions], checkTimer };
   }
 
-  restore({ epoch, silent, looks }: SessionExpiryCheckpoint): void {
+  restore({ epoch, idleSessions, checkTimer }: SessionExpiryCheckpoint): void {
     const { clock, reattachClaim } = this.#context;
     this.#epoch = epoch;
-    this.#idleSessions = new Map(silent);
+    this.#idleSessions = new Map(idleSessions);
     for (const one of this.#idleSessions.values())
       if (one.request !== null) reattachClaim(one.request, (ok) => this.#onClaimResult(one, ok));
-    this.#cancel = looks && clock.scheduleAt(looks, () => this.#onCheckTimer());
-    this.#dueMs = looks?.[0] ?? Number.POSITIVE_INFINITY;
+    this.#cancel = checkTimer && clock.scheduleAt(checkTimer, () => this.#onCheckTimer());
+    this.#dueMs = checkTimer?.[0] ?? Number.POSITIVE_INFINITY;
   }
 
   /** Resets all idle times. Called after a clock jump, when they can no longer be trusted. */
@@ -97,9 +97,9 @@ export class SessionExpiry {
 
   /** Returns the sessions that can expire. Those of a removed tab get the shortest timeout, whichever one it asked for. */
   #sessions(): ReturnType<Store['expirableSessions']> {
-    const { expiring, isRemoved } = this.#context;
+    const { expirableSessions, isRemoved } = this.#context;
     const sessionMs = storeLimits.sessionMs.min;
-    return expiring().map((session) => (isRemoved(session.client) ? { ...session, sessionMs } : session));
+    return expirableSessions().map((session) => (isRemoved(session.client) ? { ...session, sessionMs } : session));
   }
 
   #onCheckTimer(): void {
@@ -110,8 +110,8 @@ export class SessionExpiry {
   }
 
   #check(): void {
-    const { self, clock, standing, trustsLeader } = this.#context;
-    const { epoch, leader } = standing();
+    const { self, clock, leadershipStatus, trustsLeader } = this.#context;
+    const { epoch, leader } = leadershipStatus();
     if (epoch !== this.#epoch || (trustsLeader && leader !== self)) this.reset();
     this.#epoch = epoch;
     if (trustsLeader && leader !== self) return;
@@ -120,20 +120,20 @@ export class SessionExpiry {
     this.#idleSessions = new Map();
     for (const { session, lastUse, sessionMs } of this.#sessions()) {
       const known = before.get(session);
-      const silent =
+      const idle =
         known?.lastUse === lastUse ? known : { lastUse, sinceMs: now, isClaimed: false, request: null };
-      this.#idleSessions.set(session, silent);
-      if (!silent.isClaimed && now - silent.sinceMs >= sessionMs) this.#claim(session, silent);
+      this.#idleSessions.set(session, idle);
+      if (!idle.isClaimed && now - idle.sinceMs >= sessionMs) this.#claim(session, idle);
     }
   }
 
-  #claim(session: number, silent: IdleSession): void {
-    silent.isClaimed = true;
-    const claim = encodeExpiryClaim({ session, lastUse: silent.lastUse });
-    silent.request = this.#context.claim(claim, (ok) => this.#onClaimResult(silent, ok));
+  #claim(session: number, idle: IdleSession): void {
+    idle.isClaimed = true;
+    const claim = encodeExpiryClaim({ session, lastUse: idle.lastUse });
+    idle.request = this.#context.claim(claim, (ok) => this.#onClaimResult(idle, ok));
   }
 
-  #onClaimResult(silent: IdleSession, ok: boolean): void {
-    silent.isClaimed = ok;
+  #onClaimResult(idle: IdleSession, ok: boolean): void {
+    idle.isClaimed = ok;
   }
 }

@@ -6,16 +6,16 @@ export type Cancel = () => void;
 
 /**
  * The checkpoint of a `ClusterClock`. `realMs` refers to the parent clock, and is 0 if the parent is the
- * machine's clock, which differs between machines. `wakes` is the clock's position in its parent's timer
+ * machine's clock, which differs between machines. `wakeTimer` is the clock's position in its parent's timer
  * queue and the local time at which it is due.
  */
 export type ClockCheckpoint = {
   readonly clusterMs: number;
   readonly realMs: number;
-  readonly shownMs: number;
+  readonly floorMs: number;
   readonly timeScale: number;
   readonly paused: boolean;
-  readonly wakes: { readonly forMs: number; readonly at: TimerPosition } | null;
+  readonly wakeTimer: { readonly forMs: number; readonly at: TimerPosition } | null;
 };
 
 /** Tolerance for floating-point error in times: far above the rounding error and far too small to notice. */
@@ -122,25 +122,25 @@ export class ClusterClock {
     return {
       clusterMs: this.#anchorClusterMs,
       realMs: parent === null ? 0 : this.#anchorRealMs,
-      shownMs: this.#floorMs,
+      floorMs: this.#floorMs,
       timeScale: this.#timeScale,
       paused: this.#paused,
-      wakes: wakesAt && { forMs: this.#armed?.dueMs ?? 0, at: wakesAt },
+      wakeTimer: wakesAt && { forMs: this.#armed?.dueMs ?? 0, at: wakesAt },
     };
   }
 
   /** Restores the clock's state. Must be called before anything is scheduled. */
   restore(
-    { clusterMs, realMs, shownMs, timeScale, paused, wakes }: ClockCheckpoint,
+    { clusterMs, realMs, floorMs, timeScale, paused, wakeTimer }: ClockCheckpoint,
     parent: ClusterClock | null = null,
   ): void {
     this.#anchorClusterMs = clusterMs;
-    this.#floorMs = shownMs;
+    this.#floorMs = floorMs;
     this.#timeScale = timeScale;
     this.#paused = paused;
     this.#anchorRealMs = parent === null ? this.#clock.nowMs() : realMs;
-    if (parent !== null && wakes !== null)
-      this.#armed = { dueMs: wakes.forMs, cancel: parent.scheduleAt(wakes.at, () => this.#fire()) };
+    if (parent !== null && wakeTimer !== null)
+      this.#armed = { dueMs: wakeTimer.forMs, cancel: parent.scheduleAt(wakeTimer.at, () => this.#fire()) };
   }
 
   /** Cancels all timers and ignores any scheduled later. */

@@ -53,7 +53,7 @@ describe('stepping a paused cluster', () => {
     expect(deliver(second)).toBe('not-first');
     expect(deliver(first)).toBeNull();
     expect(deliver(second)).toBeNull();
-    expect(deliver(second)).toBe('nothing-waits');
+    expect(deliver(second)).toBe('not-pending');
     expect(harness.node(2).texts()).toEqual(['a', 'b']);
   });
 
@@ -65,7 +65,7 @@ describe('stepping a paused cluster', () => {
     ]);
     harness.node(1).runtime.setTimeScale(1, true);
     expect(harness.node(1).runtime.step(harnessRun, fire('t'))).toBeNull();
-    expect(harness.node(1).runtime.step(harnessRun, fire('t'))).toBe('nothing-waits');
+    expect(harness.node(1).runtime.step(harnessRun, fire('t'))).toBe('not-pending');
     harness.run(9_000);
     expect(harness.node(1).eventsOfType('timeout')).toMatchObject([{ timer: 't' }]);
   });
@@ -75,7 +75,7 @@ describe('stepping a paused cluster', () => {
     harness.node(1).performEffects([{ type: 'setTimer', timer: 't', afterMs: 5_000 }]);
     expect(harness.node(1).runtime.step(harnessRun, fire('t'))).toBe('not-paused');
     harness.node(1).runtime.setTimeScale(1, true);
-    expect(harness.node(1).runtime.step('another', fire('t'))).toBe('nothing-waits');
+    expect(harness.node(1).runtime.step('another', fire('t'))).toBe('not-pending');
     expect(harness.node(1).eventsOfType('timeout')).toEqual([]);
   });
 
@@ -132,7 +132,7 @@ describe('pausing at a milestone', () => {
   });
 
   it('detects a new candidacy but not a pre-vote', () => {
-    const watch = detectorFor('stand', observation({ votes: { b: 'yes' } }));
+    const watch = detectorFor('candidacy', observation({ votes: { b: 'yes' } }));
     expect(watch.isReached(observation({ epoch: 2, role: 'pre-candidate', votes: {} }))).toBe(false);
     expect(watch.isReached(observation({ epoch: 2, role: 'candidate', votes: {} }))).toBe(true);
     expect(watch.isReached(observation({ epoch: 2, role: 'candidate', votes: { b: 'yes' } }))).toBe(false);

@@ -19,11 +19,11 @@ export type ManualStep =
  * The reason why a step failed: the cluster is not paused, no such message or timer is waiting, or an earlier
  * message from the same sender must be handled first.
  */
-export type StepError = 'not-paused' | 'nothing-waits' | 'not-first';
+export type StepError = 'not-paused' | 'not-pending' | 'not-first';
 
-export const milestones = ['stand', 'vote', 'lead', 'commit'] as const;
+export const milestones = ['candidacy', 'vote', 'lead', 'commit'] as const;
 /**
- * An event at which a running cluster can pause: the next candidacy (`stand`), vote, new leader or committed
+ * An event at which a running cluster can pause: the next candidacy, vote, new leader or committed
  * command. In single-decree protocols, `commit` is the next server to learn the chosen value. Raft's
  * pre-votes do not count.
  */
@@ -68,7 +68,7 @@ export class MilestoneDetector {
       case 'commit':
         if (this.#kind !== 'log') return observation.commitIndex > this.#commitIndex;
         return effects.some((effect) => commitsUserCommand(effect, this.#committed));
-      case 'stand': {
+      case 'candidacy': {
         const before = this.#candidateEpoch;
         this.#candidateEpoch = candidateEpochOf(observation);
         return this.#candidateEpoch !== null && this.#candidateEpoch !== before;

@@ -303,7 +303,7 @@ describe('a cut link', () => {
     harness.run(50);
     expect(harness.node(1).texts()).toEqual(['from elsewhere']);
     expect(harness.node(1).traced('lost')).toMatchObject([{ reason: 'cut', from: 'n2' }]);
-    expect(harness.node(1).traced('touched')).toMatchObject([{ by: 'cut', fault: 'f1' }]);
+    expect(harness.node(1).traced('faultApplied')).toMatchObject([{ by: 'cut', fault: 'f1' }]);
   });
 });
 
@@ -350,7 +350,7 @@ describe('injected link faults', () => {
           .map(({ message }) => message),
       ).size,
     ).toBe(1);
-    expect(harness.node(1).traced('touched')).toMatchObject([{ by: 'duplicate', fault: 'f1' }]);
+    expect(harness.node(1).traced('faultApplied')).toMatchObject([{ by: 'duplicate', fault: 'f1' }]);
   });
 
   it('delay messages without reordering those of one peer', () => {

@@ -21,7 +21,7 @@ type State = {
 };
 type Effects = ReturnType<Process<State, DetectorMessage, FixedTimeoutOptions>['step']>;
 
-const gossipFields = { incarnation: 1, accuses: null, updates: [] };
+const gossipFields = { incarnation: 1, suspectedIncarnation: null, updates: [] };
 
 export const fixedTimeoutDetector: Process<State, DetectorMessage, FixedTimeoutOptions> = {
   create: ({ self, voters, options }) => ({

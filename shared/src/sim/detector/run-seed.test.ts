@@ -33,8 +33,8 @@ describe('the failure detector under faults', () => {
     [9, 2],
   ])('keeps its invariants with %i nodes and is eventually complete and accurate', (nodes, seeds) => {
     for (let seed = 1; seed <= seeds; seed++) {
-      const { verdict, why } = runSeed({ protocol: standaloneDetector, nodes, seed, steps: 2_000, faults });
-      expect(`${verdict} ${why}`, `seed ${seed}`).toBe('clean ');
+      const { verdict, reason } = runSeed({ protocol: standaloneDetector, nodes, seed, steps: 2_000, faults });
+      expect(`${verdict} ${reason}`, `seed ${seed}`).toBe('clean ');
     }
   });
 
@@ -52,11 +52,11 @@ describe('the failure detector under faults', () => {
     };
     const instances = { ...standaloneDetector.instances, server: { ...server, process: deaf } };
     const protocol = { ...standaloneDetector, instances };
-    const rules = Array.from({ length: 10 }, (_, i) => {
+    const invariants = Array.from({ length: 10 }, (_, i) => {
       const given = { protocol, nodes: 5, seed: i + 1, steps: 500, faults: new Set(['left-down'] as const) };
-      return runDetectorSeed(given).rule;
+      return runDetectorSeed(given).invariant;
     });
-    expect(rules).toContain('completeness');
+    expect(invariants).toContain('completeness');
   });
 });
 

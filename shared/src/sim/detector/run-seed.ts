@@ -25,7 +25,7 @@ function healingMs(options: DetectorOptions, nodes: number): number {
   return 2 * turnMs * (1 + Math.ceil(nodes / watchedMax));
 }
 
-type Verdict = Pick<SeedReport, 'verdict' | 'rule' | 'why'>;
+type Verdict = Pick<SeedReport, 'verdict' | 'invariant' | 'reason'>;
 
 /**
  * Runs one seed of the standalone detector: faults, then healing, after which it must be complete and
@@ -63,7 +63,7 @@ export function runDetectorSeed(options: SeedOptions): SeedReport {
     seed,
     ...verdict,
     violation: world.violation,
-    violatedInvariants: verdict.rule === null ? [] : [verdict.rule],
+    violatedInvariants: verdict.invariant === null ? [] : [verdict.invariant],
     steps: world.steps,
     virtualMs: world.scheduler.nowMs,
     faultyMs,
@@ -89,11 +89,11 @@ function check(world: SimulatedCluster, withinMs: number): Verdict {
   }
   const { violation } = world;
   if (violation !== null) {
-    const where = `${violation.rule} at ${violation.node}, ${violation.atMs.toFixed(1)} ms, step ${violation.step}`;
-    return { verdict: 'violated', rule: violation.rule, why: `${where}: ${violation.why}` };
+    const where = `${violation.invariant} at ${violation.node}, ${violation.atMs.toFixed(1)} ms, step ${violation.step}`;
+    return { verdict: 'violated', invariant: violation.invariant, reason: `${where}: ${violation.reason}` };
   }
   const missed = world.atQuiescence();
-  if (missed === null) return { verdict: 'clean', rule: null, why: '' };
-  const why = `${missed.rule} at ${missed.node}, after all faults had ended: ${missed.why}`;
-  return { verdict: 'violated', rule: missed.rule, why };
+  if (missed === null) return { verdict: 'clean', invariant: null, reason: '' };
+  const reason = `${missed.invariant} at ${missed.node}, after all faults had ended: ${missed.reason}`;
+  return { verdict: 'violated', invariant: missed.invariant, reason };
 }

@@ -43,7 +43,7 @@ export class InvariantMonitor {
 
   reportViolation(violation: Violation): void {
     if (this.#violation !== null) return;
-    const sentence = describeInvariant(this.#checker.invariants, violation.rule);
-    this.#violation = { ...violation, sentence, atMs: this.#nowMs() };
+    const description = describeInvariant(this.#checker.invariants, violation.invariant);
+    this.#violation = { ...violation, description, atMs: this.#nowMs() };
   }
 }

@@ -144,7 +144,7 @@ describe('random scenarios', () => {
     expect(failed).toBe(true);
     const [steps = []] = counterexample ?? [];
     expect(await findViolation(steps, protocol)).toMatch(
-      /^promise-needs-disk violated at n\d: .*\ncluster 5 raft/s,
+      /^durable-before-send violated at n\d: .*\ncluster 5 raft/s,
     );
   });
 });

@@ -45,7 +45,7 @@ describe('scenario failures', () => {
       }),
     );
     const why = await failureOf('cluster 3 raft\nrun 50ms\nquietly run 1s\nheal', hasty);
-    expect(why).toMatch(/^step 3: promise-needs-disk violated at n\d: \w/);
+    expect(why).toMatch(/^step 3: durable-before-send violated at n\d: \w/);
   });
 
   test("reports a failed assertion in a node's code", async () => {
@@ -206,9 +206,9 @@ describe('VirtualDriver', () => {
 
   test('cuts links in one direction and counts the dropped messages', async () => {
     const oneWay = 'cluster 3 raft\ncut 1 -> 2 3\nfire election at 1\nsettle\n';
-    expect(await lastTranscript(`${oneWay}heal`)).toEqual(['1ms cuts: took 2 messages']);
+    expect(await lastTranscript(`${oneWay}heal`)).toEqual(['1ms cuts: dropped 2 messages']);
     const other = 'cluster 3 raft\ncut 2 3 -> 1\nfire election at 1\nsettle\nheal';
-    expect(await lastTranscript(other)).toEqual(['1ms cuts: took 2 messages']);
+    expect(await lastTranscript(other)).toEqual(['1ms cuts: dropped 2 messages']);
   });
 
   test('keeps cuts across a restart', async () => {
@@ -248,9 +248,9 @@ describe('VirtualDriver', () => {
     const answers = lines.filter((line) => line.includes('is answered')).map((line) => line.split('n1: ')[1]);
     expect(answers.sort()).toEqual([
       'cas /x from 1 to 3 is answered: version 2',
-      'delete /y is answered: there was none',
+      'delete /y is answered: not found',
       'get /x is answered: 1, version 1',
-      'late is answered: not done: version-mismatch, 1 at version 1',
+      'late is answered: condition failed: version-mismatch, 1 at version 1',
       'list / is answered: /x',
     ]);
   });

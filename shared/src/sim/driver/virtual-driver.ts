@@ -261,7 +261,7 @@ export class VirtualDriver implements ScenarioDriver {
         onDiskFailure: () => monitor.afterCrash(id),
         onFailure: (_node, why, cause) => {
           if (cause instanceof DriverError) throw cause;
-          monitor.reportViolation({ rule: 'node-assertion', node: id, why: `${why}: ${cause.stack}` });
+          monitor.reportViolation({ invariant: 'node-assertion', node: id, reason: `${why}: ${cause.stack}` });
         },
         onTrace: (events) => this.#recordEvents(events),
         onStartOrCrash: () => links.update(),

@@ -75,7 +75,7 @@ export function onMissingTimeout(step: OverlayStep): void {
     const first = missing.announcements.shift();
     if (first === undefined) {
       // Only anti-entropy can recover the message now.
-      note(step, 'message-given-up', { ...missing.id });
+      note(step, 'message-abandoned', { ...missing.id });
       forgetMissing(tree, missing.id);
       continue;
     }

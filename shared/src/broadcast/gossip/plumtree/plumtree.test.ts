@@ -174,7 +174,7 @@ describe('missing messages', () => {
     expect(graftsAfter(node, 1)).toEqual(['c']);
     node.now += 150;
     expect(node.timeout('missing')).toEqual([
-      { type: 'note', code: 'message-given-up', data: { origin: 'x', originIncarnation: 1, sequence: 1 } },
+      { type: 'note', code: 'message-abandoned', data: { origin: 'x', originIncarnation: 1, sequence: 1 } },
     ]);
   });
 

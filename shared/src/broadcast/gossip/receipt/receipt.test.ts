@@ -99,7 +99,7 @@ describe('tracking received messages', () => {
     const effects = node.deliver('b', makeGossip(makeBroadcast('x', 2 * maxRangesPerStream + 2)));
     expect(effects).toContainEqual({
       type: 'note',
-      code: 'gap-given-up',
+      code: 'gap-abandoned',
       data: { origin: 'x', originIncarnation: 1, from: 1, to: 1 },
     });
     expect(deliveriesIn(node.deliver('b', makeGossip(makeBroadcast('x', 1))))).toEqual([]);
@@ -237,7 +237,7 @@ describe('with the fifo option', () => {
     const effects = node.timeout('gaps');
     const gap = (origin: string, from: number, to: number) => ({
       type: 'note',
-      code: 'gap-given-up',
+      code: 'gap-abandoned',
       data: { origin, originIncarnation: 1, from, to },
     });
     expect(effects.filter(({ type }) => type === 'note')).toEqual([gap('x', 2, 5), gap('x', 7, 8)]);

@@ -85,7 +85,7 @@ function noteGap(
   { origin, originIncarnation }: StreamState,
   gap: { from: number; to: number },
 ): void {
-  note(step, 'gap-given-up', { origin, incarnation: originIncarnation, ...gap });
+  note(step, 'gap-abandoned', { origin, originIncarnation, ...gap });
 }
 
 function longestWaiting({ streams }: MessageStore): StreamState {

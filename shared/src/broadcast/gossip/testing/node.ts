@@ -54,7 +54,7 @@ export class TestNode<State extends GossipState = OverlayState> {
     if (event.type === 'deliver') this.#registerRemoteBroadcasts(event.message);
     const effects = gossipServer.step(this.state, event);
     const violation = this.#checker.afterStep(this.self, this.state, event, effects);
-    if (violation !== null) throw new Error(`${violation.rule}: ${violation.why}`);
+    if (violation !== null) throw new Error(`${violation.invariant}: ${violation.reason}`);
     return effects;
   }
 

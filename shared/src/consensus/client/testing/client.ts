@@ -24,7 +24,7 @@ export class TestClient {
 
   constructor(given: Partial<ClientOptions> = {}, self = 'z') {
     const defaults = Object.fromEntries(
-      Object.entries(clientOptionSpecs).map(([name, { byDefault }]) => [name, byDefault]),
+      Object.entries(clientOptionSpecs).map(([name, { defaultValue }]) => [name, defaultValue]),
     );
     const options = { ...defaults, retryMinMs: 100, retryMaxMs: 400, ...given } as ClientOptions;
     this.state = leaderClient.create({ self, run: 'run', voters: ['s1', 's2', 's3'], options, seed: 1 });

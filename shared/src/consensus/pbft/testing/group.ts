@@ -58,7 +58,7 @@ const maxRounds = 1_000;
 /** Thrown when a step in a `TestGroup` violates a PBFT invariant. */
 export class InvariantViolatedError extends Error {
   constructor(readonly violation: Violation) {
-    super(`${violation.rule} at ${violation.node}: ${violation.why}`);
+    super(`${violation.invariant} at ${violation.node}: ${violation.reason}`);
   }
 }
 

@@ -56,7 +56,7 @@ export class CheckerHarness {
 
   /** Runs the checker on one step and returns the name of the violated invariant, or null. */
   check(node: string, event = neutralEvent, effects: readonly Effect<RaftMessage>[] = []): string | null {
-    return this.checker.afterStep(node, this.state(node), event, effects)?.rule ?? null;
+    return this.checker.afterStep(node, this.state(node), event, effects)?.invariant ?? null;
   }
 
   /** Appends entries to a node's log, and completes the write unless `durable` is false. */

@@ -52,7 +52,7 @@ export function excludingNodes(...nodes: readonly NodeId[]): (flight: InFlightMe
 /** Thrown when a step in a `TestCluster` violates a Raft invariant. */
 export class InvariantViolationError extends Error {
   constructor(readonly violation: Violation) {
-    super(`${violation.rule} at ${violation.node}: ${violation.why}`);
+    super(`${violation.invariant} at ${violation.node}: ${violation.reason}`);
   }
 }
 

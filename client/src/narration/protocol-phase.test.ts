@@ -1,0 +1,53 @@
+import type { Observation, SlotPhase } from '@quorate/shared/core';
+import { expect, test } from 'vitest';
+import { clusterPhaseOf, nodePhaseOf, protocolPhases } from './protocol-phase.js';
+import { narrateSeeds } from './testing/simulated.js';
+
+function observed(role: string, epoch: number, rest: object = {}): Observation {
+  return { role, epoch, leader: null, detail: { f: 1 }, ...rest } as unknown as Observation;
+}
+
+/** Returns a PBFT replica in view 0 that has sequence number 1 in the given phase. */
+function replica(role: string, phase: SlotPhase, prepares: number): Observation {
+  const slots = { executed: phase === 'executed' ? 1 : 0, shown: [{ sequence: 1, phase, prepares }] };
+  return observed(role, 0, { slots });
+}
+
+test('PBFT: follows a request through pre-prepare, prepare and commit', () => {
+  const primary = replica('primary', 'pre-prepared', 1);
+  expect(clusterPhaseOf('pbft', [primary, observed('backup', 0)])).toBe('pre-prepare');
+  expect(clusterPhaseOf('pbft', [primary, replica('backup', 'pre-prepared', 2)])).toBe('prepare');
+  expect(clusterPhaseOf('pbft', [primary, replica('backup', 'prepared', 3)])).toBe('commit');
+});
+
+test('PBFT: a replica that lags behind is in a phase, but the cluster is idle', () => {
+  const behind = replica('backup', 'pre-prepared', 2);
+  expect(nodePhaseOf('pbft', behind)).toBe('prepare');
+  expect(clusterPhaseOf('pbft', [replica('primary', 'executed', 3), behind])).toBeNull();
+});
+
+test('PBFT: the cluster changes view once it has no primary or more than f replicas have left the view', () => {
+  const [primary, changing] = [observed('primary', 0), observed('view-change', 1)];
+  expect(clusterPhaseOf('pbft', [primary, changing])).toBeNull();
+  expect(clusterPhaseOf('pbft', [primary, changing, changing])).toBe('view-change');
+  expect(clusterPhaseOf('pbft', [observed('backup', 0), changing])).toBe('view-change');
+  expect(clusterPhaseOf('pbft', [observed('primary', 1), changing, changing])).toBeNull();
+});
+
+test('ZAB: neither a partitioned node nor a follower of a crashed leader determines the phase', () => {
+  const node = (role: string, phase: string): Observation => observed(role, 1, { detail: { phase } });
+  const looking = node('looking', 'election');
+  expect(clusterPhaseOf('zab', [looking, node('leading', 'broadcast')])).toBe('broadcast');
+  expect(clusterPhaseOf('zab', [node('following', 'broadcast'), looking])).toBe('election');
+});
+
+test.each(['paxos', 'multi-paxos', 'zab', 'pbft'])('%s: a simulated run reaches only its listed phases', (name) => {
+  const seen = new Set<string | null>();
+  narrateSeeds(name, 1, ({ recent }) => {
+    const running = [...(recent.at(-1)?.nodes.values() ?? [])].filter((state) => state !== null);
+    seen.add(clusterPhaseOf(name, running));
+  });
+  seen.delete(null);
+  expect(seen.size).toBeGreaterThan(1);
+  expect(protocolPhases[name]).toEqual(expect.arrayContaining([...seen]));
+});

@@ -1,0 +1,78 @@
+import type { Observation } from '@quorate/shared/core';
+import { paxosStateOf } from './ballots.js';
+
+/** The phases that the screens name, in the order of each protocol's paper. Other protocols have none. */
+export const protocolPhases: { readonly [protocol: string]: readonly string[] } = {
+  paxos: ['phase-1', 'phase-2', 'chosen'],
+  'multi-paxos': ['phase-1', 'phase-2'],
+  zab: ['election', 'discovery', 'synchronization', 'broadcast'],
+  pbft: ['pre-prepare', 'prepare', 'commit', 'view-change'],
+};
+
+/** Returns the phase that one node is in, or null if it is idle. */
+export function nodePhaseOf(protocol: string, observation: Observation): string | null {
+  const { role, leader, detail, slots } = observation;
+  switch (protocol) {
+    case 'paxos':
+      if (paxosStateOf(observation).chosen !== null) return 'chosen';
+      return role === 'preparing' ? 'phase-1' : role === 'proposing' ? 'phase-2' : null;
+    case 'multi-paxos':
+      return role === 'preparing' ? 'phase-1' : leader === null ? null : 'phase-2';
+    case 'zab':
+      return typeof detail['phase'] === 'string' ? detail['phase'] : null;
+    case 'pbft':
+      return role === 'view-change' ? role : slotPhaseOf(observation, slots?.executed ?? 0);
+    default:
+      return null;
+  }
+}
+
+/**
+ * Returns the phase of the whole cluster from the observations of its running nodes, or null if it is idle.
+ * The leader or proposer determines it, because the other nodes may be partitioned or out of date.
+ */
+export function clusterPhaseOf(protocol: string, running: readonly Observation[]): string | null {
+  if (protocol === 'pbft') return pbftPhaseOf(running);
+  if (protocol === 'paxos' && running.some((each) => nodePhaseOf(protocol, each) === 'chosen'))
+    return 'chosen';
+  const newestFirst = running.toSorted((a, b) => b.epoch - a.epoch);
+  const [driver] = drivingRoles.flatMap((roles) => newestFirst.filter(({ role }) => roles.includes(role)));
+  return driver === undefined ? null : nodePhaseOf(protocol, driver);
+}
+
+/** The roles that determine the cluster's phase, in order of priority. */
+const drivingRoles = [['leading'], ['preparing', 'proposing', 'prospective-leader'], ['looking']];
+
+/**
+ * PBFT: returns whether the current view has ended. It continues while it has a primary and at most f
+ * replicas have left it, because the rest still form a quorum.
+ */
+export function isViewChanging(running: readonly Observation[]): boolean {
+  const primaryView = Math.max(-1, ...running.flatMap(({ role, epoch }) => (role === 'primary' ? epoch : [])));
+  const left = running.filter(({ role, epoch }) => role === 'view-change' && epoch > primaryView);
+  return left.length > (primaryView === -1 ? 0 : Number(left[0]?.detail['f'] ?? 0));
+}
+
+function pbftPhaseOf(running: readonly Observation[]): string | null {
+  if (isViewChanging(running)) return 'view-change';
+  const executed = Math.max(0, ...running.map(({ slots }) => slots?.executed ?? 0));
+  const phases = running.map((each) => (each.role === 'view-change' ? null : slotPhaseOf(each, executed)));
+  return protocolPhases['pbft']?.findLast((phase) => phases.includes(phase)) ?? null;
+}
+
+/** PBFT: returns the phase of the replica's first sequence number after `executed`. */
+function slotPhaseOf({ role, slots }: Observation, executed: number): string | null {
+  const slot = slots?.shown.find(({ sequence }) => sequence > executed);
+  switch (slot?.phase) {
+    case 'batch-missing':
+      return 'pre-prepare';
+    case 'pre-prepared':
+      // A backup sends its PREPARE as soon as it accepts the PRE-PREPARE.
+      return role === 'primary' && slot.prepares <= 1 ? 'pre-prepare' : 'prepare';
+    case 'prepared':
+    case 'tentative':
+      return 'commit';
+    default:
+      return null;
+  }
+}

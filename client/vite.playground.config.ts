@@ -1,0 +1,29 @@
+import { defineConfig } from 'vite';
+import { viteSingleFile } from 'vite-plugin-singlefile';
+import page from './vite.config.js';
+
+/**
+ * Builds the playground separately from the main page. With `--mode file` it produces a single HTML file that
+ * works when opened from disk, where a page cannot load other files.
+ */
+export default defineConfig(({ mode }) => ({
+  ...page,
+  publicDir: false,
+  plugins: [...(page.plugins ?? []), ...(mode === 'file' ? [viteSingleFile(), withoutIcon] : [])],
+  build: {
+    ...page.build,
+    ...(mode === 'file' ? { outDir: 'dist/file', assetsInlineLimit: Number.POSITIVE_INFINITY } : {}),
+    emptyOutDir: mode === 'file',
+    assetsDir: 'playground',
+    sourcemap: false,
+    // The main page's licence list already covers the playground.
+    license: false,
+    chunkSizeWarningLimit: 2_000,
+    rolldownOptions: { input: 'playground/index.html' },
+  },
+}));
+
+const withoutIcon = {
+  name: 'without-icon',
+  transformIndexHtml: (html: string) => html.replace(/\s*<link rel="icon"[^>]*>/, ''),
+};

@@ -1,0 +1,60 @@
+import type { InstanceName, NodeId } from '../../core/index.js';
+import type { LossReason, TraceBody } from '../../trace/index.js';
+import type { RuntimeContext } from '../context.js';
+import type { FaultHit, FaultyLinks } from '../links/faulty-links.js';
+import type { RunSpec } from '../run-spec.js';
+import type { MessageFrame } from './inbound.js';
+import { messageId } from './message-id.js';
+
+export type TransmitterContext = {
+  readonly runtime: RuntimeContext;
+  readonly spec: RunSpec;
+  readonly links: FaultyLinks;
+  readonly trace: (name: InstanceName, body: TraceBody) => void;
+  readonly onFaultHits: (name: InstanceName, message: string, hits: readonly FaultHit[]) => void;
+  readonly lost: (name: InstanceName, message: string, from: NodeId, to: NodeId, reason: LossReason) => void;
+};
+
+/** The last stage of the outbound path: frames a message, applies the sender's network faults and sends it. */
+export class Transmitter {
+  readonly #context: TransmitterContext;
+
+  constructor(context: TransmitterContext) {
+    this.#context = context;
+  }
+
+  /** Sends a message from the local instance `name` to the instance `target` on node `to`. */
+  transmit(name: InstanceName, to: NodeId, target: InstanceName, message: unknown): void {
+    const { runtime, spec, links, trace, onFaultHits, lost } = this.#context;
+    const { self, recorder } = runtime;
+    const frame: MessageFrame = {
+      kind: 'message',
+      run: spec.run,
+      from: name,
+      to: target,
+      message: recorder.nextMessageNumber(),
+      incarnation: runtime.incarnation,
+      clock: recorder.tick(),
+      body: message,
+    };
+    const bytes = runtime.encode(frame);
+    const id = messageId(self, frame);
+    if (runtime.tracing) {
+      const info = spec.protocol.describe(message);
+      trace(name, { type: 'sent', message: id, to, info, bytes: bytes.length });
+    }
+    const { copies, hits, lostTo } = links.applyOnSend(to);
+    onFaultHits(name, id, hits);
+    if (lostTo === 'cut' || lostTo === 'drop') return lost(name, id, self, to, lostTo);
+    for (let copy = 0; copy < copies; copy++) {
+      if (!runtime.ports.network.send(to, bytes, 'protocol')) lost(name, id, self, to, 'no-link');
+    }
+  }
+
+  /** Traces the loss of a message that overflowed an outgoing queue before it was given an id. */
+  traceOverflow(name: InstanceName, to: NodeId): void {
+    const { self, incarnation, recorder } = this.#context.runtime;
+    const id = messageId(self, { incarnation, message: recorder.nextMessageNumber() });
+    this.#context.lost(name, id, self, to, 'overflow');
+  }
+}
