@@ -228,6 +228,15 @@ describe('the client (dissertation 6.2, 6.3)', () => {
     expect(sequencesIn(client.later(250))).toEqual([[2, 2]]);
   });
 
+  it('resends the oldest busy request as soon as another of its requests completes', () => {
+    const client = ready();
+    for (let i = 0; i < 3; i++) client.propose();
+    const busy = (n: number): ClientResponse => ({ request: firstIncarnationBase + n, status: 'busy' });
+    expect(sent(client.receive('s1', busy(4), busy(5)))).toEqual([]);
+    expect(sequencesIn(client.receive('s1', ok(firstIncarnationBase + 3, answered(0))))).toEqual([[3, 3]]);
+    expect(sequencesIn(client.receive('s1', ok(firstIncarnationBase + 4, answered(0))))).toEqual([[4, 4]]);
+  });
+
   it('refuses requests beyond its pending limit as busy', () => {
     const client = ready('z', { clientRequestsMax: 2 });
     client.propose();

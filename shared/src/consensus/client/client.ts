@@ -326,6 +326,7 @@ function onResponse(step: Step, response: ClientResponse, applied: Index): void 
   }
   if (response.status !== 'ok') return scheduleRetry(step, request, response.status);
   state.seen = Math.max(state.seen, applied);
+  if (request.mode !== 'localRead') expediteRetry(step);
   if (isRead(request.mode)) return onRead(step, request, response.result);
   removeRequest(state, request);
   if (request.mode === 'openSession') onSessionOpened(step, response.result);
@@ -350,6 +351,17 @@ function scheduleRetry(step: Step, request: PendingRequest, status: 'retry' | 'b
   const soonMs = Math.ceil(state.options.retryMinMs / 5);
   request.resendAt += request.attempts < maxImmediateRetries ? soonMs : 2 * soonMs;
   ensureWakeBy(step, request.resendAt);
+}
+
+/**
+ * Makes the oldest delayed command due now, because a completed request has freed capacity at the leader.
+ * Otherwise a backlog would drain by only one window per retry delay.
+ */
+function expediteRetry({ state, now }: Step): void {
+  const delayed = state.requests.find(
+    ({ action, batch, resendAt }) => action === null && batch === 0 && resendAt > now,
+  );
+  if (delayed !== undefined) delayed.resendAt = now;
 }
 
 /** Fails the requests that have reached their deadline, and retries unanswered ones at another server. */
