@@ -1,9 +1,9 @@
 import process from 'node:process';
 import { defineConfig } from '@playwright/test';
-import { findInstalled } from './.tools/setup.mjs';
+import { findInstalledChromium } from './.tools/setup.mjs';
 
 const full = process.env['QUORATE_FULL'] === '1';
-const executablePath = process.env['QUORATE_CHROMIUM'] ?? (await findInstalled());
+const executablePath = process.env['QUORATE_CHROMIUM'] ?? (await findInstalledChromium());
 // Tests that launch their own browser use the same executable.
 if (executablePath) process.env['QUORATE_CHROMIUM'] = executablePath;
 // Chromium refuses to start its sandbox as root.

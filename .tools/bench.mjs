@@ -1,8 +1,8 @@
 // npm run bench: runs the benchmarks, in real browsers or in virtual time.
 import process from 'node:process';
-import { bundleClient, compile, runInProcess } from './build.mjs';
-import { runTool } from './process.mjs';
-import { ensureBrowser, ensureDependencies, requireNode } from './setup.mjs';
+import { bundleClient, compileTypeScript, runInCurrentProcess } from './build.mjs';
+import { runToolMain } from './process.mjs';
+import { ensureBrowser, ensureDependencies, requireSupportedNodeVersion } from './setup.mjs';
 
 /** Benchmarks that need no browser. */
 const simulatedBenches = new Map([
@@ -19,25 +19,25 @@ const liveBenches = new Map([
   ['branches', 'e2e/dist/bench/branches.js'],
 ]);
 
-await runTool(async () => {
-  requireNode();
+await runToolMain(async () => {
+  requireSupportedNodeVersion();
   await ensureDependencies();
   const args = process.argv.slice(2);
   if (args[0] === 'server-cluster') {
-    await compile('signaling-server', 'e2e');
-    return runInProcess('e2e/dist/bench/server-cluster/main.js', args.slice(1));
+    await compileTypeScript('signaling-server', 'e2e');
+    return runInCurrentProcess('e2e/dist/bench/server-cluster/main.js', args.slice(1));
   }
   const simulated = simulatedBenches.get(args[0] ?? '');
   if (simulated !== undefined) {
-    await compile('shared/cli');
-    return runInProcess(simulated, args.slice(1));
+    await compileTypeScript('shared/cli');
+    return runInCurrentProcess(simulated, args.slice(1));
   }
-  await compile('signaling-server', 'e2e');
+  await compileTypeScript('signaling-server', 'e2e');
   if (!args.includes('--help') && !args.includes('-h')) {
     await ensureBrowser();
     await bundleClient();
   }
   const live = liveBenches.get(args[0] ?? '');
-  if (live !== undefined) return runInProcess(live, args.slice(1));
-  await runInProcess('e2e/dist/bench/main.js', args);
+  if (live !== undefined) return runInCurrentProcess(live, args.slice(1));
+  await runInCurrentProcess('e2e/dist/bench/main.js', args);
 });

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { findBoundaryViolations, readSources } from './boundaries.mjs';
-import { root } from './process.mjs';
+import { repositoryRoot } from './process.mjs';
 
-describe('module boundaries', () => {
-  it('are respected by all sources', () => {
-    expect(findBoundaryViolations(readSources(root, ['shared/src', 'client/src']))).toEqual([]);
+describe('the module boundary check', () => {
+  it("finds no violation in the project's source files", () => {
+    expect(findBoundaryViolations(readSources(repositoryRoot, ['shared/src', 'client/src']))).toEqual([]);
   });
 
   it.each([
@@ -43,7 +43,7 @@ describe('module boundaries', () => {
       'client/src/room/tabs/roster.ts',
       "import { a } from '../remote-commands/remote-commands.js';",
     ],
-  ])('are violated by an import %s', (_what, file, source) => {
+  ])('reports a violation for an import %s', (_what, file, source) => {
     const faces = ['shared/src/core', 'shared/src/consensus/raft', 'client/src/room'];
     const files = new Map([
       ...faces.map((face) => /** @type {const} */ ([`${face}/index.ts`, ''])),
@@ -61,7 +61,7 @@ describe('module boundaries', () => {
       'client/src/views/app.ts',
       "import { a } from '../room/index.js';",
     ],
-  ])('allow an import %s', (_what, file, source) => {
+  ])('allows an import %s', (_what, file, source) => {
     const files = new Map([
       ['shared/src/core/index.ts', ''],
       ['client/src/room/index.ts', ''],

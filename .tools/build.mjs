@@ -14,21 +14,21 @@ import {
 import path from 'node:path';
 import process from 'node:process';
 import { pathToFileURL } from 'node:url';
-import { log, readRecord, root, runPackage, ToolError } from './process.mjs';
+import { logToStderr, readJsonIfValid, repositoryRoot, runPackageCommand, ToolError } from './process.mjs';
 
 /**
  * Compiles TypeScript projects and their references. tsc skips those that are up to date.
  * @param {readonly string[]} projects folders with a tsconfig.json, such as `signaling-server`
  */
-export async function compile(...projects) {
-  const record = path.join(root, '.cache', 'compiled.json');
+export async function compileTypeScript(...projects) {
+  const record = path.join(repositoryRoot, '.cache', 'compiled.json');
   const listOutputs = () =>
     ['shared', 'signaling-server', 'e2e'].flatMap((workspace) => {
-      const dist = path.join(root, workspace, 'dist');
+      const dist = path.join(repositoryRoot, workspace, 'dist');
       return listFiles(dist).map((file) => path.join(dist, file));
     });
-  invalidateIfIncomplete(readRecord(record) ?? [], listOutputs());
-  const code = await runPackage('typescript', 'tsc', ['-b', ...projects], { output: 'stderr' });
+  deleteBuildInfoIfOutputMissing(readJsonIfValid(record) ?? [], listOutputs());
+  const code = await runPackageCommand('typescript', 'tsc', ['-b', ...projects], { output: 'stderr' });
   if (code !== 0) throw new ToolError(`${projects.join(', ')} failed to compile: see the errors above`);
   writeRecord(record, listOutputs());
 }
@@ -39,7 +39,7 @@ export async function compile(...projects) {
  * @param {readonly string[]} expected the output files after the last compilation
  * @param {readonly string[]} present the output files now
  */
-export function invalidateIfIncomplete(expected, present) {
+export function deleteBuildInfoIfOutputMissing(expected, present) {
   const presentSet = new Set(present);
   if (expected.every((file) => presentSet.has(file))) return;
   for (const file of present) if (file.endsWith('.tsbuildinfo')) rmSync(file, { force: true });
@@ -51,13 +51,13 @@ export function invalidateIfIncomplete(expected, present) {
  */
 export async function bundleClient({ keepPrevious = true } = {}) {
   const sources = ['client', 'shared/src', 'shared/package.json', 'package-lock.json'];
-  const sourceHash = hashFiles(sources.map((source) => path.join(root, source)));
-  await updateBundle(path.join(root, 'client'), sourceHash, runVite, keepPrevious);
+  const sourceHash = hashFiles(sources.map((source) => path.join(repositoryRoot, source)));
+  await updateBundle(path.join(repositoryRoot, 'client'), sourceHash, runVite, keepPrevious);
 }
 
 /** @param {string} outDir */
 async function runVite(outDir) {
-  log('building');
+  logToStderr('building');
   const playground = ['--config', 'vite.playground.config.ts'];
   // Four builds: the app, the playground, the playground as a single file, and the network check.
   for (const options of [
@@ -66,8 +66,8 @@ async function runVite(outDir) {
     [...playground, '--mode', 'file', '--outDir', path.join(outDir, 'file')],
     ['--config', 'vite.check.config.ts', '--outDir', outDir],
   ]) {
-    const code = await runPackage('vite', 'vite', ['build', ...options, '--logLevel', 'warn'], {
-      cwd: path.join(root, 'client'),
+    const code = await runPackageCommand('vite', 'vite', ['build', ...options, '--logLevel', 'warn'], {
+      cwd: path.join(repositoryRoot, 'client'),
       output: 'stderr',
     });
     if (code !== 0) throw new ToolError('the client could not be built: see above');
@@ -88,7 +88,7 @@ export async function updateBundle(folder, sourceHash, build, keepPrevious) {
   /** @param {readonly string[]} files */
   const hashOutput = (files) => hashFiles(files.map((file) => path.join(dist, file)));
   /** @type {{ sourceHash: string, outputHash: string, files: string[] } | undefined} */
-  const previous = readRecord(recordFile);
+  const previous = readJsonIfValid(recordFile);
   const previousFiles = previous?.files ?? listFiles(dist);
   let files = previousFiles;
   if (previous?.sourceHash !== sourceHash || previous.outputHash !== hashOutput(previous.files)) {
@@ -111,7 +111,8 @@ export async function updateBundle(folder, sourceHash, build, keepPrevious) {
 }
 
 /**
- * Moves each file atomically, and pages after the assets that they refer to. Returns the relative paths.
+ * Moves all files from one folder to another, each atomically, and returns their relative paths. HTML pages
+ * are moved last, so that the assets they refer to are already in place.
  * @param {string} from
  * @param {string} to
  */
@@ -164,7 +165,7 @@ export function hashFiles(places) {
       for (const name of names.sort()) add(path.join(place, name));
     } else if (!/\.test\.tsx?$/.test(place)) {
       const content = readFileSync(place);
-      hash.update(`${path.relative(root, place)}\0${content.length}\0`).update(content);
+      hash.update(`${path.relative(repositoryRoot, place)}\0${content.length}\0`).update(content);
     }
   };
   for (const place of places) add(place);
@@ -177,8 +178,8 @@ export function hashFiles(places) {
  * @param {string} program its compiled file, relative to the root
  * @param {readonly string[]} args
  */
-export async function runInProcess(program, args) {
-  const file = path.join(root, program);
+export async function runInCurrentProcess(program, args) {
+  const file = path.join(repositoryRoot, program);
   if (!existsSync(file)) throw new ToolError(`${program} is missing`);
   process.argv = [process.execPath, file, ...args];
   await import(pathToFileURL(file).href);

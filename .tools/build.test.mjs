@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { hashFiles, invalidateIfIncomplete, updateBundle } from './build.mjs';
+import { deleteBuildInfoIfOutputMissing, hashFiles, updateBundle } from './build.mjs';
 
 let folder = '';
 
@@ -45,9 +45,9 @@ it('ignores tests, build output and dependencies in the source hash', () => {
 it("deletes tsc's build info only when a compiled file has disappeared", () => {
   write('dist/.tsbuildinfo', '{}');
   const info = path.join(folder, 'dist/.tsbuildinfo');
-  invalidateIfIncomplete([info, 'main.js'], [info, 'main.js', 'new.js']);
+  deleteBuildInfoIfOutputMissing([info, 'main.js'], [info, 'main.js', 'new.js']);
   expect(readdirSync(path.join(folder, 'dist'))).toEqual(['.tsbuildinfo']);
-  invalidateIfIncomplete([info, 'main.js'], [info]);
+  deleteBuildInfoIfOutputMissing([info, 'main.js'], [info]);
   expect(readdirSync(path.join(folder, 'dist'))).toEqual([]);
 });
 
@@ -67,14 +67,14 @@ describe('updating the bundle', () => {
     return build.mock.calls.length;
   }
 
-  it('keeps the previous build for open tabs, but not the one before it', async () => {
+  it('keeps the files of the previous build for tabs that are still open, and deletes older builds', async () => {
     for (const version of ['a', 'b', 'c']) await update(version);
     expect(await update('c')).toBe(0);
     expect(served()).toEqual(['b.js', 'c.js', 'index.html']);
     expect(page()).toBe('c');
   });
 
-  it('removes the previous build for packaging', async () => {
+  it('deletes the files of the previous build when `keepPrevious` is false', async () => {
     for (const version of ['a', 'b']) await update(version);
     expect(await update('b', false)).toBe(0);
     expect(served()).toEqual(['b.js', 'index.html']);

@@ -1,16 +1,19 @@
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
 import process from 'node:process';
-import { runnableProtocols } from '@quorate/shared/manifest';
+import { listProtocolNames } from '@quorate/shared/manifest';
 import { expect, it } from 'vitest';
-import { root } from './process.mjs';
+import { repositoryRoot } from './process.mjs';
 
-it.each(runnableProtocols())(
+it.each(listProtocolNames())(
   'restoring runtimes from checkpoints does not change the outcome of a thousand %s simulations',
   (protocol) => {
-    const tool = path.join(root, '.tools', 'sim.mjs');
+    const tool = path.join(repositoryRoot, '.tools', 'sim.mjs');
     const args = [tool, '--protocol', protocol, '--seeds', '1000', '--steps', '1500', '--checkpoints'];
-    const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8' });
+    const { status, stdout, stderr } = spawnSync(process.execPath, args, {
+      cwd: repositoryRoot,
+      encoding: 'utf8',
+    });
     expect(status, `${stdout}\n${stderr}`).toBe(0);
   },
   3_600_000,

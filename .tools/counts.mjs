@@ -3,22 +3,23 @@
 /** @typedef {{ readonly passed: number, readonly failed: number }} Counts */
 
 /**
- * Returns the counts for a stage that is a single pass-or-fail check.
+ * Returns the numbers of passed and failed tests for a stage of `npm test` that only has an exit code. The
+ * stage counts as one test.
  * @param {number} exitCode
  * @returns {Counts}
  */
-export function countCheck(exitCode) {
+export function getCountsFromExitCode(exitCode) {
   return exitCode === 0 ? { passed: 1, failed: 0 } : { passed: 0, failed: 1 };
 }
 
 /**
- * Returns the counts from a Vitest JSON report. A file that failed before its tests could run counts as one
- * failure.
+ * Returns the numbers of passed and failed tests in a Vitest JSON report. A file that failed before its tests
+ * could run counts as one failure.
  * @param {unknown} report the parsed report, undefined when there is none
  * @param {number} exitCode Vitest's
  * @returns {Counts}
  */
-export function countVitest(report, exitCode) {
+export function getCountsFromVitestReport(report, exitCode) {
   const { numPassedTests, numFailedTests, testResults } = /** @type {VitestReport} */ (report ?? {});
   const broken = Array.isArray(testResults)
     ? testResults.filter((file) => file.status === 'failed' && !file.assertionResults?.some(isFailed)).length
@@ -27,12 +28,13 @@ export function countVitest(report, exitCode) {
 }
 
 /**
- * Returns the counts from a Playwright JSON report. A test that passed only on a retry counts as failed.
+ * Returns the numbers of passed and failed tests in a Playwright JSON report. A test that passed only on a
+ * retry counts as failed.
  * @param {unknown} report the parsed report, undefined when there is none
  * @param {number} exitCode Playwright's
  * @returns {Counts}
  */
-export function countPlaywright(report, exitCode) {
+export function getCountsFromPlaywrightReport(report, exitCode) {
   const { stats, errors } = /** @type {PlaywrightReport} */ (report ?? {});
   const failed =
     toCount(stats?.unexpected) + toCount(stats?.flaky) + (Array.isArray(errors) ? errors.length : 0);
@@ -43,7 +45,7 @@ export function countPlaywright(report, exitCode) {
  * @param {readonly Counts[]} counts
  * @returns {Counts}
  */
-export function sumCounts(counts) {
+export function sumTestCounts(counts) {
   return counts.reduce((a, b) => ({ passed: a.passed + b.passed, failed: a.failed + b.failed }), {
     passed: 0,
     failed: 0,
@@ -51,15 +53,16 @@ export function sumCounts(counts) {
 }
 
 /**
- * Formats the counts as the last line of `npm test`.
+ * Formats the numbers of passed and failed tests as the last line that `npm test` prints.
  * @param {Counts} counts
  */
-export function formatCounts({ passed, failed }) {
+export function formatTestCounts({ passed, failed }) {
   return `${passed} passed, ${failed} failed`;
 }
 
 /**
- * Counts one failure for a stage that ran no tests, or that exited with an error without reporting a failure.
+ * Returns the test counts of one stage of `npm test`. If the stage ran no tests, or exited with an error
+ * without reporting a failure, it counts one failure.
  * @param {number} passed
  * @param {number} failed
  * @param {number} exitCode

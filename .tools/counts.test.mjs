@@ -1,17 +1,23 @@
 import { describe, expect, it } from 'vitest';
-import { countCheck, countPlaywright, countVitest, formatCounts, sumCounts } from './counts.mjs';
+import {
+  formatTestCounts,
+  getCountsFromExitCode,
+  getCountsFromPlaywrightReport,
+  getCountsFromVitestReport,
+  sumTestCounts,
+} from './counts.mjs';
 
 describe('counting tests', () => {
   it('counts a pass-or-fail check as one test', () => {
-    expect(countCheck(0)).toEqual({ passed: 1, failed: 0 });
-    expect(countCheck(2)).toEqual({ passed: 0, failed: 1 });
+    expect(getCountsFromExitCode(0)).toEqual({ passed: 1, failed: 0 });
+    expect(getCountsFromExitCode(2)).toEqual({ passed: 0, failed: 1 });
   });
 
   it('reads the counts from a Vitest report', () => {
     const testResults = [
       { status: 'failed', assertionResults: [{ status: 'failed' }, { status: 'passed' }] },
     ];
-    expect(countVitest({ numPassedTests: 7, numFailedTests: 1, testResults }, 1)).toEqual({
+    expect(getCountsFromVitestReport({ numPassedTests: 7, numFailedTests: 1, testResults }, 1)).toEqual({
       passed: 7,
       failed: 1,
     });
@@ -22,7 +28,7 @@ describe('counting tests', () => {
       { status: 'failed', assertionResults: [] },
       { status: 'passed', assertionResults: [{ status: 'passed' }] },
     ];
-    expect(countVitest({ numPassedTests: 1, numFailedTests: 0, testResults }, 1)).toEqual({
+    expect(getCountsFromVitestReport({ numPassedTests: 1, numFailedTests: 0, testResults }, 1)).toEqual({
       passed: 1,
       failed: 1,
     });
@@ -30,12 +36,12 @@ describe('counting tests', () => {
 
   it('reads the counts from a Playwright report and treats flaky tests as failed', () => {
     const stats = { expected: 5, unexpected: 2, flaky: 1, skipped: 3 };
-    expect(countPlaywright({ stats, errors: [] }, 1)).toEqual({ passed: 5, failed: 3 });
+    expect(getCountsFromPlaywrightReport({ stats, errors: [] }, 1)).toEqual({ passed: 5, failed: 3 });
   });
 
   it('counts Playwright errors outside of tests as failures', () => {
     const stats = { expected: 5, unexpected: 0, flaky: 0 };
-    expect(countPlaywright({ stats, errors: [{ message: 'timed out' }] }, 1)).toEqual({
+    expect(getCountsFromPlaywrightReport({ stats, errors: [{ message: 'timed out' }] }, 1)).toEqual({
       passed: 5,
       failed: 1,
     });
@@ -47,22 +53,22 @@ describe('counting tests', () => {
     ['a report in another shape', { hello: 1 }, 0],
     ['a report of no tests at all', { numPassedTests: 0, numFailedTests: 0, stats: { expected: 0 } }, 0],
   ])('counts one failure for %s', (_what, report, exitCode) => {
-    expect(countVitest(report, exitCode)).toEqual({ passed: 0, failed: 1 });
-    expect(countPlaywright(report, exitCode)).toEqual({ passed: 0, failed: 1 });
+    expect(getCountsFromVitestReport(report, exitCode)).toEqual({ passed: 0, failed: 1 });
+    expect(getCountsFromPlaywrightReport(report, exitCode)).toEqual({ passed: 0, failed: 1 });
   });
 
   it('counts one failure for a stage that exits with an error although all its tests passed', () => {
     const report = { numPassedTests: 3, numFailedTests: 0, stats: { expected: 3, unexpected: 0, flaky: 0 } };
-    expect(countVitest(report, 1)).toEqual({ passed: 3, failed: 1 });
-    expect(countPlaywright(report, 1)).toEqual({ passed: 3, failed: 1 });
+    expect(getCountsFromVitestReport(report, 1)).toEqual({ passed: 3, failed: 1 });
+    expect(getCountsFromPlaywrightReport(report, 1)).toEqual({ passed: 3, failed: 1 });
   });
 
-  it("sums the stages' counts for the summary line", () => {
+  it('adds up the passed and failed tests of all stages for the summary line', () => {
     const counts = [
       { passed: 1, failed: 0 },
       { passed: 40, failed: 2 },
     ];
-    expect(formatCounts(sumCounts(counts))).toBe('41 passed, 2 failed');
-    expect(formatCounts(sumCounts([]))).toBe('0 passed, 0 failed');
+    expect(formatTestCounts(sumTestCounts(counts))).toBe('41 passed, 2 failed');
+    expect(formatTestCounts(sumTestCounts([]))).toBe('0 passed, 0 failed');
   });
 });

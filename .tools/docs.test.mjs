@@ -2,19 +2,19 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { root } from './process.mjs';
+import { repositoryRoot } from './process.mjs';
 
 const all = execFileSync('git', ['ls-files', '--cached', '--others', '--exclude-standard'], {
-  cwd: root,
+  cwd: repositoryRoot,
   encoding: 'utf8',
 })
   .split('\n')
-  .filter((file) => file !== '' && existsSync(path.join(root, file)));
+  .filter((file) => file !== '' && existsSync(path.join(repositoryRoot, file)));
 const files = all.filter((file) => file.endsWith('.md'));
 
 /** @param {string} file */
 function read(file) {
-  return readFileSync(path.join(root, file), 'utf8').replaceAll(/^```[\s\S]*?^```/gm, '');
+  return readFileSync(path.join(repositoryRoot, file), 'utf8').replaceAll(/^```[\s\S]*?^```/gm, '');
 }
 
 /**
@@ -37,9 +37,10 @@ function anchorsOf(file) {
 function isValidLink(file, link) {
   const [target = '', anchor] = link.split('#');
   const page = target === '' ? file : path.join(path.dirname(file), target);
-  if (!existsSync(path.join(root, page))) return false;
+  if (!existsSync(path.join(repositoryRoot, page))) return false;
   return (
-    anchor === undefined || (statSync(path.join(root, page)).isFile() && anchorsOf(page).includes(anchor))
+    anchor === undefined ||
+    (statSync(path.join(repositoryRoot, page)).isFile() && anchorsOf(page).includes(anchor))
   );
 }
 
@@ -63,7 +64,7 @@ it('the documentation has no broken links', () => {
 function fileExists(file, name) {
   const places = [name, path.join(path.dirname(file), name)];
   return (
-    places.some((place) => existsSync(path.join(root, place))) ||
+    places.some((place) => existsSync(path.join(repositoryRoot, place))) ||
     all.some((each) => each.endsWith(`/${name}`))
   );
 }

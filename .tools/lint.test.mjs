@@ -4,7 +4,7 @@ import os from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { root } from './process.mjs';
+import { repositoryRoot } from './process.mjs';
 
 // A small copy of the repository, so that deliberately invalid files never appear in the real one.
 let copy = '';
@@ -12,9 +12,9 @@ let copy = '';
 beforeAll(() => {
   copy = mkdtempSync(path.join(os.tmpdir(), 'quorate-lint-'));
   for (const file of ['.biome.json', '.gitignore', '.tools/lint']) {
-    cpSync(path.join(root, file), path.join(copy, file), { recursive: true });
+    cpSync(path.join(repositoryRoot, file), path.join(copy, file), { recursive: true });
   }
-  symlinkSync(path.join(root, 'node_modules'), path.join(copy, 'node_modules'), 'dir');
+  symlinkSync(path.join(repositoryRoot, 'node_modules'), path.join(copy, 'node_modules'), 'dir');
 });
 
 afterAll(() => rmSync(copy, { recursive: true, force: true }));
@@ -29,7 +29,7 @@ function lint(files) {
     mkdirSync(path.dirname(path.join(copy, file)), { recursive: true });
     writeFileSync(path.join(copy, file), content);
   }
-  const biome = path.join(root, 'node_modules', '@biomejs', 'biome', 'bin', 'biome');
+  const biome = path.join(repositoryRoot, 'node_modules', '@biomejs', 'biome', 'bin', 'biome');
   const args = [biome, 'lint', '--reporter=json', '--max-diagnostics=none', ...Object.keys(files)];
   const { stdout, stderr } = spawnSync(process.execPath, args, { cwd: copy, encoding: 'utf8' });
   if (!stdout.startsWith('{')) throw new Error(`Biome produced no report: ${stderr}`);

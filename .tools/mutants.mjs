@@ -1,12 +1,12 @@
 // npm run mutants: checks that the simulator finds deliberately injected bugs.
 import process from 'node:process';
-import { compile, runInProcess } from './build.mjs';
-import { runTool } from './process.mjs';
-import { ensureDependencies, requireNode } from './setup.mjs';
+import { compileTypeScript, runInCurrentProcess } from './build.mjs';
+import { runToolMain } from './process.mjs';
+import { ensureDependencies, requireSupportedNodeVersion } from './setup.mjs';
 
-await runTool(async () => {
-  requireNode();
+await runToolMain(async () => {
+  requireSupportedNodeVersion();
   await ensureDependencies();
-  await compile('shared/cli');
-  await runInProcess('shared/dist/cli/mutants.js', process.argv.slice(2));
+  await compileTypeScript('shared/cli');
+  await runInCurrentProcess('shared/dist/cli/mutants.js', process.argv.slice(2));
 });

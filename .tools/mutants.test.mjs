@@ -2,20 +2,20 @@ import { spawnSync } from 'node:child_process';
 import path from 'node:path';
 import process from 'node:process';
 import { describe, expect, it } from 'vitest';
-import { root } from './process.mjs';
+import { repositoryRoot } from './process.mjs';
 
 /** @param {readonly string[]} args */
 function mutants(...args) {
   const { status, stdout, stderr } = spawnSync(
     process.execPath,
-    [path.join(root, '.tools', 'mutants.mjs'), '--no-baseline', '--workers', '1', ...args],
-    { cwd: root, encoding: 'utf8' },
+    [path.join(repositoryRoot, '.tools', 'mutants.mjs'), '--no-baseline', '--workers', '1', ...args],
+    { cwd: repositoryRoot, encoding: 'utf8' },
   );
   return { status, stdout, stderr };
 }
 
 describe('npm run mutants', () => {
-  it('detects a protocol mutant and a runtime mutant, each by its expected invariant', () => {
+  it('detects a deliberate bug in a protocol and one in the runtime, each through the invariant that it is expected to violate', () => {
     // mutants.full.test.mjs covers all mutants.
     const names = ['ack-before-durable', 'runtime-sends-without-waiting'];
     const { status, stdout } = mutants('--json', '--only', names.join(','));

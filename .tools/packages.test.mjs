@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { root } from './process.mjs';
+import { repositoryRoot } from './process.mjs';
 
 /** @param {string} file */
-const read = (file) => readFileSync(path.join(root, file), 'utf8');
+const read = (file) => readFileSync(path.join(repositoryRoot, file), 'utf8');
 
 /** @type {{ workspaces: string[] }} */
 const { workspaces } = JSON.parse(read('package.json'));
@@ -59,7 +59,7 @@ describe('docs/dependencies.md', () => {
   });
 });
 
-describe.each(['package-lock.json', '.tools/survivors/package-lock.json'])('%s', (file) => {
+describe.each(['package-lock.json', '.tools/survivors/package-lock.json'])('the lockfile %s', (file) => {
   /**
    * @type {{ packages: Record<string, {
    *   resolved?: string, link?: boolean, integrity?: string, optionalDependencies?: Record<string, string>

@@ -1,13 +1,13 @@
 // npm run pictures: takes the screenshots for the documentation, or of the demo cases.
 import process from 'node:process';
-import { compile, runInProcess } from './build.mjs';
-import { runTool } from './process.mjs';
-import { ensureBrowser, ensureDependencies, requireNode } from './setup.mjs';
+import { compileTypeScript, runInCurrentProcess } from './build.mjs';
+import { runToolMain } from './process.mjs';
+import { ensureBrowser, ensureDependencies, requireSupportedNodeVersion } from './setup.mjs';
 
-await runTool(async () => {
-  requireNode();
+await runToolMain(async () => {
+  requireSupportedNodeVersion();
   await ensureDependencies();
-  await compile('e2e');
+  await compileTypeScript('e2e');
   await ensureBrowser();
-  await runInProcess('e2e/dist/pictures/main.js', process.argv.slice(2));
+  await runInCurrentProcess('e2e/dist/pictures/main.js', process.argv.slice(2));
 });

@@ -7,7 +7,7 @@ import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 
 /** The repository's root folder. */
-export const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)));
+export const repositoryRoot = path.dirname(path.dirname(fileURLToPath(import.meta.url)));
 
 /** An error that the user can act on. It is printed as one line, without a stack trace. */
 export class ToolError extends Error {}
@@ -16,16 +16,16 @@ export class ToolError extends Error {}
  * Writes a line to stderr. Stdout is reserved for the program being run.
  * @param {string} line
  */
-export function log(line) {
+export function logToStderr(line) {
   process.stderr.write(`${line}\n`);
 }
 
 /**
- * Returns the parsed contents of a file that records finished work, or undefined if the file is missing or was
- * truncated by an interruption.
+ * Reads and parses a JSON file. Returns undefined if the file is missing, or is invalid because writing it
+ * was interrupted.
  * @param {string} file
  */
-export function readRecord(file) {
+export function readJsonIfValid(file) {
   if (!existsSync(file)) return undefined;
   try {
     return JSON.parse(readFileSync(file, 'utf8'));
@@ -53,7 +53,11 @@ export function readRecord(file) {
  * @param {RunOptions} [options]
  * @returns {Promise<number>}
  */
-export function run(command, args, { env = {}, timeLimitMs = 0, output = 'all', cwd = root } = {}) {
+export function runProgram(
+  command,
+  args,
+  { env = {}, timeLimitMs = 0, output = 'all', cwd = repositoryRoot } = {},
+) {
   const stdout = { all: /** @type {const} */ ('inherit'), stderr: 2, none: /** @type {const} */ ('ignore') }[
     output
   ];
@@ -103,10 +107,10 @@ export function run(command, args, { env = {}, timeLimitMs = 0, output = 'all', 
  * @param {readonly string[]} args
  * @param {RunOptions} [options]
  */
-export function runPackage(packageName, command, args, options) {
+export function runPackageCommand(packageName, command, args, options) {
   const folder = [
-    root,
-    ...['client', 'e2e', 'signaling-server', 'shared'].map((part) => path.join(root, part)),
+    repositoryRoot,
+    ...['client', 'e2e', 'signaling-server', 'shared'].map((part) => path.join(repositoryRoot, part)),
   ]
     .map((base) => path.join(base, 'node_modules', packageName))
     .find((candidate) => existsSync(path.join(candidate, 'package.json')));
@@ -114,20 +118,20 @@ export function runPackage(packageName, command, args, options) {
   const { bin } = JSON.parse(readFileSync(path.join(folder, 'package.json'), 'utf8'));
   const script = typeof bin === 'string' ? bin : bin?.[command];
   if (typeof script !== 'string') throw new ToolError(`${packageName} has no command "${command}"`);
-  return run(process.execPath, [path.join(folder, script), ...args], options);
+  return runProgram(process.execPath, [path.join(folder, script), ...args], options);
 }
 
 /**
  * Runs a tool's main function. A `ToolError` is printed as one line and sets exit code 1.
  * @param {() => Promise<void>} main
  */
-export async function runTool(main) {
+export async function runToolMain(main) {
   endWithParent();
   try {
     await main();
   } catch (error) {
     if (!(error instanceof ToolError)) throw error;
-    log(`error: ${error.message}`);
+    logToStderr(`error: ${error.message}`);
     process.exitCode = 1;
   }
 }

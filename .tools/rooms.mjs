@@ -2,11 +2,11 @@
 // tabs, network and server.
 import process from 'node:process';
 import { parseArgs } from 'node:util';
-import { log, runTool, ToolError } from './process.mjs';
-import { bundleRooms } from './rooms/bundle.mjs';
-import { mutants } from './rooms/mutants.mjs';
-import { RoomWorkers } from './rooms/workers.mjs';
-import { ensureDependencies, requireNode } from './setup.mjs';
+import { logToStderr, runToolMain, ToolError } from './process.mjs';
+import { bundleRoomSimulation } from './rooms/bundle.mjs';
+import { roomMutants } from './rooms/mutants.mjs';
+import { RoomSimulationPool } from './rooms/workers.mjs';
+import { ensureDependencies, requireSupportedNodeVersion } from './setup.mjs';
 
 const help = `npm run rooms -- [--seeds N] [--from N] [--tabs N] [--steps N] [--workers N] [--transcript] [--mutants [NAME]]
 
@@ -22,9 +22,9 @@ Exits with 1 if an invariant is violated.
   --mutants     inject deliberate bugs into room, mesh and document, all or the named one; each must be detected
 `;
 
-await runTool(async () => {
+await runToolMain(async () => {
   const options = readArguments();
-  requireNode();
+  requireSupportedNodeVersion();
   await ensureDependencies();
   const passed = options.mutants === null ? await runSeeds(options) : await runMutants(options);
   if (!passed) process.exitCode = 1;
@@ -56,7 +56,7 @@ function readArguments() {
       return given === undefined ? undefined : Number(given);
     };
     const [name] = positionals;
-    if (name !== undefined && !(values.mutants && mutants.some((mutant) => mutant.name === name)))
+    if (name !== undefined && !(values.mutants && roomMutants.some((mutant) => mutant.name === name)))
       throw new Error(`unknown mutant: ${name}`);
     return {
       seeds: number('seeds') ?? (values.mutants ? Number.POSITIVE_INFINITY : 100),
@@ -84,21 +84,21 @@ async function runSeeds({ seeds, from, tabs, steps, workers, transcript }) {
   let played = 0;
   let virtualMs = 0;
   const cpu = process.cpuUsage();
-  const rooms = new RoomWorkers(await bundleRooms(null), workers);
+  const rooms = new RoomSimulationPool(await bundleRoomSimulation(null), workers);
   for await (const report of rooms.run({ from, seeds, tabs, steps })) {
     virtualMs += report.virtualMs;
     played += 1;
-    if (played % 1_000 === 0 && played < seeds) log(`${played} rooms, ${failed} failed so far`);
-    if (transcript) for (const line of report.transcript) log(line);
+    if (played % 1_000 === 0 && played < seeds) logToStderr(`${played} rooms, ${failed} failed so far`);
+    if (transcript) for (const line of report.transcript) logToStderr(line);
     if (report.violation === null) continue;
     failed += 1;
-    log(`seed ${report.seed}: ${report.violation.invariant}: ${report.violation.reason}`);
+    logToStderr(`seed ${report.seed}: ${report.violation.invariant}: ${report.violation.reason}`);
   }
   await rooms.close();
   const seconds = (performance.now() - startedMs) / 1000;
   const { user, system } = process.cpuUsage(cpu);
   const cpuMs = (user + system) / 1000;
-  log(
+  logToStderr(
     `${seeds} rooms, ${failed} failed; ${(virtualMs / 1000).toFixed(0)} s of virtual time in ${seconds.toFixed(1)} s, ` +
       `${(virtualMs / cpuMs).toFixed(0)} times real time on one core`,
   );
@@ -111,9 +111,9 @@ async function runSeeds({ seeds, from, tabs, steps, workers, transcript }) {
  */
 async function runMutants({ mutants: wanted, seeds, tabs, steps, workers }) {
   let missed = 0;
-  for (const mutant of mutants.filter(({ name }) => wanted === 'all' || name === wanted)) {
+  for (const mutant of roomMutants.filter(({ name }) => wanted === 'all' || name === wanted)) {
     const startedMs = performance.now();
-    const rooms = new RoomWorkers(await bundleRooms(mutant), workers);
+    const rooms = new RoomSimulationPool(await bundleRoomSimulation(mutant), workers);
     let found = null;
     for await (const report of rooms.run({ from: 1, seeds: Math.min(seeds, mutant.maxSeeds), tabs, steps })) {
       if (report.violation === null) continue;
@@ -127,7 +127,7 @@ async function runMutants({ mutants: wanted, seeds, tabs, steps, workers }) {
       found === null
         ? 'NOT FOUND'
         : `${found.invariant}, seed ${found.seed}${isRight ? '' : ', BY AN UNEXPECTED INVARIANT'}`;
-    log(`${mutant.name}: ${how} (${((performance.now() - startedMs) / 1000).toFixed(1)} s)`);
+    logToStderr(`${mutant.name}: ${how} (${((performance.now() - startedMs) / 1000).toFixed(1)} s)`);
   }
   return missed === 0;
 }

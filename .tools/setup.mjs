@@ -3,17 +3,24 @@ import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { pathToFileURL } from 'node:url';
-import { log, readRecord, root, run, runPackage, ToolError } from './process.mjs';
+import {
+  logToStderr,
+  readJsonIfValid,
+  repositoryRoot,
+  runPackageCommand,
+  runProgram,
+  ToolError,
+} from './process.mjs';
 
 /**
  * Throws a ToolError unless this Node version is within `engines.node` of package.json. Nothing is installed yet, so
  * this reads the range itself; it understands alternatives of the forms `^X.Y.0` and `>=X.Y.0`.
  * @param {string} [version] such as `v20.19.0`
  */
-export function requireNode(version = process.version) {
+export function requireSupportedNodeVersion(version = process.version) {
   const [major = 0, minor = 0] = version.replace(/^v/, '').split('.').map(Number);
   /** @type {string} */
-  const range = readJson(path.join(root, 'package.json')).engines.node;
+  const range = readJson(path.join(repositoryRoot, 'package.json')).engines.node;
   const names = [];
   for (const [, operator, firstMajor, firstMinor] of range.matchAll(/(\^|>=)(\d+)\.(\d+)\.0/g)) {
     if (major === Number(firstMajor) && minor >= Number(firstMinor)) return;
@@ -68,7 +75,7 @@ function isRequired({ optional, os, cpu, libc }, platform) {
  * @param {Lockfile | undefined} installed node_modules/.package-lock.json
  * @param {Platform} [platform]
  */
-export function isInstalled(wanted, installed, platform = currentPlatform()) {
+export function isLockfileInstalled(wanted, installed, platform = currentPlatform()) {
   if (installed?.packages === undefined) return false;
   const has = installed.packages;
   return Object.entries(wanted.packages ?? {}).every(([where, entry]) => {
@@ -85,9 +92,9 @@ export function isInstalled(wanted, installed, platform = currentPlatform()) {
  * @param {string} folder
  * @returns {Lockfile}
  */
-export function readInstalled(folder) {
+export function readInstalledPackages(folder) {
   /** @type {Lockfile | undefined} */
-  const record = readRecord(path.join(folder, 'node_modules', '.package-lock.json'));
+  const record = readJsonIfValid(path.join(folder, 'node_modules', '.package-lock.json'));
   const present = Object.entries(record?.packages ?? {}).filter(([where]) =>
     existsSync(path.join(folder, where, 'package.json')),
   );
@@ -96,7 +103,7 @@ export function readInstalled(folder) {
 
 /** Installs Quorate's dependencies if they are missing or do not match the lockfile. */
 export async function ensureDependencies() {
-  await installPackages(root);
+  await installPackages(repositoryRoot);
 }
 
 /**
@@ -106,13 +113,13 @@ export async function ensureDependencies() {
 export async function installPackages(folder) {
   const lockPath = path.join(folder, 'package-lock.json');
   const hasLock = existsSync(lockPath);
-  if (hasLock && isInstalled(readJson(lockPath), readInstalled(folder))) return;
-  log('installing dependencies');
+  if (hasLock && isLockfileInstalled(readJson(lockPath), readInstalledPackages(folder))) return;
+  logToStderr('installing dependencies');
   const npmScript = process.env['npm_execpath'];
   const [command, first] = npmScript?.endsWith('.js') ? [process.execPath, [npmScript]] : ['npm', []];
   /** @param {readonly string[]} args */
   const npm = (...args) =>
-    run(
+    runProgram(
       command,
       [
         ...first,
@@ -130,7 +137,7 @@ export async function installPackages(folder) {
     );
   let code = hasLock ? await npm('ci') : 1;
   if (code !== 0) {
-    log('could not install from the lockfile, trying the versions in package.json');
+    logToStderr('could not install from the lockfile, trying the versions in package.json');
     code = await npm('install', '--no-save');
   }
   if (code !== 0) throw new ToolError('npm could not install the dependencies: see its message above');
@@ -143,7 +150,7 @@ export async function installPackages(folder) {
  */
 export async function ensureBrowser() {
   const found =
-    (await findInstalled()) ?? (await findPlaywrightChromium()) ?? (await installDebianChromium());
+    (await findInstalledChromium()) ?? (await findPlaywrightChromium()) ?? (await installDebianChromium());
   if (found === undefined) {
     throw new ToolError(
       'no Chromium found: install Chromium or Google Chrome, or set QUORATE_CHROMIUM to the path of one',
@@ -159,7 +166,7 @@ export async function ensureBrowser() {
  * `QUORATE_CHROMIUM` is set but does not run.
  * @param {NodeJS.ProcessEnv} [env]
  */
-export async function findInstalled(env = process.env) {
+export async function findInstalledChromium(env = process.env) {
   const named = env['QUORATE_CHROMIUM'];
   if (named) {
     if (await isRunnable(named)) return named;
@@ -176,13 +183,13 @@ export async function findInstalled(env = process.env) {
 }
 
 async function findPlaywrightChromium() {
-  const modulePath = path.join(root, 'node_modules', 'playwright-core', 'index.mjs');
+  const modulePath = path.join(repositoryRoot, 'node_modules', 'playwright-core', 'index.mjs');
   const { chromium } = await import(pathToFileURL(modulePath).href);
   const downloaded = chromium.executablePath();
   if (existsSync(downloaded) && (await isRunnable(downloaded))) return downloaded;
-  log("no Chromium installed: downloading Playwright's");
+  logToStderr("no Chromium installed: downloading Playwright's");
   const env = { PLAYWRIGHT_DOWNLOAD_CONNECTION_TIMEOUT: '10000' };
-  await runPackage('playwright', 'playwright', ['install', '--no-shell', 'chromium'], {
+  await runPackageCommand('playwright', 'playwright', ['install', '--no-shell', 'chromium'], {
     env,
     output: 'stderr',
     timeLimitMs: 180_000,
@@ -192,17 +199,17 @@ async function findPlaywrightChromium() {
 
 async function installDebianChromium() {
   if (process.getuid?.() !== 0 || !existsSync('/usr/bin/apt-get')) return undefined;
-  log("installing Debian's chromium");
+  logToStderr("installing Debian's chromium");
   const env = { DEBIAN_FRONTEND: 'noninteractive' };
   const options = { env, output: /** @type {const} */ ('stderr'), timeLimitMs: 300_000 };
-  await run('apt-get', ['update', '-qq'], options);
-  await run('apt-get', ['install', '-y', '-qq', '--no-install-recommends', 'chromium'], options);
-  return findInstalled();
+  await runProgram('apt-get', ['update', '-qq'], options);
+  await runProgram('apt-get', ['install', '-y', '-qq', '--no-install-recommends', 'chromium'], options);
+  return findInstalledChromium();
 }
 
 /** @param {string} executable */
 async function isRunnable(executable) {
-  return (await run(executable, ['--version'], { output: 'none', timeLimitMs: 15_000 })) === 0;
+  return (await runProgram(executable, ['--version'], { output: 'none', timeLimitMs: 15_000 })) === 0;
 }
 
 /** @param {string} file */

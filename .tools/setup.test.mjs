@@ -3,10 +3,15 @@ import os from 'node:os';
 import path from 'node:path';
 import semver from 'semver';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { root } from './process.mjs';
-import { findInstalled, isInstalled, readInstalled, requireNode } from './setup.mjs';
+import { repositoryRoot } from './process.mjs';
+import {
+  findInstalledChromium,
+  isLockfileInstalled,
+  readInstalledPackages,
+  requireSupportedNodeVersion,
+} from './setup.mjs';
 
-describe('findInstalled', () => {
+describe('finding an installed Chromium', () => {
   let folder = '';
 
   beforeEach(() => {
@@ -34,13 +39,13 @@ describe('findInstalled', () => {
   it('prefers the browser at QUORATE_CHROMIUM', async () => {
     program('bin/chromium');
     const named = program('elsewhere/my-chromium');
-    expect(await findInstalled({ PATH: pathOf('bin'), QUORATE_CHROMIUM: named })).toBe(named);
+    expect(await findInstalledChromium({ PATH: pathOf('bin'), QUORATE_CHROMIUM: named })).toBe(named);
   });
 
   it('throws instead of falling back if the browser at QUORATE_CHROMIUM does not run', async () => {
     program('bin/chromium');
     const missing = path.join(folder, 'missing');
-    await expect(findInstalled({ PATH: pathOf('bin'), QUORATE_CHROMIUM: missing })).rejects.toThrow(
+    await expect(findInstalledChromium({ PATH: pathOf('bin'), QUORATE_CHROMIUM: missing })).rejects.toThrow(
       'does not run',
     );
   });
@@ -48,38 +53,38 @@ describe('findInstalled', () => {
   it('prefers chromium, then chromium-browser, then google-chrome, regardless of PATH order', async () => {
     const stable = program('a/google-chrome-stable');
     const PATH = pathOf('a', 'b', 'c');
-    expect(await findInstalled({ PATH })).toBe(stable);
+    expect(await findInstalledChromium({ PATH })).toBe(stable);
     const chrome = program('c/google-chrome');
-    expect(await findInstalled({ PATH })).toBe(chrome);
+    expect(await findInstalledChromium({ PATH })).toBe(chrome);
     const chromiumBrowser = program('b/chromium-browser');
-    expect(await findInstalled({ PATH })).toBe(chromiumBrowser);
+    expect(await findInstalledChromium({ PATH })).toBe(chromiumBrowser);
     const chromium = program('c/chromium');
-    expect(await findInstalled({ PATH })).toBe(chromium);
+    expect(await findInstalledChromium({ PATH })).toBe(chromium);
   });
 
   it('skips a stub script that only prints installation advice', async () => {
     program('a/chromium-browser', 1);
     const chrome = program('a/google-chrome');
-    expect(await findInstalled({ PATH: pathOf('a') })).toBe(chrome);
+    expect(await findInstalledChromium({ PATH: pathOf('a') })).toBe(chrome);
   });
 
   it('finds nothing on an empty PATH', async () => {
-    expect(await findInstalled({ PATH: '' })).toBeUndefined();
-    expect(await findInstalled({})).toBeUndefined();
+    expect(await findInstalledChromium({ PATH: '' })).toBeUndefined();
+    expect(await findInstalledChromium({})).toBeUndefined();
   });
 });
 
-describe('the Node version', () => {
+describe('the Node.js version check', () => {
   /** @param {string} file */
-  const read = (file) => JSON.parse(readFileSync(path.join(root, file), 'utf8'));
+  const read = (file) => JSON.parse(readFileSync(path.join(repositoryRoot, file), 'utf8'));
   /** @type {string} */
   const claimed = read('package.json').engines.node;
 
-  it('is accepted exactly when it satisfies `engines`', () => {
+  it('accepts exactly the versions that satisfy `engines` in package.json', () => {
     for (let major = 16; major <= 30; major++) {
       for (let minor = 0; minor <= 25; minor++) {
         const version = `v${major}.${minor}.1`;
-        const check = expect(() => requireNode(version), version);
+        const check = expect(() => requireSupportedNodeVersion(version), version);
         if (semver.satisfies(version, claimed)) check.not.toThrow();
         else check.toThrow();
       }
@@ -89,13 +94,13 @@ describe('the Node version', () => {
   it.each(['v9.0.0', 'v20.18.3', 'v21.7.3', 'v22.11.0'])(
     'rejects %s with a one-sentence message',
     (version) => {
-      expect(() => requireNode(version)).toThrow(
+      expect(() => requireSupportedNodeVersion(version)).toThrow(
         `Quorate needs Node 20 (from 20.19), 22 (from 22.12), or 24 and later, but this is ${version}: see https://nodejs.org`,
       );
     },
   );
 
-  it('is supported by every dependency', () => {
+  it('accepts only Node.js versions that every dependency supports', () => {
     /** @type {Record<string, { engines?: { node?: string }, optional?: boolean, os?: string[] }>} */
     const packages = read('package-lock.json').packages;
     const narrower = Object.entries(packages)
@@ -106,7 +111,7 @@ describe('the Node version', () => {
   });
 });
 
-describe('isInstalled', () => {
+describe('checking whether the packages in the lockfile are installed', () => {
   const wanted = {
     packages: {
       '': {},
@@ -120,7 +125,7 @@ describe('isInstalled', () => {
 
   it("accepts a complete installation that lacks other platforms' optional packages", () => {
     const packages = { ...shared, 'node_modules/vite': { version: '8.3.8', integrity: 'sha512-a' } };
-    expect(isInstalled(wanted, { packages })).toBe(true);
+    expect(isLockfileInstalled(wanted, { packages })).toBe(true);
   });
 
   it.each([
@@ -130,21 +135,21 @@ describe('isInstalled', () => {
     [{ os: 'darwin', cpu: 'x64', libc: 'glibc' }, true],
   ])('requires a native binding only on its own platform: %j', (platform, isComplete) => {
     const binding = { optional: true, os: ['linux'], cpu: ['x64'], libc: ['glibc'] };
-    expect(isInstalled({ packages: { 'node_modules/binding': binding } }, { packages: {} }, platform)).toBe(
-      isComplete,
-    );
+    expect(
+      isLockfileInstalled({ packages: { 'node_modules/binding': binding } }, { packages: {} }, platform),
+    ).toBe(isComplete);
   });
 
-  it("does not trust npm's record if it is truncated or lists a deleted package", () => {
+  it('does not trust node_modules/.package-lock.json if it is truncated or lists a package that has been deleted', () => {
     const folder = mkdtempSync(path.join(os.tmpdir(), 'quorate-installed-'));
     onTestFinished(() => rmSync(folder, { recursive: true }));
     mkdirSync(path.join(folder, 'node_modules/kept'), { recursive: true });
     writeFileSync(path.join(folder, 'node_modules/kept/package.json'), '{}');
     const record = path.join(folder, 'node_modules/.package-lock.json');
     writeFileSync(record, JSON.stringify({ packages: { 'node_modules/kept': {}, 'node_modules/gone': {} } }));
-    expect(readInstalled(folder)).toEqual({ packages: { 'node_modules/kept': {} } });
+    expect(readInstalledPackages(folder)).toEqual({ packages: { 'node_modules/kept': {} } });
     writeFileSync(record, '{"packa');
-    expect(readInstalled(folder)).toEqual({ packages: {} });
+    expect(readInstalledPackages(folder)).toEqual({ packages: {} });
   });
 
   it.each([
@@ -159,6 +164,6 @@ describe('isInstalled', () => {
       { packages: { ...shared, 'node_modules/vite': { version: '8.3.8', integrity: 'sha512-x' } } },
     ],
   ])('returns false when %s', (_what, installed) => {
-    expect(isInstalled(wanted, installed)).toBe(false);
+    expect(isLockfileInstalled(wanted, installed)).toBe(false);
   });
 });

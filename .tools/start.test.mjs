@@ -7,7 +7,7 @@ import path from 'node:path';
 import process from 'node:process';
 import { expect, it, onTestFinished } from 'vitest';
 import { requireFreePort } from './port.mjs';
-import { root } from './process.mjs';
+import { repositoryRoot } from './process.mjs';
 
 async function occupyPort() {
   const server = createServer().listen(0, '0.0.0.0');
@@ -16,12 +16,12 @@ async function occupyPort() {
   return /** @type {import('node:net').AddressInfo} */ (server.address()).port;
 }
 
-it('installs and builds nothing when the port is taken', async () => {
+it('`npm start` installs and builds nothing when the server port is already in use', async () => {
   const clone = mkdtempSync(path.join(os.tmpdir(), 'quorate-start-'));
   onTestFinished(() => rmSync(clone, { recursive: true }));
-  const tools = readdirSync(path.join(root, '.tools')).filter((name) => name.endsWith('.mjs'));
+  const tools = readdirSync(path.join(repositoryRoot, '.tools')).filter((name) => name.endsWith('.mjs'));
   for (const file of ['package.json', ...tools.map((name) => `.tools/${name}`)])
-    cpSync(path.join(root, file), path.join(clone, file));
+    cpSync(path.join(repositoryRoot, file), path.join(clone, file));
   const port = await occupyPort();
   // With an empty PATH, an attempt to install fails at once.
   const options = { cwd: clone, env: { PATH: '' }, encoding: /** @type {const} */ ('utf8') };
@@ -30,12 +30,15 @@ it('installs and builds nothing when the port is taken', async () => {
   expect(status).toBe(1);
 });
 
-it('detects a taken port in every argument form that the server accepts', async () => {
+it('`npm start` detects that the port is in use, for every way of passing the port on the command line', async () => {
   const port = await occupyPort();
   for (const args of [['-p', `${port}`], [`-p${port}`], ['--https', `--port=${port}`, '--relay', 'off']])
     await expect(requireFreePort(args)).rejects.toThrow(`Port ${port} is taken`);
 });
 
-it.each([['0'], ['x'], ['70000']])('leaves the validation of --port %s to the server', async (port) => {
-  await expect(requireFreePort(['--port', port])).resolves.toBeUndefined();
-});
+it.each([['0'], ['x'], ['70000']])(
+  '`npm start` leaves it to the server to reject the invalid argument --port %s',
+  async (port) => {
+    await expect(requireFreePort(['--port', port])).resolves.toBeUndefined();
+  },
+);

@@ -4,9 +4,9 @@ import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import { parseArgs } from 'node:util';
-import { log, root, run, runTool, ToolError } from './process.mjs';
-import { ensureDependencies, installPackages, requireNode } from './setup.mjs';
-import { describeFiles, describeSurvivors } from './survivors/report.mjs';
+import { logToStderr, repositoryRoot, runProgram, runToolMain, ToolError } from './process.mjs';
+import { ensureDependencies, installPackages, requireSupportedNodeVersion } from './setup.mjs';
+import { formatMutationScores, formatSurvivingMutants } from './survivors/report.mjs';
 
 /** @type {Readonly<Record<string, string>>} */
 const folders = {
@@ -46,13 +46,13 @@ The first run installs Stryker (.tools/survivors/package.json). If several tests
 const excludedFiles =
   /(^|\/)(testing|scenarios|bench)\/|\.test\.ts$|(^|\/)(index|protocol|observe|describe|claims|trace-invariants|sample-options|(disk-)?mirror|(mutat|invariant|checker-)[^/]*|[^/]*-(tracker|checker|acceptance))\.ts$/;
 
-await runTool(async () => {
+await runToolMain(async () => {
   const { folder, files, strings, workers } = readArguments();
-  requireNode();
+  requireSupportedNodeVersion();
   await ensureDependencies();
-  await installPackages(path.join(root, '.tools', 'survivors'));
+  await installPackages(path.join(repositoryRoot, '.tools', 'survivors'));
   const report = await runStryker(folder, findSources(folder, files), strings, workers);
-  process.stdout.write(`${describeSurvivors(report)}\n\n${describeFiles(report)}\n`);
+  process.stdout.write(`${formatSurvivingMutants(report)}\n\n${formatMutationScores(report)}\n`);
 });
 
 function readArguments() {
@@ -84,7 +84,7 @@ function readArguments() {
  * @param {readonly string[] | undefined} names without extension; defaults to all files with protocol logic
  */
 function findSources(folder, names) {
-  const all = readdirSync(path.join(root, folder), { recursive: true, encoding: 'utf8' }).filter(
+  const all = readdirSync(path.join(repositoryRoot, folder), { recursive: true, encoding: 'utf8' }).filter(
     (file) => file.endsWith('.ts') && !file.endsWith('.test.ts'),
   );
   const missing = names?.find((name) => !all.some((file) => path.basename(file, '.ts') === name));
@@ -107,13 +107,13 @@ async function runStryker(folder, sources, strings, workers) {
   const cache = path.join('.cache', 'survivors');
   const report = path.join(cache, 'report.json');
   const config = path.join(cache, 'stryker.json');
-  mkdirSync(path.join(root, cache), { recursive: true });
-  rmSync(path.join(root, report), { force: true });
+  mkdirSync(path.join(repositoryRoot, cache), { recursive: true });
+  rmSync(path.join(repositoryRoot, report), { force: true });
   const options = {
     mutate: sources,
     mutator: { excludedMutations: strings ? [] : ['StringLiteral'] },
     testRunner: 'folder',
-    plugins: [path.join(root, '.tools', 'survivors', 'runner.mjs')],
+    plugins: [path.join(repositoryRoot, '.tools', 'survivors', 'runner.mjs')],
     survivors: { folder },
     concurrency: workers,
     // Copy only what the tests need. Stryker cannot read TypeScript 7's configuration, so it gets none.
@@ -129,12 +129,14 @@ async function runStryker(folder, sources, strings, workers) {
     logLevel: 'warn',
     warnings: false,
   };
-  writeFileSync(path.join(root, config), JSON.stringify(options));
-  log(`${sources.length} files of ${folder}`);
+  writeFileSync(path.join(repositoryRoot, config), JSON.stringify(options));
+  logToStderr(`${sources.length} files of ${folder}`);
   const stryker = '.tools/survivors/node_modules/@stryker-mutator/core/bin/stryker.js';
-  const code = await run(process.execPath, [path.join(root, stryker), 'run', config], { output: 'stderr' });
+  const code = await runProgram(process.execPath, [path.join(repositoryRoot, stryker), 'run', config], {
+    output: 'stderr',
+  });
   // Stryker also exits with 0 when the tests time out, so check that the report exists.
-  if (code !== 0 || !existsSync(path.join(root, report)))
+  if (code !== 0 || !existsSync(path.join(repositoryRoot, report)))
     throw new ToolError('mutation testing failed: see the output above');
-  return JSON.parse(readFileSync(path.join(root, report), 'utf8'));
+  return JSON.parse(readFileSync(path.join(repositoryRoot, report), 'utf8'));
 }

@@ -2,9 +2,9 @@ import { spawnSync } from 'node:child_process';
 import path from 'node:path';
 import process from 'node:process';
 import { describe, expect, it } from 'vitest';
-import { root } from './process.mjs';
-import { describeFiles, describeSurvivors } from './survivors/report.mjs';
-import { api, collect, runTest } from './survivors/tests.mjs';
+import { repositoryRoot } from './process.mjs';
+import { formatMutationScores, formatSurvivingMutants } from './survivors/report.mjs';
+import { collectTests, runTest, vitestApiSubset } from './survivors/tests.mjs';
 
 const source = 'const a = 1;\nif (a < 2 &&\n  a > 0) go();\n';
 
@@ -38,15 +38,15 @@ describe('the mutation report', () => {
     },
   };
 
-  it('lists each survivor with its location, original code and replacement', () => {
-    expect(describeSurvivors(report).split('\n')).toEqual([
+  it('lists each surviving mutant with its location, original code and replacement', () => {
+    expect(formatSurvivingMutants(report).split('\n')).toEqual([
       'a.ts:2: a < 2 && a > 0  →  false',
       'a.ts:3: go()  →  false  (no test runs it)',
     ]);
   });
 
   it('counts mutants per file and in total, excluding ignored ones', () => {
-    expect(describeFiles(report).split('\n')).toEqual([
+    expect(formatMutationScores(report).split('\n')).toEqual([
       ' 50 %        2 of 4  a.ts',
       '100 %        1 of 1  b.ts',
       ' 60 %        3 of 5  total',
@@ -58,12 +58,12 @@ describe('the Vitest substitute for mutation testing', () => {
   it('runs beforeEach and afterEach hooks, and runs table tests once per row', async () => {
     /** @type {unknown[]} */
     const done = [];
-    const tests = await collect(async () => {
-      api.beforeEach(() => done.push('before'));
-      api.describe('a suite', () => {
-        api.afterEach(() => done.push('after'));
-        api.it.each([1, [2, 3]])('adds', (...row) => done.push(row));
-        api.it('fails', () => api.expect(1).toBe(2));
+    const tests = await collectTests(async () => {
+      vitestApiSubset.beforeEach(() => done.push('before'));
+      vitestApiSubset.describe('a suite', () => {
+        vitestApiSubset.afterEach(() => done.push('after'));
+        vitestApiSubset.it.each([1, [2, 3]])('adds', (...row) => done.push(row));
+        vitestApiSubset.it('fails', () => vitestApiSubset.expect(1).toBe(2));
       });
     });
     expect(tests.map(({ name }) => name)).toEqual(['a suite adds (1)', 'a suite adds (2)', 'a suite fails']);
@@ -80,8 +80,8 @@ describe('npm run survivors', () => {
   it.each([
     [['--folder', 'raff'], '--folder must be one of log, raft, zab'],
     [['--folder', 'raft', '--workers', '0'], '--workers must be a positive integer'],
-  ])('rejects %j with an explanation', (args, message) => {
-    const script = path.join(root, '.tools', 'survivors.mjs');
+  ])('rejects the arguments %j with an explanation', (args, message) => {
+    const script = path.join(repositoryRoot, '.tools', 'survivors.mjs');
     const { status, stderr } = spawnSync(process.execPath, [script, ...args], { encoding: 'utf8' });
     expect(status).toBe(1);
     expect(stderr).toContain(`error: ${message}`);

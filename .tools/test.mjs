@@ -3,10 +3,16 @@ import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { parseArgs } from 'node:util';
-import { bundleClient, compile } from './build.mjs';
-import { countCheck, countPlaywright, countVitest, formatCounts, sumCounts } from './counts.mjs';
-import { log, root, runPackage, runTool, ToolError } from './process.mjs';
-import { ensureBrowser, ensureDependencies, requireNode } from './setup.mjs';
+import { bundleClient, compileTypeScript } from './build.mjs';
+import {
+  formatTestCounts,
+  getCountsFromExitCode,
+  getCountsFromPlaywrightReport,
+  getCountsFromVitestReport,
+  sumTestCounts,
+} from './counts.mjs';
+import { logToStderr, repositoryRoot, runPackageCommand, runToolMain, ToolError } from './process.mjs';
+import { ensureBrowser, ensureDependencies, requireSupportedNodeVersion } from './setup.mjs';
 
 /** @typedef {import('./counts.mjs').Counts} Counts */
 
@@ -29,23 +35,26 @@ const minute = 60_000;
  * @type {Readonly<Record<string, Stage>>}
  */
 const stages = {
-  types: async () => countCheck(await runPackage('typescript', 'tsc', ['-b'], { timeLimitMs: 5 * minute })),
+  types: async () =>
+    getCountsFromExitCode(await runPackageCommand('typescript', 'tsc', ['-b'], { timeLimitMs: 5 * minute })),
   lint: async () => {
     const args = ['check', '--error-on-warnings', '--max-diagnostics=50', '.'];
-    return countCheck(await runPackage('@biomejs/biome', 'biome', args, { timeLimitMs: 2 * minute }));
+    return getCountsFromExitCode(
+      await runPackageCommand('@biomejs/biome', 'biome', args, { timeLimitMs: 2 * minute }),
+    );
   },
   unit: async (full) => {
     const report = clearReport('unit.json');
     const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
     const args = ['run', '--config', '.vitest.config.ts', ...reporters];
-    const code = await runPackage('vitest', 'vitest', args, { timeLimitMs: full ? 0 : 10 * minute });
-    return countVitest(readReport(report), code);
+    const code = await runPackageCommand('vitest', 'vitest', args, { timeLimitMs: full ? 0 : 10 * minute });
+    return getCountsFromVitestReport(readReport(report), code);
   },
   e2e: async (full) => {
     await ensureBrowser();
-    await compile('shared', 'signaling-server');
+    await compileTypeScript('shared', 'signaling-server');
     await bundleClient();
-    return sumCounts([await runProject('page', 2, full), await runProject('room', 1, full)]);
+    return sumTestCounts([await runProject('page', 2, full), await runProject('room', 1, full)]);
   },
 };
 
@@ -59,19 +68,19 @@ async function runProject(project, workers, full) {
   const args = ['test', `--project=${project}`, `--workers=${workers}`, '--reporter=list,json'];
   // Playwright's own timeout ends a slow run with a report. This limit only catches a hung process.
   const options = { timeLimitMs: full ? 0 : 20 * minute, env: { PLAYWRIGHT_JSON_OUTPUT_FILE: report } };
-  const code = await runPackage('@playwright/test', 'playwright', args, options);
-  return countPlaywright(readReport(report), code);
+  const code = await runPackageCommand('@playwright/test', 'playwright', args, options);
+  return getCountsFromPlaywrightReport(readReport(report), code);
 }
 
-await runTool(async () => {
+await runToolMain(async () => {
   const { only, full, help: wantsHelp } = readArguments();
   if (wantsHelp) {
     process.stdout.write(help);
     return;
   }
   const counts = await runStages(only, full);
-  const total = sumCounts(counts);
-  process.stdout.write(`${formatCounts(total)}\n`);
+  const total = sumTestCounts(counts);
+  process.stdout.write(`${formatTestCounts(total)}\n`);
   process.exitCode = total.failed === 0 ? 0 : 1;
 });
 
@@ -84,7 +93,7 @@ async function runStages(names, full) {
   /** @type {Counts[]} */
   const counts = [];
   try {
-    requireNode();
+    requireSupportedNodeVersion();
     await ensureDependencies();
     if (names.includes('e2e')) await ensureBrowser();
   } catch (error) {
@@ -94,10 +103,12 @@ async function runStages(names, full) {
   for (const name of names) {
     const stage = stages[name];
     if (stage === undefined) continue;
-    log(`\n--- ${name}`);
+    logToStderr(`\n--- ${name}`);
     const startedAt = performance.now();
     const counted = await stage(full).catch(fail);
-    log(`--- ${name}: ${formatCounts(counted)} (${Math.round((performance.now() - startedAt) / 1000)} s)`);
+    logToStderr(
+      `--- ${name}: ${formatTestCounts(counted)} (${Math.round((performance.now() - startedAt) / 1000)} s)`,
+    );
     counts.push(counted);
     if (name === 'types' && counted.failed > 0) break;
   }
@@ -109,7 +120,7 @@ async function runStages(names, full) {
  * @returns {Counts}
  */
 function fail(error) {
-  log(
+  logToStderr(
     error instanceof ToolError
       ? `error: ${error.message}`
       : String(error instanceof Error ? error.stack : error),
@@ -143,7 +154,7 @@ function readArguments() {
  * @param {string} name
  */
 function clearReport(name) {
-  const report = path.join(root, '.cache', name);
+  const report = path.join(repositoryRoot, '.cache', name);
   mkdirSync(path.dirname(report), { recursive: true });
   rmSync(report, { force: true });
   return report;
@@ -158,7 +169,7 @@ function readReport(report) {
   try {
     return JSON.parse(readFileSync(report, 'utf8'));
   } catch (error) {
-    log(`unreadable report ${report}: ${error instanceof Error ? error.message : error}`);
+    logToStderr(`unreadable report ${report}: ${error instanceof Error ? error.message : error}`);
     return undefined;
   }
 }

@@ -2,8 +2,8 @@ import { defineConfig } from 'vite';
 import page from './vite.config.js';
 
 /**
- * Builds the network check separately. In one build, the code that it shares with the main page would be
- * split into extra chunks and enlarge a phone's first load.
+ * Builds the network check page separately from the main page. In a joint build, their shared code would be
+ * split into extra chunks, which would enlarge a phone's first download.
  */
 export default defineConfig({
   ...page,

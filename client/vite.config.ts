@@ -64,7 +64,12 @@ function nodeWorkerPlugin(): Plugin {
       if (!isBuild) return `export default ${JSON.stringify(`/@fs${worker}?worker_file&type=module`)};`;
       // Safari runs a worker's entry script a second time if another chunk imports it, so emit an entry that
       // no chunk imports.
-      const file = this.emitFile({ type: 'chunk', id: worker, name: 'node-worker', preserveSignature: 'strict' });
+      const file = this.emitFile({
+        type: 'chunk',
+        id: worker,
+        name: 'node-worker',
+        preserveSignature: 'strict',
+      });
       return `export default import.meta.ROLLUP_FILE_URL_${file};`;
     },
   };

@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test';
 import type { Page } from 'puppeteer-core';
-import { hidePages, launchWithBackground, openInRoom } from './support/background.js';
+import { hidePages, launchBrowserWithBackgroundTabs, openPageInRoom } from './support/background.js';
 import { test } from './support/live.js';
 
 /**
@@ -11,7 +11,7 @@ const observedMs = 5_000;
 
 const statusOf = (page: Page) => page.evaluate(() => window.quorate.status());
 
-/** Returns the cluster time of the last event that the node's server received. */
+/** Returns the cluster time of the last input event that the page's protocol process received. */
 const clusterMs = (page: Page) =>
   page.evaluate(async () => (await window.quorate.inputs()).events.at(-1)?.now ?? 0);
 
@@ -19,13 +19,13 @@ test('a leader in a hidden tab stays leader, and hidden followers commit @full',
   launchOptions,
   server,
 }) => {
-  const browser = await launchWithBackground(launchOptions);
+  const browser = await launchBrowserWithBackgroundTabs(launchOptions);
   try {
-    const first = await openInRoom(browser, `${server.url}/?host=1&name=ada`);
+    const first = await openPageInRoom(browser, `${server.url}/?host=1&name=ada`);
     const code = await first.evaluate(() => window.quorate.room().code);
     const pages = [first];
     for (const name of ['jun', 'minji'])
-      pages.push(await openInRoom(browser, `${server.url}/?room=${code}&name=${name}`));
+      pages.push(await openPageInRoom(browser, `${server.url}/?room=${code}&name=${name}`));
     await hidePages(browser, pages);
     for (const page of pages) {
       await page.waitForFunction(

@@ -2,23 +2,23 @@ import { createHash } from 'node:crypto';
 import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { signalingVersion } from '@quorate/shared/wire';
 import { io, type Socket } from 'socket.io-client';
-import { recordChannels } from './support/hostile.js';
+import { recordDataChannels } from './support/hostile.js';
 import { reducedMotionOptions, test } from './support/live.js';
 import { startServer } from './support/server.js';
 import {
-  hostTab,
-  nth,
+  getHostTab,
+  getItemOrThrow,
   openRoom,
   startRaft,
   Tab,
-  waitForAgreement,
   waitForFullMesh,
   waitForJoin,
   waitForLeader,
+  waitForStoresToAgree,
 } from './support/tabs.js';
 
 test.describe('a page that has not joined a room', () => {
-  test('rejects API calls with not-in-room', async ({ page, server }) => {
+  test('rejects API calls with a `not-in-room` error', async ({ page, server }) => {
     await page.goto(server.url);
     const tab = new Tab(page);
     for (const call of [
@@ -53,7 +53,7 @@ test.describe('a page that has not joined a room', () => {
     context,
     server,
   }) => {
-    const first = hostTab(await openRoom(context, server.url, ['ada']));
+    const first = getHostTab(await openRoom(context, server.url, ['ada']));
     const page = await context.newPage();
     for (const name of ['', 'x'.repeat(33)]) {
       await page.goto(`${server.url}/?${new URLSearchParams({ room: await first.code(), name })}`);
@@ -112,14 +112,14 @@ test.describe('invalid input in a room', () => {
     context = await browser.newContext(reducedMotionOptions);
     tabs = await openRoom(context, server.url, ['ada', 'jun']);
     guest = await context.newPage();
-    await guest.addInitScript(recordChannels);
-    await guest.goto(`${server.url}/?room=${await hostTab(tabs).code()}&name=eve`);
+    await guest.addInitScript(recordDataChannels);
+    await guest.goto(`${server.url}/?room=${await getHostTab(tabs).code()}&name=eve`);
     tabs.push(await waitForJoin(guest));
     await waitForFullMesh(tabs);
   });
   test.afterAll(() => context.close());
 
-  test('calls that need a run fail with not-running when there is none', async () => {
+  test('API calls that need a running protocol fail with a `not-running` error when none is running', async () => {
     for (const call of [
       "submit({ op: 'get', path: '/a' })",
       'stop()',
@@ -128,11 +128,11 @@ test.describe('invalid input in a room', () => {
       "faults.set([{ kind: 'cut', from: '*', to: '*' }])",
       'faults.clear()',
     ])
-      expect(await hostTab(tabs).errorCodeOf(`quorate.${call}`), call).toBe('not-running');
+      expect(await getHostTab(tabs).errorCodeOf(`quorate.${call}`), call).toBe('not-running');
   });
 
   test('start() rejects invalid arguments with a specific error code', async () => {
-    const first = hostTab(tabs);
+    const first = getHostTab(tabs);
     const [a, b] = await Promise.all(tabs.map((tab) => tab.id()));
     const cases = [
       [`{ protocol: 'nope' }`, 'unknown-protocol'],
@@ -157,20 +157,20 @@ test.describe('invalid input in a room', () => {
   test.describe('during a run', () => {
     test.beforeAll(async () => {
       await startRaft(tabs);
-      await nth(tabs, 1).submit({ op: 'put', path: '/a', value: 'kept' });
+      await getItemOrThrow(tabs, 1).submit({ op: 'put', path: '/a', value: 'kept' });
     });
     // After each rejected input, the cluster must still work and hold the same data.
     test.afterEach(async () => {
-      expect(await nth(tabs, 1).submit({ op: 'get', path: '/a' })).toMatchObject({
+      expect(await getItemOrThrow(tabs, 1).submit({ op: 'get', path: '/a' })).toMatchObject({
         value: 'kept',
         version: 1,
       });
       await waitForLeader(tabs);
-      await waitForAgreement(tabs);
+      await waitForStoresToAgree(tabs);
     });
 
     test('submit() rejects malformed commands without adding them to the history', async () => {
-      const before = await hostTab(tabs).page.evaluate(() => window.quorate.history().length);
+      const before = await getHostTab(tabs).page.evaluate(() => window.quorate.history().length);
       for (const command of [
         'undefined',
         'null',
@@ -196,11 +196,11 @@ test.describe('invalid input in a room', () => {
         `{ op: 'cas', path: '/a', to: 1 }`,
         `{ op: 'delete', path: '/a', ifVersion: 0.5 }`,
       ])
-        expect(await hostTab(tabs).errorCodeOf(`quorate.submit(${command})`), command).toBe('bad-command');
-      expect(await hostTab(tabs).page.evaluate(() => window.quorate.history().length)).toBe(before);
+        expect(await getHostTab(tabs).errorCodeOf(`quorate.submit(${command})`), command).toBe('bad-command');
+      expect(await getHostTab(tabs).page.evaluate(() => window.quorate.history().length)).toBe(before);
     });
 
-    test('rejects invalid faults, invalid speeds, unknown nodes and a second run', async () => {
+    test('the API rejects invalid faults, invalid speeds, unknown nodes and an attempt to start a second run', async () => {
       const cases = [
         [`start({ protocol: 'raft' })`, 'already-running'],
         [`faults.set('cut')`, 'bad-fault'],
@@ -225,12 +225,12 @@ test.describe('invalid input in a room', () => {
         [`submitAt('nobody', { op: 'look' })`, 'bad-command'],
       ] as const;
       for (const [call, code] of cases)
-        expect(await hostTab(tabs).errorCodeOf(`quorate.${call}`), call).toBe(code);
-      expect(await hostTab(tabs).status()).toMatchObject({ pace: 1, paused: false });
+        expect(await getHostTab(tabs).errorCodeOf(`quorate.${call}`), call).toBe(code);
+      expect(await getHostTab(tabs).status()).toMatchObject({ pace: 1, paused: false });
     });
 
     test("a guest cannot control the run or other tabs' nodes", async () => {
-      const other = await nth(tabs, 1).id();
+      const other = await getItemOrThrow(tabs, 1).id();
       for (const call of [
         `start({ protocol: 'raft' })`,
         'stop()',
@@ -247,14 +247,14 @@ test.describe('invalid input in a room', () => {
         `restart('${other}')`,
         `submitAt('${other}', { op: 'get', path: '/a' })`,
       ])
-        expect(await nth(tabs, 2).errorCodeOf(`quorate.${call}`), call).toBe('not-host');
-      expect(await hostTab(tabs).status()).toMatchObject({ running: true, pace: 1, paused: false });
+        expect(await getItemOrThrow(tabs, 2).errorCodeOf(`quorate.${call}`), call).toBe('not-host');
+      expect(await getHostTab(tabs).status()).toMatchObject({ running: true, pace: 1, paused: false });
     });
 
-    test('garbage from one tab logs a warning and does not affect the other tabs', async () => {
-      const id = await nth(tabs, 2).id();
-      const { epoch } = await hostTab(tabs).status();
-      const warned = hostTab(tabs).page.waitForEvent('console', {
+    test('malformed data sent by one tab makes the receiver log a warning and does not disrupt the cluster', async () => {
+      const id = await getItemOrThrow(tabs, 2).id();
+      const { epoch } = await getHostTab(tabs).status();
+      const warned = getHostTab(tabs).page.waitForEvent('console', {
         predicate: (message) => message.type() === 'warning' && message.text().includes(id),
       });
       const sent = await guest.evaluate(() => {
@@ -276,7 +276,7 @@ test.describe('invalid input in a room', () => {
       for (const tab of tabs.slice(0, 2)) {
         expect(await tab.submit({ op: 'put', path: '/garbage', value: 1 })).toMatchObject({ ok: true });
       }
-      expect((await hostTab(tabs).status()).epoch).toBeGreaterThanOrEqual(epoch);
+      expect((await getHostTab(tabs).status()).epoch).toBeGreaterThanOrEqual(epoch);
     });
   });
 });

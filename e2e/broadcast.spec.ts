@@ -1,16 +1,21 @@
 import type { BrowserContext } from '@playwright/test';
 import { expect } from '@playwright/test';
-import { freezePage, hidePages, launchWithBackground, openInRoom } from './support/background.js';
+import {
+  freezePage,
+  hidePages,
+  launchBrowserWithBackgroundTabs,
+  openPageInRoom,
+} from './support/background.js';
 import {
   broadcast,
-  broadcastOnBothSides,
-  deliveredMessages,
+  broadcastDuringPartition,
   expectDelivered,
-  mergeSides,
+  getDeliveredMessages,
+  mergePartitionMessages,
   type PartitionSides,
 } from './support/broadcasts.js';
 import { reducedMotionOptions, test } from './support/live.js';
-import { hostTab, nth, openRoom, type Tab, waitForFullMesh } from './support/tabs.js';
+import { getHostTab, getItemOrThrow, openRoom, type Tab, waitForFullMesh } from './support/tabs.js';
 
 let context: BrowserContext;
 let tabs: Tab[];
@@ -23,7 +28,7 @@ test.beforeAll(async ({ browser, server }) => {
 test.afterAll(() => context.close());
 
 test.afterEach(async () => {
-  const { page } = hostTab(tabs);
+  const { page } = getHostTab(tabs);
   await page.evaluate(() => window.quorate.clearFaults());
   await page.evaluate(() => window.quorate.stop());
   for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().run === null);
@@ -35,7 +40,7 @@ test.afterEach(async () => {
  */
 async function start(protocol: string, options: string, ...more: readonly string[]): Promise<void> {
   const voters = [...(await Promise.all(tabs.slice(0, 3).map((tab) => tab.id()))), ...more];
-  await hostTab(tabs).page.evaluate(
+  await getHostTab(tabs).page.evaluate(
     (given) => window.quorate.start({ ...given, options: JSON.parse(given.options) }),
     { protocol, voters, options },
   );
@@ -48,13 +53,13 @@ for (const [protocol, options] of [
 ] as const) {
   test(`${protocol} broadcast delivers each message exactly once in every tab, whether or not its sender is a voter`, async () => {
     await start(protocol, options);
-    const [first, last] = [nth(tabs, 1), nth(tabs, 3)];
+    const [first, last] = [getItemOrThrow(tabs, 1), getItemOrThrow(tabs, 3)];
     const id = await broadcast(first, 'from a voter');
     expect(id).toEqual({ origin: await first.id(), originIncarnation: 1, sequence: 1 });
     await broadcast(last, 'from a tab without a vote');
     for (const tab of tabs) {
       await expect
-        .poll(async () => (await deliveredMessages(tab)).sort())
+        .poll(async () => (await getDeliveredMessages(tab)).sort())
         .toEqual(['from a tab without a vote', 'from a voter']);
     }
     expect(await first.errorCodeOf(`quorate.submit({ op: 'get', path: '/x' })`)).toBe('unsupported');
@@ -63,12 +68,15 @@ for (const [protocol, options] of [
   });
 }
 
-/** Cuts the data plane between the two sides, in both directions. */
+/**
+ * Partitions the network by dropping all protocol messages between the two groups of tabs, in both
+ * directions.
+ */
 async function partition([left, right]: PartitionSides): Promise<void> {
   const [few, many] = await Promise.all(
     [left, right].map((side) => Promise.all(side.map((tab) => tab.id()))),
   );
-  await hostTab(tabs).page.evaluate(
+  await getHostTab(tabs).page.evaluate(
     ([a = [], b = []]) =>
       window.quorate.faults.set(
         a.flatMap((one) =>
@@ -85,17 +93,22 @@ async function partition([left, right]: PartitionSides): Promise<void> {
 test('gossip delivers the messages from both sides of a partition to all nodes after it heals @full', async () => {
   await start('gossip', '{}');
   const sides: PartitionSides = [tabs.slice(0, 2), tabs.slice(2)];
-  await broadcast(nth(tabs, 4), 'together');
+  await broadcast(getItemOrThrow(tabs, 4), 'together');
   await expectDelivered(tabs, ['together']);
   await partition(sides);
-  const all = mergeSides(await broadcastOnBothSides(sides, [['together'], ['together']], 'apart'));
-  await hostTab(tabs).page.evaluate(() => window.quorate.faults.clear());
+  const all = mergePartitionMessages(
+    await broadcastDuringPartition(sides, [['together'], ['together']], 'apart'),
+  );
+  await getHostTab(tabs).page.evaluate(() => window.quorate.faults.clear());
   await expectDelivered(tabs, all);
-  await broadcast(nth(tabs, 0), 'together again');
+  await broadcast(getItemOrThrow(tabs, 0), 'together again');
   await expectDelivered(tabs, [...all, 'together again']);
 });
 
-/** Returns the nodes that this tab's server suspects, according to its latest state event. */
+/**
+ * Returns the nodes that this tab's failure detector suspects of having crashed, according to its latest
+ * state event.
+ */
 function suspectedBy(tab: Tab): Promise<string[]> {
   return tab.page.evaluate(() => {
     const [self, { run }] = [window.quorate.nodeId(), window.quorate.status()];
@@ -110,14 +123,14 @@ function suspectedBy(tab: Tab): Promise<string[]> {
   });
 }
 
-test('a frozen sender is suspected although its links stay up, and other nodes relay its messages @full', async ({
+test('a frozen sender is suspected of having crashed although its links stay up, so other nodes relay its messages @full', async ({
   launchOptions,
   server,
 }) => {
-  const browser = await launchWithBackground(launchOptions);
+  const browser = await launchBrowserWithBackgroundTabs(launchOptions);
   try {
-    const code = await hostTab(tabs).code();
-    const sender = await openInRoom(browser, `${server.url}/?room=${code}&name=zoe`);
+    const code = await getHostTab(tabs).code();
+    const sender = await openPageInRoom(browser, `${server.url}/?room=${code}&name=zoe`);
     await waitForFullMesh(tabs, 1);
     await hidePages(browser, [sender]);
     const from = await sender.evaluate(() => window.quorate.nodeId());
@@ -125,12 +138,17 @@ test('a frozen sender is suspected although its links stay up, and other nodes r
     // suspects the sender. The sender is a voter, because voters would relay for a non-voter anyway. The long
     // acceptable pause keeps a slow node on a busy machine from being suspected.
     await start('reliable', '{"syncEveryMs": 0, "detector": {"acceptablePauseMs": 3000}}', from);
-    const [witness, lacking, ...others] = [nth(tabs, 0), nth(tabs, 1), nth(tabs, 2), nth(tabs, 3)];
+    const [witness, lacking, ...others] = [
+      getItemOrThrow(tabs, 0),
+      getItemOrThrow(tabs, 1),
+      getItemOrThrow(tabs, 2),
+      getItemOrThrow(tabs, 3),
+    ];
     const to = await lacking.id();
     await sender.evaluate(() => window.quorate.broadcast('to all'));
     await expectDelivered(tabs, ['to all']);
     // Cut one direction only, so that both ends still consider the link up.
-    await hostTab(tabs).page.evaluate(
+    await getHostTab(tabs).page.evaluate(
       ([a = '', b = '']) => window.quorate.faults.set([{ kind: 'cut', from: a, to: b }]),
       [from, to],
     );
@@ -141,7 +159,7 @@ test('a frozen sender is suspected although its links stay up, and other nodes r
     );
     await sender.evaluate(() => window.quorate.broadcast('half'));
     await expectDelivered([witness, ...others], ['to all', 'half']);
-    expect(await deliveredMessages(lacking)).toEqual(['to all']);
+    expect(await getDeliveredMessages(lacking)).toEqual(['to all']);
     const thaw = await freezePage(sender);
     await expectDelivered([lacking], ['to all', 'half']);
     await expect.poll(() => suspectedBy(witness)).toEqual([from]);

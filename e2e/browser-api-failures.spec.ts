@@ -45,14 +45,18 @@ function withPlainHost(options: LaunchOptions): LaunchOptions {
   return { ...options, args: [...(options.args ?? []), insecureHostnameArg] };
 }
 
-/** Returns the expected outcome when a required API fails. */
-function failureOf({ call, mode }: BrowserApiFailure): RegExp {
+/** Returns a pattern for the outcome that the user should see when this required browser API fails. */
+function expectedFailureText({ call, mode }: BrowserApiFailure): RegExp {
   if (mode === 'never') return /^still waiting$/;
   return call === 'Worker' ? /^This tab’s node could not st$/ : /^This browser refuses[^,]+$/;
 }
 
 /** Opens a room while one API fails, and returns the outcome that the user sees. */
-async function outcomeOf(browser: Browser, url: string, refusal: BrowserApiFailure): Promise<string> {
+async function openRoomWithFailure(
+  browser: Browser,
+  url: string,
+  refusal: BrowserApiFailure,
+): Promise<string> {
   const context = await browser.newContext({ ...reducedMotionOptions, bypassCSP: true });
   const errors: string[] = [];
   context.on('weberror', (error) => errors.push(error.error().message));
@@ -104,8 +108,8 @@ for (const isPlain of [false, true])
         const { call, mode } = refusal;
         const isNeeded = mode !== 'once' && refusal.inWorker !== true && requiredApis.includes(call);
         const isDisk = isPlain && mode !== 'once' && refusal.inWorker === true && call.startsWith('IDB');
-        const expected = isNeeded || isDisk ? failureOf(refusal) : /^in the room$/;
-        const outcome = await outcomeOf(browser, address.href, refusal);
+        const expected = isNeeded || isDisk ? expectedFailureText(refusal) : /^in the room$/;
+        const outcome = await openRoomWithFailure(browser, address.href, refusal);
         if (!expected.test(outcome))
           wrong.push(`${refusal.inWorker ? 'in the worker, ' : ''}${call} ${mode}: ${outcome}`);
       }

@@ -1,6 +1,6 @@
 import { expect, type Page, type Route } from '@playwright/test';
 import { test } from './support/live.js';
-import { openRoom, startRaft, tabsExcept } from './support/tabs.js';
+import { getOtherTabs, openRoom, startRaft } from './support/tabs.js';
 
 /**
  * Blocks the page's main thread with a synchronous request. Returns a function that answers the request and
@@ -32,7 +32,7 @@ test("node workers exchange messages while their pages' main threads are blocked
   const leader = await startRaft(tabs);
   // The first command may still be routed through the main threads.
   await leader.submit({ op: 'put', path: '/a', value: 0 });
-  const releases = await Promise.all(tabsExcept(tabs, leader).map(({ page }) => blockMainThread(page)));
+  const releases = await Promise.all(getOtherTabs(tabs, leader).map(({ page }) => blockMainThread(page)));
   for (let value = 1; value <= 5; value += 1)
     expect(await leader.submit({ op: 'put', path: '/a', value })).toMatchObject({ ok: true });
   for (const release of releases) await release();

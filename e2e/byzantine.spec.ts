@@ -1,23 +1,23 @@
 import { type BrowserContext, expect } from '@playwright/test';
 import { type ByzantineStrategy, byzantineStrategies } from '../shared/src/faults/strategies.js';
-import { broadcast, deliveredMessages } from './support/broadcasts.js';
+import { broadcast, getDeliveredMessages } from './support/broadcasts.js';
 import { openNodeInspector, openPanel } from './support/cluster-view.js';
-import { closeConnectionBetween, dtlsFingerprints, recordConnections } from './support/connections.js';
+import { closeConnectionBetween, getDtlsFingerprints, recordConnections } from './support/connections.js';
 import { reducedMotionOptions, test } from './support/live.js';
 import {
-  hostTab,
-  nth,
+  getHostTab,
+  getItemOrThrow,
+  getOtherTabs,
   openRoom,
   openTab,
   type Tab,
-  tabsExcept,
-  waitForAgreement,
   waitForJoin,
+  waitForStoresToAgree,
 } from './support/tabs.js';
 
 /**
- * The view timeout is longer than a request takes on a busy machine, so that a Byzantine primary is not
- * replaced by accident.
+ * PBFT options for these tests. The view timeout is longer than a request takes on a busy machine, so that a
+ * Byzantine primary is not replaced by accident.
  */
 const options = { checkpointInterval: 4, window: 16, viewTimeoutMs: 4_000, statusMs: 300 };
 
@@ -36,40 +36,40 @@ test.afterEach(() => context.close());
 /** Starts PBFT with all tabs as correct nodes. The first voter is the primary of view 0. */
 async function start(order: readonly string[]): Promise<void> {
   const given = { protocol: 'pbft', voters: order, options };
-  await hostTab(tabs).page.evaluate((how) => window.quorate.start(how), given);
+  await getHostTab(tabs).page.evaluate((how) => window.quorate.start(how), given);
   for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().running);
 }
 
-const stop = (): Promise<unknown> => hostTab(tabs).page.evaluate(() => window.quorate.stop());
+const stop = (): Promise<unknown> => getHostTab(tabs).page.evaluate(() => window.quorate.stop());
 
 type Role = 'primary' | 'backup';
 
 /**
- * Restarts the run until `node` has the given role after a first command. On a busy machine, views may change
- * before any fault is injected.
+ * Starts PBFT repeatedly until `node` has the given role after the first command. Retries are needed because,
+ * on a busy machine, the view may change before any fault is injected.
  */
 async function startAs(role: Role, node: string): Promise<void> {
   const others = voters.filter((id) => id !== node);
   const [first = '', ...rest] = others;
   await expect(async () => {
-    if ((await hostTab(tabs).status()).running) await stop();
+    if ((await getHostTab(tabs).status()).running) await stop();
     await start(role === 'primary' ? [node, ...others] : [first, node, ...rest]);
     await commit(tabs, 'before');
     expect((await tabOf(node).status()).role).toBe(role);
   }).toPass();
 }
 
-/** Makes these nodes secretly Byzantine, through the host's API. */
+/** Makes these nodes Byzantine through the room host's API, without announcing it to the other tabs. */
 const makeByzantine = (
   ...byzantineNodes: { readonly node: string; readonly strategy: ByzantineStrategy }[]
 ) =>
-  hostTab(tabs).page.evaluate(
+  getHostTab(tabs).page.evaluate(
     (given) =>
       window.quorate.faults.set(given.map((byzantineNode) => ({ kind: 'byzantine', ...byzantineNode }))),
     byzantineNodes,
   );
 
-const tabOf = (id: string): Tab => nth(tabs, voters.indexOf(id));
+const tabOf = (id: string): Tab => getItemOrThrow(tabs, voters.indexOf(id));
 
 /** Counts the distinct store states among these tabs. */
 async function countDistinctStates(among: readonly Tab[]): Promise<number> {
@@ -87,7 +87,7 @@ async function commit(among: readonly Tab[], value: string): Promise<void> {
   };
   for (const tab of among) await put(tab);
   await expect(async () => {
-    if ((await countDistinctStates(among)) > 1) await put(nth(among, 0));
+    if ((await countDistinctStates(among)) > 1) await put(getItemOrThrow(among, 0));
     await expect.poll(() => countDistinctStates(among), { timeout: 1_500 }).toBe(1);
   }).toPass({ timeout: 30_000 });
 }
@@ -110,7 +110,7 @@ async function waitForProof(among: readonly Tab[], byzantineNode: string): Promi
 const byzantineNodesKnownTo = async (tab: Tab): Promise<unknown> =>
   (await tab.room()).byzantineNodes.map(({ node, strategy, revealed }) => [node, strategy, revealed]);
 
-test('with an equivocating primary, correct nodes agree and obtain evidence, and the strategy stays secret until revealed @full', async ({
+test('with an equivocating PBFT primary, correct nodes still agree and obtain evidence, but do not see its strategy until it is revealed @full', async ({
   browser,
   server,
 }) => {
@@ -118,14 +118,14 @@ test('with an equivocating primary, correct nodes agree and obtain evidence, and
   const [, jun = ''] = voters;
   await startAs('primary', jun);
   await makeByzantine({ node: jun, strategy: 'equivocating' }, { node: jun, strategy: 'replay' });
-  await commit(tabsExcept(tabs, tabOf(jun)), 'under two strategies');
-  await waitForProof(tabsExcept(tabs, tabOf(jun)), jun);
+  await commit(getOtherTabs(tabs, tabOf(jun)), 'under two strategies');
+  await waitForProof(getOtherTabs(tabs, tabOf(jun)), jun);
   const secret = [
     [jun, 'equivocating', false],
     [jun, 'replay', false],
   ];
   expect(await Promise.all(tabs.map(byzantineNodesKnownTo))).toEqual([secret, secret, [], []]);
-  const visibleData = await nth(tabs, 2).page.evaluate(() =>
+  const visibleData = await getItemOrThrow(tabs, 2).page.evaluate(() =>
     JSON.stringify([window.quorate.trace(), window.quorate.room(), document.body.innerText]),
   );
   expect(visibleData).not.toContain('equivocating');
@@ -137,20 +137,20 @@ test('with an equivocating primary, correct nodes agree and obtain evidence, and
 
   // The Byzantine tab and the host both remember the secret across a reload.
   await tabOf(jun).page.reload();
-  await hostTab(tabs).page.reload();
-  for (const tab of [tabOf(jun), hostTab(tabs)]) {
+  await getHostTab(tabs).page.reload();
+  for (const tab of [tabOf(jun), getHostTab(tabs)]) {
     await waitForJoin(tab.page);
     await expect.poll(() => byzantineNodesKnownTo(tab)).toEqual(secret);
   }
 
-  await hostTab(tabs).page.evaluate((node) => window.quorate.byzantine.remove(node, 'replay'), jun);
-  for (const tab of [tabOf(jun), hostTab(tabs)])
+  await getHostTab(tabs).page.evaluate((node) => window.quorate.byzantine.remove(node, 'replay'), jun);
+  for (const tab of [tabOf(jun), getHostTab(tabs)])
     await expect.poll(() => byzantineNodesKnownTo(tab)).toEqual([[jun, 'equivocating', false]]);
-  await hostTab(tabs).page.evaluate((node) => window.quorate.reveal(node), jun);
+  await getHostTab(tabs).page.evaluate((node) => window.quorate.reveal(node), jun);
   for (const tab of tabs)
     await expect.poll(() => byzantineNodesKnownTo(tab)).toEqual([[jun, 'equivocating', true]]);
   for (const tab of tabs) await expect(tab.page.locator('.ring .disc.byzantine')).toHaveCount(1);
-  await hostTab(tabs).page.evaluate((node) => window.quorate.byzantine.remove(node), jun);
+  await getHostTab(tabs).page.evaluate((node) => window.quorate.byzantine.remove(node), jun);
   for (const tab of tabs) {
     await expect
       .poll(async () => (await tab.room()).byzantineNodes)
@@ -160,9 +160,9 @@ test('with an equivocating primary, correct nodes agree and obtain evidence, and
   await commit(tabs, 'correct again');
 
   // The host has selected no protocol since the reload, so the lobby preselects the one that ran last.
-  await hostTab(tabs).page.evaluate(() => window.quorate.stop());
-  await hostTab(tabs).page.getByRole('button', { name: 'Room', exact: true }).click();
-  await expect(hostTab(tabs).page.getByRole('button', { name: /^PBFT/, pressed: true })).toBeVisible();
+  await getHostTab(tabs).page.evaluate(() => window.quorate.stop());
+  await getHostTab(tabs).page.getByRole('button', { name: 'Room', exact: true }).click();
+  await expect(getHostTab(tabs).page.getByRole('button', { name: /^PBFT/, pressed: true })).toBeVisible();
 });
 
 test('reliable broadcast: an equivocating sender causes two payloads for one message ID, and every tab reports the violation @full', async ({
@@ -173,7 +173,7 @@ test('reliable broadcast: an equivocating sender causes two payloads for one mes
   // A slow node must not be suspected, or others would relay their version before every node has received its
   // own.
   const detectorOptions = { detector: { acceptablePauseMs: 3_000 } };
-  await hostTab(tabs).page.evaluate(
+  await getHostTab(tabs).page.evaluate(
     (options) => window.quorate.start({ protocol: 'reliable', options }),
     detectorOptions,
   );
@@ -181,8 +181,8 @@ test('reliable broadcast: an equivocating sender causes two payloads for one mes
   const [, jun = ''] = voters;
   await makeByzantine({ node: jun, strategy: 'equivocating' });
   await broadcast(tabOf(jun), 'meet at 5');
-  for (const tab of tabs) await expect.poll(() => deliveredMessages(tab)).toHaveLength(1);
-  const correct = await Promise.all(tabsExcept(tabs, tabOf(jun)).map(deliveredMessages));
+  for (const tab of tabs) await expect.poll(() => getDeliveredMessages(tab)).toHaveLength(1);
+  const correct = await Promise.all(getOtherTabs(tabs, tabOf(jun)).map(getDeliveredMessages));
   expect(new Set(correct.flat())).toEqual(new Set(['meet at 4', 'meet at 5']));
   for (const { page } of tabs) {
     await page.waitForFunction(() =>
@@ -196,7 +196,7 @@ test('reliable broadcast: an equivocating sender causes two payloads for one mes
       jun,
     );
   }
-  const { page } = hostTab(tabs);
+  const { page } = getHostTab(tabs);
   await openPanel(page, 'Safety');
   await expect(page.getByRole('region', { name: 'Safety' })).toContainText('Integrity (violated)');
   await page.getByRole('region', { name: 'Evidence' }).getByRole('button', { name: 'Show who' }).click();
@@ -220,33 +220,35 @@ test('a student can make their own node Byzantine while permitted, but no other 
   expect(await student.errorCodeOf(`quorate.reveal('${jun}')`)).toBe('ok');
   await expect.poll(() => byzantineNodesKnownTo(tabOf(minji))).toEqual([[jun, 'silent', true]]);
   expect(await student.errorCodeOf(`quorate.byzantine.remove('${jun}')`)).toBe('ok');
-  expect(await hostTab(tabs).errorCodeOf(set('nobody', 'silent'))).toBe('unknown-node');
+  expect(await getHostTab(tabs).errorCodeOf(set('nobody', 'silent'))).toBe('unknown-node');
   await tabOf(minji).close();
-  await expect.poll(async () => (await hostTab(tabs).tabInfo(minji))?.presence).toBe('crashed');
-  expect(await hostTab(tabs).errorCodeOf(set(minji, 'silent'))).toBe('unreachable');
-  expect(await hostTab(tabs).errorCodeOf(`quorate.setStudentPermissions('nothing')`)).toBe('ok');
+  await expect.poll(async () => (await getHostTab(tabs).tabInfo(minji))?.presence).toBe('crashed');
+  expect(await getHostTab(tabs).errorCodeOf(set(minji, 'silent'))).toBe('unreachable');
+  expect(await getHostTab(tabs).errorCodeOf(`quorate.setStudentPermissions('nothing')`)).toBe('ok');
   await expect.poll(async () => (await student.room()).studentPermissions).toBe('nothing');
   expect(await student.errorCodeOf(set(jun, 'silent'))).toBe('not-allowed');
   expect(ada).not.toBe(jun);
 });
 
-test('a student selects Byzantine strategies, reveals them, stops them and can select again @full', async ({
+test('a student can select Byzantine strategies for their node, reveal them to the class, stop them and select new ones @full', async ({
   browser,
   server,
 }) => {
   await open(await browser.newContext(reducedMotionOptions), server.url, ['ada', 'jun', 'minji', 'sora']);
   await start(voters);
-  const { page } = nth(tabs, 1);
+  const { page } = getItemOrThrow(tabs, 1);
   await page.getByRole('button', { name: 'My node' }).click();
   await page.getByRole('button', { name: 'Become Byzantine…' }).click();
   const way = page.getByRole('checkbox', { name: /^Equivocate/ });
   await way.check();
   await page.getByRole('checkbox', { name: /^Stay silent/ }).check();
-  await expect(page.getByText('This node is Byzantine (Equivocate, Stay silent). This is still secret.')).toBeVisible();
+  await expect(
+    page.getByText('This node is Byzantine (Equivocate, Stay silent). This is still secret.'),
+  ).toBeVisible();
   await page.getByRole('button', { name: 'Reveal' }).click();
   await expect(page.getByText('This is visible to everyone.')).toBeVisible();
   await page.getByRole('button', { name: 'Follow protocol' }).click();
-  const disc = hostTab(tabs).page.getByRole('button', {
+  const disc = getHostTab(tabs).page.getByRole('button', {
     name: /^jun, was Byzantine · .*was Byzantine: Equivocate, Stay silent/,
   });
   await expect(disc).toBeVisible();
@@ -256,7 +258,7 @@ test('a student selects Byzantine strategies, reveals them, stops them and can s
   await expect(disc).toBeVisible();
 });
 
-test('isolating the primary from the UI leaves a secret Byzantine node active, so it can still be revealed @full', async ({
+test('isolating the primary from the UI does not cancel the strategy of an unrevealed Byzantine node @full', async ({
   browser,
   server,
 }) => {
@@ -264,13 +266,13 @@ test('isolating the primary from the UI leaves a secret Byzantine node active, s
   await start(voters);
   const [, jun = ''] = voters;
   await makeByzantine({ node: jun, strategy: 'replay' });
-  const { page } = hostTab(tabs);
+  const { page } = getHostTab(tabs);
   await page.getByRole('button', { name: 'Cluster', exact: true }).click();
   await page.getByText('Scenarios', { exact: true }).click();
   await page.getByRole('button', { name: 'Isolate the primary' }).click();
   await openNodeInspector(page, 'ada');
   await expect(page.locator('.active-faults li')).toHaveCount(1);
-  expect(await hostTab(tabs).errorCodeOf(`quorate.reveal('${jun}')`)).toBe('ok');
+  expect(await getHostTab(tabs).errorCodeOf(`quorate.reveal('${jun}')`)).toBe('ok');
   for (const tab of tabs)
     await expect.poll(() => byzantineNodesKnownTo(tab)).toEqual([[jun, 'replay', true]]);
 });
@@ -284,15 +286,18 @@ test('a silent Byzantine node stays silent after a restart, and a spectator tab 
   const [, jun = ''] = voters;
   const byzantineNode = tabOf(jun);
   await makeByzantine({ node: jun, strategy: 'silent' });
-  const watcher = await openTab(context, `${server.url}/?room=${await hostTab(tabs).code()}&watch=1`);
+  const watcher = await openTab(context, `${server.url}/?room=${await getHostTab(tabs).code()}&watch=1`);
   await watcher.page.waitForFunction(() => window.quorate.status().running);
   const { traceCursor } = await byzantineNode.status();
-  expect(await hostTab(tabs).errorCodeOf(`quorate.crash('${jun}')`)).toBe('ok');
+  expect(await getHostTab(tabs).errorCodeOf(`quorate.crash('${jun}')`)).toBe('ok');
   await expect.poll(async () => (await byzantineNode.status()).running).toBe(false);
-  expect(await hostTab(tabs).errorCodeOf(`quorate.restart('${jun}')`)).toBe('ok');
+  expect(await getHostTab(tabs).errorCodeOf(`quorate.restart('${jun}')`)).toBe('ok');
   await expect.poll(async () => (await byzantineNode.status()).running).toBe(true);
-  await commit(tabsExcept(tabs, byzantineNode), 'without it');
-  /** Counts the events of this type at the Byzantine node's server since it crashed. */
+  await commit(getOtherTabs(tabs, byzantineNode), 'without it');
+  /**
+   * Counts the trace events of this type that the Byzantine node's PBFT replica has recorded since it
+   * crashed.
+   */
   const count = (type: 'delivered' | 'sent'): Promise<number> =>
     byzantineNode.page.evaluate(
       ([wanted, node, since]) =>
@@ -306,7 +311,7 @@ test('a silent Byzantine node stays silent after a restart, and a spectator tab 
   expect(await count('sent')).toBe(0);
   expect(await byzantineNodesKnownTo(watcher)).toEqual([]);
   await expect(watcher.page.locator('.byzantine, .byzantine-ring, .byzantine-controls')).toHaveCount(0);
-  expect(await hostTab(tabs).errorCodeOf(`quorate.clearFaults()`)).toBe('ok');
+  expect(await getHostTab(tabs).errorCodeOf(`quorate.clearFaults()`)).toBe('ok');
   await expect.poll(() => count('sent')).toBeGreaterThan(0);
   await commit(tabs, 'with it');
 });
@@ -323,7 +328,7 @@ for (const role of ['primary', 'backup'] as const) {
     test.setTimeout(420_000);
     await open(await browser.newContext(reducedMotionOptions), server.url, ['ada', 'jun', 'minji', 'sora']);
     const [, byzantineNode = ''] = voters;
-    const correct = tabsExcept(tabs, tabOf(byzantineNode));
+    const correct = getOtherTabs(tabs, tabOf(byzantineNode));
     for (const strategy of byzantineStrategies) {
       await test.step(strategy, async () => {
         await startAs(role, byzantineNode);
@@ -342,7 +347,7 @@ for (const role of ['primary', 'backup'] as const) {
 
 const seven = ['ada', 'jun', 'minji', 'sora', 'theo', 'uma', 'vera'];
 
-test('with the primary closed and another node Byzantine, the cluster commits and the reopened replica catches up @full', async ({
+test("the cluster commits with the primary's tab closed and another node Byzantine, and the closed tab catches up when reopened @full", async ({
   browser,
   server,
 }) => {
@@ -354,15 +359,18 @@ test('with the primary closed and another node Byzantine, the cluster commits an
   await tabOf(jun).close();
   const correct = [ada, sora, theo, uma, vera].map(tabOf);
   await commit(correct, 'in the next view');
-  expect((await hostTab(tabs).status()).epoch).toBeGreaterThan(0);
+  expect((await getHostTab(tabs).status()).epoch).toBeGreaterThan(0);
   tabs[voters.indexOf(jun)] = await openTab(context, url);
-  await waitForAgreement([...correct, tabOf(jun)]);
+  await waitForStoresToAgree([...correct, tabOf(jun)]);
 });
 
-/** Returns whether the two tabs share a connection whose fingerprint is not in `before`. */
+/**
+ * Returns whether the two tabs have a new WebRTC connection, that is, one whose DTLS fingerprint is not in
+ * `before`.
+ */
 async function isRelinked(one: Tab, other: Tab, before: readonly string[]): Promise<boolean> {
-  const atOther = await dtlsFingerprints(other.page, 'other');
-  return (await dtlsFingerprints(one.page, 'own')).some(
+  const atOther = await getDtlsFingerprints(other.page, 'other');
+  return (await getDtlsFingerprints(one.page, 'own')).some(
     (own) => !before.includes(own) && atOther.includes(own),
   );
 }
@@ -380,7 +388,7 @@ test('five correct nodes out of seven keep agreeing with two Byzantine nodes whi
   const correct = [ada, sora, theo, uma, vera].map(tabOf);
   await waitForProof(correct, jun);
   const [one, other] = [tabOf(theo), tabOf(uma)];
-  const before = await dtlsFingerprints(one.page, 'own');
+  const before = await getDtlsFingerprints(one.page, 'own');
   await closeConnectionBetween(one.page, other.page);
   for (let i = 0; i < 3; i += 1) await commit(correct, `a link is lost ${i}`);
   await expect.poll(() => isRelinked(one, other, before)).toBe(true);

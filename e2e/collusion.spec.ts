@@ -1,11 +1,14 @@
 import { expect, type Page } from '@playwright/test';
 import { openPanel } from './support/cluster-view.js';
 import { reducedMotionOptions, test } from './support/live.js';
-import { hostTab, nth, openRoom, openTab, waitForJoin } from './support/tabs.js';
+import { getHostTab, getItemOrThrow, openRoom, openTab, waitForJoin } from './support/tabs.js';
 
 const phone = { width: 390, height: 844 };
 
-/** Checks that the evidence dialog shows the two conflicting statements side by side, one line each, within the window. */
+/**
+ * Checks that the evidence dialog shows the two conflicting statements side by side, one line each, within
+ * the window.
+ */
 async function expectReadableEvidence(page: Page): Promise<void> {
   const dialog = page.getByRole('dialog');
   await expect(dialog).toContainText(/signed two conflicting (PRE-)?PREPAREs/);
@@ -18,7 +21,7 @@ async function expectReadableEvidence(page: Page): Promise<void> {
   }
 }
 
-test('two students who collude on their phones violate agreement, and the projector keeps showing it @full', async ({
+test("two colluding Byzantine nodes, controlled from students' phones, violate agreement, and the projector view keeps showing the violation @full", async ({
   browser,
   server,
 }) => {
@@ -26,15 +29,15 @@ test('two students who collude on their phones violate agreement, and the projec
   const context = await browser.newContext(reducedMotionOptions);
   const tabs = await openRoom(context, server.url, ['Prof', 'Ana', 'Ben', 'Cho']);
   const [laptop, ana, ben, cho] = [
-    hostTab(tabs).page,
-    nth(tabs, 1).page,
-    nth(tabs, 2).page,
-    nth(tabs, 3).page,
+    getHostTab(tabs).page,
+    getItemOrThrow(tabs, 1).page,
+    getItemOrThrow(tabs, 2).page,
+    getItemOrThrow(tabs, 3).page,
   ];
   for (const page of [ana, ben, cho]) await page.setViewportSize(phone);
   const { page: projector } = await openTab(
     context,
-    `${server.url}/?room=${await hostTab(tabs).code()}&watch=1`,
+    `${server.url}/?room=${await getHostTab(tabs).code()}&watch=1`,
   );
   const ids = await Promise.all(tabs.map((tab) => tab.id()));
   // Ana is the primary of view 0. The long timeout keeps a busy machine from deposing her.

@@ -1,13 +1,13 @@
 import { expect, type Page } from '@playwright/test';
 import { createSigner } from '../client/src/live/signatures.js';
 import { createObserverIdentity } from '../client/src/node/index.js';
-import { createDocument, type RoomDocument } from '../client/src/room/document/document.js';
+import { createRoomDocument, type RoomDocument } from '../client/src/room/document/document.js';
 import { type SignedDocument, type Signer, signFirstVersion } from '../client/src/room/document/signed.js';
 import { HostileTab } from './support/hostile.js';
 import { test } from './support/live.js';
 import {
-  hostTab,
-  nth,
+  getHostTab,
+  getItemOrThrow,
   openRoom,
   openTab,
   startRaft,
@@ -37,7 +37,7 @@ test.describe('the host', () => {
     server,
   }) => {
     const tabs = await openRoom(context, server.url, ['ada', 'jun', 'mia']);
-    const [ada, jun, mia] = [nth(tabs, 0), nth(tabs, 1), nth(tabs, 2)];
+    const [ada, jun, mia] = [getItemOrThrow(tabs, 0), getItemOrThrow(tabs, 1), getItemOrThrow(tabs, 2)];
     const address = ada.page.url();
     await startRaft(tabs);
     expect(await jun.errorCodeOf('quorate.pause()')).toBe('not-host');
@@ -76,7 +76,7 @@ test('student permissions are enforced both in the UI and by the tab that receiv
   server,
 }) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun']);
-  const ada = hostTab(tabs);
+  const ada = getHostTab(tabs);
   const eve = await HostileTab.open(context, `${server.url}/?room=${await ada.code()}&name=eve`);
   await waitForFullMesh([...tabs, eve.tab]);
   await startRaft([...tabs, eve.tab]);
@@ -88,7 +88,9 @@ test('student permissions are enforced both in the UI and by the tab that receiv
   expect(await eve.tab.errorCodeOf('quorate.crash()')).toBe('not-allowed');
   await eve.page.getByRole('button', { name: 'My node' }).click();
   await expect(eve.page.getByRole('button', { name: 'Crash' })).toHaveAttribute('aria-disabled', 'true');
-  await expect(eve.page.getByText('The host does not allow students to crash their nodes.').first()).toBeVisible();
+  await expect(
+    eve.page.getByText('The host does not allow students to crash their nodes.').first(),
+  ).toBeVisible();
   // Bypass the sender's own check: the receiving tab must check the permission too.
   const permit = { type: 'change', change: { kind: 'setStudentPermissions', permissions: 'everything' } };
   await eve.sendControlMessage({ type: 'command', id: 1, command: permit });
@@ -98,7 +100,7 @@ test('student permissions are enforced both in the UI and by the tab that receiv
   await expect
     .poll(() => eve.consoleLines.filter((line) => line.includes('(control, malformed)')))
     .not.toEqual([]);
-  expect(await nth(tabs, 1).errorCodeOf(`quorate.crash('${adaId}')`)).toBe('not-host');
+  expect(await getItemOrThrow(tabs, 1).errorCodeOf(`quorate.crash('${adaId}')`)).toBe('not-host');
   expect((await ada.room()).studentPermissions).toBe('nothing');
   for (const { nodeState } of (await eve.tab.room()).tabs) expect(nodeState).toBe('running');
 
@@ -124,12 +126,12 @@ test('student permissions are enforced both in the UI and by the tab that receiv
   expect(await ada.room()).toMatchObject({ studentPermissions: 'everything', rejectedUpdates: [] });
 });
 
-test('forged, foreign and replayed room documents are rejected, shown in the UI and reported to their sender @full', async ({
+test('a tab rejects room settings that are forged, signed by another host or replayed, and both it and the sender see why @full', async ({
   context,
   server,
 }) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun']);
-  const [ada, jun] = [hostTab(tabs), nth(tabs, 1)];
+  const [ada, jun] = [getHostTab(tabs), getItemOrThrow(tabs, 1)];
   const code = await ada.code();
   const eve = await HostileTab.open(context, `${await inviteLink(ada, server.url)}&name=eve`);
   await waitForFullMesh([...tabs, eve.tab]);
@@ -141,7 +143,7 @@ test('forged, foreign and replayed room documents are rejected, shown in the UI 
 
   // Eve tries to end the room by impersonating the host.
   const own = await signer();
-  const ended = { ...createDocument(code, own.node, Date.now()), version: version + 1, ended: true };
+  const ended = { ...createRoomDocument(code, own.node, Date.now()), version: version + 1, ended: true };
   const foreign = await signNewRoom(own, ended);
   const forged = { ...foreign, charter: current.charter, charterSignature: current.charterSignature };
   await eve.sendControlMessage({ type: 'document', document: forged });
@@ -165,18 +167,20 @@ test('forged, foreign and replayed room documents are rejected, shown in the UI 
 });
 
 test.describe('the invite link', () => {
-  test("pins the host's key, so a tab that joins by it rejects any other host and shows a warning @full", async ({
+  test("contains the host's key, so a tab that joins through the link rejects any other host and shows a warning @full", async ({
     context,
     server,
   }) => {
     const tabs = await openRoom(context, server.url, ['ada', 'jun']);
-    const ada = hostTab(tabs);
+    const ada = getHostTab(tabs);
     const link = await inviteLink(ada, server.url);
     const byLink = await openTab(context, `${link}&name=mia`);
     await expect.poll(async () => (await byLink.room()).trust).toBe('link');
     await expect(byLink.page.getByText('This key matches the one in your link.')).toBeVisible();
-    await expect.poll(async () => (await nth(tabs, 1).room()).trust).toBe('first-use');
-    await expect(nth(tabs, 1).page.getByText('this tab trusted the first host key it received')).toBeVisible();
+    await expect.poll(async () => (await getItemOrThrow(tabs, 1).room()).trust).toBe('first-use');
+    await expect(
+      getItemOrThrow(tabs, 1).page.getByText('this tab trusted the first host key it received'),
+    ).toBeVisible();
     const qr = ada.page.getByRole('img', { name: /key=/ });
     await expect(qr).toHaveAttribute('aria-label', new RegExp(`key=${(await ada.room()).hostKey}$`));
 
@@ -192,7 +196,7 @@ test.describe('the invite link', () => {
     expect(await misled.status()).toMatchObject({ run: null });
   });
 
-  test('is rejected if its key is truncated, because a short key would match too many hosts', async ({
+  test('is rejected if the host key in it is truncated, because a short key would match too many hosts', async ({
     context,
     server,
   }) => {
@@ -207,7 +211,7 @@ test('a room that the host has ended stays ended for all tabs, including those t
   server,
 }) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'mia']);
-  const [ada, jun, mia] = [nth(tabs, 0), nth(tabs, 1), nth(tabs, 2)];
+  const [ada, jun, mia] = [getItemOrThrow(tabs, 0), getItemOrThrow(tabs, 1), getItemOrThrow(tabs, 2)];
   const code = await ada.code();
   await startRaft(tabs);
   const addressOfMia = mia.page.url();
@@ -243,7 +247,7 @@ test('a removed tab shows a notice, leaves the room and can rejoin once the host
   server,
 }) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'mia']);
-  const [ada, jun, mia] = [nth(tabs, 0), nth(tabs, 1), nth(tabs, 2)];
+  const [ada, jun, mia] = [getItemOrThrow(tabs, 0), getItemOrThrow(tabs, 1), getItemOrThrow(tabs, 2)];
   const id = await mia.id();
   const address = mia.page.url();
   await ada.page.getByRole('button', { name: 'Actions for mia' }).click();
@@ -264,13 +268,13 @@ test('a removed tab shows a notice, leaves the room and can rejoin once the host
   expect(await mia.id()).toBe(id);
 });
 
-test.describe('a stored room', () => {
+test.describe('a room saved in the browser', () => {
   test('shows its date when reopened with no other tab present, and offers to open a new room @full', async ({
     context,
     server,
   }) => {
     const tabs = await openRoom(context, server.url, ['ada', 'jun']);
-    const [ada, jun] = [hostTab(tabs), nth(tabs, 1)];
+    const [ada, jun] = [getHostTab(tabs), getItemOrThrow(tabs, 1)];
     const addresses = [ada.page.url(), jun.page.url()];
     const code = await ada.code();
     for (const tab of tabs) await tab.close();

@@ -3,15 +3,15 @@ import { expect } from '@playwright/test';
 import type { Fault, Json } from '../client/src/api/types.js';
 import { reducedMotionOptions, test } from './support/live.js';
 import {
-  hostTab,
-  nth,
+  getHostTab,
+  getItemOrThrow,
+  getOtherTabs,
   openRoom,
   openTab,
   startRaft,
   type Tab,
-  tabsExcept,
-  waitForAgreement,
   waitForLeader,
+  waitForStoresToAgree,
 } from './support/tabs.js';
 
 let context: BrowserContext;
@@ -27,14 +27,14 @@ test.beforeAll(async ({ browser, server }) => {
 test.afterAll(() => context.close());
 
 test.afterEach(async () => {
-  await hostTab(tabs).page.evaluate(() => window.quorate.clearFaults());
-  await hostTab(tabs).page.evaluate(() => window.quorate.pace.set(1));
+  await getHostTab(tabs).page.evaluate(() => window.quorate.clearFaults());
+  await getHostTab(tabs).page.evaluate(() => window.quorate.pace.set(1));
   for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().pace === 1);
   await waitForLeader(tabs);
 });
 
 function setFaults(faults: readonly Fault[]): Promise<readonly string[]> {
-  return hostTab(tabs).page.evaluate((given) => window.quorate.faults.set(given), faults);
+  return getHostTab(tabs).page.evaluate((given) => window.quorate.faults.set(given), faults);
 }
 
 /** Returns the cluster time at which the tab was paused, or null if it is not paused. */
@@ -49,9 +49,9 @@ function pausedAtMs(tab: Tab): Promise<number | null> {
 const put = (tab: Tab, path: string, value: Json) => tab.submit({ op: 'put', path, value });
 
 test('a tab crashes and restarts its own node without reloading, and the node recovers from its disk', async () => {
-  const [first, tab] = [hostTab(tabs), nth(tabs, 1)];
+  const [first, tab] = [getHostTab(tabs), getItemOrThrow(tabs, 1)];
   await put(tab, '/crash', 1);
-  await waitForAgreement(tabs);
+  await waitForStoresToAgree(tabs);
   const [id, { run }] = [await tab.id(), await tab.status()];
   await tab.page.evaluate(() => window.quorate.crash());
   expect(await tab.status()).toMatchObject({ running: false, role: null });
@@ -59,7 +59,7 @@ test('a tab crashes and restarts its own node without reloading, and the node re
   await expect.poll(async () => (await first.tabInfo(id))?.nodeState).toBe('crashed');
   await tab.page.evaluate(() => window.quorate.restart());
   await waitForLeader(tabs);
-  await waitForAgreement(tabs);
+  await waitForStoresToAgree(tabs);
   expect(await tab.status()).toMatchObject({ run, running: true });
   const restarted = await tab.page.evaluate(() => {
     const self = window.quorate.nodeId();
@@ -73,25 +73,25 @@ test('a tab crashes and restarts its own node without reloading, and the node re
 
 test('the host crashes and restarts a leader in another tab, and a new leader is elected in between @full', async () => {
   let leader = await waitForLeader(tabs);
-  if (leader === hostTab(tabs)) {
+  if (leader === getHostTab(tabs)) {
     await leader.page.evaluate(() => window.quorate.crash());
-    leader = await waitForLeader(tabsExcept(tabs, leader));
-    await hostTab(tabs).page.evaluate(() => window.quorate.restart());
+    leader = await waitForLeader(getOtherTabs(tabs, leader));
+    await getHostTab(tabs).page.evaluate(() => window.quorate.restart());
     await waitForLeader(tabs);
   }
   const id = await leader.id();
-  await hostTab(tabs).page.evaluate((node) => window.quorate.crash(node), id);
+  await getHostTab(tabs).page.evaluate((node) => window.quorate.crash(node), id);
   await leader.page.waitForFunction(() => !window.quorate.status().running);
-  const others = tabsExcept(tabs, leader);
+  const others = getOtherTabs(tabs, leader);
   expect(await (await waitForLeader(others)).id()).not.toBe(id);
-  await put(nth(others, 0), '/b', 2);
-  await hostTab(tabs).page.evaluate((node) => window.quorate.restart(node), id);
+  await put(getItemOrThrow(others, 0), '/b', 2);
+  await getHostTab(tabs).page.evaluate((node) => window.quorate.restart(node), id);
   await waitForLeader(tabs);
-  await waitForAgreement(tabs);
+  await waitForStoresToAgree(tabs);
 });
 
 test('clearFaults() restarts crashed nodes, removes all faults and resumes the run', async () => {
-  const [first, other] = [hostTab(tabs), nth(tabs, 2)];
+  const [first, other] = [getHostTab(tabs), getItemOrThrow(tabs, 2)];
   await first.page.evaluate((node) => window.quorate.crash(node), await other.id());
   await setFaults([{ kind: 'drop', from: '*', to: '*' }]);
   await first.page.evaluate(() => window.quorate.pause());
@@ -104,11 +104,11 @@ test('clearFaults() restarts crashed nodes, removes all faults and resumes the r
   await waitForLeader(tabs);
   expect(await put(other, '/d', 4)).toMatchObject({ ok: true });
   expect(await first.status()).toMatchObject({ paused: false, running: true });
-  await waitForAgreement(tabs);
+  await waitForStoresToAgree(tabs);
 });
 
 test('pause() stops all clocks and messages, and resume() continues them', async ({ server }) => {
-  const [first, second] = [hostTab(tabs), nth(tabs, 1)];
+  const [first, second] = [getHostTab(tabs), getItemOrThrow(tabs, 1)];
   const { epoch } = await first.status();
   await first.page.evaluate(() => window.quorate.pause());
   for (const tab of tabs) await expect.poll(() => pausedAtMs(tab)).not.toBeNull();
@@ -136,11 +136,14 @@ test('pause() stops all clocks and messages, and resume() continues them', async
 });
 
 test('slow motion slows cluster time and adds a transit delay to every message', async () => {
-  const first = hostTab(tabs);
+  const first = getHostTab(tabs);
   await first.page.evaluate(() => window.quorate.pace.set(10));
   for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().pace === 0.1);
   const id = await first.id();
-  /** Returns the cluster time and wall time of this node's latest event at a tenth of the speed. */
+  /**
+   * Returns the cluster time and wall time of the latest trace event that this node recorded while the
+   * simulation speed was 0.1.
+   */
   const clocks = () =>
     first.page.evaluate((node) => {
       const events = window.quorate.trace().filter((event) => event.node === node);
@@ -173,11 +176,11 @@ test('slow motion slows cluster time and adds a transit delay to every message',
   expect(Math.max(...waits)).toBeLessThanOrEqual(25);
 });
 
-test('at a tenth of the speed, a follower waits for the full election timeout in cluster time @full', async () => {
+test('in slow motion at 0.1 times real time, a follower waits for the full election timeout measured on the slowed clock @full', async () => {
   const leader = await waitForLeader(tabs);
-  const [others, id] = [tabsExcept(tabs, leader), await leader.id()];
+  const [others, id] = [getOtherTabs(tabs, leader), await leader.id()];
   const { epoch } = await leader.status();
-  await hostTab(tabs).page.evaluate(() => window.quorate.pace.set(0.1));
+  await getHostTab(tabs).page.evaluate(() => window.quorate.pace.set(0.1));
   for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().pace === 0.1);
   await setFaults([{ kind: 'cut', from: id, to: '*' }]);
   const next = await waitForLeader(others);
@@ -194,9 +197,9 @@ test('at a tenth of the speed, a follower waits for the full election timeout in
 
 for (const kind of ['drop', 'delay', 'duplicate'] as const) {
   const tag = kind === 'drop' ? '' : ' @full';
-  test(`a ${kind} fault affects messages in its direction and is traced, and the cluster keeps working${tag}`, async () => {
+  test(`a ${kind} fault from the leader to a follower is applied and recorded in the trace, and the cluster keeps working${tag}`, async () => {
     const leader = await waitForLeader(tabs);
-    const follower = nth(tabsExcept(tabs, leader), 0);
+    const follower = getItemOrThrow(getOtherTabs(tabs, leader), 0);
     const [from, to] = [await leader.id(), await follower.id()];
     const fault: Fault =
       kind === 'delay'
@@ -217,18 +220,18 @@ for (const kind of ['drop', 'delay', 'duplicate'] as const) {
     await expect
       .poll(async () => {
         await put(leader, `/${kind}`, 1);
-        return (await touched(hostTab(tabs))).length;
+        return (await touched(getHostTab(tabs))).length;
       })
       .toBeGreaterThan(3);
-    expect(new Set(await touched(hostTab(tabs)))).toEqual(new Set([kind]));
+    expect(new Set(await touched(getHostTab(tabs)))).toEqual(new Set([kind]));
     expect(await follower.submit({ op: 'get', path: `/${kind}` })).toMatchObject({ value: 1 });
-    await hostTab(tabs).page.evaluate(() => window.quorate.faults.clear());
-    await waitForAgreement(tabs);
+    await getHostTab(tabs).page.evaluate(() => window.quorate.faults.clear());
+    await waitForStoresToAgree(tabs);
   });
 }
 
 test('history() records an invocation and a completion for each operation, in the documented format', async () => {
-  const tab = nth(tabs, 1);
+  const tab = getItemOrThrow(tabs, 1);
   const before = await tab.page.evaluate(() => window.quorate.history().length);
   await put(tab, '/h', 1);
   await tab.submit({ op: 'get', path: '/h' });
@@ -265,7 +268,7 @@ test('history() records an invocation and a completion for each operation, in th
 });
 
 test('trace(offset) returns the events from that offset onwards', async () => {
-  const tab = nth(tabs, 2);
+  const tab = getItemOrThrow(tabs, 2);
   await put(tab, '/t', 1);
   const pieces = await tab.page.evaluate(() => {
     const all = window.quorate.trace();
@@ -279,8 +282,10 @@ test('trace(offset) returns the events from that offset onwards', async () => {
   expect(nodes.sort()).toEqual((await Promise.all(tabs.map((each) => each.id()))).sort());
 });
 
-test('a spectator tab sees the room and the run but is not a node', async ({ server }) => {
-  const code = await hostTab(tabs).code();
+test('a spectator tab can observe the room and the running protocol without being a node', async ({
+  server,
+}) => {
+  const code = await getHostTab(tabs).code();
   const watching = await openTab(context, `${server.url}/?room=${code}&watch=1`);
   await watching.page.waitForFunction(
     () =>
@@ -291,6 +296,6 @@ test('a spectator tab sees the room and the run but is not a node', async ({ ser
   expect(await watching.tabInfo(await watching.id())).toMatchObject({ watching: true, self: true });
   for (const call of [`quorate.submit({ op: 'get', path: '/a' })`, 'quorate.crash()', 'quorate.restart()'])
     expect(await watching.errorCodeOf(call)).toBe('watching');
-  expect((await hostTab(tabs).status()).voters).not.toContain(await watching.id());
+  expect((await getHostTab(tabs).status()).voters).not.toContain(await watching.id());
   await watching.close();
 });

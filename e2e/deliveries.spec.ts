@@ -1,6 +1,6 @@
 import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { reducedMotionOptions, test } from './support/live.js';
-import { hostTab, nth, openRoom, type Tab } from './support/tabs.js';
+import { getHostTab, getItemOrThrow, openRoom, type Tab } from './support/tabs.js';
 
 let context: BrowserContext;
 let tabs: Tab[];
@@ -13,7 +13,7 @@ test.beforeAll(async ({ browser, server }) => {
 test.afterAll(() => context.close());
 
 test.afterEach(async () => {
-  const { page } = hostTab(tabs);
+  const { page } = getHostTab(tabs);
   await page.evaluate(() => window.quorate.clearFaults());
   await page.evaluate(() => window.quorate.stop());
   for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().run === null);
@@ -21,7 +21,7 @@ test.afterEach(async () => {
 
 /** Selects a protocol in the host's lobby and starts it with all four tabs. */
 async function startFromLobby(name: string): Promise<Page> {
-  const { page } = hostTab(tabs);
+  const { page } = getHostTab(tabs);
   await page.getByRole('button', { name: 'Room', exact: true }).click();
   await page.getByRole('button', { name }).first().click();
   await page.getByRole('checkbox').last().check();
@@ -31,7 +31,7 @@ async function startFromLobby(name: string): Promise<Page> {
   return page;
 }
 
-/** Returns the messages in a node's delivery column, from top to bottom. */
+/** Returns the messages that the cluster view lists as delivered by the named node, from top to bottom. */
 function column(page: Page, name: string): Promise<string[]> {
   const panel = page.locator('.delivery-column').filter({ has: page.locator(`h3:text-is("${name}")`) });
   return panel.locator('ol .delivery > .clip').allInnerTexts();
@@ -71,7 +71,11 @@ test('reliable broadcast: when the sender crashes midway, a receiver relays the 
 
 test('best-effort broadcast: a node with a delayed link delivers two messages in a different order @full', async () => {
   const page = await startFromLobby('Best-effort broadcast');
-  const [first, second, listener] = [nth(tabs, 1), nth(tabs, 2), nth(tabs, 3)];
+  const [first, second, listener] = [
+    getItemOrThrow(tabs, 1),
+    getItemOrThrow(tabs, 2),
+    getItemOrThrow(tabs, 3),
+  ];
   const [from, to] = [await first.id(), await listener.id()];
   await page.evaluate(
     ([a, b]) => window.quorate.faults.set([{ kind: 'delay', from: a ?? '', to: b ?? '', ms: 2_000 }]),
@@ -104,7 +108,7 @@ test('broadcasts through Raft appear in the same order on every node, without du
   expect(order).toContain('good morning');
   for (const name of ['jun', 'minji', 'sora']) await expect.poll(() => column(page, name)).toEqual(order);
   await expect(page.getByText('same on every node')).toBeVisible();
-  const back = nth(tabs, 2);
+  const back = getItemOrThrow(tabs, 2);
   await back.page.evaluate(() => window.quorate.crash());
   await back.page.evaluate(() => window.quorate.restart());
   await back.page.waitForFunction(() => window.quorate.status().commitIndex > 0);

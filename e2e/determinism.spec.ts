@@ -4,14 +4,14 @@ import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { expect, test } from '@playwright/test';
 import { build, type PreviewServer, preview } from 'vite';
-import type { fingerprintOf } from '../client/src/simulated-room/swarm/run-room.js';
+import type { computeFuzzFingerprint } from '../client/src/simulated-room/swarm/run-room.js';
 import { startFirefox } from './support/firefox.js';
 
-type Rooms = { readonly fingerprintOf: typeof fingerprintOf };
+type Rooms = { readonly computeFuzzFingerprint: typeof computeFuzzFingerprint };
 
 /**
- * The client package. The same module is built from it to simulate rooms, with overlay, protocols and trace,
- * in Node and in browsers.
+ * Path of the client package, from which the test builds one room simulator that runs both in Node and in
+ * browsers.
  */
 const root = fileURLToPath(new URL('../client/', import.meta.url));
 const seeds = [3, 18, 27].map((seed) => ({ seed, tabs: 4, steps: 40 }));
@@ -48,18 +48,20 @@ async function simulateRooms(given: typeof seeds, rooms?: Rooms): Promise<readon
   // Inside a page, the module has to be imported by URL.
   const room: Rooms = rooms ?? (await import(`${location.origin}/rooms.mjs`));
   const fingerprints: string[] = [];
-  for (const seed of given) fingerprints.push(await room.fingerprintOf(seed));
+  for (const seed of given) fingerprints.push(await room.computeFuzzFingerprint(seed));
   return fingerprints;
 }
 
-test('a seed produces a byte-identical simulated room in Node and in Chromium', async ({ page }) => {
+test('the same seed produces a byte-identical trace of a simulated room in Node and in Chromium', async ({
+  page,
+}) => {
   await page.goto(`${server.resolvedUrls?.local[0]}rooms.mjs`);
   expect(await page.evaluate(simulateRooms, seeds)).toEqual(nodeFingerprints);
   expect(nodeFingerprints.filter((each) => each.endsWith('whole'))).toHaveLength(seeds.length);
 });
 
 // Tagged @full because `npm test` can only rely on Chromium being installed.
-test('a seed produces a byte-identical simulated room in Node and in Firefox @full', async () => {
+test('the same seed produces a byte-identical trace of a simulated room in Node and in Firefox @full', async () => {
   const browser = await startFirefox();
   try {
     const page = await browser.newPage();

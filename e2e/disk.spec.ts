@@ -120,7 +120,7 @@ test('treats an IndexedDB disk in an older format as absent', async ({ call, pag
   expect(await call('open', 1, 'indexeddb', 'node', null)).toBe('indexeddb created');
 });
 
-test('reports a required disk as lost when it is missing, and does not create a new one', async ({
+test('opening a disk that should already exist fails with a `lost` error if it is missing, instead of creating a new one', async ({
   call,
 }) => {
   for (const kind of ['opfs', 'indexeddb'] as const) {
@@ -129,7 +129,7 @@ test('reports a required disk as lost when it is missing, and does not create a 
   }
 });
 
-test('removes an OPFS disk only after its holder has closed it', async ({ call }) => {
+test('an OPFS disk is deleted only after the worker that has it open closes it', async ({ call }) => {
   await call('open', 1, 'opfs', 'node', null);
   expect(await call('removeDisk', 'node')).toBe('held');
   expect(await call('set', 1, 'k')).toBe('ok');
@@ -139,7 +139,9 @@ test('removes an OPFS disk only after its holder has closed it', async ({ call }
   expect(await call('removeDisk', 'node')).toBe('ok');
 });
 
-test('the next write to an IndexedDB disk that was removed while open fails as lost', async ({ call }) => {
+test('writing to an IndexedDB disk that was deleted while open fails with a `lost` error', async ({
+  call,
+}) => {
   await call('open', 1, 'indexeddb', 'node', null);
   expect(await call('removeDisk', 'node')).toBe('ok');
   expect(await call('set', 1, 'k')).toBe('lost');
@@ -153,7 +155,7 @@ test('an OPFS disk stays locked until the worker that opened it is killed', asyn
   expect(await waiting).toBe('opfs found');
 });
 
-test('an IndexedDB disk rejects writes from a holder that a newer generation has replaced', async ({
+test("an IndexedDB disk rejects a worker's writes after another worker opens it with a higher generation number", async ({
   call,
 }) => {
   expect(await call('open', 1, 'indexeddb', 'node', 4)).toBe('indexeddb created');
@@ -166,7 +168,9 @@ test('an IndexedDB disk rejects writes from a holder that a newer generation has
   expect(await call('keys', 2)).toEqual(['before', 'after']);
 });
 
-test('an IndexedDB disk rejects writes from a replaced worker of the same generation', async ({ call }) => {
+test("an IndexedDB disk rejects a worker's writes after another worker opens it with the same generation number", async ({
+  call,
+}) => {
   await call('open', 1, 'indexeddb', 'node', 4);
   await call('open', 2, 'indexeddb', 'node', 4);
   expect(await call('set', 1, 'late')).toBe('superseded');

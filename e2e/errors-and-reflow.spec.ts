@@ -7,7 +7,9 @@ import { useSimulatedRoom } from './support/simulated-room.js';
 const open = useSimulatedRoom();
 const offlineFile = pathToFileURL(path.join(repositoryRoot, 'client/dist/file/playground/index.html')).href;
 
-test('a failed action shows its reason on every screen and above a dialog', async ({ page }) => {
+test('the error message of a failed action is visible on every screen, even when a dialog is open', async ({
+  page,
+}) => {
   await open(page, 'tabs=3&fixture=leader-elected');
   await page.locator('body[data-fixture=ready]').waitFor();
   await page.evaluate(() => {

@@ -1,10 +1,18 @@
 import { createHash, createPublicKey, verify } from 'node:crypto';
 import type { BrowserContext } from '@playwright/test';
 import { expect } from '@playwright/test';
-import type { Evidence, SignedEvidence } from '../client/src/api/types.js';
+import type { EquivocationEvidence, SignedEvidence } from '../client/src/api/types.js';
 import { openPanel } from './support/cluster-view.js';
 import { reducedMotionOptions, test } from './support/live.js';
-import { hostTab, nth, openRoom, startRaft, type Tab, tabsExcept, waitForJoin } from './support/tabs.js';
+import {
+  getHostTab,
+  getItemOrThrow,
+  getOtherTabs,
+  openRoom,
+  startRaft,
+  type Tab,
+  waitForJoin,
+} from './support/tabs.js';
 
 const hex = (text: string): Buffer => Buffer.from(text, 'hex');
 
@@ -31,11 +39,11 @@ function base32(bytes: Buffer): string {
 /** Makes a node equivocate, through the host's API. */
 async function makeEquivocate(tabs: readonly Tab[], byzantineNode: string): Promise<void> {
   const faults = JSON.stringify([{ kind: 'byzantine', node: byzantineNode, strategy: 'equivocating' }]);
-  expect(await hostTab(tabs).errorCodeOf(`quorate.faults.set(${faults})`)).toBe('ok');
+  expect(await getHostTab(tabs).errorCodeOf(`quorate.faults.set(${faults})`)).toBe('ok');
 }
 
 /** Waits until the tab has evidence against the given node, and returns it. */
-async function waitForEvidence(tab: Tab, against: string): Promise<Evidence> {
+async function waitForEvidence(tab: Tab, against: string): Promise<EquivocationEvidence> {
   const handle = await tab.page.waitForFunction(
     (sender) => window.quorate.evidence().find((each) => each.sender === sender),
     against,
@@ -68,18 +76,20 @@ test('PBFT: every tab obtains verifiable signed evidence against an equivocating
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji', 'sora']);
   const ids = await Promise.all(tabs.map((tab) => tab.id()));
   const [ada = '', byzantineNode = '', ...rest] = ids;
-  await hostTab(tabs).page.evaluate((given) => window.quorate.start(given), {
+  await getHostTab(tabs).page.evaluate((given) => window.quorate.start(given), {
     protocol: 'pbft',
     // The first voter is the primary of view 0.
     voters: [byzantineNode, ada, ...rest],
     options: { viewTimeoutMs: 4_000, statusMs: 300 },
   });
   for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().running);
-  expect(await nth(tabs, 2).submit({ op: 'put', path: '/a', value: 1 })).toMatchObject({ ok: true });
-  expect(await nth(tabs, 2).page.evaluate(() => window.quorate.evidence())).toEqual([]);
+  expect(await getItemOrThrow(tabs, 2).submit({ op: 'put', path: '/a', value: 1 })).toMatchObject({
+    ok: true,
+  });
+  expect(await getItemOrThrow(tabs, 2).page.evaluate(() => window.quorate.evidence())).toEqual([]);
 
   await makeEquivocate(tabs, byzantineNode);
-  for (const tab of tabsExcept(tabs, nth(tabs, 1))) await submitWrites(tab, 3);
+  for (const tab of getOtherTabs(tabs, getItemOrThrow(tabs, 1))) await submitWrites(tab, 3);
   for (const tab of tabs) {
     const found = await waitForEvidence(tab, byzantineNode);
     if (found.kind !== 'signed') throw new Error(`Expected signed evidence, but got ${found.kind} evidence.`);
@@ -93,7 +103,7 @@ test('PBFT: every tab obtains verifiable signed evidence against an equivocating
   }
 
   // The culprit's name is hidden at first, so that the class can guess.
-  const { page } = hostTab(tabs);
+  const { page } = getHostTab(tabs);
   await openPanel(page, 'Safety');
   const panel = page.getByRole('region', { name: 'Evidence' });
   await expect(panel).toContainText('Signatures prove that a node is Byzantine');
@@ -110,20 +120,20 @@ test('PBFT: every tab obtains verifiable signed evidence against an equivocating
   await expect(panel.getByRole('button', { name: 'Show who' })).toBeFocused();
 
   // A reloaded tab loses its evidence and receives it again from the others.
-  const last = nth(tabs, 3);
+  const last = getItemOrThrow(tabs, 3);
   await last.page.reload();
   await waitForJoin(last.page);
   expect((await waitForEvidence(last, byzantineNode)).kind).toBe('signed');
 });
 
-test("Raft: an equivocating leader is detected from two followers' unsigned claims, which prove nothing @full", async ({
+test('Raft: an equivocating leader is detected by comparing what two followers received, but the unsigned messages are not proof @full', async ({
   server,
 }) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji']);
   const leader = await startRaft(tabs);
   const byzantineNode = await leader.id();
   await makeEquivocate(tabs, byzantineNode);
-  await submitWrites(nth(tabsExcept(tabs, leader), 0), 6);
+  await submitWrites(getItemOrThrow(getOtherTabs(tabs, leader), 0), 6);
   for (const tab of tabs) {
     const found = await waitForEvidence(tab, byzantineNode);
     if (found.kind !== 'unsigned')
@@ -133,7 +143,7 @@ test("Raft: an equivocating leader is detected from two followers' unsigned clai
     expect(first.value).not.toBe(second.value);
     expect(found.slot).toMatch(/^entry /);
   }
-  const { page } = hostTab(tabs);
+  const { page } = getHostTab(tabs);
   await openPanel(page, 'Safety');
   const panel = page.getByRole('region', { name: 'Evidence' });
   await expect(panel).toContainText('A node reportedly sent conflicting messages');

@@ -10,7 +10,7 @@ const maxFirstLoadBytes = 200_000;
 /** Matches the lazily loaded chunks. Joining must work even if they fail to load. */
 const lazyChunks = /\/assets\/(?:registry|browser-relay|run-screens|fonts|korean|qr-drawing)-/;
 
-test('a phone joins a room within the size budget and without the lazily loaded chunks', async ({
+test('a phone can join a room within the download size budget, even if the lazily loaded chunks are unavailable', async ({
   context,
   server,
 }) => {

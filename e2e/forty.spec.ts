@@ -1,10 +1,10 @@
 import { expect } from '@playwright/test';
 import type { Browser, Page } from 'puppeteer-core';
-import { hidePages, launchWithBackground, openInRoom } from './support/background.js';
-import { closeConnectionBetween, dtlsFingerprints, trackPeerConnections } from './support/connections.js';
+import { hidePages, launchBrowserWithBackgroundTabs, openPageInRoom } from './support/background.js';
+import { closeConnectionBetween, getDtlsFingerprints, trackPeerConnections } from './support/connections.js';
 import { test } from './support/live.js';
 import { startServer } from './support/server.js';
-import { nth } from './support/tabs.js';
+import { getItemOrThrow } from './support/tabs.js';
 
 const tabCount = 40;
 const voterCount = 5;
@@ -24,16 +24,19 @@ const longTimeouts = {
   electionTimeoutMaxMs: 12_000,
   heartbeatMs: 1_500,
 } as const;
-/** Maximum number of links of a non-voter, which has only its overlay links. */
+/**
+ * Maximum number of WebRTC links that a non-voting tab may have. Such a tab links only to its neighbours in
+ * the gossip overlay.
+ */
 const maxOverlayLinks = 8;
 /** Polling options for steps that are slow because all forty tabs share one machine. */
 const pollOptions = { timeout: 180_000, intervals: [250, 500, 1_000] };
 
 /** Opens forty tabs in one room and moves them all to the background, behind an empty tab. */
 async function openForty(browser: Browser, origin: string): Promise<Page[]> {
-  const open = (query: string) => openInRoom(browser, `${origin}/?${query}`, trackPeerConnections);
+  const open = (query: string) => openPageInRoom(browser, `${origin}/?${query}`, trackPeerConnections);
   const pages = [await open('host=1&name=tab0')];
-  const code = await nth(pages, 0).evaluate(() => window.quorate.room().code);
+  const code = await getItemOrThrow(pages, 0).evaluate(() => window.quorate.room().code);
   while (pages.length < tabCount) {
     const names = Array.from(
       { length: Math.min(batch, tabCount - pages.length) },
@@ -94,11 +97,11 @@ async function waitForGossipConvergence(pages: readonly Page[]): Promise<void> {
 }
 
 /**
- * Picks four of the pages, including one voter. Each takes about ten seconds to connect to the voters, so
- * using all forty would take minutes.
+ * Picks four of the pages, including one voter. Each page takes about ten seconds to connect to the voters,
+ * so using all forty would take minutes.
  */
 const sampleOfFour = (pages: readonly Page[]): Page[] =>
-  [0, 1, 2, 3].map((quarter) => nth(pages, 1 + Math.floor((quarter * (pages.length - 1)) / 4)));
+  [0, 1, 2, 3].map((quarter) => getItemOrThrow(pages, 1 + Math.floor((quarter * (pages.length - 1)) / 4)));
 
 /**
  * Broadcasts one message through the log from each page in `from`, then waits until each page in `to` has a
@@ -121,7 +124,7 @@ async function broadcastFromAll(from: readonly Page[], about: string, to: readon
   };
   // A broadcast fails while there is no leader, so retry it with the same text.
   const say = (page: Page, i: number) =>
-    expect.poll(() => isCommitted(page, nth(words, i)), pollOptions).toBe(true);
+    expect.poll(() => isCommitted(page, getItemOrThrow(words, i)), pollOptions).toBe(true);
   for (let i = 0; i < from.length; i += batch)
     await Promise.all(from.slice(i, i + batch).map((page, k) => say(page, i + k)));
   await waitForAll(to, (page) =>
@@ -146,7 +149,7 @@ test('@full forty tabs with five voters stay connected when the server is killed
   test.setTimeout(20 * 60_000);
   const timer = new StepTimer();
   const server = await startServer();
-  const browser = await launchWithBackground(launchOptions);
+  const browser = await launchBrowserWithBackgroundTabs(launchOptions);
   try {
     const pages = await openForty(browser, server.url);
     timer.add('opened');
@@ -156,7 +159,7 @@ test('@full forty tabs with five voters stay connected when the server is killed
     const voters = pages.slice(0, voterCount);
     const watchers = pages.slice(voterCount);
     const voting = await Promise.all(voters.map(idOf));
-    await nth(pages, 0).evaluate(
+    await getItemOrThrow(pages, 0).evaluate(
       (text) => window.quorate.start(JSON.parse(text)),
       JSON.stringify({ protocol: 'raft', voters: voting, options: longTimeouts }),
     );
@@ -176,8 +179,8 @@ test('@full forty tabs with five voters stay connected when the server is killed
     await broadcastFromAll(watchers.slice(0, 1), 'without the server', pages);
     timer.add('a non-voter’s broadcast reaches all tabs');
 
-    const leader = await leaderSeenBy(nth(pages, 0));
-    const follower = nth(
+    const leader = await leaderSeenBy(getItemOrThrow(pages, 0));
+    const follower = getItemOrThrow(
       voters,
       voting.findLastIndex((id) => id !== leader),
     );
@@ -196,12 +199,12 @@ test('@full forty tabs with five voters stay connected when the server is killed
     const [one, other] = voters.filter((page) => page !== follower);
     if (one === undefined || other === undefined) throw new Error('Expected two remaining voters.');
     const [ofOne, ofOther] = [await idOf(one), await idOf(other)];
-    const before = new Set(await dtlsFingerprints(one, 'own'));
+    const before = new Set(await getDtlsFingerprints(one, 'own'));
     await closeConnectionBetween(one, other);
     const isRelinked = async () =>
       (await linkedTo(one)).includes(ofOther) &&
       (await linkedTo(other)).includes(ofOne) &&
-      (await dtlsFingerprints(one, 'own')).some((own) => !before.has(own));
+      (await getDtlsFingerprints(one, 'own')).some((own) => !before.has(own));
     await expect.poll(isRelinked, pollOptions).toBe(true);
     timer.add('the lost link is restored');
     await broadcastFromAll(sampleOfFour(left), 'over the link that is new', left);

@@ -1,18 +1,18 @@
 import { type BrowserContext, expect } from '@playwright/test';
 import type { ProtocolKind, ProtocolName } from '@quorate/shared/core';
-import { findManifest, runnableProtocols } from '@quorate/shared/manifest';
+import { findManifest, listProtocolNames } from '@quorate/shared/manifest';
 import { broadcast } from './support/broadcasts.js';
 import { floodWithGarbage } from './support/garbage.js';
-import { HostileTab, recordChannels } from './support/hostile.js';
+import { HostileTab, recordDataChannels } from './support/hostile.js';
 import { reducedMotionOptions, test } from './support/live.js';
 import {
-  hasDelivered,
-  hostTab,
-  nth,
+  getHostTab,
+  getItemOrThrow,
+  hasDeliveredMessages,
   openRoom,
   type Tab,
-  waitForAgreement,
   waitForFullMesh,
+  waitForStoresToAgree,
 } from './support/tabs.js';
 
 const minuteMs = 60_000;
@@ -23,9 +23,9 @@ let eve: HostileTab;
 
 test.beforeAll(async ({ browser, server }) => {
   context = await browser.newContext(reducedMotionOptions);
-  await context.addInitScript(recordChannels);
+  await context.addInitScript(recordDataChannels);
   correct = await openRoom(context, server.url, ['ada', 'jun', 'minji']);
-  eve = await HostileTab.open(context, `${server.url}/?room=${await hostTab(correct).code()}&name=eve`);
+  eve = await HostileTab.open(context, `${server.url}/?room=${await getHostTab(correct).code()}&name=eve`);
   await waitForFullMesh([...correct, eve.tab]);
 });
 
@@ -33,8 +33,8 @@ test.afterAll(() => context.close());
 
 type Workload = (count: number) => Promise<void>;
 
-/** Picks the correct tabs in round-robin order. */
-const nextCorrectTab = (count: number): Tab => nth(correct, count % correct.length);
+/** Returns the next non-hostile tab in round-robin order. */
+const nextCorrectTab = (count: number): Tab => getItemOrThrow(correct, count % correct.length);
 
 const writeAndRead: Workload = async (count) => {
   const path = `/kept/${count % 8}`;
@@ -45,7 +45,7 @@ const writeAndRead: Workload = async (count) => {
 const broadcastToAll: Workload = async (count) => {
   const word = `word ${count}`;
   await broadcast(nextCorrectTab(count), word);
-  for (const { page } of correct) await page.waitForFunction(hasDelivered, [word]);
+  for (const { page } of correct) await page.waitForFunction(hasDeliveredMessages, [word]);
 };
 
 const propose: Workload = async (count) => {
@@ -72,14 +72,14 @@ const optionsByProtocol: Record<ProtocolName, object> = {
   gossip: {},
 };
 
-for (const protocol of runnableProtocols()) {
+for (const protocol of listProtocolNames()) {
   const workload = workloadByKind[findManifest(protocol)?.kind ?? 'log'];
   const options = optionsByProtocol[protocol];
   test(`${protocol}: the cluster keeps working while one tab sends garbage for a minute @full`, async () => {
     // Only PBFT tolerates a Byzantine voter. With the other protocols, Eve is a non-voter.
     const tabs = protocol === 'pbft' ? [...correct, eve.tab] : correct;
     const voters = await Promise.all(tabs.map((tab) => tab.id()));
-    await hostTab(correct).page.evaluate(
+    await getHostTab(correct).page.evaluate(
       (text) => window.quorate.start(JSON.parse(text)),
       JSON.stringify({ protocol, voters, options }),
     );
@@ -91,8 +91,8 @@ for (const protocol of runnableProtocols()) {
     expect(written).toBeGreaterThan(1_000);
 
     for (const count of correct.keys()) await workload(count);
-    if (workload === writeAndRead) await waitForAgreement(correct);
+    if (workload === writeAndRead) await waitForStoresToAgree(correct);
     for (const tab of correct) expect(await tab.status()).toMatchObject({ running: true });
-    await hostTab(correct).page.evaluate(() => window.quorate.stop());
+    await getHostTab(correct).page.evaluate(() => window.quorate.stop());
   });
 }

@@ -2,15 +2,15 @@ import { type BrowserContext, expect } from '@playwright/test';
 import type { GroupInfo } from '../client/src/api/types.js';
 import { test } from './support/live.js';
 import {
-  hostTab,
-  nth,
+  generousRaftTimeouts,
+  getHostTab,
+  getItemOrThrow,
+  getOtherTabs,
   openRoom,
   openTab,
   type Tab,
-  tabsExcept,
-  tolerantTimeouts,
-  waitForAgreement,
   waitForLeader,
+  waitForStoresToAgree,
 } from './support/tabs.js';
 
 const names = ['ada', 'jun', 'minji', 'tiger', 'sora', 'otter'];
@@ -20,10 +20,10 @@ type Groups = { readonly tabs: readonly Tab[]; readonly one: readonly Tab[]; rea
 /** Opens a room with six tabs and splits it into two groups of three. The host is in the first group. */
 async function openGroups(context: BrowserContext, origin: string): Promise<Groups> {
   const tabs = await openRoom(context, origin, names);
-  await checkGroupPlanner(hostTab(tabs));
-  const runs = await hostTab(tabs).page.evaluate(
+  await checkGroupPlanner(getHostTab(tabs));
+  const runs = await getHostTab(tabs).page.evaluate(
     (text) => window.quorate.groups.split(3, { options: JSON.parse(text) }),
-    JSON.stringify(tolerantTimeouts),
+    JSON.stringify(generousRaftTimeouts),
   );
   expect(runs).toHaveLength(2);
   const [one, two] = await Promise.all(runs.map((run) => membersOf(tabs, run)));
@@ -64,7 +64,7 @@ async function checkOverview({ page }: Tab, stranger: string): Promise<void> {
   await expect(cluster.locator('.disc', { hasText: 'ada' })).toHaveCount(0);
 }
 
-/** Returns the tabs that belong to the group running `run`. */
+/** Returns the tabs that take part in the protocol run with this ID. */
 async function membersOf(tabs: readonly Tab[], run: string): Promise<Tab[]> {
   const own = await Promise.all(
     tabs.map(async ({ page }) => {
@@ -78,7 +78,7 @@ async function membersOf(tabs: readonly Tab[], run: string): Promise<Tab[]> {
 const groupsAt = (tab: Tab): Promise<readonly GroupInfo[]> =>
   tab.page.evaluate(() => window.quorate.groups.list());
 
-/** Reads the value at `path` through `tab`. */
+/** Reads the value at `path` in the replicated store through `tab`. */
 async function read(tab: Tab, path: string): Promise<unknown> {
   const result = await tab.submit({ op: 'get', path });
   return result.ok && result.op === 'get' ? result.value : result;
@@ -89,19 +89,21 @@ test('two groups have separate leaders and stores, and faults in one do not affe
   server,
 }) => {
   const { tabs, one, two } = await openGroups(context, server.url);
-  const first = hostTab(tabs);
+  const first = getHostTab(tabs);
   const [leaderOne, leaderTwo] = await Promise.all([waitForLeader(one), waitForLeader(two)]);
   const [runOne, runTwo] = [(await leaderOne.status()).run ?? '', (await leaderTwo.status()).run ?? ''];
   expect((await leaderTwo.status()).group).toBe('Group 2');
 
   // Each group stores its own value at the same path.
   await Promise.all([
-    nth(one, 1).submit({ op: 'put', path: '/mine', value: 'one' }),
-    nth(two, 1).submit({ op: 'put', path: '/mine', value: 'two' }),
+    getItemOrThrow(one, 1).submit({ op: 'put', path: '/mine', value: 'one' }),
+    getItemOrThrow(two, 1).submit({ op: 'put', path: '/mine', value: 'two' }),
   ]);
-  expect(await Promise.all([read(nth(one, 2), '/mine'), read(nth(two, 2), '/mine')])).toEqual(['one', 'two']);
+  expect(
+    await Promise.all([read(getItemOrThrow(one, 2), '/mine'), read(getItemOrThrow(two, 2), '/mine')]),
+  ).toEqual(['one', 'two']);
   await expect(async () =>
-    expect(await waitForAgreement(one)).not.toBe(await waitForAgreement(two)),
+    expect(await waitForStoresToAgree(one)).not.toBe(await waitForStoresToAgree(two)),
   ).toPass();
 
   const { name: stranger } = (await first.tabInfo(await leaderTwo.id())) ?? { name: '' };
@@ -113,19 +115,21 @@ test('two groups have separate leaders and stores, and faults in one do not affe
     await window.quorate.pause(run);
   }, runOne);
   await expect
-    .poll(async () => (await groupsAt(nth(two, 0))).map(({ paused, faults }) => [paused, faults.length]))
+    .poll(async () =>
+      (await groupsAt(getItemOrThrow(two, 0))).map(({ paused, faults }) => [paused, faults.length]),
+    )
     .toEqual([
       [true, 1],
       [false, 0],
     ]);
-  await nth(two, 0).submit({ op: 'put', path: '/mine', value: 'still two' });
+  await getItemOrThrow(two, 0).submit({ op: 'put', path: '/mine', value: 'still two' });
   expect(await leaderTwo.status()).toMatchObject({ run: runTwo, paused: false });
-  expect(await nth(one, 1).status()).toMatchObject({ run: runOne, paused: true });
+  expect(await getItemOrThrow(one, 1).status()).toMatchObject({ run: runOne, paused: true });
   await first.page.evaluate((run) => window.quorate.clearFaults(run), runOne);
-  expect(await read(nth(one, 1), '/mine')).toBe('one');
+  expect(await read(getItemOrThrow(one, 1), '/mine')).toBe('one');
 
   // A tab of group 2 closes and rejoins the same group.
-  const follower = nth(tabsExcept(two, leaderTwo), 0);
+  const follower = getItemOrThrow(getOtherTabs(two, leaderTwo), 0);
   const address = follower.page.url();
   const id = await follower.id();
   await follower.close();
@@ -133,8 +137,8 @@ test('two groups have separate leaders and stores, and faults in one do not affe
   expect(await back.id()).toBe(id);
   await back.page.waitForFunction((run) => window.quorate.status().run === run, runTwo);
   expect(await read(back, '/mine')).toBe('still two');
-  const twoAgain = [...tabsExcept(two, follower), back];
-  await waitForAgreement(twoAgain);
+  const twoAgain = [...getOtherTabs(two, follower), back];
+  await waitForStoresToAgree(twoAgain);
 
   // A member of one group can view the other group, and control it if permitted.
   const seen = await groupsAt(first);
@@ -143,7 +147,7 @@ test('two groups have separate leaders and stores, and faults in one do not affe
     ['Group 2', false],
   ]);
   expect(await first.status()).toMatchObject({ run: runTwo, isMember: false, role: null });
-  const successor = await nth(tabsExcept(twoAgain, await waitForLeader(twoAgain)), 0).id();
+  const successor = await getItemOrThrow(getOtherTabs(twoAgain, await waitForLeader(twoAgain)), 0).id();
   await first.page.evaluate((to) => window.quorate.transferLeadership(to), successor);
   await first.page.waitForFunction((to) => window.quorate.status().leader === to, successor);
   expect(await first.errorCodeOf(`quorate.reconfigure([${JSON.stringify(await first.id())}])`)).toBe(
@@ -151,9 +155,9 @@ test('two groups have separate leaders and stores, and faults in one do not affe
   );
 
   // Move a node from group 2 to group 1 while both are running.
-  const mover = nth(tabsExcept(twoAgain, await waitForLeader(twoAgain)), 0);
+  const mover = getItemOrThrow(getOtherTabs(twoAgain, await waitForLeader(twoAgain)), 0);
   const idsOf = (members: readonly Tab[]): Promise<string[]> => Promise.all(members.map((tab) => tab.id()));
-  const twoLeft = await idsOf(tabsExcept(twoAgain, mover));
+  const twoLeft = await idsOf(getOtherTabs(twoAgain, mover));
   await first.page.evaluate((voters) => window.quorate.reconfigure(voters), twoLeft);
   await mover.page.waitForFunction(() => !window.quorate.groups.list().some((group) => group.own));
   const oneMore = [...(await idsOf(one)), await mover.id()];
@@ -165,8 +169,8 @@ test('two groups have separate leaders and stores, and faults in one do not affe
 
   // Stopping group 2 does not affect group 1.
   await first.page.evaluate(() => window.quorate.stop());
-  const left = nth(tabsExcept(twoAgain, mover), 0);
+  const left = getItemOrThrow(getOtherTabs(twoAgain, mover), 0);
   await left.page.waitForFunction(() => window.quorate.groups.list().length === 1);
   expect(await left.errorCodeOf(`quorate.submit({ op: 'get', path: '/mine' })`)).toBe('watching');
-  expect(await read(nth(one, 2), '/mine')).toBe('one');
+  expect(await read(getItemOrThrow(one, 2), '/mine')).toBe('one');
 });

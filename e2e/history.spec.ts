@@ -2,21 +2,21 @@ import { writeFile } from 'node:fs/promises';
 import process from 'node:process';
 import { type BrowserContext, expect } from '@playwright/test';
 import { checkLinearizability } from '@quorate/shared/check';
-import { nextInt, pick, type RandomState, seedRandom } from '@quorate/shared/core';
-import type { BasicCommand } from '@quorate/shared/store';
+import { nextInt, pickRandom, type RandomState, seedRandom } from '@quorate/shared/core';
+import type { BasicStoreCommand } from '@quorate/shared/store';
 import type { Json } from '../client/src/api/types.js';
 import { test } from './support/live.js';
 import { HistoryRecorder } from './support/recorder.js';
 import {
-  hostTab,
-  nth,
+  getHostTab,
+  getItemOrThrow,
   openRoom,
   openTab,
   startRaft,
   type Tab,
-  waitForAgreement,
   waitForFullMesh,
   waitForLeader,
+  waitForStoresToAgree,
 } from './support/tabs.js';
 
 const names = ['ada', 'jun', 'minji', 'tomas', 'lea'];
@@ -44,8 +44,8 @@ class WorkloadClient {
   }
 
   /**
-   * Starts the client under a new process name, because a process with an operation of unknown outcome must
-   * not appear in the history again.
+   * Starts the client under a new process name for the operation history. The old name cannot be reused,
+   * because its last operation may have an unknown outcome.
    */
   start(): void {
     this.#incarnation += 1;
@@ -67,8 +67,8 @@ class WorkloadClient {
    * Samples a random command. Every written value is unique, so each read identifies the write that it
    * observed.
    */
-  #randomCommand(value: string, seen: Json): BasicCommand {
-    const path = pick(this.#random, paths);
+  #randomCommand(value: string, seen: Json): BasicStoreCommand {
+    const path = pickRandom(this.#random, paths);
     const kind = nextInt(this.#random, 0, 9);
     if (kind < 4) return { op: 'get', path };
     if (kind < 7) return { op: 'put', path, value };
@@ -133,7 +133,7 @@ async function runWithKills(
     const second = nextInt(random, 0, 4);
     const victims = [...new Set([first, second])].flatMap((i) => clients[i] ?? []);
     const addresses = victims.map(({ tab }) => tab.page.url());
-    for (const victim of victims) await victim.kill(pick(random, ['close', 'crash']));
+    for (const victim of victims) await victim.kill(pickRandom(random, ['close', 'crash']));
     await waitForProgress();
     await Promise.all(victims.map((victim, i) => victim.reopen(addresses[i] ?? '')));
     await waitForFullMesh(clients.map(({ tab }) => tab));
@@ -141,13 +141,13 @@ async function runWithKills(
   }
   await Promise.all(clients.map((client) => client.end()));
   const all = clients.map(({ tab }) => tab);
-  await waitForAgreement(all);
+  await waitForStoresToAgree(all);
   for (const [i, path] of paths.entries()) {
-    const read = await recorder.submit(nth(all, i), `last ${i}`, { op: 'get', path });
+    const read = await recorder.submit(getItemOrThrow(all, i), `last ${i}`, { op: 'get', path });
     expect(read).toMatchObject({ ok: true });
   }
   expect(new Set(await Promise.all(all.map((tab) => tab.id())))).toEqual(
-    new Set((await hostTab(all).status()).voters),
+    new Set((await getHostTab(all).status()).voters),
   );
   return recorder;
 }

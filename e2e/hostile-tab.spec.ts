@@ -4,21 +4,24 @@ import { encodeFrame, encodeValue, type Frame, frameVersion, maxFrameBytes } fro
 import { controlPlaneVersion } from '../client/src/room/control-plane/messages.js';
 import { HostileTab } from './support/hostile.js';
 import { test } from './support/live.js';
-import { hostTab, openRoom, startRaft, type Tab, waitForFullMesh } from './support/tabs.js';
+import { getHostTab, openRoom, startRaft, type Tab, waitForFullMesh } from './support/tabs.js';
 
 const hugeNumber = Number.MAX_SAFE_INTEGER;
 
 /** Opens a room with two correct tabs and one hostile tab, whose links the test writes to directly. */
 async function openWithHostile(context: BrowserContext, origin: string) {
   const correct = await openRoom(context, origin, ['ada', 'jun']);
-  const code = await hostTab(correct).code();
+  const code = await getHostTab(correct).code();
   const eve = await HostileTab.open(context, `${origin}/?room=${code}&name=eve`);
   const tabs = [...correct, eve.tab];
   await waitForFullMesh(tabs);
-  return { correct: hostTab(correct), tabs, eve };
+  return { correct: getHostTab(correct), tabs, eve };
 }
 
-/** Waits until the sender's console logs that a message on `plane` was dropped with the error `code`. */
+/**
+ * Waits until the hostile tab's console logs that a peer rejected its data plane or control plane message
+ * with the error `code`.
+ */
 async function expectRejectionLogged(eve: HostileTab, plane: string, code: string): Promise<void> {
   await expect
     .poll(() => eve.consoleLines.filter((line) => line.includes(`(${plane}, ${code})`)))
@@ -36,7 +39,7 @@ const message: Frame = {
   body: null,
 };
 
-test('the sender of an invalid data plane frame receives the reason, and a version mismatch is shown on its screen', async ({
+test('a tab that sends an invalid protocol frame is sent the reason for the rejection, and shows a version mismatch on screen', async ({
   context,
   server,
 }) => {
@@ -51,7 +54,7 @@ test('the sender of an invalid data plane frame receives the reason, and a versi
   await expect(eve.page.getByRole('alert')).toContainText('runs a different version');
 });
 
-test('the sender of an invalid control plane message receives the reason, and a version mismatch is shown on its screen @full', async ({
+test('a tab that sends an invalid room control message is sent the reason for the rejection, and shows a version mismatch on screen @full', async ({
   context,
   server,
 }) => {

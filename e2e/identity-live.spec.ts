@@ -1,21 +1,21 @@
 import { expect } from '@playwright/test';
 import { test } from './support/live.js';
 import {
-  hostTab,
-  nth,
+  getHostTab,
+  getItemOrThrow,
   openRoom,
   openTab,
   startRaft,
-  waitForAgreement,
   waitForFullMesh,
   waitForJoin,
+  waitForStoresToAgree,
 } from './support/tabs.js';
 
 test('two tabs with the same name and a duplicated tab are three distinct voters @full', async ({
   context,
   server,
 }) => {
-  const first = hostTab(await openRoom(context, server.url, ['tiger']));
+  const first = getHostTab(await openRoom(context, server.url, ['tiger']));
   const second = await openTab(context, first.page.url());
   // A duplicated tab has the original's URL and a copy of its session storage.
   const opening = context.waitForEvent('page');
@@ -32,11 +32,14 @@ test('two tabs with the same name and a duplicated tab are three distinct voters
   expect((await first.status()).voters).toHaveLength(3);
   await second.page.reload();
   expect(await (await waitForJoin(second.page)).id()).toBe(ids[1]);
-  await waitForAgreement(tabs);
+  await waitForStoresToAgree(tabs);
 });
 
-test('opening a room rewrites the URL so that it restores the same node', async ({ context, server }) => {
-  const first = hostTab(await openRoom(context, server.url, ['ada']));
+test('opening a room rewrites the URL so that reloading it restores the same node', async ({
+  context,
+  server,
+}) => {
+  const first = getHostTab(await openRoom(context, server.url, ['ada']));
   const [id, code] = [await first.id(), await first.code()];
   const address = new URL(first.page.url());
   expect(Object.fromEntries(address.searchParams)).toEqual({ room: code, name: 'ada', key: id.slice(0, 16) });
@@ -49,7 +52,7 @@ test('opening a room rewrites the URL so that it restores the same node', async 
 
 test('the home page offers to rejoin under the names stored in this browser', async ({ context, server }) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun']);
-  const [first, second] = [hostTab(tabs), nth(tabs, 1)];
+  const [first, second] = [getHostTab(tabs), getItemOrThrow(tabs, 1)];
   const [code, id] = [await first.code(), await second.id()];
   await second.close();
   const page = await context.newPage();
@@ -63,11 +66,11 @@ test('the home page offers to rejoin under the names stored in this browser', as
   expect(await first.tabInfo(id)).toMatchObject({ name: 'jun', presence: 'here' });
 });
 
-test('Back goes from a room to the home page, and Forward rejoins as the same node @full', async ({
+test("the browser's Back button goes from a room to the home page, and Forward rejoins as the same node @full", async ({
   context,
   server,
 }) => {
-  const first = hostTab(await openRoom(context, server.url, ['ada']));
+  const first = getHostTab(await openRoom(context, server.url, ['ada']));
   const code = await first.code();
   const page = await context.newPage();
   await page.goto(server.url);
@@ -83,7 +86,7 @@ test('Back goes from a room to the home page, and Forward rejoins as the same no
   await waitForFullMesh([first, await waitForJoin(page)]);
 });
 
-test('an unknown room code is shown in the error, and Back returns to the home page @full', async ({
+test('joining with an unknown room code shows an error that names the code, and Back returns to the home page @full', async ({
   page,
   server,
 }) => {
@@ -96,12 +99,12 @@ test('an unknown room code is shown in the error, and Back returns to the home p
   await expect(page.getByRole('heading', { name: 'Join a room' })).toBeVisible();
 });
 
-test('a tab that clicks Leave is shown as left, and a closed tab as crashed @full', async ({
+test('other tabs show a tab as "left" after it clicks Leave, and as "crashed" after it is closed @full', async ({
   context,
   server,
 }) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji']);
-  const [first, leaving, closing] = [hostTab(tabs), nth(tabs, 1), nth(tabs, 2)];
+  const [first, leaving, closing] = [getHostTab(tabs), getItemOrThrow(tabs, 1), getItemOrThrow(tabs, 2)];
   const [left, closed] = [await leaving.id(), await closing.id()];
   await leaving.page.getByRole('button', { name: 'Leave' }).click();
   await closing.close();

@@ -3,14 +3,14 @@ import { startFirefox } from './support/firefox.js';
 import { test } from './support/live.js';
 import { interceptSignaling } from './support/malicious-server.js';
 import { ManInTheMiddle } from './support/man-in-the-middle.js';
-import { hostTab, openRoom, openTab, type Tab, waitForFullMesh, waitForJoin } from './support/tabs.js';
+import { getHostTab, openRoom, openTab, type Tab, waitForFullMesh, waitForJoin } from './support/tabs.js';
 
 test('a man-in-the-middle attack by the server is detected and reported, and the two tabs connect through a third @full', async ({
   context,
   server,
 }) => {
   const correct = await openRoom(context, server.url, ['ada', 'minji']);
-  const ada = hostTab(correct);
+  const ada = getHostTab(correct);
   const adaId = await ada.id();
   const middle = await ManInTheMiddle.open(context);
   const page = await context.newPage();
@@ -40,7 +40,7 @@ test('a man-in-the-middle attack by the server is detected and reported, and the
   await expect(alertOf(ada.page)).toHaveCount(0);
 });
 
-test('both tabs detect and report a server that substitutes one tab for another identity', async ({
+test('when the signaling server connects a tab to a different tab than the one it asked for, both tabs detect and report it', async ({
   context,
   server,
 }) => {

@@ -1,6 +1,6 @@
 import { type BrowserContext, test as base, expect, type Page } from '@playwright/test';
 import type { IdentityHarness } from './pages/identity/harness.js';
-import { freezePage, launchWithBackground } from './support/background.js';
+import { freezePage, launchBrowserWithBackgroundTabs } from './support/background.js';
 import {
   createHarnessCaller,
   type HarnessServer,
@@ -42,8 +42,8 @@ const identityOf = (page: Page) => createHarnessCaller<IdentityHarness>(page)('c
 
 for (const origin of origins) {
   /**
-   * Plain HTTP has no Web Locks, so a lease determines which tab holds an identity. The short suite only
-   * tests a reload there.
+   * Tag that moves a test to the full suite when it runs on plain HTTP. There, tabs have no Web Locks and
+   * must wait for a lease on an identity to expire, which is slow.
    */
   const slow = origin === 'plain http' ? ' @full' : '';
   test.describe(`on ${origin}`, () => {
@@ -173,7 +173,7 @@ for (const origin of origins) {
 test('on plain HTTP, a frozen tab loses its identity to a new tab and cannot write after it resumes @full', async ({
   launchOptions,
 }) => {
-  const browser = await launchWithBackground(launchOptions, [insecureHostnameArg]);
+  const browser = await launchBrowserWithBackgroundTabs(launchOptions, [insecureHostnameArg]);
   try {
     const former = await browser.newPage();
     await former.goto(addressOf('plain http', 'maple-otter-42', 'tiger'));

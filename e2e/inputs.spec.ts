@@ -3,7 +3,7 @@ import { findProtocol } from '@quorate/shared/registry';
 import { type InputRecording, replayInputs } from '@quorate/shared/runtime';
 import { encodeValue } from '@quorate/shared/wire';
 import { test } from './support/live.js';
-import { openRoom, startRaft, type Tab, tabsExcept, waitForAgreement } from './support/tabs.js';
+import { getOtherTabs, openRoom, startRaft, type Tab, waitForStoresToAgree } from './support/tabs.js';
 
 const names = ['ada', 'jun', 'minji'];
 
@@ -11,7 +11,7 @@ const names = ['ada', 'jun', 'minji'];
  * Fetches the inputs that a protocol instance recorded in a tab. They are transferred as JSON text that
  * preserves bytes and non-finite numbers.
  */
-async function recordingOf(tab: Tab, instance: string): Promise<InputRecording> {
+async function fetchInputRecording(tab: Tab, instance: string): Promise<InputRecording> {
   const text = await tab.page.evaluate(async (name) => {
     const recording = await window.quorate.inputs(name);
     return JSON.stringify(recording, (_key, value) => {
@@ -29,7 +29,7 @@ async function recordingOf(tab: Tab, instance: string): Promise<InputRecording> 
 async function expectReplayMatches(tab: Tab, instance: 'server' | 'client'): Promise<void> {
   const process = findProtocol('raft')?.instances[instance]?.process;
   if (process === undefined) throw new Error('Raft is not in the protocol registry.');
-  const recording = await recordingOf(tab, instance);
+  const recording = await fetchInputRecording(tab, instance);
   const applied: number[] = [];
   const written = new Set<number>();
   const state = replayInputs(process, recording, (_event, effects) => {
@@ -62,13 +62,13 @@ test('replaying the recorded inputs of each live node reproduces its state byte 
       expect(await tab.submit({ op: 'put', path: `/inputs/${i}`, value })).toMatchObject({ ok: true });
   }
   // A new incarnation's recording starts from the contents of its disk.
-  const [restarted] = tabsExcept(tabs, leader);
+  const [restarted] = getOtherTabs(tabs, leader);
   if (restarted === undefined) throw new Error('Expected at least one follower.');
   await restarted.page.evaluate(() => window.quorate.crash());
   expect(await restarted.errorCodeOf('quorate.inputs()')).toBe('crashed');
   await restarted.page.evaluate(() => window.quorate.restart());
   expect(await restarted.submit({ op: 'get', path: '/inputs/0' })).toMatchObject({ value: 4 });
-  await waitForAgreement(tabs);
+  await waitForStoresToAgree(tabs);
   for (const tab of tabs) {
     await expectReplayMatches(tab, 'server');
     await expectReplayMatches(tab, 'client');

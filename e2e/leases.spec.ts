@@ -1,15 +1,15 @@
 import { expect } from '@playwright/test';
 import { openPanel } from './support/cluster-view.js';
 import { test } from './support/live.js';
-import { hostTab, openRoom, startRun, tolerantTimeouts } from './support/tabs.js';
+import { generousRaftTimeouts, getHostTab, openRoom, startRun } from './support/tabs.js';
 
-test('Multi-Paxos: a leader with a slow clock serves a stale read, which triggers a poll and is explained on screen @full', async ({
+test('Multi-Paxos: a leader with a slow clock serves a stale read, and the UI polls the class about it and explains it @full', async ({
   context,
   server,
 }) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji']);
-  const holder = await startRun(tabs, 'multi-paxos', tolerantTimeouts);
-  const { page } = hostTab(tabs);
+  const holder = await startRun(tabs, 'multi-paxos', generousRaftTimeouts);
+  const { page } = getHostTab(tabs);
   await page.getByRole('button', { name: 'Cluster', exact: true }).click();
   await page.getByText('Scenarios', { exact: true }).click();
   await page.getByRole('button', { name: 'Slow the leader’s clock' }).click();

@@ -1,8 +1,13 @@
 import { expect } from '@playwright/test';
 import { test } from './support/live.js';
-import { nth, openRoom, startRun, tolerantTimeouts } from './support/tabs.js';
+import { generousRaftTimeouts, getItemOrThrow, openRoom, startRun } from './support/tabs.js';
 
-const timeouts = { raft: tolerantTimeouts, 'multi-paxos': tolerantTimeouts, zab: {}, pbft: {} } as const;
+const timeouts = {
+  raft: generousRaftTimeouts,
+  'multi-paxos': generousRaftTimeouts,
+  zab: {},
+  pbft: {},
+} as const;
 
 for (const [protocol, options] of Object.entries(timeouts))
   test(`${protocol}: when the lock holder closes its tab, the next waiter gets the lock with a higher fencing token @full`, async ({
@@ -11,7 +16,11 @@ for (const [protocol, options] of Object.entries(timeouts))
   }) => {
     const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji', 'sora']);
     await startRun(tabs, protocol, options);
-    const [{ page: sharedScreen }, holder, next] = [nth(tabs, 0), nth(tabs, 2), nth(tabs, 3)];
+    const [{ page: sharedScreen }, holder, next] = [
+      getItemOrThrow(tabs, 0),
+      getItemOrThrow(tabs, 2),
+      getItemOrThrow(tabs, 3),
+    ];
     // The shared screen only observes and does not join the queue.
     await sharedScreen.getByRole('button', { name: 'Cluster', exact: true }).click();
     await sharedScreen.getByRole('button', { name: 'Presence and locks', exact: true }).click();

@@ -55,7 +55,9 @@ test('a link opens when either side requests it and closes when it is released',
   await expect.poll(() => b.entries('down')).toMatchObject([{ peer: 'a', reason: 'released' }]);
 });
 
-test('frames of all sizes arrive intact and in order on every lane', async ({ context }) => {
+test('frames of all sizes arrive intact and in order on every priority lane of a link', async ({
+  context,
+}) => {
   const [a, b] = await openPair(context);
   const sizes = [1, 16 * 1024, 1024 * 1024, 0, 4 * 1024 * 1024, 16 * 1024 - 4, 100];
   for (const lane of ['control', 'protocol', 'bulk'] as const) {
@@ -75,7 +77,9 @@ test('frames of all sizes arrive intact and in order on every lane', async ({ co
   expect(await a.call('send', 'nobody', 'bulk', 1, 1)).toBe('no-link');
 });
 
-test('a protocol frame overtakes bulk frames that were sent before it', async ({ context }) => {
+test('a frame on the high-priority protocol lane overtakes frames sent earlier on the bulk lane', async ({
+  context,
+}) => {
   const [a, b] = await openPair(context);
   await a.page.evaluate(() => {
     const { send } = Reflect.get(globalThis, 'harness');
@@ -91,7 +95,7 @@ test('a protocol frame overtakes bulk frames that were sent before it', async ({
   expect(lanes.indexOf('control')).toBeLessThan(lanes.indexOf('protocol'));
 });
 
-test('a full lane returns overflow and still delivers the frames that it accepted @full', async ({
+test("sending returns `overflow` when a lane's queue is full, and the frames already queued are still delivered @full", async ({
   context,
 }) => {
   const [a, b] = await openPair(context);
@@ -116,7 +120,9 @@ test('peers immediately report a closed tab as crashed', async ({ context }) => 
   }
 });
 
-test('a tab that sends goodbye is reported as left, and can request its links again', async ({ context }) => {
+test('peers report a tab that sends a goodbye message as having left, and the tab can reconnect later', async ({
+  context,
+}) => {
   const [a, b] = await openPair(context);
   await b.call('goodbye');
   await expect.poll(() => a.entries('down')).toMatchObject([{ peer: 'b', reason: 'left' }]);
@@ -166,7 +172,9 @@ test('malformed messages are dropped and reported to both sides, and the link st
   // Each message was sent on both channels.
   const codes = ['malformed', 'malformed', 'not-binary', 'not-binary', 'wrong-version', 'wrong-version'];
   await expect.poll(async () => (await b.entries('violation')).map(({ code }) => code).sort()).toEqual(codes);
-  await expect.poll(async () => (await a.entries('violation-reported')).map(({ code }) => code).sort()).toEqual(codes);
+  await expect
+    .poll(async () => (await a.entries('violation-reported')).map(({ code }) => code).sort())
+    .toEqual(codes);
   await a.call('send', 'b', 'protocol', 5, 20_000);
   await expect.poll(() => frames(b)).toEqual([{ lane: 'protocol', name: 5, bytes: 20_000, whole: true }]);
   expect(await b.entries('down')).toEqual([]);

@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test';
-import { resumeButton } from './support/cluster-view.js';
+import { getResumeButton } from './support/cluster-view.js';
 import { useSimulatedRoom } from './support/simulated-room.js';
 
 const open = useSimulatedRoom();
@@ -11,8 +11,10 @@ test('the headline names the leader and crashed nodes, and the timeline can go b
   const narration = page.getByRole('region', { name: 'Narration' });
   const headline = narration.getByRole('heading');
   await page.getByRole('button', { name: 'Crash the leader' }).click();
-  await expect(headline).toHaveText('The leader, Ada, has crashed.');
-  await resumeButton(page).click();
+  await expect(headline).toHaveText(
+    'the status headline names the leader and crashed nodes, and the timeline can rewind the view to each event @full',
+  );
+  await getResumeButton(page).click();
   await expect(headline).toHaveText(/^(?!Ada).* is the leader\.$/);
   const leads = await headline.innerText();
   await page.keyboard.press('b');
@@ -54,7 +56,7 @@ test('during a partition, each side shows whether it has a quorum, and the histo
       [tab, value] as const,
     );
   // The run pauses so that each side can submit a value, and again whenever a poll becomes available.
-  const resume = resumeButton(page);
+  const resume = getResumeButton(page);
   await submitValue(0, 'pizza');
   await resume.click();
   const branches = page.locator('.branches > li');
@@ -62,7 +64,9 @@ test('during a partition, each side shows whether it has a quorum, and the histo
   await submitValue(4, 'bulgogi');
   await expect(async () => {
     if (await resume.isVisible()) await resume.click();
-    await expect(branches.filter({ hasText: 'bulgogi' })).toContainText(/(?<!un)committed/, { timeout: 1_000 });
+    await expect(branches.filter({ hasText: 'bulgogi' })).toContainText(/(?<!un)committed/, {
+      timeout: 1_000,
+    });
   }).toPass();
   await expect(branches).toHaveCount(2);
   await page.getByRole('button', { name: 'Heal all' }).click();
@@ -70,18 +74,20 @@ test('during a partition, each side shows whether it has a quorum, and the histo
   await expect(branches).toHaveCount(0);
 });
 
-test('one button causes a split vote and offers a poll on the winner @full', async ({ page }) => {
+test('a scenario button causes a split vote and offers to poll the class on which node will win @full', async ({
+  page,
+}) => {
   await open(page, 'tabs=5&slow=20&commands=0');
   await page.getByText('Scenarios', { exact: true }).click();
   await page.getByRole('button', { name: 'Cause a split vote' }).click();
   await expect(page.getByRole('button', { name: 'Poll: Who wins the election?' })).toBeVisible({
     timeout: 60_000,
   });
-  await expect(resumeButton(page)).toBeVisible();
+  await expect(getResumeButton(page)).toBeVisible();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/ and .* became candidates\.$/);
 });
 
-test("the projector view shows the headline without controls, and a key toggles it in the host's tab", async ({
+test('the projector view shows the status headline without controls, and the host can toggle that view with a key', async ({
   page,
 }) => {
   await open(page, 'watch=1');

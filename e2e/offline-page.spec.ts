@@ -7,14 +7,14 @@ import { quorateVersion } from '@quorate/shared/core';
 import { challengeNames, challenges, createChallengeSetup } from '../client/src/challenges/index.js';
 import {
   failingAttempts,
-  reasonsWithoutEvent,
   referenceSolutions,
+  verdictReasonsWithoutTraceEvent,
 } from '../client/src/challenges/testing/solutions.js';
 import { startFirefox } from './support/firefox.js';
 import { repositoryRoot } from './support/root.js';
 import { startWebKit } from './support/safari.js';
 
-/** The offline copy of the playground. */
+/** File URL of the single-file build of the playground, which works offline. */
 const file = pathToFileURL(path.join(repositoryRoot, 'client/dist/file/playground/index.html')).href;
 const phone = { width: 390, height: 844 };
 
@@ -64,7 +64,7 @@ test('the offline page opens from a file, and a challenge can be solved with its
   expect(errors).toEqual([]);
 });
 
-test('in a sandboxed frame, Copy falls back to the text selection and shows an error if that also fails', async ({
+test('in a sandboxed iframe, the Copy button falls back to copying selected text, and shows an error if that fails too', async ({
   page,
 }) => {
   const html = await readFile(new URL(file), 'utf8');
@@ -118,14 +118,14 @@ for (const name of challengeNames)
   });
 
 for (const name of challengeNames)
-  test(`every failed attempt at the challenge ${name} offers a replay of the decisive event @full`, async ({
+  test(`every failed attempt at the challenge ${name} offers to replay the event that caused the failure @full`, async ({
     page,
   }) => {
     const all: readonly string[] = createChallengeSetup(challenges[name], 'Minji').challenge.moves.map(
       (move) => move.name,
     );
     for (const [, because, ...moves] of failingAttempts[name]) {
-      if (reasonsWithoutEvent.has(because)) continue;
+      if (verdictReasonsWithoutTraceEvent.has(because)) continue;
       await page.goto(
         `${file}?challenge=${name}&name=Minji&moves=${moves.map((move) => all.indexOf(move)).join('.')}`,
       );
@@ -161,7 +161,7 @@ test('the quiz resumes from the URL and warns if another version of Quorate crea
   await expect(page).toHaveURL(/answers=no\.no\.[a-z]+&/);
 });
 
-test('values in a challenge are plain text, because there is no audience to hide them from', async ({
+test('a challenge shows log values as plain text, without the buttons that hide user-supplied text in a live room', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
@@ -177,7 +177,9 @@ test('the playground branches from an earlier time, keeps the original branch an
   await page.goto(`${file}?tabs=3`);
   await page.getByRole('button', { name: /^Start/ }).click();
   await page.getByRole('button', { name: 'Crash the leader' }).click();
-  await expect(page.getByRole('heading', { name: /has crashed|started PreVote|became a candidate/ })).toBeVisible();
+  await expect(
+    page.getByRole('heading', { name: /has crashed|started PreVote|became a candidate/ }),
+  ).toBeVisible();
   await page.getByRole('button', { name: /Back$/ }).click();
   await page.getByRole('button', { name: /Back$/ }).click();
   await expect(page).toHaveURL(/~0@/);
@@ -195,10 +197,10 @@ test('the playground branches from an earlier time, keeps the original branch an
   await expect(page.getByRole('button', { name: 'First branch' })).toBeVisible();
 });
 
-test('a truncated URL shows instructions above a page that still works', async ({ page }) => {
+test('opening a truncated URL shows instructions, and the rest of the page still works', async ({ page }) => {
   await page.goto(`${file}?tabs=3#cluster~AQAAAXZ9T01OwkAYXXgH`);
   await expect(page.getByRole('alert')).toContainText('Copy the whole link');
-  await expect(page.getByRole('button', { name: /^Start/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Start Raft' })).toBeVisible();
   for (const address of ['?name=Zoe#~~AQAAAXZ9', '?name=Tom#~~AQAAA']) {
     await page.goto(`${file}${address}`);
     await expect(page.getByRole('alert')).toContainText('Quorate no longer opens');
@@ -206,7 +208,7 @@ test('a truncated URL shows instructions above a page that still works', async (
   }
 });
 
-test('displays, saves and reopens a recording, and keeps showing it when an invalid file is opened', async ({
+test('the page displays, saves and reopens a recorded trace, and keeps it on screen when an invalid file is opened', async ({
   page,
 }) => {
   const errors: Error[] = [];

@@ -1,8 +1,8 @@
 import { type BrowserContext, expect } from '@playwright/test';
-import { closeConnectionBetween, dtlsFingerprints, recordConnections } from './support/connections.js';
+import { closeConnectionBetween, getDtlsFingerprints, recordConnections } from './support/connections.js';
 import { test } from './support/live.js';
 import { startServer } from './support/server.js';
-import { hasDelivered, hostTab, nth, openTab, type Tab } from './support/tabs.js';
+import { getHostTab, getItemOrThrow, hasDeliveredMessages, openTab, type Tab } from './support/tabs.js';
 
 const voterCount = 5;
 /**
@@ -34,8 +34,8 @@ async function presentTabCount(tab: Tab): Promise<number> {
 }
 
 /**
- * Waits until each tab has more links than the test closes tabs. A tab that lost all its links could not
- * reconnect without the server.
+ * Waits until each tab has enough links to keep at least one after the test closes some tabs. A tab that lost
+ * all its links could not reconnect without the server.
  */
 async function waitForEnoughLinks(tabs: readonly Tab[]): Promise<void> {
   const openLinks = async (tab: Tab): Promise<number> =>
@@ -50,13 +50,13 @@ async function linkCount(tab: Tab): Promise<number> {
 
 /** Breaks the link between two tabs and waits until they have a new one. */
 async function loseLink(one: Tab, other: Tab): Promise<void> {
-  const before = await dtlsFingerprints(one.page, 'own');
+  const before = await getDtlsFingerprints(one.page, 'own');
   const [ofOne, ofOther] = [await one.id(), await other.id()];
   await closeConnectionBetween(one.page, other.page);
   const isRelinked = async () =>
     (await one.tabInfo(ofOther))?.link === 'direct' &&
     (await other.tabInfo(ofOne))?.link === 'direct' &&
-    (await dtlsFingerprints(one.page, 'own')).some((own) => !before.includes(own));
+    (await getDtlsFingerprints(one.page, 'own')).some((own) => !before.includes(own));
   await expect.poll(isRelinked).toBe(true);
 }
 
@@ -66,7 +66,7 @@ async function broadcastFromAll(tabs: readonly Tab[]): Promise<void> {
   await Promise.all(
     tabs.map((tab, i) => expect.poll(() => tab.errorCodeOf(`quorate.broadcast('${words[i]}')`)).toBe('ok')),
   );
-  for (const { page } of tabs) await expect.poll(() => page.evaluate(hasDelivered, words)).toBe(true);
+  for (const { page } of tabs) await expect.poll(() => page.evaluate(hasDeliveredMessages, words)).toBe(true);
 }
 
 test('broadcasts reach all tabs of a thirteen-tab overlay after the server stops, a link is lost and tabs close @full', async ({
@@ -78,8 +78,8 @@ test('broadcasts reach all tabs of a thirteen-tab overlay after the server stops
   const voting = tabs.slice(0, voterCount);
   const watchers = tabs.slice(voterCount);
   const voters = await Promise.all(voting.map((tab) => tab.id()));
-  await hostTab(tabs).page.evaluate(() => window.quorate.pace.set(1));
-  await hostTab(tabs).page.evaluate(
+  await getHostTab(tabs).page.evaluate(() => window.quorate.pace.set(1));
+  await getHostTab(tabs).page.evaluate(
     (text) => window.quorate.start(JSON.parse(text)),
     JSON.stringify({ protocol: 'raft', voters, options: longTimeouts }),
   );
@@ -93,17 +93,17 @@ test('broadcasts reach all tabs of a thirteen-tab overlay after the server stops
   await waitForEnoughLinks(tabs);
   await server.stop();
   for (const tab of tabs) await expect.poll(async () => (await tab.room()).server).toBe('offline');
-  await loseLink(nth(voting, 1), nth(voting, 2));
+  await loseLink(getItemOrThrow(voting, 1), getItemOrThrow(voting, 2));
 
-  const { leader } = await hostTab(tabs).status();
-  const follower = nth(voting, voters.lastIndexOf(voters.findLast((id) => id !== leader) ?? ''));
-  const closed = [follower, nth(watchers, 1), nth(watchers, 2)];
+  const { leader } = await getHostTab(tabs).status();
+  const follower = getItemOrThrow(voting, voters.lastIndexOf(voters.findLast((id) => id !== leader) ?? ''));
+  const closed = [follower, getItemOrThrow(watchers, 1), getItemOrThrow(watchers, 2)];
   const left = tabs.filter((tab) => !closed.includes(tab));
   await Promise.all(closed.map((tab) => tab.close()));
   for (const tab of left) await expect.poll(() => presentTabCount(tab)).toBe(left.length);
   await broadcastFromAll(left);
   // The host's remote command reaches a node that it may not be linked to.
-  const far = await nth(left, left.length - 1).id();
-  await hostTab(tabs).page.evaluate((node) => window.quorate.crash(node), far);
+  const far = await getItemOrThrow(left, left.length - 1).id();
+  await getHostTab(tabs).page.evaluate((node) => window.quorate.crash(node), far);
   for (const tab of left) await expect.poll(async () => (await tab.tabInfo(far))?.nodeState).toBe('crashed');
 });

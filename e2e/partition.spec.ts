@@ -1,23 +1,23 @@
 import { type BrowserContext, expect } from '@playwright/test';
 import {
   broadcast,
-  broadcastOnBothSides,
+  broadcastDuringPartition,
   expectDelivered,
-  type MessagesBySide,
-  mergeSides,
+  type MessagesByPartitionSide,
+  mergePartitionMessages,
 } from './support/broadcasts.js';
 import { type LaunchOptions, launchInNamespace } from './support/browser-in.js';
 import { test } from './support/live.js';
 import { canCreateNetworkNamespaces, NetworkNamespaces } from './support/namespaces.js';
 import type { RunningServer } from './support/server.js';
 import {
-  nth,
+  generousRaftTimeouts,
+  getItemOrThrow,
   openTab,
   type Tab,
-  tolerantTimeouts,
-  waitForAgreement,
   waitForFullMesh,
   waitForLeader,
+  waitForStoresToAgree,
 } from './support/tabs.js';
 
 type Room = {
@@ -97,30 +97,30 @@ if (canCreateNetworkNamespaces()) {
     }) => {
       await onTwoMachines(server, launchOptions, async ({ few, many, namespaces }) => {
         const tabs = [...few, ...many];
-        await start(nth(few, 0), protocol, tolerantTimeouts);
+        await start(getItemOrThrow(few, 0), protocol, generousRaftTimeouts);
         await waitForLeader(tabs);
-        await nth(few, 1).submit({ op: 'put', path: '/before', value: 1 });
-        await waitForAgreement(tabs);
+        await getItemOrThrow(few, 1).submit({ op: 'put', path: '/before', value: 1 });
+        await waitForStoresToAgree(tabs);
 
         await namespaces.disconnect(1);
         const leader = await waitForLeader(many);
         expect(await leader.submit({ op: 'put', path: '/majority', value: 2 })).toMatchObject({ ok: true });
         let isAnswered = false;
-        const waiting = nth(few, 1)
+        const waiting = getItemOrThrow(few, 1)
           .submit({ op: 'put', path: '/minority', value: 3 })
           .finally(() => {
             isAnswered = true;
           });
-        await waitForAgreement(many);
+        await waitForStoresToAgree(many);
         expect(isAnswered).toBe(false);
 
         await namespaces.reconnect(1);
         expect(await waiting).toMatchObject({ ok: true });
         await waitForFullMesh(tabs);
         await waitForLeader(tabs);
-        await waitForAgreement(tabs);
+        await waitForStoresToAgree(tabs);
         const get = { op: 'get', path: '/majority' } as const;
-        expect(await nth(few, 1).submit(get)).toMatchObject({ value: 2 });
+        expect(await getItemOrThrow(few, 1).submit(get)).toMatchObject({ value: 2 });
       });
     });
 
@@ -131,24 +131,24 @@ if (canCreateNetworkNamespaces()) {
     }) => {
       await onTwoMachines(server, launchOptions, async ({ few, many, namespaces }) => {
         const tabs = [...few, ...many];
-        await start(nth(few, 0), protocol, {});
+        await start(getItemOrThrow(few, 0), protocol, {});
         for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().running);
-        await broadcast(nth(many, 2), 'together');
+        await broadcast(getItemOrThrow(many, 2), 'together');
         await expectDelivered(tabs, ['together']);
-        const before: MessagesBySide = [['together'], ['together']];
+        const before: MessagesByPartitionSide = [['together'], ['together']];
 
         await namespaces.disconnect(1);
         // The early messages are queued in links that are still open, and are lost when those close. The late
         // ones are sent without links.
-        const early = await broadcastOnBothSides([few, many], before, 'cable pulled');
+        const early = await broadcastDuringPartition([few, many], before, 'cable pulled');
         await waitUntilDisconnected(few, many);
-        const late = await broadcastOnBothSides([few, many], early, 'links gone');
+        const late = await broadcastDuringPartition([few, many], early, 'links gone');
 
         await namespaces.reconnect(1);
         await waitForFullMesh(tabs);
-        await expectDelivered(tabs, mergeSides(late));
-        await broadcast(nth(few, 1), 'together again');
-        await expectDelivered(tabs, [...mergeSides(late), 'together again']);
+        await expectDelivered(tabs, mergePartitionMessages(late));
+        await broadcast(getItemOrThrow(few, 1), 'together again');
+        await expectDelivered(tabs, [...mergePartitionMessages(late), 'together again']);
       });
     });
   }

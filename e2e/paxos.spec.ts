@@ -2,7 +2,7 @@ import { type BrowserContext, expect } from '@playwright/test';
 import type { ChosenValue } from '../client/src/api/types.js';
 import { openPanel } from './support/cluster-view.js';
 import { reducedMotionOptions, test } from './support/live.js';
-import { hostTab, nth, openRoom, type Tab } from './support/tabs.js';
+import { getHostTab, getItemOrThrow, openRoom, type Tab } from './support/tabs.js';
 
 let context: BrowserContext;
 
@@ -13,9 +13,9 @@ test.beforeEach(async ({ browser }) => {
 test.afterEach(() => context.close());
 
 async function start(tabs: readonly Tab[]): Promise<void> {
-  await hostTab(tabs).page.evaluate(() => window.quorate.start({ protocol: 'paxos' }));
+  await getHostTab(tabs).page.evaluate(() => window.quorate.start({ protocol: 'paxos' }));
   for (const { page } of tabs) await page.waitForFunction(() => window.quorate.status().running);
-  await hostTab(tabs).page.evaluate(() => window.quorate.pace.set(1));
+  await getHostTab(tabs).page.evaluate(() => window.quorate.pace.set(1));
 }
 
 function propose({ page }: Tab, value: string): Promise<ChosenValue> {
@@ -27,7 +27,7 @@ test('concurrent proposers get the same chosen value, a restarted node learns it
 }) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji', 'sora']);
   await start(tabs);
-  const away = nth(tabs, 3);
+  const away = getItemOrThrow(tabs, 3);
   await away.page.evaluate(() => window.quorate.crash());
   const asking = tabs.slice(0, 3);
   const answers = await Promise.all(asking.map((tab, i) => propose(tab, `value ${i}`)));
@@ -40,7 +40,7 @@ test('concurrent proposers get the same chosen value, a restarted node learns it
   expect(await away.errorCodeOf("quorate.submit({ op: 'get', path: '/x' })")).toBe('unsupported');
   expect(await away.errorCodeOf("quorate.broadcast('x')")).toBe('unsupported');
 
-  const { page } = hostTab(tabs);
+  const { page } = getHostTab(tabs);
   await page.getByRole('button', { name: 'Cluster', exact: true }).click();
   const panel = page.getByRole('region', { name: 'Ballots' });
   await expect(panel.getByRole('status')).toHaveText(
@@ -60,14 +60,14 @@ test('an equivocating proposer gets two values chosen, and correct nodes detect 
 }) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji']);
   await start(tabs);
-  const byzantineNode = nth(tabs, 1);
+  const byzantineNode = getItemOrThrow(tabs, 1);
   const node = await byzantineNode.id();
-  await hostTab(tabs).page.evaluate(
+  await getHostTab(tabs).page.evaluate(
     (of) => window.quorate.faults.set([{ kind: 'byzantine', node: of, strategy: 'equivocating' }]),
     node,
   );
   await propose(byzantineNode, 'meet at 4');
-  const { page } = hostTab(tabs);
+  const { page } = getHostTab(tabs);
   await openPanel(page, 'Safety');
   const broken = page.getByRole('region', { name: 'Safety' }).getByRole('listitem');
   await expect(broken.filter({ hasText: 'One value chosen (violated)' })).toBeVisible();

@@ -3,13 +3,13 @@ import { closeOneConnection, countConnections, recordConnections } from './suppo
 import { test } from './support/live.js';
 import { startServer } from './support/server.js';
 import {
-  hostTab,
-  nth,
+  getHostTab,
+  getItemOrThrow,
   openRoom,
   openTab,
   startRaft,
-  waitForAgreement,
   waitForFullMesh,
+  waitForStoresToAgree,
 } from './support/tabs.js';
 
 test('with the server killed, a lost link is restored by signaling through other tabs, and commits continue @full', async ({
@@ -19,11 +19,11 @@ test('with the server killed, a lost link is restored by signaling through other
   await recordConnections(context);
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji', 'tomas']);
   await startRaft(tabs);
-  await hostTab(tabs).submit({ op: 'put', path: '/a', value: 1 });
+  await getHostTab(tabs).submit({ op: 'put', path: '/a', value: 1 });
   await server.stop();
   for (const tab of tabs) await expect.poll(async () => (await tab.room()).server).toBe('offline');
   // The link is restored whether the offering or the answering side loses it.
-  for (const { page } of [nth(tabs, 0), nth(tabs, 3), nth(tabs, 1)]) {
+  for (const { page } of [getItemOrThrow(tabs, 0), getItemOrThrow(tabs, 3), getItemOrThrow(tabs, 1)]) {
     const { made } = await countConnections(page);
     await closeOneConnection(page);
     await expect
@@ -34,9 +34,11 @@ test('with the server killed, a lost link is restored by signaling through other
       .toBe(3);
   }
   await waitForFullMesh(tabs);
-  expect(await nth(tabs, 2).submit({ op: 'put', path: '/a', value: 2 })).toMatchObject({ ok: true });
-  expect(await nth(tabs, 3).submit({ op: 'get', path: '/a' })).toMatchObject({ value: 2 });
-  await waitForAgreement(tabs);
+  expect(await getItemOrThrow(tabs, 2).submit({ op: 'put', path: '/a', value: 2 })).toMatchObject({
+    ok: true,
+  });
+  expect(await getItemOrThrow(tabs, 3).submit({ op: 'get', path: '/a' })).toMatchObject({ value: 2 });
+  await waitForStoresToAgree(tabs);
 });
 
 test('with signaling stopped, commits continue, lost links are restored and pages are served, but new tabs wait @full', async ({
@@ -46,16 +48,18 @@ test('with signaling stopped, commits continue, lost links are restored and page
   await recordConnections(context);
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji']);
   await startRaft(tabs);
-  expect(await nth(tabs, 1).errorCodeOf('quorate.stopSignaling()')).toBe('not-host');
-  const stop = hostTab(tabs).page.getByRole('button', { name: 'Disconnect server' });
-  await hostTab(tabs).page.getByText('Scenarios', { exact: true }).click();
+  expect(await getItemOrThrow(tabs, 1).errorCodeOf('quorate.stopSignaling()')).toBe('not-host');
+  const stop = getHostTab(tabs).page.getByRole('button', { name: 'Disconnect server' });
+  await getHostTab(tabs).page.getByText('Scenarios', { exact: true }).click();
   await stop.click();
   for (const tab of tabs) {
     await expect.poll(() => tab.room()).toMatchObject({ server: 'offline', signalingEnabled: false });
-    await expect(tab.page.getByText('Signaling is off, so new tabs can’t connect. The cluster keeps running.')).toBeVisible();
+    await expect(
+      tab.page.getByText('Signaling is off, so new tabs can’t connect. The cluster keeps running.'),
+    ).toBeVisible();
   }
-  const newcomer = await openTab(context, `${server.url}/?room=${await hostTab(tabs).code()}&name=lea`);
-  const { page } = nth(tabs, 2);
+  const newcomer = await openTab(context, `${server.url}/?room=${await getHostTab(tabs).code()}&name=lea`);
+  const { page } = getItemOrThrow(tabs, 2);
   const { made } = await countConnections(page);
   await closeOneConnection(page);
   await expect
@@ -64,17 +68,19 @@ test('with signaling stopped, commits continue, lost links are restored and page
       return now.made > made ? now.up : 0;
     })
     .toBe(2);
-  expect(await nth(tabs, 1).submit({ op: 'put', path: '/a', value: 1 })).toMatchObject({ ok: true });
-  await waitForAgreement(tabs);
+  expect(await getItemOrThrow(tabs, 1).submit({ op: 'put', path: '/a', value: 1 })).toMatchObject({
+    ok: true,
+  });
+  await waitForStoresToAgree(tabs);
   expect(await newcomer.room()).toMatchObject({ server: 'online', tabs: [{ self: true }] });
 
-  expect(await nth(tabs, 1).errorCodeOf('quorate.resumeSignaling()')).toBe('not-host');
-  await hostTab(tabs).page.getByText('Scenarios', { exact: true }).click();
-  await hostTab(tabs).page.getByRole('button', { name: 'Reconnect server' }).click();
+  expect(await getItemOrThrow(tabs, 1).errorCodeOf('quorate.resumeSignaling()')).toBe('not-host');
+  await getHostTab(tabs).page.getByText('Scenarios', { exact: true }).click();
+  await getHostTab(tabs).page.getByRole('button', { name: 'Reconnect server' }).click();
   await waitForFullMesh([...tabs, newcomer]);
   for (const tab of [...tabs, newcomer])
     await expect.poll(() => tab.room()).toMatchObject({ server: 'online', signalingEnabled: true });
-  await expect(hostTab(tabs).page.getByText('Signaling is off')).toHaveCount(0);
+  await expect(getHostTab(tabs).page.getByText('Signaling is off')).toHaveCount(0);
 });
 
 test('@full with signaling stopped, a host that closed its tab can rejoin its room', async ({
@@ -82,10 +88,10 @@ test('@full with signaling stopped, a host that closed its tab can rejoin its ro
   server,
 }) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji']);
-  const [address, id] = [hostTab(tabs).page.url(), await hostTab(tabs).id()];
-  await hostTab(tabs).page.evaluate(() => window.quorate.stopSignaling());
+  const [address, id] = [getHostTab(tabs).page.url(), await getHostTab(tabs).id()];
+  await getHostTab(tabs).page.evaluate(() => window.quorate.stopSignaling());
   for (const tab of tabs) await expect.poll(async () => (await tab.room()).server).toBe('offline');
-  await hostTab(tabs).close();
+  await getHostTab(tabs).close();
   const others = tabs.slice(1);
   // Only the host can resume signaling, so the other tabs reconnect to the server while the host is
   // unreachable.

@@ -1,8 +1,8 @@
 import { expect, type Page } from '@playwright/test';
 import { test } from './support/live.js';
-import { nth, openRoom, openTab } from './support/tabs.js';
+import { getItemOrThrow, openRoom, openTab } from './support/tabs.js';
 
-/** The host and two students, or ten tabs in the full suite. */
+/** Names of the tabs to open: the host and two students, or ten tabs in the full test suite. */
 const names =
   process.env['QUORATE_FULL'] === '1'
     ? ['kim', 'ada', 'jun', 'minji', 'tomas', 'lea', 'oto', 'sofia', 'hajun', 'nele']
@@ -29,7 +29,7 @@ async function press(page: Page, name: string | RegExp, exact = false): Promise<
 /** Matches the headline just after the leader has crashed, when a node may already be requesting votes. */
 const crashed = /^The leader, .+, has crashed\.$| started PreVote\.$| became (a candidate|candidates)\.$/;
 
-test('after the leader crashes, the run pauses for a poll on the next leader, and the election reveals the answer', async ({
+test('after the leader crashes, the run pauses so that the class can guess the next leader, and the election then reveals the answer', async ({
   context,
   server,
 }) => {
@@ -65,7 +65,7 @@ test('after the leader crashes, the run pauses for a poll on the next leader, an
   }
   await expect(projector.page.getByText(`${students.length} / ${students.length}`)).toBeVisible();
   await press(page, 'Discuss');
-  const { page: first } = nth(students, 0);
+  const { page: first } = getItemOrThrow(students, 0);
   await press(first, /^B/);
   await expect(first.getByRole('button', { name: /^B/ })).toHaveAttribute('aria-pressed', 'true');
   await press(page, 'Resume and reveal');

@@ -2,22 +2,22 @@ import { expect } from '@playwright/test';
 import { test } from './support/live.js';
 import { startServer } from './support/server.js';
 import {
-  hostTab,
-  nth,
+  generousRaftTimeouts,
+  getHostTab,
+  getItemOrThrow,
+  getOtherTabs,
   openRoom,
   openTab,
   startRaft,
   startRun,
-  tabsExcept,
-  tolerantTimeouts,
-  waitForAgreement,
   waitForFullMesh,
   waitForLeader,
+  waitForStoresToAgree,
 } from './support/tabs.js';
 
 const names = ['ada', 'jun', 'minji', 'tomas', 'lea'];
 
-test('five tabs with the default timeouts elect one leader and agree on a digest @full', async ({
+test('five tabs with the default timeouts elect one leader and end with identical store digests @full', async ({
   context,
   server,
 }) => {
@@ -27,11 +27,14 @@ test('five tabs with the default timeouts elect one leader and agree on a digest
     const result = await tab.submit({ op: 'put', path: `/class/${i}`, value: i });
     expect(result).toMatchObject({ ok: true, op: 'put', version: 1 });
   }
-  expect(await nth(tabs, 4).submit({ op: 'get', path: '/class/0' })).toMatchObject({ ok: true, value: 0 });
-  expect(await nth(tabs, 3).submit({ op: 'list', path: '/class' })).toMatchObject({
+  expect(await getItemOrThrow(tabs, 4).submit({ op: 'get', path: '/class/0' })).toMatchObject({
+    ok: true,
+    value: 0,
+  });
+  expect(await getItemOrThrow(tabs, 3).submit({ op: 'list', path: '/class' })).toMatchObject({
     paths: ['/class/0', '/class/1', '/class/2', '/class/3', '/class/4'],
   });
-  await waitForAgreement(tabs);
+  await waitForStoresToAgree(tabs);
 });
 
 for (const protocol of ['raft', 'multi-paxos'])
@@ -40,18 +43,18 @@ for (const protocol of ['raft', 'multi-paxos'])
     server,
   }) => {
     const tabs = await openRoom(context, server.url, names);
-    const leader = await startRun(tabs, protocol, tolerantTimeouts);
+    const leader = await startRun(tabs, protocol, generousRaftTimeouts);
     for (const tab of tabs) await tab.submit({ op: 'put', path: '/a', value: 1 });
-    await waitForAgreement(tabs);
+    await waitForStoresToAgree(tabs);
     const [leaderId, address] = [await leader.id(), leader.page.url()];
     await leader.close();
-    const others = tabsExcept(tabs, leader);
+    const others = getOtherTabs(tabs, leader);
     const next = await waitForLeader(others);
     expect(await next.id()).not.toBe(leaderId);
-    expect(await hostTab(others).submit({ op: 'put', path: '/a', value: 2 })).toMatchObject({ ok: true });
+    expect(await getHostTab(others).submit({ op: 'put', path: '/a', value: 2 })).toMatchObject({ ok: true });
     const back = await openTab(context, address);
     expect(await back.id()).toBe(leaderId);
-    await waitForAgreement([...others, back]);
+    await waitForStoresToAgree([...others, back]);
     expect(await back.submit({ op: 'get', path: '/a' })).toMatchObject({ value: 2 });
   });
 
@@ -61,9 +64,9 @@ test('nothing commits with two of five voters left, and the pending command comp
 }) => {
   const tabs = await openRoom(context, server.url, names);
   await startRaft(tabs);
-  await nth(tabs, 1).submit({ op: 'put', path: '/a', value: 'before' });
-  await waitForAgreement(tabs);
-  const [first, second, third] = [nth(tabs, 0), nth(tabs, 1), nth(tabs, 2)];
+  await getItemOrThrow(tabs, 1).submit({ op: 'put', path: '/a', value: 'before' });
+  await waitForStoresToAgree(tabs);
+  const [first, second, third] = [getItemOrThrow(tabs, 0), getItemOrThrow(tabs, 1), getItemOrThrow(tabs, 2)];
   const address = third.page.url();
   for (const tab of tabs.slice(2)) await tab.close();
   const before = await first.status();
@@ -79,7 +82,7 @@ test('nothing commits with two of five voters left, and the pending command comp
   expect(answered).toBe(false);
   const back = await openTab(context, address);
   expect(await pending).toMatchObject({ ok: true });
-  await waitForAgreement([first, second, back]);
+  await waitForStoresToAgree([first, second, back]);
   expect(await back.submit({ op: 'get', path: '/a' })).toMatchObject({ value: 'after' });
 });
 
@@ -90,10 +93,12 @@ test('commits continue while the signaling server is down, and a new tab can joi
   try {
     const tabs = await openRoom(context, server.url, names.slice(0, 3));
     await startRaft(tabs);
-    const code = await hostTab(tabs).code();
+    const code = await getHostTab(tabs).code();
     await server.stop();
-    await hostTab(tabs).page.waitForFunction(() => window.quorate.room().server !== 'online');
-    expect(await nth(tabs, 1).submit({ op: 'put', path: '/a', value: 1 })).toMatchObject({ ok: true });
+    await getHostTab(tabs).page.waitForFunction(() => window.quorate.room().server !== 'online');
+    expect(await getItemOrThrow(tabs, 1).submit({ op: 'put', path: '/a', value: 1 })).toMatchObject({
+      ok: true,
+    });
     server = await startServer(server.port);
     await Promise.all(
       tabs.map((tab) => tab.page.waitForFunction(() => window.quorate.room().server === 'online')),

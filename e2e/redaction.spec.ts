@@ -1,5 +1,5 @@
 import { expect, type JSHandle, type Page, test } from '@playwright/test';
-import { openCase, type ViewerRole } from './support/cases.js';
+import { openDemoCase, type ViewerRole } from './support/cases.js';
 import { useSimulatedRoom } from './support/simulated-room.js';
 
 const open = useSimulatedRoom();
@@ -19,7 +19,10 @@ const userTexts = [
   'spaghetti with tomatoes and onion',
 ];
 
-/** Matches the app's own input hint, which contains one of those texts but is not user content. */
+/**
+ * Matches the app's own input hint, which contains the sample user text "say hello" but must not count as
+ * leaked user content.
+ */
 const helpText = /say hello(?=: atomic broadcast|$)/;
 
 /** Hides all user-supplied texts and waits until this page has received the change. */
@@ -65,7 +68,9 @@ function watchFor(page: Page, words: readonly string[]): Promise<JSHandle<Set<st
   );
 }
 
-/** Visits every screen and panel, the past of the timeline, the projector view and the poll. */
+/**
+ * Visits every screen and panel, including the projector view, the poll and earlier moments on the timeline.
+ */
 async function visitAllScreens(page: Page): Promise<void> {
   for (const key of ['1', '3', '2', 'b', 'b', 'w', 'w', 'n', 'ArrowRight', 'Escape']) {
     await page.keyboard.press(key);
@@ -84,11 +89,14 @@ async function visitAllScreens(page: Page): Promise<void> {
   await waitForRender(page);
 }
 
-/** Returns the elements that still show a hidden word in the given case, for each of the given roles. */
+/**
+ * Opens the named demo case in each viewer role, and returns the elements that still show text that the host
+ * has hidden.
+ */
 async function findLeaks(page: Page, name: string, roles: readonly ViewerRole[]): Promise<readonly string[]> {
   const leaks: string[] = [];
   for (const role of roles) {
-    await openCase(open, page, name, role);
+    await openDemoCase(open, page, name, role);
     if (role === 'host') await page.setViewportSize({ width: 1440, height: 900 });
     await hideAll(page);
     await waitForRender(page);
@@ -100,7 +108,7 @@ async function findLeaks(page: Page, name: string, roles: readonly ViewerRole[])
 }
 
 test('the host can hide a word and show it again, with the pointer or the keyboard', async ({ page }) => {
-  await openCase(open, page, 'two-leaders', 'host');
+  await openDemoCase(open, page, 'two-leaders', 'host');
   const history = page.getByRole('region', { name: 'Replicated log' });
   const word = history.getByRole('button', { name: 'bulgogi' });
   await word.click();
@@ -121,7 +129,7 @@ test('the host can hide a word and show it again, with the pointer or the keyboa
 });
 
 test("only user-supplied text can be hidden, not the app's own text or a poll's answer", async ({ page }) => {
-  await openCase(open, page, 'poll', 'host');
+  await openDemoCase(open, page, 'poll', 'host');
   await page.evaluate(async () => {
     const { sim } = window.dev;
     const { quorate } = sim.host;
@@ -134,11 +142,13 @@ test("only user-supplied text can be hidden, not the app's own text or a poll's 
   await expect(heading.getByRole('button')).toHaveCount(0);
 });
 
-test("hidden words appear on none of the host's screens in the case with two leaders", async ({ page }) => {
+test("text that the host has hidden appears on none of the host's screens in the two-leaders demo", async ({
+  page,
+}) => {
   expect(await findLeaks(page, 'two-leaders', ['host'])).toEqual([]);
 });
 
-test('hidden words appear on no screen in any demo case @full', async ({ page }) => {
+test('text that the host has hidden appears on no screen in any demo case @full', async ({ page }) => {
   test.setTimeout(0);
   await open(page, 'page=home');
   const leaks: string[] = [];

@@ -1,8 +1,8 @@
 import { expect } from '@playwright/test';
 import { test } from './support/live.js';
-import { hostTab, nth, openRoom } from './support/tabs.js';
+import { getHostTab, getItemOrThrow, openRoom } from './support/tabs.js';
 
-test('a node that was crashed at Stop takes part in the next run, although its protocols load slowly @full', async ({
+test('a node that was down when the previous run stopped takes part in the next run, even if its protocol code loads slowly @full', async ({
   context,
   server,
 }) => {
@@ -14,7 +14,7 @@ test('a node that was crashed at Stop takes part in the next run, although its p
     await route.continue();
   });
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji']);
-  const { page } = hostTab(tabs);
+  const { page } = getHostTab(tabs);
   const start = async (): Promise<void> => {
     await page.getByRole('button', { name: 'Reliable broadcast' }).first().click();
     await page.getByRole('button', { name: 'Start Reliable broadcast' }).click();
@@ -23,7 +23,7 @@ test('a node that was crashed at Stop takes part in the next run, although its p
   await start();
   // The node with the smallest id opens its channels first, so their handover happens while it loads.
   const ids = await Promise.all(tabs.map((tab) => tab.id()));
-  const crashed = nth(tabs, ids.indexOf(nth(ids.toSorted(), 0)));
+  const crashed = getItemOrThrow(tabs, ids.indexOf(getItemOrThrow(ids.toSorted(), 0)));
   await crashed.page.evaluate(() => window.quorate.crash());
   await page.waitForFunction(() =>
     window.quorate.room().tabs.some(({ nodeState }) => nodeState === 'crashed'),
@@ -35,7 +35,7 @@ test('a node that was crashed at Stop takes part in the next run, although its p
 
   const messages = ids.map((id) => `from ${id.slice(0, 6)}`);
   for (const [index, tab] of tabs.entries())
-    await tab.page.evaluate((text) => window.quorate.broadcast(text), nth(messages, index));
+    await tab.page.evaluate((text) => window.quorate.broadcast(text), getItemOrThrow(messages, index));
   const deliveredHere = (): string[] =>
     window.quorate
       .trace()

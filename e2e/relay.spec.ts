@@ -4,7 +4,7 @@ import { test } from './support/live.js';
 import { interceptRelay, type RelayPacket } from './support/malicious-server.js';
 import { blockWebSocket } from './support/no-websocket.js';
 import { startServer } from './support/server.js';
-import { openTab, startRaft, waitForAgreement, waitForJoin, waitForLinks } from './support/tabs.js';
+import { openTab, startRaft, waitForJoin, waitForLinks, waitForStoresToAgree } from './support/tabs.js';
 
 test('browsers without WebRTC work as full nodes through the relay, with or without WebCrypto', async ({
   profile,
@@ -19,7 +19,7 @@ test('browsers without WebRTC work as full nodes through the relay, with or with
   await expect(ada.page.getByText('only through this server')).toBeVisible();
   await startRaft(tabs);
   expect(await jun.submit({ op: 'put', path: '/a', value: 1 })).toMatchObject({ ok: true });
-  await waitForAgreement(tabs);
+  await waitForStoresToAgree(tabs);
   await expect(ada.page.locator('.links .relayed')).toHaveCount(3);
 });
 
@@ -37,7 +37,7 @@ test('the relay works over long polling when WebSocket is blocked @full', async 
       [0, 1, 2, 3, 4, 5, 6, 7].map((i) => tab.submit({ op: 'put', path: `/${i}`, value })),
     ),
   );
-  await waitForAgreement(tabs);
+  await waitForStoresToAgree(tabs);
   for (const tab of tabs) expect((await tab.room()).authFailures).toEqual([]);
 });
 
@@ -52,7 +52,7 @@ test("a browser without WebRTC shows an error if the server's relay is off @full
   }
 });
 
-test('a relayed link survives a server restart and stopped signaling, and closes immediately with its tab @full', async ({
+test('a link relayed by the server survives a server restart and a signaling pause, but closes as soon as its tab closes @full', async ({
   context,
 }) => {
   await context.addInitScript(disableWebRtc);
@@ -91,8 +91,8 @@ const flipped = (bytes: Buffer): Buffer =>
   Buffer.from(bytes.map((byte, at) => (at === 20 ? byte ^ 1 : byte)));
 
 /**
- * Each case gives the server's action on every fifth packet, the problem that the tab records and the text
- * that it shows.
+ * The ways in which a malicious server tampers with every fifth relayed packet, each with the problem that
+ * the tab should record and the text that it should show.
  */
 const tamperings: readonly (readonly [
   action: string,
@@ -135,7 +135,7 @@ for (const [action, tamper, problem, alertText] of tamperings) {
       await ada.submit({ op: 'put', path: '/a', value });
       expect(await jun.submit({ op: 'get', path: '/a' })).toMatchObject({ value });
     }
-    await waitForAgreement(tabs);
+    await waitForStoresToAgree(tabs);
     await waitForLinks(tabs, 'relayed');
     expect((await jun.room()).authFailures).toMatchObject(problem === null ? [] : [{ problem, via: null }]);
     if (problem !== null) await expect(page.getByRole('alert')).toContainText(alertText);

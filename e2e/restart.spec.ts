@@ -2,18 +2,18 @@ import { type BrowserContext, expect } from '@playwright/test';
 import { test } from './support/live.js';
 import { startServer } from './support/server.js';
 import {
-  hostTab,
-  nth,
+  generousRaftTimeouts,
+  getHostTab,
+  getItemOrThrow,
   openRoom,
   openTab,
   startRaft,
   startRun,
   type Tab,
-  tolerantTimeouts,
-  waitForAgreement,
   waitForFullMesh,
   waitForJoin,
   waitForLeader,
+  waitForStoresToAgree,
 } from './support/tabs.js';
 
 const names = ['ada', 'jun', 'minji'];
@@ -22,7 +22,7 @@ const written = Array.from({ length: 20 }, (_, i) => i);
 /** Writes all values and returns as soon as the last one is acknowledged. */
 async function write(tabs: readonly Tab[]): Promise<void> {
   for (const i of written) {
-    const tab = nth(tabs, i % tabs.length);
+    const tab = getItemOrThrow(tabs, i % tabs.length);
     expect(await tab.submit({ op: 'put', path: `/kept/${i}`, value: i })).toMatchObject({ ok: true });
   }
 }
@@ -35,16 +35,18 @@ async function expectRecovered(
 ): Promise<void> {
   const tabs = await Promise.all(addresses.map((address) => openTab(context, address)));
   expect(await Promise.all(tabs.map((tab) => tab.id()))).toEqual(before.ids);
-  expect((await hostTab(tabs).room()).host).toBe(true);
+  expect((await getHostTab(tabs).room()).host).toBe(true);
   await waitForFullMesh(tabs);
   await waitForLeader(tabs);
-  const status = await hostTab(tabs).status();
+  const status = await getHostTab(tabs).status();
   expect(status).toMatchObject({ run: before.run, running: true });
   expect([...status.voters].sort()).toEqual([...before.ids].sort());
   for (const i of written) {
-    expect(await nth(tabs, i % 3).submit({ op: 'get', path: `/kept/${i}` })).toMatchObject({ value: i });
+    expect(await getItemOrThrow(tabs, i % 3).submit({ op: 'get', path: `/kept/${i}` })).toMatchObject({
+      value: i,
+    });
   }
-  await waitForAgreement(tabs);
+  await waitForStoresToAgree(tabs);
 }
 
 for (const protocol of ['raft', 'multi-paxos']) {
@@ -53,9 +55,9 @@ for (const protocol of ['raft', 'multi-paxos']) {
     server,
   }) => {
     const tabs = await openRoom(await profile.context(), server.url, names);
-    await startRun(tabs, protocol, tolerantTimeouts);
+    await startRun(tabs, protocol, generousRaftTimeouts);
     const ids = await Promise.all(tabs.map((tab) => tab.id()));
-    const { run } = await hostTab(tabs).status();
+    const { run } = await getHostTab(tabs).status();
     const addresses = tabs.map((tab) => tab.page.url());
     await write(tabs);
     await profile.kill();
@@ -68,10 +70,10 @@ for (const protocol of ['raft', 'multi-paxos']) {
     let server = await startServer();
     try {
       const tabs = await openRoom(await profile.context(), server.plainUrl, names);
-      expect(await hostTab(tabs).page.evaluate(() => window.isSecureContext)).toBe(false);
-      await startRun(tabs, protocol, tolerantTimeouts);
+      expect(await getHostTab(tabs).page.evaluate(() => window.isSecureContext)).toBe(false);
+      await startRun(tabs, protocol, generousRaftTimeouts);
       const ids = await Promise.all(tabs.map((tab) => tab.id()));
-      const { run } = await hostTab(tabs).status();
+      const { run } = await getHostTab(tabs).status();
       const addresses = tabs.map((tab) => tab.page.url());
       await write(tabs);
       await profile.kill();
@@ -87,7 +89,7 @@ for (const protocol of ['raft', 'multi-paxos']) {
 test('the host is still the host of the same run after a reload @full', async ({ context, server }) => {
   const tabs = await openRoom(context, server.url, names);
   await startRaft(tabs);
-  const [first, second] = [hostTab(tabs), nth(tabs, 1)];
+  const [first, second] = [getHostTab(tabs), getItemOrThrow(tabs, 1)];
   const id = await first.id();
   const { run } = await first.status();
   await second.submit({ op: 'put', path: '/a', value: 1 });

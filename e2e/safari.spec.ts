@@ -4,7 +4,7 @@ import { expect } from '@playwright/test';
 import { test } from './support/live.js';
 import { repositoryRoot } from './support/root.js';
 import { startWebKit } from './support/safari.js';
-import { hostTab, openRoom, tolerantTimeouts, waitForAgreement } from './support/tabs.js';
+import { generousRaftTimeouts, getHostTab, openRoom, waitForStoresToAgree } from './support/tabs.js';
 
 const phone = { width: 390, height: 844 };
 
@@ -66,7 +66,7 @@ test('a WebKit tab without WebRTC votes and becomes leader in a cluster with fou
   server,
 }) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji', 'lea']);
-  const ada = hostTab(tabs);
+  const ada = getHostTab(tabs);
   const safari = await startWebKit(phone.width, phone.height);
   try {
     await safari.goto(`${server.url}/?room=${await ada.code()}&name=kim`);
@@ -78,7 +78,7 @@ test('a WebKit tab without WebRTC votes and becomes leader in a cluster with fou
         })
         .toBe('relayed');
     const kim = await safari.run(() => window.quorate.nodeId());
-    const options = { ...tolerantTimeouts, electionTimeoutMinMs: 2_000, electionTimeoutMaxMs: 4_000 };
+    const options = { ...generousRaftTimeouts, electionTimeoutMinMs: 2_000, electionTimeoutMaxMs: 4_000 };
     await ada.page.evaluate((given) => window.quorate.start({ protocol: 'raft', options: given }), options);
     await ada.submit({ op: 'put', path: '/a', value: 1 });
 
@@ -97,7 +97,7 @@ test('a WebKit tab without WebRTC votes and becomes leader in a cluster with fou
       expect(await safari.run(() => window.quorate.status().role)).toBe('leader');
     }).toPass({ timeout: 60_000 });
     expect(await ada.submit({ op: 'cas', path: '/a', from: 2, to: 3 })).toMatchObject({ ok: true });
-    const digest = await waitForAgreement(tabs);
+    const digest = await waitForStoresToAgree(tabs);
     await expect.poll(() => safari.run(() => window.quorate.status().digest)).toBe(digest);
     expect((await ada.status()).leader).toBe(kim);
   } finally {

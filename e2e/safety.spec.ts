@@ -2,28 +2,31 @@ import { type Browser, type BrowserContext, expect } from '@playwright/test';
 import { openPanel } from './support/cluster-view.js';
 import { reducedMotionOptions, test } from './support/live.js';
 import {
-  hostTab,
-  nth,
+  generousRaftTimeouts,
+  getHostTab,
+  getItemOrThrow,
+  getOtherTabs,
   openRoom,
   type Tab,
-  tabsExcept,
-  tolerantTimeouts,
   waitForLeader,
 } from './support/tabs.js';
 
 let context: BrowserContext;
 let tabs: Tab[];
 
-/** Timeouts that hold on a busy machine, so that the leader is still the leader when it turns Byzantine. */
-const options = { raft: tolerantTimeouts, pbft: { viewTimeoutMs: 10_000 } } as const;
+/**
+ * Protocol timeouts that are long enough for a busy machine, so that the leader does not change before the
+ * test makes it Byzantine.
+ */
+const options = { raft: generousRaftTimeouts, pbft: { viewTimeoutMs: 10_000 } } as const;
 
 async function start(protocol: 'raft' | 'pbft', names: readonly string[], browser: Browser, url: string) {
   context = await browser.newContext(reducedMotionOptions);
   tabs = await openRoom(context, url, [...names]);
   const given = { protocol, options: options[protocol] };
-  await hostTab(tabs).page.evaluate((how) => window.quorate.start(how), given);
+  await getHostTab(tabs).page.evaluate((how) => window.quorate.start(how), given);
   for (const { page } of tabs) await page.waitForFunction(() => window.quorate.status().running);
-  await hostTab(tabs).page.evaluate(() => window.quorate.pace.set(1));
+  await getHostTab(tabs).page.evaluate(() => window.quorate.pace.set(1));
 }
 
 test.afterEach(() => context.close());
@@ -42,7 +45,7 @@ test('without Byzantine nodes, every tab reports that all Raft invariants hold @
       return missing === 0 && holding.length === 5;
     });
   }
-  const { page } = hostTab(tabs);
+  const { page } = getHostTab(tabs);
   await openPanel(page, 'Safety');
   const panel = page.getByRole('region', { name: 'Safety' });
   await expect(panel.getByRole('status')).toHaveText(/All 5 invariants hold/);
@@ -74,7 +77,7 @@ async function expectFindingEverywhere(among: readonly Tab[], finding: RegExp): 
 }
 
 const makeByzantine = (byzantineNodes: readonly string[], strategy: 'colluding' | 'equivocating') =>
-  hostTab(tabs).page.evaluate(
+  getHostTab(tabs).page.evaluate(
     (given) =>
       window.quorate.faults.set(given.map((byzantineNode) => ({ kind: 'byzantine', ...byzantineNode }))),
     byzantineNodes.map((node) => ({ node, strategy })),
@@ -86,14 +89,17 @@ test('when two of four PBFT replicas collude, each correct tab shows the violati
 }) => {
   await start('pbft', ['ada', 'jun', 'minji', 'sora'], browser, server.url);
   const primary = await (await waitForLeader(tabs)).id();
-  const { voters } = await hostTab(tabs).status();
+  const { voters } = await getHostTab(tabs).status();
   const byzantineNodes = voters.slice(0, 2);
   expect(byzantineNodes).toContain(primary);
   await makeByzantine(byzantineNodes, 'colluding');
   const ids = await Promise.all(tabs.map((tab) => tab.id()));
-  const correct = tabs.filter((_, i) => !byzantineNodes.includes(nth(ids, i)));
-  await expectFindingEverywhere(correct, /Agreement \(violated\): 2 of 4 nodes are known to be Byzantine; PBFT tolerates f = 1/);
-  const { page } = nth(correct, 0);
+  const correct = tabs.filter((_, i) => !byzantineNodes.includes(getItemOrThrow(ids, i)));
+  await expectFindingEverywhere(
+    correct,
+    /Agreement \(violated\): 2 of 4 nodes are known to be Byzantine; PBFT tolerates f = 1/,
+  );
+  const { page } = getItemOrThrow(correct, 0);
   const safety = await page.evaluate(() => window.quorate.safety());
   expect([...(safety?.excluded ?? [])].sort()).toEqual([...byzantineNodes].sort());
   // Diverging slots are marked in the text colour. Red would suggest that the deceived nodes are at fault.
@@ -109,7 +115,7 @@ test('when two of four PBFT replicas collude, each correct tab shows the violati
   await expect(page.getByRole('button', { name: 'Back to now' }).first()).toBeVisible();
 });
 
-test('an equivocating Raft leader violates state machine safety, and followers show the cause only once it is revealed @full', async ({
+test('an equivocating Raft leader violates state machine safety, and followers name it as the cause only after it is revealed as Byzantine @full', async ({
   browser,
   server,
 }) => {
@@ -117,12 +123,12 @@ test('an equivocating Raft leader violates state machine safety, and followers s
   const leader = await waitForLeader(tabs);
   const byzantineNode = await leader.id();
   await makeByzantine([byzantineNode], 'equivocating');
-  const followers = tabsExcept(tabs, leader);
+  const followers = getOtherTabs(tabs, leader);
   await expectFindingEverywhere(
     followers,
     /State machine safety \(violated\): either a Byzantine node misled the others, or .+ reports are false/,
   );
-  await hostTab(tabs).page.evaluate((node) => window.quorate.reveal(node), byzantineNode);
+  await getHostTab(tabs).page.evaluate((node) => window.quorate.reveal(node), byzantineNode);
   await expectFindingEverywhere(
     followers,
     /State machine safety \(violated\): 1 of 3 nodes is known to be Byzantine; Raft tolerates none/,

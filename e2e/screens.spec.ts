@@ -1,6 +1,6 @@
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect, type Page, test } from '@playwright/test';
-import { openCase, type ViewerRole, viewerRoles } from './support/cases.js';
+import { openDemoCase, type ViewerRole, viewerRoles } from './support/cases.js';
 import { useSimulatedRoom } from './support/simulated-room.js';
 
 const open = useSimulatedRoom();
@@ -8,8 +8,8 @@ const open = useSimulatedRoom();
 /** Minimum font size in pixels. Smaller text cannot be read by a person sitting next to the laptop. */
 const minFontPx = 13;
 /**
- * Minimum font sizes as fractions of the projector's height: one for the headline, which the last row must
- * read, and one for all other text.
+ * Minimum font size of the headline as a fraction of the projector's height, so that the last row of a
+ * classroom can read it.
  */
 const minHeadlineFraction = 1 / 24;
 const minTextFraction = 1 / 32;
@@ -61,7 +61,7 @@ async function problemsOnScreen(page: Page, role: ViewerRole): Promise<readonly 
 async function problemsInCase(page: Page, name: string, isThorough: boolean): Promise<readonly string[]> {
   const problems = new Set<string>();
   for (const role of Object.keys(viewerRoles) as ViewerRole[]) {
-    await openCase(open, page, name, role);
+    await openDemoCase(open, page, name, role);
     for (const size of isThorough ? viewerRoles[role].sizes : viewerRoles[role].sizes.slice(-1)) {
       await page.setViewportSize(size);
       for (let theme = 0; theme < (isThorough ? 2 : 1); theme++) {
@@ -82,7 +82,7 @@ async function problemsInCase(page: Page, name: string, isThorough: boolean): Pr
   return [...problems];
 }
 
-test('the case with two leaders is accessible and legible on a phone, a laptop and the projector', async ({
+test('the two-leaders demo is accessible and legible on a phone, a laptop and the projector', async ({
   page,
 }) => {
   expect(await problemsInCase(page, 'two-leaders', false)).toEqual([]);

@@ -5,14 +5,14 @@ import { test as base } from './support/live.js';
 import { ServerFuzzer } from './support/server-fuzzer/fuzzer.js';
 import { FuzzTargetServer } from './support/server-fuzzer/target.js';
 import {
-  hostTab,
-  nth,
+  getHostTab,
+  getItemOrThrow,
   openRoom,
   openTab,
   startRaft,
   type Tab,
-  waitForAgreement,
   waitForJoin,
+  waitForStoresToAgree,
 } from './support/tabs.js';
 
 const seed = Number(process.env['QUORATE_FUZZ_SEED'] ?? 1);
@@ -38,7 +38,10 @@ const test = base.extend<{ serverArgs: string; target: FuzzTargetServer; fuzzer:
 // A trace would record every command of a long run.
 test.use({ ignoreHTTPSErrors: true, trace: 'off' });
 
-/** Responses that show that the attacks get past the rate limits and reach the handlers. */
+/**
+ * Kinds of server response that the fuzzer must see. They prove that its attacks get past the rate limits and
+ * reach the handlers.
+ */
 const expectedKinds = [
   'answer ok',
   'answer bad-message',
@@ -100,7 +103,7 @@ test('a room keeps committing while tabs reload and join and the server is fuzze
   const tabs = await openRoom(context, target.url, ['ada', 'jun', 'minji', 'omar', 'sofia']);
   // The fuzzer takes much of the CPU, which must not cause elections.
   await startRaft(tabs, { electionTimeoutMinMs: 3000, electionTimeoutMaxMs: 6000, heartbeatMs: 500 });
-  const invitation = `${target.url}/?room=${await hostTab(tabs).code()}`;
+  const invitation = `${target.url}/?room=${await getHostTab(tabs).code()}`;
   const endMs = performance.now() + durationMs;
   const totals = { commits: 0, reloads: 0, joins: 0, peakResidentBytes: 0 };
   let isOver = false;
@@ -108,7 +111,7 @@ test('a room keeps committing while tabs reload and join and the server is fuzze
   const commit = async () => {
     for (let turn = 0; !isOver; turn++) {
       // Only the host never reloads.
-      const result = await hostTab(tabs).submit({ op: 'put', path: '/count', value: turn });
+      const result = await getHostTab(tabs).submit({ op: 'put', path: '/count', value: turn });
       expect(result).toMatchObject({ ok: true });
       totals.commits += 1;
       await sleep(100);
@@ -116,7 +119,7 @@ test('a room keeps committing while tabs reload and join and the server is fuzze
   };
   const churn = async () => {
     do {
-      const tab = nth(tabs, 1 + (totals.reloads % (tabs.length - 1)));
+      const tab = getItemOrThrow(tabs, 1 + (totals.reloads % (tabs.length - 1)));
       await tab.page.reload();
       await waitForJoin(tab.page);
       await linked(tab, tabs);
@@ -142,7 +145,7 @@ test('a room keeps committing while tabs reload and join and the server is fuzze
   expect(missingKinds(fuzzer)).toEqual([]);
   expect(totals.peakResidentBytes).toBeLessThan(maxResidentBytes);
   expect(await metric(request, target, 'quorate_relay_packets_total')).toBeGreaterThan(0);
-  await waitForAgreement(tabs);
+  await waitForStoresToAgree(tabs);
 
   // Abandoned sessions time out, and then the server holds nothing for the attackers.
   const eventually = (read: () => Promise<number>) => expect.poll(read, { timeout: 90_000 });

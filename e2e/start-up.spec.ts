@@ -20,7 +20,7 @@ async function writeValue(tab: Tab): Promise<void> {
   expect(await tab.submit({ op: 'put', path: '/a', value: 7 })).toMatchObject({ ok: true });
 }
 
-test('start-up reports that storage is slow, keeps waiting, and joins when it responds', async ({
+test('when browser storage is slow at start-up, the page says so and joins the room once storage responds', async ({
   page,
   server,
 }) => {
@@ -52,7 +52,7 @@ test('start-up reports that storage is slow, keeps waiting, and joins when it re
   await waitForJoin(page);
 });
 
-test('start-up keeps trying to reach the server, and joins when it responds @full', async ({
+test('when the server is unreachable at start-up, the page keeps retrying and joins the room once it responds @full', async ({
   page,
   server,
 }) => {
@@ -79,7 +79,7 @@ test('without OPFS, a reloaded host is the same node with the same data', async 
   expect(await tab.submit({ op: 'get', path: '/a' })).toMatchObject({ value: 7 });
 });
 
-test('a node whose OPFS disk is unavailable stays crashed, and recovers its data later @full', async ({
+test('a node stays crashed while its OPFS disk is unavailable, and recovers its data when the disk is available again @full', async ({
   context,
   server,
 }) => {
@@ -101,7 +101,7 @@ test('a node whose OPFS disk is unavailable stays crashed, and recovers its data
   expect(await back.submit({ op: 'get', path: '/a' })).toMatchObject({ value: 7 });
 });
 
-test('an unreadable disk is reported, and its tab can join as a new node', async ({
+test("when a node's disk is unreadable, the tab reports it and can join as a new node", async ({
   browser,
   context,
   server,

@@ -1,14 +1,14 @@
 import { type BrowserContext, expect } from '@playwright/test';
 import { reducedMotionOptions, test } from './support/live.js';
 import {
-  hostTab,
-  nth,
+  getHostTab,
+  getItemOrThrow,
+  getOtherTabs,
   openRoom,
   startRaft,
   type Tab,
-  tabsExcept,
-  waitForAgreement,
   waitForLeader,
+  waitForStoresToAgree,
 } from './support/tabs.js';
 
 let context: BrowserContext;
@@ -26,19 +26,19 @@ test.afterAll(() => context.close());
 
 test.beforeEach(async () => {
   leader = await waitForLeader(tabs);
-  await hostTab(tabs).page.evaluate(() => window.quorate.pause());
+  await getHostTab(tabs).page.evaluate(() => window.quorate.pause());
   for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().paused);
 });
 
 test.afterEach(async () => {
-  await hostTab(tabs).page.evaluate(() => window.quorate.clearFaults());
+  await getHostTab(tabs).page.evaluate(() => window.quorate.clearFaults());
   await waitForLeader(tabs);
-  await waitForAgreement(tabs);
+  await waitForStoresToAgree(tabs);
 });
 
 /** Returns the undelivered messages of a kind at a node, in arrival order, according to the host's trace. */
 function pendingMessages(node: string, kind: string): Promise<string[]> {
-  return hostTab(tabs).page.evaluate(
+  return getHostTab(tabs).page.evaluate(
     ([id, wanted]) => {
       const events = window.quorate.trace().filter((event) => event.node === id);
       const gone = new Set(events.flatMap((event) => (event.type === 'delivered' ? [event.message] : [])));
@@ -53,11 +53,11 @@ function pendingMessages(node: string, kind: string): Promise<string[]> {
 }
 
 const step = (next: unknown) =>
-  hostTab(tabs).page.evaluate((text) => window.quorate.step(JSON.parse(text)), JSON.stringify(next));
+  getHostTab(tabs).page.evaluate((text) => window.quorate.step(JSON.parse(text)), JSON.stringify(next));
 const codeOfStep = (tab: Tab, next: unknown) => tab.errorCodeOf(`quorate.step(${JSON.stringify(next)})`);
 
 test('step() fires exactly one timer or delivers exactly one message', async () => {
-  const [candidate, other] = tabsExcept(tabs, leader);
+  const [candidate, other] = getOtherTabs(tabs, leader);
   if (candidate === undefined || other === undefined) throw new Error('Expected three tabs.');
   const [node, at] = [await candidate.id(), await other.id()];
   await step({ node, fire: 'election' });
@@ -71,22 +71,22 @@ test('step() fires exactly one timer or delivers exactly one message', async () 
   await expect.poll(() => pendingMessages(node, 'RequestPreVoteResponse')).toHaveLength(1);
   expect(await pendingMessages(await leader.id(), 'RequestPreVote')).toHaveLength(1);
   expect((await leader.status()).role).toBe('leader');
-  expect(await codeOfStep(hostTab(tabs), { node: at, deliver: message })).toBe('not-pending');
+  expect(await codeOfStep(getHostTab(tabs), { node: at, deliver: message })).toBe('not-pending');
 });
 
-test('step() runs until the next commit and pauses again, and no command is lost after resuming', async () => {
-  const student = nth(tabs, 1);
+test('step() can run until the next commit and then pause, without losing any command', async () => {
+  const student = getItemOrThrow(tabs, 1);
   const { commitIndex } = await leader.status();
   const commands = [1, 2, 3].map((value) => student.submit({ op: 'put', path: '/step', value }));
   await step({ until: 'commit' });
   await leader.page.waitForFunction((index) => window.quorate.status().commitIndex > index, commitIndex);
   for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().paused);
-  await hostTab(tabs).page.evaluate(() => window.quorate.resume());
+  await getHostTab(tabs).page.evaluate(() => window.quorate.resume());
   for (const command of commands) expect(await command).toMatchObject({ ok: true });
 });
 
 test('step() is rejected for guests, while the run is not paused, and for events that are not pending', async () => {
-  const [first, student] = [hostTab(tabs), nth(tabs, 1)];
+  const [first, student] = [getHostTab(tabs), getItemOrThrow(tabs, 1)];
   const node = await student.id();
   expect(await codeOfStep(student, { until: 'vote' })).toBe('not-host');
   expect(await codeOfStep(first, { until: 'lunch' })).toBe('bad-step');
@@ -97,8 +97,8 @@ test('step() is rejected for guests, while the run is not paused, and for events
 });
 
 test('clicking a pending timer in the cluster view fires it @full', async () => {
-  const { page } = hostTab(tabs);
-  const [candidate] = tabsExcept(tabs, leader);
+  const { page } = getHostTab(tabs);
+  const [candidate] = getOtherTabs(tabs, leader);
   if (candidate === undefined) throw new Error('Expected three tabs.');
   await page.getByRole('button', { name: 'Cluster', exact: true }).click();
   await page.locator(`g[data-node='${await candidate.id()}'] .fill`).click();

@@ -2,7 +2,7 @@ import { expect, type Page, test } from '@playwright/test';
 import { byzantineStrategies } from '@quorate/shared/faults';
 import { byzantineEn } from '../client/src/strings/byzantine.en.js';
 import { byzantineKo } from '../client/src/strings/byzantine.ko.js';
-import { openNodeInspector, resumeButton } from './support/cluster-view.js';
+import { getResumeButton, openNodeInspector } from './support/cluster-view.js';
 import { useSimulatedRoom } from './support/simulated-room.js';
 
 const open = useSimulatedRoom();
@@ -22,17 +22,19 @@ test('the cluster view shows the leader, a crash, and the recovery after faults 
   await expect(table.getByRole('row', { name: /^Ada leader/ })).toBeAttached();
   await page.getByRole('button', { name: 'Crash the leader' }).click();
   await expect(table.getByRole('row', { name: /^Ada .*crashed/ })).toBeAttached();
-  await resumeButton(page).click();
+  await getResumeButton(page).click();
   const next = table.getByRole('row', { name: /^(?!Ada).* leader/ });
   await expect(next).toBeAttached();
   const [name, , term] = await next.locator('th, td').allInnerTexts();
   await page.getByRole('button', { name: 'Events', exact: true }).click();
-  await expect(page.getByRole('listitem').filter({ hasText: `${name} became the leader of term ${term}.` })).toBeVisible();
+  await expect(
+    page.getByRole('listitem').filter({ hasText: `${name} became the leader of term ${term}.` }),
+  ).toBeVisible();
   await page.getByRole('button', { name: 'Heal all' }).click();
   await expect(table.getByRole('row', { name: /^Ada .*follower/ })).toBeAttached();
 });
 
-test("the gossip overlay shows its links, the selected node's passive view and a broadcast's redundancy @full", async ({
+test("the gossip view shows the overlay's links, the selected node's passive view and a broadcast's duplicate messages @full", async ({
   page,
 }) => {
   await open(page, 'protocol=gossip&tabs=9');
@@ -55,7 +57,7 @@ test("the gossip overlay shows its links, the selected node's passive view and a
   expect(redundancy).toBe(String(Math.round((Number(copies) / 8 - 1) * 100) / 100));
 });
 
-test('a cut is listed with the number of affected messages and can be removed from the list', async ({
+test('isolating a node adds an entry to the fault list, which counts the affected messages and can be cleared', async ({
   page,
 }) => {
   await open(page, 'slow=5');
@@ -83,7 +85,7 @@ test('keyboard shortcuts pause the run and change the selected node, the languag
 }) => {
   await open(page, 'slow=5');
   await page.keyboard.press(' ');
-  await expect(resumeButton(page)).toBeVisible();
+  await expect(getResumeButton(page)).toBeVisible();
   await page.locator('.disc[aria-label^="Ada, "] .fill').click();
   await page.keyboard.press('ArrowRight');
   await expect(
@@ -109,13 +111,13 @@ test('keyboard shortcuts pause the run and change the selected node, the languag
   await expect(page.getByRole('heading', { name: 'Cluster', exact: true })).toBeVisible();
 });
 
-test('Space pauses after a click, activates a button focused with Tab, and types into a text field', async ({
+test('the Space key pauses the run after a mouse click, but still activates a keyboard-focused button and types in a text field', async ({
   page,
 }) => {
   // Slow motion gives a busy machine time to pause before a new leader is elected.
   await open(page, 'slow=10');
   const pause = page.getByRole('button', { name: /Pause/ });
-  const resume = resumeButton(page);
+  const resume = getResumeButton(page);
   await page.getByRole('button', { name: 'Crash the leader' }).click();
   // The run pauses automatically once the crashed node's last messages have arrived.
   await expect(resume).toBeVisible();
@@ -169,7 +171,7 @@ test('a held key triggers its shortcut only once, except for the arrow keys @ful
     await page.keyboard.up(key);
   };
   await hold(' ');
-  await expect(resumeButton(page)).toBeVisible();
+  await expect(getResumeButton(page)).toBeVisible();
   await page.keyboard.press(' ');
   await expect(page.getByRole('button', { name: /Pause/ })).toBeVisible();
   expect(await countPauses(page)).toBe(1);
@@ -253,7 +255,9 @@ test('the command box and the buttons do not move while messages are in flight @
   ).toBeInViewport({ ratio: 1 });
 });
 
-test("a crashed node's screen says so, and the top bar still shows the room", async ({ page }) => {
+test('a tab whose node has crashed shows a crash notice, while the top bar still shows the room', async ({
+  page,
+}) => {
   await open(page, 'slow=5#my-node');
   await page.getByRole('button', { name: 'Crash', exact: true }).click();
   await expect(page.getByRole('heading', { name: 'Your node has crashed' })).toBeVisible();
@@ -291,7 +295,9 @@ test("a non-voter's phone shows the voters, submits a value with one tap and sho
   await expect(page.getByRole('button', { name: 'bulgogi' })).toBeHidden();
 });
 
-test('a tab that loses the lock is shown which fencing token has expired @full', async ({ page }) => {
+test('a tab that loses the distributed lock shows which fencing token has expired @full', async ({
+  page,
+}) => {
   await open(page, 'tabs=3#my-node');
   await page.getByRole('button', { name: 'Request lock' }).click();
   const held = page.getByText(/You hold the lock/);
@@ -317,7 +323,7 @@ test('one button replaces a voter whose tab has closed @full', async ({ page }) 
   await expect(page.getByRole('button', { name: /^Replace/ })).toHaveCount(0);
 });
 
-test("guests see that the host is gone, and a guest with the host's name sees why and what to do @full", async ({
+test("guests see when the host has left, and a guest with the host's name sees why they are not the host @full", async ({
   page,
 }) => {
   await open(page, 'page=lobby&host=0');
@@ -428,7 +434,7 @@ test('a side panel does not shift the layout, stays open after a reload, and clo
   await expect(rules).toBeHidden();
 });
 
-test('following a log entry by its index shows the command that this tab submitted @full', async ({
+test('selecting a log entry by its index shows the command that this tab submitted @full', async ({
   page,
 }) => {
   await open(page, 'slow=5&commands=0');
@@ -445,7 +451,7 @@ test('following a log entry by its index shows the command that this tab submitt
   );
 });
 
-test('each arrow key press moves the speed slider by one named step', async ({ page }) => {
+test('each arrow key press moves the speed slider to the next preset speed', async ({ page }) => {
   await open(page, 'slow=20');
   const slider = page.getByRole('slider', { name: 'Speed' });
   await slider.focus();
@@ -471,7 +477,9 @@ test('the lobby starts the selected protocol with the selected voters', async ({
   await expect(page.getByText('Raft 3 voters')).toBeVisible();
 });
 
-test('the home page says what is missing, and joins with a pasted link and Enter', async ({ page }) => {
+test('the home page prompts for a missing room code, and joins when the user pastes an invite link and presses Enter', async ({
+  page,
+}) => {
   await open(page, 'page=home');
   await expect(page.getByText('Enter the code first.').first()).toBeVisible();
   await page.getByLabel('Code or link').fill('http://192.168.1.20:3000/?room=maple-otter-42');

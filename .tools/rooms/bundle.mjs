@@ -1,6 +1,6 @@
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
-import { root, ToolError } from '../process.mjs';
+import { repositoryRoot, ToolError } from '../process.mjs';
 
 /** @typedef {import('./mutants.mjs').RoomMutant} RoomMutant */
 
@@ -10,8 +10,8 @@ import { root, ToolError } from '../process.mjs';
  * @param {RoomMutant | null} mutant
  * @returns {Promise<string>} the bundle's path
  */
-export async function bundleRooms(mutant) {
-  const edited = mutant === null ? null : path.join(root, 'client', 'src', `${mutant.file}.ts`);
+export async function bundleRoomSimulation(mutant) {
+  const edited = mutant === null ? null : path.join(repositoryRoot, 'client', 'src', `${mutant.file}.ts`);
   return bundleForNode(
     'simulated-room/swarm/run-room.ts',
     path.join('rooms', mutant?.name ?? 'original'),
@@ -28,17 +28,17 @@ export async function bundleRooms(mutant) {
  */
 export async function bundleForNode(entry, name, transform = () => null) {
   const { build } = await import('vite');
-  const folder = path.join(root, '.cache', name);
+  const folder = path.join(repositoryRoot, '.cache', name);
   mkdirSync(folder, { recursive: true });
   await build({
     configFile: false,
     logLevel: 'error',
-    root,
+    root: repositoryRoot,
     resolve: { conditions: ['source'] },
     ssr: { noExternal: true, resolve: { conditions: ['source'] } },
     plugins: [{ name: 'edit', enforce: 'pre', transform }],
     build: {
-      ssr: path.join(root, 'client', 'src', entry),
+      ssr: path.join(repositoryRoot, 'client', 'src', entry),
       outDir: folder,
       emptyOutDir: true,
       rolldownOptions: { output: { entryFileNames: 'bundle.mjs' } },

@@ -5,12 +5,12 @@
  */
 
 /** @type {readonly RoomMutant[]} */
-export const mutants = [
+export const roomMutants = [
   {
     name: 'students-control-the-run',
     description: 'A student controls the run only if students have full permissions.',
     file: 'room/document/permissions',
-    find: "roleOf(version, node) !== 'student' || version.document.studentPermissions === 'everything'",
+    find: "getRoomRole(version, node) !== 'student' || version.document.studentPermissions === 'everything'",
     replace: "version.document.studentPermissions !== 'nothing'",
     maxSeeds: 50,
     foundBy: ['rights', 'no-unauthorised-crash'],
@@ -127,7 +127,7 @@ export const mutants = [
     name: 'never-resume-signaling',
     description: 'A tab that cannot reach the host reconnects to the signaling server.',
     file: 'room/tabs/signaling-policy',
-    find: 'isStopped && nowMs - this.#lastWithHostAtMs < reconnectAfterMs',
+    find: 'isStopped && nowMs - this.#lastWithHostAtMs < signalingReconnectDelayMs',
     replace: 'isStopped',
     maxSeeds: 500,
     foundBy: ['one-document', 'roster-converges', 'all-linked'],
@@ -209,7 +209,7 @@ export const mutants = [
     name: 'no-deadline-for-links',
     description: 'A connection attempt that does not succeed times out.',
     file: 'mesh/peer-connector',
-    find: 'cancelDeadline: scheduler.after(SET_UP_TIMEOUT_MS, fail),',
+    find: 'cancelDeadline: scheduler.after(CONNECTION_SETUP_TIMEOUT_MS, fail),',
     replace: 'cancelDeadline: scheduler.after(Number.MAX_SAFE_INTEGER, fail),',
     maxSeeds: 500,
     foundBy: ['all-linked', 'roster-converges', 'one-document'],

@@ -9,16 +9,16 @@ import { Worker } from 'node:worker_threads';
  */
 
 /**
- * Room simulations allocate many short-lived objects. With the default young generation, garbage collection
- * takes a third of the time.
+ * Memory settings for the worker threads. Room simulations allocate many short-lived objects, and with V8's
+ * default young generation size, garbage collection takes a third of the time.
  */
 const resourceLimits = { maxYoungGenerationSizeMb: 64 };
 
-/** Maximum number of rooms simulated ahead of the next one to be reported. */
+/** Maximum number of room simulations that may start while the result of an earlier seed is still awaited. */
 const maxLookahead = 64;
 
 /** Simulates rooms on several threads and yields their reports in seed order. */
-export class RoomWorkers {
+export class RoomSimulationPool {
   /** @type {Worker[]} */
   #workers;
 

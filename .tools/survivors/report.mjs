@@ -17,7 +17,7 @@ const maxLength = 100;
  * Formats the share of killed mutants, with one line per file and a total.
  * @param {Report} report
  */
-export function describeFiles({ files }) {
+export function formatMutationScores({ files }) {
   const rows = Object.entries(files)
     .map(([file, { mutants }]) => ({
       file,
@@ -40,7 +40,7 @@ export function describeFiles({ files }) {
  * Formats one line per surviving mutant, with its location, original code and replacement.
  * @param {Report} report
  */
-export function describeSurvivors({ files }) {
+export function formatSurvivingMutants({ files }) {
   return Object.entries(files)
     .flatMap(([file, { source, mutants }]) =>
       mutants

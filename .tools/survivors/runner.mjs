@@ -6,7 +6,7 @@ import process from 'node:process';
 import * as fastCheck from 'fast-check';
 import { createServer, createServerModuleRunner } from 'vite';
 import { ESModulesEvaluator } from 'vite/module-runner';
-import { api, collect, runTest } from './tests.mjs';
+import { collectTests, runTest, vitestApiSubset } from './tests.mjs';
 
 /**
  * @typedef {import('./tests.mjs').Test & { id: string, file: string, ms: number }} KnownTest `ms` is CPU time
@@ -67,7 +67,7 @@ class Evaluator extends ESModulesEvaluator {
    * @param {string} file
    */
   runExternalModule(file) {
-    if (file.includes('/node_modules/vitest/')) return Promise.resolve(api);
+    if (file.includes('/node_modules/vitest/')) return Promise.resolve(vitestApiSubset);
     if (file.includes('/node_modules/fast-check/')) return Promise.resolve(properties);
     return super.runExternalModule(file);
   }
@@ -79,7 +79,8 @@ class FolderRunner {
   /** @type {KnownTest[]} */
   #tests = [];
   /**
-   * The static mutant that was active when the test files were loaded.
+   * The id of the static mutant that was active when the test files were loaded. In Stryker, a static mutant
+   * is one in code that runs while a module loads.
    * @type {string | undefined}
    */
   #loadedWith;
@@ -168,7 +169,7 @@ class FolderRunner {
     const slow = existsSync(slowTestsFile) ? JSON.parse(readFileSync(slowTestsFile, 'utf8')) : [];
     this.#modules?.clearCache();
     for (const file of this.files) {
-      const found = await collect(
+      const found = await collectTests(
         () => this.#modules?.import(file) ?? Promise.reject(new Error('The runner is not initialised.')),
       );
       for (const [index, test] of found.entries()) {

@@ -17,7 +17,7 @@ let suite = emptySuite('', undefined);
  * Loads a test file and returns the tests that it defines.
  * @param {() => Promise<unknown>} load
  */
-export async function collect(load) {
+export async function collectTests(load) {
   collected = [];
   suite = emptySuite('', undefined);
   await load();
@@ -87,8 +87,8 @@ const each =
       define(`${name} (${index + 1})`, () => body(...(Array.isArray(row) ? row : [row])));
   };
 
-/** The subset of Vitest's API that the tests of the deterministic folders use. */
-export const api = {
+/** A minimal implementation of the parts of Vitest's API that the mutation-tested code's tests use. */
+export const vitestApiSubset = {
   expect,
   describe: Object.assign(describe, { each: each(describe) }),
   it: Object.assign(it, { each: each(it) }),

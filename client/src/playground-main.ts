@@ -11,8 +11,8 @@ import {
   parseQuizRoute,
 } from './live/playground-url.js';
 import { createReplayProgressBar } from './live/replay-progress.js';
-import { createNamedRoom } from './live/simulated-app.js';
-import { foreignVersionIn, withVersionParam } from './live/url-version.js';
+import { createSimulatedRoomWithNamedTab } from './live/simulated-app.js';
+import { addVersionParam, findMismatchedVersionParam } from './live/url-version.js';
 import { restoreLanguage, runStrings, strings } from './strings/index.js';
 import {
   type App,
@@ -69,7 +69,7 @@ async function startPlayground(tabs: number, show: (app: App) => void): Promise<
   const textContent = strings.peek().home.working;
   root?.replaceChildren(Object.assign(document.createElement('p'), { className: 'notice', textContent }));
   await new Promise((resolve) => setTimeout(resolve));
-  const createRoom = () => createNamedRoom('Kim', 0, tabs, true);
+  const createRoom = () => createSimulatedRoomWithNamedTab('Kim', 0, tabs, true);
   await new Playground(tabs, createRoom, show, createReplayProgressBar(document.body)).enter(
     shown ?? initialPlaygroundState,
     history.state,
@@ -82,7 +82,7 @@ function startQuiz(first: QuizState, element: Element): void {
     {
       first,
       play: async ({ protocol, seed }) => (await import('./quiz/index.js')).generateQuiz(protocol, seed),
-      updateUrl: (run) => history.replaceState(null, '', withVersionParam(formatQuizQuery(run))),
+      updateUrl: (run) => history.replaceState(null, '', addVersionParam(formatQuizQuery(run))),
     },
     element,
   );
@@ -144,7 +144,7 @@ async function show(element: Element): Promise<void> {
     history.replaceState(null, '', `?tabs=${defaultTabCount}`);
     return startChallengeOrPlayground(element);
   }
-  const other = isRecorded ? null : foreignVersionIn(location.search);
+  const other = isRecorded ? null : findMismatchedVersionParam(location.search);
   if (other !== null) {
     await restoreLanguage();
     element.before(notice(runStrings.peek().branches.otherVersion(other)));

@@ -1,4 +1,4 @@
-/** Holds the preferences that `localStorage` refused, until the page closes. */
+/** Preferences that could not be written to `localStorage`. They are kept in memory until the page closes. */
 const memoryFallback = new Map<string, string>();
 
 /** Returns the preference stored under `key`, or null if there is none. */

@@ -5,7 +5,7 @@ import { parseArgs } from 'node:util';
 import type { Page } from '@playwright/test';
 import { repositoryRoot } from '../support/root.js';
 import { createProfile, describeMachine } from './browser.js';
-import { type SampleSummary, summarise } from './statistics.js';
+import { type SampleSummary, summariseSamples } from './statistics.js';
 
 const usage = `npm run bench -- branches [--minutes N] [--slow N] [--json]
 
@@ -43,8 +43,8 @@ async function runWorkload(page: Page, minutes: number, slow: number): Promise<v
 }
 
 /**
- * Seeks to the fraction `share` of the first branch and starts a new branch there. Returns the milliseconds
- * from each input to the end of the frame that shows its result.
+ * Moves the playground's timeline to the fraction `share` of the original run and branches the simulation
+ * there. Returns the milliseconds from each input to the end of the frame that shows its result.
  */
 function branchAt(
   page: Page,
@@ -125,9 +125,9 @@ async function main(args: readonly string[]): Promise<void> {
     await session.send('HeapProfiler.collectGarbage');
     const heap = await session.send('Runtime.getHeapUsage');
     const megabytes = Math.round((heap.usedSize + heap.backingStorageSize) / 1e6);
-    const back = summarise(taken.map(({ backMs }) => backMs));
-    const branch = summarise(taken.map(({ branchMs }) => branchMs));
-    const reference = summarise([await reload(page)]);
+    const back = summariseSamples(taken.map(({ backMs }) => backMs));
+    const branch = summariseSamples(taken.map(({ branchMs }) => branchMs));
+    const reference = summariseSamples([await reload(page)]);
     const { date, browser, cores, loadBefore } = machine;
     const text = [
       `${date}, ${browser}, ${cores} cores, load before ${loadBefore.toFixed(2)}`,

@@ -7,7 +7,8 @@ import { BrowserProfile } from '../support/profile.js';
 import { repositoryRoot } from '../support/root.js';
 
 /**
- * The same Chromium arguments as in the tests. `insecureHostnameArg` resolves the plain HTTP hostname to loopback.
+ * The same Chromium arguments as in the tests. `insecureHostnameArg` resolves the plain HTTP hostname to
+ * loopback.
  */
 const args = [
   '--disable-background-networking',

@@ -1,22 +1,25 @@
 import type { Page } from 'puppeteer-core';
 import type { Tab } from '../support/tabs.js';
-import type { BenchSize } from './options.js';
+import type { BenchSampleSizes } from './options.js';
 import { median } from './statistics.js';
 
 export const valueBytes = 64;
-export const inFlight = 256;
+export const putsInFlight = 256;
 
 /**
  * The duration of each sequential put in milliseconds, and the number of leader changes during the
  * measurement.
  */
-export type Latency = { readonly tookMs: readonly number[]; readonly elections: number };
+export type CommitLatencyResult = { readonly tookMs: readonly number[]; readonly elections: number };
 
 /**
  * Measures commit latency by submitting 64-byte puts one at a time and waiting until each is committed and
  * applied.
  */
-export async function measureLatency(tab: Tab, { warmUp, commits }: BenchSize): Promise<Latency> {
+export async function measureLatency(
+  tab: Tab,
+  { warmUp, commits }: BenchSampleSizes,
+): Promise<CommitLatencyResult> {
   await putSequentially(tab, warmUp);
   const { epoch } = await tab.status();
   const tookMs = await putSequentially(tab, commits);
@@ -39,15 +42,15 @@ function putSequentially(tab: Tab, count: number): Promise<number[]> {
 }
 
 /** Puts the cluster under load until the browser has JIT-compiled the hot paths. */
-export async function warmUp(tab: Tab, { warmUpMs }: BenchSize): Promise<void> {
+export async function warmUp(tab: Tab, { warmUpMs }: BenchSampleSizes): Promise<void> {
   await putConcurrently(tab, warmUpMs);
 }
 
 /** Commits per second: the median, and the result of each repetition. */
-export type Throughput = { readonly perSecond: number; readonly repeats: readonly number[] };
+export type ThroughputResult = { readonly perSecond: number; readonly repeats: readonly number[] };
 
 /** Measures throughput by keeping 256 puts of 64 bytes in flight from this tab. */
-export async function measureThroughput(tab: Tab, size: BenchSize): Promise<Throughput> {
+export async function measureThroughput(tab: Tab, size: BenchSampleSizes): Promise<ThroughputResult> {
   await putConcurrently(tab, size.throughputMs / 4);
   const repeats: number[] = [];
   for (let i = 0; i < size.throughputRepeats; i += 1)
@@ -70,7 +73,7 @@ function putConcurrently(tab: Tab, forMs: number): Promise<number> {
       await Promise.all(Array.from({ length: lanes }, (_, i) => lane(i)));
       return committed / ((performance.now() - startMs) / 1_000);
     },
-    [inFlight, forMs, 'v'.repeat(valueBytes)] as const,
+    [putsInFlight, forMs, 'v'.repeat(valueBytes)] as const,
   );
 }
 

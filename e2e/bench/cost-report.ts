@@ -4,8 +4,8 @@ import { alignColumns, formatMachine, formatPercent } from './report-parts.js';
 import type { CpuTime } from './threads.js';
 
 /**
- * Formats the CPU cost report as plain text, with two lines per room state. The last state is the
- * bare-exchange baseline.
+ * Formats the CPU cost report as plain text, with two lines per measured condition. The last condition is the
+ * baseline: the same messages without a protocol.
  */
 export function formatCostReport({
   machine,
@@ -33,7 +33,7 @@ export function formatCostReport({
   ].join('\n');
 }
 
-/** Returns the table cells for the mean of these tabs. */
+/** Returns the table cells for the mean CPU time of `tabs`. `bare` is the baseline without a protocol. */
 function cells(tabs: readonly CpuTime[], bare: readonly CpuTime[]): readonly string[] {
   const mean = (kind: keyof CpuTime): number => tabs.reduce((sum, tab) => sum + tab[kind], 0) / tabs.length;
   const all = meanTotalMs(tabs);

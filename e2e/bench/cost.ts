@@ -1,16 +1,16 @@
 import { majority } from '@quorate/shared/core';
 import type { Browser, Page } from 'puppeteer-core';
 import { frameKinds } from '../pages/quorum/protocol.js';
-import { launchWithBackground, openInRoom } from '../support/background.js';
+import { launchBrowserWithBackgroundTabs, openPageInRoom } from '../support/background.js';
 import { browserOptions } from './browser.js';
 import { putAtFixedRate } from './commits.js';
 import { sleep, waitUntil } from './detector/room.js';
-import type { CostOptions } from './options.js';
-import { frameBytes, withRawMesh } from './quorum.js';
-import { coreTimes } from './telemetry.js';
+import type { CpuCostOptions } from './options.js';
+import { frameBytes, withBareWebRtcMesh } from './quorum.js';
+import { readCpuCoreTimes } from './telemetry.js';
 import { type CpuTime, findPageThreads, type PageThreads, startCpuMeter } from './threads.js';
 
-/** The CPU cost of one room state. */
+/** The CPU cost of the tabs in one condition, such as idle or under load. */
 export type CpuCostResult = {
   readonly name: string;
   /** CPU milliseconds per second for each tab. The first tab is the leader. */
@@ -23,21 +23,21 @@ export type CpuCostResult = {
 type Opener = Pick<Browser, 'newPage'>;
 
 const commandsPerSecond = 100;
-/** Number of exchanges in the baseline, which takes a few seconds. */
+/** Number of message round trips in the baseline measurement without a protocol. They take a few seconds. */
 const bareExchanges = 1_000;
 /** Time to wait after opening a page or applying load, while it renders history and compiles code. */
 const settleMs = 3_000;
 
 /**
  * Measures the CPU cost of Raft when idle and under load, first with only the leader's tab visible and then
- * with all tabs visible. The baseline is the same rate of bare message exchanges.
+ * with all tabs visible. The baseline exchanges messages at the same rate without a protocol.
  */
 export async function measureCpuCost(
   url: string,
-  { tabs, size }: CostOptions,
+  { tabs, size }: CpuCostOptions,
   log: (text: string) => void,
 ): Promise<readonly CpuCostResult[]> {
-  const browser = await launchWithBackground(browserOptions());
+  const browser = await launchBrowserWithBackgroundTabs(browserOptions());
   const windows = { newPage: () => browser.newPage({ type: 'window' }) };
   try {
     log('one tab visible');
@@ -57,11 +57,11 @@ async function measureRoom(
   tabs: number,
   forMs: number,
 ): Promise<readonly CpuCostResult[]> {
-  const leader = await openInRoom(opener, `${url}/?host=1&name=leader`);
+  const leader = await openPageInRoom(opener, `${url}/?host=1&name=leader`);
   const code = await leader.evaluate(() => window.quorate.room().code);
   const pages = [leader];
   while (pages.length < tabs)
-    pages.push(await openInRoom(opener, `${url}/?room=${code}&name=follower${pages.length}`));
+    pages.push(await openPageInRoom(opener, `${url}/?room=${code}&name=follower${pages.length}`));
   await leader.bringToFront();
   await startRaft(leader, tabs);
   await putAtFixedRate(leader, commandsPerSecond, forMs);
@@ -97,9 +97,12 @@ async function startRaft(page: Page, tabs: number): Promise<void> {
   });
 }
 
-/** Measures the same messages without protocol, disk or UI, and scales their cost to the command rate. */
+/**
+ * Measures the baseline CPU cost of exchanging messages without protocol, disk or UI, scaled to the
+ * benchmark's command rate.
+ */
 async function measureBare(browser: Browser, tabs: number): Promise<CpuCostResult> {
-  return withRawMesh(browser, tabs, async (call, peers, pages) => {
+  return withBareWebRtcMesh(browser, tabs, async (call, peers, pages) => {
     const rounds = bareExchanges;
     const job = {
       peers,
@@ -125,10 +128,10 @@ async function costOf(
   work: () => Promise<unknown>,
   seconds?: number,
 ): Promise<Pick<CpuCostResult, 'tabs' | 'busy'>> {
-  const [startMs, before, rates] = [performance.now(), coreTimes(), threads.map(startCpuMeter)];
+  const [startMs, before, rates] = [performance.now(), readCpuCoreTimes(), threads.map(startCpuMeter)];
   await work();
   const lasted = seconds ?? (performance.now() - startMs) / 1_000;
-  const after = coreTimes();
+  const after = readCpuCoreTimes();
   return {
     tabs: rates.map((rate) => rate(lasted)),
     busy: (after.busyMs - before.busyMs) / (after.allMs - before.allMs),

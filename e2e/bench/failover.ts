@@ -1,6 +1,6 @@
 import type { Tab } from '../support/tabs.js';
 import type { Cluster } from './cluster.js';
-import { endOfLongestGap } from './statistics.js';
+import { findEndOfLongestGap } from './statistics.js';
 
 /**
  * How a tab is terminated. `closed`: the user closes it. `killed`: its process crashes, including the worker,
@@ -54,7 +54,7 @@ async function failOver(cluster: Cluster, leader: Tab, termination: TabTerminati
   const endedAtMs = performance.timeOrigin + performance.now();
   await terminate(leader, termination);
   const acknowledged = await waitForNewLeaderCommits(observer, oldLeader);
-  const resumedAtMs = endOfLongestGap(endedAtMs, acknowledged);
+  const resumedAtMs = findEndOfLongestGap(endedAtMs, acknowledged);
   if (resumedAtMs === null) throw new Error('No commit was acknowledged after the leader was terminated.');
   if (!leader.page.isClosed()) await leader.close();
   await cluster.reopen(leader);

@@ -7,13 +7,12 @@ import { Cluster } from './cluster.js';
 import { measureLatency, measureThroughput, warmUp } from './commits.js';
 import { measureCpuCost } from './cost.js';
 import { formatCostReport } from './cost-report.js';
-import { formatRenderingReport, measureRendering } from './rendering.js';
 import { measureFailovers } from './failover.js';
 import {
   type BenchOptions,
-  type PeersOptions,
   parseOptions,
   type RaftOptions,
+  type SystemComparisonOptions,
   UsageError,
   usage,
 } from './options.js';
@@ -22,10 +21,11 @@ import { formatComparisonJson, formatComparisonReport } from './peers/report.js'
 import { measureProtocols } from './protocols.js';
 import { formatProtocolsJson, formatProtocolsReport } from './protocols-report.js';
 import { type BaselineResult, measureBaseline } from './quorum.js';
-import { formatRaftJson, formatRaftReport, type OriginResult, type RaftResult } from './report.js';
-import type { StorageOrigin } from './report-parts.js';
-import { median, summarise } from './statistics.js';
-import { measureTelemetry } from './telemetry.js';
+import { formatRenderingReport, measureRendering } from './rendering.js';
+import { formatRaftJson, formatRaftReport, type RaftResult, type StorageSetupResult } from './report.js';
+import type { StorageSetup } from './report-parts.js';
+import { median, summariseSamples } from './statistics.js';
+import { measureTelemetryOverhead } from './telemetry.js';
 import { formatTelemetryReport } from './telemetry-report.js';
 
 /** Writes progress to stderr, so that stdout contains only the report. */
@@ -56,11 +56,11 @@ async function main(args: readonly string[]): Promise<void> {
 async function report(
   context: BrowserContext,
   server: RunningServer,
-  options: Exclude<BenchOptions, PeersOptions>,
+  options: Exclude<BenchOptions, SystemComparisonOptions>,
 ): Promise<string> {
   if (options.what === 'telemetry') {
     const machine = await describeMachine(context);
-    const figures = { machine, ...(await measureTelemetry(context, server.url, options, log)) };
+    const figures = { machine, ...(await measureTelemetryOverhead(context, server.url, options, log)) };
     return options.json ? JSON.stringify(figures, null, 2) : formatTelemetryReport(figures);
   }
   if (options.what === 'cost') {
@@ -84,8 +84,8 @@ async function report(
 }
 
 /**
- * Runs the Raft benchmark. The baseline is measured before and after, because the machine's speed varies over
- * time.
+ * Runs the Raft benchmark. A baseline without a protocol is measured before and after it, because the
+ * machine's speed varies over time.
  */
 async function measureAll(
   context: BrowserContext,
@@ -109,10 +109,10 @@ async function measureAll(
 
 function pooled(before: BaselineResult, after: BaselineResult): RaftResult['raw'] {
   return {
-    roundTripMs: summarise([...before.roundTripMs, ...after.roundTripMs]),
-    workerRoundTripMs: summarise([...before.workerRoundTripMs, ...after.workerRoundTripMs]),
-    quorumMs: summarise([...before.quorumMs, ...after.quorumMs]),
-    flushMs: summarise([...before.flushMs, ...after.flushMs]),
+    roundTripMs: summariseSamples([...before.roundTripMs, ...after.roundTripMs]),
+    workerRoundTripMs: summariseSamples([...before.workerRoundTripMs, ...after.workerRoundTripMs]),
+    quorumMs: summariseSamples([...before.quorumMs, ...after.quorumMs]),
+    flushMs: summariseSamples([...before.flushMs, ...after.flushMs]),
     valuesPerSecond: (before.valuesPerSecond + after.valuesPerSecond) / 2,
   };
 }
@@ -120,9 +120,9 @@ function pooled(before: BaselineResult, after: BaselineResult): RaftResult['raw'
 async function measureOrigin(
   context: BrowserContext,
   url: string,
-  origin: StorageOrigin,
+  origin: StorageSetup,
   { tabs, size }: RaftOptions,
-): Promise<OriginResult> {
+): Promise<StorageSetupResult> {
   const meshMs: number[] = [];
   for (let i = 1; i < size.meshes; i += 1) {
     const cluster = await Cluster.open(context, url, tabs);
@@ -148,8 +148,8 @@ async function measureOrigin(
   return {
     origin,
     meshMs,
-    leader: { ...summarise(leader.tookMs), elections: leader.elections },
-    follower: { ...summarise(follower.tookMs), elections: follower.elections },
+    leader: { ...summariseSamples(leader.tookMs), elections: leader.elections },
+    follower: { ...summariseSamples(follower.tookMs), elections: follower.elections },
     leaderPerSecond: leaderLoad.perSecond,
     followerPerSecond: followerLoad.perSecond,
   };
@@ -168,7 +168,7 @@ async function measureAllFailovers(
   const killed = await measureFailovers(cluster, 'killed', size.failovers);
   log(`failover: ${killed.map(Math.round).join(', ')} ms`);
   await cluster.close();
-  return { closed: summarise(closed), killed: summarise(killed) };
+  return { closed: summariseSamples(closed), killed: summariseSamples(killed) };
 }
 
 main(process.argv.slice(2)).catch((error: unknown) => {

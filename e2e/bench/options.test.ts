@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parseOptions, UsageError } from './options.js';
 
-test('raft defaults to five tabs, plain text and the full size', () => {
+test('the `raft` benchmark defaults to five tabs, plain text output and full sample counts', () => {
   expect(parseOptions(['raft'])).toMatchObject({ json: false, tabs: 5, size: { name: 'full' } });
 });
 
@@ -13,26 +13,29 @@ test('flags select JSON output, fewer samples and the number of tabs', () => {
   });
 });
 
-test('telemetry defaults to five tabs and twenty spectators', () => {
+test('the `telemetry` benchmark defaults to five tabs and twenty spectators', () => {
   expect(parseOptions(['telemetry'])).toMatchObject({ what: 'telemetry', tabs: 5, spectators: 20 });
   expect(parseOptions(['telemetry', '--spectators', '8'])).toMatchObject({ spectators: 8 });
 });
 
-test('protocols defaults to clusters of four and seven tabs, unless --tabs is given', () => {
+test('the `protocols` benchmark defaults to clusters of four and seven tabs, unless --tabs is given', () => {
   expect(parseOptions(['protocols', '--quick'])).toMatchObject({ clusters: [4, 7], size: { name: 'quick' } });
   expect(parseOptions(['protocols', '--tabs', '5'])).toMatchObject({ what: 'protocols', clusters: [5] });
   expect(parseOptions(['protocols', '--secure'])).toMatchObject({ isSecureOnly: true });
 });
 
-test('cost defaults to five tabs', () => {
+test('the `cost` benchmark defaults to five tabs', () => {
   expect(parseOptions(['cost'])).toMatchObject({ what: 'cost', tabs: 5 });
 });
 
-test('rendering accepts --quick', () => {
-  expect(parseOptions(['rendering', '--quick'])).toMatchObject({ what: 'rendering', size: { name: 'quick' } });
+test('the `rendering` benchmark accepts the --quick flag', () => {
+  expect(parseOptions(['rendering', '--quick'])).toMatchObject({
+    what: 'rendering',
+    size: { name: 'quick' },
+  });
 });
 
-test('--peers defaults to five nodes per system, unless --tabs is given', () => {
+test('the --peers comparison with etcd and ZooKeeper defaults to five nodes per system, unless --tabs is given', () => {
   expect(parseOptions(['--peers'])).toMatchObject({ what: 'peers', tabs: 5, size: { name: 'full' } });
   expect(parseOptions(['--peers', '--tabs', '3', '--quick'])).toMatchObject({
     tabs: 3,
@@ -40,7 +43,7 @@ test('--peers defaults to five nodes per system, unless --tabs is given', () => 
   });
 });
 
-test('returns null for -h', () => {
+test('parseOptions returns null when -h requests help', () => {
   expect(parseOptions(['-h'])).toBeNull();
 });
 

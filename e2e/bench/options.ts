@@ -3,7 +3,7 @@ import { parseArgs } from 'node:util';
 type Common = {
   readonly json: boolean;
   /** Sample counts and durations. */
-  readonly size: BenchSize;
+  readonly size: BenchSampleSizes;
 };
 
 export type RaftOptions = Common & { readonly what: 'raft'; readonly tabs: number };
@@ -12,7 +12,7 @@ export type RaftOptions = Common & { readonly what: 'raft'; readonly tabs: numbe
  * Options of the protocol comparison. `clusters` lists the cluster sizes to measure. `isSecureOnly` skips
  * plain HTTP, which halves the running time.
  */
-export type ProtocolsOptions = Common & {
+export type ProtocolComparisonOptions = Common & {
   readonly what: 'protocols';
   readonly clusters: readonly number[];
   readonly isSecureOnly: boolean;
@@ -25,21 +25,21 @@ export type TelemetryOptions = Common & {
   readonly spectators: number;
 };
 
-export type CostOptions = Common & { readonly what: 'cost'; readonly tabs: number };
+export type CpuCostOptions = Common & { readonly what: 'cost'; readonly tabs: number };
 
 export type RenderingOptions = Common & { readonly what: 'rendering' };
 
-export type PeersOptions = Common & { readonly what: 'peers'; readonly tabs: number };
+export type SystemComparisonOptions = Common & { readonly what: 'peers'; readonly tabs: number };
 
 export type BenchOptions =
   | RaftOptions
-  | ProtocolsOptions
+  | ProtocolComparisonOptions
   | TelemetryOptions
-  | CostOptions
+  | CpuCostOptions
   | RenderingOptions
-  | PeersOptions;
+  | SystemComparisonOptions;
 
-export type BenchSize = {
+export type BenchSampleSizes = {
   readonly name: 'full' | 'quick';
   readonly warmUp: number;
   /**
@@ -105,7 +105,7 @@ npm run bench -- server-cluster [--help]: 200 rooms of 25 tabs on two servers wi
 npm run bench -- gossip [--help]: gossip broadcast with up to 10,000 nodes, in virtual time
 npm run bench -- figure-16 [--help]: how long Raft has no leader after a crash, in virtual time`;
 
-export const benchSizes: { readonly [name in BenchSize['name']]: Omit<BenchSize, 'name'> } = {
+export const benchSizes: { readonly [name in BenchSampleSizes['name']]: Omit<BenchSampleSizes, 'name'> } = {
   full: {
     warmUp: 200,
     warmUpMs: 15_000,

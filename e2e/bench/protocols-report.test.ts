@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ClusterResult, ProtocolResult } from './protocols.js';
 import { checkTargets, formatProtocolsReport, type ProtocolVariant } from './protocols-report.js';
-import { summarise } from './statistics.js';
+import { summariseSamples } from './statistics.js';
 
 const machine = {
   browser: 'Chromium 1',
@@ -23,8 +23,8 @@ function runOf(
   return {
     kind,
     origin,
-    leader: { ...summarise([commitMs]), elections: 0 },
-    other: { ...summarise([2 * commitMs]), elections: 0 },
+    leader: { ...summariseSamples([commitMs]), elections: 0 },
+    other: { ...summariseSamples([2 * commitMs]), elections: 0 },
     sentPerCommit: { bytes: 2_048, messages: 27 },
     perSecond,
   };
@@ -33,22 +33,22 @@ function runOf(
 /** Builds a cluster result with raw quorum round trips of 1 ms for Raft and 2 ms for PBFT. */
 function clusterOf(tabs: number, runs: readonly ProtocolResult[]): ClusterResult {
   const quorums = {
-    majority: { quorum: 4, ...summarise([1]) },
-    byzantine: { quorum: 5, ...summarise([2]) },
+    majority: { quorum: 4, ...summariseSamples([1]) },
+    byzantine: { quorum: 5, ...summariseSamples([2]) },
   };
   return { tabs, quorums, runs };
 }
 
 const verdicts = (cluster: ClusterResult) => checkTargets([cluster]).map(({ met }) => met);
 
-test('checks four tabs on a secure origin against the PBFT latency ratio and 3,000 commits per second', () => {
+test('checks a four-tab PBFT cluster on a secure origin against its latency target and a target of 3,000 commits per second', () => {
   const runs = [runOf('pbft', 'opfs', 10, 3_000), runOf('tentative', 'opfs', 8, 1)];
   expect(verdicts(clusterOf(4, runs))).toEqual([true, true, true]);
   const slow = [runOf('pbft', 'opfs', 10.1, 2_999), runOf('tentative', 'opfs', 8.1, 1)];
   expect(verdicts(clusterOf(4, slow))).toEqual([false, false, false]);
 });
 
-test('has no targets for Raft, for plain HTTP or for larger clusters', () => {
+test('sets no performance targets for Raft, for plain HTTP or for clusters of more than four tabs', () => {
   const elsewhere = [runOf('raft', 'opfs', 1, 1), runOf('pbft', 'indexeddb', 1, 1)];
   expect(verdicts(clusterOf(4, elsewhere))).toEqual([]);
   expect(verdicts(clusterOf(7, [runOf('pbft', 'opfs', 1, 1)]))).toEqual([]);

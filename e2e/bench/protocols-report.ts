@@ -6,8 +6,8 @@ import {
   formatMs,
   formatRate,
   formatReportRows,
-  originNames,
   type ReportRow,
+  storageSetupLabels,
 } from './report-parts.js';
 
 /**
@@ -19,7 +19,7 @@ export type ProtocolVariant = (typeof protocolVariants)[number];
 
 /** The quorum that a protocol waits for. All protocols except PBFT use a majority. */
 export type QuorumKind = 'majority' | 'byzantine';
-export const quorumKindOf = (kind: ProtocolVariant): QuorumKind =>
+export const quorumKindByProtocol = (kind: ProtocolVariant): QuorumKind =>
   kind === 'pbft' || kind === 'tentative' ? 'byzantine' : 'majority';
 
 export type ProtocolComparison = {
@@ -106,10 +106,10 @@ export function formatClusterTable({ tabs, quorums, runs }: ClusterResult): read
     `${quorum} of ${tabs}: ${formatMs(p50)}, p95 ${formatMs(p95)}`;
   const header = ['', "leader's tab", 'p95', 'x quorum', 'another tab', 'p95', 'x quorum', 'commits'];
   const rows = runs.map((run) => {
-    const quorumMs = quorums[quorumKindOf(run.kind)].p50;
+    const quorumMs = quorums[quorumKindByProtocol(run.kind)].p50;
     const { kind, origin, leader, other, sentPerCommit } = run;
     return [
-      `${kindNames[kind]}, ${originNames[origin]}`,
+      `${kindNames[kind]}, ${storageSetupLabels[origin]}`,
       ...[leader, other].flatMap(({ p50, p95 }) => [
         formatMs(p50),
         formatMs(p95),

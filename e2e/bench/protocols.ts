@@ -1,29 +1,29 @@
 import type { BrowserContext } from '@playwright/test';
-import { byzantineQuorum, majority } from '@quorate/shared/core';
+import { byzantineQuorumSize, majority } from '@quorate/shared/core';
 import type { Json } from '../../client/src/api/types.js';
 import { insecureHostname } from '../support/harness.js';
 import type { RunningServer } from '../support/server.js';
-import { tolerantTimeouts } from '../support/tabs.js';
+import { generousRaftTimeouts } from '../support/tabs.js';
 import { Cluster } from './cluster.js';
 import { measureLatency, measureThroughput, warmUp } from './commits.js';
-import type { BenchSize, ProtocolsOptions } from './options.js';
+import type { BenchSampleSizes, ProtocolComparisonOptions } from './options.js';
 import {
   formatClusterTable,
   type ProtocolVariant,
   protocolVariants,
   type QuorumKind,
 } from './protocols-report.js';
-import { measureQuorums } from './quorum.js';
-import type { StorageOrigin } from './report-parts.js';
-import { type SampleSummary, summarise } from './statistics.js';
-import { collectConnections, measureTraffic, type TrafficCount } from './traffic.js';
+import { measureQuorumRoundTrips } from './quorum.js';
+import type { StorageSetup } from './report-parts.js';
+import { type SampleSummary, summariseSamples } from './statistics.js';
+import { measureTraffic, recordPeerConnections, type TrafficCount } from './traffic.js';
 
 export type ProtocolResult = {
   readonly kind: ProtocolVariant;
-  readonly origin: StorageOrigin;
+  readonly origin: StorageSetup;
   /**
-   * Latency of sequential puts in milliseconds, from the leader's (or primary's) tab. `other` is the same
-   * from another tab.
+   * Latency in milliseconds of sequential puts from the leader's (or primary's) tab, and the number of
+   * elections during the measurement.
    */
   readonly leader: SampleSummary & { readonly elections: number };
   readonly other: SampleSummary & { readonly elections: number };
@@ -35,7 +35,10 @@ export type ProtocolResult = {
 
 export type ClusterResult = {
   readonly tabs: number;
-  /** Raw round-trip time to each kind of quorum. The quorum size includes the sender. */
+  /**
+   * The network round-trip time, without a protocol, to a majority and to a PBFT quorum. The quorum size
+   * includes the sender.
+   */
   readonly quorums: { readonly [kind in QuorumKind]: SampleSummary & { readonly quorum: number } };
   readonly runs: readonly ProtocolResult[];
 };
@@ -54,9 +57,9 @@ const startOptions: {
     readonly options: Json;
   };
 } = {
-  raft: { protocol: 'raft', options: tolerantTimeouts },
-  'multi-paxos': { protocol: 'multi-paxos', options: tolerantTimeouts },
-  zab: { protocol: 'zab', options: { tickMs: tolerantTimeouts.heartbeatMs } },
+  raft: { protocol: 'raft', options: generousRaftTimeouts },
+  'multi-paxos': { protocol: 'multi-paxos', options: generousRaftTimeouts },
+  zab: { protocol: 'zab', options: { tickMs: generousRaftTimeouts.heartbeatMs } },
   pbft: { protocol: 'pbft', options: longViewTimeout },
   tentative: { protocol: 'pbft', options: { ...longViewTimeout, tentativeExecution: true } },
 };
@@ -65,12 +68,12 @@ const startOptions: {
 export async function measureProtocols(
   context: BrowserContext,
   server: RunningServer,
-  { clusters, size, isSecureOnly }: ProtocolsOptions,
+  { clusters, size, isSecureOnly }: ProtocolComparisonOptions,
   log: Logger,
 ): Promise<readonly ClusterResult[]> {
-  await collectConnections(context);
+  await recordPeerConnections(context);
   const urls = { opfs: server.url, indexeddb: `http://${insecureHostname}:${server.port}` } as const;
-  const origins: readonly StorageOrigin[] = isSecureOnly ? ['opfs'] : ['opfs', 'indexeddb'];
+  const origins: readonly StorageSetup[] = isSecureOnly ? ['opfs'] : ['opfs', 'indexeddb'];
   const measured: ClusterResult[] = [];
   for (const tabs of clusters) {
     // Measure the baseline before and after, because the machine's speed varies over time.
@@ -90,7 +93,7 @@ export async function measureProtocols(
     const after = await measureReferences(context, tabs, size);
     const pooled = (kind: QuorumKind) => ({
       quorum: quorumOf[kind](tabs),
-      ...summarise([...before[kind], ...after[kind]]),
+      ...summariseSamples([...before[kind], ...after[kind]]),
     });
     const quorums = { majority: pooled('majority'), byzantine: pooled('byzantine') };
     const cluster = { tabs, quorums, runs };
@@ -101,7 +104,7 @@ export async function measureProtocols(
   return measured;
 }
 
-const quorumOf = { majority, byzantine: byzantineQuorum } as const;
+const quorumOf = { majority, byzantine: byzantineQuorumSize } as const;
 
 /**
  * Measures raw quorum round trips in milliseconds. If both quorums have the same size, they share one
@@ -110,10 +113,10 @@ const quorumOf = { majority, byzantine: byzantineQuorum } as const;
 async function measureReferences(
   context: BrowserContext,
   tabs: number,
-  size: BenchSize,
+  size: BenchSampleSizes,
 ): Promise<{ readonly [kind in QuorumKind]: readonly number[] }> {
   const quorums = [...new Set([quorumOf.majority(tabs), quorumOf.byzantine(tabs)])];
-  const measured = await measureQuorums(context, tabs, quorums, size);
+  const measured = await measureQuorumRoundTrips(context, tabs, quorums, size);
   const [majority = []] = measured;
   return { majority, byzantine: measured.at(-1) ?? [] };
 }
@@ -121,7 +124,7 @@ async function measureReferences(
 async function measureRun(
   cluster: Cluster,
   kind: ProtocolVariant,
-  size: BenchSize,
+  size: BenchSampleSizes,
 ): Promise<Omit<ProtocolResult, 'kind' | 'origin'>> {
   const { protocol, options } = startOptions[kind];
   await cluster.start(protocol, options);
@@ -132,8 +135,8 @@ async function measureRun(
   const { perSecond } = await measureThroughput(await cluster.leader(), size);
   const puts = size.warmUp + size.commits;
   return {
-    leader: { ...summarise(leader.tookMs), elections: leader.elections },
-    other: { ...summarise(other.tookMs), elections: other.elections },
+    leader: { ...summariseSamples(leader.tookMs), elections: leader.elections },
+    other: { ...summariseSamples(other.tookMs), elections: other.elections },
     sentPerCommit: { bytes: sent.bytes / puts, messages: sent.messages / puts },
     perSecond,
   };

@@ -1,6 +1,6 @@
 import type { BrowserContext } from '@playwright/test';
 import { majority } from '@quorate/shared/core';
-import type { QuorumHarness } from '../pages/quorum/harness.js';
+import type { QuorumLatencyHarness } from '../pages/quorum/harness.js';
 import { frameKinds } from '../pages/quorum/protocol.js';
 import {
   createHarnessCaller,
@@ -9,7 +9,7 @@ import {
   serveHarness,
 } from '../support/harness.js';
 import { waitUntil } from './detector/room.js';
-import type { BenchSize } from './options.js';
+import type { BenchSampleSizes } from './options.js';
 
 /** Baseline measurements of the browser and mesh without a protocol. Durations are in milliseconds. */
 export type BaselineResult = {
@@ -27,23 +27,26 @@ const valuesPerFrame = 64;
 const valueBytes = 64;
 const framesInFlight = 4;
 
-/** Measures raw link latency and a bare replication loop between `tabs` dedicated pages. */
+/**
+ * Measures the baseline without a consensus protocol between `tabs` dedicated pages: link latency, and a loop
+ * that sends data to all peers and waits for a majority.
+ */
 export function measureBaseline(
   context: BrowserContext,
   tabs: number,
-  size: BenchSize,
+  size: BenchSampleSizes,
 ): Promise<BaselineResult> {
-  return withRawMesh(context, tabs, (call, peers) => measureFrom(call, peers, size));
+  return withBareWebRtcMesh(context, tabs, (call, peers) => measureFrom(call, peers, size));
 }
 
 /** Measures raw round trips in milliseconds for each of the given quorum sizes, which include the sender. */
-export function measureQuorums(
+export function measureQuorumRoundTrips(
   context: BrowserContext,
   tabs: number,
   quorums: readonly number[],
-  size: BenchSize,
+  size: BenchSampleSizes,
 ): Promise<readonly (readonly number[])[]> {
-  return withRawMesh(context, tabs, async (call, peers) => {
+  return withBareWebRtcMesh(context, tabs, async (call, peers) => {
     const tookMs: (readonly number[])[] = [];
     for (const quorum of quorums) tookMs.push(await measureQuorum(call, peers, quorum, size));
     return tookMs;
@@ -54,13 +57,14 @@ export function measureQuorums(
 type RawPage = ScriptablePage & { goto(url: string): Promise<unknown>; close(): Promise<void> };
 
 /**
- * Opens `tabs` linked pages that contain only Quorate's mesh, runs `measure` on the first and closes them.
+ * Opens `tabs` pages that are linked by Quorate's WebRTC mesh but run no protocol or UI, runs `measure` on
+ * the first and closes them.
  */
-export async function withRawMesh<Page extends RawPage, Result>(
+export async function withBareWebRtcMesh<Page extends RawPage, Result>(
   browser: { newPage(): Promise<Page> },
   tabs: number,
   measure: (
-    first: HarnessCaller<QuorumHarness>,
+    first: HarnessCaller<QuorumLatencyHarness>,
     peers: readonly string[],
     pages: readonly Page[],
   ) => Promise<Result>,
@@ -74,7 +78,7 @@ export async function withRawMesh<Page extends RawPage, Result>(
       pages.push(page);
       await page.goto(`${server.url}?id=${id}`);
     }
-    const calls = pages.map((page) => createHarnessCaller<QuorumHarness>(page));
+    const calls = pages.map((page) => createHarnessCaller<QuorumLatencyHarness>(page));
     await Promise.all(calls.map((call) => call('connect', ids)));
     for (const call of calls)
       await waitUntil(async () => (await call('linksUp')) === tabs - 1, 'the links are up');
@@ -93,10 +97,10 @@ export async function withRawMesh<Page extends RawPage, Result>(
  * takes no time.
  */
 async function measureQuorum(
-  call: HarnessCaller<QuorumHarness>,
+  call: HarnessCaller<QuorumLatencyHarness>,
   peers: readonly string[],
   quorum: number,
-  { warmUp, roundTrips }: BenchSize,
+  { warmUp, roundTrips }: BenchSampleSizes,
 ): Promise<readonly number[]> {
   const job = { peers, kind: frameKinds.echo, inFlight: 1, frameBytes, answers: quorum - 1 };
   await call('rounds', { ...job, rounds: warmUp });
@@ -104,23 +108,25 @@ async function measureQuorum(
 }
 
 /**
- * Results of the bare replication loop when a majority, including the sender, must write each frame to disk.
+ * Latency and throughput of replication without a consensus protocol, in which a majority of tabs, including
+ * the sender, writes each message to disk.
  */
 export type DurableBaselineResult = { readonly tookMs: readonly number[]; readonly valuesPerSecond: number };
 
 /**
- * Measures the durable replication loop: latency with one frame at a time, then throughput with as many
- * values in flight as the cluster benchmark uses. The sender's page is in the foreground.
+ * Measures replication without a consensus protocol: one tab sends data to all others and waits until a
+ * majority has written it to disk. It measures latency with one message at a time, then throughput with as
+ * many values in flight as the cluster benchmark uses.
  */
 export function measureDurableBaseline(
   context: BrowserContext,
   tabs: number,
-  { warmUp, roundTrips }: BenchSize,
+  { warmUp, roundTrips }: BenchSampleSizes,
 ): Promise<DurableBaselineResult> {
-  return withRawMesh(context, tabs, async (call, peers, pages) => {
+  return withBareWebRtcMesh(context, tabs, async (call, peers, pages) => {
     await pages[0]?.bringToFront();
     await Promise.all(
-      pages.map((page) => createHarnessCaller<QuorumHarness>(page)('flushes', warmUp, frameBytes)),
+      pages.map((page) => createHarnessCaller<QuorumLatencyHarness>(page)('flushes', warmUp, frameBytes)),
     );
     const job = { peers, kind: frameKinds.store, answers: majority(tabs) };
     const single = { ...job, inFlight: 1, frameBytes };
@@ -134,9 +140,9 @@ export function measureDurableBaseline(
 }
 
 async function measureFrom(
-  call: HarnessCaller<QuorumHarness>,
+  call: HarnessCaller<QuorumLatencyHarness>,
   peers: readonly string[],
-  size: BenchSize,
+  size: BenchSampleSizes,
 ): Promise<BaselineResult> {
   const { warmUp, roundTrips } = size;
   const [peer = ''] = peers;

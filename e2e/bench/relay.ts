@@ -6,9 +6,9 @@ import puppeteer from 'puppeteer-core';
 import { asPlaywrightPage } from '../support/background.js';
 import { startServer } from '../support/server.js';
 import {
+  generousRaftTimeouts,
   startRaft,
   type Tab,
-  tolerantTimeouts,
   waitForJoin,
   waitForLeader,
   waitForLinks,
@@ -82,7 +82,7 @@ async function measure(url: string, path: Path): Promise<RelayResult> {
       await tab.page.waitForFunction(() => performance.getEntriesByName('link').length > 0);
       linkMs.push(await tab.page.evaluate(() => performance.getEntriesByName('link')[0]?.duration ?? 0));
     }
-    await warmUp(await startRaft(tabs, tolerantTimeouts), size);
+    await warmUp(await startRaft(tabs, generousRaftTimeouts), size);
     const { tookMs } = await measureLatency(await waitForLeader(tabs), size);
     const { perSecond } = await measureThroughput(await waitForLeader(tabs), size);
     await waitForLinks(tabs, path);

@@ -4,7 +4,7 @@ import { createHarnessCaller, serveHarness } from '../support/harness.js';
 import type { MachineInfo } from './browser.js';
 import type { RenderingOptions } from './options.js';
 import { alignColumns, formatMachine, formatMs } from './report-parts.js';
-import { summarise } from './statistics.js';
+import { summariseSamples } from './statistics.js';
 
 /** The rendering cost of the cluster view. */
 export type RenderingResult = {
@@ -65,7 +65,7 @@ export async function measureRendering(
 
 export function formatRenderingReport(figures: RenderingResult & { readonly machine: MachineInfo }): string {
   const { machine, eventsPerSecond, drawnFrames, tookMs } = figures;
-  const { p50, p95 } = summarise(tookMs);
+  const { p50, p95 } = summariseSamples(tookMs);
   const mean = tookMs.reduce((sum, ms) => sum + ms, 0) / tookMs.length;
   const inTime = tookMs.filter((ms) => ms <= budgetMs).length;
   const rows = [

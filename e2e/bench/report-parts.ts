@@ -1,8 +1,11 @@
 import type { MachineInfo } from './browser.js';
 
-export type StorageOrigin = 'opfs' | 'indexeddb';
+export type StorageSetup = 'opfs' | 'indexeddb';
 
-export const originNames = { opfs: 'http://localhost, OPFS', indexeddb: 'plain http, IndexedDB' } as const;
+export const storageSetupLabels = {
+  opfs: 'http://localhost, OPFS',
+  indexeddb: 'plain http, IndexedDB',
+} as const;
 
 /** One row of a benchmark report. `met` is null if the row has no target. */
 export type ReportRow = {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { buildReportRows, formatRaftReport, type OriginResult, type RaftResult } from './report.js';
-import { summarise } from './statistics.js';
+import { buildReportRows, formatRaftReport, type RaftResult, type StorageSetupResult } from './report.js';
+import { summariseSamples } from './statistics.js';
 
 const machine = {
   browser: 'Chromium 1',
@@ -13,12 +13,16 @@ const machine = {
   date: '2026-01-01',
 };
 
-function originOf(origin: OriginResult['origin'], commitMs: number, commitsPerSecond: number): OriginResult {
+function originOf(
+  origin: StorageSetupResult['origin'],
+  commitMs: number,
+  commitsPerSecond: number,
+): StorageSetupResult {
   return {
     origin,
     meshMs: [2_000],
-    leader: { ...summarise([commitMs]), elections: 0 },
-    follower: { ...summarise([2 * commitMs]), elections: 0 },
+    leader: { ...summariseSamples([commitMs]), elections: 0 },
+    follower: { ...summariseSamples([2 * commitMs]), elections: 0 },
     leaderPerSecond: commitsPerSecond,
     followerPerSecond: commitsPerSecond,
   };
@@ -30,14 +34,14 @@ function figures(overrides: Partial<RaftResult> = {}): RaftResult {
     tabs: 5,
     size: 'full',
     raw: {
-      roundTripMs: summarise([1]),
-      workerRoundTripMs: summarise([1.2]),
-      quorumMs: summarise([2]),
-      flushMs: summarise([0.2]),
+      roundTripMs: summariseSamples([1]),
+      workerRoundTripMs: summariseSamples([1.2]),
+      quorumMs: summariseSamples([2]),
+      flushMs: summariseSamples([0.2]),
       valuesPerSecond: 20_000,
     },
     origins: [originOf('opfs', 3.4, 8_000), originOf('indexeddb', 7, 7_999)],
-    failoverMs: { closed: summarise([200, 499, 800]), killed: summarise([500]) },
+    failoverMs: { closed: summariseSamples([200, 499, 800]), killed: summariseSamples([500]) },
     ...overrides,
   };
 }
@@ -48,13 +52,13 @@ function met(given: RaftResult, start: string): readonly (boolean | null)[] {
     .map((line) => line.met);
 }
 
-test('checks commit latency against a multiple of the quorum round trip that depends on the disk', () => {
+test('sets the commit latency target as a multiple of the quorum round trip, with different multiples for OPFS and IndexedDB', () => {
   expect(met(figures(), 'commit from the leader')).toEqual([true, true]);
   const slow = figures({ origins: [originOf('opfs', 3.5, 1), originOf('indexeddb', 7.1, 1)] });
   expect(met(slow, 'commit from the leader')).toEqual([false, false]);
 });
 
-test('checks throughput against an absolute target, which is met at exactly that value', () => {
+test('counts the throughput target as met when the result equals it exactly', () => {
   expect(met(figures(), 'commits per second, 256 in flight at the leader')).toEqual([true, false]);
 });
 
@@ -65,7 +69,7 @@ test('checks the median failover time and also shows the worst', () => {
   );
 });
 
-test('gives no verdict for rows without a target', () => {
+test('shows neither pass nor fail for a report row that has no target', () => {
   expect(met(figures(), 'commit from another tab')).toEqual([null, null]);
   expect(met(figures(), 'raw')).toEqual([null, null, null, null, null]);
 });

@@ -5,18 +5,18 @@ import {
   formatMs,
   formatRate,
   formatReportRows,
-  originNames,
   type ReportRow,
-  type StorageOrigin,
+  type StorageSetup,
+  storageSetupLabels,
 } from './report-parts.js';
 import type { SampleSummary } from './statistics.js';
 
-export type OriginResult = {
-  readonly origin: StorageOrigin;
+export type StorageSetupResult = {
+  readonly origin: StorageSetup;
   readonly meshMs: readonly number[];
   /**
-   * Latency of sequential puts in milliseconds, from the leader's tab. `follower` is the same from another
-   * tab.
+   * Latency in milliseconds of sequential puts from the leader's tab, and the number of elections during the
+   * measurement.
    */
   readonly leader: SampleSummary & { readonly elections: number };
   readonly follower: SampleSummary & { readonly elections: number };
@@ -35,7 +35,7 @@ export type RaftResult = {
     readonly flushMs: SampleSummary;
     readonly valuesPerSecond: number;
   };
-  readonly origins: readonly OriginResult[];
+  readonly origins: readonly StorageSetupResult[];
   readonly failoverMs: { readonly closed: SampleSummary; readonly killed: SampleSummary };
 };
 
@@ -60,11 +60,11 @@ export function buildReportRows({ raw, origins, failoverMs }: RaftResult): reado
   ];
 }
 
-function buildOriginRows(figures: OriginResult, quorumMs: number): readonly ReportRow[] {
+function buildOriginRows(figures: StorageSetupResult, quorumMs: number): readonly ReportRow[] {
   const { origin, leader, follower } = figures;
   const target = raftTargets.commitRatio[origin];
   const ratio = leader.p50 / quorumMs;
-  const where = originNames[origin];
+  const where = storageSetupLabels[origin];
   return [
     {
       ...summaryRow(`commit from the leader's tab, ${where}`, leader),

@@ -3,7 +3,7 @@ import { parseArgs } from 'node:util';
 import type { Page } from '@playwright/test';
 import { openSimulatedRoom, serveSimulatedRoom } from '../support/simulated-room.js';
 import { createProfile, describeMachine } from './browser.js';
-import { type SampleSummary, summarise } from './statistics.js';
+import { type SampleSummary, summariseSamples } from './statistics.js';
 
 const usage = `npm run bench -- seek [--json]
 
@@ -91,8 +91,8 @@ async function main(args: readonly string[]): Promise<void> {
     const page = await context.newPage();
     await openSimulatedRoom(server, page, 'tabs=9&voters=5&slow=20&commands=0');
     const events = await runWorkload(page);
-    const seek = summarise(await measureLatencies(page, 'seek', sampleCount));
-    const reference = summarise(await measureLatencies(page, 'theme', sampleCount));
+    const seek = summariseSamples(await measureLatencies(page, 'seek', sampleCount));
+    const reference = summariseSamples(await measureLatencies(page, 'theme', sampleCount));
     const { date, browser, cores, loadBefore } = machine;
     const text = [
       `${date}, ${browser}, ${cores} cores, load before ${loadBefore.toFixed(2)}; ${events} events`,

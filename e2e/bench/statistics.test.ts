@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { endOfLongestGap, median, quantile, summarise } from './statistics.js';
+import { findEndOfLongestGap, median, quantile, summariseSamples } from './statistics.js';
 
 describe('quantile', () => {
   test('interpolates between the two nearest samples, in any input order', () => {
@@ -7,7 +7,7 @@ describe('quantile', () => {
     expect(quantile([30, 10, 20], 0.25)).toBe(15);
   });
 
-  test('returns the minimum for 0 and the maximum for 1', () => {
+  test('returns the minimum for fraction 0 and the maximum for fraction 1', () => {
     expect(quantile([7, 3, 5], 0)).toBe(3);
     expect(quantile([7, 3, 5], 1)).toBe(7);
   });
@@ -27,19 +27,19 @@ describe('quantile', () => {
 
 test('summarise returns the exact percentiles of the numbers 0 to 100', () => {
   const samples = Array.from({ length: 101 }, (_, i) => i);
-  expect(summarise(samples)).toEqual({ count: 101, p50: 50, p95: 95, p99: 99, min: 0, max: 100 });
+  expect(summariseSamples(samples)).toEqual({ count: 101, p50: 50, p95: 95, p99: 99, min: 0, max: 100 });
 });
 
-describe('endOfLongestGap', () => {
-  test('ignores acknowledgements that arrive just after the kill', () => {
-    expect(endOfLongestGap(100, [90, 104, 110, 395, 401, 420])).toBe(395);
+describe('findEndOfLongestGap', () => {
+  test('returns the event after the longest gap, not the first event after the start time', () => {
+    expect(findEndOfLongestGap(100, [90, 104, 110, 395, 401, 420])).toBe(395);
   });
 
-  test('counts the gap between the start and the first event', () => {
-    expect(endOfLongestGap(100, [400, 410, 500])).toBe(400);
+  test('treats the time from the start to the first event as a gap', () => {
+    expect(findEndOfLongestGap(100, [400, 410, 500])).toBe(400);
   });
 
   test('returns null if no event follows the start', () => {
-    expect(endOfLongestGap(100, [20, 100])).toBeNull();
+    expect(findEndOfLongestGap(100, [20, 100])).toBeNull();
   });
 });

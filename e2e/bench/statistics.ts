@@ -28,7 +28,7 @@ export function median(samples: readonly number[]): number {
 }
 
 /** Computes the count, percentiles, minimum and maximum. Throws `RangeError` if there are no samples. */
-export function summarise(samples: readonly number[]): SampleSummary {
+export function summariseSamples(samples: readonly number[]): SampleSummary {
   return {
     count: samples.length,
     p50: quantile(samples, 0.5),
@@ -43,7 +43,7 @@ export function summarise(samples: readonly number[]): SampleSummary {
  * Returns the time of the event that ends the longest gap between events, where the first gap starts at
  * `from`. Returns null if no event follows `from`.
  */
-export function endOfLongestGap(from: number, times: readonly number[]): number | null {
+export function findEndOfLongestGap(from: number, times: readonly number[]): number | null {
   let before = from;
   let longest = Number.NEGATIVE_INFINITY;
   let end: number | null = null;

@@ -1,10 +1,10 @@
 import type { MachineInfo } from './browser.js';
 import { alignColumns, formatMachine, formatMs, formatPercent } from './report-parts.js';
-import type { TelemetryResult } from './telemetry.js';
+import type { TelemetryBenchmarkResult } from './telemetry.js';
 
 /**
- * Formats the telemetry report as plain text, with one line per room state and ratios relative to the first
- * state.
+ * Formats the results of the telemetry benchmark as plain text. Each measured configuration, such as with or
+ * without spectators, gets one line, with ratios relative to the first.
  */
 export function formatTelemetryReport({
   machine,
@@ -12,7 +12,7 @@ export function formatTelemetryReport({
   spectators,
   size,
   states,
-}: TelemetryResult & { readonly machine: MachineInfo }): string {
+}: TelemetryBenchmarkResult & { readonly machine: MachineInfo }): string {
   const [first] = states;
   const header = [
     'commit at the leader',

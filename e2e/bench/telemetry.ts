@@ -1,34 +1,34 @@
 import os from 'node:os';
 import type { BrowserContext, Page } from '@playwright/test';
-import { openTab, type Tab, tolerantTimeouts } from '../support/tabs.js';
+import { generousRaftTimeouts, openTab, type Tab } from '../support/tabs.js';
 import { Cluster } from './cluster.js';
 import { measureLatency, warmUp } from './commits.js';
-import type { BenchSize, TelemetryOptions } from './options.js';
-import { type SampleSummary, summarise } from './statistics.js';
-import { collectConnections, readTraffic, type TrafficCount } from './traffic.js';
+import type { BenchSampleSizes, TelemetryOptions } from './options.js';
+import { type SampleSummary, summariseSamples } from './statistics.js';
+import { readTrafficStats, recordPeerConnections, type TrafficCount } from './traffic.js';
 
-/** The commit latency and load measured in one room state. */
-export type TelemetryStateResult = {
+/**
+ * The commit latency and load measured in one configuration of the benchmark, such as with or without
+ * spectators.
+ */
+export type TelemetryScenarioResult = {
   readonly name: string;
   readonly commits: SampleSummary & { readonly elections: number };
   /** Utilisation of all the machine's cores, from 0 to 1. */
   readonly busy: number;
   /** CPU time of the main thread of the leader's page, as a fraction of the elapsed time. */
   readonly leaderBusy: number;
-  /**
-   * Mean traffic per voter and second on the bulk channel, which carries telemetry. `other` is the remaining
-   * traffic.
-   */
+  /** Mean traffic per voter per second on the bulk data channel, which carries telemetry. */
   readonly bulk: TrafficCount;
   readonly other: TrafficCount;
   readonly links: number;
 };
 
-export type TelemetryResult = {
+export type TelemetryBenchmarkResult = {
   readonly tabs: number;
   readonly spectators: number;
   readonly size: string;
-  readonly states: readonly TelemetryStateResult[];
+  readonly states: readonly TelemetryScenarioResult[];
 };
 
 type Logger = (text: string) => void;
@@ -50,17 +50,17 @@ const leaderTimeoutMs = 240_000;
  *
  * Election timeouts are long, because a saturated machine would otherwise keep changing leaders.
  */
-export async function measureTelemetry(
+export async function measureTelemetryOverhead(
   context: BrowserContext,
   url: string,
   { tabs, spectators, size }: TelemetryOptions,
   log: Logger,
-): Promise<TelemetryResult> {
-  await collectConnections(context);
+): Promise<TelemetryBenchmarkResult> {
+  await recordPeerConnections(context);
   const cluster = await Cluster.open(context, url, tabs);
-  const leader = await cluster.start('raft', tolerantTimeouts);
+  const leader = await cluster.start('raft', generousRaftTimeouts);
   await warmUp(leader, size);
-  const states: TelemetryStateResult[] = [];
+  const states: TelemetryScenarioResult[] = [];
   const measure = async (name: string): Promise<void> => {
     states.push(await measureState(name, cluster, size));
     const last = states.at(-1);
@@ -115,7 +115,11 @@ async function stopDrawing(page: Page): Promise<void> {
   });
 }
 
-async function measureState(name: string, cluster: Cluster, size: BenchSize): Promise<TelemetryStateResult> {
+async function measureState(
+  name: string,
+  cluster: Cluster,
+  size: BenchSampleSizes,
+): Promise<TelemetryScenarioResult> {
   const leader = await cluster.leader();
   const session = await leader.page.context().newCDPSession(leader.page);
   await session.send('Performance.enable', { timeDomain: 'threadTicks' });
@@ -125,9 +129,9 @@ async function measureState(name: string, cluster: Cluster, size: BenchSize): Pr
   };
   const readCounters = async () => ({
     atMs: performance.now(),
-    cores: coreTimes(),
+    cores: readCpuCoreTimes(),
     workedMs: await workedMs(),
-    sent: await Promise.all(cluster.tabs.map((tab) => readTraffic(tab))),
+    sent: await Promise.all(cluster.tabs.map((tab) => readTrafficStats(tab))),
   });
   const before = await readCounters();
   const { tookMs, elections } = await measureLatency(leader, size);
@@ -143,7 +147,7 @@ async function measureState(name: string, cluster: Cluster, size: BenchSize): Pr
   const { tabs } = await leader.room();
   return {
     name,
-    commits: { ...summarise(tookMs), elections },
+    commits: { ...summariseSamples(tookMs), elections },
     busy: (after.cores.busyMs - before.cores.busyMs) / (after.cores.allMs - before.cores.allMs),
     leaderBusy: (after.workedMs - before.workedMs) / tookAllMs,
     bulk: { bytes: rate(({ bulk }) => bulk.bytes), messages: rate(({ bulk }) => bulk.messages) },
@@ -153,7 +157,7 @@ async function measureState(name: string, cluster: Cluster, size: BenchSize): Pr
 }
 
 /** Returns the busy and total time of all the machine's cores since boot. */
-export function coreTimes(): { readonly busyMs: number; readonly allMs: number } {
+export function readCpuCoreTimes(): { readonly busyMs: number; readonly allMs: number } {
   let busyMs = 0;
   let allMs = 0;
   for (const { times } of os.cpus()) {

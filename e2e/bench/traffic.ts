@@ -13,7 +13,7 @@ declare global {
 /**
  * Makes pages opened from now on record their peer connections, so that their traffic statistics can be read.
  */
-export async function collectConnections(context: BrowserContext): Promise<void> {
+export async function recordPeerConnections(context: BrowserContext): Promise<void> {
   await context.addInitScript(() => {
     const made: RTCPeerConnection[] = [];
     window.benchConnections = made;
@@ -27,15 +27,15 @@ export async function collectConnections(context: BrowserContext): Promise<void>
 }
 
 /**
- * Runs `work` and returns its result with the traffic that the tabs sent during it, excluding the bulk
- * channel.
+ * Runs `work` and returns its result together with the WebRTC traffic that the tabs sent meanwhile. The bulk
+ * data channel, which carries telemetry, is not counted.
  */
 export async function measureTraffic<Result>(
   tabs: readonly Tab[],
   work: () => Promise<Result>,
 ): Promise<{ readonly result: Result; readonly sent: TrafficCount }> {
   const sum = async (): Promise<TrafficCount> => {
-    const all = (await Promise.all(tabs.map((tab) => readTraffic(tab)))).map(({ other }) => other);
+    const all = (await Promise.all(tabs.map((tab) => readTrafficStats(tab)))).map(({ other }) => other);
     return {
       bytes: all.reduce((total, { bytes }) => total + bytes, 0),
       messages: all.reduce((total, { messages }) => total + messages, 0),
@@ -52,7 +52,7 @@ export async function measureTraffic<Result>(
  * Returns the traffic that a tab has sent on its open links according to `getStats()`, for the bulk channel
  * and for the other channels.
  */
-export function readTraffic({
+export function readTrafficStats({
   page,
 }: Tab): Promise<{ readonly bulk: TrafficCount; readonly other: TrafficCount }> {
   return page.evaluate(async () => {

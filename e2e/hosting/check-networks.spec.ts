@@ -16,7 +16,7 @@ import {
 } from '../support/network-check.js';
 import { startServer } from '../support/server.js';
 import { startCoturn } from './coturn.js';
-import { machineOf } from './machines.js';
+import { createNetworkMachine } from './machines.js';
 
 const [laptop, firstPhone, secondPhone, turnMachine] = [0, 1, 2, 3];
 
@@ -52,10 +52,11 @@ const test = live.extend<{ classroom: Classroom }>({
     await use({
       namespaces,
       check,
-      addressOf: async (machine) => (await machineOf(namespaces, machine)).address,
+      addressOf: async (machine) => (await createNetworkMachine(namespaces, machine)).address,
       drop: async (machines, match) => {
         const table = `table inet wifi { chain in { type filter hook input priority filter; iif != lo ${match} drop; }; }`;
-        for (const machine of machines) await (await machineOf(namespaces, machine)).run('nft', table);
+        for (const machine of machines)
+          await (await createNetworkMachine(namespaces, machine)).run('nft', table);
       },
     });
     for (const end of cleanups.reverse()) await end();
@@ -86,7 +87,9 @@ if (canCreateNetworkNamespaces()) {
     await expect(sheet(host)).not.toContainText('Some devices can’t reach each other');
   });
 
-  test('the network check reports relayed links under client isolation @full', async ({ classroom }) => {
+  test('the network check reports relayed links when Wi-Fi client isolation blocks direct ones @full', async ({
+    classroom,
+  }) => {
     await isolate(classroom);
     const { host, phone } = await classroom.check();
     await expectCheckResult(phone, 'Ready, via the server', 'only through the server');
@@ -114,7 +117,7 @@ if (canCreateNetworkNamespaces()) {
     await expectCheckResult(host, 'Both devices are ready', 'Some devices can’t connect directly');
   });
 
-  test('the teacher still receives the results under client isolation with the relay off @full', async ({
+  test("the teacher's page receives the network check results even with Wi-Fi client isolation and the server's relay disabled @full", async ({
     classroom,
   }) => {
     await isolate(classroom);
@@ -135,12 +138,15 @@ if (canCreateNetworkNamespaces()) {
     await isolate(classroom);
     await classroom.drop([laptop, firstPhone, secondPhone], 'meta l4proto udp');
     const folder = await mkdtemp(path.join(tmpdir(), 'quorate-turn-'));
-    const coturn = await startCoturn(await machineOf(classroom.namespaces, turnMachine), folder);
+    const coturn = await startCoturn(await createNetworkMachine(classroom.namespaces, turnMachine), folder);
     process.env['QUORATE_TURN_SECRET'] = coturn.secret;
     try {
       const { host, phone } = await classroom.check('--turn', coturn.address);
       await expectCheckResult(phone, 'Ready, via TURN', 'through the TURN server');
-      await expectDeviceList(host, twice('ready, via TURN | yes | no | yes | yes | yes | in sync | may lock'));
+      await expectDeviceList(
+        host,
+        twice('ready, via TURN | yes | no | yes | yes | yes | in sync | may lock'),
+      );
       await expectCheckResult(host, 'Both devices are ready', 'TURN works');
       await expect(sheet(host)).toContainText(`${coturn.address}UDP 3478 TCP 443 TCP 443 (TLS)`);
       expect(await countPrintedPages(host, 'Letter')).toBe(1);

@@ -36,7 +36,7 @@ test("a teacher opens the network check from the home page, sees a phone's resul
   await student.close();
 });
 
-test('on plain HTTP, the network check reports each problem of a phone, and all its pages pass axe @full', async ({
+test("on plain HTTP, the network check lists a phone's problems, and its pages pass the axe accessibility audit @full", async ({
   playwright,
   launchOptions,
   server,
@@ -97,7 +97,11 @@ test('on plain HTTP, the network check reports each problem of a phone, and all 
   const cutOff = await browser.newContext(phone);
   await cutOff.routeWebSocket(/socket\.io/, (socket) => socket.close());
   await cutOff.route(/socket\.io/, (route) => route.abort());
-  await expectCheckResult(await openPage(cutOff, link.href), 'The server is not responding', 'turn off any VPN');
+  await expectCheckResult(
+    await openPage(cutOff, link.href),
+    'The server is not responding',
+    'turn off any VPN',
+  );
   await browser.close();
 });
 
@@ -114,10 +118,12 @@ test('the network check retries a link that fails once @full', async ({ context,
     };
   });
   await page.goto(`${server.url}/check/${(await readQrLink(host)).search}`);
-  await expect(page.getByText('Connects directly to the teacher’s computer.')).toBeVisible(networkCheckTimeout);
+  await expect(page.getByText('Connects directly to the teacher’s computer.')).toBeVisible(
+    networkCheckTimeout,
+  );
 });
 
-test("the network check passes Firefox, and passes WebKit only while the server's relay is on @full", async ({
+test("the network check succeeds in Firefox, and succeeds in WebKit only while the server's relay is enabled @full", async ({
   context,
 }) => {
   let server = await startServer();

@@ -8,13 +8,19 @@ import { test as base } from '../support/live.js';
 import { NetworkNamespaces } from '../support/namespaces.js';
 import { repositoryRoot } from '../support/root.js';
 import type { Tab } from '../support/tabs.js';
-import { launchChromiumOn, launchFirefoxOn, machineOf, type NetworkMachine, openRoomOn } from './machines.js';
+import {
+  createNetworkMachine,
+  launchChromiumOnMachine,
+  launchFirefoxOnMachine,
+  type NetworkMachine,
+  openRoomOnLaptops,
+} from './machines.js';
 
 /**
  * Two simulated machines on the same Wi-Fi as the server: the teacher's runs Chromium and the other runs
  * Firefox.
  */
-export type Classroom = {
+export type SimulatedClassroomNetwork = {
   readonly namespaces: NetworkNamespaces;
   /**
    * Makes both machines silently drop incoming packets that match these nftables rules, including packets
@@ -52,7 +58,7 @@ async function serveOn(machine: NetworkMachine): Promise<() => Promise<void>> {
  * Playwright test with a simulated classroom network. Requires root and the Debian packages nftables,
  * libnss3-tools and firefox-esr.
  */
-export const test = base.extend<{ classroom: Classroom }>({
+export const test = base.extend<{ classroom: SimulatedClassroomNetwork }>({
   classroom: async ({ launchOptions, server }, use) => {
     const folder = await mkdtemp(path.join(tmpdir(), 'quorate-class-'));
     const namespaces = await NetworkNamespaces.create(2);
@@ -62,21 +68,24 @@ export const test = base.extend<{ classroom: Classroom }>({
     ];
     const home = (name: string) => ({ folder: path.join(folder, name), host: '', authority: null });
     try {
-      const [teacher, student] = await Promise.all([machineOf(namespaces, 0), machineOf(namespaces, 1)]);
+      const [teacher, student] = await Promise.all([
+        createNetworkMachine(namespaces, 0),
+        createNetworkMachine(namespaces, 1),
+      ]);
       const openRoom = async (servedBy = 'school'): Promise<Tab[]> => {
-        const chromium = await launchChromiumOn(teacher, home('chromium'), launchOptions);
+        const chromium = await launchChromiumOnMachine(teacher, home('chromium'), launchOptions);
         cleanups.push(chromium.close);
-        const firefox = await launchFirefoxOn(student, home('firefox'));
+        const firefox = await launchFirefoxOnMachine(student, home('firefox'));
         cleanups.push(firefox.close);
         if (servedBy === 'school')
-          return openRoomOn(`http://${namespaces.address}:${server.port}`, chromium, firefox);
+          return openRoomOnLaptops(`http://${namespaces.address}:${server.port}`, chromium, firefox);
         cleanups.push(await serveOn(teacher));
         // The teacher's own tabs reach the server as localhost.
         const own = {
           ...chromium,
           open: (url: string) => chromium.open(url.replace(teacher.address, 'localhost')),
         };
-        return openRoomOn(`http://${teacher.address}:3000`, own, firefox);
+        return openRoomOnLaptops(`http://${teacher.address}:3000`, own, firefox);
       };
       await use({
         namespaces,

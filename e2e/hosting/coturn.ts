@@ -11,9 +11,9 @@ import type { NetworkMachine } from './machines.js';
 const run = promisify(execFile);
 const deploy = path.join(repositoryRoot, 'signaling-server/deploy');
 
-export const turnHost = 'turn.school.test';
+export const turnServerHostname = 'turn.school.test';
 
-export type Coturn = {
+export type CoturnServer = {
   readonly address: string;
   readonly secret: string;
   /** Path of the certificate of the CA that signed coturn's certificate. */
@@ -27,10 +27,9 @@ async function certify(folder: string): Promise<void> {
     return run('openssl', [...args.split(' '), ...more], { cwd: folder });
   };
   await request('authority');
-  const extensions = [`subjectAltName=DNS:${turnHost}`, 'basicConstraints=CA:FALSE'].flatMap((each) => [
-    '-addext',
-    each,
-  ]);
+  const extensions = [`subjectAltName=DNS:${turnServerHostname}`, 'basicConstraints=CA:FALSE'].flatMap(
+    (each) => ['-addext', each],
+  );
   await request('turn', '-CA', 'authority.pem', '-CAkey', 'authority.key', ...extensions);
 }
 
@@ -42,7 +41,7 @@ export async function startCoturn(
   machine: NetworkMachine,
   folder: string,
   ...more: readonly string[]
-): Promise<Coturn> {
+): Promise<CoturnServer> {
   await certify(folder);
   await chmod(folder, 0o755);
   const { address } = machine;

@@ -9,7 +9,7 @@ import { test } from '../support/live.js';
 import { networkCheckTimeout, openPage, readQrLink } from '../support/network-check.js';
 import { startWebKit } from '../support/safari.js';
 import { startHttpsServer } from '../support/server.js';
-import { openTab, tolerantTimeouts, waitForJoin } from '../support/tabs.js';
+import { generousRaftTimeouts, openTab, waitForJoin } from '../support/tabs.js';
 
 declare global {
   interface Window {
@@ -75,7 +75,7 @@ test('over self-signed HTTPS, Chromium and Firefox commit a command, hold wake l
 
     await page.evaluate(
       (options) => window.quorate.start({ protocol: 'raft', voters: [window.quorate.nodeId()], options }),
-      tolerantTimeouts,
+      generousRaftTimeouts,
     );
     await jun.waitForFunction(() => window.quorate.status().leader !== null);
     await jun.evaluate(() => window.quorate.submit({ op: 'put', path: '/lunch', value: 'pizza' }));

@@ -17,7 +17,7 @@ async function openProjector(host: Page): Promise<Page> {
   return (await waitForJoin(await opened)).page;
 }
 
-test('lobby, projector and network check follow a change of Wi-Fi and the teacher’s choice @full', async ({
+test("the invite link on every screen updates when the server's LAN address changes or the teacher selects another address @full", async ({
   context,
   server,
 }) => {
@@ -50,7 +50,7 @@ for (const [prefix, options, tag] of [
   ['', [], ' @full'],
 ] as const) {
   const name = `at ${prefix}/, ${options.length > 0 ? 'with' : 'without'} --trust-proxy`;
-  test(`works behind a reverse proxy ${name}${tag}`, async ({ profile }) => {
+  test(`invite links work behind a reverse proxy ${name}${tag}`, async ({ profile }) => {
     const server = await startServer(0, ...options);
     const proxy = await startProxy(server.port, prefix);
     const base = `${proxy.origin}${prefix}`;

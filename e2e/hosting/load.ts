@@ -1,8 +1,8 @@
 import { expect } from '@playwright/test';
 import { checkLinearizability } from '@quorate/shared/check';
-import type { BasicCommand } from '@quorate/shared/store';
+import type { BasicStoreCommand } from '@quorate/shared/store';
 import { HistoryRecorder } from '../support/recorder.js';
-import { type Tab, waitForAgreement } from '../support/tabs.js';
+import { type Tab, waitForStoresToAgree } from '../support/tabs.js';
 
 /**
  * Raft timeouts, in milliseconds of cluster time, that avoid elections when two browsers and their server
@@ -42,7 +42,7 @@ export class ReadWriteWorkload {
   async end(): Promise<void> {
     this.#isOver = true;
     await this.#clients;
-    await waitForAgreement(this.#tabs);
+    await waitForStoresToAgree(this.#tabs);
     console.log(`${this.#recorder.acknowledged} operations acknowledged`);
     expect(checkLinearizability(this.#recorder.lines)).toEqual({ verdict: 'linearizable' });
   }
@@ -51,7 +51,7 @@ export class ReadWriteWorkload {
     // After an operation with an unknown outcome, the client continues under a new process name.
     for (let [i, incarnation] = [0, 0]; !this.#isOver && incarnation < 100; i += 1) {
       const path = `/load/${i % 2}`;
-      const command: BasicCommand =
+      const command: BasicStoreCommand =
         (i + client) % 3 === 0 ? { op: 'get', path } : { op: 'put', path, value: `${client}.${i}` };
       if ((await this.#recorder.submit(tab, `${client} ${incarnation}`, command)) !== null) {
         this.#answered[client] = (this.#answered[client] ?? 0) + 1;

@@ -25,7 +25,10 @@ export type NetworkMachine = {
   run(...command: readonly string[]): Promise<string>;
 };
 
-export async function machineOf(namespaces: NetworkNamespaces, index: number): Promise<NetworkMachine> {
+export async function createNetworkMachine(
+  namespaces: NetworkNamespaces,
+  index: number,
+): Promise<NetworkMachine> {
   const enter = await namespaces.createLauncher(index, 'env');
   const runThere = async (...command: readonly string[]) => (await run(enter, command)).stdout;
   return { address: (await runThere('hostname', '-I')).split(' ')[0] ?? '', enter, run: runThere };
@@ -64,7 +67,7 @@ async function writeLauncher(
 }
 
 /** A browser that runs on its own simulated machine. */
-export type Laptop = {
+export type SimulatedLaptop = {
   /** Opens a page and waits until it has joined its room. */
   open(url: string): Promise<Tab>;
   close(): Promise<void>;
@@ -87,11 +90,11 @@ function keepConnections(): void {
   };
 }
 
-export async function launchChromiumOn(
+export async function launchChromiumOnMachine(
   machine: NetworkMachine,
   home: BrowserEnvironment,
   options: LaunchOptions,
-): Promise<Laptop> {
+): Promise<SimulatedLaptop> {
   const command = process.env['QUORATE_CHROMIUM'] ?? chromium.executablePath();
   const executablePath = await writeLauncher(machine, home, path.join(home.folder, '.pki/nssdb'), command);
   const browser = await chromium.launch({ ...options, executablePath });
@@ -121,7 +124,10 @@ async function forward(machine: NetworkMachine): Promise<{ readonly port: number
  * Launches the distribution's Firefox on the machine. Its debugging port only listens on loopback, so it is
  * forwarded.
  */
-export async function launchFirefoxOn(machine: NetworkMachine, home: BrowserEnvironment): Promise<Laptop> {
+export async function launchFirefoxOnMachine(
+  machine: NetworkMachine,
+  home: BrowserEnvironment,
+): Promise<SimulatedLaptop> {
   const userDataDir = path.join(home.folder, 'profile');
   const { port, server } = await forward(machine);
   const command = process.env['QUORATE_FIREFOX'] ?? '/usr/bin/firefox-esr';
@@ -153,7 +159,11 @@ export async function launchFirefoxOn(machine: NetworkMachine, home: BrowserEnvi
 }
 
 /** Opens a room of five tabs, alternating between the two laptops. The host's tab is first. */
-export async function openRoomOn(origin: string, one: Laptop, other: Laptop): Promise<Tab[]> {
+export async function openRoomOnLaptops(
+  origin: string,
+  one: SimulatedLaptop,
+  other: SimulatedLaptop,
+): Promise<Tab[]> {
   const host = await one.open(`${origin}/?host=1&name=ada`);
   const tabs = [host];
   for (const [name, laptop] of Object.entries({ jun: other, minji: one, tomas: other, lea: one }))

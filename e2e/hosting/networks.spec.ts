@@ -1,16 +1,26 @@
 import { expect } from '@playwright/test';
 import type { LinkPath } from '../../client/src/api/types.js';
 import { canCreateNetworkNamespaces } from '../support/namespaces.js';
-import { hostTab, nth, startRaft, type Tab, waitForLeader, waitForLinks } from '../support/tabs.js';
-import { type Classroom, test } from './classroom.js';
+import {
+  getHostTab,
+  getItemOrThrow,
+  startRaft,
+  type Tab,
+  waitForLeader,
+  waitForLinks,
+} from '../support/tabs.js';
+import { type SimulatedClassroomNetwork, test } from './classroom.js';
 import { ReadWriteWorkload, slowRaftOptions } from './load.js';
 
 const noUdp = 'meta l4proto udp';
 
-/** Waits until all links use this path, and checks that the host's cluster view shows it. */
+/**
+ * Waits until all links between the tabs are of the given kind, such as direct or relayed, and checks that
+ * the host's cluster view shows it.
+ */
 async function expectPath(tabs: readonly Tab[], path: LinkPath): Promise<void> {
   await waitForLinks(tabs, path, 120_000);
-  await expect(hostTab(tabs).page.locator('.links .relayed')).toHaveCount(path === 'relayed' ? 10 : 0);
+  await expect(getHostTab(tabs).page.locator('.links .relayed')).toHaveCount(path === 'relayed' ? 10 : 0);
 }
 
 declare global {
@@ -37,7 +47,11 @@ async function expectNoLinkDown(tabs: readonly Tab[]): Promise<void> {
     );
 }
 
-const networks: readonly (readonly [string, (classroom: Classroom) => Promise<void>, LinkPath])[] = [
+const networks: readonly (readonly [
+  string,
+  (classroom: SimulatedClassroomNetwork) => Promise<void>,
+  LinkPath,
+])[] = [
   ['multicast is filtered', ({ namespaces }) => namespaces.filterMulticast(), 'direct'],
   [
     'clients are isolated',
@@ -83,7 +97,7 @@ if (canCreateNetworkNamespaces()) {
     // path has broken.
     const down = [leader, ...tabs.filter((tab) => tab !== leader).slice(-2)];
     const ids = await Promise.all(down.map((tab) => tab.id()));
-    for (const id of ids) await hostTab(tabs).page.evaluate((node) => window.quorate.crash(node), id);
+    for (const id of ids) await getHostTab(tabs).page.evaluate((node) => window.quorate.crash(node), id);
     const asking = tabs.filter((tab) => !down.includes(tab));
     for (const tab of asking)
       await expect.poll(async () => (await tab.status()).role, { timeout: 60_000 }).toContain('candidate');
@@ -137,7 +151,9 @@ if (canCreateNetworkNamespaces()) {
     const load = new ReadWriteWorkload(tabs);
     await load.waitForCommands(10);
     await classroom.switchWifi();
-    await expect.poll(async () => (await nth(tabs, 1).room()).server, { timeout: 60_000 }).not.toBe('online');
+    await expect
+      .poll(async () => (await getItemOrThrow(tabs, 1).room()).server, { timeout: 60_000 })
+      .not.toBe('online');
     await expectPath(tabs, 'direct');
     await load.waitForCommands(10);
     await load.end();

@@ -5,13 +5,13 @@ import process from 'node:process';
 import { test as base } from '../support/live.js';
 import { NetworkNamespaces } from '../support/namespaces.js';
 import { startServer } from '../support/server.js';
-import { type Coturn, startCoturn, turnHost } from './coturn.js';
+import { type CoturnServer, startCoturn, turnServerHostname } from './coturn.js';
 import {
-  type Laptop,
-  launchChromiumOn,
-  launchFirefoxOn,
-  machineOf,
+  createNetworkMachine,
+  launchChromiumOnMachine,
+  launchFirefoxOnMachine,
   type NetworkMachine,
+  type SimulatedLaptop,
 } from './machines.js';
 
 /** The transport between a tab and its TURN server, as named in WebRTC statistics. */
@@ -27,23 +27,23 @@ const firewallRules: Readonly<Record<TurnTransport, string>> = {
   tls: 'tcp dport 443 @ih,32,32 0x2112a442 drop; tcp dport 443 accept',
 };
 
-export type SchoolNetwork = {
+export type SimulatedSchoolNetwork = {
   /** The IP address of the signaling server. */
   readonly address: string;
   readonly turnMachine: NetworkMachine;
   /** A machine in the school network that is not a TURN server. */
   readonly bystander: NetworkMachine;
-  startCoturn(...lines: readonly string[]): Promise<Coturn>;
+  startCoturn(...lines: readonly string[]): Promise<CoturnServer>;
   /** Starts the signaling server with `--turn` and without its relay. Returns its origin. */
-  startServer(coturn: Coturn): Promise<string>;
+  startServer(coturn: CoturnServer): Promise<string>;
   /**
    * Starts two laptops that can reach only the signaling server and, by one transport, coturn. Even tabs of
    * the same browser cannot connect directly.
    */
   startBrowsers(
-    coturn: Coturn,
+    coturn: CoturnServer,
     transport: TurnTransport,
-  ): Promise<readonly [chromium: Laptop, firefox: Laptop]>;
+  ): Promise<readonly [chromium: SimulatedLaptop, firefox: SimulatedLaptop]>;
 };
 
 /**
@@ -58,7 +58,7 @@ function firewall(rules: string): string {
  * Playwright test with a TURN server on its own address. Requires root and the Debian packages coturn,
  * nftables, libnss3-tools and firefox-esr.
  */
-export const test = base.extend<{ school: SchoolNetwork }>({
+export const test = base.extend<{ school: SimulatedSchoolNetwork }>({
   school: async ({ launchOptions }, use) => {
     const folder = await mkdtemp(path.join(tmpdir(), 'quorate-turn-'));
     const namespaces = await NetworkNamespaces.create(3);
@@ -68,11 +68,11 @@ export const test = base.extend<{ school: SchoolNetwork }>({
     ];
     try {
       const [turnMachine, first, second] = await Promise.all([
-        machineOf(namespaces, 0),
-        machineOf(namespaces, 1),
-        machineOf(namespaces, 2),
+        createNetworkMachine(namespaces, 0),
+        createNetworkMachine(namespaces, 1),
+        createNetworkMachine(namespaces, 2),
       ]);
-      const ready = (laptop: Laptop): Laptop => {
+      const ready = (laptop: SimulatedLaptop): SimulatedLaptop => {
         cleanups.push(laptop.close);
         return laptop;
       };
@@ -87,7 +87,7 @@ export const test = base.extend<{ school: SchoolNetwork }>({
         },
         startServer: async ({ secret }) => {
           process.env['QUORATE_TURN_SECRET'] = secret;
-          const server = await startServer(0, '--turn', turnHost, '--relay', 'off');
+          const server = await startServer(0, '--turn', turnServerHostname, '--relay', 'off');
           delete process.env['QUORATE_TURN_SECRET'];
           cleanups.push(server.stop);
           return `http://${namespaces.address}:${server.port}`;
@@ -101,12 +101,12 @@ export const test = base.extend<{ school: SchoolNetwork }>({
           const home = (name: string) => ({
             folder: path.join(folder, name),
             // Chromium's WebRTC resolves the name with a trailing dot.
-            host: `${address} ${turnHost} ${turnHost}.`,
+            host: `${address} ${turnServerHostname} ${turnServerHostname}.`,
             authority: transport === 'tcp' ? null : authority,
           });
           return [
-            ready(await launchChromiumOn(first, home('chromium'), launchOptions)),
-            ready(await launchFirefoxOn(second, home('firefox'))),
+            ready(await launchChromiumOnMachine(first, home('chromium'), launchOptions)),
+            ready(await launchFirefoxOnMachine(second, home('firefox'))),
           ];
         },
       });

@@ -5,13 +5,13 @@ import { blockWebSocket } from '../support/no-websocket.js';
 import { startWebKit } from '../support/safari.js';
 import { startServer } from '../support/server.js';
 import {
-  hasPreloaded,
+  hasPreloadedChunks,
   openTab,
   startRaft,
-  waitForAgreement,
   waitForFullMesh,
   waitForJoin,
   waitForLinks,
+  waitForStoresToAgree,
 } from '../support/tabs.js';
 
 test('a cluster keeps running while the server is down, and accepts new tabs after it restarts @full', async ({
@@ -33,7 +33,7 @@ test('a cluster keeps running while the server is down, and accepts new tabs aft
     await startRaft([ada, polling, relayed]);
     await ada.submit({ op: 'put', path: '/before', value: 1 });
     for (const { page } of [polling, relayed])
-      await page.waitForFunction(hasPreloaded, undefined, { polling: 50 });
+      await page.waitForFunction(hasPreloadedChunks, undefined, { polling: 50 });
 
     await server.stop();
     await (await context.newCDPSession(polling.page)).send('Network.clearBrowserCache');
@@ -51,7 +51,7 @@ test('a cluster keeps running while the server is down, and accepts new tabs aft
     server = await startServer(server.port);
     expect(await relayed.submit({ op: 'get', path: '/during' })).toMatchObject({ value: 2 });
     await expect(relayed.page.getByText('The server is offline')).toBeHidden();
-    await waitForAgreement([ada, polling, relayed]);
+    await waitForStoresToAgree([ada, polling, relayed]);
     const tom = await openTab(context, `${link}&name=Tom`);
     await expect(async () =>
       expect(await tom.submit({ op: 'get', path: '/during' })).toMatchObject({ value: 2 }),
@@ -82,14 +82,16 @@ for (const [name, start] of [
   ['Firefox', drivenFirefox],
   ['Safari’s engine', (): Promise<Driven> => startWebKit(390, 844)],
 ] as const) {
-  test(`${name} restarts its node from memory while the server is down @full`, async ({ context }) => {
+  test(`${name} can restart its node while the server is down, using the code that the page has already loaded @full`, async ({
+    context,
+  }) => {
     const server = await startServer();
     const ada = await openTab(context, `${server.url}/?host=1&name=Ada`);
     const phone = await start();
     try {
       await phone.goto(`${server.url}/?room=${await ada.code()}&name=Jun`);
       await ada.page.waitForFunction(() => window.quorate.room().tabs.length === 2);
-      await expect.poll(() => phone.run(hasPreloaded), { timeout: 60_000 }).toBe(true);
+      await expect.poll(() => phone.run(hasPreloadedChunks), { timeout: 60_000 }).toBe(true);
       // The phone is the only voter: this WebKit build has no WebRTC, so it has no link without the server.
       await ada.page.evaluate(() => {
         const others = window.quorate.room().tabs.filter(({ self }) => !self);

@@ -8,7 +8,7 @@ import { expectCheckResult, openPage, readQrLink } from '../support/network-chec
 import { blockWebSocket } from '../support/no-websocket.js';
 import { repositoryRoot } from '../support/root.js';
 import { startServer } from '../support/server.js';
-import { openTab, startRaft, waitForAgreement, waitForFullMesh, waitForJoin } from '../support/tabs.js';
+import { openTab, startRaft, waitForFullMesh, waitForJoin, waitForStoresToAgree } from '../support/tabs.js';
 
 type Copy = {
   /** The origin of a generic static web server. */
@@ -34,7 +34,7 @@ const test = live.extend<{ copy: Copy }>({
   },
 });
 
-test('a static copy in a subfolder uses its configured signaling server, and its links point to the copy @full', async ({
+test('a statically hosted copy of the client in a subfolder uses its configured signaling server and creates links to itself @full', async ({
   profile,
   copy,
 }) => {
@@ -66,7 +66,7 @@ test('a static copy in a subfolder uses its configured signaling server, and its
     await waitForFullMesh(tabs);
     await startRaft(tabs);
     await ada.submit({ op: 'put', path: '/a', value: 1 });
-    await waitForAgreement(tabs);
+    await waitForStoresToAgree(tabs);
 
     const id = await ada.id();
     await ada.page.reload();
@@ -85,7 +85,11 @@ test('a static copy in a subfolder uses its configured signaling server, and its
   }
 });
 
-test('a misconfigured static copy explains what to fix @full', async ({ profile, server, copy }) => {
+test('a statically hosted copy of the client that is misconfigured explains what to fix @full', async ({
+  profile,
+  server,
+  copy,
+}) => {
   const page = await (await profile.context()).newPage();
   const expectSetupError = async (what: string): Promise<void> => {
     await page.goto(`${copy.url}?host=1&name=Ada`);
@@ -101,7 +105,7 @@ test('a misconfigured static copy explains what to fix @full', async ({ profile,
   await expect(page).toHaveURL(copy.url);
 });
 
-test('the network check works from a static copy, and its printout names both the copy and the server @full', async ({
+test('the network check works from a statically hosted client, and its printout names both that site and the signaling server @full', async ({
   profile,
   copy,
 }) => {

@@ -4,10 +4,10 @@ import { expect } from '@playwright/test';
 import { createSignalingServer } from '@quorate/signaling-server';
 import { canCreateNetworkNamespaces } from '../support/namespaces.js';
 import { repositoryRoot } from '../support/root.js';
-import { hostTab, startRaft, type Tab, waitForLinks } from '../support/tabs.js';
-import { turnHost } from './coturn.js';
+import { getHostTab, startRaft, type Tab, waitForLinks } from '../support/tabs.js';
+import { turnServerHostname } from './coturn.js';
 import { ReadWriteWorkload, slowRaftOptions } from './load.js';
-import { openRoomOn } from './machines.js';
+import { openRoomOnLaptops } from './machines.js';
 import { test } from './school.js';
 
 /** Returns the TURN transport of each of the tab's open connections, according to `getStats()`. */
@@ -50,13 +50,13 @@ if (canCreateNetworkNamespaces()) {
       const coturn = await school.startCoturn();
       const [chromium, firefox] = await school.startBrowsers(coturn, transport);
       const origin = await school.startServer(coturn);
-      const tabs = await openRoomOn(origin, chromium, firefox);
+      const tabs = await openRoomOnLaptops(origin, chromium, firefox);
       await expectTurnAlone(tabs);
       await startRaft(tabs, slowRaftOptions);
       const load = new ReadWriteWorkload(tabs);
       await load.waitForCommands(40);
       await load.end();
-      await expect(hostTab(tabs).page.locator('.links .turn')).toHaveCount(10);
+      await expect(getHostTab(tabs).page.locator('.links .turn')).toHaveCount(10);
       for (const tab of tabs) expect(await transportsOf(tab)).toEqual(Array(4).fill(transport));
     });
   }
@@ -72,7 +72,7 @@ if (canCreateNetworkNamespaces()) {
       port: 0,
       relay: false,
       staticDir: path.join(repositoryRoot, 'client/dist'),
-      turn: { urls: [`turn:${turnHost}`], secret: coturn.secret },
+      turn: { urls: [`turn:${turnServerHostname}`], secret: coturn.secret },
       limits: { turnCredentialsTtlMs: 45_000 },
     });
     try {

@@ -6,7 +6,7 @@ import { test as live } from '../support/live.js';
 import { expectCheckResult, openPage, readQrLink } from '../support/network-check.js';
 import { repositoryRoot } from '../support/root.js';
 import { startServer } from '../support/server.js';
-import { hasPreloaded, openTab, startRaft, waitForFullMesh, waitForJoin } from '../support/tabs.js';
+import { hasPreloadedChunks, openTab, startRaft, waitForFullMesh, waitForJoin } from '../support/tabs.js';
 
 /** Copies the built client to `folder`, with another hash in the name of every script and style sheet. */
 async function copyWithOtherHashes(folder: string): Promise<void> {
@@ -24,7 +24,7 @@ async function copyWithOtherHashes(folder: string): Promise<void> {
   }
 }
 
-/** A server that `upgrade` restarts with another build. */
+/** A test server. Calling `upgrade` restarts it with a different build of the client. */
 type Site = { readonly url: string; upgrade(): Promise<void> };
 
 const test = live.extend<{ site: Site }>({
@@ -43,14 +43,14 @@ const test = live.extend<{ site: Site }>({
   },
 });
 
-test('after an upgrade, a tab on the home page joins and an old tab restarts its node', async ({
+test('after a server upgrade, tabs that loaded the old build can still join a room and restart their node', async ({
   context,
   site,
 }) => {
   const ada = await openTab(context, `${site.url}/?host=1&name=Ada`);
   await startRaft([ada]);
   await ada.submit({ op: 'put', path: '/a', value: 1 });
-  await ada.page.waitForFunction(hasPreloaded, undefined, { polling: 50 });
+  await ada.page.waitForFunction(hasPreloadedChunks, undefined, { polling: 50 });
   const home = await openPage(context, `${site.url}/?room=${await ada.code()}`);
   await home.locator('#join-name').fill('Jun');
 
@@ -71,7 +71,10 @@ test('after an upgrade, a tab on the home page joins and an old tab restarts its
   await expect(ada.page.locator('.error.notice')).toBeHidden();
 });
 
-test('after an upgrade, an open network check does not blame the disk @full', async ({ context, site }) => {
+test('a network check that is open during a server upgrade reloads and passes again @full', async ({
+  context,
+  site,
+}) => {
   const host = await openPage(context, `${site.url}/check/?host=1`);
   const phone = await openPage(context, `${site.url}/check/${(await readQrLink(host)).search}`);
   await expectCheckResult(phone, 'Ready for class', '');
@@ -80,7 +83,11 @@ test('after an upgrade, an open network check does not blame the disk @full', as
 });
 
 for (const chunk of ['node-worker', 'registry', 'browser-relay', 'qr-drawing', 'korean', 'run-screens']) {
-  test(`asks for a reload when the ${chunk} chunk is missing @full`, async ({ context, page, server }) => {
+  test(`the page asks the user to reload when the ${chunk} chunk is missing @full`, async ({
+    context,
+    page,
+    server,
+  }) => {
     await context.route(`**/assets/${chunk}-*`, (route) => route.fulfill({ status: 404 }));
     await page.goto(`${server.url}/?host=1&name=Ada`);
     await expect(page.getByText('Part of this page did not load')).toBeVisible();
@@ -88,7 +95,7 @@ for (const chunk of ['node-worker', 'registry', 'browser-relay', 'qr-drawing', '
   });
 }
 
-test('asks for a reload when the new server rejects this page’s protocol version @full', async ({
+test('the page asks the user to reload when the upgraded server rejects its protocol version @full', async ({
   context,
   site,
 }) => {

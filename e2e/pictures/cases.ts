@@ -1,12 +1,12 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { BrowserContext } from '@playwright/test';
-import { openCase, type ViewerRole, viewerRoles } from '../support/cases.js';
+import { openDemoCase, type ViewerRole, viewerRoles } from '../support/cases.js';
 import { openSimulatedRoom, type SimulatedRoomServer } from '../support/simulated-room.js';
 
 /**
- * Each variant, with the key that switches to the next. After four screenshots the page is back in its
- * initial state.
+ * The theme and language combinations to screenshot, each with the keyboard shortcut that switches to the
+ * next. After four screenshots the page is back in its initial state.
  */
 const variants = [
   ['en-light', 'l'],
@@ -21,7 +21,7 @@ const settleMs = 250;
  * `folder` with an `index.html` that shows them side by side. `only` selects cases, and an empty list selects
  * all.
  */
-export async function screenshotCases(
+export async function screenshotDemoCases(
   server: SimulatedRoomServer,
   context: BrowserContext,
   folder: string,
@@ -38,7 +38,7 @@ export async function screenshotCases(
   for (const name of only.length > 0 ? only : all)
     for (const role of Object.keys(viewerRoles) as ViewerRole[]) {
       const page = await context.newPage();
-      await openCase((to, query) => openSimulatedRoom(server, to, query), page, name, role);
+      await openDemoCase((to, query) => openSimulatedRoom(server, to, query), page, name, role);
       for (const size of viewerRoles[role].sizes) {
         await page.setViewportSize(size);
         for (const [look, key] of variants) {

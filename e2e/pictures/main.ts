@@ -5,10 +5,10 @@ import { parseArgs } from 'node:util';
 import { chromium, type Page } from '@playwright/test';
 import UPNG from 'upng-js';
 import { browserOptions } from '../bench/browser.js';
-import { resumeButton } from '../support/cluster-view.js';
+import { getResumeButton } from '../support/cluster-view.js';
 import { repositoryRoot } from '../support/root.js';
 import { openSimulatedRoom, serveSimulatedRoom } from '../support/simulated-room.js';
-import { screenshotCases } from './cases.js';
+import { screenshotDemoCases } from './cases.js';
 
 const help = `npm run pictures [-- --cases [NAME …]]
 
@@ -98,7 +98,7 @@ async function screenshotPartition(): Promise<void> {
   // The run pauses whenever a poll is available, so resume it until the majority side has committed.
   const headline = page.getByRole('heading', { level: 1 });
   while (!/bulgogi.* is committed/.test(await headline.innerText())) {
-    if (await page.evaluate(isPaused)) await resumeButton(page).click();
+    if (await page.evaluate(isPaused)) await getResumeButton(page).click();
     await page.waitForTimeout(200);
   }
   await page
@@ -149,7 +149,7 @@ try {
   if (values.cases === true) {
     const context = await browser.newContext({ colorScheme: 'light', locale: 'en-US' });
     const folder = path.join(repositoryRoot, 'test-results', 'cases');
-    await screenshotCases(server, context, folder, positionals);
+    await screenshotDemoCases(server, context, folder, positionals);
     process.stdout.write(`Open ${path.join(folder, 'index.html')}\n`);
   } else {
     await recordElection();

@@ -7,7 +7,10 @@ import type { BrowserContext, Page } from '@playwright/test';
  */
 export type BrowserApiFailure = {
   readonly call: string;
-  /** `once`: one call fails. `always`: every call fails. `never`: calls never complete. */
+  /**
+   * How the API fails. `once`: one call fails. `always`: every call fails. `never`: calls hang and never
+   * complete.
+   */
   readonly mode: 'once' | 'always' | 'never';
   /** Name of the `DOMException`. Default: `UnknownError`. */
   readonly error?: string;

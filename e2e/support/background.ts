@@ -5,7 +5,7 @@ import puppeteer, { type Browser, type Page } from 'puppeteer-core';
  * Launches a browser whose background tabs are hidden and can be frozen. It uses Puppeteer, because
  * Playwright's pages always count as visible.
  */
-export function launchWithBackground(
+export function launchBrowserWithBackgroundTabs(
   { executablePath, args = [] }: LaunchOptions,
   moreArgs: readonly string[] = [],
 ): Promise<Browser> {
@@ -21,7 +21,7 @@ export function launchWithBackground(
 }
 
 /** Opens a page and waits until it has joined its room. `before` runs ahead of the page's own scripts. */
-export async function openInRoom(
+export async function openPageInRoom(
   browser: Pick<Browser, 'newPage'>,
   url: string,
   before?: () => void,

@@ -27,7 +27,7 @@ export const viewerRoles = {
 export type ViewerRole = keyof typeof viewerRoles;
 
 /** Opens a demo case in the given role and waits until it has finished playing. */
-export async function openCase(
+export async function openDemoCase(
   open: (page: Page, query: string) => Promise<void>,
   page: Page,
   name: string,

@@ -17,8 +17,11 @@ export async function openNodeInspector(page: Page, name: string): Promise<void>
   await page.getByRole('complementary').getByRole('heading', { name, exact: true }).waitFor();
 }
 
-/** Returns the top bar's Resume button. A paused cluster view can show a second one among its scenario buttons. */
-export function resumeButton(page: Page): Locator {
+/**
+ * Returns the top bar's Resume button. A paused cluster view can show a second one among its scenario
+ * buttons.
+ */
+export function getResumeButton(page: Page): Locator {
   return page.getByRole('banner').getByRole('button', { name: /^Resume/ });
 }
 

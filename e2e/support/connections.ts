@@ -1,5 +1,5 @@
 import { type BrowserContext, expect, type Page } from '@playwright/test';
-import { nth } from './tabs.js';
+import { getItemOrThrow } from './tabs.js';
 
 declare global {
   interface Window {
@@ -53,7 +53,7 @@ type AnyPage = {
 };
 
 /** Returns the local (`own`) or remote (`other`) DTLS fingerprints of a page's open connections. */
-export function dtlsFingerprints(page: AnyPage, end: 'own' | 'other'): Promise<readonly string[]> {
+export function getDtlsFingerprints(page: AnyPage, end: 'own' | 'other'): Promise<readonly string[]> {
   return page.evaluate(
     (side) =>
       (window.madeConnections ?? [])
@@ -71,8 +71,8 @@ export function dtlsFingerprints(page: AnyPage, end: 'own' | 'other'): Promise<r
  * code.
  */
 export async function closeConnectionBetween(one: AnyPage, other: AnyPage): Promise<void> {
-  const known = await dtlsFingerprints(other, 'other');
-  const shared = (await dtlsFingerprints(one, 'own')).filter((own) => known.includes(own));
+  const known = await getDtlsFingerprints(other, 'other');
+  const shared = (await getDtlsFingerprints(one, 'own')).filter((own) => known.includes(own));
   expect(shared, 'connections between the two pages').toHaveLength(1);
   await one.evaluate(
     (own) => {
@@ -82,7 +82,7 @@ export async function closeConnectionBetween(one: AnyPage, other: AnyPage): Prom
       found?.close();
       return [];
     },
-    nth(shared, 0),
+    getItemOrThrow(shared, 0),
   );
 }
 

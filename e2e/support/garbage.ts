@@ -1,5 +1,5 @@
-import { nextInt, pick, type RandomState, seedRandom } from '@quorate/shared/core';
-import { fuzzBytes, mutateBytes, randomBytes } from '@quorate/shared/fuzz';
+import { nextInt, pickRandom, type RandomState, seedRandom } from '@quorate/shared/core';
+import { generateMalformedBytes, mutateBytes, randomBytes } from '@quorate/shared/fuzz';
 import { findProtocol } from '@quorate/shared/registry';
 import { encodeEnvelope, encodeOperation } from '@quorate/shared/store';
 import { decodeFrame, encodeFrame, type Frame, WireError } from '@quorate/shared/wire';
@@ -11,9 +11,10 @@ const framesPerBatch = 400;
 const requestEvery = 8;
 
 /**
- * Makes `eve` send garbage to all other tabs as fast as its links allow, while calling `use` repeatedly.
- * Stops once both `until.ms` and `until.uses` are reached, and returns the number of frames sent. The tabs in
- * `correct` must be in the same run and have `recordChannels` installed.
+ * Makes the hostile tab `eve` send garbage frames to all other tabs as fast as its links allow, while calling
+ * `use` repeatedly. Stops after at least `until.ms` milliseconds and `until.uses` calls, and returns the
+ * number of frames sent. The tabs in `correct` must be in the same run and have `recordDataChannels`
+ * installed.
  */
 export async function floodWithGarbage(
   eve: HostileTab,
@@ -69,10 +70,12 @@ class GarbageGenerator {
     const frames: Uint8Array[] = [];
     while (frames.length < framesPerBatch) {
       if (requests.length > 0 && frames.length % requestEvery === 0)
-        frames.push(this.#request(pick(this.#random, requests)));
+        frames.push(this.#request(pickRandom(this.#random, requests)));
       // There may be no samples, because Paxos nodes stop sending once a value is chosen.
       const bytes =
-        samples.length === 0 ? randomBytes(this.#random, 200) : fuzzBytes(this.#random, samples, 1);
+        samples.length === 0
+          ? randomBytes(this.#random, 200)
+          : generateMalformedBytes(this.#random, samples, 1);
       if (this.#protocol === 'pbft' || !this.#isMessage(bytes)) frames.push(bytes);
     }
     return frames;
@@ -95,26 +98,26 @@ class GarbageGenerator {
   }
 
   /**
-   * Returns an invalid command: random or mutated bytes, either bare or in an envelope for some client's
-   * session.
+   * Returns an invalid command made of random or mutated bytes. It is sometimes wrapped so that it appears to
+   * come from a client's session.
    */
   #command(): Uint8Array {
     const random = this.#random;
     const valid = encodeOperation({ op: 'put', path: '/chat/1', value: { by: 'eve', text: 'x' } });
-    const operation = pick(random, [
+    const operation = pickRandom(random, [
       randomBytes(random, 60),
       mutateBytes(random, valid, valid),
       new TextEncoder().encode('/chat'),
     ]);
-    const sequence = pick(random, [1, 2, 2 ** 50]);
+    const sequence = pickRandom(random, [1, 2, 2 ** 50]);
     const envelope = encodeEnvelope({
-      client: pick(random, this.#clients),
+      client: pickRandom(random, this.#clients),
       session: nextInt(random, 1, 30),
       sequence,
       firstUnanswered: sequence,
       operation,
     });
-    return pick(random, [operation, envelope]);
+    return pickRandom(random, [operation, envelope]);
   }
 }
 

@@ -1,7 +1,7 @@
 import type { BrowserContext, Page } from '@playwright/test';
 import { maxCounter } from '@quorate/shared/core';
 import { deflate, encodeValue } from '@quorate/shared/wire';
-import { isMarker } from '../../client/src/mesh/paths/markers.js';
+import { isPathControlFrame } from '../../client/src/mesh/paths/markers.js';
 import { controlPlaneVersion } from '../../client/src/room/control-plane/messages.js';
 import { type Tab, waitForJoin } from './tabs.js';
 
@@ -14,13 +14,13 @@ declare global {
   }
 }
 
-/** These constants mirror client/src/mesh/framing.ts. */
+/** Version of the link framing format. This and the following constants mirror client/src/mesh/framing.ts. */
 const framingVersion = 1;
 const maxSegmentBytes = 16_000;
 const lanes = { control: 1, protocol: 2, bulk: 3 } as const;
 const firstSegment = 0b0100;
 const lastSegment = 0b1000;
-/** The first byte of a bulk frame that carries traces. */
+/** Value of the first byte that marks a frame on the bulk lane as carrying trace events. */
 const planeOfTrace = 0;
 
 /** A real tab whose links a test can write to directly, bypassing the page's own validation. */
@@ -41,7 +41,7 @@ export class HostileTab {
     const page = await context.newPage();
     const consoleLines: string[] = [];
     page.on('console', (message) => consoleLines.push(message.text()));
-    await page.addInitScript(recordChannels);
+    await page.addInitScript(recordDataChannels);
     await page.goto(url);
     return new HostileTab(page, await waitForJoin(page), consoleLines);
   }
@@ -59,7 +59,7 @@ export class HostileTab {
     return this.send('control', encodeValue([version, message]));
   }
 
-  /** Sends a trace chunk with arbitrary events to the tabs that follow this tab's node. */
+  /** Sends arbitrary values as trace events to the tabs that subscribe to this tab's trace. */
   async sendTrace(events: readonly unknown[]): Promise<void> {
     this.#chunks += 1;
     // Use the highest incarnation, so that the chunk numbers do not collide with those of the page's real
@@ -77,17 +77,20 @@ export class HostileTab {
   }
 }
 
-/** Returns the most recent data plane frames that this page has sent. Requires `recordChannels`. */
+/** Returns the most recent data plane frames that this page has sent. Requires `recordDataChannels`. */
 export async function readSentFrames(page: Page): Promise<Uint8Array[]> {
   const messages = await page.evaluate(() =>
     (window.recordedMessages ?? []).map((message) => btoa(String.fromCharCode(...message))),
   );
   const frames = messages.flatMap((text) => framesIn(Buffer.from(text, 'base64')));
   // The lane also carries the link's own path marks and the one-byte handover marker.
-  return frames.filter((frame) => frame.length > 1 && !isMarker(frame));
+  return frames.filter((frame) => frame.length > 1 && !isPathControlFrame(frame));
 }
 
-/** Extracts the unsegmented data plane frames from a data channel message. */
+/**
+ * Extracts the protocol frames from a data channel message, skipping frames that were split across several
+ * messages.
+ */
 function framesIn(message: Buffer): Uint8Array[] {
   const frames: Uint8Array[] = [];
   for (let at = 1; at < message.length; ) {
@@ -129,7 +132,7 @@ function uint32(value: number): number[] {
 }
 
 /** Init script that records the page's data channels and the messages sent on them. */
-export function recordChannels(): void {
+export function recordDataChannels(): void {
   // The script may be installed on both the context and the page.
   if (window.recordedChannels !== undefined) return;
   const channels = new Set<RTCDataChannel>();

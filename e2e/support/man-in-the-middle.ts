@@ -17,7 +17,10 @@ declare global {
   }
 }
 
-/** These IDs mirror client/src/mesh/browser/simple-peer-connection.ts. */
+/**
+ * IDs of the two WebRTC data channels of a link. They mirror
+ * client/src/mesh/browser/simple-peer-connection.ts.
+ */
 const channelIds = { main: 63, bulk: 64 };
 
 /**

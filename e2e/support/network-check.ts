@@ -36,7 +36,7 @@ export async function expectDeviceList(host: Page, lines: readonly string[]): Pr
   await expect.poll(read, networkCheckTimeout).toEqual(lines);
 }
 
-/** Returns the number of pages that the page takes when printed. */
+/** Returns the number of sheets of paper needed to print the web page. */
 export async function countPrintedPages(page: Page, format: 'A4' | 'Letter'): Promise<number> {
   const pdf = await page.pdf({ format });
   return pdf.toString('latin1').match(/\/Type \/Page\b/g)?.length ?? 0;

@@ -12,7 +12,10 @@ export type ReverseProxy = {
   close(): void;
 };
 
-/** Starts a reverse proxy that removes `prefix` (such as `/quorate`) from each path. It neither adds a trailing slash nor rewrites redirects. */
+/**
+ * Starts a reverse proxy that removes `prefix` (such as `/quorate`) from each path. It neither adds a
+ * trailing slash nor rewrites redirects.
+ */
 export async function startProxy(port: number, prefix: string): Promise<ReverseProxy> {
   const strays: string[] = [];
   const sockets = new Set<Socket>();

@@ -1,5 +1,5 @@
-import type { OperationLine } from '@quorate/shared/check';
-import type { BasicCommand } from '@quorate/shared/store';
+import type { HistoryLine } from '@quorate/shared/check';
+import type { BasicStoreCommand } from '@quorate/shared/store';
 import type { CommandResult, Json } from '../../client/src/api/types.js';
 import type { Tab } from './tabs.js';
 
@@ -8,7 +8,7 @@ import type { Tab } from './tabs.js';
  * history.
  */
 export class HistoryRecorder {
-  readonly lines: OperationLine[] = [];
+  readonly lines: HistoryLine[] = [];
   #nextOp = 1;
   #acknowledged = 0;
 
@@ -18,10 +18,10 @@ export class HistoryRecorder {
   }
 
   /** Submits a command and records it. Returns its result, or null if the outcome is unknown. */
-  async submit(tab: Tab, process: string, command: BasicCommand): Promise<CommandResult | null> {
+  async submit(tab: Tab, process: string, command: BasicStoreCommand): Promise<CommandResult | null> {
     const op = this.#nextOp++;
     const written = writtenBy(command);
-    const write = (type: OperationLine['type'], value: Json): void => {
+    const write = (type: HistoryLine['type'], value: Json): void => {
       const timeMs = performance.timeOrigin + performance.now();
       this.lines.push({ op, process, type, f: command.op, key: command.path, value, timeMs });
     };
@@ -41,7 +41,7 @@ export class HistoryRecorder {
   }
 }
 
-function writtenBy(command: BasicCommand): Json {
+function writtenBy(command: BasicStoreCommand): Json {
   if (command.op === 'put') return command.value;
   if (command.op === 'cas') return [command.from, command.to];
   return null;

@@ -25,7 +25,10 @@ export type SimulatedRoomServer = { readonly address: string; close(): Promise<v
 /** The output folder of the build, which is shared by all test files in this process. */
 let built: Promise<string> | undefined;
 
-/** Bundles the page like the app. Serving it module by module made each load a second slower. */
+/**
+ * Bundles the simulated room page as in a production build, and returns the output folder. Serving unbundled
+ * modules makes each page load a second slower.
+ */
 async function buildSimulatedRoomPage(): Promise<string> {
   const folder = await mkdtemp(path.join(tmpdir(), 'quorate-views-'));
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }));

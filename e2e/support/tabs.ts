@@ -1,12 +1,12 @@
 import { type BrowserContext, expect, type Page } from '@playwright/test';
 import type {
+  ClusterStatus,
   Command,
   CommandResult,
   Json,
   LinkPath,
   QuorateApi,
   RoomInfo,
-  Status,
   TabInfo,
 } from '../../client/src/api/types.js';
 import { pageErrors } from './page-errors.js';
@@ -20,7 +20,7 @@ declare global {
 /**
  * Raft timeouts, in milliseconds of cluster time, that are long enough to avoid elections on a busy machine.
  */
-export const tolerantTimeouts = {
+export const generousRaftTimeouts = {
   electionTimeoutMinMs: 600,
   electionTimeoutMaxMs: 1_200,
   heartbeatMs: 150,
@@ -40,7 +40,7 @@ export class Tab {
     return this.page.evaluate(() => window.quorate.nodeId());
   }
 
-  status(): Promise<Status> {
+  status(): Promise<ClusterStatus> {
     return this.page.evaluate(() => window.quorate.status());
   }
 
@@ -52,7 +52,7 @@ export class Tab {
     return (await this.room()).code;
   }
 
-  /** Returns this tab's view of the tab `id`. */
+  /** Returns what this tab knows about the tab with the given ID. */
   async tabInfo(id: string): Promise<TabInfo | undefined> {
     return (await this.room()).tabs.find((tab) => tab.id === id);
   }
@@ -82,7 +82,7 @@ export class Tab {
   }
 }
 
-/** Polls with a timer, because hidden pages get no animation frames. */
+/** Playwright wait options that poll with a timer, because hidden pages get no animation frames. */
 const timerPolling = { polling: 50 } as const;
 
 /** Waits until the page has joined its room. */
@@ -142,7 +142,7 @@ export async function waitForFullMesh(tabs: readonly Tab[], more = 0): Promise<v
   }
 }
 
-/** Waits until each tab is linked to all the other tabs by the given path. */
+/** Waits until each tab has a link of the given kind, such as direct or relayed, to every other tab. */
 export async function waitForLinks(tabs: readonly Tab[], path: LinkPath, timeout = 60_000): Promise<void> {
   const ids = await Promise.all(tabs.map((tab) => tab.id()));
   for (const tab of tabs) {
@@ -152,13 +152,13 @@ export async function waitForLinks(tabs: readonly Tab[], path: LinkPath, timeout
   }
 }
 
-export function startRaft(tabs: readonly Tab[], options: Json = tolerantTimeouts): Promise<Tab> {
+export function startRaft(tabs: readonly Tab[], options: Json = generousRaftTimeouts): Promise<Tab> {
   return startRun(tabs, 'raft', options);
 }
 
 /** Starts a run from the first tab, with all tabs as voters, and returns the leader. */
 export async function startRun(tabs: readonly Tab[], protocol: string, options: Json): Promise<Tab> {
-  await hostTab(tabs).page.evaluate(
+  await getHostTab(tabs).page.evaluate(
     (text) => window.quorate.start(JSON.parse(text)),
     JSON.stringify({ protocol, options }),
   );
@@ -166,7 +166,7 @@ export async function startRun(tabs: readonly Tab[], protocol: string, options: 
 }
 
 /** Page script that returns whether all of these messages have been delivered. */
-export function hasDelivered(words: readonly string[]): boolean {
+export function hasDeliveredMessages(words: readonly string[]): boolean {
   const received = window.quorate
     .trace()
     .flatMap((event) => (event.type === 'delivery' ? event.preview : []));
@@ -174,24 +174,24 @@ export function hasDelivered(words: readonly string[]): boolean {
 }
 
 /** Returns the first tab, which opened the room. */
-export function hostTab(tabs: readonly Tab[]): Tab {
-  return nth(tabs, 0);
+export function getHostTab(tabs: readonly Tab[]): Tab {
+  return getItemOrThrow(tabs, 0);
 }
 
-export function nth<T>(of: readonly T[], index: number): T {
+export function getItemOrThrow<T>(of: readonly T[], index: number): T {
   const item = of[index];
   if (item === undefined) throw new Error(`Index out of range: the list has only ${of.length} items.`);
   return item;
 }
 
 /** Returns all tabs except `one`. */
-export function tabsExcept(tabs: readonly Tab[], one: Tab): Tab[] {
+export function getOtherTabs(tabs: readonly Tab[], one: Tab): Tab[] {
   return tabs.filter((tab) => tab !== one);
 }
 
 /**
- * Longer than an election takes on any machine. A node that is still in a different epoch by then indicates a
- * bug.
+ * How long to wait for all tabs to agree on a leader. It is longer than an election takes on any machine, so
+ * exceeding it indicates a bug.
  */
 const leaderTimeoutMs = 120_000;
 
@@ -218,7 +218,7 @@ export async function waitForLeader(tabs: readonly Tab[]): Promise<Tab> {
  * their common digest. The writes must be checked because a status is only updated five times per second, so
  * equal statuses may all be stale.
  */
-export async function waitForAgreement(tabs: readonly Tab[]): Promise<string> {
+export async function waitForStoresToAgree(tabs: readonly Tab[]): Promise<string> {
   let digest = '';
   await expect(async () => {
     const statuses = await Promise.all(tabs.map((tab) => tab.status()));
@@ -234,7 +234,7 @@ export async function waitForAgreement(tabs: readonly Tab[]): Promise<string> {
 }
 
 /** Page script that returns whether the page has loaded all the chunks that it preloads after joining. */
-export function hasPreloaded(): boolean {
+export function hasPreloadedChunks(): boolean {
   const names = performance.getEntries().map(({ name }) => name);
   return ['worker cached', '/korean-', '/qr-drawing-'].every((part) =>
     names.some((name) => name.includes(part)),

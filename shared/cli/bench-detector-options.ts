@@ -1,5 +1,5 @@
 import { Command } from 'commander';
-import { integerOption } from './numbers.js';
+import { createIntegerOptionParser } from './numbers.js';
 
 export type BenchDetectorOptions = { readonly seeds: number; readonly hours: number; readonly json: boolean };
 
@@ -10,11 +10,11 @@ export function parseBenchArguments(argv: readonly string[]): BenchDetectorOptio
       'Measures the failure detector in virtual time: how long nodes take to detect a closed, killed or frozen tab, ' +
         'and how often they suspect a running one. The baseline is a fixed timeout that detects a killed tab equally fast.',
     )
-    .option('--seeds <n>', 'number of failures of each kind', integerOption(1, 10_000), 30)
+    .option('--seeds <n>', 'number of failures of each kind', createIntegerOptionParser(1, 10_000), 30)
     .option(
       '--hours <n>',
       'hours of virtual time without failures, one seed per hour',
-      integerOption(1, 1_000),
+      createIntegerOptionParser(1, 1_000),
       3,
     )
     .option('--json', 'print the results as JSON', false);

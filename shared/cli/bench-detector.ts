@@ -1,10 +1,10 @@
 #!/usr/bin/env node
-import { detector, parseDetectorOptions } from '../src/detector/index.js';
+import { failureDetector, parseDetectorOptions } from '../src/detector/index.js';
 import {
   type DetectorUnderTest,
   fixedTimeoutDetector,
   type MeasurementConditions,
-  measureDetection,
+  measureFailureDetectionTimes,
   measureFalseSuspicions,
   type TabFailure,
 } from '../src/sim/index.js';
@@ -14,7 +14,7 @@ import { type DetectionTimes, type DetectorBenchRow, formatDetectorTable } from 
 const { seeds, hours, json } = parseBenchArguments(process.argv.slice(2));
 
 const heartbeatMs = 500;
-const ours: DetectorUnderTest = { process: detector, options: parseDetectorOptions({ heartbeatMs }) };
+const ours: DetectorUnderTest = { process: failureDetector, options: parseDetectorOptions({ heartbeatMs }) };
 /** A local network without loss. */
 const localNetwork: MeasurementConditions = {
   nodes: 5,
@@ -34,7 +34,7 @@ const conditions: readonly (readonly [name: string, condition: MeasurementCondit
   ['5 tabs, 2 of them throttled, 20 % loss', { ...localNetwork, throttled: 2, lossChance: 0.2 }],
 ];
 
-/** A hundred tabs. This condition is slow to simulate, so it gets few runs. */
+/** Benchmark conditions for a cluster of a hundred nodes. It is slow to simulate, so it gets few runs. */
 const largeCluster: MeasurementConditions = { ...localNetwork, nodes: 100 };
 const crowdSeeds = 3;
 const crowdHours = 0.02;
@@ -54,7 +54,7 @@ function measureFailures(
   count = seeds,
 ): DetectionTimes {
   const noticed = Array.from({ length: count }, (_, i) =>
-    measureDetection(contender, condition, ending, i + 1),
+    measureFailureDetectionTimes(contender, condition, ending, i + 1),
   );
   return {
     suspectedMs: noticed.flatMap(({ suspectedMs }) => suspectedMs),
@@ -104,7 +104,10 @@ function figures(
   };
 }
 
-/** Measures only the traffic, because the run is too short to estimate false suspicions. */
+/**
+ * Measures the failure detector's network traffic in a large cluster. False suspicions are not measured,
+ * because the run is too short to estimate them.
+ */
 function measureLargeClusterTraffic(
   contender: DetectorUnderTest,
 ): Pick<DetectorBenchRow, 'falsePerHour' | 'framesPerSecond'> {

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 import { Command } from 'commander';
-import { measureDowntime } from '../src/sim/index.js';
-import { integerOption } from './numbers.js';
+import { measureLeaderlessTime } from '../src/sim/index.js';
+import { createIntegerOptionParser } from './numbers.js';
 
 /**
  * The election timeout ranges of the Raft paper's Figure 16, in milliseconds, with the results quoted in its
@@ -27,7 +27,7 @@ const { trials } = new Command('npm run bench -- figure-16')
     'Measures in virtual time how long a five-server Raft cluster has no leader after a crash, for several\n' +
       'election timeout ranges. This reproduces Figure 16 of the Raft paper; see docs/benchmarks.md.',
   )
-  .option('--trials <n>', 'number of leader crashes per range', integerOption(10, 100_000), 1_000)
+  .option('--trials <n>', 'number of leader crashes per range', createIntegerOptionParser(10, 100_000), 1_000)
   .parse()
   .opts<{ readonly trials: number }>();
 
@@ -45,7 +45,7 @@ for (const [minMs, maxMs, paper] of lines) {
     // With identical timeouts almost every election splits, so each trial is slow.
     const count = maxMs > minMs ? trials : Math.ceil(trials / 10);
     const tookMs = Array.from({ length: count }, (_, i) =>
-      measureDowntime({ minMs, maxMs, messageMs }, i + 1),
+      measureLeaderlessTime({ minMs, maxMs, messageMs }, i + 1),
     );
     return summarise(tookMs);
   });

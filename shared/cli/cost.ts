@@ -1,6 +1,10 @@
 #!/usr/bin/env node
 import { Command } from 'commander';
-import { expectedMessageCounts, measureCost, measureCostUnderLoad } from '../src/sim/index.js';
+import {
+  expectedMessageCounts,
+  measureCommandCostUnderLoad,
+  measureSingleCommandCost,
+} from '../src/sim/index.js';
 
 const sizes = [3, 4, 5, 7];
 const minPbftNodes = 4;
@@ -32,8 +36,12 @@ const head = (names: readonly string[]): string => `${line(names)}\n${line(names
 console.log(head(columns));
 for (const [protocol, onPaper] of Object.entries(expectedMessageCounts)) {
   for (const nodes of sizes.filter((size) => protocol !== 'pbft' || size >= minPbftNodes)) {
-    const { delays, messages, bytes, messagesAfter, writes } = await measureCost(protocol, nodes, 'leader');
-    const elsewhere = await measureCost(protocol, nodes, 'other');
+    const { delays, messages, bytes, messagesAfter, writes } = await measureSingleCommandCost(
+      protocol,
+      nodes,
+      'leader',
+    );
+    const elsewhere = await measureSingleCommandCost(protocol, nodes, 'other');
     const counts = [messages, onPaper(nodes), bytes, messagesAfter, writes];
     console.log(line([protocol, nodes, delays, elsewhere.delays, ...counts]));
   }
@@ -44,7 +52,7 @@ console.log(`\n${head(loadColumns)}`);
 for (const protocol of Object.keys(expectedMessageCounts).filter((name) => name !== 'paxos')) {
   const nodes = protocol === 'pbft' ? minPbftNodes : loadedNodes;
   for (const atOnce of loads) {
-    const { messages, bytes, writes } = await measureCostUnderLoad(protocol, nodes, atOnce);
+    const { messages, bytes, writes } = await measureCommandCostUnderLoad(protocol, nodes, atOnce);
     console.log(line([protocol, nodes, atOnce, messages.toFixed(1), bytes.toFixed(0), writes.toFixed(1)]));
   }
 }

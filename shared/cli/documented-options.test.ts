@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { runnableProtocols } from '../src/manifest.js';
+import { listProtocolNames } from '../src/manifest.js';
 import { findProtocol } from '../src/registry.js';
 
-const folders = runnableProtocols().map(
+const folders = listProtocolNames().map(
   (name) =>
     [name, `${findProtocol(name)?.kind === 'broadcast' ? 'broadcast' : 'consensus'}/${name}`] as const,
 );

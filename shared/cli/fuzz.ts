@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 import { Command, Option } from 'commander';
-import { fuzzTarget, fuzzTargets } from '../fuzz/index.js';
-import { integerOption } from './numbers.js';
+import { fuzzTargetNames, runFuzzTarget } from '../fuzz/index.js';
+import { createIntegerOptionParser } from './numbers.js';
 
 type Given = { readonly target?: string; readonly count: number; readonly seed: number };
 
@@ -10,15 +10,20 @@ const program = new Command('npm run fuzz --')
     'Feeds malformed bytes and messages to the codec, and to four-voter clusters in which one voter floods the others. ' +
       'Exits with 1 if an error escapes a boundary, a runtime or the heap exceeds its bound, or the correct nodes stop making progress.',
   )
-  .addOption(new Option('--target <name>', 'fuzz only this target (default: all)').choices(fuzzTargets))
-  .option('--count <n>', 'number of inputs per target', integerOption(1, 100_000_000), 20_000)
-  .option('--seed <n>', 'random seed; the same seed gives the same inputs', integerOption(0, 2 ** 32 - 1), 1);
+  .addOption(new Option('--target <name>', 'fuzz only this target (default: all)').choices(fuzzTargetNames))
+  .option('--count <n>', 'number of inputs per target', createIntegerOptionParser(1, 100_000_000), 20_000)
+  .option(
+    '--seed <n>',
+    'random seed; the same seed gives the same inputs',
+    createIntegerOptionParser(0, 2 ** 32 - 1),
+    1,
+  );
 
 const { target, count, seed } = program.parse().opts<Given>();
 
-for (const name of target === undefined ? fuzzTargets : [target]) {
+for (const name of target === undefined ? fuzzTargetNames : [target]) {
   const startedMs = performance.now();
-  const { inputs, accepted, refused, faults, maxRetained, heapGrownBytes, haltedNodes } = fuzzTarget(
+  const { inputs, accepted, refused, faults, maxRetained, heapGrownBytes, haltedNodes } = runFuzzTarget(
     name,
     seed,
     count,

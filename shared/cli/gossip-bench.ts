@@ -1,11 +1,11 @@
 #!/usr/bin/env node
 import { parseArgs } from 'node:util';
 import {
-  type BenchmarkCell,
+  type BenchmarkCaseResult,
   type BenchmarkRow,
   benchNetworkConditions,
   benchSchedule,
-  runBenchmarkCell,
+  runBenchmarkCase,
   toBenchmarkRows,
 } from '../src/broadcast/gossip/bench/index.js';
 
@@ -73,8 +73,8 @@ function seedsFor(nodes: number): number {
 
 function measureSize(nodes: number, options: BenchOptions): readonly BenchmarkRow[] {
   const seeds = Array.from({ length: options.seeds ?? seedsFor(nodes) }, (_, i) => i + 1);
-  const cells: BenchmarkCell[] = options.failing.map((percent) =>
-    runBenchmarkCell(nodes, percent / 100, seeds, (seed) =>
+  const cells: BenchmarkCaseResult[] = options.failing.map((percent) =>
+    runBenchmarkCase(nodes, percent / 100, seeds, (seed) =>
       console.error(`${nodes} nodes, ${percent} % fail, seed ${seed}: done`),
     ),
   );
@@ -124,7 +124,7 @@ function cellsOf({ nodes, when, how, ...row }: BenchmarkRow): readonly string[] 
 }
 
 /** Formats the rows as a Markdown table that can be pasted into the documentation. */
-function tableOf(rows: readonly BenchmarkRow[]): string {
+function formatMarkdownTable(rows: readonly BenchmarkRow[]): string {
   const lines = [headings, headings.map(() => '---'), ...rows.map(cellsOf)];
   return lines.map((cells) => `| ${cells.join(' | ')} |`).join('\n');
 }
@@ -146,7 +146,7 @@ function main(args: readonly string[]): number {
         2,
       ),
     );
-  else console.log(tableOf(rows));
+  else console.log(formatMarkdownTable(rows));
   console.error(`in ${((performance.now() - startedMs) / 1_000).toFixed(0)} s`);
   for (const miss of misses) console.error(`MISSED: ${miss}`);
   return misses.length === 0 ? 0 : 1;

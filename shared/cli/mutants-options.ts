@@ -1,9 +1,9 @@
 import { availableParallelism } from 'node:os';
 import { Command, Option } from 'commander';
-import { findMutants, type Mutant, protocolsWithMutants } from '../mutants/index.js';
-import { integerOption } from './numbers.js';
+import { findMutants, listProtocolsWithMutants, type Mutant } from '../mutants/index.js';
+import { createIntegerOptionParser } from './numbers.js';
 
-export type MutantsOptions = {
+export type MutantsCliOptions = {
   readonly protocol: string;
   readonly mutants: readonly Mutant[];
   readonly workers: number;
@@ -22,8 +22,8 @@ type Given = {
 /** Parses the command line. Prints a message and exits for invalid arguments or `--help`. */
 export function parseMutantsArguments(
   argv: readonly string[],
-  program = createMutantsProgram(),
-): MutantsOptions {
+  program = createMutantsCli(),
+): MutantsCliOptions {
   program.parse(argv, { from: 'user' });
   const { only, ...given } = program.opts<Given>();
   const all = findMutants(given.protocol)?.mutants ?? [];
@@ -40,7 +40,7 @@ export function parseMutantsArguments(
 /**
  * Defines the command-line interface. It is separate from parsing so that tests can make its errors throw.
  */
-export function createMutantsProgram(): Command {
+export function createMutantsCli(): Command {
   return new Command('npm run mutants --')
     .description(
       'Injects deliberate bugs into a protocol or its runtime, one at a time, and checks that the simulator detects each ' +
@@ -50,14 +50,14 @@ export function createMutantsProgram(): Command {
     )
     .addOption(
       new Option('--protocol <name>', 'the protocol to mutate')
-        .choices(protocolsWithMutants())
+        .choices(listProtocolsWithMutants())
         .default('raft'),
     )
     .option('--only <names>', 'comma-separated list of mutants to run')
     .option(
       '--workers <n>',
       'number of mutants to run concurrently',
-      integerOption(1, 256),
+      createIntegerOptionParser(1, 256),
       availableParallelism(),
     )
     .option('--no-baseline', 'skip the run of the original protocol, which takes most of the time')

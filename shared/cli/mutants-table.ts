@@ -11,7 +11,10 @@ export function formatMutantsTable(mutants: readonly Mutant[], findings: readonl
   return [columns, columns.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
 }
 
-function rowOf({ name, description, maxSeeds, nodes }: Mutant, { invariant, seed, seconds }: MutantResult): string[] {
+function rowOf(
+  { name, description, maxSeeds, nodes }: Mutant,
+  { invariant, seed, seconds }: MutantResult,
+): string[] {
   return [
     `\`${name}\``,
     description,

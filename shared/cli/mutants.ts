@@ -1,14 +1,19 @@
 #!/usr/bin/env node
-import { type Mutant, type MutantResult, runMutantOnThread, stepsPerSeed } from '../mutants/index.js';
-import { faultKinds, maxFaultyMs } from '../src/sim/index.js';
+import {
+  type Mutant,
+  type MutantResult,
+  runMutantOnThread,
+  simulationStepsPerSeed,
+} from '../mutants/index.js';
+import { faultKinds, maxFaultPhaseMs } from '../src/sim/index.js';
 import { parseMutantsArguments } from './mutants-options.js';
 import { describeUnexpectedResult, formatMutantsTable } from './mutants-table.js';
 import { runSeedsInOrder } from './seed-pool.js';
-import { SeedSummary } from './summary.js';
+import { SimulationBatchSummary } from './summary.js';
 import { SeedWorkerPool } from './workers.js';
 
 const options = parseMutantsArguments(process.argv.slice(2));
-/** The original protocol must pass this multiple of the largest seed bound of any mutant. */
+/** How many seeds the unmutated protocol must pass, as a multiple of the largest `maxSeeds` of any mutant. */
 const baselineFactor = 10;
 
 async function main(): Promise<number> {
@@ -38,7 +43,9 @@ function mutantAt(at: number): Mutant {
   return mutant;
 }
 
-/** Runs the original protocol at each cluster size that a mutant uses. Returns whether all seeds passed. */
+/**
+ * Simulates the unmutated protocol at each cluster size that a mutant uses. Returns whether all seeds passed.
+ */
 async function runBaseline(): Promise<boolean> {
   const { mutants } = options;
   let isClean = true;
@@ -52,8 +59,14 @@ async function runBaseline(): Promise<boolean> {
 async function runOriginal(nodes: number, count: number): Promise<boolean> {
   const { protocol, workers, json } = options;
   const startedMs = performance.now();
-  const summary = new SeedSummary();
-  const task = { protocol, nodes, steps: stepsPerSeed, until: maxFaultyMs, faults: new Set(faultKinds) };
+  const summary = new SimulationBatchSummary();
+  const task = {
+    protocol,
+    nodes,
+    steps: simulationStepsPerSeed,
+    until: maxFaultPhaseMs,
+    faults: new Set(faultKinds),
+  };
   const threads = new SeedWorkerPool(
     { ...task, byzantineNodes: 'sampled', actions: null, checkpoints: false },
     workers,

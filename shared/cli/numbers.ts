@@ -1,7 +1,7 @@
 import { InvalidArgumentError } from 'commander';
 
 /** Returns a parser for a command-line option that must be an integer from `min` to `max`. */
-export function integerOption(min: number, max: number): (text: string) => number {
+export function createIntegerOptionParser(min: number, max: number): (text: string) => number {
   return (text) => {
     const number = text.trim() === '' ? Number.NaN : Number(text);
     if (!Number.isSafeInteger(number) || number < min || number > max) {

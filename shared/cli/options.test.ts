@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { faultKinds } from '../src/sim/index.js';
-import { createSimProgram, formatReproCommand, parseSimArguments } from './options.js';
+import { createSimulatorCli, formatReproCommand, parseSimArguments } from './options.js';
 
 function words(command: string): string[] {
   return command.replace('npm run sim -- ', '').split(' ');
@@ -15,7 +15,7 @@ describe("the simulator's command line", () => {
     expect(options.faults).toEqual(new Set(faultKinds));
   });
 
-  test('uses one thread for few seeds unless --workers is given', () => {
+  test('uses a single thread for a small number of seeds, unless --workers is given', () => {
     expect(parseSimArguments(['--seeds', '50']).workers).toBe(1);
     expect(parseSimArguments(['--seeds', '5', '--workers', '3']).workers).toBe(3);
   });
@@ -32,11 +32,14 @@ describe("the simulator's command line", () => {
     [['--faults', 'crashes,torn', '--seed', '7', '--actions', 'crashes-1,crashes-12']],
     [['--seed', '7', '--actions', 'none']],
     [['--seed', '7', '--byzantine', 'beyond']],
-  ])('prints a command that reproduces a seed run with %j', (argv) => {
-    const options = parseSimArguments(argv);
-    const again = parseSimArguments(words(formatReproCommand(options, 7)));
-    expect(again).toEqual({ ...options, seeds: [7], workers: 1 });
-  });
+  ])(
+    'prints a command line that reproduces one seed of a simulation started with the arguments %j',
+    (argv) => {
+      const options = parseSimArguments(argv);
+      const again = parseSimArguments(words(formatReproCommand(options, 7)));
+      expect(again).toEqual({ ...options, seeds: [7], workers: 1 });
+    },
+  );
 
   test.each<[string[], string | RegExp]>([
     [['--nodes', '0'], 'Expected an integer from 1 to 16.'],
@@ -52,7 +55,7 @@ describe("the simulator's command line", () => {
     ],
     [['--from', '4294967295', '--seeds', '2'], 'the largest seed is 4294967295'],
   ])('rejects %j with an explanation', (argv, message) => {
-    const program = createSimProgram()
+    const program = createSimulatorCli()
       .exitOverride()
       .configureOutput({ writeErr: () => undefined });
     expect(() => parseSimArguments(argv, program)).toThrow(message);

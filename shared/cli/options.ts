@@ -3,17 +3,17 @@ import { Command, InvalidArgumentError, Option } from 'commander';
 import {
   type FaultKind,
   faultKinds,
-  maxFaultyMs,
+  listSimulatedProtocolNames,
+  maxFaultPhaseMs,
   maxSeed,
-  simulatedProtocolNames,
 } from '../src/sim/index.js';
-import { integerOption } from './numbers.js';
+import { createIntegerOptionParser } from './numbers.js';
 
 /**
  * How Byzantine nodes are selected. `sampled`: each seed samples them, if Byzantine faults are enabled.
  * `beyond`: every seed has one more than the protocol tolerates.
  */
-export type ByzantineSelection = 'sampled' | 'beyond';
+export type ByzantineNodeSelectionMode = 'sampled' | 'beyond';
 
 export type SimCliOptions = {
   readonly protocol: string;
@@ -23,10 +23,13 @@ export type SimCliOptions = {
   /** Virtual time in milliseconds at which fault injection ends at the latest. */
   readonly until: number;
   readonly faults: ReadonlySet<FaultKind>;
-  readonly byzantineNodes: ByzantineSelection;
-  /** Restricts the seed's sampled fault actions to these IDs. Null allows all. */
+  readonly byzantineNodes: ByzantineNodeSelectionMode;
+  /** IDs of the randomly generated faults that may be injected. The others are skipped. Null allows all. */
   readonly actions: ReadonlySet<string> | null;
-  /** Whether to restore every runtime from a checkpoint in the middle of each run. */
+  /**
+   * Whether to run each seed twice, the second time restoring all runtimes from checkpoints halfway through,
+   * and to check that both runs are identical.
+   */
   readonly checkpoints: boolean;
   readonly workers: number;
   readonly json: boolean;
@@ -43,7 +46,7 @@ type Given = {
   readonly steps: number;
   readonly until: number;
   readonly faults: ReadonlySet<FaultKind>;
-  readonly byzantine: ByzantineSelection;
+  readonly byzantine: ByzantineNodeSelectionMode;
   readonly actions?: ReadonlySet<string>;
   readonly checkpoints: boolean;
   readonly workers?: number;
@@ -52,22 +55,17 @@ type Given = {
   readonly transcript: boolean;
 };
 
-/** Up to this many seeds, starting worker threads takes longer than it saves. */
+/**
+ * Number of seeds above which worker threads are used. For fewer seeds, starting threads takes longer than it
+ * saves.
+ */
 const minSeedsForWorkers = 50;
 
 /** Parses the command line. Prints a message and exits for invalid arguments or `--help`. */
-export function parseSimArguments(argv: readonly string[], program = createSimProgram()): SimCliOptions {
+export function parseSimArguments(argv: readonly string[], program = createSimulatorCli()): SimCliOptions {
   program.parse(argv, { from: 'user' });
   const given = program.opts<Given>();
-  const {
-    seed,
-    from,
-    seeds: count,
-    actions = null,
-    byzantine: byzantineNodes,
-    checkpoints,
-    ...rest
-  } = given;
+  const { seed, from, seeds: count, actions = null, byzantine: byzantineNodes, checkpoints, ...rest } = given;
   if (seed === undefined) {
     for (const name of ['transcript', 'actions'] as const) {
       if (given[name]) program.error(`error: --${name} applies to a single run and requires --seed.`);
@@ -99,7 +97,7 @@ export function formatReproCommand(
   seed: number,
 ): string {
   const words = ['npm run sim --', `--protocol ${protocol} --nodes ${nodes} --seed ${seed} --steps ${steps}`];
-  if (until < maxFaultyMs) words.push(`--until ${until}`);
+  if (until < maxFaultPhaseMs) words.push(`--until ${until}`);
   if (faults.size < faultKinds.length) words.push(`--faults ${listOf(faults)}`);
   if (byzantineNodes === 'beyond') words.push('--byzantine beyond');
   if (checkpoints) words.push('--checkpoints');
@@ -114,8 +112,9 @@ function listOf(names: ReadonlySet<string>): string {
 /**
  * Defines the command-line interface. It is separate from parsing so that tests can make its errors throw.
  */
-export function createSimProgram(): Command {
-  const seedNumber = integerOption(0, maxSeed);
+export function createSimulatorCli(): Command {
+  const seedNumber = createIntegerOptionParser(0, maxSeed);
+  const nodeCount = createIntegerOptionParser(1, 16);
   return new Command('npm run sim --')
     .description(
       'Simulates a protocol under injected faults for many seeds, and checks its invariants after every step. ' +
@@ -124,16 +123,11 @@ export function createSimProgram(): Command {
     )
     .addOption(
       new Option('--protocol <name>', 'the protocol to simulate')
-        .choices(simulatedProtocolNames())
+        .choices(listSimulatedProtocolNames())
         .default('raft'),
     )
-    .option(
-      '--nodes <n>',
-      'number of nodes; in many seeds, not all of them are voters',
-      integerOption(1, 16),
-      5,
-    )
-    .option('--seeds <n>', 'number of seeds', integerOption(1, 10_000_000), 200)
+    .option('--nodes <n>', 'number of nodes; in many seeds, not all are voters', nodeCount, 5)
+    .option('--seeds <n>', 'number of seeds', createIntegerOptionParser(1, 10_000_000), 200)
     .option('--from <seed>', 'the first seed', seedNumber, 1)
     .addOption(
       new Option('--seed <seed>', 'run only this seed').argParser(seedNumber).conflicts(['seeds', 'from']),
@@ -141,14 +135,14 @@ export function createSimProgram(): Command {
     .option(
       '--steps <n>',
       'number of process steps before fault injection ends',
-      integerOption(100, 10_000_000),
+      createIntegerOptionParser(100, 10_000_000),
       4000,
     )
     .option(
       '--until <ms>',
       'virtual time at which fault injection ends at the latest',
-      integerOption(1, maxFaultyMs),
-      maxFaultyMs,
+      createIntegerOptionParser(1, maxFaultPhaseMs),
+      maxFaultPhaseMs,
     )
     .addOption(
       new Option('--faults <list>', `swarm, none, or a comma-separated subset of ${faultKinds.join(', ')}`)
@@ -181,7 +175,7 @@ export function createSimProgram(): Command {
     .option(
       '--workers <n>',
       `number of threads (default: all cores for more than ${minSeedsForWorkers} seeds)`,
-      integerOption(1, 256),
+      createIntegerOptionParser(1, 256),
     )
     .option('--json', 'print one JSON line per seed', false)
     .option('--no-shrink', 'do not search for a smaller fault schedule after a violation')

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { Command } from 'commander';
 import { quorateVersion } from '../src/core/index.js';
 import {
-  describeDifference,
+  describeTranscriptDifference,
   formatScript,
   parseScript,
   rewriteScript,
@@ -12,7 +12,7 @@ import {
   ScenarioError,
   type ScriptStep,
 } from '../src/scenario/index.js';
-import { VirtualDriver } from '../src/sim/index.js';
+import { SimulatedScenarioDriver } from '../src/sim/index.js';
 
 const maxQueryLength = 8_000;
 
@@ -26,14 +26,15 @@ function findScenarios(): readonly string[] {
 }
 
 /**
- * Runs one scenario file. Returns whether the result matches its transcript, or the transcript was rewritten.
+ * Runs one scenario file. Returns true if the output matches the expected transcript, or if `rewrite` is set
+ * and the transcript was updated.
  */
 async function playFile(file: string, { rewrite }: Options): Promise<boolean> {
   const source = readFileSync(file, 'utf8');
   const script = parseScript(source);
   const played = await runScenario(
     script.map(({ step }) => step),
-    new VirtualDriver(),
+    new SimulatedScenarioDriver(),
   );
   // Do not save the transcript of a failed scenario.
   if (rewrite && played.failure === null) {
@@ -41,9 +42,9 @@ async function playFile(file: string, { rewrite }: Options): Promise<boolean> {
     console.log(`${file}: written`);
     return true;
   }
-  const difference = describeDifference(script, played);
+  const difference = describeTranscriptDifference(script, played);
   console.log(difference === null ? `${file}: ok` : `${file}:\n${difference}`);
-  if (difference !== null) console.log(`to view it: npm start, then open ${replayUrlOf(script)}`);
+  if (difference !== null) console.log(`to view it: npm start, then open ${formatReplayUrl(script)}`);
   return difference === null;
 }
 
@@ -51,7 +52,7 @@ async function playFile(file: string, { rewrite }: Options): Promise<boolean> {
  * Returns the URL of a page that replays the script. If that would be too long for a server, returns
  * instructions for opening the file instead.
  */
-function replayUrlOf(script: readonly ScriptStep[]): string {
+function formatReplayUrl(script: readonly ScriptStep[]): string {
   const scenario = formatScript(script.map(({ step }) => step));
   const query = new URLSearchParams({ scenario, version: quorateVersion }).toString();
   const page = 'http://localhost:3000/playground/';

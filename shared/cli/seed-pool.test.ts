@@ -41,7 +41,7 @@ describe('runSeedsInOrder', () => {
     expect(second.value).toBe('report 2');
   });
 
-  test('limits how far it runs ahead of an unfinished seed', async () => {
+  test('limits how many later seeds it starts while an earlier seed is unfinished', async () => {
     const started: number[] = [];
     const slow = new Promise<number>(() => undefined);
     const runner: SeedRunner<number> = async (seed) => {
@@ -54,7 +54,7 @@ describe('runSeedsInOrder', () => {
     expect(started).toHaveLength(32);
   });
 
-  test('does not run ahead with a single runner', async () => {
+  test('does not start later seeds early when there is only one runner', async () => {
     const { runners, started, end } = manualRunners(1);
     const first = runSeedsInOrder([1, 2, 3], runners).next();
     end(1);
@@ -62,7 +62,7 @@ describe('runSeedsInOrder', () => {
     expect(started).toEqual([1]);
   });
 
-  test("rejects with a runner's error", async () => {
+  test('rejects with the error that a seed runner throws', async () => {
     const broken: SeedRunner<string> = async (seed) => {
       if (seed === 2) throw new RangeError('no such seed');
       return `report ${seed}`;

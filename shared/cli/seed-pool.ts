@@ -1,7 +1,9 @@
 /** Runs one seed. A runner is not called again until its previous call has resolved. */
 export type SeedRunner<Report> = (seed: number) => Promise<Report>;
 
-/** Maximum number of reports per runner that may wait for an earlier seed to finish. */
+/**
+ * Maximum number of finished results, per runner, that are buffered while an earlier seed is still running.
+ */
 const maxLookaheadPerRunner = 16;
 
 /** Runs seeds concurrently on all runners and yields the reports in seed order. */

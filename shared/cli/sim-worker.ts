@@ -1,8 +1,8 @@
 // Simulator worker thread: receives one seed at a time and responds with its report.
 import { parentPort, workerData } from 'node:worker_threads';
-import { runSeed, type SeedTask, seedOptions } from '../src/sim/index.js';
+import { createSeedOptions, runSeedSimulation, type SimulationTask } from '../src/sim/index.js';
 
-const task = workerData as SeedTask;
+const task = workerData as SimulationTask;
 parentPort?.on('message', (seed: number) => {
-  parentPort?.postMessage(runSeed(seedOptions(task, seed)));
+  parentPort?.postMessage(runSeedSimulation(createSeedOptions(task, seed)));
 });

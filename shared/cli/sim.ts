@@ -1,35 +1,35 @@
 #!/usr/bin/env node
 import { findProtocol } from '../src/registry.js';
 import {
-  formatFaultAction,
+  createSeedOptions,
+  formatScheduledFault,
   formatSeedQuery,
-  type SeedOptions,
-  type SeedReport,
-  type SeedTask,
+  type SeedSimulationOptions,
+  type SeedSimulationReport,
   type ShrinkResult,
-  seedOptions,
-  shrink,
+  type SimulationTask,
+  shrinkFailingFaults,
   TranscriptLog,
 } from '../src/sim/index.js';
 import { formatReproCommand, parseSimArguments } from './options.js';
 import { runSeedsInOrder } from './seed-pool.js';
-import { SeedSummary } from './summary.js';
-import { createInlineRunner, SeedWorkerPool } from './workers.js';
+import { SimulationBatchSummary } from './summary.js';
+import { createSameThreadSeedRunner, SeedWorkerPool } from './workers.js';
 
 const options = parseSimArguments(process.argv.slice(2));
 const transcript = options.transcript ? new TranscriptLog() : undefined;
 
-function optionsOf(seed: number): SeedOptions {
-  return { ...seedOptions(options, seed), transcript };
+function optionsOf(seed: number): SeedSimulationOptions {
+  return { ...createSeedOptions(options, seed), transcript };
 }
 
 async function main(): Promise<number> {
   const startedMs = performance.now();
-  const summary = new SeedSummary();
+  const summary = new SimulationBatchSummary();
   const workers =
     options.workers > 1 && transcript === undefined ? new SeedWorkerPool(options, options.workers) : null;
   try {
-    const runners = workers?.runners ?? [createInlineRunner(optionsOf)];
+    const runners = workers?.runners ?? [createSameThreadSeedRunner(optionsOf)];
     for await (const report of runSeedsInOrder(options.seeds, runners)) {
       summary.add(report);
       showProgress(summary.seeds);
@@ -48,10 +48,12 @@ async function main(): Promise<number> {
 }
 
 /** Prints a seed's report: a JSON line with `--json`, and a description if the seed failed. */
-function printReport(report: SeedReport): void {
+function printReport(report: SeedSimulationReport): void {
   const isBad = report.verdict === 'violated' || report.verdict === 'undecided';
   const shrunk =
-    report.verdict === 'violated' && options.shrink ? shrink(optionsOf(report.seed), report) : null;
+    report.verdict === 'violated' && options.shrink
+      ? shrinkFailingFaults(optionsOf(report.seed), report)
+      : null;
   if (options.json) printJson(report, shrunk);
   if (!isBad) {
     if (options.seeds.length === 1 && !options.json) printReplayUrl(options, report);
@@ -70,17 +72,17 @@ function printReport(report: SeedReport): void {
 }
 
 /**
- * Prints the URL that replays the run. A failure detector on its own has no trace, and a checkpoint
- * comparison is not a single run.
+ * Prints the URL that replays a simulation in the playground. Prints nothing for simulations that cannot be
+ * replayed: those of the failure detector alone, and those run with `--checkpoints`.
  */
-function printReplayUrl(task: SeedTask, report: SeedReport): void {
+function printReplayUrl(task: SimulationTask, report: SeedSimulationReport): void {
   if (task.checkpoints || findProtocol(task.protocol) === null) return;
   console.error(
     `to view it: npm start, then open http://localhost:3000/playground/?${formatSeedQuery(task, report)}`,
   );
 }
 
-function printJson({ schedule, ...report }: SeedReport, shrunk: ShrinkResult | null): void {
+function printJson({ schedule, ...report }: SeedSimulationReport, shrunk: ShrinkResult | null): void {
   const smaller =
     shrunk === null
       ? {}
@@ -88,13 +90,13 @@ function printJson({ schedule, ...report }: SeedReport, shrunk: ShrinkResult | n
   console.log(JSON.stringify({ ...report, actions: schedule.length, ...smaller }));
 }
 
-function printShrunk(shrunk: ShrinkResult, { schedule }: SeedReport): void {
+function printShrunk(shrunk: ShrinkResult, { schedule }: SeedSimulationReport): void {
   const { faults, actions, report, runs } = shrunk;
   console.error(
     `shrunk in ${runs} runs from ${schedule.length} actions to ${actions.length}, with fault kinds: ${[...faults].join(', ') || 'none'}`,
   );
   for (const action of actions)
-    console.error(`  ${action.atMs.toFixed(3).padStart(10)} ms  ${formatFaultAction(action)}`);
+    console.error(`  ${action.atMs.toFixed(3).padStart(10)} ms  ${formatScheduledFault(action)}`);
   console.error(`  then: ${report.reason}`);
   console.error(`repeat: ${shrunkCommand(shrunk)}`);
 }
@@ -103,8 +105,10 @@ function shrunkCommand(shrunk: ShrinkResult): string {
   return formatReproCommand({ ...options, ...toSeedTask(shrunk) }, shrunk.report.seed);
 }
 
-/** Returns the task options that reproduce the shrunk run. */
-function toSeedTask({ steps, untilMs, faults, actions }: ShrinkResult): Partial<SeedTask> {
+/**
+ * Returns the simulation options that reproduce a failing run after it has been shrunk to a minimal example.
+ */
+function toSeedTask({ steps, untilMs, faults, actions }: ShrinkResult): Partial<SimulationTask> {
   return { steps, until: untilMs ?? options.until, faults, actions: new Set(actions.map(({ id }) => id)) };
 }
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import type { SeedReport, SeedVerdict } from '../src/sim/index.js';
-import { SeedSummary } from './summary.js';
+import type { SeedSimulationReport, SeedVerdict } from '../src/sim/index.js';
+import { SimulationBatchSummary } from './summary.js';
 
-function report(verdict: SeedVerdict): SeedReport {
+function report(verdict: SeedVerdict): SeedSimulationReport {
   return {
     seed: 1,
     verdict,
@@ -24,8 +24,8 @@ function report(verdict: SeedVerdict): SeedReport {
   };
 }
 
-function summaryOf(...verdicts: SeedVerdict[]): SeedSummary {
-  const summary = new SeedSummary();
+function summaryOf(...verdicts: SeedVerdict[]): SimulationBatchSummary {
+  const summary = new SimulationBatchSummary();
   for (const verdict of verdicts) summary.add(report(verdict));
   return summary;
 }
@@ -42,7 +42,7 @@ describe('the summary of a batch of seeds', () => {
     expect(summaryOf('clean', 'clean').format(2, 2)).toContain('2000 per second on each of 2 threads');
   });
 
-  test('counts runs with too few nodes separately, as neither clean nor failed', () => {
+  test('counts runs that had too few nodes to make progress separately from passed and failed runs', () => {
     const summary = summaryOf('clean', 'too-few-nodes');
     expect(summary.format(1, 1)).toContain(
       '1 clean, 0 violated, 0 undecided, 1 safe with too few nodes for progress;',
@@ -50,7 +50,7 @@ describe('the summary of a batch of seeds', () => {
     expect(summary.passed).toBe(true);
   });
 
-  test('counts runs with clocks beyond the drift bound separately, and how many had stale reads', () => {
+  test('counts runs whose clock drift exceeded the assumed bound separately, along with how many of them had stale reads', () => {
     const summary = summaryOf('clean', 'beyond-clock-bound');
     summary.add({ ...report('beyond-clock-bound'), invariant: 'linearizability' });
     expect(summary.format(1, 1)).toContain(
@@ -70,7 +70,7 @@ describe('the summary of a batch of seeds', () => {
     expect(summary.passed).toBe(true);
   });
 
-  test('fails if an invariant was violated or a history was undecided', () => {
+  test('fails if an invariant was violated or a linearizability check was inconclusive', () => {
     expect(summaryOf('clean', 'violated').passed).toBe(false);
     expect(summaryOf('clean', 'undecided').passed).toBe(false);
   });

@@ -1,11 +1,14 @@
-import type { SeedReport, SeedVerdict } from '../src/sim/index.js';
+import type { SeedSimulationReport, SeedVerdict } from '../src/sim/index.js';
 
 /** Accumulates the results of a batch of simulated seeds. */
-export class SeedSummary {
+export class SimulationBatchSummary {
   readonly #verdicts = new Map<SeedVerdict, number>();
   #stale = 0;
   #violatedBeyondBound = 0;
-  /** For each invariant, the number of runs with too many Byzantine nodes that violated it. */
+  /**
+   * Number of violations of each invariant, counted over the runs that had more Byzantine nodes than the
+   * protocol tolerates.
+   */
   readonly #violationCounts = new Map<string, number>();
   #seeds = 0;
   #steps = 0;
@@ -32,7 +35,7 @@ export class SeedSummary {
     virtualMs,
     changes,
     checkpoints,
-  }: SeedReport): void {
+  }: SeedSimulationReport): void {
     this.#verdicts.set(verdict, this.#count(verdict) + 1);
     if (verdict === 'beyond-clock-bound' && invariant !== null) this.#stale += 1;
     if (verdict === 'too-many-byzantine' && invariant !== null) this.#countViolations(violatedInvariants);
@@ -70,7 +73,8 @@ export class SeedSummary {
 
   #countViolations(invariants: readonly string[]): void {
     this.#violatedBeyondBound += 1;
-    for (const invariant of invariants) this.#violationCounts.set(invariant, (this.#violationCounts.get(invariant) ?? 0) + 1);
+    for (const invariant of invariants)
+      this.#violationCounts.set(invariant, (this.#violationCounts.get(invariant) ?? 0) + 1);
   }
 
   #formatViolations(): string {

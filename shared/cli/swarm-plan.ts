@@ -1,8 +1,12 @@
 import type { ProtocolName } from '../src/core/index.js';
-import { runnableProtocols } from '../src/manifest.js';
+import { listProtocolNames } from '../src/manifest.js';
 
 /** One invocation of the simulator. */
-export type SwarmRun = { readonly protocol: ProtocolName; readonly nodes: number; readonly seeds: number };
+export type SimulatorInvocation = {
+  readonly protocol: ProtocolName;
+  readonly nodes: number;
+  readonly seeds: number;
+};
 
 /** Cluster sizes, and the number of seeds to divide among them. */
 type SeedSet = readonly [sizes: readonly number[], seeds: number];
@@ -22,9 +26,12 @@ const largerSets: Partial<Record<ProtocolName, readonly SeedSet[]>> = {
   ],
 };
 
-/** Returns the runs of `npm run swarm` for every registered protocol. `fraction`, in (0, 1], scales the seed counts. */
-export function planSwarm(fraction: number): readonly SwarmRun[] {
-  return runnableProtocols().flatMap((protocol) =>
+/**
+ * Returns the runs of `npm run swarm` for every registered protocol. `fraction`, in (0, 1], scales the seed
+ * counts.
+ */
+export function planSwarmSimulations(fraction: number): readonly SimulatorInvocation[] {
+  return listProtocolNames().flatMap((protocol) =>
     (largerSets[protocol] ?? defaultSets).flatMap(([sizes, seeds]) =>
       sizes.map((nodes) => ({ protocol, nodes, seeds: Math.ceil((seeds * fraction) / sizes.length) })),
     ),

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
-import { planSwarm } from './swarm-plan.js';
+import { planSwarmSimulations } from './swarm-plan.js';
 
 const fraction = Number(process.argv[2] ?? 1);
 if (!(fraction > 0 && fraction <= 1)) {
@@ -14,7 +14,7 @@ if (!(fraction > 0 && fraction <= 1)) {
 
 const simulator = fileURLToPath(new URL('sim.js', import.meta.url));
 let failed = 0;
-for (const { protocol, nodes, seeds } of planSwarm(fraction)) {
+for (const { protocol, nodes, seeds } of planSwarmSimulations(fraction)) {
   console.error(`${protocol} with ${nodes} nodes, ${seeds} seeds`);
   const args = ['--protocol', protocol, '--nodes', String(nodes), '--seeds', String(seeds)];
   const { status, error } = spawnSync(process.execPath, [simulator, ...args], { stdio: 'inherit' });

@@ -1,18 +1,25 @@
 import { Worker } from 'node:worker_threads';
-import { runSeed, type SeedOptions, type SeedReport, type SeedTask } from '../src/sim/index.js';
+import {
+  runSeedSimulation,
+  type SeedSimulationOptions,
+  type SeedSimulationReport,
+  type SimulationTask,
+} from '../src/sim/index.js';
 import type { SeedRunner } from './seed-pool.js';
 
 /** Returns a seed runner that runs on the calling thread. */
-export function createInlineRunner(options: (seed: number) => SeedOptions): SeedRunner<SeedReport> {
-  return async (seed) => runSeed(options(seed));
+export function createSameThreadSeedRunner(
+  options: (seed: number) => SeedSimulationOptions,
+): SeedRunner<SeedSimulationReport> {
+  return async (seed) => runSeedSimulation(options(seed));
 }
 
 /** A pool of worker threads, each of which provides one seed runner until `close` is called. */
 export class SeedWorkerPool {
-  readonly runners: readonly SeedRunner<SeedReport>[];
+  readonly runners: readonly SeedRunner<SeedSimulationReport>[];
   readonly #workers: readonly Worker[];
 
-  constructor(task: SeedTask, count: number) {
+  constructor(task: SimulationTask, count: number) {
     const script = new URL('./sim-worker.js', import.meta.url);
     this.#workers = Array.from({ length: count }, () => new Worker(script, { workerData: task }));
     this.runners = this.#workers.map((worker) => (seed) => runOnWorker(worker, seed));
@@ -23,9 +30,9 @@ export class SeedWorkerPool {
   }
 }
 
-function runOnWorker(worker: Worker, seed: number): Promise<SeedReport> {
+function runOnWorker(worker: Worker, seed: number): Promise<SeedSimulationReport> {
   return new Promise((resolve, reject) => {
-    const answered = (report: SeedReport): void => {
+    const answered = (report: SeedSimulationReport): void => {
       worker.off('error', reject);
       resolve(report);
     };

@@ -1,5 +1,5 @@
 import { seedRandom } from '../src/core/index.js';
-import { fuzzBytes, isValidationError } from '../src/fuzz/index.js';
+import { generateMalformedBytes, isValidationError } from '../src/fuzz/index.js';
 import { decodeFrame, decodeValue, encodeFrame, encodeValue } from '../src/wire/index.js';
 import { HeapGrowthMeter } from './heap.js';
 import { FuzzFailures, type FuzzResult } from './outcome.js';
@@ -39,7 +39,7 @@ export function fuzzCodec(seed: number, count: number): FuzzResult {
   let accepted = 0;
   for (let input = 0; input < count; input++) {
     if (input === Math.floor(count / 2)) heap.markHalfway();
-    const bytes = fuzzBytes(random, valid, 1);
+    const bytes = generateMalformedBytes(random, valid, 1);
     try {
       const frame = decodeFrame(bytes);
       accepted += 1;

@@ -1,24 +1,24 @@
 import {
   type AnyProtocol,
-  isDelivery,
+  isDeliveredBroadcast,
   type NodeId,
   nextFloat,
-  pick,
+  pickRandom,
   type RandomState,
   seedRandom,
 } from '../src/core/index.js';
-import { fuzzBytes, isValidationError, mutateValue } from '../src/fuzz/index.js';
+import { generateMalformedBytes, isValidationError, mutateValue } from '../src/fuzz/index.js';
 import { findProtocol } from '../src/registry.js';
 import { realTimeTraceOptions } from '../src/runtime/index.js';
 import { MessageSigner } from '../src/runtime/messages/signing.js';
-import { idealCrypto } from '../src/sim/oracle.js';
-import { type HarnessNode, harnessRun, RuntimeHarness } from '../src/sim/testing/index.js';
+import { createIdealisedCrypto } from '../src/sim/oracle.js';
+import { type HarnessNode, harnessRunId, RuntimeHarness } from '../src/sim/testing/index.js';
 import { encodeOperation } from '../src/store/index.js';
 import { parseTraceEvent, type TraceEvent } from '../src/trace/index.js';
 import { decodeFrame, decodeValue, encodeFrame, encodeValue } from '../src/wire/index.js';
 import { HeapGrowthMeter } from './heap.js';
 import { FuzzFailures, type FuzzResult } from './outcome.js';
-import { countRetained } from './retained.js';
+import { countRetainedValues } from './retained.js';
 
 /** Number of frames per batch. `batchMs` of virtual time pass after each batch. */
 const batchFrames = 50;
@@ -33,8 +33,8 @@ const maxCorpusFrames = 400;
  */
 const maxRetained = 60_000;
 /**
- * Smaller limits than a live node's, so that all bounded structures fill early. Any growth after that is
- * unbounded.
+ * Protocol options with smaller limits than in production, so that all bounded data structures fill up early.
+ * Any later memory growth therefore indicates a leak.
  */
 const smallOptions: { readonly [protocol: string]: object } = {
   raft: { snapshotEveryEntries: 32, snapshotTrailingEntries: 16 },
@@ -87,24 +87,24 @@ export class FloodedCluster {
     this.#protocol = protocol;
     this.#random = seedRandom(seed, `fuzz ${protocolName}`);
     this.#signing = new MessageSigner({
-      crypto: idealCrypto(hostileId),
+      crypto: createIdealisedCrypto(hostileId),
       self: hostileId,
       room: '',
-      run: harnessRun,
+      run: harnessRunId,
       protocol,
       // This instance only signs and never verifies.
       maxParts: 0,
     });
     this.#harness = new RuntimeHarness({
       nodes: 4,
-      crypto: (id) => idealCrypto(id),
+      crypto: (id) => createIdealisedCrypto(id),
       passes: (from, to, frame) => this.#recordFrame(from, to, frame),
       runtime: {
         ...realTimeTraceOptions,
         recordInputs,
         onTrace: (events) => this.#checkTrace(events),
         onIndicate: (_run, _instance, output) => {
-          if (isDelivery(output)) this.#indicated += 1;
+          if (isDeliveredBroadcast(output)) this.#indicated += 1;
         },
         onViolation: (from, error) => this.#violation(from, error),
         onFailure: (why, cause) => this.#onHalt(why, cause),
@@ -188,7 +188,7 @@ export class FloodedCluster {
   /** Restarts the nodes whose runtime has halted and closed itself. */
   #restartHalted(): void {
     for (const node of this.#correctNodes) {
-      if (node.runtime.run(harnessRun) !== undefined) continue;
+      if (node.runtime.run(harnessRunId) !== undefined) continue;
       node.crash();
       this.#start(node);
     }
@@ -203,20 +203,22 @@ export class FloodedCluster {
 
   #attack(): void {
     const random = this.#random;
-    if (this.#flood !== 'bytes') return this.#deliver(pick(random, this.#correctNodes), this.#hostileFrame());
-    const bytes = fuzzBytes(random, this.#corpus, 1);
-    if (this.#classify(bytes) !== 'message') return this.#deliver(pick(random, this.#correctNodes), bytes);
-    const { to, frame } = pick(random, this.#hostileSent);
+    if (this.#flood !== 'bytes')
+      return this.#deliver(pickRandom(random, this.#correctNodes), this.#hostileFrame());
+    const bytes = generateMalformedBytes(random, this.#corpus, 1);
+    if (this.#classify(bytes) !== 'message')
+      return this.#deliver(pickRandom(random, this.#correctNodes), bytes);
+    const { to, frame } = pickRandom(random, this.#hostileSent);
     const node = this.#correctNodes.find(({ id }) => id === to);
     if (node !== undefined) this.#deliver(node, frame);
   }
 
   /**
-   * Delivers a frame from the hostile node, and checks that it is reported as a violation exactly if it is
-   * unreadable.
+   * Delivers a frame from the hostile node, and checks that the receiver reports a protocol violation if and
+   * only if the frame cannot be parsed.
    */
   #deliver(node: HarnessNode, frame: Uint8Array): void {
-    const run = node.runtime.run(harnessRun);
+    const run = node.runtime.run(harnessRunId);
     const isRunning = run !== undefined && [...run.instances().values()].every(({ running }) => running);
     const before = this.#refused;
     node.receive(hostileId, frame);
@@ -235,7 +237,7 @@ export class FloodedCluster {
       const frame = decodeFrame(bytes);
       if (frame.kind !== 'message') return 'other';
       if (this.#isMessage(frame.body, frame.to)) return 'message';
-      return frame.run === harnessRun && Object.hasOwn(this.#protocol.instances, frame.to)
+      return frame.run === harnessRunId && Object.hasOwn(this.#protocol.instances, frame.to)
         ? 'unreadable'
         : 'other';
     } catch (error) {
@@ -250,9 +252,9 @@ export class FloodedCluster {
    */
   #hostileFrame(): Uint8Array {
     const random = this.#random;
-    if (nextFloat(random) < 0.5) return fuzzBytes(random, this.#corpus, 1);
-    const frame = decodeFrame(pick(random, this.#corpus));
-    const other = decodeFrame(pick(random, this.#corpus));
+    if (nextFloat(random) < 0.5) return generateMalformedBytes(random, this.#corpus, 1);
+    const frame = decodeFrame(pickRandom(random, this.#corpus));
+    const other = decodeFrame(pickRandom(random, this.#corpus));
     if (frame.kind !== 'message' || other.kind !== 'message') return encodeFrame(frame);
     let { body } = frame;
     // If a forged message has raised Raft's term to the largest safe integer, even correct nodes' messages no
@@ -278,8 +280,8 @@ export class FloodedCluster {
   }
 
   /**
-   * Signs the hostile node's own statements again after mutation. Other nodes' signatures can only be
-   * replayed.
+   * Re-signs the parts of a mutated message that the hostile node itself had signed. It cannot forge other
+   * nodes' signatures, so those are left unchanged.
    */
   #signed(body: unknown, to: string): unknown {
     const message = structuredClone(this.#protocol.parseMessage(body, to));
@@ -299,7 +301,7 @@ export class FloodedCluster {
   }
 
   #command(): void {
-    pick(this.#random, this.#correctNodes).request('propose', this.#payload());
+    pickRandom(this.#random, this.#correctNodes).request('propose', this.#payload());
   }
 
   /** Checks that every trace event of a node can be parsed by other nodes. */
@@ -313,7 +315,7 @@ export class FloodedCluster {
 
   #measure(): void {
     for (const { runtime, disk } of this.#correctNodes) {
-      for (const [part, size] of countRetained(runtime, [disk])) {
+      for (const [part, size] of countRetainedValues(runtime, [disk])) {
         this.#peakRetained = Math.max(this.#peakRetained, size);
         if (size > maxRetained) this.#faults.add(`a runtime's ${part} retains ${size} values`);
       }
@@ -335,7 +337,7 @@ export class FloodedCluster {
       return;
     }
     const digests = new Set(
-      this.#correctNodes.map(({ runtime }) => runtime.run(harnessRun)?.instance('server')?.digest ?? ''),
+      this.#correctNodes.map(({ runtime }) => runtime.run(harnessRunId)?.instance('server')?.digest ?? ''),
     );
     if (digests.size !== 1) this.#faults.add(`the stores differ: ${[...digests].join(' ')}`);
   }

@@ -1,9 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { fuzzTarget, fuzzTargets } from './index.js';
+import { fuzzTargetNames, runFuzzTarget } from './index.js';
 
-/**
- * The full suite runs about a million inputs, in addition to those for the client and the signaling server.
- */
+/** Whether the full test suite is running, in which these tests use about a million fuzz inputs. */
 const full = process.env['QUORATE_FULL'] === '1';
 const seed = 20_251_125;
 
@@ -14,13 +12,13 @@ function countFor(target: string): number {
 
 // Even the shortest flood simulates minutes on three runtimes. The short suite skips forged messages for
 // protocols that promise little under them.
-describe.each(fuzzTargets.filter((target) => full || !target.endsWith('-forged')))(
+describe.each(fuzzTargetNames.filter((target) => full || !target.endsWith('-forged')))(
   'fuzzing %s',
   { timeout: full ? 900_000 : 120_000 },
   (target) => {
-    test('lets no error escape, keeps memory bounded and reports the sender of invalid input', () => {
+    test('throws no uncaught error, keeps memory bounded and reports the sender of each invalid input', () => {
       const count = countFor(target);
-      const { faults, inputs, accepted, refused, haltedNodes } = fuzzTarget(target, seed, count);
+      const { faults, inputs, accepted, refused, haltedNodes } = runFuzzTarget(target, seed, count);
       expect(faults).toEqual([]);
       expect(inputs).toBe(count);
       expect(accepted + refused).toBe(count);
@@ -33,8 +31,8 @@ describe.each(fuzzTargets.filter((target) => full || !target.endsWith('-forged')
 );
 
 test('the same seed gives the same inputs, and different seeds give different ones', () => {
-  const { refused } = fuzzTarget('codec', 1, 1_000);
-  expect(fuzzTarget('codec', 1, 1_000).refused).toBe(refused);
-  const others = [2, 3, 4].map((other) => fuzzTarget('codec', other, 1_000).refused);
+  const { refused } = runFuzzTarget('codec', 1, 1_000);
+  expect(runFuzzTarget('codec', 1, 1_000).refused).toBe(refused);
+  const others = [2, 3, 4].map((other) => runFuzzTarget('codec', other, 1_000).refused);
   expect(new Set([refused, ...others]).size).toBeGreaterThan(1);
 });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { HeapGrowthMeter, maxHeapGrowthBytes } from './heap.js';
 import { FuzzFailures } from './outcome.js';
 
-test('reports large retained growth since the midpoint, and ignores garbage', () => {
+test('HeapGrowthMeter reports excessive heap growth from live objects, but not from objects that can be garbage-collected', () => {
   const heap = new HeapGrowthMeter();
   const faults = new FuzzFailures();
   heap.markHalfway();

@@ -1,2 +1,2 @@
 export type { FuzzResult } from './outcome.js';
-export { fuzzTarget, fuzzTargets } from './targets.js';
+export { fuzzTargetNames, runFuzzTarget } from './targets.js';

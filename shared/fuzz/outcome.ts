@@ -7,7 +7,10 @@ export type FuzzResult = {
   readonly refused: number;
   /** Descriptions of the failures, each naming the input or node. Empty if all checks passed. */
   readonly faults: readonly string[];
-  /** The largest number of values that any runtime component retained, or 0 if the target has no runtime. */
+  /**
+   * The largest number of values held in memory by any one component of a node's runtime, or 0 if the fuzz
+   * target has no runtime.
+   */
   readonly maxRetained: number;
   /** Heap growth in the second half of the run, after garbage collection. */
   readonly heapGrownBytes: number;

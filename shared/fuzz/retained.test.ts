@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { countRetained } from './retained.js';
+import { countRetainedValues } from './retained.js';
 
 class Queue {
   readonly #waiting: string[] = [];
@@ -28,20 +28,20 @@ class Heap {
   }
 }
 
-test('counts values in private fields under the name of their class', () => {
+test('countRetainedValues includes values held in private fields, grouped by the class that holds them', () => {
   const queue = new Queue();
-  const before = countRetained(new Heap(queue), []);
+  const before = countRetainedValues(new Heap(queue), []);
   queue.add('one').add('x'.repeat(640));
-  expect(countRetained(new Heap(queue), [])).toEqual(
+  expect(countRetainedValues(new Heap(queue), [])).toEqual(
     new Map([...before, ['Queue', (before.get('Queue') ?? 0) + 12]]),
   );
 });
 
-test('counts each object once and skips excluded objects', () => {
+test('countRetainedValues counts each object once and skips excluded objects', () => {
   const [outer, inner] = [new Queue(), new Queue().add('one')];
   outer.hold('a', inner);
-  const once = countRetained(outer, []).get('Queue') ?? 0;
+  const once = countRetainedValues(outer, []).get('Queue') ?? 0;
   // Only the new map key is added to the count.
-  expect(countRetained(outer.hold('b', inner), []).get('Queue')).toBe(once + 1);
-  expect(countRetained(outer, [inner]).get('Queue')).toBeLessThan(once);
+  expect(countRetainedValues(outer.hold('b', inner), []).get('Queue')).toBe(once + 1);
+  expect(countRetainedValues(outer, [inner]).get('Queue')).toBeLessThan(once);
 });

@@ -2,14 +2,14 @@ import { Session } from 'node:inspector';
 import * as v from 'valibot';
 
 /** The number of values reachable from an object, grouped by the class that retains them. */
-export type RetainedCounts = ReadonlyMap<string, number>;
+export type RetainedValuesByClass = ReadonlyMap<string, number>;
 
 /**
  * Counts the values reachable from `root`, each once. Strings and binary data count once more per 64 units.
  * Private fields are included, so classes do not have to report their own size. Values captured only by
  * closures, and those reachable only through `except`, are not counted.
  */
-export function countRetained(root: object, except: readonly object[]): RetainedCounts {
+export function countRetainedValues(root: object, except: readonly object[]): RetainedValuesByClass {
   const fields = new PrivateFields();
   const counts = new Map<string, number>();
   const seen = new Set<unknown>(except);

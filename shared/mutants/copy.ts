@@ -5,7 +5,7 @@ import { applyEdit } from './edits.js';
 import type { SourceEdit } from './mutant.js';
 
 /** A copy of all compiled code with a mutant's edits applied. Its modules are isolated from the real ones. */
-export type EditedCopy = {
+export type MutatedCodeCopy = {
   /** Returns the URL from which to import a module of the copy, such as `sim/index`. */
   readonly moduleUrl: (name: string) => string;
   readonly remove: () => void;
@@ -13,14 +13,17 @@ export type EditedCopy = {
 
 // Relative to shared/dist/mutants, where this file runs.
 const compiled = path.join(import.meta.dirname, '../src');
-/** The copies live inside the repository, so that they resolve the same packages. */
+/**
+ * Folder for the mutated copies of the compiled code. It is inside the repository, so that the copies resolve
+ * the same npm packages.
+ */
 const copies = path.join(import.meta.dirname, '../../../.cache/mutants');
 
 /**
  * Copies the compiled code and applies the edits to it. Throws an `EditError` if an edit does not match
  * exactly once.
  */
-export function createEditedCopy(name: string, edits: readonly SourceEdit[]): EditedCopy {
+export function createMutatedCodeCopy(name: string, edits: readonly SourceEdit[]): MutatedCodeCopy {
   mkdirSync(copies, { recursive: true });
   const folder = mkdtempSync(path.join(copies, `${name}-`));
   const remove = (): void => rmSync(folder, { recursive: true, force: true });

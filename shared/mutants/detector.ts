@@ -10,7 +10,7 @@ export const detectorMutants: MutantList = {
       edits: [
         {
           file: 'detector/incarnation',
-          find: 'reserve(step, nextCounter(limit));',
+          find: 'reserve(step, nextCounterValue(limit));',
           replace: 'reserve(step, 1);',
         },
       ],
@@ -82,8 +82,8 @@ export const detectorMutants: MutantList = {
       edits: [
         {
           file: 'detector/suspicion',
-          find: "applyUpdate(step, { node, status: 'suspect', incarnation }, true)",
-          replace: "applyUpdate(step, { node, status: 'suspect', incarnation: incarnation + 1 }, true)",
+          find: "applyMemberUpdate(step, { node, status: 'suspect', incarnation }, true)",
+          replace: "applyMemberUpdate(step, { node, status: 'suspect', incarnation: incarnation + 1 }, true)",
         },
       ],
       nodes: 3,

@@ -12,7 +12,7 @@ export class EditError extends Error {
  * Returns the text with one edit applied. Throws an `EditError` unless the search text occurs exactly once.
  */
 export function applyEdit(text: string, { file, find, replace }: SourceEdit): string {
-  const found = [...text.matchAll(patternOf(find))];
+  const found = [...text.matchAll(buildSearchPattern(find))];
   const [match] = found;
   if (match === undefined || found.length > 1) {
     const count = found.length === 0 ? 'not' : `${found.length} times`;
@@ -27,7 +27,7 @@ export function applyEdit(text: string, { file, find, replace }: SourceEdit): st
  * Builds a pattern that ignores differences in whitespace, because the compiler breaks lines differently from
  * the source.
  */
-function patternOf(find: string): RegExp {
+function buildSearchPattern(find: string): RegExp {
   const words = find.split(/\s+/).map((word) => word.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'));
   return new RegExp(words.join('\\s+'), 'g');
 }

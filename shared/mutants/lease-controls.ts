@@ -3,8 +3,11 @@ import type { Mutant } from './mutant.js';
 const file = 'consensus/log/lease';
 const search = { nodes: 3, maxSeeds: 3000, foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'] };
 
-/** Mutants of the lease code that Raft and Multi-Paxos share. Only the `controls` faults expose them. */
-export const leaseControlMutants: readonly Mutant[] = [
+/**
+ * Mutants (deliberate bugs) in the lease code that Raft and Multi-Paxos share. They show only in simulations
+ * that pause nodes or change their speed, which the `controls` fault kind does.
+ */
+export const leaseTimingMutants: readonly Mutant[] = [
   {
     name: 'grant-ignores-leader-speed',
     description: "A grant lasts an election timeout at the leader's speed, even on a faster clock.",

@@ -25,6 +25,6 @@ export function findMutants(protocol: string): MutantList | null {
   return lists.find((list) => list.protocol === protocol) ?? null;
 }
 
-export function protocolsWithMutants(): readonly string[] {
+export function listProtocolsWithMutants(): readonly string[] {
   return lists.map(({ protocol }) => protocol);
 }

@@ -1,4 +1,4 @@
-import { leaseControlMutants } from './lease-controls.js';
+import { leaseTimingMutants } from './lease-controls.js';
 import type { Mutant, MutantList } from './mutant.js';
 
 const acceptor = 'consensus/multi-paxos/acceptor';
@@ -17,7 +17,7 @@ const preparing: readonly Mutant[] = [
     edits: [
       {
         file: proposer,
-        find: 'if (lastIndex(state.log) < chosenIndex) return fetchMissing(step, mostAdvanced);',
+        find: 'if (lastIndex(state.log) < chosenIndex) return fetchMissingChosenValues(step, mostAdvanced);',
         replace: '',
       },
     ],
@@ -87,8 +87,8 @@ const preparing: readonly Mutant[] = [
     edits: [
       {
         file: acceptor,
-        find: "raisePromise(step, ballot); note(step, 'promised'",
-        replace: "note(step, 'promised'",
+        find: "raisePromisedBallot(step, ballot); addTraceNote(step, 'promised'",
+        replace: "addTraceNote(step, 'promised'",
       },
     ],
     nodes: 3,
@@ -101,7 +101,7 @@ const preparing: readonly Mutant[] = [
     edits: [
       {
         file: proposer,
-        find: 'raisePromise(step, ballot);',
+        find: 'raisePromisedBallot(step, ballot);',
         replace: 'state.promised = ballot;',
       },
     ],
@@ -189,7 +189,8 @@ const accepting: readonly Mutant[] = [
   },
   {
     name: 'count-accepts-from-earlier-ballot',
-    description: 'An acknowledgement for another ballot of the same leader does not count for the current ballot.',
+    description:
+      'An acknowledgement for another ballot of the same leader does not count for the current ballot.',
     edits: [
       {
         file: leader,
@@ -240,7 +241,7 @@ const restarts: readonly Mutant[] = [
     edits: [
       {
         file: recovery,
-        find: 'state.promised = v.parse(CounterSchema, disk.values[promisedKey] ?? 0);',
+        find: 'state.promised = v.parse(CounterSchema, disk.values[promisedBallotStorageKey] ?? 0);',
         replace: 'state.promised = 0;',
       },
     ],
@@ -289,7 +290,7 @@ const reads: readonly Mutant[] = [
   {
     name: 'restarted-granter-forgets',
     description: 'A restarted node waits for a full lease period before it supports any leader.',
-    edits: [{ file: server, find: 'waitOutLease(state, event.now, null);', replace: '' }],
+    edits: [{ file: server, find: 'blockElectionsForLeaseDuration(state, event.now, null);', replace: '' }],
     nodes: 3,
     maxSeeds: 3000,
     foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],
@@ -297,7 +298,7 @@ const reads: readonly Mutant[] = [
   {
     name: 'grant-two-leases',
     description: 'A node that has granted a lease supports no other leader until the lease expires.',
-    edits: [{ file: lease, find: 'isBlockedByGrant(candidate, grant, now)', replace: 'false' }],
+    edits: [{ file: lease, find: 'isCandidateBlockedByLease(candidate, grant, now)', replace: 'false' }],
     nodes: 3,
     maxSeeds: 2000,
     foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],
@@ -348,7 +349,7 @@ const reads: readonly Mutant[] = [
     maxSeeds: 3000,
     foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],
   },
-  ...leaseControlMutants,
+  ...leaseTimingMutants,
   {
     name: 'keep-lease-after-clock-stop',
     description: 'A leader whose clock has stopped gives up its lease.',

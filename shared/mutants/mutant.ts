@@ -13,12 +13,13 @@ export type SourceEdit = {
 /** A deliberate bug in a protocol or in the runtime, which the simulator must detect. */
 export type Mutant = {
   readonly name: string;
-  /** One sentence that states the rule that this mutant breaks, with its source. */
+  /** One sentence that states which protocol rule this mutant breaks, and where the rule is specified. */
   readonly description: string;
   readonly edits: readonly SourceEdit[];
   readonly nodes: number;
   /**
-   * For a bug that only one Byzantine strategy exposes: in every seed, exactly one node uses this strategy.
+   * The Byzantine strategy needed to expose this bug, if any. When it is set, exactly one node uses the
+   * strategy in every simulation.
    */
   readonly byzantineStrategy?: ByzantineStrategy;
   /** The simulator must detect the mutant within this many seeds, starting from seed 1. */
@@ -33,7 +34,7 @@ export type MutantList = { readonly protocol: string; readonly mutants: readonly
 /**
  * The names of the invariants that the simulator checks itself, as opposed to those of a protocol's checker.
  */
-export const simulatorInvariants: readonly string[] = [
+export const simulatorInvariantNames: readonly string[] = [
   'node-assertion',
   'durability',
   'administrators',

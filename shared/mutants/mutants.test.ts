@@ -3,8 +3,8 @@ import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { findSimulatedProtocol } from '../src/sim/index.js';
 import { applyEdit } from './edits.js';
-import { findMutants, protocolsWithMutants } from './lists.js';
-import { simulatorInvariants } from './mutant.js';
+import { findMutants, listProtocolsWithMutants } from './lists.js';
+import { simulatorInvariantNames } from './mutant.js';
 
 /** The minimum number of mutants for each protocol. */
 const counts: { readonly [protocol: string]: number } = {
@@ -17,10 +17,10 @@ const counts: { readonly [protocol: string]: number } = {
 };
 const sources = path.join(import.meta.dirname, '../src');
 
-describe.each(protocolsWithMutants())('the mutants of %s', (name) => {
+describe.each(listProtocolsWithMutants())('the mutants of %s', (name) => {
   const mutants = findMutants(name)?.mutants ?? [];
 
-  test('meet the minimum count and have unique kebab-case names', () => {
+  test('are at least as many as required and have unique kebab-case names', () => {
     const names = mutants.map((mutant) => mutant.name);
     expect(new Set(names).size).toBeGreaterThanOrEqual(counts[name] ?? 6);
     expect(names).toEqual([...new Set(names)]);
@@ -39,9 +39,9 @@ describe.each(protocolsWithMutants())('the mutants of %s', (name) => {
     }
   });
 
-  test.each(mutants)('$name lists only invariants that exist', ({ foundBy }) => {
+  test.each(mutants)('$name expects to be detected only by invariants that exist', ({ foundBy }) => {
     const invariants = findSimulatedProtocol(name)?.invariants.createChecker(['node1'], {}).invariants ?? [];
-    const known = [...invariants.map((invariant) => invariant.name), ...simulatorInvariants];
+    const known = [...invariants.map((invariant) => invariant.name), ...simulatorInvariantNames];
     expect(foundBy.length).toBeGreaterThan(0);
     for (const invariant of foundBy) expect(known).toContain(invariant);
   });

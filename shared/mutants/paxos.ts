@@ -57,7 +57,8 @@ const acceptors: readonly Mutant[] = [
   },
   {
     name: 'promise-reports-first-accepted',
-    description: 'A promise reports the highest accepted proposal, not the one that an earlier promise reported.',
+    description:
+      'A promise reports the highest accepted proposal, not the one that an earlier promise reported.',
     edits: [
       {
         file: acceptor,
@@ -219,8 +220,8 @@ const proposers: readonly Mutant[] = [
     edits: [
       {
         file: proposer,
-        find: 'send(step, acceptor, message, step.state.proposerWrite)',
-        replace: 'send(step, acceptor, message)',
+        find: 'sendMessage(step, acceptor, message, step.state.proposerWrite)',
+        replace: 'sendMessage(step, acceptor, message)',
       },
     ],
     nodes: 5,
@@ -265,7 +266,7 @@ const learners: readonly Mutant[] = [
     edits: [
       {
         file: learner,
-        find: 'other.ballot === ballot && valueId',
+        find: 'other.ballot === ballot && computeValueId',
         replace: 'valueId',
       },
     ],
@@ -281,7 +282,7 @@ const learners: readonly Mutant[] = [
         file: learner,
         find: 'if (step.state.learner.chosen === null) sendAccepted(step, from);',
         replace:
-          "if (step.state.acceptor.accepted !== null) send(step, from, { type: 'chosen', ...step.state.acceptor.accepted });",
+          "if (step.state.acceptor.accepted !== null) sendMessage(step, from, { type: 'chosen', ...step.state.acceptor.accepted });",
       },
     ],
     nodes: 5,
@@ -292,7 +293,11 @@ const learners: readonly Mutant[] = [
     name: 'never-catch-up',
     description: 'A node that has missed the chosen value asks for it.',
     edits: [
-      { file: learner, find: "send(step, pick(random, known), { type: 'ask' })", replace: 'void known' },
+      {
+        file: learner,
+        find: "sendMessage(step, pickRandom(random, known), { type: 'ask' })",
+        replace: 'void known',
+      },
     ],
     nodes: 5,
     maxSeeds: 2000,
@@ -318,9 +323,9 @@ const learners: readonly Mutant[] = [
     edits: [
       {
         file: learner,
-        find: 'state.proposer.value = null; endBallot(step); replyToAll(step, value);',
+        find: 'state.proposer.value = null; endBallot(step); replyToPendingRequests(step, value);',
         replace:
-          'replyToAll(step, state.proposer.value ?? value); state.proposer.value = null; endBallot(step);',
+          'replyToPendingRequests(step, state.proposer.value ?? value); state.proposer.value = null; endBallot(step);',
       },
     ],
     nodes: 5,
@@ -329,11 +334,12 @@ const learners: readonly Mutant[] = [
   },
   {
     name: 'forward-only-once',
-    description: 'A value forwarded to another proposer is sent again, because that proposer may have crashed.',
+    description:
+      'A value forwarded to another proposer is sent again, because that proposer may have crashed.',
     edits: [
       {
         file: `${folder}/requests`,
-        find: "effects.push({ type: 'setTimer', timer: forwardTimer, afterMs: options.retryMs });",
+        find: "effects.push({ type: 'setTimer', timer: valueForwardingTimerName, afterMs: options.retryMs });",
         replace: '',
       },
     ],

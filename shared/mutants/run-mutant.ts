@@ -1,6 +1,6 @@
 import type { ByzantineStrategy } from '../src/faults/index.js';
-import type { SeedOptions } from '../src/sim/index.js';
-import { createEditedCopy } from './copy.js';
+import type { SeedSimulationOptions } from '../src/sim/index.js';
+import { createMutatedCodeCopy } from './copy.js';
 import type { Mutant } from './mutant.js';
 
 /** The result of running the simulator against one mutant. */
@@ -11,7 +11,9 @@ export type MutantResult = {
    * that the mutant lists.
    */
   readonly verdict: 'found' | 'wrong-invariant' | 'not-found';
-  /** The name of the violated invariant, or null if there was no violation. `reason` describes the violation. */
+  /**
+   * The name of the violated invariant, or null if there was no violation. `reason` describes the violation.
+   */
   readonly invariant: string | null;
   readonly reason: string;
   /** The first seed with a violation, which is also the number of seeds needed, or null if there was none. */
@@ -19,11 +21,14 @@ export type MutantResult = {
   readonly seconds: number;
 };
 
-type ByzantineNodes = Exclude<SeedOptions['byzantineNodes'], 'beyond' | undefined>;
+type ByzantineNodes = Exclude<SeedSimulationOptions['byzantineNodes'], 'beyond' | undefined>;
 type Sim = typeof import('../src/sim/index.js');
 
-/** Number of simulation steps before a seed's faults end. It matches the default of `npm run sim`. */
-export const stepsPerSeed = 4_000;
+/**
+ * Number of simulation steps per seed during which faults are injected. It matches the default of `npm run
+ * sim`.
+ */
+export const simulationStepsPerSeed = 4_000;
 
 /**
  * Simulates a mutant with seeds from 1 upwards, until an invariant is violated or the mutant's seed limit is
@@ -32,9 +37,11 @@ export const stepsPerSeed = 4_000;
 export async function runMutant(protocolName: string, mutant: Mutant): Promise<MutantResult> {
   const { name, edits, nodes, maxSeeds, foundBy, byzantineStrategy } = mutant;
   const startedMs = performance.now();
-  const copy = createEditedCopy(name, edits);
+  const copy = createMutatedCodeCopy(name, edits);
   try {
-    const { runSeed, findSimulatedProtocol, faultKinds }: Sim = await import(copy.moduleUrl('sim/index'));
+    const { runSeedSimulation, findSimulatedProtocol, faultKinds }: Sim = await import(
+      copy.moduleUrl('sim/index')
+    );
     const protocol = findSimulatedProtocol(protocolName);
     if (protocol === null) throw new RangeError(`unknown protocol ${protocolName}`);
     const faults = new Set(faultKinds);
@@ -42,17 +49,24 @@ export async function runMutant(protocolName: string, mutant: Mutant): Promise<M
     for (let seed = 1; seed <= maxSeeds; seed++) {
       const byzantineNodes =
         byzantineStrategy === undefined ? undefined : pickByzantineNode(byzantineStrategy, nodes, seed);
-      const { verdict, invariant, reason } = runSeed({
+      const { verdict, invariant, reason } = runSeedSimulation({
         protocol,
         nodes,
         seed,
-        steps: stepsPerSeed,
+        steps: simulationStepsPerSeed,
         faults,
         byzantineNodes,
       });
       if (verdict !== 'violated' || invariant === null) continue;
       const isExpected = foundBy.includes(invariant);
-      return { name, verdict: isExpected ? 'found' : 'wrong-invariant', invariant, reason, seed, seconds: seconds() };
+      return {
+        name,
+        verdict: isExpected ? 'found' : 'wrong-invariant',
+        invariant,
+        reason,
+        seed,
+        seconds: seconds(),
+      };
     }
     return { name, verdict: 'not-found', invariant: null, reason: '', seed: null, seconds: seconds() };
   } finally {

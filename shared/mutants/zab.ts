@@ -303,7 +303,7 @@ const mutants: readonly Mutant[] = [
     edits: [
       {
         file: follower,
-        find: 'resetTo(history, index, { zxid: meta.zxid });',
+        find: 'resetLog(history, index, { zxid: meta.zxid });',
         replace: '',
       },
     ],

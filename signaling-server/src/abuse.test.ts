@@ -1,23 +1,23 @@
 import { signalingLimits, signalingVersion } from '@quorate/shared/wire';
 import { expect, it } from 'vitest';
 import {
-  eventually,
   fetchIceServers,
   openRoom,
   pauseReading,
   readMetric,
+  retryUntilPasses,
   startServer,
   testNodeId,
 } from './testing/tabs.js';
 
 const polling = '/socket.io/?EIO=4&transport=polling';
 
-it('closes a connection that opens a second socket, and releases its queued bytes', async () => {
+it('closes a connection that opens a second socket.io socket, and frees the bytes queued for it', async () => {
   const server = await startServer();
   const { sid } = JSON.parse((await (await fetch(server.url + polling)).text()).slice(1));
   const body = Array(1000).fill(`40{"version":${signalingVersion}}`).join('\x1e');
   await fetch(`${server.url}${polling}&sid=${sid}`, { method: 'POST', body });
-  await eventually(async () => expect(await readMetric(server, 'quorate_connections')).toBe(0));
+  await retryUntilPasses(async () => expect(await readMetric(server, 'quorate_connections')).toBe(0));
   expect(await readMetric(server, 'quorate_queued_bytes')).toBe(0);
 });
 

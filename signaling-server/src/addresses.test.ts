@@ -4,12 +4,12 @@ import { json } from 'node:stream/consumers';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { isLocalRequest, type ListenAddress, listLanUrls } from './addresses.js';
 import {
+  findSourceAddress,
   type NetworkInterfaceMap,
   NetworkMonitor,
   type NetworkSnapshot,
-  sourceAddressFor,
 } from './network.js';
-import { eventually, openRoom, startServer } from './testing/tabs.js';
+import { openRoom, retryUntilPasses, startServer } from './testing/tabs.js';
 
 const listenAddress: ListenAddress = { scheme: 'http', host: '0.0.0.0', port: 3000, names: [] };
 const noMac = '00:00:00:00:00:00';
@@ -68,7 +68,7 @@ describe('listLanUrls', () => {
     ]);
   });
 
-  it('uses the address of --host, or the names in the certificate', () => {
+  it('lists the address given with --host, or the DNS names in the TLS certificate', () => {
     const interfaces = { wlan0: nic(wifi) };
     expect(listLanUrls({ ...listenAddress, host: '10.1.2.3' }, interfaces)).toEqual(['http://10.1.2.3:3000']);
     expect(listLanUrls({ ...listenAddress, host: '127.0.0.1' }, interfaces)).toEqual([]);
@@ -82,11 +82,11 @@ describe('listLanUrls', () => {
   });
 });
 
-it('asks the routing table for a source address', async () => {
-  expect(await sourceAddressFor('127.0.0.1')).toBe('127.0.0.1');
+it('finds the source address that the operating system would use to reach a destination', async () => {
+  expect(await findSourceAddress('127.0.0.1')).toBe('127.0.0.1');
 });
 
-it('does not treat a port that is forwarded into a container as local', () => {
+it("does not treat a request for localhost as local if it arrives through a container's port forwarding", () => {
   expect(isLocalRequest('172.17.0.1', 'localhost:3000')).toBe(false);
   expect(isLocalRequest('::ffff:127.0.0.1', 'localhost:3000')).toBe(true);
 });
@@ -124,7 +124,7 @@ describe('LAN addresses of a running server', () => {
     const onIceServers = vi.fn();
     (await openRoom(server, 'ann')).tabs[0]?.socket.on('iceServers', onIceServers);
     network = networkAt('172.20.10.2');
-    await eventually(() =>
+    await retryUntilPasses(() =>
       expect(onIceServers).toHaveBeenCalledWith([{ urls: expect.stringContaining('stun:172.20.10.2:') }]),
     );
     expect(onAddressChange).toHaveBeenCalledOnce();

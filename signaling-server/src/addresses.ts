@@ -61,7 +61,7 @@ function formatUrl({ scheme, port }: ListenAddress, host: string): string {
  * Returns the URL for a browser on this machine. It prefers `localhost`, which is a secure context even
  * without HTTPS.
  */
-export function localUrl(listen: ListenAddress): string {
+export function getLocalUrl(listen: ListenAddress): string {
   const [name = wildcardHosts.includes(listen.host) ? 'localhost' : listen.host] = listen.names;
   return formatUrl(listen, name);
 }
@@ -75,7 +75,9 @@ function remoteHostname(hostHeader: string | undefined): string | null {
   return loopback.test(bare) || wildcardHosts.includes(bare) ? null : hostname;
 }
 
-/** Whether a request from the address `peer` comes from a browser on this machine that opened a loopback URL. */
+/**
+ * Whether a request from the address `peer` comes from a browser on this machine that opened a loopback URL.
+ */
 export function isLocalRequest(peer: string | undefined, hostHeader: string | undefined): boolean {
   return loopback.test(peer ?? '') && remoteHostname(hostHeader) === null;
 }
@@ -84,7 +86,7 @@ export function isLocalRequest(peer: string | undefined, hostHeader: string | un
  * Returns the hostname at which other machines can reach this server, or null if there is none. That is the
  * hostname in `pageHost` (a Host header), or the first LAN address if the page was loaded over loopback.
  */
-export function reachableHost(pageHost: string | undefined, [first]: readonly string[]): string | null {
+export function findReachableHost(pageHost: string | undefined, [first]: readonly string[]): string | null {
   return remoteHostname(pageHost) ?? (first === undefined ? null : new URL(first).hostname);
 }
 

@@ -9,7 +9,7 @@ import {
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import { sendRawWebSocketData } from './testing/raw-websocket.js';
-import { eventually, flushServerEvents, openRoom, openTab, startServer } from './testing/tabs.js';
+import { flushServerEvents, openRoom, openTab, retryUntilPasses, startServer } from './testing/tabs.js';
 
 const full = process.env['QUORATE_FULL'] === '1';
 const timeout = full ? 600_000 : 30_000;
@@ -61,7 +61,7 @@ test('replies to every fuzzed event without an internal error, and other rooms a
   expect(await ann.request('signal', { to: ben.nodeId, generation: 1, data: 'still here' })).toEqual({
     ok: true,
   });
-  await eventually(() => expect(ben.signals).toHaveLength(1));
+  await retryUntilPasses(() => expect(ben.signals).toHaveLength(1));
 });
 
 test('keeps serving clients after other connections send garbage packets', { timeout }, async () => {

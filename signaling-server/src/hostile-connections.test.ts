@@ -4,7 +4,7 @@ import { signalingVersion } from '@quorate/shared/wire';
 import { expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
 import type { SignalingServer } from './server.js';
-import { eventually, openTab, readMetric, startServer, testNodeId } from './testing/tabs.js';
+import { openTab, readMetric, retryUntilPasses, startServer, testNodeId } from './testing/tabs.js';
 
 const hello = `40{"version":${signalingVersion}}`;
 const polling = '/socket.io/?EIO=4&transport=polling';
@@ -19,7 +19,7 @@ async function openWebSocket({ port }: SignalingServer, query = '') {
   const received: string[] = [];
   socket.on('message', (data) => received.push(String(data)));
   await once(socket, 'open');
-  const receive = (part: string) => eventually(() => expect(received.join()).toContain(part));
+  const receive = (part: string) => retryUntilPasses(() => expect(received.join()).toContain(part));
   return { socket, tcp, receive };
 }
 
@@ -62,7 +62,7 @@ it.each([
   expect(await violations(server)).toBe(1);
 });
 
-it('closes a connection that repeats the upgrade probe', async () => {
+it("closes a connection that sends engine.io's WebSocket upgrade probe more than once", async () => {
   const server = await startServer();
   const { socket } = await openWebSocket(server, `&sid=${await pollingSessionId(server)}`);
   socket.send('2probe');
@@ -82,14 +82,14 @@ it('does not queue pongs for a client that does not read', async () => {
   const frame = Buffer.concat([Buffer.of(0x89, 0x80 | 125), Buffer.alloc(4 + 125)]);
   tcp.write(Buffer.alloc(pings * frame.length, frame));
   socket.send('42["last"]');
-  await eventually(async () => expect(await violations(server)).toBe(1));
+  await retryUntilPasses(async () => expect(await violations(server)).toBe(1));
   socket.resume();
   await receive('Unknown message type');
   expect(pongs).toBeGreaterThan(0);
   expect(pongs).toBeLessThan(pings);
 });
 
-it('closes a connection that queues large signals behind a delayed join', async () => {
+it('closes a connection that queues large signals while its join request is being delayed', async () => {
   const server = await startServer({ limits: { maxAttemptsPerAddress: 1, attemptDelayMs: 600_000 } });
   const eve = await openTab(server, 'eve');
   const join = { code: 'maple-otter-42', name: 'eve', nodeId: eve.nodeId };
@@ -97,10 +97,10 @@ it('closes a connection that queues large signals behind a delayed join', async 
   eve.socket.emit('join', join, () => undefined);
   const signal = { to: testNodeId('ann'), generation: 1, data: 'x'.repeat(40_000) };
   for (let i = 0; i < 4; i++) eve.socket.emit('signal', signal, () => undefined);
-  await eventually(() => expect(eve.socket.connected).toBe(false));
+  await retryUntilPasses(() => expect(eve.socket.connected).toBe(false));
 });
 
-it('applies the total backlog limit to answers that are never read', async () => {
+it("counts replies that a client never reads towards the server's limit on queued outgoing bytes", async () => {
   const server = await startServer({ limits: { maxTotalQueuedBytes: 50_000 } });
   const ann = await openTab(server, 'ann');
   const session = `${server.url}${polling}&sid=${await pollingSessionId(server)}`;
@@ -130,13 +130,13 @@ it('releases the socket of an upgrade to an unknown path, even if the client kee
   socket.write('GET /other HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\r\n');
   await once(socket, 'end');
   // Writing fails only if the server has closed its socket in both directions.
-  await eventually(() => {
+  await retryUntilPasses(() => {
     socket.write('x');
     expect(errors).not.toEqual([]);
   });
 });
 
-it('survives a reset between a response and a pipelined upgrade', async () => {
+it('survives a TCP reset that arrives between an HTTP response and a pipelined WebSocket upgrade', async () => {
   // With allowed origins, engine.io handles the upgrade asynchronously. An uncaught error fails the test run.
   const server = await startServer({ origins: ['https://school.example'] });
   const socket = connect(server.port, '127.0.0.1');

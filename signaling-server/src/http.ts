@@ -81,7 +81,10 @@ function addTrailingSlash({ url = '/' }: IncomingMessage, response: ServerRespon
   return true;
 }
 
-/** `location` must be relative, because a reverse proxy may have removed a prefix from the path. */
+/**
+ * Responds with a redirect to `location`, which must be relative because a reverse proxy may have removed a
+ * prefix from the path.
+ */
 function redirect(response: ServerResponse, location: string): void {
   response.writeHead(302, { Location: location }).end();
 }

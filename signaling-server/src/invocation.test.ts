@@ -7,6 +7,9 @@ it.each([
   ['/q/node_modules/.bin/quorate', 'npx', 'npx quorate'],
   ['/usr/local/bin/quorate', undefined, 'quorate'],
   ['/q/dist/main.js', undefined, 'node dist/main.js'],
-])('reports program %s with npm script %s as the command "%s"', (program, script, typed) => {
-  expect(detectLaunchCommand(program, { npm_lifecycle_event: script }, '/q')).toBe(typed);
-});
+])(
+  'given the program path %s and the npm script %s, detects the launch command "%s"',
+  (program, script, typed) => {
+    expect(detectLaunchCommand(program, { npm_lifecycle_event: script }, '/q')).toBe(typed);
+  },
+);

@@ -7,7 +7,7 @@ import {
 } from '@quorate/shared/wire';
 import { Server, type Socket } from 'socket.io';
 import type { RefusalLog } from './bounds/refusal-log.js';
-import { BoundedWebSocketServer, restrictPackets } from './bounds/transport.js';
+import { BoundedWebSocketServer, rejectUnsupportedPackets } from './bounds/transport.js';
 import { checkOrigin, checkProtocolVersion } from './handshake-checks.js';
 import type { ServerLimits } from './limits.js';
 import type { CallerInfo } from './proxy.js';
@@ -65,7 +65,7 @@ export function createSocketServer(
   });
   io.engine.on('connection', (connection: Socket['conn']) => {
     const { address } = identifyCaller(connection.request);
-    restrictPackets(connection, () => refusals.record(address, malformedPacketReason));
+    rejectUnsupportedPackets(connection, () => refusals.record(address, malformedPacketReason));
   });
   const hasSocket = new WeakSet<object>();
   io.use((socket, next) => {

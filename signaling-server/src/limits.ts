@@ -13,8 +13,8 @@ export type ServerLimits = {
   readonly maxMessagePoints: number;
   readonly messageWindowMs: number;
   /**
-   * Maximum number of opened rooms and wrong room codes per window. Beyond the limit, a connection's attempts
-   * are refused and an IP address's attempts are delayed.
+   * Maximum number of rooms opened plus wrong room codes tried by one connection in one rate-limit window.
+   * Further attempts are refused. An IP address over its own limit is only delayed.
    */
   readonly maxAttemptsPerConnection: number;
   readonly maxAttemptsPerAddress: number;
@@ -28,8 +28,8 @@ export type ServerLimits = {
   readonly maxRefusalWarnings: number;
   readonly refusalWarningWindowMs: number;
   /**
-   * Maximum relay rates in bytes per second, for one tab, one room and the whole server. Each packet counts
-   * as its size plus 2 KiB.
+   * Maximum rate at which the server relays one tab's packets, in bytes per second. Each packet counts as its
+   * size plus 2 KiB, here and in the limits per room and per server.
    */
   readonly maxRelayRatePerTab: number;
   readonly maxRelayRatePerRoom: number;
@@ -41,8 +41,8 @@ export type ServerLimits = {
   readonly maxQueuedBytes: number;
   readonly maxTotalQueuedBytes: number;
   /**
-   * Maximum number of bytes from one sender that may be queued for one member, enough for a few relay
-   * windows. It prevents one sender from filling a member's whole queue.
+   * Maximum number of bytes from one sender that may be queued for one member. It prevents one sender from
+   * filling the member's whole queue, and is a few times the relay's flow-control window.
    */
   readonly maxQueuedBytesPerSender: number;
   /**
@@ -82,7 +82,7 @@ export const defaultServerLimits: ServerLimits = {
 };
 
 /** A connection is closed when it exceeds its message rate limit by this factor. */
-export const floodDisconnectFactor = 5;
+export const rateLimitDisconnectFactor = 5;
 
 /**
  * Extra rate-limit points charged for a refused message, so that a client that sends invalid messages is

@@ -11,8 +11,14 @@ import { promisify } from 'node:util';
 import { signalingVersion } from '@quorate/shared/wire';
 import { io, type Socket } from 'socket.io-client';
 import { beforeAll, expect, it, onTestFinished, vi } from 'vitest';
-import { createCommand } from './options.js';
-import { createSocket, eventually, fetchIceServers, startServer, waitForConnection } from './testing/tabs.js';
+import { createCommandLineParser } from './options.js';
+import {
+  createSocket,
+  fetchIceServers,
+  retryUntilPasses,
+  startServer,
+  waitForConnection,
+} from './testing/tabs.js';
 
 const workspace = fileURLToPath(new URL('..', import.meta.url));
 const main = path.join(workspace, 'dist/src/main.js');
@@ -41,7 +47,7 @@ function run(...args: string[]) {
 
 async function start(...args: string[]) {
   const running = run('--port', '0', '--host', '127.0.0.1', ...args);
-  await eventually(() => expect(running.printed.stdout).toContain('Ctrl-C'));
+  await retryUntilPasses(() => expect(running.printed.stdout).toContain('Ctrl-C'));
   const url = /http:\/\/127\.0\.0\.1:\d+/.exec(running.printed.stdout)?.[0];
   if (url === undefined) throw new Error(`No address in: ${running.printed.stdout}`);
   return { ...running, url };
@@ -73,7 +79,7 @@ it('with --drain, fails /readyz after SIGTERM but keeps serving until a second s
   const socket = createSocket(url);
   await waitForConnection(socket);
   child.kill('SIGTERM');
-  await eventually(async () => expect((await fetch(`${url}/readyz`)).status).toBe(503));
+  await retryUntilPasses(async () => expect((await fetch(`${url}/readyz`)).status).toBe(503));
   expect((await fetch(`${url}/healthz`)).status).toBe(200);
   expect(await socket.emitWithAck('open', { name: 'ann', nodeId: 'a'.repeat(26) })).toMatchObject({
     ok: true,
@@ -100,14 +106,16 @@ it('keeps running while clients hold all of its file descriptors', async () => {
   });
   for (const target of ['/config.json', '/metrics', '/', '/healthz'])
     first.write(`GET ${target} HTTP/1.1\r\nHost: localhost\r\n\r\n`);
-  await eventually(() => expect(received).toContain('\nok\n'));
+  await retryUntilPasses(() => expect(received).toContain('\nok\n'));
   for (const socket of [first, ...others]) socket.destroy();
-  await eventually(async () => expect((await fetch(`http://127.0.0.1:${port}/metrics`)).status).toBe(200));
+  await retryUntilPasses(async () =>
+    expect((await fetch(`http://127.0.0.1:${port}/metrics`)).status).toBe(200),
+  );
 });
 
 it('prints the LAN address and its QR code', async () => {
   const running = run('--port', '0');
-  await eventually(() => expect(running.printed.stdout).toContain('Ctrl-C'));
+  await retryUntilPasses(() => expect(running.printed.stdout).toContain('Ctrl-C'));
   expect(running.printed.stdout).toMatch(/On this machine: {2}http:\/\/localhost:\d+/);
   if (/In this network: {2}http/.test(running.printed.stdout))
     expect(running.printed.stdout).toMatch(/[█▀▄]{8}/);
@@ -119,7 +127,7 @@ it('with --https, prints https:// addresses and explains the certificate warning
   vi.stubEnv('HOME', home).stubEnv('USERPROFILE', home);
   const { printed } = run('--port', '0', '--https');
   vi.unstubAllEnvs();
-  await eventually(() => expect(printed.stdout).toContain('Ctrl-C'));
+  await retryUntilPasses(() => expect(printed.stdout).toContain('Ctrl-C'));
   expect(printed.stdout).toMatch(/On this machine: {2}https:\/\/localhost:\d+/);
   expect(printed.stdout).toContain('keep their screens on');
   expect(printed.stdout).toContain('Press Advanced');
@@ -150,7 +158,7 @@ it('logs refusal codes by default, without addresses, names, room codes or node 
   await socket.emitWithAck('join', { code: 'maple-otter-42', name: 'ada', nodeId });
   await socket.emitWithAck('open', { name: '', nodeId });
   await expect(waitForConnection(createSocket(url, { version: 0 }))).rejects.toThrow();
-  await eventually(() => {
+  await retryUntilPasses(() => {
     for (const code of ['unknown-room', 'bad-name', 'version-mismatch'])
       expect(printed.stderr).toContain(`"code":"${code}"`);
   });
@@ -158,23 +166,26 @@ it('logs refusal codes by default, without addresses, names, room codes or node 
     expect(printed.stderr).not.toContain(secret);
 });
 
-it.each(['websocket', 'polling'])('logs an oversized packet by default over %s', async (transport) => {
-  const { url, printed } = await start();
-  const socket: Socket = io(url, {
-    transports: [transport],
-    forceNew: true,
-    reconnection: false,
-    auth: { version: signalingVersion },
-  });
-  onTestFinished(() => {
-    socket.disconnect();
-  });
-  await new Promise<void>((resolve) => socket.once('connect', resolve));
-  const ended = new Promise((resolve) => socket.once('disconnect', resolve));
-  socket.emit('signal', 'x'.repeat(70 * 1024));
-  await ended;
-  await eventually(() => expect(printed.stderr).toContain('"code":"oversized"'));
-});
+it.each(['websocket', 'polling'])(
+  'logs a packet that exceeds the size limit at the default log level, over the %s transport',
+  async (transport) => {
+    const { url, printed } = await start();
+    const socket: Socket = io(url, {
+      transports: [transport],
+      forceNew: true,
+      reconnection: false,
+      auth: { version: signalingVersion },
+    });
+    onTestFinished(() => {
+      socket.disconnect();
+    });
+    await new Promise<void>((resolve) => socket.once('connect', resolve));
+    const ended = new Promise((resolve) => socket.once('disconnect', resolve));
+    socket.emit('signal', 'x'.repeat(70 * 1024));
+    await ended;
+    await retryUntilPasses(() => expect(printed.stderr).toContain('"code":"oversized"'));
+  },
+);
 
 it.each([
   [['--port', 'x'], 'A port is a whole number from 0 to 65535.'],
@@ -195,7 +206,7 @@ it.each([
   const writeErr = (text: string): void => {
     printed += text;
   };
-  const command = createCommand('').exitOverride().configureOutput({ writeErr });
+  const command = createCommandLineParser('').exitOverride().configureOutput({ writeErr });
   expect(() => command.parse([...args], { from: 'user' })).toThrow(expect.objectContaining({ exitCode: 1 }));
   expect(printed).toContain(hint);
   expect(printed).toMatch(/^[^\n]+\n$/);

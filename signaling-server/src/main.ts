@@ -10,7 +10,7 @@ import { type Certificate, readCertificate } from './https/certificate.js';
 import { loadOrCreateCertificate } from './https/stored-certificate.js';
 import { createTurnConfig, turnSecretEnvName } from './ice/turn.js';
 import { detectLaunchCommand } from './invocation.js';
-import { type CliOptions, createCommand } from './options.js';
+import { type CliOptions, createCommandLineParser } from './options.js';
 import { createSignalingServer } from './server.js';
 
 const launchCommand = detectLaunchCommand(process.argv[1] ?? '', process.env, process.cwd());
@@ -39,7 +39,7 @@ function loadCertificate({ https, cert, key }: CliOptions): Certificate | undefi
 async function main(): Promise<void> {
   // The path is relative to dist/src/main.js.
   const staticDefault = fileURLToPath(new URL('../../../client/dist', import.meta.url));
-  const options: CliOptions = createCommand(staticDefault).name(launchCommand).parse().opts();
+  const options: CliOptions = createCommandLineParser(staticDefault).name(launchCommand).parse().opts();
   // Logs go to stderr so that scripts can read the addresses from stdout. They are pretty-printed on a
   // terminal.
   const stream = process.stderr.isTTY ? pretty({ destination: 2, sync: true }) : pino.destination(2);

@@ -1,11 +1,11 @@
 import {
   type AckResponse,
+  createValidationRefusal,
   JoinRequestSchema,
   LeaveRequestSchema,
   OpenRequestSchema,
   PingRequestSchema,
   type RoomResponse,
-  refusalForIssues,
   SignalRequestSchema,
   signalingLimits,
 } from '@quorate/shared/wire';
@@ -17,9 +17,9 @@ import type { RefusalLog } from './bounds/refusal-log.js';
 import { RateMeter, relayPacketOverheadBytes } from './bounds/relay.js';
 import type { ConnectedClient, ServerSocket } from './connected-client.js';
 import {
-  floodDisconnectFactor,
   maxPendingMessages,
   maxPendingSignalLength,
+  rateLimitDisconnectFactor,
   refusalPenaltyPoints,
   type ServerLimits,
 } from './limits.js';
@@ -38,8 +38,8 @@ type Reply = RoomResponse | AckResponse;
 type Acknowledge = (answer: Reply) => void;
 
 /**
- * A validated message that is waiting for its turn. It must not refer to the received payload, which can take twenty
- * times as much memory as its text.
+ * A validated message that is waiting for its turn. It must not refer to the received payload, which can take
+ * twenty times as much memory as its text.
  */
 type Task = {
   readonly run: (client: ConnectedClient) => Reply | Promise<Reply>;
@@ -62,7 +62,7 @@ function validatingHandler<Schema extends v.GenericSchema>(
     const parsed = v.safeParse(schema, payload, { abortEarly: true });
     return parsed.success
       ? toTask(parsed.output)
-      : reply({ ok: false, error: refusalForIssues(event, parsed.issues) });
+      : reply({ ok: false, error: createValidationRefusal(event, parsed.issues) });
   };
   return [event, handler];
 }
@@ -208,7 +208,7 @@ export class MessageDispatcher {
     }
     if (acknowledge) acknowledge(answer);
     else if (!answer.ok) socket.emit('refused', answer.error);
-    if (exceeded && exceeded.pointsUsed > floodDisconnectFactor * this.limits.maxMessagePoints)
+    if (exceeded && exceeded.pointsUsed > rateLimitDisconnectFactor * this.limits.maxMessagePoints)
       this.#disconnectFlooder(client);
   }
 

@@ -13,10 +13,11 @@ export type NetworkSnapshot = {
 };
 
 /**
- * Returns the source address that the operating system selects for `destination`, or null if it has no route. Connecting a
- * UDP socket only consults the routing table and sends nothing, on Linux, macOS and Windows alike.
+ * Returns the source address that the operating system selects for `destination`, or null if it has no route.
+ * Connecting a UDP socket only consults the routing table and sends nothing, on Linux, macOS and Windows
+ * alike.
  */
-export async function sourceAddressFor(destination: string): Promise<string | null> {
+export async function findSourceAddress(destination: string): Promise<string | null> {
   const socket = createSocket(destination.includes(':') ? 'udp6' : 'udp4');
   try {
     socket.connect(9, destination);
@@ -31,9 +32,9 @@ export async function sourceAddressFor(destination: string): Promise<string | nu
 }
 
 /** Reads the current configuration. Rejects if the system does not allow listing its interfaces. */
-export async function readNetwork(): Promise<NetworkSnapshot> {
+export async function readNetworkSnapshot(): Promise<NetworkSnapshot> {
   // Addresses reserved for documentation (RFC 5737, RFC 3849) normally match only the default route.
-  const sources = await Promise.all(['198.51.100.1', '2001:db8::1'].map(sourceAddressFor));
+  const sources = await Promise.all(['198.51.100.1', '2001:db8::1'].map(findSourceAddress));
   return { interfaces: networkInterfaces(), routed: sources.filter((source) => source !== null) };
 }
 
@@ -41,9 +42,12 @@ const pollMs = 1_000;
 
 type MonitorOptions = {
   readonly read: () => Promise<NetworkSnapshot>;
-  /** Called after each change, but not for the first snapshot. */
+  /** Called after each change of the network configuration, but not when it is first read. */
   readonly onChange: (previous: NetworkSnapshot) => void;
-  /** Called once per series of failed reads. The last snapshot stays in use. */
+  /**
+   * Called when reading the network configuration fails, once per series of consecutive failures. The last
+   * known configuration stays in use.
+   */
   readonly onError: (error: unknown) => void;
 };
 

@@ -1,5 +1,5 @@
 import {
-  describeIssues,
+  describeValidationIssues,
   type IceServer,
   IceServerSchema,
   IceServersSchema,
@@ -75,7 +75,7 @@ function validate<Schema extends v.GenericSchema>(
 ): v.InferOutput<Schema> {
   const result = v.safeParse(schema, value, { abortEarly: true });
   if (!result.success)
-    throw new InvalidArgumentError(`Invalid value: ${describeIssues(result.issues, whole)}.`);
+    throw new InvalidArgumentError(`Invalid value: ${describeValidationIssues(result.issues, whole)}.`);
   return result.output;
 }
 
@@ -201,7 +201,7 @@ function addClusterOptions(command: Command): Command {
  * Creates the command-line parser. On an invalid argument it prints one line to stderr and exits; it also
  * exits after `--help`.
  */
-export function createCommand(staticDefault: string): Command {
+export function createCommandLineParser(staticDefault: string): Command {
   const command = new Command()
     .description('Serves the Quorate web app and runs the signaling server that connects its tabs.')
     .addOption(

@@ -6,7 +6,7 @@ import { checkOrigin } from './handshake-checks.js';
 import { createSocket, startServer, waitForConnection } from './testing/tabs.js';
 
 const polling = '/socket.io/?EIO=4&transport=polling';
-/** Any folder with an index.html serves as a client here. */
+/** The directory served as the built client. Any folder with an index.html will do for these tests. */
 const clientDir = fileURLToPath(new URL('../../client/check', import.meta.url));
 const allowOrigin = 'access-control-allow-origin';
 
@@ -23,12 +23,15 @@ it.each(['http://192.168.1.20:3000', 'http://localhost:1', 'http://[fd00::1]', '
   },
 );
 
-it.each(['/config.json', polling])('shares %s with an origin that --origin names', async (path) => {
-  const origin = 'https://school.example';
-  const { url } = await startServer({ origins: [origin] });
-  const response = await fetch(url + path, { headers: { origin } });
-  expect([response.status, response.headers.get(allowOrigin)]).toEqual([200, origin]);
-});
+it.each(['/config.json', polling])(
+  'allows cross-origin requests for %s from an origin given with --origin',
+  async (path) => {
+    const origin = 'https://school.example';
+    const { url } = await startServer({ origins: [origin] });
+    const response = await fetch(url + path, { headers: { origin } });
+    expect([response.status, response.headers.get(allowOrigin)]).toEqual([200, origin]);
+  },
+);
 
 it('sends a Content-Security-Policy that restricts connections to its own origin', async () => {
   const { headers } = await fetch((await startServer()).url);

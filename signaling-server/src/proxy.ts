@@ -2,7 +2,7 @@ import type { IncomingMessage } from 'node:http';
 import { isIPv6 } from 'node:net';
 import proxyAddr from 'proxy-addr';
 
-/** The client address of a request and the host that it asked for, taking trusted proxies into account. */
+/** The client's IP address and the host name that it requested, taking trusted proxies into account. */
 export type CallerInfo = {
   /** The key for per-address rate limits: an IPv4 address or an IPv6 /64 prefix. */
   readonly address: string;

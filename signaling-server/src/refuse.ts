@@ -1,7 +1,7 @@
-import { type RefusalCode, type Refused, signalingLimits } from '@quorate/shared/wire';
+import { type RefusalCode, type RefusedResponse, signalingLimits } from '@quorate/shared/wire';
 
 /** Builds an error reply with a machine-readable code and a human-readable message. */
-export function createRefusal(code: RefusalCode, message: string, retryAfterMs?: number): Refused {
+export function createRefusal(code: RefusalCode, message: string, retryAfterMs?: number): RefusedResponse {
   return {
     ok: false,
     error: {
@@ -17,7 +17,7 @@ export const notInRoomRefusal = createRefusal(
   'You are not in a room. Open or join one first.',
 );
 
-export function createRateLimitRefusal(retryAfterMs: number): Refused {
+export function createRateLimitRefusal(retryAfterMs: number): RefusedResponse {
   const seconds = Math.max(1, Math.ceil(retryAfterMs / 1000));
   return createRefusal('rate-limited', `Too many requests. Try again in ${seconds} s.`, retryAfterMs);
 }

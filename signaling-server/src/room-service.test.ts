@@ -1,13 +1,18 @@
 import { generateKeyPairSync, sign } from 'node:crypto';
-import { membershipStatement, nodeIdOf as nodeIdOfKey, signalingLimits, signalingVersion } from '@quorate/shared/wire';
+import {
+  encodeMembershipStatement,
+  deriveNodeId as nodeIdOfKey,
+  signalingLimits,
+  signalingVersion,
+} from '@quorate/shared/wire';
 import { describe, expect, it, vi } from 'vitest';
 import {
   createSocket,
-  eventually,
   flushServerEvents,
   openRoom,
   openTab,
   readMetric,
+  retryUntilPasses,
   startServer,
   type TestTab,
   testNodeId,
@@ -39,7 +44,7 @@ describe('rooms', () => {
       members: [{ name: 'ann' }, { name: 'ben' }, { name: 'eve', watch: true }],
     });
     for (const tab of tabs) {
-      await eventually(() =>
+      await retryUntilPasses(() =>
         expect(tab.joined.at(-1)).toEqual({ nodeId: eve.nodeId, name: 'eve', watch: true }),
       );
     }
@@ -54,7 +59,7 @@ describe('rooms', () => {
     });
   });
 
-  it('lets a connection replace a verified member only with a valid proof of the same key', async () => {
+  it('lets a new connection replace a member that proved ownership of its key only if it proves the same', async () => {
     const server = await startServer();
     const { code } = await openRoom(server, 'ann');
     const keys = generateKeyPairSync('ed25519');
@@ -63,7 +68,7 @@ describe('rooms', () => {
     const nodeId = nodeIdOfKey(Buffer.from(x, 'base64url'));
     const proofOf = ({ socket }: TestTab) => ({
       publicKey,
-      signature: sign(null, membershipStatement(socket.id ?? ''), keys.privateKey).toString('hex'),
+      signature: sign(null, encodeMembershipStatement(socket.id ?? ''), keys.privateKey).toString('hex'),
     });
     const [ben, impostor, again] = [
       await openTab(server, 'ben'),
@@ -81,16 +86,18 @@ describe('rooms', () => {
       );
     expect(ben.socket.connected).toBe(true);
     expect(await again.request('join', { ...request, proof: proofOf(again) })).toMatchObject({ ok: true });
-    await eventually(() => expect(ben.socket.connected).toBe(false));
+    await retryUntilPasses(() => expect(ben.socket.connected).toBe(false));
   });
 
   it('reports whether a member left or was disconnected', async () => {
     const { tabs } = await openRoom(await startServer(), 'ann', 'ben', 'eve');
     const [ann, ben, eve] = tabs;
     expect(await ben?.request('leave', {})).toEqual({ ok: true });
-    await eventually(() => expect(ann?.left).toEqual([{ nodeId: ben?.nodeId, reason: 'left' }]));
+    await retryUntilPasses(() => expect(ann?.left).toEqual([{ nodeId: ben?.nodeId, reason: 'left' }]));
     eve?.socket.disconnect();
-    await eventually(() => expect(ann?.left.at(-1)).toEqual({ nodeId: eve?.nodeId, reason: 'disconnected' }));
+    await retryUntilPasses(() =>
+      expect(ann?.left.at(-1)).toEqual({ nodeId: eve?.nodeId, reason: 'disconnected' }),
+    );
   });
 
   it('replaces the older connection of a node id with the newer one, and keeps the member order', async () => {
@@ -102,10 +109,10 @@ describe('rooms', () => {
     const again = await openTab(server, 'ann');
     const answer = await again.request('join', { code, name: 'ann', nodeId: again.nodeId });
     expect(answer).toMatchObject({ members: [{ name: 'ann' }, { name: 'ben' }] });
-    await eventually(() => expect(ann?.socket.connected).toBe(false));
+    await retryUntilPasses(() => expect(ann?.socket.connected).toBe(false));
     expect(replaced).toHaveBeenCalledOnce();
     await ben?.request('signal', { to: again.nodeId, generation: 1, data: 'hello' });
-    await eventually(() => expect(again.signals).toHaveLength(1));
+    await retryUntilPasses(() => expect(again.signals).toHaveLength(1));
     expect(ben?.left).toEqual([]);
   });
 
@@ -116,7 +123,7 @@ describe('rooms', () => {
     await ann?.request('leave', {});
     expect(await ann?.request('join', { code, name: 'ann', nodeId: ann.nodeId })).toMatchObject({ ok: true });
     await ann?.request('leave', {});
-    await eventually(async () => {
+    await retryUntilPasses(async () => {
       const metrics = await (await fetch(`${server.url}/metrics`)).text();
       expect(metrics).toContain('quorate_rooms 0\n');
     });
@@ -153,13 +160,13 @@ describe('rooms', () => {
 });
 
 describe('signals', () => {
-  it('forwards a signal only to its recipient, and sets the sender on the server', async () => {
+  it("forwards a signal only to its recipient, with the sender's id filled in by the server", async () => {
     const { tabs } = await openRoom(await startServer(), 'ann', 'ben', 'eve');
     const [ann, ben, eve] = tabs;
     const data = { type: 'offer', sdp: 'v=0', nested: [1, null, true] };
     const forged = { to: ben?.nodeId, from: eve?.nodeId, generation: 7, data };
     expect(await ann?.request('signal', forged)).toEqual({ ok: true });
-    await eventually(() => expect(ben?.signals).toEqual([{ from: ann?.nodeId, generation: 7, data }]));
+    await retryUntilPasses(() => expect(ben?.signals).toEqual([{ from: ann?.nodeId, generation: 7, data }]));
     if (eve) await flushServerEvents(eve);
     expect(eve?.signals).toEqual([]);
   });
@@ -236,7 +243,7 @@ describe('invalid requests', () => {
       expect(await ann?.request('signal', { to: ben?.nodeId, generation: 1, data: 'fine' })).toEqual({
         ok: true,
       });
-      await eventually(() =>
+      await retryUntilPasses(() =>
         expect(ben?.signals).toEqual([{ from: ann?.nodeId, generation: 1, data: 'fine' }]),
       );
       expect([ben?.refused, ben?.left]).toEqual([[], []]);
@@ -247,7 +254,7 @@ describe('invalid requests', () => {
     const { tabs } = await openRoom(await startServer(), 'ann');
     const [ann] = tabs;
     ann?.socket.emit('signal', { to: testNodeId('nobody'), generation: 1, data: {} }, undefined as never);
-    await eventually(() => expect(ann?.refused).toMatchObject([{ code: 'unknown-member' }]));
+    await retryUntilPasses(() => expect(ann?.refused).toMatchObject([{ code: 'unknown-member' }]));
   });
 
   it('closes only the sender’s connection when a packet exceeds the size limit', async () => {
@@ -255,7 +262,9 @@ describe('invalid requests', () => {
     const [ann, ben, eve] = tabs;
     const oversized = { to: ben?.nodeId, generation: 1, data: 'x'.repeat(signalingLimits.maxPacketBytes) };
     await expect(ann?.request('signal', oversized)).rejects.toThrow('disconnected');
-    await eventually(() => expect(ben?.left).toEqual([{ nodeId: ann?.nodeId, reason: 'disconnected' }]));
+    await retryUntilPasses(() =>
+      expect(ben?.left).toEqual([{ nodeId: ann?.nodeId, reason: 'disconnected' }]),
+    );
     expect(await ben?.request('signal', { to: eve?.nodeId, generation: 1, data: 1 })).toEqual({ ok: true });
   });
 
@@ -283,14 +292,14 @@ describe('limits', () => {
       others.map(({ request, nodeId }) => request('join', { code, name: nodeId, nodeId })),
     );
     expect(answers.filter((answer) => !(answer as { ok: boolean }).ok)).toEqual([]);
-    await eventually(() => expect(ann?.joined).toHaveLength(99));
+    await retryUntilPasses(() => expect(ann?.joined).toHaveLength(99));
     // One session description and ten ICE candidates per peer.
     const signals = others.flatMap(({ nodeId }) => Array.from({ length: 11 }, () => nodeId));
     const passed = await Promise.all(
       signals.map((to) => ann?.request('signal', { to, generation: 1, data: 'a candidate' })),
     );
     expect(passed.filter((answer) => !(answer as { ok: boolean }).ok)).toEqual([]);
-    await eventually(() =>
+    await retryUntilPasses(() =>
       expect(others.map(({ signals: got }) => got.length)).toEqual(others.map(() => 11)),
     );
   });
@@ -341,7 +350,7 @@ describe('limits', () => {
     });
     expect(await ben?.request('signal', { to: ann?.nodeId, generation: 1, data: 1 })).toEqual({ ok: true });
     await Promise.allSettled(Array.from({ length: 100 }, sendSignal));
-    await eventually(() => expect(ann?.socket.connected).toBe(false));
+    await retryUntilPasses(() => expect(ann?.socket.connected).toBe(false));
     expect(ben?.socket.connected).toBe(true);
   });
 

@@ -2,7 +2,7 @@ import {
   type AckResponse,
   type JoinRequest,
   type Member,
-  type MemberLeft,
+  type MemberLeftEvent,
   type MembershipProof,
   type OpenRequest,
   type RoomResponse,
@@ -112,7 +112,7 @@ export class RoomService {
     return { ok: true, code, members, iceServers, relay: this.hasRelay };
   }
 
-  #removeMember(client: ConnectedClient, reason: MemberLeft['reason']): boolean {
+  #removeMember(client: ConnectedClient, reason: MemberLeftEvent['reason']): boolean {
     const { membership } = client;
     if (!membership) return false;
     client.membership = undefined;

@@ -7,9 +7,9 @@ import { pino } from 'pino';
 import { expect, it, onTestFinished } from 'vitest';
 import {
   createSocket,
-  eventually,
   openRoom,
   openTab,
+  retryUntilPasses,
   startServer,
   testNodeId,
   waitForConnection,
@@ -174,11 +174,11 @@ it('logs refusals at debug level once an address exceeds the warning limit', asy
   expect(levels).toEqual([warn, warn, warn, debug, debug]);
 });
 
-it('sends no memberLeft events on shutdown, and releases the port', async () => {
+it('sends no `memberLeft` events on shutdown, and releases the port', async () => {
   const server = await startServer();
   const { tabs } = await openRoom(server, 'ann', 'ben');
   await server.close();
-  for (const tab of tabs) await eventually(() => expect(tab.socket.connected).toBe(false));
+  for (const tab of tabs) await retryUntilPasses(() => expect(tab.socket.connected).toBe(false));
   for (const tab of tabs) expect(tab.left).toEqual([]);
   const again = await startServer({ port: server.port });
   await openTab(again, 'ann');

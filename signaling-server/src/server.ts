@@ -3,15 +3,15 @@ import { createServer as createHttpsServer } from 'node:https';
 import type { AddressInfo, Socket as NetSocket } from 'node:net';
 import type { IceServer } from '@quorate/shared/wire';
 import { type Logger, pino } from 'pino';
-import { LanAddressMonitor, type ListenAddress, localUrl, reachableHost } from './addresses.js';
+import { findReachableHost, getLocalUrl, LanAddressMonitor, type ListenAddress } from './addresses.js';
 import { SendBacklog } from './bounds/backlog.js';
-import { throttledErrorLog } from './bounds/error-log.js';
+import { createThrottledErrorLog } from './bounds/error-log.js';
 import { limitHttpConnections } from './bounds/http-connections.js';
 import { RefusalLog } from './bounds/refusal-log.js';
 import { RelayLimiter } from './bounds/relay.js';
 import { checkOrigin } from './handshake-checks.js';
 import { createHttpHandler } from './http.js';
-import { type Certificate, certificateDnsNames } from './https/certificate.js';
+import { type Certificate, getCertificateDnsNames } from './https/certificate.js';
 import { IceServerProvider } from './ice/ice.js';
 import { createStunServer, type StunServer } from './ice/stun.js';
 import type { TurnConfig } from './ice/turn.js';
@@ -20,7 +20,7 @@ import { defaultServerLimits, type ServerLimits } from './limits.js';
 import { MessageDispatcher } from './message-dispatcher.js';
 import { MessageRouter } from './message-router.js';
 import { formatMetrics } from './metrics.js';
-import { type NetworkSnapshot, readNetwork } from './network.js';
+import { type NetworkSnapshot, readNetworkSnapshot } from './network.js';
 import { createCallerResolver } from './proxy.js';
 import { RoomService } from './room-service.js';
 import { RoomRegistry } from './rooms/rooms.js';
@@ -58,7 +58,7 @@ export type SignalingServerOptions = {
   readonly onAddressChange?: () => void;
   /** Replaces the system's network configuration in tests. */
   readonly readNetwork?: () => Promise<NetworkSnapshot>;
-  /** Defaults to a silent logger. */
+  /** The logger for the server's messages. By default nothing is logged. */
   readonly logger?: Logger;
 };
 
@@ -114,14 +114,14 @@ async function listenForStun(
   log: Logger,
 ): Promise<StunServer | null> {
   if (stunPort === 'off') return null;
-  const onError = throttledErrorLog(log, 'could not answer a STUN request');
+  const onError = createThrottledErrorLog(log, 'could not answer a STUN request');
   if (stunPort !== undefined) return createStunServer(stunPort, host, onError);
   return createStunServer(port, host, onError).catch(() => createStunServer(0, host, onError));
 }
 
 /** Returns the URL at which a page can reach the built-in STUN server, or null if there is none. */
 function stunUrl(stun: StunServer | null, pageHost: string | undefined, lanUrls: string[]): string | null {
-  const stunHost = reachableHost(pageHost, lanUrls);
+  const stunHost = findReachableHost(pageHost, lanUrls);
   return stun === null || stunHost === null ? null : `stun:${stunHost}:${stun.port}`;
 }
 
@@ -177,12 +177,17 @@ export async function createSignalingServer(options: SignalingServerOptions = {}
   let isStopping = false;
   let port = options.port ?? 3000;
   const stun = await listenForStun(options, host, log);
-  const names = certificate ? certificateDnsNames(certificate) : [];
+  const names = certificate ? getCertificateDnsNames(certificate) : [];
   const listenAddress = (): ListenAddress => ({ scheme: certificate ? 'https' : 'http', host, port, names });
-  const addresses = new LanAddressMonitor(listenAddress, options.readNetwork ?? readNetwork, log, () => {
-    ice.refreshAll();
-    options.onAddressChange?.();
-  });
+  const addresses = new LanAddressMonitor(
+    listenAddress,
+    options.readNetwork ?? readNetworkSnapshot,
+    log,
+    () => {
+      ice.refreshAll();
+      options.onAddressChange?.();
+    },
+  );
   const stunUrlFor = (pageHost: string | undefined) => stunUrl(stun, pageHost, addresses.list());
   const ice = new IceServerProvider(iceServers, stunUrlFor, options.turn, limits.turnCredentialsTtlMs);
   const identifyCaller = createCallerResolver(options.trustedProxies ?? []);
@@ -198,7 +203,7 @@ export async function createSignalingServer(options: SignalingServerOptions = {}
       checkOrigin(request.headers.origin, identifyCaller(request).host, origins)?.message,
     readiness: () => (isStopping ? 'stopping' : cluster.isDisconnected ? 'no Redis' : 'ready'),
     metrics: () => formatMetrics({ io, rooms, cluster, roomService, router, backlog, refusals }),
-    onError: throttledErrorLog(log, 'could not answer an HTTP request'),
+    onError: createThrottledErrorLog(log, 'could not answer an HTTP request'),
   });
   const http = createHttpServer(certificate, requestHandler);
   const isLoadBalanced = redis !== undefined;
@@ -231,12 +236,12 @@ export async function createSignalingServer(options: SignalingServerOptions = {}
   await cluster.sync();
   await addresses.start();
   port = await listen(http, port, host).catch(closeAndThrow);
-  http.on('error', throttledErrorLog(log, 'could not accept a connection'));
+  http.on('error', createThrottledErrorLog(log, 'could not accept a connection'));
   log.info({ port }, 'listening');
   warnIfStunPortDiffers(options, stun, port, log);
   return {
     port,
-    url: localUrl(listenAddress()),
+    url: getLocalUrl(listenAddress()),
     lanAddresses: () => addresses.list(),
     drain: () => {
       isStopping = true;

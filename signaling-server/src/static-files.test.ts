@@ -6,7 +6,7 @@ import path from 'node:path';
 import { text } from 'node:stream/consumers';
 import { gzipSync } from 'node:zlib';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { eventually, startServer } from './testing/tabs.js';
+import { retryUntilPasses, startServer } from './testing/tabs.js';
 
 async function serve() {
   const parent = fs.mkdtempSync(path.join(tmpdir(), 'quorate-static-'));
@@ -24,7 +24,9 @@ async function serve() {
   return { ...(await startServer({ staticDir: fileOf('') })), fileOf, write };
 }
 
-/** Calls `change` just before each file is opened, after its size has been read. Returns the opened streams. */
+/**
+ * Calls `change` just before each file is opened, after its size has been read. Returns the opened streams.
+ */
 function interceptOpen(change: (file: fs.PathLike) => void): fs.ReadStream[] {
   const streams: fs.ReadStream[] = [];
   const { createReadStream } = fs;
@@ -46,11 +48,14 @@ function exchange(port: number, requests: string): Promise<string> {
   return text(socket);
 }
 
-it.each(['bytes=2-1', 'bytes=-0', 'bytes=99-', 'bytes=0-1,1-0'])('ignores Range: %s', async (range) => {
-  const { url } = await serve();
-  const response = await fetch(url, { headers: { range } });
-  expect([response.status, await response.text()]).toEqual([200, 'page']);
-});
+it.each(['bytes=2-1', 'bytes=-0', 'bytes=99-', 'bytes=0-1,1-0'])(
+  'ignores the header `Range: %s` and serves the whole file',
+  async (range) => {
+    const { url } = await serve();
+    const response = await fetch(url, { headers: { range } });
+    expect([response.status, await response.text()]).toEqual([200, 'page']);
+  },
+);
 
 it('serves the current files after they are deleted, replaced or added at run time', async () => {
   const { url, fileOf, write } = await serve();
@@ -86,7 +91,9 @@ it('leaves no file open when a connection with pipelined requests closes', async
   await once(socket, 'readable');
   socket.destroy();
   await (await fetch(url)).text();
-  await eventually(() => expect(new Set(streams.map((stream) => stream.closed))).toEqual(new Set([true])));
+  await retryUntilPasses(() =>
+    expect(new Set(streams.map((stream) => stream.closed))).toEqual(new Set([true])),
+  );
 });
 
 it('answers pipelined requests in order', async () => {
@@ -103,7 +110,7 @@ it.each(['/../secret.txt', '/%2e%2e/secret.txt', '/..%2fsecret.txt', '/%00.js', 
   },
 );
 
-it('answers conditional requests', async () => {
+it('responds with 304 to a matching If-None-Match header and with 412 to a mismatching If-Match header', async () => {
   const { url } = await serve();
   const etag = (await fetch(url)).headers.get('etag') ?? '';
   const status = async (headers: Record<string, string>) => (await fetch(url, { headers })).status;

@@ -14,15 +14,17 @@ export type RecordedAction = {
 };
 
 /**
- * A pseudo-action that pauses all nodes at the same instant. A normal pause takes time to reach every tab.
+ * The name under which the action log records a pause of all nodes at the same instant. No API method does
+ * this: a normal pause takes time to reach every tab.
  */
-export const holdAction = 'hold';
+export const instantPauseActionName = 'hold';
 
 /**
- * Actions that do not count as changes, because they mainly affect the passage of time or what is displayed.
+ * Names of the actions that do not change a simulation's outcome, because they mainly affect the passage of
+ * time or what is displayed.
  */
 const passiveActions: ReadonlySet<string> = new Set([
-  holdAction,
+  instantPauseActionName,
   'pause',
   'resume',
   'pace.set',
@@ -33,13 +35,13 @@ const passiveActions: ReadonlySet<string> = new Set([
 /**
  * Whether an action changes the outcome of the run, as opposed to only pausing, advancing or displaying it.
  */
-export function changesOutcome({ action, args: [first] }: RecordedAction): boolean {
+export function isOutcomeChangingAction({ action, args: [first] }: RecordedAction): boolean {
   const isRunUntil = action === 'step' && typeof first === 'object' && first !== null && 'until' in first;
   return !isRunUntil && !passiveActions.has(action);
 }
 
 /** Returns whether the action starts a new cluster, for the whole room or for groups. */
-export function startsRun({ action }: RecordedAction): boolean {
+export function isRunStartAction({ action }: RecordedAction): boolean {
   return action === 'start' || action === 'groups.split';
 }
 
@@ -49,8 +51,8 @@ export function isSameGesture(a: RecordedAction, b: RecordedAction): boolean {
 }
 
 /** Returns the actions that change the outcome, keeping only the first action of each user gesture. */
-export function listChanges(entries: readonly RecordedAction[]): readonly RecordedAction[] {
-  return entries.filter(changesOutcome).filter((entry, i, all) => {
+export function listOutcomeChangingActions(entries: readonly RecordedAction[]): readonly RecordedAction[] {
+  return entries.filter(isOutcomeChangingAction).filter((entry, i, all) => {
     const before = all[i - 1];
     return before === undefined || !isSameGesture(entry, before);
   });
@@ -63,7 +65,7 @@ export function listChanges(entries: readonly RecordedAction[]): readonly Record
 export type ActionLog = { readonly actions: readonly RecordedAction[]; readonly nowMs: number };
 
 /** Maximum virtual duration of an action log in a URL. Longer logs would take minutes to replay. */
-export const maxActionLogMs = 3_600_000;
+export const maxActionLogDurationMs = 3_600_000;
 /**
  * Maximum size of a decompressed action log. A URL for a log of this size can still be shared through
  * messaging apps.
@@ -77,13 +79,13 @@ const formatVersion = 2;
 const AnyFormatSchema = v.object({ format: v.optional(v.number(), 1), nowMs: v.number() });
 const ActionLogSchema = v.object({
   format: v.literal(formatVersion),
-  nowMs: v.pipe(v.number(), v.minValue(0), v.maxValue(maxActionLogMs)),
+  nowMs: v.pipe(v.number(), v.minValue(0), v.maxValue(maxActionLogDurationMs)),
   actions: v.array(
     v.tuple([
-      v.pipe(v.number(), v.minValue(0), v.maxValue(maxActionLogMs)),
+      v.pipe(v.number(), v.minValue(0), v.maxValue(maxActionLogDurationMs)),
       v.pipe(
         v.string(),
-        v.check((name) => name === holdAction || recordedActionNames.has(name)),
+        v.check((name) => name === instantPauseActionName || recordedActionNames.has(name)),
       ),
       // Arguments are keyed by position, so that undefined arguments can be omitted.
       v.record(v.pipe(v.string(), v.regex(/^\d$/)), v.unknown()),
@@ -91,13 +93,13 @@ const ActionLogSchema = v.object({
   ),
 });
 
-/** Encodes an action log as compressed, URL-safe Base64. The log is truncated to `maxActionLogMs`. */
+/** Encodes an action log as compressed, URL-safe Base64. The log is truncated to `maxActionLogDurationMs`. */
 export function encodeActionLog({ actions, nowMs }: ActionLog): string {
   const value = {
     format: formatVersion,
-    nowMs: Math.min(nowMs, maxActionLogMs),
+    nowMs: Math.min(nowMs, maxActionLogDurationMs),
     actions: actions
-      .filter(({ atMs }) => atMs <= maxActionLogMs)
+      .filter(({ atMs }) => atMs <= maxActionLogDurationMs)
       .map(({ atMs, action, args }) => [atMs, action, { ...args }]),
   };
   const encoded = btoa(String.fromCharCode(...deflate(encodeValue(value))));
@@ -116,7 +118,7 @@ export function decodeActionLog(encoded: string): ActionLog | null {
 }
 
 /** Whether the text is an intact action log in a format that this version cannot replay. */
-export function hasOtherFormat(encoded: string): boolean {
+export function isUnsupportedActionLogFormat(encoded: string): boolean {
   const read = v.safeParse(AnyFormatSchema, decodePayload(encoded));
   return read.success && read.output.format !== formatVersion;
 }

@@ -26,7 +26,7 @@ const third = ({ simulation }: BranchManager) =>
   simulation?.quorate.room().tabs.find(({ name }) => name === 'tab 3')?.nodeState;
 const length = ({ simulation }: BranchManager) => simulation?.quorate.status().commitIndex ?? 0;
 
-test('a new branch starts paused at the chosen time and is identified by its first change', async () => {
+test('a new branch of a simulation starts paused at the chosen time, and reports the first action in which it differs from its parent', async () => {
   const { branches, simulation, beforeMs } = await createHistory(2);
   while (await branches.advanceCheckpoints());
   await branches.branchAt(beforeMs);
@@ -46,7 +46,7 @@ test('a new branch starts paused at the chosen time and is identified by its fir
   expect(branches.all).toHaveLength(2);
 });
 
-test('undo reverts the latest change, and leaveOut omits an earlier one while keeping later actions', async () => {
+test('`undo` reverts the latest action, and `leaveOut` omits an earlier action while keeping the later ones', async () => {
   const { branches, simulation } = await createHistory();
   const before = length(branches);
   await branches.undo();
@@ -89,7 +89,7 @@ test('evicts the simulations of old branches and replays them when they are show
   expect(branches.simulation?.quorate.status().paused).toBe(true);
 });
 
-test('reports replay progress and stops when the listener returns "stop"', async () => {
+test('replaying a branch reports its progress, and stops when the progress listener returns "stop"', async () => {
   const { simulation, beforeMs } = await createHistory();
   const shares: number[] = [];
   const branches = new BranchManager(createRoom, { maxCount: 0, minGapMs: 0 }, async (share) => {
@@ -102,7 +102,7 @@ test('reports replay progress and stops when the listener returns "stop"', async
   expect(branches.simulation?.actions).toEqual(simulation.actions.slice(0, 1));
 });
 
-test('a branch that was running keeps running after a reload', async () => {
+test('a simulation branch that was not paused continues to run after a page reload', async () => {
   const { branches, beforeMs } = await createHistory();
   await branches.branchAt(beforeMs);
   const simulation = branches.simulation ?? expect.fail();
@@ -115,7 +115,7 @@ test('a branch that was running keeps running after a reload', async () => {
   ]);
 });
 
-test('undo and leaveOut remove both directions of a link cut made by one gesture', async () => {
+test('`undo` and `leaveOut` remove both directions of a link cut that the user made with one gesture', async () => {
   const { branches, simulation } = await createHistory();
   const [from = '', to = ''] = simulation.sim.tabs.map(({ id }) => id);
   const { faults } = simulation.quorate;

@@ -1,14 +1,14 @@
 import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
 import {
   type ActionLog,
-  changesOutcome,
+  isOutcomeChangingAction,
   isSameGesture,
-  listChanges,
+  listOutcomeChangingActions,
   type RecordedAction,
 } from './action-log.js';
 import { type ReplayCheckpointOptions, ReplayCheckpoints } from './replay-checkpoints.js';
 import { Simulation } from './simulation.js';
-import { maxInFlightMs } from './trace-buffer.js';
+import { maxMessageLatencyMs } from './trace-buffer.js';
 
 /** Virtual time replayed in one chunk, between opportunities to yield to the page. */
 const replayChunkMs = 1_000;
@@ -19,8 +19,11 @@ const replayChunkMs = 1_000;
 const maxCachedSimulations = 3;
 const maxBranches = 100;
 
-/** One branch of a playground run: an action log and, if it is in memory, its simulation. */
-export type Branch = {
+/**
+ * One alternative history of a simulated run in the playground. It holds the user's actions and, if it is
+ * still in memory, the simulation that they produced.
+ */
+export type SimulationBranch = {
   readonly id: number;
   /** The id of the parent branch, or null for the root. */
   readonly from: number | null;
@@ -37,8 +40,8 @@ export type Branch = {
  * with their action logs.
  */
 export type SavedBranches = {
-  readonly shown: Omit<Branch, 'log' | 'simulation'>;
-  readonly others: readonly Omit<Branch, 'simulation'>[];
+  readonly shown: Omit<SimulationBranch, 'log' | 'simulation'>;
+  readonly others: readonly Omit<SimulationBranch, 'simulation'>[];
 };
 
 /**
@@ -55,9 +58,12 @@ export class BranchManager {
   readonly #createRoom: () => SimulatedRoom;
   readonly #checkpoints: ReplayCheckpoints;
   readonly #onProgress: ReplayProgressListener;
-  #all: readonly Branch[] = [];
-  #active: { readonly branch: Branch; readonly simulation: Simulation } | null = null;
-  /** The current simulation's `runStart` when it was last checked. */
+  #all: readonly SimulationBranch[] = [];
+  #active: { readonly branch: SimulationBranch; readonly simulation: Simulation } | null = null;
+  /**
+   * The current simulation's `runStart` (the index of its run's first action) at the last check. A different
+   * value means that a new run has started.
+   */
   #runStart = 0;
   #isReplaying = false;
 
@@ -73,7 +79,7 @@ export class BranchManager {
   }
 
   /** All branches, in creation order. */
-  get all(): readonly Branch[] {
+  get all(): readonly SimulationBranch[] {
     return this.#all;
   }
 
@@ -87,14 +93,20 @@ export class BranchManager {
     return this.#isReplaying ? null : (this.#active?.simulation ?? null);
   }
 
-  /** The changes made in the current run, oldest first. Only these can be undone or left out. */
+  /**
+   * The user's actions in the current run that affect its outcome, oldest first. Only these can be undone or
+   * left out.
+   */
   get changes(): readonly RecordedAction[] {
     return this.simulation === null
       ? []
-      : listChanges(this.simulation.actions.slice(this.simulation.runStart));
+      : listOutcomeChangingActions(this.simulation.actions.slice(this.simulation.runStart));
   }
 
-  /** If a new run has started, discards the other branches, which belong to the previous run, and returns true. */
+  /**
+   * If a new run has started, discards the other branches, which belong to the previous run, and returns
+   * true.
+   */
   resetOnNewRun(): boolean {
     const { simulation } = this;
     if (simulation === null || this.#active === null || simulation.runStart === this.#runStart) return false;
@@ -118,7 +130,7 @@ export class BranchManager {
     if (before !== undefined) await this.#branch({ actions: before, nowMs });
   }
 
-  /** Creates a branch just before the most recent change. */
+  /** Undoes the user's latest outcome-changing action by creating a branch that ends just before it. */
   async undo(): Promise<void> {
     const actions = this.simulation?.actions ?? [];
     const undone = this.changes.at(-1);
@@ -141,11 +153,16 @@ export class BranchManager {
   /**
    * Returns the action in which a branch first differs from its parent, or null if it does not differ yet.
    */
-  divergingAction({ simulation, log, common, leftOut }: Branch): RecordedAction | null {
-    return leftOut ?? (simulation?.actions ?? log.actions).slice(common).find(changesOutcome) ?? null;
+  divergingAction({ simulation, log, common, leftOut }: SimulationBranch): RecordedAction | null {
+    return (
+      leftOut ?? (simulation?.actions ?? log.actions).slice(common).find(isOutcomeChangingAction) ?? null
+    );
   }
 
-  /** Advances the replay checkpoints by one chunk. Resolves to false if there is nothing to do. */
+  /**
+   * Does a small amount of work on the background simulations that make rewinding fast (see
+   * `ReplayCheckpoints`). Resolves to false if there is nothing to do.
+   */
   async advanceCheckpoints(): Promise<boolean> {
     return this.simulation !== null && (await this.#checkpoints.advance(this.simulation));
   }
@@ -163,12 +180,15 @@ export class BranchManager {
     });
   }
 
-  /** Whether a branch has no change of its own, so that it is only an earlier state of its parent. */
-  #isUnchanged(branch: Branch): boolean {
+  /**
+   * Whether the user has done nothing on a branch that affects the outcome, so that it is only an earlier
+   * state of its parent.
+   */
+  #isUnchanged(branch: SimulationBranch): boolean {
     return branch.from !== null && this.divergingAction(branch) === null;
   }
 
-  async #switchTo(branch: Branch): Promise<void> {
+  async #switchTo(branch: SimulationBranch): Promise<void> {
     if (this.#isReplaying) return;
     this.#isReplaying = true;
     try {
@@ -180,7 +200,7 @@ export class BranchManager {
       // After a page reload, a running branch keeps running.
       if (left !== null && branch.from !== null) await simulation.pauseNow();
       if (isThere) await this.#loadParent(branch.from);
-      const isLeft = (each: Branch): boolean => each.id === left?.branch.id;
+      const isLeft = (each: SimulationBranch): boolean => each.id === left?.branch.id;
       const others = this.#all.filter(
         (each) => each.id !== branch.id && !(isLeft(each) && this.#isUnchanged(each)),
       );
@@ -209,7 +229,7 @@ export class BranchManager {
   async #replay({ actions, nowMs }: ActionLog, from: Simulation | null): Promise<Simulation> {
     // Start far enough back that the replay itself records the messages that are in flight at the target
     // time.
-    const checkpoint = from && this.#checkpoints.take({ actions, nowMs: nowMs - maxInFlightMs }, from);
+    const checkpoint = from && this.#checkpoints.take({ actions, nowMs: nowMs - maxMessageLatencyMs }, from);
     const simulation = checkpoint ?? new Simulation(this.#createRoom());
     simulation.recordTrace(checkpoint && from);
     const fromMs = simulation.nowMs;
@@ -230,20 +250,21 @@ export class BranchManager {
  * Drops the oldest branches beyond the limit and releases old simulations. The newest simulations and that of
  * the parent `from` stay in memory.
  */
-function evictOldBranches(branches: readonly Branch[], from: number | null): readonly Branch[] {
+function evictOldBranches(
+  branches: readonly SimulationBranch[],
+  from: number | null,
+): readonly SimulationBranch[] {
   const byPriority = branches.toSorted((a, b) => Number(a.id === from) - Number(b.id === from));
   const cached = new Set(
     byPriority.filter(({ simulation }) => simulation !== null).slice(-maxCachedSimulations),
   );
-  return branches
-    .slice(1 - maxBranches)
-    .map((branch) =>
-      branch.simulation === null || cached.has(branch)
-        ? branch
-        : {
-            ...branch,
-            log: { actions: branch.simulation.actions, nowMs: branch.simulation.nowMs },
-            simulation: null,
-          },
-    );
+  return branches.slice(1 - maxBranches).map((branch) =>
+    branch.simulation === null || cached.has(branch)
+      ? branch
+      : {
+          ...branch,
+          log: { actions: branch.simulation.actions, nowMs: branch.simulation.nowMs },
+          simulation: null,
+        },
+  );
 }

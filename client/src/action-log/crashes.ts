@@ -7,7 +7,10 @@ import type { TraceEvent } from '@quorate/shared/trace';
  */
 export function insertCrashEvents(events: readonly TraceEvent[]): readonly TraceEvent[] {
   const lastOf = new Map<NodeId, TraceEvent>();
-  /** For each node, when a peer first reported it down after its last event. */
+  /**
+   * For each node that has emitted no event since a peer reported it as down, the time of the first such
+   * report.
+   */
   const missedMs = new Map<NodeId, number>();
   const crashes: TraceEvent[] = [];
   for (const event of events) {

@@ -16,7 +16,10 @@ function createCheckpoints() {
   const advanceFully = async (log: ActionLog): Promise<void> => {
     while (await checkpoints.advance(log));
   };
-  /** Removes all checkpoints on an action log and returns their times in whole seconds. */
+  /**
+   * Removes all checkpoints that belong to this action log's history, and returns their virtual times in
+   * whole seconds.
+   */
   const takeTimes = (log: ActionLog): readonly number[] => {
     const simulation = checkpoints.take(log, log);
     return simulation === null ? [] : [...takeTimes(log), Math.round(simulation.nowMs / 1_000)];
@@ -33,7 +36,7 @@ test('spaces replay checkpoints evenly, and uses fewer for a short action log', 
   expect(short.takeTimes(first)).toEqual([5, 15]);
 });
 
-test('keeps the original checkpoints while a short branch is explored', async () => {
+test('keeps the checkpoints of the original history while the user is on a short branch of it', async () => {
   const { advanceFully, takeTimes, begun } = createCheckpoints();
   await advanceFully(first);
   await advanceFully({ actions: [clearFaults], nowMs: 35_000 });
@@ -41,7 +44,7 @@ test('keeps the original checkpoints while a short branch is explored', async ()
   expect(takeTimes(first)).toEqual([20, 40, 60, 80]);
 });
 
-test('creates checkpoints for a growing branch without exceeding the maximum', async () => {
+test('creates checkpoints as a branch gets longer, without exceeding the maximum number of checkpoints', async () => {
   const { advanceFully, takeTimes } = createCheckpoints();
   const branch = { actions: [clearFaults], nowMs: 55_000 };
   await advanceFully(first);
@@ -50,7 +53,7 @@ test('creates checkpoints for a growing branch without exceeding the maximum', a
   expect(takeTimes(first)).toEqual([60, 80]);
 });
 
-test('replaces taken checkpoints without letting any gap grow', async () => {
+test('rebuilds the checkpoints that rewinding has used up, without widening the largest gap between checkpoints', async () => {
   const [whole, half] = [createCheckpoints(), createCheckpoints()];
   for (const { checkpoints, advanceFully } of [whole, half]) {
     await advanceFully(first);

@@ -2,7 +2,10 @@ import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
 import type { ActionLog } from './action-log.js';
 import { Simulation } from './simulation.js';
 
-/** Virtual time that a checkpoint advances in one step, which takes a few milliseconds of real time. */
+/**
+ * Virtual time by which a checkpoint (a background simulation) is advanced in one step. A step takes a few
+ * milliseconds of real time.
+ */
 const chunkMs = 200;
 
 export type ReplayCheckpointOptions = {
@@ -13,17 +16,17 @@ export type ReplayCheckpointOptions = {
 };
 
 /**
- * Keeps background simulations at evenly spaced times behind the visible one. Rewinding then replays only
- * from the nearest earlier checkpoint. Checkpoints on an abandoned branch are kept while there is capacity,
- * because users often return to it.
+ * Makes rewinding fast by keeping checkpoints: background simulations that are stopped at evenly spaced
+ * earlier times. A rewind replays only from the nearest earlier checkpoint. Checkpoints of a branch that the
+ * user has left are kept while there is capacity, because users often return to it.
  */
 export class ReplayCheckpoints {
   readonly #createRoom: () => SimulatedRoom;
   readonly #options: ReplayCheckpointOptions;
   #simulations: readonly Simulation[] = [];
   /**
-   * Duration of the longest branch so far. The spacing is derived from it, so a short branch does not move
-   * the checkpoints.
+   * Virtual duration of the longest action log seen so far. It determines the spacing of the checkpoints, so
+   * switching to a short branch does not move them.
    */
   #longestMs = 0;
 
@@ -33,8 +36,9 @@ export class ReplayCheckpoints {
   }
 
   /**
-   * Advances or creates the checkpoint behind the widest gap by one step, so that the gaps left by taken
-   * checkpoints do not merge. Resolves to false if there is nothing to do.
+   * Does one step of work towards evenly spaced checkpoints. It finds the widest gap between checkpoints and
+   * advances the one at the start of that gap, creating it if necessary. Resolves to false if no gap is too
+   * wide.
    */
   async advance({ actions, nowMs }: ActionLog): Promise<boolean> {
     const { maxCount, minGapMs } = this.#options;
@@ -53,14 +57,17 @@ export class ReplayCheckpoints {
     return true;
   }
 
-  /** Removes and returns the latest checkpoint that lies on both action logs, or null if there is none. */
+  /**
+   * Removes and returns the latest checkpoint whose history is a prefix of both action logs, or null if there
+   * is none.
+   */
   take(one: ActionLog, other: ActionLog): Simulation | null {
     const nearest = this.#checkpointsOn(one).find((simulation) => simulation.isPrefixOf(other)) ?? null;
     this.#simulations = this.#simulations.filter((simulation) => simulation !== nearest);
     return nearest;
   }
 
-  /** Returns the checkpoints that lie on this action log, latest first. */
+  /** Returns the checkpoints whose history is a prefix of this action log, latest first. */
   #checkpointsOn(log: ActionLog): readonly Simulation[] {
     return this.#simulations
       .filter((simulation) => simulation.isPrefixOf(log))

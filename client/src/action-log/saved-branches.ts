@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { decodeActionLog, encodeActionLog } from './action-log.js';
-import type { Branch, SavedBranches } from './branches.js';
+import type { SavedBranches, SimulationBranch } from './branches.js';
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const ActionLogSchema = v.pipe(
@@ -30,8 +30,8 @@ const SavedBranchesSchema = v.object({
  * Serialises all branches to plain data. The current branch's action log is omitted, because it keeps growing
  * and is stored in the URL.
  */
-export function serialiseBranches(all: readonly Branch[], current: number | null): unknown {
-  const originOf = ({ id, from, common, leftOut }: Branch) => ({
+export function serialiseBranches(all: readonly SimulationBranch[], current: number | null): unknown {
+  const originOf = ({ id, from, common, leftOut }: SimulationBranch) => ({
     id,
     from,
     common,

@@ -1,7 +1,12 @@
 import type { TraceEvent } from '@quorate/shared/trace';
 import { expect, test } from 'vitest';
 import { createSimulatedRoom } from '../simulated-room/simulated-room.js';
-import { decodeActionLog, encodeActionLog, maxActionLogMs, type RecordedAction } from './action-log.js';
+import {
+  decodeActionLog,
+  encodeActionLog,
+  maxActionLogDurationMs,
+  type RecordedAction,
+} from './action-log.js';
 import { recordedActionNames } from './intercept-actions.js';
 import { Simulation } from './simulation.js';
 
@@ -46,7 +51,7 @@ async function createHistory(): Promise<{
   return { simulation, events };
 }
 
-test('replaying a decoded action log reproduces the same trace and room documents', async () => {
+test('replaying an action log after encoding and decoding it reproduces the same trace events and room state', async () => {
   const { simulation, events } = await createHistory();
   expect(events.length).toBeGreaterThan(500);
   const log = decodeActionLog(encodeActionLog(simulation));
@@ -59,7 +64,7 @@ test('replaying a decoded action log reproduces the same trace and room document
   );
 });
 
-test('pauseNow stops all nodes at the exact current time', async () => {
+test('`pauseNow` pauses all nodes at exactly the current virtual time', async () => {
   const { simulation } = await createHistory();
   const atMs = 7_000;
   const branch = new Simulation(createRoom());
@@ -69,7 +74,7 @@ test('pauseNow stops all nodes at the exact current time', async () => {
   expect(Math.max(...branch.quorate.trace().map((event) => event.atMs))).toBeLessThan(atMs);
 });
 
-test('a simulation that skipped detailed events recovers the full trace, without duplicates, from another one', async () => {
+test('a simulation that did not record detailed trace events can copy them from an identical simulation, without duplicates', async () => {
   const { simulation } = await createHistory();
   const sent = simulation.trace.all.findLast(({ type }) => type === 'sent') ?? expect.fail();
   // At this time the event has occurred but has not reached the host yet.
@@ -100,7 +105,7 @@ test('round-trips a valid action log and decodes invalid text as null', () => {
     expect(decodeActionLog(encoded)).toBeNull();
 });
 
-test('every API method is either recorded or read-only', () => {
+test('every `window.quorate` method is either recorded in the action log or read-only', () => {
   const { quorate } = createRoom().host;
   const readOnlyMethods = 'nodeId room status history safety trace evidence inputs groups.list attach'.split(
     ' ',
@@ -118,10 +123,10 @@ test('every API method is either recorded or read-only', () => {
 });
 
 test('truncates an action log that exceeds the maximum duration when encoding it', () => {
-  const [early, late] = [1_000, maxActionLogMs + 1].map(
+  const [early, late] = [1_000, maxActionLogDurationMs + 1].map(
     (atMs): RecordedAction => ({ atMs, action: 'clearFaults', args: [] }),
   );
   if (early === undefined || late === undefined) throw new Error('expected two actions');
-  const written = encodeActionLog({ actions: [early, late], nowMs: maxActionLogMs + 2 });
-  expect(decodeActionLog(written)).toEqual({ actions: [early], nowMs: maxActionLogMs });
+  const written = encodeActionLog({ actions: [early, late], nowMs: maxActionLogDurationMs + 2 });
+  expect(decodeActionLog(written)).toEqual({ actions: [early], nowMs: maxActionLogDurationMs });
 });

@@ -1,6 +1,11 @@
 import type { Quorate } from '../room/index.js';
 import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
-import { type ActionLog, holdAction, type RecordedAction, startsRun } from './action-log.js';
+import {
+  type ActionLog,
+  instantPauseActionName,
+  isRunStartAction,
+  type RecordedAction,
+} from './action-log.js';
 import { interceptActions } from './intercept-actions.js';
 import { TraceBuffer } from './trace-buffer.js';
 
@@ -55,8 +60,8 @@ export class Simulation {
   }
 
   /**
-   * Skips message and state events until `recordTrace` is called. They would use ten times as much memory as
-   * the simulation itself.
+   * Stops recording trace events about messages and node state until `recordTrace` is called. They would use
+   * ten times as much memory as the simulation itself.
    */
   skipDetailedTrace(): void {
     this.sim.host.room.trace.setSkimming(true);
@@ -116,7 +121,8 @@ export class Simulation {
   /** Pauses all nodes at the current instant, and advances time until every tab has learnt of the pause. */
   async pauseNow(): Promise<void> {
     const { run, paused } = this.quorate.status();
-    if (run !== null && !paused) this.#replayAction({ atMs: this.nowMs, action: holdAction, args: [] });
+    if (run !== null && !paused)
+      this.#replayAction({ atMs: this.nowMs, action: instantPauseActionName, args: [] });
     await this.#advanceTo(this.nowMs + pausePropagationMs);
   }
 
@@ -145,7 +151,7 @@ export class Simulation {
   #replayAction(action: RecordedAction): void {
     const { sim } = this;
     const answer = this.#perform(action, () => {
-      if (action.action === holdAction) return pauseAllNodes(sim);
+      if (action.action === instantPauseActionName) return pauseAllNodes(sim);
       const [name = '', part] = action.action.split('.').reverse();
       const api: object = part === undefined ? sim.host.quorate : Reflect.get(sim.host.quorate, part);
       const args =
@@ -176,7 +182,7 @@ export class Simulation {
       this.#pendingCalls -= 1;
     };
     answer.then(() => {
-      if (startsRun(action)) this.#runStart = count;
+      if (isRunStartAction(action)) this.#runStart = count;
       end();
     }, end);
     return answer;

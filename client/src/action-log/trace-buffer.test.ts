@@ -2,9 +2,9 @@ import type { TraceEvent } from '@quorate/shared/trace';
 import { expect, test } from 'vitest';
 import { createSimulatedRoom } from '../simulated-room/simulated-room.js';
 import { Simulation } from './simulation.js';
-import { maxInFlightMs } from './trace-buffer.js';
+import { maxMessageLatencyMs } from './trace-buffer.js';
 
-test('at normal speed, keeps only the messages from just before a pause, however long the pause lasts', async () => {
+test('at normal speed, the trace buffer keeps only the messages sent just before a pause, however long the pause lasts', async () => {
   const simulation = new Simulation(createSimulatedRoom(3, 1));
   simulation.recordTrace();
   const { quorate, sim } = simulation;
@@ -18,13 +18,13 @@ test('at normal speed, keeps only the messages from just before a pause, however
   const sent = quorate.trace().filter(({ type }) => type === 'sent');
   const kept = simulation.trace.all.filter(({ type }) => type === 'sent');
   expect(kept).toEqual(
-    expect.arrayContaining(sent.filter(({ wallMs }) => wallMs > pausedMs - maxInFlightMs)),
+    expect.arrayContaining(sent.filter(({ wallMs }) => wallMs > pausedMs - maxMessageLatencyMs)),
   );
   expect(kept.length).toBeGreaterThan(0);
   expect(kept.length).toBeLessThan(sent.length / 2);
 });
 
-test('keeps deliveries of messages sent in slow motion, and of messages with entries, after a switch to normal speed', async () => {
+test('after a switch from slow motion to normal speed, the trace buffer still records the delivery of earlier messages and of messages that carry log entries', async () => {
   const simulation = new Simulation(createSimulatedRoom(3, 1));
   simulation.recordTrace();
   const { quorate } = simulation;

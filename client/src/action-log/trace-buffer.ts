@@ -6,7 +6,7 @@ import type { MessageId, TraceEvent } from '@quorate/shared/trace';
  */
 const maxEvents = 120_000;
 /** Upper bound on a message's latency at normal speed, unless a delay fault applies. */
-export const maxInFlightMs = 2_000;
+export const maxMessageLatencyMs = 2_000;
 const maxInFlightMessages = 4_096;
 
 const messageEventTypes: ReadonlySet<TraceEvent['type']> = new Set([
@@ -63,9 +63,9 @@ export class TraceBuffer {
       else if (this.#isRealTime && !this.#isEssential(event)) this.#recentMessages.push(event);
       else this.#keep(event);
     }
-    const sinceMs = (events.at(-1)?.wallMs ?? 0) - maxInFlightMs;
+    const sinceMs = (events.at(-1)?.wallMs ?? 0) - maxMessageLatencyMs;
     // Trim in batches, because shifting once per event would take quadratic time.
-    if ((this.#recentMessages[0]?.wallMs ?? sinceMs) < sinceMs - maxInFlightMs)
+    if ((this.#recentMessages[0]?.wallMs ?? sinceMs) < sinceMs - maxMessageLatencyMs)
       this.#recentMessages = this.#recentMessages.filter(({ wallMs }) => wallMs >= sinceMs);
     if (this.#stateEvents.length > maxEvents) this.#stateEvents = this.#stateEvents.slice(maxEvents / 4);
     if (this.#messages.length > maxEvents) this.#messages = this.#messages.slice(maxEvents / 4);
@@ -77,8 +77,8 @@ export class TraceBuffer {
   }
 
   /**
-   * Whether dropping this message event would change the view. Deliveries with entries are needed because the
-   * view counts the copies of a broadcast.
+   * Whether this message event must be kept because the display would be wrong without it. That includes
+   * deliveries of messages that carry entries, because the display counts the copies of each broadcast.
    */
   #isEssential(event: TraceEvent): boolean {
     if (event.type === 'delivered' && event.info.entries > 0) return true;

@@ -43,10 +43,12 @@ export type UnsignedEvidence = {
   readonly run: string;
   readonly slot: string;
   readonly sender: string;
-  /** The two conflicting reports. Each `value` is a digest or a node id. */
-  readonly claims: readonly [UnsignedClaim, UnsignedClaim];
+  /**
+   * What each of the two nodes says that it received from the sender. Each `value` is a digest or a node id.
+   */
+  readonly claims: readonly [UnsignedEquivocationReport, UnsignedEquivocationReport];
   readonly atMs: number;
 };
-export type UnsignedClaim = { readonly reportedBy: string; readonly value: string };
+export type UnsignedEquivocationReport = { readonly reportedBy: string; readonly value: string };
 
-export type Evidence = SignedEvidence | UnsignedEvidence;
+export type EquivocationEvidence = SignedEvidence | UnsignedEvidence;

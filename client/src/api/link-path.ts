@@ -1,19 +1,19 @@
 import type { LinkPath, RoomInfo, TabInfo } from './types.js';
 
 /** Returns true if the link state means that the link is up and the peer is responding. */
-export function isLinkPath(link: TabInfo['link'] | undefined): link is LinkPath {
+export function isWorkingLinkState(link: TabInfo['link'] | undefined): link is LinkPath {
   return link === 'direct' || link === 'turn' || link === 'relayed';
 }
 
 /**
  * Returns true if messages from this tab can reach the given tab, either over a link or through other tabs.
  */
-export function isReachable({ link }: TabInfo): boolean {
-  return link === 'self' || link === 'indirect' || isLinkPath(link);
+export function isTabReachable({ link }: TabInfo): boolean {
+  return link === 'self' || link === 'indirect' || isWorkingLinkState(link);
 }
 
 /** Returns the path (direct, TURN or relayed) between two linked tabs, as reported by either of them. */
-export function pathBetween(a: TabInfo | undefined, b: TabInfo | undefined): LinkPath {
+export function getLinkPathBetween(a: TabInfo | undefined, b: TabInfo | undefined): LinkPath {
   const route =
     a?.indirectLinks?.find(({ to }) => to === b?.id) ?? b?.indirectLinks?.find(({ to }) => to === a?.id);
   // A tab that has gone cannot update its record, so ignore the paths that it last reported.
@@ -28,7 +28,7 @@ export function usesRelay(tabs: readonly TabInfo[]): boolean {
 }
 
 /** Returns true if the signaling server is unreachable and this tab has no working link to any other tab. */
-export function isIsolated(room: Pick<RoomInfo, 'server' | 'signalingEnabled' | 'tabs'> | null): boolean {
+export function isTabIsolated(room: Pick<RoomInfo, 'server' | 'signalingEnabled' | 'tabs'> | null): boolean {
   if (room === null || room.server === 'online' || !room.signalingEnabled) return false;
-  return room.tabs.length > 1 && !room.tabs.some(({ link }) => isLinkPath(link));
+  return room.tabs.length > 1 && !room.tabs.some(({ link }) => isWorkingLinkState(link));
 }

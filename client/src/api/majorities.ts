@@ -1,12 +1,12 @@
 import { majority } from '@quorate/shared/core';
-import type { Status } from './types.js';
+import type { ClusterStatus } from './types.js';
 
 /**
  * Returns the voter set that lacks a majority of present nodes, or null if there is none. During a membership
  * change there are two voter sets, and a decision needs a majority of both.
  */
-export function votersWithoutMajority(
-  { voters, incoming }: Pick<Status, 'voters' | 'incoming'>,
+export function findVoterSetWithoutMajority(
+  { voters, incoming }: Pick<ClusterStatus, 'voters' | 'incoming'>,
   isPresent: (node: string) => boolean,
 ): readonly string[] | null {
   const lacksMajority = (set: readonly string[]): boolean =>

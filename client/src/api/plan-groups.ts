@@ -1,4 +1,4 @@
-import { isReachable } from './link-path.js';
+import { isTabReachable } from './link-path.js';
 import type { TabInfo } from './types.js';
 
 /** Maximum number of groups that can run at the same time. */
@@ -29,7 +29,7 @@ export function planGroups(tabs: readonly TabInfo[], size: number): GroupPlan {
 }
 
 function exclusionRank(tab: TabInfo): number {
-  if (tab.hidden || !isReachable(tab)) return 2;
+  if (tab.hidden || !isTabReachable(tab)) return 2;
   return tab.host ? 1 : 0;
 }
 

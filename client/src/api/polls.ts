@@ -10,13 +10,16 @@ export type PollNodeState = {
    * timer.
    */
   readonly timeoutRemaining: number | null;
-  /** The latest command that other nodes have and this node is missing. */
+  /** The latest command that other nodes store and this node lacks, or null if there is none. */
   readonly missingCommand: string | null;
 };
 
 /** The content of a poll that is shown to everyone in the room. */
 export type PollInput = {
-  /** The name of a predefined poll, or `own` for a custom question whose text is in `about`. */
+  /**
+   * The name of a predefined poll, or the value `own` for a custom question. The text of a custom question is
+   * in the `about` field.
+   */
   readonly topic: string;
   readonly about: readonly string[];
   /** Between 2 and 10 choices: node ids, values, or the answer names of a predefined poll. */

@@ -1,13 +1,13 @@
-import type { SafetyReport as Judged, OperationLine } from '@quorate/shared/check';
+import type { HistoryLine, SafetyReport as Judged } from '@quorate/shared/check';
 import type { BroadcastId, Observation } from '@quorate/shared/core';
-import type { ByzantineFaultInput, ByzantineStrategy, FaultEntry, FaultInput } from '@quorate/shared/faults';
-import type { InputRecording, Milestone } from '@quorate/shared/runtime';
+import type { ByzantineFaultInput, ByzantineStrategy, FaultInput, FaultWithId } from '@quorate/shared/faults';
+import type { InputRecording, PauseMilestone } from '@quorate/shared/runtime';
 import type { Command, CommandResult, Json, WatchKind } from '@quorate/shared/store';
 import type { TraceEvent } from '@quorate/shared/trace';
-import type { Evidence } from './evidence.js';
+import type { EquivocationEvidence } from './evidence.js';
 import type { PollInfo, PollsApi } from './polls.js';
 
-/**
+/*
  * Types for `window.quorate`, the API that scripts, tests and the UI use to inspect and control a room. See
  * docs/api.md. Queries are synchronous; methods that change state return a promise.
  */
@@ -36,7 +36,7 @@ export type WatchOptions = {
 
 export type { BroadcastId, ByzantineStrategy, Command, CommandResult, InputRecording, Json };
 
-export const errorCodes = [
+export const quorateErrorCodes = [
   'not-host',
   'not-allowed',
   'removed',
@@ -86,7 +86,7 @@ export const errorCodes = [
   'load-failed',
   'internal',
 ] as const;
-export type QuorateErrorCode = (typeof errorCodes)[number];
+export type QuorateErrorCode = (typeof quorateErrorCodes)[number];
 
 /** Which nodes' traces a page displays: none, its own node's, or those of all nodes in the run in view. */
 export type TraceScope = 'nothing' | 'own' | 'run';
@@ -112,8 +112,8 @@ export type TabInfo = {
   readonly coHost: boolean;
   readonly watching: boolean;
   /**
-   * The state of this tab's link to that tab. While the link is up, the value is its path. `self` is this
-   * tab, and `indirect` is a present tab that is reachable only through other tabs.
+   * The state of the local tab's link to the tab described here. While the link is up, the value is its path.
+   * `self` marks the local tab, and `indirect` a tab that is reachable only through other tabs.
    */
   readonly link: 'self' | 'connecting' | LinkPath | 'backoff' | 'silent' | 'indirect' | 'closed';
   readonly presence: 'here' | 'crashed' | 'left';
@@ -122,7 +122,7 @@ export type TabInfo = {
   readonly hidden: boolean;
   readonly browser: string;
   readonly roundTripMs: number | null;
-  /** The ids of the tabs that this tab reports being linked to, if it has reported them. */
+  /** The ids of the tabs to which the tab described here has a link. Absent until it has reported them. */
   readonly links?: readonly string[];
   /** The tab's links that go through a TURN server or the relay. */
   readonly indirectLinks?: readonly { readonly to: string; readonly by: Exclude<LinkPath, 'direct'> }[];
@@ -147,11 +147,12 @@ export type ProjectorReplay = {
 export type ProjectorOverlay = 'code' | 'evidence';
 
 /**
- * A room document version or change that this tab rejected. Repeats from the same tab are merged into one
- * record.
+ * A record of an update to the room document (the room's signed settings) that this tab rejected. Repeats
+ * from the same tab are merged into one record.
  */
-export type RejectedUpdate = {
+export type RejectedRoomUpdate = {
   /**
+   * Why the update to the room's settings was rejected:
    * - `forged`: it has no valid signature from the host or a co-host.
    * - `other-host`: it belongs to a different host.
    * - `older`: it is a replay of an old version.
@@ -214,13 +215,16 @@ export type ByzantineNodeInfo = {
   readonly node: string;
   readonly strategy: ByzantineStrategy;
   /**
-   * True if the behaviour is public. Otherwise only the node's own tab and the tab that enabled it know, and
-   * they show it only in their private controls.
+   * True if everyone in the room has been shown that the node is Byzantine. Otherwise only the node's own tab
+   * and the tab that made it Byzantine know.
    */
   readonly revealed: boolean;
-  /** True if the behaviour was revealed and has since stopped. */
+  /** True if the Byzantine behaviour was made public and has since stopped. */
   readonly ended: boolean;
-  /** True if this tab may stop the behaviour. A student cannot stop behaviour that the host enabled. */
+  /**
+   * True if this tab may stop the node's Byzantine behaviour. A student cannot stop behaviour that the host
+   * enabled.
+   */
   readonly canEnd: boolean;
 };
 
@@ -228,7 +232,7 @@ export type ByzantineNodeInfo = {
  * Preset values that anyone can submit with one click. `topic` describes them, and `allowFreeText` lets users
  * type other values too.
  */
-export type PresetValues = {
+export type PresetSubmissionValues = {
   readonly topic: string;
   readonly values: readonly string[];
   readonly allowFreeText: boolean;
@@ -244,7 +248,7 @@ export type RoomInfo = {
   readonly canControl: boolean;
   readonly studentPermissions: StudentPermissions;
   /** The preset values, or null if none have been set. */
-  readonly presets: PresetValues | null;
+  readonly presets: PresetSubmissionValues | null;
   /** Words that are redacted on every screen. */
   readonly hiddenWords: readonly string[];
   /**
@@ -261,7 +265,7 @@ export type RoomInfo = {
   readonly hostMismatch: boolean;
   /** The version of the room document, or 0 until one arrives. */
   readonly version: number;
-  readonly rejectedUpdates: readonly RejectedUpdate[];
+  readonly rejectedUpdates: readonly RejectedRoomUpdate[];
   /** The most recent peer authentication failures, oldest first. */
   readonly authFailures: readonly AuthFailure[];
   readonly server: 'online' | 'connecting' | 'offline';
@@ -284,15 +288,15 @@ export type RoomInfo = {
   /** The names of room members that this tab cannot reach over the network. */
   readonly unreachable: readonly string[];
   /**
-   * The Byzantine nodes that this tab may know about: revealed ones, its own node, and those that it
-   * configured. A node appears once for each of its strategies.
+   * The Byzantine nodes that this tab may know about: those made public, its own node, and those that it made
+   * Byzantine. A node appears once for each of its strategies.
    */
   readonly byzantineNodes: readonly ByzantineNodeInfo[];
 };
 
 /**
- * The result of an unsafe recovery. `node` had the entries up to `lastIndex`; it is unknown whether those
- * after `committedIndex` were committed.
+ * Describes the log from which a cluster was restarted after losing its majority. `node` had the entries up
+ * to `lastIndex`; it is unknown whether those after `committedIndex` were committed.
  */
 export type UnsafeRecoveryResult = {
   readonly run: string;
@@ -301,11 +305,14 @@ export type UnsafeRecoveryResult = {
   readonly committedIndex: number;
 };
 
-export type Status = {
+export type ClusterStatus = {
   readonly protocol: string | null;
   /** The full options of the running protocol, or null if they are unknown or nothing is running. */
   readonly options: unknown;
-  /** The id of the run in view. This is the tab's own run unless it has selected another. */
+  /**
+   * The id of the protocol run that this tab displays. It is the run that the tab takes part in, unless the
+   * user has selected another.
+   */
   readonly run: string | null;
   /** The group's name, such as `Group 1`, or null if the run spans the whole room. */
   readonly group: string | null;
@@ -337,7 +344,7 @@ export type Status = {
   readonly incoming: readonly string[];
   /** Nodes that are catching up with the log before they become voters. */
   readonly learners: readonly string[];
-  /** The latest summary that each node broadcast, by node id. */
+  /** The latest state summary that each node sent to the room, by node id. */
   readonly nodes: { readonly [node: string]: NodeSummary };
   /**
    * Set if this run was created by an unsafe recovery from one node's log after an earlier run lost its
@@ -347,12 +354,15 @@ export type Status = {
   readonly pace: number;
   readonly paused: boolean;
   /**
-   * The milestone at which the run will pause automatically. Null if there is none or the run is already
-   * paused.
+   * The kind of protocol event, such as a vote or a commit, at which the run will pause automatically. Null
+   * if there is none or the run is already paused.
    */
-  readonly until: Milestone | null;
-  /** The milestone or reason for which the run is paused. Null if it is running or was paused manually. */
-  readonly stoppedAt: Milestone | PauseReason | null;
+  readonly until: PauseMilestone | null;
+  /**
+   * Why the run is paused: the protocol event that it stopped at, or a scenario's reason. Null if it is
+   * running or was paused manually.
+   */
+  readonly stoppedAt: PauseMilestone | PauseReason | null;
   /**
    * The number of trace events that this tab has seen. Pass it to `trace` as `since` to get only newer
    * events.
@@ -367,25 +377,26 @@ export type Status = {
 export type Fault = FaultInput | ByzantineFaultInput;
 
 /**
- * One step of a paused run. `deliver` and `lose` deliver or drop a message that is pending at `node`,
- * identified by its trace id; `kind` records the message type for the action log. `fire` fires a timer of a
- * protocol instance (default `server`). `until` runs to the next such milestone and pauses there, whether or
- * not the run was paused.
+ * A request to advance a paused run by one step:
+ * - `deliver`, `lose`: deliver or drop the message with this trace id that is pending at `node`. `kind`
+ *   records the message type for the action log.
+ * - `fire`: fire a timer of a protocol instance (default `server`).
+ * - `until`: run until the next event of this kind, such as a commit, and pause. This also works while
+ *   running.
  */
-export type StepInput =
+export type ManualStepRequest =
   | { readonly node: string; readonly deliver: string; readonly kind?: string }
   | { readonly node: string; readonly lose: string; readonly kind?: string }
   | { readonly node: string; readonly fire: string; readonly instance?: string }
-  | { readonly until: Milestone };
+  | { readonly until: PauseMilestone };
 
 /** One line of the operation history: an invocation or its completion. */
-export type HistoryLine = OperationLine;
+export type OperationHistoryLine = HistoryLine;
 
 /**
- * The result of checking a run's invariants against the combined reports of all its nodes. `excluded` lists
- * Byzantine nodes, revealed or proven by their signatures, whose reports are ignored (see docs/api.md for the
- * exception). `missing` counts reports that this tab lacks; if it is above 0, a `holds` verdict is
- * provisional.
+ * The result of checking a run's invariants against the state reported by all its nodes. `excluded` lists the
+ * known Byzantine nodes, whose reports are ignored (see docs/api.md for the exception). `missing` counts
+ * reports that have not reached this tab; if it is above 0, a `holds` verdict is provisional.
  */
 export type SafetyReport = Judged & {
   readonly run: string;
@@ -404,8 +415,9 @@ export type StartOptions = {
 };
 
 /**
- * Injects faults into a run, by default the run in view. Requires `canControl`; other tabs get `not-host`. A
- * `byzantine` fault is forwarded to `ByzantineApi`, and its fault id is the node's id.
+ * Injects faults into a protocol run, by default the one that this tab displays. Calls reject with `not-host`
+ * unless `canControl` is true. A `byzantine` fault is forwarded to `ByzantineApi`, and its fault id is the
+ * node's id.
  */
 export interface FaultsApi {
   /**
@@ -434,12 +446,13 @@ export interface ByzantineApi {
 }
 
 /**
- * The latest state that a node broadcast to the room.
+ * The latest state summary that a node sent to the room.
  *
  * - `applied`: the index of the last applied entry, and the store's digest at that index.
  * - `decided`: the last few decided commands or broadcasts, or the chosen value, oldest first. Long ones are
  *   truncated.
- * - `tally`: the most common values among each tab's latest message in the log, with their counts.
+ * - `tally`: the most common values that users submitted, with their counts. Only each tab's latest value is
+ *   counted.
  */
 export type NodeSummary = {
   readonly observation: Observation;
@@ -465,7 +478,7 @@ export type GroupInfo = {
   readonly nodes: { readonly [node: string]: NodeSummary };
   readonly pace: number;
   readonly paused: boolean;
-  readonly faults: readonly FaultEntry[];
+  readonly faults: readonly FaultWithId[];
   /** True if this tab's node is a member of the group. */
   readonly own: boolean;
   /** True if this tab is viewing the group. */
@@ -521,10 +534,13 @@ export type ChosenValue = { readonly value: Json; readonly by: string };
 export interface QuorateApi {
   nodeId(): string;
   room(): RoomInfo;
-  status(): Status;
+  status(): ClusterStatus;
   /** Starts a protocol and resolves to the id of the new run. */
   start(options: StartOptions): Promise<string>;
-  /** Stops a run. Here and in the methods below, `run` defaults to the run in view. Requires `canControl`. */
+  /**
+   * Stops a protocol run, by default the one that this tab displays. The `run` parameter of the other methods
+   * has the same default. Requires `canControl`.
+   */
   stop(run?: string): Promise<void>;
   /**
    * Changes the voter set, letting new voters catch up first. Resolves when the change is complete. Requires
@@ -539,7 +555,7 @@ export interface QuorateApi {
    * a description of the recovered log once the surviving nodes are voters. Requires `canControl`.
    */
   unsafeRecovery(run?: string): Promise<UnsafeRecoveryResult>;
-  /** Submits a command to the cluster that this tab belongs to, regardless of which run is in view. */
+  /** Submits a command to the cluster that this tab belongs to, even if the tab is displaying another one. */
   submit(command: Command): Promise<CommandResult>;
   /**
    * Opens this tab's session ahead of its first command. That command can then be appended to the log
@@ -566,7 +582,7 @@ export interface QuorateApi {
    * chosen.
    */
   propose(value: Json): Promise<ChosenValue>;
-  history(): readonly HistoryLine[];
+  history(): readonly OperationHistoryLine[];
   /**
    * Returns the result of checking a run's invariants, or null if nothing is running or nothing has been
    * checked yet.
@@ -582,7 +598,7 @@ export interface QuorateApi {
    * been verified by this tab and can be verified by anyone (see docs/evidence.md). Unsigned evidence
    * consists only of two nodes' conflicting reports.
    */
-  evidence(): readonly Evidence[];
+  evidence(): readonly EquivocationEvidence[];
   /**
    * Returns the recorded inputs of a protocol instance (default `server`) on this tab's node. They can be
    * replayed through the protocol's `Process`.
@@ -596,7 +612,7 @@ export interface QuorateApi {
   /** Sets what students are allowed to do. Host and co-hosts only. */
   setStudentPermissions(studentPermissions: StudentPermissions): Promise<void>;
   /** Sets the preset values that anyone can submit with one click. Host and co-hosts only. */
-  setPresets(presets: PresetValues): Promise<void>;
+  setPresets(presets: PresetSubmissionValues): Promise<void>;
   /** Redacts a word wherever it appears, on every screen. Host and co-hosts only. */
   hideWord(word: string): Promise<void>;
   /** Stops redacting a word. */
@@ -607,8 +623,8 @@ export interface QuorateApi {
   crash(node?: string): Promise<void>;
   restart(node?: string): Promise<void>;
   /**
-   * Makes a node's Byzantine behaviour public until the run ends. Allowed for the host, co-hosts and the
-   * node's own tab.
+   * Shows everyone in the room that a node is Byzantine, until the run ends. Allowed for the host, co-hosts
+   * and the node's own tab.
    */
   reveal(node: string, run?: string): Promise<void>;
   /**
@@ -635,5 +651,5 @@ export interface QuorateApi {
    * vote or commit. The first two resolve once the step has happened; the last resolves once the run has
    * resumed. Requires `canControl`.
    */
-  step(next: StepInput, run?: string): Promise<void>;
+  step(next: ManualStepRequest, run?: string): Promise<void>;
 }

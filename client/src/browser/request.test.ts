@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { retryOnce } from './request.js';
 
-test('waits for a slow response without repeating the request', async () => {
+test('`retryOnce` waits for a slow response without repeating the request', async () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const request = vi.fn(() => new Promise((resolve) => setTimeout(resolve, 600_000, 'late')));

@@ -17,8 +17,8 @@ export class BrowserError extends Error {
 const defaultTimeoutMs = 10_000;
 
 /**
- * Rejects with `browser-timeout` unless the promise settles in time. Use it only where there is a fallback: on a busy device any request
- * can take this long and still succeed.
+ * Rejects with `browser-timeout` unless the promise settles in time. Use it only where there is a fallback:
+ * on a busy device any request can take this long and still succeed.
  */
 export function withTimeout<Result>(promise: Promise<Result>, timeoutMs = defaultTimeoutMs): Promise<Result> {
   return new Promise((resolve, reject) => {
@@ -28,8 +28,8 @@ export function withTimeout<Result>(promise: Promise<Result>, timeoutMs = defaul
 }
 
 /**
- * Makes an idempotent request and retries it once if it fails, as requests do on a phone that wakes up. There is no timeout. Calls
- * `onFailure` after each failed attempt, and throws `BrowserError` after the second.
+ * Makes an idempotent request and retries it once if it fails, as requests do on a phone that wakes up. There
+ * is no timeout. Calls `onFailure` after each failed attempt, and throws `BrowserError` after the second.
  */
 export async function retryOnce<Result>(
   request: () => Promise<Result>,

@@ -1,10 +1,16 @@
 import type { Challenge } from './challenge.js';
-import { findLastEvent, fireAndForget, isolateNode, partitionFaults, startProtocol } from './helpers.js';
+import {
+  createIsolationFaults,
+  findLastEvent,
+  fireAndForget,
+  isolateNode,
+  startProtocol,
+} from './helpers.js';
 
 const pace = 1 / 20;
 /** Extra latency of the acceptor that holds the value, so that its promises arrive after the others. */
 const extraDelayMs = 100;
-/** Time before a node that knows of an accepted value completes the proposal on its own. */
+/** How long a Paxos node that knows of an accepted value waits before it completes that proposal itself. */
 const askMs = 2_000;
 
 /**
@@ -20,7 +26,7 @@ export const adoptedValueChallenge: Challenge = {
     await sim.waitFor(host.quorate.pace.set(pace));
     await fireAndForget(first.quorate.propose('red'));
     sim.advanceUntil(() => first.quorate.status().role === 'proposing');
-    await sim.waitFor(host.quorate.faults.set(partitionFaults(sim, [first, holder])));
+    await sim.waitFor(host.quorate.faults.set(createIsolationFaults(sim, [first, holder])));
     sim.advanceUntil(() => (holder.quorate.status().lastIndex ?? 0) > 0);
     for (const { id } of [first, holder]) await sim.waitFor(host.quorate.crash(id));
     sim.advance(1_000);

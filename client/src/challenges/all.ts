@@ -9,7 +9,10 @@ import { splitVoteChallenge } from './split-vote.js';
 import { staleReadChallenge } from './stale-read.js';
 import { underdogElectionChallenge } from './underdog-election.js';
 
-/** All challenges, easiest first. The keys are the ids used in URLs, answer lines and UI strings. */
+/**
+ * All challenges, easiest first. The keys are the ids used in URLs, students' submitted answers and UI
+ * strings.
+ */
 export const challenges = {
   partialBroadcast: partialBroadcastChallenge,
   underdogElection: underdogElectionChallenge,
@@ -25,7 +28,10 @@ export const challenges = {
 export type ChallengeName = keyof typeof challenges;
 export const challengeNames = Object.keys(challenges) as readonly ChallengeName[];
 
-/** The ids that earlier versions wrote in answer lines. */
+/**
+ * The ids that challenges had in earlier versions of Quorate, which may still appear in students' submitted
+ * answers.
+ */
 export const formerChallengeIds: { readonly [Name in ChallengeName]?: string } = {
   partialBroadcast: 'halfTheClass',
   underdogElection: 'adaWins',

@@ -1,12 +1,12 @@
 import { quorateVersion } from '@quorate/shared/core';
 import { describe, expect, test } from 'vitest';
 import {
-  type AnswerLine,
   type ChallengeAnswer,
   formatAnswerLine,
   maxAnswerLines,
+  type ParsedAnswerLine,
   parseAnswerLines,
-  studentNameKey,
+  toStudentNameKey,
 } from './answers.js';
 
 const answer: ChallengeAnswer = {
@@ -18,64 +18,73 @@ const answer: ChallengeAnswer = {
 const mark = `quorate-${quorateVersion}`;
 const read = (pasted: string) => parseAnswerLines(pasted).lines;
 
-/** Returns everything that decides a line's verdict. */
-const graded = (line: AnswerLine) =>
-  'problem' in line ? line.problem : [line.challenge, line.moves, studentNameKey(line.name)];
+/**
+ * Returns the parts of a parsed answer that affect its grade: the challenge, moves and student name, or the
+ * parse problem.
+ */
+const graded = (line: ParsedAnswerLine) =>
+  'problem' in line ? line.problem : [line.challenge, line.moves, toStudentNameKey(line.name)];
 
-test('reads each distinct answer once, and ignores the text around it', () => {
+test('parsing pasted text returns each distinct student answer once and ignores the surrounding text', () => {
   const mail = `Dear Ms Kim,\r\n> ${formatAnswerLine(answer)}\r\nMinji | CS | Seoul\n${formatAnswerLine(answer)}`;
   expect(parseAnswerLines(mail)).toEqual({ lines: [answer], omitted: 0 });
   const other = { ...answer, why: '새 리더의 로그가 기준이라서' };
   expect(read(`${formatAnswerLine(answer)}\n${formatAnswerLine(other)}`)).toEqual([answer, other]);
 });
 
-test('a name or reason cannot add a field or another answer', () => {
+test('a student cannot inject an extra field or a second answer through their name or explanation', () => {
   const odd = { ...answer, name: ' a|b｜c ', why: 'first\nsecond | third' };
   expect(read(formatAnswerLine(odd))).toEqual([{ ...answer, name: 'a b c', why: 'first second third' }]);
   for (const why of [formatAnswerLine(answer), 'Quorate – 1', 'quorate-quorate-1', 'quorate|-1'])
     expect(read(formatAnswerLine({ ...answer, why })).map(graded)).toEqual([graded(answer)]);
 });
 
-describe.each(['김민지', "Anne-Marie O'Brien", 'Tomás  Ruiz'])('an answer line with the name %s', (name) => {
-  const line = formatAnswerLine({ ...answer, name });
-  const expected = graded({ ...answer, name });
-  const other = { ...answer, name: 'Jun' };
+describe.each(['김민지', "Anne-Marie O'Brien", 'Tomás  Ruiz'])(
+  "a student's one-line answer with the student name %s",
+  (name) => {
+    const line = formatAnswerLine({ ...answer, name });
+    const expected = graded({ ...answer, name });
+    const other = { ...answer, name: 'Jun' };
 
-  test.each<[string, string]>([
-    ['decomposed', line.normalize('NFD')],
-    ['given smart punctuation', line.replaceAll("'", '’').replaceAll('-', '–')],
-    ['capitalised', line.replace('q', 'Q')],
-    ['stripped of spaces', line.replaceAll(' ', '')],
-    ['given other spaces', line.replaceAll(' ', '\u00a0 \u200b').replaceAll('.', '. ')],
-    ['given full-width bars', line.replaceAll('|', '｜')],
-    ['escaped for Markdown', line.replace(/[|.-]/g, '\\$&')],
-    ['prefixed by a messenger', `[민지] [오후 3:01] ${line}`],
-    ['put in quotes', `“${line}”`],
-  ])('is still parsed when %s', (_how, damaged) => {
-    expect(read(damaged).map(graded)).toEqual([expected]);
-  });
+    test.each<[string, string]>([
+      ['decomposed', line.normalize('NFD')],
+      ['given smart punctuation', line.replaceAll("'", '’').replaceAll('-', '–')],
+      ['capitalised', line.replace('q', 'Q')],
+      ['stripped of spaces', line.replaceAll(' ', '')],
+      ['given other spaces', line.replaceAll(' ', '\u00a0 \u200b').replaceAll('.', '. ')],
+      ['given full-width bars', line.replaceAll('|', '｜')],
+      ['escaped for Markdown', line.replace(/[|.-]/g, '\\$&')],
+      ['prefixed by a messenger', `[민지] [오후 3:01] ${line}`],
+      ['put in quotes', `“${line}”`],
+    ])('is still parsed after its text is %s', (_how, damaged) => {
+      expect(read(damaged).map(graded)).toEqual([expected]);
+    });
 
-  test.each(['\n', '\r\n> > '])('is still parsed when wrapped at any position with %j', (wrap) => {
-    for (let at = 1; at < line.length; at += 1)
-      expect(read(line.slice(0, at) + wrap + line.slice(at)).map(graded), `at ${at}`).toEqual([expected]);
-  });
+    test.each(['\n', '\r\n> > '])(
+      'is still parsed when the line break %j is inserted at any position',
+      (wrap) => {
+        for (let at = 1; at < line.length; at += 1)
+          expect(read(line.slice(0, at) + wrap + line.slice(at)).map(graded), `at ${at}`).toEqual([expected]);
+      },
+    );
 
-  test('is parsed or reported as damaged when its end is cut off, without affecting the next line', () => {
-    for (let at = 'quorate-0'.length; at < line.length; at += 1) {
-      const lines = read(`${line.slice(0, at)}\nBye\n${formatAnswerLine(other)}`).map(graded);
-      const hasName = line.slice(0, at).split('|').length > 2;
-      expect(lines, `at ${at}`).toEqual([hasName ? expected : 'damaged', graded(other)]);
-    }
-  });
+    test('is parsed or reported as damaged when its end is cut off, without affecting the next line', () => {
+      for (let at = 'quorate-0'.length; at < line.length; at += 1) {
+        const lines = read(`${line.slice(0, at)}\nBye\n${formatAnswerLine(other)}`).map(graded);
+        const hasName = line.slice(0, at).split('|').length > 2;
+        expect(lines, `at ${at}`).toEqual([hasName ? expected : 'damaged', graded(other)]);
+      }
+    });
 
-  test('is reported as damaged when its start is cut off', () => {
-    for (let at = 1; at < line.indexOf(' |'); at += 1) {
-      const lines = read(`${formatAnswerLine(other)}\n${line.slice(at)}`);
-      expect(lines.map(graded), `at ${at}`).toEqual([graded(other), 'damaged']);
-      expect(studentNameKey(lines[1]?.name ?? '')).toBe(studentNameKey(name));
-    }
-  });
-});
+    test('is reported as damaged when its start is cut off', () => {
+      for (let at = 1; at < line.indexOf(' |'); at += 1) {
+        const lines = read(`${formatAnswerLine(other)}\n${line.slice(at)}`);
+        expect(lines.map(graded), `at ${at}`).toEqual([graded(other), 'damaged']);
+        expect(toStudentNameKey(lines[1]?.name ?? '')).toBe(toStudentNameKey(name));
+      }
+    });
+  },
+);
 
 test.each([
   [`${mark} constructor 0 | a | b |`, 'damaged'],
@@ -88,11 +97,11 @@ test.each([
   ['quorate-9.9.9 lostEntry 0 | a | b |', 'otherVersion'],
   [`${mark} lostWord 0 | a | b |`, 'otherVersion'],
   [`${mark}1 lostEntry 0 | a | b |`, 'otherVersion'],
-])('reports %s as %s', (line, problem) => {
+])('reports the unreadable line %s with the problem `%s`', (line, problem) => {
   expect(read(line)).toEqual([{ problem, name: 'a', excerpt: line.slice(0, 80) }]);
 });
 
-test('keeps real answer lines that follow thousands of junk lines, and counts the omitted lines', () => {
+test('keeps valid answers that follow thousands of junk lines, and counts the lines that it omits', () => {
   const scraps = Array.from({ length: 5_000 }, (_, i) => `quorate-1 ${i}`);
   const { lines, omitted } = parseAnswerLines(
     [...scraps, `${mark} lostEntry 0.1 | Jun`, formatAnswerLine(answer)].join('\n'),

@@ -10,8 +10,11 @@ export type ChallengeAnswer = {
   readonly why: string;
 };
 
-/** A pasted line that cannot be replayed. */
-export type UnreadableLine = {
+/**
+ * A line of pasted text that looks like a student's answer but cannot be graded, for example because it is
+ * damaged.
+ */
+export type UnreadableAnswerLine = {
   readonly problem: 'damaged' | 'homework' | 'otherVersion';
   /** The student's name, or an empty string if it could not be read. */
   readonly name: string;
@@ -19,17 +22,20 @@ export type UnreadableLine = {
   readonly excerpt: string;
 };
 
-export type AnswerLine = ChallengeAnswer | UnreadableLine;
+export type ParsedAnswerLine = ChallengeAnswer | UnreadableAnswerLine;
 
 /** Maximum number of moves in an attempt. It also bounds the work of replaying one line. */
-export const maxMoves = 50;
-/** Maximum number of lines returned for one paste. */
+export const maxMovesPerAttempt = 50;
+/** Maximum number of student answers that are read from one pasted text. */
 export const maxAnswerLines = 1_000;
 const maxNameLength = 60;
 const maxExplanationLength = 400;
 const maxExcerptLength = 80;
 
-/** What mail programs and messengers insert when they wrap, quote or escape text. */
+/**
+ * Regular expression source for the characters that mail programs and messengers insert when they wrap, quote
+ * or escape text.
+ */
 const filler = String.raw`[\s>\\\p{Cf}]`;
 /**
  * Matches the `quorate-` prefix of an answer line, even if it was wrapped, capitalised or given a typographic
@@ -56,7 +62,7 @@ export function formatAnswerLine({ challenge, moves, name, why }: ChallengeAnswe
  * If there are more than `maxAnswerLines`, the least plausible ones are dropped and counted in `omitted`.
  */
 export function parseAnswerLines(pasted: string): {
-  readonly lines: readonly AnswerLine[];
+  readonly lines: readonly ParsedAnswerLine[];
   readonly omitted: number;
 } {
   const [before = '', ...segments] = pasted
@@ -70,13 +76,16 @@ export function parseAnswerLines(pasted: string): {
   return { lines: distinct.filter((line) => kept.has(line)), omitted: distinct.length - kept.size };
 }
 
-function rank(line: AnswerLine): number {
+function rank(line: ParsedAnswerLine): number {
   if (!('problem' in line)) return line.moves.length;
-  return maxMoves + (line.name === '' ? 2 : 1);
+  return maxMovesPerAttempt + (line.name === '' ? 2 : 1);
 }
 
-/** Reads the text from one marker to the next. */
-function readSegment(text: string): readonly AnswerLine[] {
+/**
+ * Parses one piece of the pasted text, from the `quorate-` prefix that starts an answer up to the next such
+ * prefix.
+ */
+function readSegment(text: string): readonly ParsedAnswerLine[] {
   const [head = '', name = '', reason, ...rest] = text.split('|');
   const why = rest.length === 0 ? firstLine(reason ?? '') : (reason ?? '');
   const solution = reason === undefined || normaliseStudentName(name) === '' ? 'damaged' : readHead(head);
@@ -94,7 +103,9 @@ function readSegment(text: string): readonly AnswerLine[] {
 /**
  * Parses `VERSION CHALLENGE MOVES`. The fields alternate between digits and letters, so spaces are optional.
  */
-function readHead(head: string): Pick<ChallengeAnswer, 'challenge' | 'moves'> | UnreadableLine['problem'] {
+function readHead(
+  head: string,
+): Pick<ChallengeAnswer, 'challenge' | 'moves'> | UnreadableAnswerLine['problem'] {
   const compact = head.normalize('NFKC').replace(fillers, '').toLowerCase();
   if (/^[\d.]*home-/.test(compact)) return 'homework';
   // Early builds wrote `1` for their version.
@@ -105,11 +116,11 @@ function readHead(head: string): Pick<ChallengeAnswer, 'challenge' | 'moves'> | 
   if (Object.values(formerChallengeIds).some((id) => id.toLowerCase() === task)) return 'otherVersion';
   const challenge = challengeNames.find((name) => name.toLowerCase() === task);
   const moves = done.split('.').map(Number);
-  if (challenge === undefined || moves.length > maxMoves) return 'damaged';
+  if (challenge === undefined || moves.length > maxMovesPerAttempt) return 'damaged';
   return moves.every((move) => move < challenges[challenge].moves.length) ? { challenge, moves } : 'damaged';
 }
 
-function headlessLines(text: string): readonly UnreadableLine[] {
+function headlessLines(text: string): readonly UnreadableAnswerLine[] {
   return text.split('\n').flatMap((line) => {
     const name = headless.exec(line)?.[1];
     return name === undefined
@@ -131,8 +142,11 @@ export function normaliseStudentName(typed: string): string {
   return sanitise(typed.normalize('NFC'), maxNameLength);
 }
 
-/** Reduces a name to its letters and digits, which survive wrapping, smart punctuation and Unicode normalisation. */
-export function studentNameKey(name: string): string {
+/**
+ * Reduces a name to its letters and digits, which survive wrapping, smart punctuation and Unicode
+ * normalisation.
+ */
+export function toStudentNameKey(name: string): string {
   return name.normalize('NFKD').replace(/[^\p{L}\p{N}]/gu, '');
 }
 

@@ -1,7 +1,10 @@
 import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
 import type { Challenge, ChallengeActors, ChallengeVerdict } from './challenge.js';
 
-/** How long each move is played on screen, regardless of how much cluster time it covers. */
+/**
+ * Real time for which each of the student's moves is animated, regardless of how much simulated time it
+ * covers.
+ */
 const movePlaybackMs = 4_000;
 /** Maximum time for trace events to reach the host. */
 const traceDelayMs = 1_000;

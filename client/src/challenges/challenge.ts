@@ -16,8 +16,8 @@ export type ChallengeMove = {
 };
 
 /**
- * The trace event that decided an attempt, which the UI can replay, and any extra nodes that the explanation
- * names.
+ * The trace event that explains why a student's attempt succeeded or failed, which the UI can replay. `nodes`
+ * lists any other nodes that the explanation names.
  */
 export type DecisiveEvent = { readonly event: TraceEvent; readonly nodes: readonly NodeId[] };
 

@@ -6,11 +6,11 @@ import { ChallengeAttempt, challengeNames, challenges, createChallengeSetup } fr
 import {
   failingAttempts,
   playChallenge,
-  reasonsWithoutEvent,
   referenceSolutions,
+  verdictReasonsWithoutTraceEvent,
 } from './testing/solutions.js';
 
-/** Student names, each of which seeds a different variant. */
+/** Student names. Each name seeds a differently randomised version of a challenge. */
 const students = Array.from({ length: 100 }, (_, i) => `student ${i}`);
 
 test.each(challengeNames)(
@@ -25,14 +25,16 @@ test.each(challengeNames)(
 );
 
 test.each(challengeNames)(
-  'known wrong solutions of %s fail with the expected explanation and decisive event',
+  'known wrong solutions of the challenge %s fail with the expected explanation and point to the trace event that caused the failure',
   async (name) => {
     for (const [state, reason, ...moves] of failingAttempts[name]) {
       expect(challengesEn.all[name]?.reasons).toHaveProperty(reason);
       for (const student of students.slice(0, 5)) {
         const verdict = await playChallenge(name, moves, student);
         expect(verdict, `${moves} of ${student}`).toMatchObject({ state, reason });
-        expect(verdict.decisiveEvent === undefined, `${moves} of ${student}`).toBe(reasonsWithoutEvent.has(reason));
+        expect(verdict.decisiveEvent === undefined, `${moves} of ${student}`).toBe(
+          verdictReasonsWithoutTraceEvent.has(reason),
+        );
       }
     }
   },
@@ -45,7 +47,10 @@ test.each(challengeNames.slice(2))('random moves solve %s in fewer than 5% of at
   const challenge = challenges[name];
   // Seeding with the original id keeps the sample the same when a challenge is renamed.
   const rng = seedRandom(1, formerChallengeIds[name] ?? name);
-  /** Caches results by move prefix, because many runs start with the same moves. */
+  /**
+   * Cache of results, keyed by the sequence of moves so far, because many random attempts start with the same
+   * moves.
+   */
   const decided = new Map<string, boolean>();
   let solved = 0;
   for (let run = 0; run < runs; run++) {

@@ -4,7 +4,7 @@ import { ChallengeAttempt, challengeNames, challenges, createChallengeSetup } fr
 import { playChallenge, referenceSolutions } from './testing/solutions.js';
 
 test.each(challengeNames)(
-  '%s is solved by its reference solution, and each of its moves has a label',
+  'the challenge %s is solved by its reference solution, and each of its moves has a label',
   async (name) => {
     const { state, reason } = await playChallenge(name, referenceSolutions[name]);
     expect(state).toBe('solved');
@@ -41,12 +41,15 @@ test.each([
   ['lost', 'delivery', ['broadcast', 'crash']],
   ['open', 'delivery', ['broadcast']],
   ['lost', 'peer', ['crash']],
-])('an unsolved attempt in state %s points to a %s event as the decisive one', async (state, type, moves) => {
-  const verdict = await playChallenge('partialBroadcast', moves);
-  expect([verdict.state, verdict.decisiveEvent?.event.type]).toEqual([state, type]);
-});
+])(
+  'the verdict `%s` for an unsolved attempt points to a `%s` trace event as its cause',
+  async (state, type, moves) => {
+    const verdict = await playChallenge('partialBroadcast', moves);
+    expect([verdict.state, verdict.decisiveEvent?.event.type]).toEqual([state, type]);
+  },
+);
 
-test('gives each student name its own deterministic variant of a challenge', () => {
+test('randomises a challenge differently for each student name, and identically for the same name', () => {
   const setupFor = (name: string): string => {
     const { challenge, sim } = createChallengeSetup(challenges.lostEntry, name);
     return [...sim.tabs, ...challenge.moves].map((each) => each.name).join();
@@ -62,7 +65,7 @@ test.each([
   ['staleRead', 'slowClock'],
   ['underdogElection', 'slowRival'],
   ['splitVote', 'delayCrosswise'],
-] as const)('in %s, repeating %s adds no further faults', async (name, move) => {
+] as const)('in the challenge %s, repeating the move %s injects no additional faults', async (name, move) => {
   const attempt = await ChallengeAttempt.begin(createChallengeSetup(challenges[name], 'S0'));
   const index = attempt.challenge.moves.findIndex((each) => each.name === move);
   await attempt.replay([index]);

@@ -2,19 +2,19 @@ import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 import type { Challenge } from './challenge.js';
 import {
+  createIsolationFaults,
   findFirstDelivery,
   fireAndForget,
   isLeader,
-  partitionFaults,
   startProtocol,
-  waitForLeaderFirst,
+  waitForLeaderAndListVoters,
 } from './helpers.js';
 import { forceElectionTimeout } from './leaderless.js';
 
 const pace = 1 / 20;
 /**
- * Election timeouts are too long to fire during the challenge. Entries are replicated one at a time, so that
- * replication can stop after a specific entry.
+ * Raft options for this challenge. Election timeouts are too long to fire on their own. Entries are
+ * replicated one at a time, so that replication can stop after a specific entry.
  */
 const options = {
   preVote: false,
@@ -33,7 +33,7 @@ export const raftFigure8Challenge: Challenge = {
   tabs: 6,
   setUp: async (sim) => {
     const { host } = sim;
-    const actors = waitForLeaderFirst(sim, await startProtocol(sim, 'raft', options));
+    const actors = waitForLeaderAndListVoters(sim, await startProtocol(sim, 'raft', options));
     const [leader, second, third, fourth, last] = actors;
     if (second === undefined || third === undefined || fourth === undefined || last === undefined)
       throw new RangeError('expected five voters');
@@ -42,20 +42,20 @@ export const raftFigure8Challenge: Challenge = {
     sim.advance(1_000);
     await sim.waitFor(host.quorate.pace.set(pace));
     // (a) The entry is replicated to two nodes.
-    await sim.waitFor(host.quorate.faults.set(partitionFaults(sim, [leader, second])));
+    await sim.waitFor(host.quorate.faults.set(createIsolationFaults(sim, [leader, second])));
     const before = lastIndexOf(second);
     await fireAndForget(leader.quorate.broadcast('pizza'));
     sim.advanceUntil(() => lastIndexOf(second) > before);
     await sim.waitFor(host.quorate.crash(leader.id));
     // (b) Another node becomes leader and appends an entry that it does not replicate.
     await elect(sim, last);
-    await sim.waitFor(host.quorate.faults.set(partitionFaults(sim, [last])));
+    await sim.waitFor(host.quorate.faults.set(createIsolationFaults(sim, [last])));
     await sim.waitFor(host.quorate.crash(last.id));
     // (c) The first leader is re-elected and replicates its entry to a third node.
-    await sim.waitFor(host.quorate.faults.set(partitionFaults(sim, [second])));
+    await sim.waitFor(host.quorate.faults.set(createIsolationFaults(sim, [second])));
     await sim.waitFor(host.quorate.restart(leader.id));
     await elect(sim, leader);
-    await sim.waitFor(host.quorate.faults.set(partitionFaults(sim, [leader, third])));
+    await sim.waitFor(host.quorate.faults.set(createIsolationFaults(sim, [leader, third])));
     sim.advanceUntil(() => lastIndexOf(third) > before);
     await sim.waitFor(host.quorate.pause());
     await sim.waitFor(host.quorate.faults.clear());
@@ -81,13 +81,15 @@ export const raftFigure8Challenge: Challenge = {
   ],
   evaluate: (sim, [, last]) => {
     const decided = findFirstDelivery(sim, 'pizza');
-    if (decided !== undefined) return { state: 'lost', reason: 'committed', decisiveEvent: { event: decided, nodes: [] } };
+    if (decided !== undefined)
+      return { state: 'lost', reason: 'committed', decisiveEvent: { event: decided, nodes: [] } };
     const events = sim.host.quorate.trace();
     const index = events
       .flatMap((event) => (event.type === 'entryText' ? event.entries : []))
       .find(([, , , words]) => words === 'pizza')?.[0];
     const over = events.find((event) => event.type === 'applied' && event.last >= (index ?? Infinity));
-    if (over !== undefined) return { state: 'solved', reason: 'newerTerm', decisiveEvent: { event: over, nodes: [] } };
+    if (over !== undefined)
+      return { state: 'solved', reason: 'newerTerm', decisiveEvent: { event: over, nodes: [] } };
     const refused = events.findLast(
       (event) =>
         event.type === 'note' &&

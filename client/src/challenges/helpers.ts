@@ -1,7 +1,7 @@
 import type { FaultInput } from '@quorate/shared/faults';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { StartOptions } from '../api/types.js';
-import { cutsBetween } from '../narration/index.js';
+import { createLinkCutFaults } from '../narration/index.js';
 import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 import type { DecisiveEvent } from './challenge.js';
@@ -20,7 +20,7 @@ export async function startProtocol(
 }
 
 /** Waits until there is a leader, and returns the voters with the leader first. */
-export function waitForLeaderFirst(
+export function waitForLeaderAndListVoters(
   sim: SimulatedRoom,
   voters: readonly VirtualTab[],
 ): readonly [VirtualTab, ...VirtualTab[]] {
@@ -65,7 +65,7 @@ export function isNodeRunning({ host }: SimulatedRoom, { id }: VirtualTab): bool
 /**
  * Maps each broadcast, keyed by its origin, sequence number and text, to the nodes that have delivered it.
  */
-export function deliveriesByMessage({ host }: SimulatedRoom): ReadonlyMap<string, ReadonlySet<string>> {
+export function groupDeliveriesByMessage({ host }: SimulatedRoom): ReadonlyMap<string, ReadonlySet<string>> {
   const deliveries = new Map<string, Set<string>>();
   for (const event of host.quorate.trace()) {
     if (event.type !== 'delivery') continue;
@@ -80,7 +80,10 @@ export function findFirstDelivery({ host }: SimulatedRoom, message: string): Tra
   return host.quorate.trace().find((event) => event.type === 'delivery' && event.preview === message);
 }
 
-/** Returns the last trace event that matches the predicate, as the decisive event of an attempt. */
+/**
+ * Returns the last trace event that matches the predicate, wrapped as the event that explains an attempt's
+ * result.
+ */
 export function findLastEvent(
   { host }: SimulatedRoom,
   matches: (event: TraceEvent) => boolean,
@@ -106,10 +109,10 @@ export function isLeader({ quorate }: VirtualTab): boolean {
   return leaderRoles.has(quorate.status().role);
 }
 
-/** Returns the cut faults that partition the given tabs from all other tabs. */
-export function partitionFaults({ tabs }: SimulatedRoom, among: readonly VirtualTab[]) {
+/** Returns the faults that cut every link between the given tabs and all other tabs. */
+export function createIsolationFaults({ tabs }: SimulatedRoom, among: readonly VirtualTab[]) {
   const others = tabs.filter((tab) => !among.includes(tab));
-  return cutsBetween(
+  return createLinkCutFaults(
     among.map(({ id }) => id),
     others.map(({ id }) => id),
   );
@@ -117,10 +120,13 @@ export function partitionFaults({ tabs }: SimulatedRoom, among: readonly Virtual
 
 /** Partitions one tab from all others, in both directions. */
 export async function isolateNode(sim: SimulatedRoom, tab: VirtualTab | undefined): Promise<void> {
-  await addFaults(sim, tab === undefined ? [] : partitionFaults(sim, [tab]));
+  await addFaults(sim, tab === undefined ? [] : createIsolationFaults(sim, [tab]));
 }
 
-/** Adds the faults unless all of them are already active, so that repeating a move cannot reach the room's limit on faults. */
+/**
+ * Adds the faults unless all of them are already active, so that repeating a move cannot reach the room's
+ * limit on faults.
+ */
 export async function addFaults(sim: SimulatedRoom, faults: readonly FaultInput[]): Promise<void> {
   const { room, quorate } = sim.host;
   const active = room.runInView?.faults.map(({ fault }) => fault) ?? [];

@@ -1,13 +1,13 @@
 import { nextFloat, nextUint32, type RandomState, seedRandom } from '@quorate/shared/core';
 import { createSimulatedRoom, type SimulatedRoom } from '../simulated-room/simulated-room.js';
-import { studentNameKey } from './answers.js';
+import { toStudentNameKey } from './answers.js';
 import type { Challenge } from './challenge.js';
 
 export { type ChallengeName, challengeNames, challenges } from './all.js';
 export {
   type ChallengeAnswer,
   formatAnswerLine,
-  maxMoves,
+  maxMovesPerAttempt,
   normaliseStudentName,
   parseAnswerLines,
 } from './answers.js';
@@ -22,11 +22,11 @@ const students = ['Ada', 'Jun', 'Minji', 'Tomás', 'Lea'];
 export type ChallengeSetup = { readonly challenge: Challenge; readonly sim: SimulatedRoom };
 
 /**
- * Creates a student's own variant of a challenge. The name seeds the roles, the simulation and the order of
- * the moves, so one student's solution rarely works for another.
+ * Creates a randomised version of a challenge for one student. The name seeds the nodes' roles, the
+ * simulation and the order of the moves, so one student's solution rarely works for another.
  */
 export function createChallengeSetup(challenge: Challenge, name: string): ChallengeSetup {
-  const rng = seedRandom(seed, studentNameKey(name));
+  const rng = seedRandom(seed, toStudentNameKey(name));
   const names = [teacher, ...shuffled(rng, students)];
   const sim = createSimulatedRoom(challenge.tabs, nextUint32(rng), { names, isFast: true });
   return { challenge: { ...challenge, moves: shuffled(rng, challenge.moves) }, sim };

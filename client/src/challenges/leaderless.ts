@@ -9,8 +9,8 @@ const minElectionTimeoutMs = 150;
 /** Maximum election timeout. The wide range means that the first candidate usually has no rival. */
 const maxElectionTimeoutMs = 3_000;
 /**
- * Speed for the last part of the wait. It is slow because a pause takes a few milliseconds of real time to
- * reach the nodes.
+ * Simulation speed for the final approach to the election timeout. It is slow because a pause takes a few
+ * milliseconds of real time to reach the nodes.
  */
 const pace = 1 / 10;
 const slowlyMs = 50;

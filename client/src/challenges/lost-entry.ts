@@ -6,7 +6,7 @@ import {
   isNodeRunning,
   isolateNode,
   startProtocol,
-  waitForLeaderFirst,
+  waitForLeaderAndListVoters,
 } from './helpers.js';
 
 /**
@@ -16,7 +16,7 @@ import {
 export const lostEntryChallenge: Challenge = {
   tabs: 6,
   setUp: async (sim) => {
-    const actors = waitForLeaderFirst(sim, await startProtocol(sim, 'raft'));
+    const actors = waitForLeaderAndListVoters(sim, await startProtocol(sim, 'raft'));
     await appendAtLeaderOnly(sim, actors[0], 'pizza');
     return actors;
   },

@@ -1,10 +1,10 @@
-import { cutsBetween } from '../narration/index.js';
+import { createLinkCutFaults } from '../narration/index.js';
 import type { Challenge } from './challenge.js';
 import {
-  deliveriesByMessage,
   findLastCrash,
   findLastDelivery,
   fireAndForget,
+  groupDeliveriesByMessage,
   isNodeRunning,
 } from './helpers.js';
 
@@ -24,7 +24,7 @@ export const partialBroadcastChallenge: Challenge = {
       play: (sim, [sender, , , ...rest]) =>
         sim.waitFor(
           sim.host.quorate.faults.set(
-            cutsBetween(
+            createLinkCutFaults(
               [sender?.id ?? ''],
               [sim.host, ...rest].map(({ id }) => id),
             ),
@@ -48,7 +48,7 @@ export const partialBroadcastChallenge: Challenge = {
   ],
   evaluate: (sim, [sender]) => {
     const all = sim.tabs.filter((tab) => tab !== sender);
-    const have = [...deliveriesByMessage(sim).values()].map(
+    const have = [...groupDeliveriesByMessage(sim).values()].map(
       (ids) => all.filter(({ id }) => ids.has(id)).length,
     );
     const isGone = sender === undefined || !isNodeRunning(sim, sender);
@@ -60,6 +60,10 @@ export const partialBroadcastChallenge: Challenge = {
         ? { state: 'lost', reason: 'noneDelivered', decisiveEvent: findLastCrash(sim) }
         : { state: 'open', reason: null };
     if (isGone) return { state: 'lost', reason: 'allDelivered', decisiveEvent };
-    return { state: 'open', reason: have.some((count) => count < all.length) ? 'willRetransmit' : 'allDelivered', decisiveEvent };
+    return {
+      state: 'open',
+      reason: have.some((count) => count < all.length) ? 'willRetransmit' : 'allDelivered',
+      decisiveEvent,
+    };
   },
 };

@@ -52,7 +52,8 @@ export const pbftDivergenceChallenge: Challenge = {
     const event = one.find(
       (delivery, i) => two[i] !== undefined && messageKey(two[i]) !== messageKey(delivery),
     );
-    if (event !== undefined) return { state: 'solved', reason: 'diverged', decisiveEvent: { event, nodes: [] } };
+    if (event !== undefined)
+      return { state: 'solved', reason: 'diverged', decisiveEvent: { event, nodes: [] } };
     const { byzantineNodes } = sim.host.quorate.room();
     const isDelivered = findFirstDelivery(sim, 'tea') !== undefined;
     // Making a node Byzantine produces no trace event, so there is nothing to point to before the first

@@ -2,16 +2,16 @@ import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 import type { Challenge } from './challenge.js';
 import {
   appendAtLeaderOnly,
+  createIsolationFaults,
   findFirstDelivery,
   isolateNode,
-  partitionFaults,
   startProtocol,
-  waitForLeaderFirst,
+  waitForLeaderAndListVoters,
 } from './helpers.js';
 
 /**
- * Cluster time that each cut move takes. The election continues meanwhile, and finishes after little more
- * than two such moves.
+ * Simulated time that passes each time the student cuts a link. The election continues meanwhile, and
+ * finishes shortly after the second cut.
  */
 const cutMs = 60;
 
@@ -23,9 +23,9 @@ export const rescuedEntryChallenge: Challenge = {
   tabs: 6,
   setUp: async (sim) => {
     const { host } = sim;
-    const [leader, ...rest] = waitForLeaderFirst(sim, await startProtocol(sim, 'zab'));
+    const [leader, ...rest] = waitForLeaderAndListVoters(sim, await startProtocol(sim, 'zab'));
     await appendAtLeaderOnly(sim, leader, 'pizza');
-    await sim.waitFor(host.quorate.faults.set(partitionFaults(sim, [leader])));
+    await sim.waitFor(host.quorate.faults.set(createIsolationFaults(sim, [leader])));
     await sim.waitFor(host.quorate.crash(leader.id));
     const isElected = ({ quorate }: VirtualTab): boolean => quorate.status().role === 'prospective-leader';
     sim.advanceUntil(() => rest.some(isElected));

@@ -6,7 +6,7 @@ import {
   fireAndForget,
   isolateNode,
   startProtocol,
-  waitForLeaderFirst,
+  waitForLeaderAndListVoters,
 } from './helpers.js';
 
 const path = '/lunch';
@@ -22,7 +22,7 @@ export const staleReadChallenge: Challenge = {
   tabs: 6,
   shows: 'leases',
   setUp: async (sim) => {
-    const actors = waitForLeaderFirst(sim, await startProtocol(sim, 'multi-paxos'));
+    const actors = waitForLeaderAndListVoters(sim, await startProtocol(sim, 'multi-paxos'));
     const [leader, writer] = actors;
     // Open the leader's session now, because it could not be committed during a partition.
     await sim.waitFor(leader.quorate.openSession());

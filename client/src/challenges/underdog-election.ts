@@ -2,9 +2,11 @@ import type { Challenge, ChallengeVerdict } from './challenge.js';
 import { addFaults, fireAndForget } from './helpers.js';
 import { findNextElection, forceElectionTimeout, setUpLeaderlessRaft } from './leaderless.js';
 
-/** Time left until the rival's election timeout when the challenge begins. */
+/**
+ * Time left, when the challenge begins, until the election timeout of the node that the student must beat.
+ */
 const remainingTimeoutMs = 10;
-/** Extra latency of the underdog's messages. */
+/** Extra latency of messages from the node that the student must get elected. */
 const extraDelayMs = 40;
 const slowMs = 120;
 

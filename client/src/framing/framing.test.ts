@@ -54,7 +54,7 @@ const LAST = 0b1000;
 const PROTOCOL = 2;
 
 describe('framing', () => {
-  it('delivers frames that can be transferred independently, even when the input is a Buffer', () => {
+  it('delivers frames whose buffers can be transferred to a worker separately, even when the input is a Node.js Buffer', () => {
     const [message = new Uint8Array(0)] = write([protocolFrame(40, 1), protocolFrame(50, 2)]);
     const received: string[] = [];
     const violation = new FrameReader('main').read(Buffer.from(message.slice().buffer), (_lane, frame) => {
@@ -65,7 +65,7 @@ describe('framing', () => {
     expect(received).toEqual(['40 of 1', '50 of 2']);
   });
 
-  it('round-trips frames of any size and lane, in order', () => {
+  it('round-trips frames of any size and priority lane, in order', () => {
     const lane = fc.constantFrom<WireLane>('link', 'control', 'protocol');
     const size = fc.oneof(fc.nat(40), fc.integer({ min: 16_300, max: 16_400 }), fc.nat(60_000));
     fc.assert(
@@ -93,7 +93,7 @@ describe('framing', () => {
     expect(tooLarge.received).toEqual([protocolFrame(5)]);
   });
 
-  it("delivers a frame of one lane between the segments of another lane's frame", () => {
+  it('delivers a frame that arrives between the segments of a larger frame from another priority lane', () => {
     const [head = new Uint8Array(), tail = new Uint8Array()] = write([protocolFrame(20_000)]);
     const [urgent = new Uint8Array()] = write([{ lane: 'control', frame: frameOf(3) }]);
     const { received } = read([head, urgent, tail]);
@@ -137,13 +137,16 @@ describe('framing', () => {
       'unexpected-lane',
     ],
     ['a message that is too long', new Uint8Array(MAX_MESSAGE_BYTES + 1).fill(1), 'oversized'],
-  ])('reports a typed violation for %s and continues reading', (_what, message, code) => {
-    const { received, codes } = read([message, ...write([protocolFrame(5)])]);
-    expect(codes).toEqual([code]);
-    expect(received).toEqual([protocolFrame(5)]);
-  });
+  ])(
+    'reports a protocol violation with an error code for %s, and continues reading',
+    (_what, message, code) => {
+      const { received, codes } = read([message, ...write([protocolFrame(5)])]);
+      expect(codes).toEqual([code]);
+      expect(received).toEqual([protocolFrame(5)]);
+    },
+  );
 
-  it('skips the rest of a dropped frame and reports only one violation', () => {
+  it('skips the remaining segments of a rejected frame and reports only one protocol violation', () => {
     const messages = write([protocolFrame(100_000), protocolFrame(3)]);
     const { received, codes } = read(messages.toSpliced(2, 0, Uint8Array.of(9, 9, 9, 9, 9)));
     expect(codes).toEqual(['wrong-version']);

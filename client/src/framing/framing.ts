@@ -1,4 +1,4 @@
-import { type ChannelName, type Lane, MeshViolation } from './lanes.js';
+import { type ChannelName, type FrameLane, MeshViolation } from './lanes.js';
 
 /*
  * A data channel message contains one or more segments:
@@ -17,10 +17,10 @@ export const MAX_MESSAGE_BYTES = 16 * 1024;
 export const MAX_FRAME_BYTES = 4 * 1024 * 1024;
 
 /**
- * The lanes used on the wire: the callers' lanes plus `link`, which carries the mesh's own messages and has
- * the highest priority.
+ * A priority class (lane) of frames on the wire: one of the application's lanes, or `link`, which carries
+ * connection management messages and has the highest priority.
  */
-export type WireLane = 'link' | Lane;
+export type WireLane = 'link' | FrameLane;
 
 const LANE_CODES: Readonly<Record<WireLane, number>> = { link: 0, control: 1, protocol: 2, bulk: 3 };
 const LANES: readonly WireLane[] = ['link', 'control', 'protocol', 'bulk'];
@@ -30,13 +30,13 @@ const LAST = 0b1000;
 const SEGMENT_HEAD_BYTES = 3;
 const FRAME_LENGTH_BYTES = 4;
 
-/** The lanes that each data channel carries, in descending priority. */
-export const CHANNEL_LANES: Readonly<Record<ChannelName, readonly WireLane[]>> = {
+/** The priority classes (lanes) of frames that each data channel carries, highest priority first. */
+export const LANES_BY_CHANNEL: Readonly<Record<ChannelName, readonly WireLane[]>> = {
   main: ['link', 'control', 'protocol'],
   bulk: ['bulk'],
 };
 
-export const channelOf = (lane: WireLane): ChannelName => (lane === 'bulk' ? 'bulk' : 'main');
+export const getChannelForLane = (lane: WireLane): ChannelName => (lane === 'bulk' ? 'bulk' : 'main');
 
 /**
  * Packs frames into data channel messages, reusing one buffer. The result of `takeMessage` is valid only
@@ -152,7 +152,7 @@ export class FrameReader {
     deliver: (lane: WireLane, frame: Uint8Array<ArrayBuffer>) => void,
   ): MeshViolation | null {
     const { lane, first, last, payload } = segment;
-    if (!CHANNEL_LANES[this.#channel].includes(lane)) {
+    if (!LANES_BY_CHANNEL[this.#channel].includes(lane)) {
       return new MeshViolation(
         'unexpected-lane',
         `the lane ${lane} is not allowed on the ${this.#channel} channel`,

@@ -1,14 +1,14 @@
 /**
- * A priority class for frames. `control` carries the control plane, `protocol` the data plane, and `bulk`
- * telemetry and snapshots. Frames within a lane arrive in order. `control` is sent before `protocol`; `bulk`
- * has its own data channel and blocks neither.
+ * A priority class for frames. `control` carries room management messages, `protocol` the consensus
+ * protocol's messages, and `bulk` telemetry and snapshots. Frames within a lane arrive in order. `control` is
+ * sent before `protocol`; `bulk` has its own data channel and blocks neither.
  */
-export type Lane = 'control' | 'protocol' | 'bulk';
+export type FrameLane = 'control' | 'protocol' | 'bulk';
 
 /** The names of a link's two data channels. */
 export type ChannelName = 'main' | 'bulk';
 
-export const violationCodes = [
+export const linkViolationCodes = [
   'wrong-version',
   'malformed',
   'oversized',
@@ -18,14 +18,14 @@ export const violationCodes = [
   'bad-signal',
   'too-often',
 ] as const;
-export type ViolationCode = (typeof violationCodes)[number];
+export type LinkViolationCode = (typeof linkViolationCodes)[number];
 
 /** A violation of the link protocol by a peer. The error message says what the sender must do instead. */
 export class MeshViolation extends Error {
   override readonly name = 'MeshViolation';
-  readonly code: ViolationCode;
+  readonly code: LinkViolationCode;
 
-  constructor(code: ViolationCode, message: string) {
+  constructor(code: LinkViolationCode, message: string) {
     super(message);
     this.code = code;
   }

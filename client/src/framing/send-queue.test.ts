@@ -22,7 +22,7 @@ function drain(queue: SendQueue): string[] {
 }
 
 describe('SendQueue', () => {
-  it('sends link frames first, then control, then protocol, preserving the order within each lane', () => {
+  it('sends frames in the priority order `link`, `control`, `protocol`, and first-in first-out within each priority', () => {
     const queue = queueOf();
     queue.push('protocol', Uint8Array.of(1));
     queue.push('protocol', Uint8Array.of(2));
@@ -32,7 +32,7 @@ describe('SendQueue', () => {
     expect(queue.isEmpty).toBe(true);
   });
 
-  it('sends a control frame ahead of the rest of a partly sent protocol frame', () => {
+  it('sends a `control` frame ahead of the rest of a partly sent, lower-priority `protocol` frame', () => {
     const queue = queueOf();
     const reader = new FrameReader('main');
     const out: string[] = [];
@@ -45,7 +45,7 @@ describe('SendQueue', () => {
     expect(out).toEqual(['control 10', `protocol ${2 * MAX_MESSAGE_BYTES}`]);
   });
 
-  it("rejects frames beyond a lane's frame or byte limit without affecting other lanes", () => {
+  it('rejects frames once a priority lane reaches its frame or byte limit, without affecting other lanes', () => {
     const queue = queueOf();
     expect([1, 2, 3, 4, 5].map((byte) => queue.push('link', Uint8Array.of(byte)))).toEqual([
       true,

@@ -1,4 +1,4 @@
-import { CHANNEL_LANES, MAX_FRAME_BYTES, type MessageWriter, type WireLane } from './framing.js';
+import { LANES_BY_CHANNEL, MAX_FRAME_BYTES, type MessageWriter, type WireLane } from './framing.js';
 import type { ChannelName } from './lanes.js';
 
 export type QueueLimits = { readonly maxBytes: number; readonly maxFrames: number };
@@ -78,7 +78,7 @@ export class SendQueue {
   readonly #writer: MessageWriter;
 
   constructor(channel: ChannelName, writer: MessageWriter, limits = QUEUE_LIMITS) {
-    this.#lanes = CHANNEL_LANES[channel].map((lane) => new LaneQueue(lane, limits[lane]));
+    this.#lanes = LANES_BY_CHANNEL[channel].map((lane) => new LaneQueue(lane, limits[lane]));
     this.#writer = writer;
   }
 

@@ -19,7 +19,7 @@ describe('page routes', () => {
     expect(parseRoute(search)).toEqual(address);
   });
 
-  test('round-trips join and watch routes through the query string', () => {
+  test('round-trips the routes for joining and for watching a room through the query string', () => {
     const address = { page: 'join', room: 'maple-otter-42', name: 'tiger 2 & co', key: null } as const;
     expect(parseRoute(formatRoomQuery(address))).toEqual(address);
     const watch = { page: 'watch', room: 'maple-otter-42', key: 'mq4zk7h2ws3apx6d' } as const;
@@ -28,7 +28,7 @@ describe('page routes', () => {
   });
 
   test.each(['', '?mesh=', '?mesh=0', '?mesh=2.5', '?mesh=all'])(
-    'ignores the missing or invalid mesh parameter in %j',
+    'ignores a missing or invalid `mesh` parameter in the query string %j',
     (search) => {
       expect(parseFullMeshLimit(search)).toBeUndefined();
     },

@@ -29,7 +29,10 @@ export function parseFullMeshLimit(search: string): number | undefined {
   return Number.isSafeInteger(given) && given > 0 ? given : undefined;
 }
 
-/** Builds the query string with which a reload rejoins the room as the same node or watcher. */
+/**
+ * Builds the query string of a room's page, so that reloading the page rejoins the room as the same node or
+ * spectator.
+ */
 export function formatRoomQuery(
   address: Exclude<PageRoute, { page: 'home' } | { page: 'host' }>,
   fullMesh?: number,

@@ -5,13 +5,13 @@ import {
   challenges,
   createChallengeSetup,
   formatAnswerLine,
-  maxMoves,
+  maxMovesPerAttempt,
 } from '../challenges/index.js';
 import { runStrings } from '../strings/index.js';
 import type { ChallengeControls, ChallengeState } from '../views/index.js';
 import { ChallengeGrader } from './grader.js';
 import { runInRealTime } from './in-real-time.js';
-import { browserPage } from './page.js';
+import { browserPageEnvironment } from './page.js';
 import { loadPlayerName, savePlayerName } from './player.js';
 import {
   type ChallengeRoute,
@@ -21,7 +21,7 @@ import {
   playgroundNavigation,
 } from './playground-url.js';
 import { SimulatedApp } from './simulated-app.js';
-import { withVersionParam } from './url-version.js';
+import { addVersionParam } from './url-version.js';
 
 /**
  * The application for attempting a challenge in a simulated room. The moves made so far are stored in the
@@ -75,7 +75,7 @@ export class ChallengeApp extends SimulatedApp {
       await this.#attempt.replay(address.moves);
     });
     // The name may have come from local storage, so write it to the URL.
-    if (!address.isGrading) history.replaceState(null, '', withVersionParam(formatChallengeQuery(address)));
+    if (!address.isGrading) history.replaceState(null, '', addVersionParam(formatChallengeQuery(address)));
     this.#publishState(false);
   }
 
@@ -87,7 +87,7 @@ export class ChallengeApp extends SimulatedApp {
       !(move in attempt.challenge.moves)
     )
       return;
-    if (attempt.moves.length >= maxMoves) throw new Error(runStrings.peek().challenges.tooLong);
+    if (attempt.moves.length >= maxMovesPerAttempt) throw new Error(runStrings.peek().challenges.tooLong);
     this.#publishState(true);
     try {
       await this.#playUntil(await attempt.makeMove(move));
@@ -97,7 +97,7 @@ export class ChallengeApp extends SimulatedApp {
       this.#address = { ...this.#address, moves: attempt.moves };
       this.#publishState(false);
     }
-    history.replaceState(null, '', withVersionParam(formatChallengeQuery(this.#address)));
+    history.replaceState(null, '', addVersionParam(formatChallengeQuery(this.#address)));
   }
 
   /** Advances the simulation in real time until its clock reaches exactly `untilMs`. */
@@ -105,7 +105,7 @@ export class ChallengeApp extends SimulatedApp {
     const { clock } = this.sim;
     return new Promise((resolve) => {
       if (clock.now() >= untilMs) return resolve();
-      const stop = runInRealTime(browserPage.scheduler, (ms) => {
+      const stop = runInRealTime(browserPageEnvironment.scheduler, (ms) => {
         if (clock.now() >= untilMs) return;
         clock.advanceTo(Math.min(clock.now() + ms, untilMs));
         if (clock.now() < untilMs) return;

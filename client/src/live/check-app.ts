@@ -2,11 +2,11 @@ import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import { normaliseRoomCode } from '@quorate/shared/wire';
 import { SignalingClient } from '../mesh/index.js';
 import {
-  type CheckAddresses,
-  type CheckResults,
   HostNetworkCheck,
+  type NetworkCheckAddresses,
+  type NetworkCheckResults,
   PhoneNetworkCheck,
-  resolveCheckAddresses,
+  resolveNetworkCheckAddresses,
 } from '../network-check/index.js';
 import { createObserverIdentity } from '../node/index.js';
 import { loadPreference, savePreference } from '../preferences.js';
@@ -46,7 +46,7 @@ function keepScreenOn() {
   void keepScreenAwake().then(() => {
     isAnswered.value = true;
   });
-  return computed((): CheckResults['screen'] | undefined => {
+  return computed((): NetworkCheckResults['screen'] | undefined => {
     if (!isSecureContext) return 'needs-https';
     if (!('wakeLock' in navigator)) return 'missing';
     if (!isAnswered.value) return undefined;
@@ -54,9 +54,11 @@ function keepScreenOn() {
   });
 }
 
-/** Resolves to the addresses for phones once the signaling server has been located. */
-async function findAddresses(signaling: SignalingClient): Promise<ReadonlySignal<CheckAddresses>> {
+/**
+ * Resolves to the URLs that phones use to join the network check, once the signaling server has been located.
+ */
+async function findAddresses(signaling: SignalingClient): Promise<ReadonlySignal<NetworkCheckAddresses>> {
   const server = new ServerLocator(signaling, new URL('..', window.location.href));
   const url = await server.found;
-  return computed(() => resolveCheckAddresses(window.location.href, url, server.lanAddresses.value));
+  return computed(() => resolveNetworkCheckAddresses(window.location.href, url, server.lanAddresses.value));
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { tabAt } from '../simulated-room/testing/room-helpers.js';
+import { getTabByIndex } from '../simulated-room/testing/room-helpers.js';
 import {
   type CollusionScenario,
   isAgreementViolated,
@@ -48,7 +48,7 @@ test('a colluding primary follows the protocol once its partner has stopped coll
   expect(sim.host.quorate.evidence()).toEqual([]);
 });
 
-test('the checker reports conflicting batches of different lengths as an agreement violation', async () => {
+test('the invariant checker reports an agreement violation when replicas commit conflicting batches of different lengths', async () => {
   const { sim, primary, backups } = await startPbftRoom(8);
   const { host } = sim;
   await sim.waitFor(submitPut(host, 'tea'));
@@ -60,15 +60,15 @@ test('the checker reports conflicting batches of different lengths as an agreeme
   sim.advanceUntil(() => isAgreementViolated(host), 3_000);
 });
 
-test('a violation remains after a correct replica turns Byzantine and reveals itself, also after a reload', async () => {
+test('an agreement violation is still reported after one of the diverged replicas becomes publicly Byzantine, even after a page reload', async () => {
   const { sim, primary, backups } = await startPbftRoom(2);
   const { host } = sim;
-  for (const { id, quorate } of [primary, tabAt(backups, 0)])
+  for (const { id, quorate } of [primary, getTabByIndex(backups, 0)])
     await sim.waitFor(quorate.byzantine.add(id, 'colluding'));
   sim.advance(100);
   await sim.waitFor(submitPut(host, 'pizza'));
   sim.advanceUntil(() => isAgreementViolated(host), 3_000);
-  const { id, quorate } = tabAt(backups, 1);
+  const { id, quorate } = getTabByIndex(backups, 1);
   await sim.waitFor(quorate.byzantine.add(id, 'delaying'));
   await sim.waitFor(quorate.reveal(id));
   sim.advance(500);

@@ -13,8 +13,8 @@ function lineOf(name: string, extra = 0): string {
   const all: readonly string[] = createChallengeSetup(challenges[challenge], name).challenge.moves.map(
     (move) => move.name,
   );
-  const moves = [...referenceSolutions[challenge], ...Array<string>(extra).fill('delayCrosswise')].map((move) =>
-    all.indexOf(move),
+  const moves = [...referenceSolutions[challenge], ...Array<string>(extra).fill('delayCrosswise')].map(
+    (move) => all.indexOf(move),
   );
   return formatAnswerLine({ challenge, moves, name, why: 'two of four' });
 }
@@ -22,7 +22,7 @@ function lineOf(name: string, extra = 0): string {
 const gradesOf = ({ table }: ChallengeGrader) =>
   table.value.rows.map((row) => ('problem' in row ? row.problem : row.grade));
 
-test('marks an answer line whose replay throws, and grades the other lines', async () => {
+test("flags a student's answer if replaying its moves throws, and still grades the other answers", async () => {
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
   vi.spyOn(ChallengeAttempt.prototype, 'makeMove').mockRejectedValueOnce(new Error('broken'));
   const grader = new ChallengeGrader();
@@ -32,7 +32,7 @@ test('marks an answer line whose replay throws, and grades the other lines', asy
   expect(warn).toHaveBeenCalledOnce();
 });
 
-test('grades short answer lines first, and cancels a long replay when new text is pasted', async () => {
+test('grades the answers with the fewest moves first, and cancels grading a long answer when new text is pasted', async () => {
   const grader = new ChallengeGrader();
   const press = vi.spyOn(ChallengeAttempt.prototype, 'makeMove');
   const grading = grader.grade(`${lineOf('Ann', 40)}\n${lineOf('Zoe')}`);
@@ -47,7 +47,7 @@ test('grades short answer lines first, and cancels a long replay when new text i
   expect(press).toHaveBeenCalledTimes(referenceSolutions[challenge].length);
 });
 
-test('accepts an answer whose name was line-wrapped and Unicode-normalised in transit', async () => {
+test("accepts an answer in which a mail program has line-wrapped and Unicode-normalised the student's name", async () => {
   const grader = new ChallengeGrader();
   await grader.grade(lineOf("김민지 O'Neil").replace('민', '\n> 민').replace("'", '’').normalize('NFD'));
   expect(gradesOf(grader)).toEqual(['solved']);

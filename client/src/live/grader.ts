@@ -6,17 +6,23 @@ import {
   createChallengeSetup,
   parseAnswerLines,
 } from '../challenges/index.js';
-import type { AnswerGrade, AnswerTable } from '../views/index.js';
+import type { GradedSubmissions, SubmissionGrade } from '../views/index.js';
 import { yieldToEventLoop } from './next-turn.js';
 import { formatChallengeQuery } from './playground-url.js';
 
 type Parsed = ReturnType<typeof parseAnswerLines>;
 
-/** Grades pasted answer lines by replaying their moves. A line that throws or takes long does not affect the others. */
+/**
+ * Grades students' pasted challenge answers, one per line, by replaying their moves. An answer whose replay
+ * throws or takes long does not affect the others.
+ */
 export class ChallengeGrader {
-  readonly table: Signal<AnswerTable> = signal({ rows: [], omitted: 0 });
-  /** Grades of the current lines by link, so that editing the pasted text replays only what changed. */
-  #grades = new Map<string, AnswerGrade>();
+  readonly table: Signal<GradedSubmissions> = signal({ rows: [], omitted: 0 });
+  /**
+   * Cached grades of the pasted answers, keyed by the URL that replays each answer. After an edit, only
+   * changed answers are replayed.
+   */
+  #grades = new Map<string, SubmissionGrade>();
   #parsed: Parsed | null = null;
 
   /**
@@ -40,7 +46,7 @@ export class ChallengeGrader {
     }
   }
 
-  async #replay({ challenge, name, moves }: ChallengeAnswer, parsed: Parsed): Promise<AnswerGrade> {
+  async #replay({ challenge, name, moves }: ChallengeAnswer, parsed: Parsed): Promise<SubmissionGrade> {
     try {
       const attempt = await ChallengeAttempt.begin(createChallengeSetup(challenges[challenge], name));
       for (const move of moves) {

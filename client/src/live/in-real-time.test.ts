@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { VirtualClock } from '../mesh/virtual-network.js';
 import { runInRealTime } from './in-real-time.js';
 
-test('advances virtual time with real time, and catches up at most 100 ms after a sleep', () => {
+test('advances virtual time in step with real time, and catches up by at most 100 ms after the machine has slept', () => {
   const real = new VirtualClock();
   const sim = new VirtualClock();
   const stop = runInRealTime(real, (ms) => sim.advance(ms));

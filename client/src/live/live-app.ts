@@ -3,7 +3,7 @@ import type { NodeId } from '@quorate/shared/core';
 import { QuorateError } from '../api/error.js';
 import { withTimeout } from '../browser/index.js';
 import {
-  browserPorts,
+  createBrowserMeshDependencies,
   createPageMesh,
   SignalingClient,
   SignalingError,
@@ -24,25 +24,25 @@ import {
 } from '../node/index.js';
 import { reloadIfOutdated } from '../outdated.js';
 import {
-  checkName,
-  createDocument,
-  hostKeyOf,
+  checkDisplayName,
+  createRoomDocument,
+  deriveHostKey,
   Quorate,
   Room,
-  type RoomVersion,
+  type RoomDocumentVersion,
   signFirstVersion,
 } from '../room/index.js';
 import { strings } from '../strings/index.js';
 import type { App, AppError, AppNotice, StoredIdentity } from '../views/index.js';
 import { formatRoomQuery, parseFullMeshLimit, parseRoute } from './address.js';
 import { describeBrowser } from './browser-name.js';
-import { browserPage } from './page.js';
-import { RoomSignals } from './room-signals.js';
+import { browserPageEnvironment } from './page.js';
+import { ReactiveRoomState } from './room-signals.js';
 import { emptyStoredRoom, RoomStorage, type StoredRoom } from './room-storage.js';
 import { ServerLocator } from './server/page-server.js';
 import { createLinkIdentity, createMembershipProver, createSigner } from './signatures.js';
-import { cacheWorkerScripts, isWorkerMissing, startWorker } from './start-worker.js';
-import { asQuorateError, parseRoomCode, validateHostKey } from './validation.js';
+import { cacheWorkerScripts, hasWorkerDownloadFailed, startWorker } from './start-worker.js';
+import { parseRoomCode, toQuorateError, validateHostKey } from './validation.js';
 
 /**
  * This page's identity in its room. A watching page has a temporary node id for its links and no persistent
@@ -59,7 +59,7 @@ type LocalMember = {
 
 /** The member name of a watch-only page, as the server and other tabs see it. */
 const watcherName = 'Watching';
-/** Start-up reports that it is slow after this time, and keeps waiting. */
+/** Time after which the page reports that start-up is slow. Start-up continues regardless. */
 const slowStartMs = 5_000;
 /** A save that takes longer than this is reported on the screen. */
 const slowSaveMs = 10_000;
@@ -71,8 +71,8 @@ function memberFromClaim(claim: IdentityClaim, code: string): LocalMember {
 }
 
 /** Creates the first version of a new room's document, signed by its host. */
-function createFirstVersion({ identity }: IdentityClaim, code: string): Promise<RoomVersion> {
-  const document = createDocument(code, identity.nodeId, Date.now(), strings.value.control.words);
+function createFirstVersion({ identity }: IdentityClaim, code: string): Promise<RoomDocumentVersion> {
+  const document = createRoomDocument(code, identity.nodeId, Date.now(), strings.value.control.words);
   return new Promise((resolve, reject) =>
     signFirstVersion(createSigner(identity), document, (version) => {
       if (version === null)
@@ -92,12 +92,12 @@ function createNodeHandle({ identity, origin }: IdentityClaim, listener: NodeLis
     isReturning: origin === 'returning',
     listener,
     createWorker: startWorker,
-    ...browserPage,
+    ...browserPageEnvironment,
   });
 }
 
 /** The application for a real room, with WebRTC links and a node running in a Web Worker. */
-export class LiveApp extends RoomSignals implements App {
+export class LiveApp extends ReactiveRoomState implements App {
   readonly page: Signal<'home' | 'joining' | 'room' | 'error'> = signal('home');
   readonly problem: Signal<AppError | null> = signal(null);
   /** What start-up is waiting for, if that is known. */
@@ -111,11 +111,11 @@ export class LiveApp extends RoomSignals implements App {
   /** Whether the latest room state has not been saved, because the save failed or is slow. */
   readonly #isUnsaved = signal(false);
   readonly #isChunkMissing = signal(false);
-  /** The server rejects this page's version of the signaling protocol. */
+  /** Whether the server has rejected this page's version of the signaling protocol. */
   readonly #isIncompatible = signal(false);
   readonly notice = computed<AppNotice | null>(() => {
     if (this.#isIncompatible.value) return 'server-upgraded';
-    if (this.room.value !== null && (this.#isChunkMissing.value || isWorkerMissing.value))
+    if (this.room.value !== null && (this.#isChunkMissing.value || hasWorkerDownloadFailed.value))
       return 'load-failed';
     if (typeof RTCPeerConnection === 'undefined' && !this.#signaling.hasRelay) return 'no-links';
     if (this.#isUnsaved.value) return 'not-persisted';
@@ -129,7 +129,10 @@ export class LiveApp extends RoomSignals implements App {
   readonly #signaling = new SignalingClient();
   readonly #server = new ServerLocator(this.#signaling);
   readonly addresses = this.#server.pages;
-  /** The home page may stay open across a server upgrade. Any other URL enters a room right after loading. */
+  /**
+   * Whether to check for a newer build before entering a room. The home page may have been open since before
+   * a server upgrade.
+   */
   readonly #mayBeOutdated = parseRoute(window.location.search).page === 'home';
   #watching = false;
   #claimed: IdentityClaim | null = null;
@@ -158,7 +161,7 @@ export class LiveApp extends RoomSignals implements App {
 
   host(typed: string): Promise<void> {
     return this.#enter(async () => {
-      const name = checkName(typed);
+      const name = checkDisplayName(typed);
       const fresh = await createIdentity();
       this.#signaling.setProver(createMembershipProver(fresh));
       const { code } = await this.#untilServerResponds(() => this.#signaling.open(name, fresh.nodeId));
@@ -176,7 +179,7 @@ export class LiveApp extends RoomSignals implements App {
     return this.#enter(async () => {
       const room = parseRoomCode(code);
       const hostKey = validateHostKey(key);
-      const claim = await this.#claim(room, checkName(name));
+      const claim = await this.#claim(room, checkDisplayName(name));
       const member = memberFromClaim(claim, room);
       const stored = await this.#load(member, hostKey);
       // A removed tab may have been readmitted. It joins as a newcomer, so that it needs other members to be
@@ -246,7 +249,7 @@ export class LiveApp extends RoomSignals implements App {
       // The first peer may already have reported that the room has ended.
       this.page.value = this.problem.value === null ? 'room' : 'error';
     } catch (cause) {
-      const error = asQuorateError(cause);
+      const error = toQuorateError(cause);
       this.problem.value = { code: error.code, message: error.message };
       this.page.value = 'error';
       // The clean-up can fail for the same reason as the join.
@@ -261,7 +264,10 @@ export class LiveApp extends RoomSignals implements App {
     }
   }
 
-  /** Repeats a request for as long as the server is unreachable. A timeout may only mean that this device or the network is slow. */
+  /**
+   * Repeats a request for as long as the server is unreachable. A timeout may only mean that this device or
+   * the network is slow.
+   */
   async #untilServerResponds<Response>(request: () => Promise<Response>): Promise<Response> {
     for (;;) {
       try {
@@ -292,7 +298,8 @@ export class LiveApp extends RoomSignals implements App {
   }
 
   /**
-   * Releases the claimed identity after a failed join, and deletes it if the node has never been in the room.
+   * After a failed join, releases the node identity that this tab had reserved. Deletes it if the node has
+   * never been in the room.
    */
   async #releaseClaim(): Promise<void> {
     const claim = this.#claimed;
@@ -324,8 +331,8 @@ export class LiveApp extends RoomSignals implements App {
   }
 
   /**
-   * Handles the end of the room or this tab's removal. After the end, the tab stays connected to inform
-   * members that return later.
+   * Handles the end of the room or this tab's removal from it. If the room ended, the tab stays connected to
+   * tell members that return later.
    */
   async #onRoomOver(why: 'ended' | 'removed', changedAtMs: number): Promise<void> {
     // Wait for the save first. Otherwise a user who reloads immediately would find the room still running.
@@ -364,10 +371,10 @@ export class LiveApp extends RoomSignals implements App {
   ): Promise<void> {
     const { nodeId: self, identity, code, name, claim } = member;
     const watching = claim === null;
-    const keptKey = kept.version === null || !kept.byLink ? null : hostKeyOf(kept.version.document.host);
+    const keptKey = kept.version === null || !kept.byLink ? null : deriveHostKey(kept.version.document.host);
     const hostKey = linkKey ?? keptKey;
     const signer = createSigner(identity);
-    const ports = browserPorts(() => this.#signaling.iceServers);
+    const ports = createBrowserMeshDependencies(() => this.#signaling.iceServers);
     const mesh = createPageMesh(this.#signaling, createLinkIdentity(code, signer), ports);
     const maxFullMeshSize = parseFullMeshLimit(window.location.search);
     const room = new Room({
@@ -375,7 +382,7 @@ export class LiveApp extends RoomSignals implements App {
       name,
       code,
       browser: describeBrowser(navigator.userAgent),
-      page: browserPage,
+      page: browserPageEnvironment,
       mesh,
       maxFullMeshSize,
       version: kept.version,
@@ -402,7 +409,7 @@ export class LiveApp extends RoomSignals implements App {
         };
         this.#storage.save({ ...toKeep, node: self, byLink: hostKey !== null }).then(
           () => settle(null),
-          (cause: unknown) => settle(asQuorateError(cause)),
+          (cause: unknown) => settle(toQuorateError(cause)),
         );
       },
       onOver: (why, changedAtMs) => {
@@ -441,7 +448,8 @@ export class LiveApp extends RoomSignals implements App {
     room.halt();
     this.#room = null;
     await this.#signaling.leave();
-    if (isWorkerMissing.value) throw new QuorateError('load-failed', strings.value.errors['load-failed']);
+    if (hasWorkerDownloadFailed.value)
+      throw new QuorateError('load-failed', strings.value.errors['load-failed']);
     throw new QuorateError(failure.isDiskUnreadable ? 'browser-refused' : 'worker-failed', failure.reason);
   }
 

@@ -2,11 +2,12 @@ import type { TraceEvent } from '@quorate/shared/trace';
 import { insertCrashEvents } from '../action-log/crashes.js';
 import type { Simulation } from '../action-log/simulation.js';
 import type { FreePlaygroundControls } from '../views/index.js';
-import { browserPage } from './page.js';
+import { browserPageEnvironment } from './page.js';
 import { SimulatedApp } from './simulated-app.js';
 
 /**
- * Additional lag behind real time that is tolerated before the offset applied to event timestamps is updated.
+ * How much further the simulation may fall behind real time before the offset that is added to event
+ * timestamps is updated.
  */
 const lagToleranceMs = 50;
 /**
@@ -14,7 +15,7 @@ const lagToleranceMs = 50;
  * simulation.
  */
 const maxLagSamples = 4_096;
-/** The application that displays one branch of the playground. */
+/** The application that displays one simulated history (branch) in the playground. */
 export class PlaygroundApp extends SimulatedApp {
   readonly simulation: Simulation;
   override readonly playground: FreePlaygroundControls;
@@ -65,14 +66,17 @@ export class PlaygroundApp extends SimulatedApp {
   }
 
   /**
-   * Returns the simulation's lag behind real time. The value changes as rarely as possible, because each
-   * change shifts new events relative to old ones.
+   * Returns how many ms the simulation lags behind real time. The value is added to event timestamps, so it
+   * is updated as rarely as possible: each update shifts new events relative to old ones.
    */
   override behindMs(): number {
     const ms = super.behindMs();
     const last = this.#lagSamples.at(-1);
     if (last !== undefined && last.ms <= ms && ms < last.ms + lagToleranceMs) return last.ms;
-    this.#lagSamples = [...this.#lagSamples.slice(1 - maxLagSamples), { fromMs: browserPage.wallMs(), ms }];
+    this.#lagSamples = [
+      ...this.#lagSamples.slice(1 - maxLagSamples),
+      { fromMs: browserPageEnvironment.wallMs(), ms },
+    ];
     return ms;
   }
 }

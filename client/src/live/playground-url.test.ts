@@ -10,7 +10,7 @@ import {
   parsePlaygroundRoute,
   parseQuizRoute,
 } from './playground-url.js';
-import { foreignVersionIn, withVersionParam } from './url-version.js';
+import { addVersionParam, findMismatchedVersionParam } from './url-version.js';
 
 test('parses challenge and playground URLs and drops invalid values', () => {
   const first = { challenge: 'partialBroadcast', name: '', moves: [], attempts: 1 };
@@ -36,7 +36,7 @@ test('parses challenge and playground URLs and drops invalid values', () => {
 test('parses the protocol, seed and previous answers in a quiz URL', () => {
   expect(parseQuizRoute('?quiz=paxos&seed=12')).toEqual({ protocol: 'paxos', seed: 12, answers: [] });
   const run = { protocol: 'paxos', seed: 3, answers: ['no', 'tea', 'yes'] } as const;
-  expect(parseQuizRoute(withVersionParam(formatQuizQuery(run)))).toEqual(run);
+  expect(parseQuizRoute(addVersionParam(formatQuizQuery(run)))).toEqual(run);
   for (const answers of ['no..yes', '<b>', 'no.'.repeat(8).concat('no')])
     expect(parseQuizRoute(`?quiz=raft&answers=${answers}`)?.answers).toEqual([]);
   expect(parseQuizRoute('?seed=12')).toBeNull();
@@ -49,19 +49,25 @@ test('parses the protocol, seed and previous answers in a quiz URL', () => {
 });
 
 test('detects a URL that was created by a different version', () => {
-  expect(foreignVersionIn(withVersionParam('?challenge=lostEntry&moves=0'))).toBeNull();
-  expect(foreignVersionIn('?challenge=lostEntry')).toBeNull();
-  expect(foreignVersionIn('?challenge=lostEntry&v=0.0.9')).toBe('0.0.9');
+  expect(findMismatchedVersionParam(addVersionParam('?challenge=lostEntry&moves=0'))).toBeNull();
+  expect(findMismatchedVersionParam('?challenge=lostEntry')).toBeNull();
+  expect(findMismatchedVersionParam('?challenge=lostEntry&v=0.0.9')).toBe('0.0.9');
 });
 
-test('recognises a link in another format by its parameters', () => {
-  for (const search of ['?exercise=lostWord&moves=0', '?free=5', '?node=raft&seed=3', '?answers', '?recorded'])
+test('recognises a link in an older format by its query parameters', () => {
+  for (const search of [
+    '?exercise=lostWord&moves=0',
+    '?free=5',
+    '?node=raft&seed=3',
+    '?answers',
+    '?recorded',
+  ])
     expect(isIncompatibleLink(search, ''), search).toBe(true);
   for (const search of ['', '?challenge=lostEntry', '?tabs=5', '?quiz=raft&answers=no', '?grade', '?nodes=4'])
     expect(isIncompatibleLink(search, ''), search).toBe(false);
 });
 
-test('distinguishes an action log in another format from a current or truncated one', () => {
+test('distinguishes an action log encoded in an unsupported format from a valid or truncated action log', () => {
   for (const value of [{ nowMs: 900 }, { format: 3, nowMs: 900, actions: [] }]) {
     const hash = `#~1.5@${Buffer.from(deflate(encodeValue(value))).toString('base64url')}`;
     expect(isIncompatibleLink('?tabs=5', hash)).toBe(true);

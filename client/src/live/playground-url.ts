@@ -1,25 +1,30 @@
-import { type ActionLog, decodeActionLog, encodeActionLog, hasOtherFormat } from '../action-log/action-log.js';
+import {
+  type ActionLog,
+  decodeActionLog,
+  encodeActionLog,
+  isUnsupportedActionLogFormat,
+} from '../action-log/action-log.js';
 import {
   type ChallengeName,
   challengeNames,
   challenges,
-  maxMoves,
+  maxMovesPerAttempt,
   normaliseStudentName,
 } from '../challenges/index.js';
 import { runStrings } from '../strings/index.js';
 import type { PlaygroundNavigation, QuizState } from '../views/index.js';
-import { withVersionParam } from './url-version.js';
+import { addVersionParam } from './url-version.js';
 
 export const defaultTabCount = 5;
 const maxTabs = 40;
 
 /**
- * The state of a challenge page, as in `?challenge=lostEntry&name=Minji&moves=0.2.1&attempts=2`. `?grade` opens
- * the grading view.
+ * The state of a challenge page, as in `?challenge=lostEntry&name=Minji&moves=0.2.1&attempts=2`. `?grade`
+ * opens the grading view.
  */
 export type ChallengeRoute = {
   readonly challenge: ChallengeName;
-  /** The student's name, which seeds their variant of the challenge. It is empty if none was given. */
+  /** The student's name, which seeds the randomisation of their challenge. It is empty if none was given. */
   readonly name: string;
   readonly moves: readonly number[];
   readonly attempts: number;
@@ -47,7 +52,7 @@ export function parsePlaygroundRoute(search: string): ChallengeRoute | Playgroun
   return {
     challenge,
     name: normaliseStudentName(params.get('name') ?? ''),
-    moves: moves.filter((move) => move < known).slice(0, maxMoves),
+    moves: moves.filter((move) => move < known).slice(0, maxMovesPerAttempt),
     attempts: Math.max(1, Math.trunc(Number(params.get('attempts')) || 1)),
     ...(params.has('grade') ? { isGrading: true } : {}),
   };
@@ -105,7 +110,7 @@ export function parsePlaygroundHash(hash: string): PlaygroundUrlState | null {
 
 export const initialPlaygroundState: PlaygroundUrlState = { log: { actions: [], nowMs: 0 }, past: null };
 
-/** Query parameters that only links in format 1 have. */
+/** Query parameters that appear only in links of the old, unsupported format (version 1). */
 const formerParams = ['exercise', 'free', 'node', 'recorded'];
 
 /** Whether a link was made by a version of Quorate whose links this version cannot open. */
@@ -115,7 +120,7 @@ export function isIncompatibleLink(search: string, hash: string): boolean {
   if (params.has('answers') && !params.has('quiz')) return true;
   if (formerParams.some((name) => params.has(name))) return true;
   const [, written = ''] = hash.split(actionLogSeparator);
-  return hasOtherFormat(written.replace(pastPositionPattern, ''));
+  return isUnsupportedActionLogFormat(written.replace(pastPositionPattern, ''));
 }
 
 /** Returns the removed feature that a link was made with, or null if there is none. */
@@ -133,7 +138,7 @@ export function savePlaygroundToUrl({ log, past }: PlaygroundUrlState, savedBran
   const mark = past === null ? '' : `${Number(past.toFixed(5))}@`;
   const [screen = ''] = location.hash.split(actionLogSeparator);
   const hash = `${screen || '#'}${actionLogSeparator}${mark}${encodeActionLog(log)}`;
-  history.replaceState(savedBranches, '', `${location.pathname}${withVersionParam(location.search)}${hash}`);
+  history.replaceState(savedBranches, '', `${location.pathname}${addVersionParam(location.search)}${hash}`);
 }
 
 export function formatChallengeQuery({ challenge, name, moves, attempts }: ChallengeRoute): string {

@@ -1,15 +1,15 @@
 import { signal } from '@preact/signals';
-import { runnableProtocols } from '@quorate/shared/manifest';
+import { listProtocolNames } from '@quorate/shared/manifest';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { encodeActionLog } from '../action-log/action-log.js';
 import { createSimulatedRoom } from '../simulated-room/simulated-room.js';
 import { compareWithParentBranch } from '../views/branches/branch-comparison.js';
-import { branchLabel, describeAction } from '../views/branches/describe-action.js';
+import { describeAction, getBranchLabel } from '../views/branches/describe-action.js';
 import { dropOrDeliverMessage } from '../views/branches/pressed-message.js';
 import type { App } from '../views/index.js';
 import { reducers } from '../views/reducers.js';
 import { Screen } from '../views/screen.js';
-import { loadedReducers, screenOf } from '../views/screens.js';
+import { getOrCreateScreen, loadedReducers } from '../views/screens.js';
 import { Playground } from './playground.js';
 import { parsePlaygroundHash } from './playground-url.js';
 import { stubBrowser } from './testing/virtual-browser.js';
@@ -47,12 +47,12 @@ async function openPlayground(tabs: number) {
     now: () => {
       const [app] = shown.slice(-1);
       if (app?.playground?.challenge !== null) throw new Error('expected a playground');
-      return { app, controls: app.playground, quorate: app.quorate, screen: screenOf(app) };
+      return { app, controls: app.playground, quorate: app.quorate, screen: getOrCreateScreen(app) };
     },
   };
 }
 
-test('stores the actions and the elapsed time in the URL', async () => {
+test("stores the user's actions and the elapsed simulation time in the URL", async () => {
   const { now, pass } = await openPlayground(3);
   await Promise.all([now().quorate.start({ protocol: 'raft' }), pass(6_000)]);
   const log = parsePlaygroundHash(location.hash)?.log;
@@ -60,7 +60,7 @@ test('stores the actions and the elapsed time in the URL', async () => {
   expect(log?.nowMs).toBeGreaterThan(4_000);
 });
 
-test('creates a paused branch at the selected past time, with the state that was displayed then', async () => {
+test('branching from a past time creates a paused simulation with the state that was displayed at that time', async () => {
   const { now, pass } = await openPlayground(3);
   await Promise.all([now().quorate.start({ protocol: 'raft' }), pass(5_000)]);
   const [first, { leader }] = [now().app, now().quorate.status()];
@@ -79,7 +79,7 @@ test('creates a paused branch at the selected past time, with the state that was
   ]);
 });
 
-test('a new branch shows the same timeline as its parent, including crashes and restarts', async () => {
+test('a new branch of the simulation shows the same timeline as its parent branch, including crashes and restarts', async () => {
   const { now, pass } = await openPlayground(3);
   const narrationOf = ({ store }: Screen) => store.now.value.narration.events.map(({ kind }) => kind);
   const first = new Screen(now().app, signal(reducers));
@@ -94,7 +94,7 @@ test('a new branch shows the same timeline as its parent, including crashes and 
   expect(narrationOf(second)).toEqual(narrationOf(first));
 });
 
-test('pauses on the first invariant violation when asked to', async () => {
+test('pauses the simulation at the first invariant violation if the user has enabled that option', async () => {
   const { now, pass } = await openPlayground(3);
   const { controls, quorate } = now();
   await Promise.all([quorate.start({ protocol: 'raft' }), pass(5_000)]);
@@ -125,11 +125,11 @@ async function afterCrash() {
   return { ...page, crash };
 }
 
-test('a branch describes how it differs from its parent, also after a reload', async () => {
+test('a simulation branch describes how it differs from its parent branch, even after a page reload', async () => {
   const { now, pass, crash } = await afterCrash();
   await Promise.all([now().controls.branchWithout(crash), pass(1_000)]);
   const comparison = {
-    description: expect.stringMatching(/There: .* crashed.\. Here that has not/),
+    description: expect.stringMatching(/The other branch: .* crashed.\. That has not happened here/),
     position: expect.closeTo(1.4, 0),
   };
   expect(compareWithParentBranch(now().screen)).toEqual(comparison);
@@ -146,7 +146,7 @@ test('a branch describes how it differs from its parent, also after a reload', a
   expect(compareWithParentBranch(reloaded.screen)).toEqual(comparison);
 });
 
-test('restores the viewed past position after a reload, even if the screen was changed', async () => {
+test('after a page reload, shows the same past point of the timeline, even if the user had switched to another screen', async () => {
   const { now, pass } = await afterCrash();
   const shown = ({ store }: Screen) => store.past.shown.value?.view.narration.events.map(({ kind }) => kind);
   for (let back = 0; back < 3; back += 1) now().screen.stepBack();
@@ -157,7 +157,7 @@ test('restores the viewed past position after a reload, even if the screen was c
   expect(shown((await openPlayground(3)).now().screen)).toEqual(['elected', 'committed']);
 });
 
-test('dropping a past message creates a branch, which reports that the outcome is unchanged', async () => {
+test('dropping a message in the past creates a simulation branch, which reports that the drop did not change the outcome', async () => {
   const { now, pass } = await openPlayground(3);
   const { quorate, screen } = now();
   await Promise.all([quorate.start({ protocol: 'raft' }), pass(2_000)]);
@@ -175,12 +175,12 @@ test('dropping a past message creates a branch, which reports that the outcome i
     expect.objectContaining({ id: sent.id, end: 'lost' }),
   );
   expect(compareWithParentBranch(now().screen)).toEqual({
-    description: expect.stringMatching(/^Nothing has come out/),
+    description: expect.stringMatching(/^No difference from/),
     position: null,
   });
 });
 
-test.each(runnableProtocols('log'))(
+test.each(listProtocolNames('log'))(
   '%s: running until the next commit pauses once per committed command',
   async (protocol) => {
     const { now, pass } = await openPlayground(4);
@@ -200,7 +200,7 @@ test.each(runnableProtocols('log'))(
   },
 );
 
-test('a new run inherits no branches, actions or timeline events, even after a reload', async () => {
+test("a new protocol run starts without the previous run's branches, actions or timeline events, even after a page reload", async () => {
   const { now, pass, crash } = await afterCrash();
   await Promise.all([now().controls.branchWithout(crash), pass(1_000)]);
   const { quorate } = now();
@@ -213,11 +213,11 @@ test('a new run inherits no branches, actions or timeline events, even after a r
   await Promise.all([quorate.start({ protocol: 'zab' }), pass(3_000)]);
   const summary = ({ controls, screen }: ReturnType<typeof now>) => ({
     timeline: screen.store.now.value.narration.events.map(({ kind }) => kind),
-    branches: controls.branches.value.map((branch) => branchLabel(screen, branch)),
+    branches: controls.branches.value.map((branch) => getBranchLabel(screen, branch)),
     actions: controls.actions(),
     comparison: compareWithParentBranch(screen),
   });
-  const clean = { timeline: ['elected'], branches: ['First way'], actions: [], comparison: null };
+  const clean = { timeline: ['elected'], branches: ['First branch'], actions: [], comparison: null };
   expect(summary(now())).toEqual(clean);
   await Promise.all([now().controls.undo(), pass(500)]);
   expect(now().quorate.status()).toMatchObject({ protocol: 'zab', paused: false });
@@ -227,7 +227,7 @@ test('a new run inherits no branches, actions or timeline events, even after a r
   expect(summary(reloaded)).toEqual(clean);
 });
 
-test('neither the list of actions nor a branch name identifies a secret Byzantine node', async () => {
+test('the list of user actions and the branch names do not disclose which node is secretly Byzantine', async () => {
   const { now, pass } = await openPlayground(4);
   const { quorate, screen, controls } = now();
   await Promise.all([quorate.start({ protocol: 'pbft' }), pass(1_000)]);
@@ -237,13 +237,13 @@ test('neither the list of actions nor a branch name identifies a secret Byzantin
   await Promise.all([controls.branchWithout(action), pass(1_000)]);
   const labels = [
     describeAction(screen, action),
-    ...controls.branches.value.map((branch) => branchLabel(screen, branch)),
+    ...controls.branches.value.map((branch) => getBranchLabel(screen, branch)),
   ];
   expect(labels).toHaveLength(3);
   expect(labels.join()).not.toContain(screen.nameOf(secret));
 });
 
-test('continues replaying a link’s actions after one of them throws', async () => {
+test('continues to replay the actions stored in a URL after one of them throws', async () => {
   const actions = [
     { atMs: 1_000, action: 'groups.show', args: ['no such run'] },
     { atMs: 1_500, action: 'start', args: [{ protocol: 'raft' }] },

@@ -1,5 +1,5 @@
 import { type Signal, signal } from '@preact/signals';
-import { maxActionLogMs } from '../action-log/action-log.js';
+import { maxActionLogDurationMs } from '../action-log/action-log.js';
 import { BranchManager, type ReplayProgressListener } from '../action-log/branches.js';
 import { parseSavedBranches, serialiseBranches } from '../action-log/saved-branches.js';
 import type { Simulation } from '../action-log/simulation.js';
@@ -7,43 +7,48 @@ import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
 import {
   type App,
   type FreePlaygroundControls,
+  getViewedTimelinePosition,
   type PlaygroundBranch,
   showTimelinePosition,
-  viewedTimelinePosition,
 } from '../views/index.js';
 import { runInRealTime } from './in-real-time.js';
-import { browserPage } from './page.js';
+import { browserPageEnvironment } from './page.js';
 import { PlaygroundApp } from './playground-app.js';
 import { type PlaygroundUrlState, playgroundNavigation, savePlaygroundToUrl } from './playground-url.js';
 
 /**
- * Total number of simulated tabs allowed in all replay checkpoints, by device type. Each tab costs several
- * megabytes and some CPU time.
+ * Limit, by device type, on the total number of simulated tabs in the background simulations (checkpoints)
+ * that make rewinding fast. Each tab costs several megabytes and some CPU time.
  */
 const checkpointTabBudget = { laptop: 100, phone: 40 } as const;
 const narrowPx = 720;
 /**
- * Maximum number of replay checkpoints. With this many, rewinding a ten-minute run replays at most 30
- * seconds.
+ * Maximum number of background simulations (checkpoints) kept to make rewinding fast. With this many,
+ * rewinding a ten-minute run replays at most 30 seconds.
  */
 const maxCheckpoints = 20;
 const minCheckpointGapMs = 15_000;
-/** Larger rooms get no replay checkpoints, because creating one would block the page noticeably. */
+/**
+ * Largest room, in tabs, for which background simulations (checkpoints) are kept to make rewinding fast.
+ * Creating one for a larger room would block the page noticeably.
+ */
 const maxTabsForCheckpoints = 12;
 const checkpointIntervalMs = 200;
 const checkpointPauseMs = 10;
 /**
- * Time slice for advancing the checkpoints. It is longer while the run is paused and nothing is animating.
+ * Real time spent in one go on the background simulations (checkpoints) that make rewinding fast. It is
+ * longer while the run is paused and nothing is animating.
  */
 const checkpointWorkMs = { running: 4, still: 35 } as const;
 /**
- * Delay after switching branches before checkpoint work resumes, so that the new branch is rendered first.
+ * How long background simulation work is suspended after the user switches branches, so that the new branch
+ * is rendered first.
  */
 const checkpointDelayMs = 500;
 const safetyCheckIntervalMs = 100;
 /** Interval between URL updates. Browsers allow only about three history updates per second. */
 const urlUpdateIntervalMs = 400;
-/** Interval between URL updates while only the time changes. */
+/** Interval between URL updates while the user does nothing and only the simulation time changes. */
 const idleUrlUpdateIntervalMs = 2_000;
 
 /**
@@ -109,7 +114,7 @@ export class Playground {
     await this.#branches.restore(log, parseSavedBranches(savedBranches));
     this.#onBranchShown();
     if (past !== null && this.#app !== null) showTimelinePosition(this.#app, past);
-    const { scheduler } = browserPage;
+    const { scheduler } = browserPageEnvironment;
     runInRealTime(scheduler, async (ms) => {
       await this.#app?.advance(ms);
       if (this.#branches.resetOnNewRun()) this.#enterNewRun();
@@ -128,9 +133,12 @@ export class Playground {
     every(urlUpdateIntervalMs, async () => this.#updateUrl());
   }
 
-  /** Advances the replay checkpoints in short time slices until they have caught up. */
+  /**
+   * Advances the background simulations (checkpoints) that make rewinding fast, in short time slices, until
+   * they have caught up.
+   */
   async #advanceCheckpoints(): Promise<void> {
-    const { scheduler } = browserPage;
+    const { scheduler } = browserPageEnvironment;
     while (scheduler.now() - this.#shownAtMs >= checkpointDelayMs) {
       const isPaused = this.#branches.simulation?.quorate.status().paused === true;
       const untilMs = scheduler.now() + checkpointWorkMs[isPaused ? 'still' : 'running'];
@@ -143,13 +151,13 @@ export class Playground {
     const app = this.#app;
     if (app === null) return;
     const { simulation } = app;
-    const past = viewedTimelinePosition(app);
+    const past = getViewedTimelinePosition(app);
     const what = JSON.stringify([this.#branches.current, simulation.actions.length, past]);
-    const atMs = browserPage.scheduler.now();
+    const atMs = browserPageEnvironment.scheduler.now();
     if (what === this.#written.what && atMs - this.#written.atMs < idleUrlUpdateIntervalMs) return;
     this.#written = { what, atMs };
     savePlaygroundToUrl({ log: simulation, past }, this.#savedBranches);
-    this.#isTooLong.value = simulation.nowMs > maxActionLogMs;
+    this.#isTooLong.value = simulation.nowMs > maxActionLogDurationMs;
   }
 
   #countViolations(): number {
@@ -181,7 +189,7 @@ export class Playground {
     this.#show(app);
     this.#savedBranches = serialiseBranches(this.#branches.all, this.#branches.current);
     this.#updateUrl();
-    this.#shownAtMs = browserPage.scheduler.now();
+    this.#shownAtMs = browserPageEnvironment.scheduler.now();
   }
 
   #publishBranches(): void {
@@ -205,7 +213,7 @@ export class Playground {
 function every(ms: number, run: () => Promise<void>): void {
   const next = async (): Promise<void> => {
     await run();
-    browserPage.scheduler.after(ms, next);
+    browserPageEnvironment.scheduler.after(ms, next);
   };
-  browserPage.scheduler.after(ms, next);
+  browserPageEnvironment.scheduler.after(ms, next);
 }

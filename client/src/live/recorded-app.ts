@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 import { isTraceEvent, type RecordedRun } from '../recordings/index.js';
-import { Quorate, RecordedQuorate } from '../room/index.js';
+import { Quorate, RecordedRunApi } from '../room/index.js';
 import type { App } from '../views/index.js';
 
 /** Rejects an operation that needs a live room. */
@@ -14,7 +14,7 @@ export function createRecordedApp(recorded: RecordedRun | null): App {
   const quorate =
     recorded === null
       ? new Quorate()
-      : new RecordedQuorate({
+      : new RecordedRunApi({
           ...recorded,
           id: recorded.run,
           recoveredFrom: null,

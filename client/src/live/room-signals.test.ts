@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { createSimulatedRoom } from '../simulated-room/simulated-room.js';
-import { RoomSignals } from './room-signals.js';
+import { ReactiveRoomState } from './room-signals.js';
 
-test('reflects the room’s state in signals and throttles status updates', async () => {
+test('exposes the room’s state as reactive signals and throttles status updates', async () => {
   const sim = createSimulatedRoom(3, 1);
   const { room, quorate } = sim.tab(1);
-  const signals = new RoomSignals(quorate);
+  const signals = new ReactiveRoomState(quorate);
   expect(signals.room.value).toBeNull();
   signals.setObserved('run');
   signals.follow(room);
@@ -47,10 +47,10 @@ test('reflects the room’s state in signals and throttles status updates', asyn
   sim.advanceUntil(() => signals.flashed.value === null);
 });
 
-test('stops updating while the page is hidden and catches up when it becomes visible', async () => {
+test('stops updating the reactive signals while the page is hidden, and catches up when it becomes visible', async () => {
   const sim = createSimulatedRoom(3, 1);
   const tab = sim.tab(1);
-  const signals = new RoomSignals(tab.quorate);
+  const signals = new ReactiveRoomState(tab.quorate);
   signals.follow(tab.room);
   signals.setObserved('run');
   const traceBatches: number[] = [];

@@ -2,12 +2,12 @@ import { batch, type Signal, signal } from '@preact/signals';
 import { Throttle } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type {
-  Evidence,
+  ClusterStatus,
+  EquivocationEvidence,
   GroupInfo,
   ProjectorOverlay,
   ProjectorReplay,
   RoomInfo,
-  Status,
   TraceScope,
 } from '../api/types.js';
 import { Listeners } from '../mesh/index.js';
@@ -32,12 +32,12 @@ const refreshEveryMs = (): number => 200;
 const flashMs = 5_000;
 
 /** Exposes a room's state as reactive signals for the UI, with updates throttled on the room's scheduler. */
-export class RoomSignals {
+export class ReactiveRoomState {
   readonly room: Signal<RoomInfo | null> = signal(null);
-  readonly status: Signal<Status>;
+  readonly status: Signal<ClusterStatus>;
   readonly groups: Signal<readonly GroupInfo[]> = signal([]);
   readonly faults: Signal<readonly ActiveFault[]> = signal([]);
-  readonly evidence: Signal<readonly Evidence[]> = signal([]);
+  readonly evidence: Signal<readonly EquivocationEvidence[]> = signal([]);
   readonly flashed: Signal<{ readonly node: string; readonly serial: number } | null> = signal(null);
   /** Whether any tab in the room runs a different version of Quorate. */
   readonly isMixed = signal(false);

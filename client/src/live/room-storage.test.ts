@@ -1,6 +1,6 @@
 import { encodeValue } from '@quorate/shared/wire';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { digestOf } from '../room/document/signed.js';
+import { computeSha256 } from '../room/document/signed.js';
 import { createSigner, fakeSignature, openTestRoom, testRoomCode } from '../room/testing/fixtures.js';
 import { emptyStoredRoom, RoomStorage } from './room-storage.js';
 
@@ -27,11 +27,13 @@ vi.mock('./signatures.js', async () => ({
 const host = createSigner();
 const current = openTestRoom(host);
 
-/** Returns a correctly signed record in the format of control plane version 13. */
+/**
+ * Returns a correctly signed stored room in an outdated format (version 13 of the room's message protocol).
+ */
 function createOldRecord() {
   const { studentPermissions, poll, presets, signalingEnabled, ...unchanged } = current.document;
   const document = { ...unchanged, version: 9, students: studentPermissions, question: poll, words: presets };
-  const body = encodeValue({ charter: digestOf(current.signed.charter), document });
+  const body = encodeValue({ charter: computeSha256(current.signed.charter), document });
   const tag = new TextEncoder().encode('quorate room document 1\n');
   const signature = fakeSignature(host.publicKey, new Uint8Array([...tag, ...body]));
   return {

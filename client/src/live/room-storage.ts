@@ -5,18 +5,18 @@ import { Database } from '../browser/index.js';
 import {
   ByzantineRecordsSchema,
   compareVersions,
+  decodeDocumentVersion,
+  emptyByzantineRecords,
+  emptyStoredAnswers,
   InvalidVersionError,
-  noAnswers,
-  noByzantineRecords,
   type PersistedRoomState,
-  type RoomVersion,
-  readVersion,
+  type RoomDocumentVersion,
   SignedDocumentSchema,
-  StoredAnswersSchema,
+  StoredPollAnswersSchema,
   TabRecordSchema,
-  verifyVersion,
+  verifyVersionSignatures,
 } from '../room/index.js';
-import { verifyWithCallback } from './signatures.js';
+import { verifySignatureWithCallback } from './signatures.js';
 
 type StoredRecord = {
   readonly room: string;
@@ -25,7 +25,9 @@ type StoredRecord = {
   readonly tabs: unknown;
   readonly byzantine: unknown;
   readonly answers: unknown;
-  /** Whether the host's identity was pinned by the key in an invitation link. */
+  /**
+   * Whether this tab learned the host's key from an invitation link, as opposed to trusting it on first use.
+   */
   readonly byLink: boolean;
   /** When the record was saved, as a Unix time in milliseconds on this machine's clock. */
   readonly savedAtMs: number;
@@ -37,7 +39,7 @@ interface Schema extends DBSchema {
 
 export type StoredRoom = Omit<PersistedRoomState, 'version'> & {
   /** The stored room document, or null if there is none or its signature is invalid. */
-  readonly version: RoomVersion | null;
+  readonly version: RoomDocumentVersion | null;
   readonly byLink: boolean;
   readonly savedAtMs: number | null;
 };
@@ -45,8 +47,8 @@ export type StoredRoom = Omit<PersistedRoomState, 'version'> & {
 export const emptyStoredRoom: StoredRoom = {
   version: null,
   tabs: [],
-  byzantine: noByzantineRecords,
-  answers: noAnswers,
+  byzantine: emptyByzantineRecords,
+  answers: emptyStoredAnswers,
   byLink: false,
   savedAtMs: null,
 };
@@ -74,14 +76,14 @@ export class RoomStorage {
     const version = parseStoredVersion(stored, room);
     const tabs = v.safeParse(v.array(TabRecordSchema), stored.tabs);
     const lies = v.safeParse(ByzantineRecordsSchema, stored.byzantine);
-    const answers = v.safeParse(StoredAnswersSchema, stored.answers);
+    const answers = v.safeParse(StoredPollAnswersSchema, stored.answers);
     return {
       version: version !== null && (await isSigned(version)) ? version : null,
       tabs: tabs.success ? tabs.output : [],
       // If the Byzantine settings are unreadable, the node starts as a correct node and the host can set them
       // again.
-      byzantine: lies.success ? lies.output : noByzantineRecords,
-      answers: answers.success ? answers.output : noAnswers,
+      byzantine: lies.success ? lies.output : emptyByzantineRecords,
+      answers: answers.success ? answers.output : emptyStoredAnswers,
       byLink: stored.byLink,
       savedAtMs: stored.savedAtMs,
     };
@@ -128,15 +130,15 @@ async function write(
   await store.put({ room, node, document: version.signed, ...rest, savedAtMs: Date.now() });
 }
 
-function isSigned(version: RoomVersion): Promise<boolean> {
-  return new Promise((resolve) => verifyVersion(version, verifyWithCallback, resolve));
+function isSigned(version: RoomDocumentVersion): Promise<boolean> {
+  return new Promise((resolve) => verifyVersionSignatures(version, verifySignatureWithCallback, resolve));
 }
 
-function parseStoredVersion(stored: StoredRecord, room: string): RoomVersion | null {
+function parseStoredVersion(stored: StoredRecord, room: string): RoomDocumentVersion | null {
   const signed = v.safeParse(SignedDocumentSchema, stored.document);
   if (!signed.success) return null;
   try {
-    return readVersion(signed.output, room);
+    return decodeDocumentVersion(signed.output, room);
   } catch (error) {
     if (error instanceof InvalidVersionError) return null;
     throw error;

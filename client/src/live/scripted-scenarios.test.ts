@@ -1,17 +1,17 @@
 import { signal } from '@preact/signals';
 import { beforeEach, expect, test, vi } from 'vitest';
 import {
-  leadersOf,
+  createRecapForLateJoiner,
+  findCorrectPollChoice,
+  findLeaders,
   type PollTopic,
-  recapForLateJoiner,
-  resolvePoll,
   suggestPolls,
   type TimelineEvent,
 } from '../narration/index.js';
 import { simulatedRoomCode } from '../simulated-room/simulated-room.js';
 import {
-  activeSecretScenario,
   type ByzantineScenario,
+  getActiveSecretScenario,
   startByzantineScenario,
 } from '../views/cluster/byzantine-scenarios.js';
 import { describeCurrentState } from '../views/cluster/HeadlineBar.js';
@@ -19,12 +19,12 @@ import { crashMidBroadcast, crashMidProposal } from '../views/cluster/mid-send-c
 import { startSplitVoteScenario } from '../views/cluster/split-vote.js';
 import { startStaleReadScenario } from '../views/cluster/stale-read-scenario.js';
 import { closePollAndResume } from '../views/polls/close-poll.js';
-import { pollContextOf } from '../views/polls/poll-context.js';
+import { getPollContext } from '../views/polls/poll-context.js';
 import { pauseForScenarioPolls } from '../views/polls/scenario-pauses.js';
 import { reducers } from '../views/reducers.js';
 import { Screen } from '../views/screen.js';
 import { SimulatedApp } from './simulated-app.js';
-import { advanceUntilFound, stubBrowser } from './testing/virtual-browser.js';
+import { advanceTimeUntilFound, stubBrowser } from './testing/virtual-browser.js';
 import { uiFixtures } from './ui-fixtures.js';
 
 /*
@@ -37,8 +37,8 @@ beforeEach(() => stubBrowser());
 const narrationOf = (screen: Screen) => screen.store.now.value.narration;
 
 /**
- * Starts a protocol at classroom speed, and returns the host's screen once all nodes are running and any
- * leader is elected.
+ * Starts a protocol in the slow motion used for teaching. Returns the host's screen once all nodes are
+ * running and, if the protocol has a leader, one is elected.
  */
 async function openHostScreen(protocol: string, tabs: number): Promise<Screen> {
   const app = new SimulatedApp(tabs);
@@ -46,9 +46,9 @@ async function openHostScreen(protocol: string, tabs: number): Promise<Screen> {
   const screen = new Screen(app, signal(reducers));
   await app.sim.waitFor(app.quorate.start({ protocol }));
   await app.sim.waitFor(app.quorate.pace.set(1 / 20));
-  await advanceUntilFound('all nodes are running', () => narrationOf(screen).members.size === tabs);
+  await advanceTimeUntilFound('all nodes are running', () => narrationOf(screen).members.size === tabs);
   if (screen.kind === 'log')
-    await advanceUntilFound('a leader is elected', () => leadersOf(narrationOf(screen)).length === 1);
+    await advanceTimeUntilFound('a leader is elected', () => findLeaders(narrationOf(screen)).length === 1);
   return screen;
 }
 
@@ -58,18 +58,18 @@ async function openHostScreen(protocol: string, tabs: number): Promise<Screen> {
  */
 async function runPoll(screen: Screen, topic: PollTopic): Promise<string | undefined> {
   const { quorate } = screen.app;
-  const question = await advanceUntilFound(`the run pauses for ${topic}`, () => {
+  const question = await advanceTimeUntilFound(`the run pauses for ${topic}`, () => {
     const isPaused = screen.scenarioName.value !== null && quorate.status().paused;
-    return isPaused && suggestPolls(pollContextOf(screen)).find((each) => each.topic === topic);
+    return isPaused && suggestPolls(getPollContext(screen)).find((each) => each.topic === topic);
   });
   screen.act(() => quorate.polls.open(question));
-  const open = await advanceUntilFound('the poll is open', () => screen.poll.value);
+  const open = await advanceTimeUntilFound('the poll is open', () => screen.poll.value);
   screen.act(() => closePollAndResume(screen, open));
-  await advanceUntilFound('the run resumes', () => !quorate.status().paused);
+  await advanceTimeUntilFound('the run resumes', () => !quorate.status().paused);
   const sinceMs = performance.now();
-  const right = await advanceUntilFound(`${topic} is answered`, () => {
-    const answer = resolvePoll(question, {
-      ...pollContextOf(screen),
+  const right = await advanceTimeUntilFound(`${topic} is answered`, () => {
+    const answer = findCorrectPollChoice(question, {
+      ...getPollContext(screen),
       watchedMs: performance.now() - sinceMs,
     });
     return answer === null ? null : { answer };
@@ -86,7 +86,7 @@ const maxTimelineEvents = 7;
  */
 async function expectTimeline(screen: Screen, ...kinds: readonly TimelineEvent['kind'][]): Promise<void> {
   expect(kinds.length).toBeLessThanOrEqual(maxTimelineEvents);
-  await advanceUntilFound(kinds.join(), () => narrationOf(screen).events.length >= kinds.length);
+  await advanceTimeUntilFound(kinds.join(), () => narrationOf(screen).events.length >= kinds.length);
   expect(narrationOf(screen).events.map(({ kind }) => kind)).toEqual(kinds);
   expect(screen.actionError.value).toBeNull();
 }
@@ -101,7 +101,7 @@ function startScenario(screen: Screen, scenario: ByzantineScenario, leader: stri
   });
 }
 
-test('the split-vote scenario shows the leader’s crash and then one new leader', async () => {
+test('the timeline of the split-vote scenario shows the leader’s crash followed by exactly one new leader', async () => {
   const screen = await openHostScreen('raft', 5);
   screen.act(() => startSplitVoteScenario(screen));
   await runPoll(screen, 'split-vote-winner');
@@ -111,52 +111,55 @@ test('the split-vote scenario shows the leader’s crash and then one new leader
 test('starting another scenario dismisses the previous poll result', async () => {
   const screen = await openHostScreen('raft', 3);
   const { quorate } = screen.app;
-  const [leader = ''] = leadersOf(narrationOf(screen));
+  const [leader = ''] = findLeaders(narrationOf(screen));
   pauseForScenarioPolls(screen, 'crash');
   screen.act(() => quorate.crash(leader));
   await runPoll(screen, 'next-leader');
   screen.act(() => quorate.polls.reveal(0));
-  await advanceUntilFound('the result is revealed', () => screen.poll.value?.phase === 'revealed');
+  await advanceTimeUntilFound('the result is revealed', () => screen.poll.value?.phase === 'revealed');
   pauseForScenarioPolls(screen, 'minority');
-  await advanceUntilFound('the poll is dismissed', () => screen.poll.value === null);
+  await advanceTimeUntilFound('the poll is dismissed', () => screen.poll.value === null);
 });
 
-test('the headline reports a frozen leader as silent, then as offline, and the timeline shows its return', async () => {
+test('when the leader’s tab freezes, the headline reports it as silent and then as offline, and the timeline shows when it returns', async () => {
   const screen = await openHostScreen('raft', 5);
   const { app } = screen;
   if (!(app instanceof SimulatedApp)) throw new Error('expected a simulated app');
   const phone = app.sim.tab(1);
-  if (leadersOf(narrationOf(screen))[0] !== phone.id)
+  if (findLeaders(narrationOf(screen))[0] !== phone.id)
     await app.sim.waitFor(app.quorate.transferLeadership(phone.id));
   // A frozen node would not report that it has become the leader.
-  await advanceUntilFound(
+  await advanceTimeUntilFound(
     'the phone is the leader',
-    () => leadersOf(narrationOf(screen)).join() === phone.id,
+    () => findLeaders(narrationOf(screen)).join() === phone.id,
   );
   phone.freeze();
-  await advanceUntilFound('another node is elected', () => leadersOf(narrationOf(screen)).length === 2);
-  await advanceUntilFound('the headline reports the silence', () =>
+  await advanceTimeUntilFound('another node is elected', () => findLeaders(narrationOf(screen)).length === 2);
+  await advanceTimeUntilFound('the headline reports the silence', () =>
     describeCurrentState(screen)?.why.endsWith(' is not responding.'),
   );
   phone.kill();
-  await advanceUntilFound('the phone is reported as offline', () =>
+  await advanceTimeUntilFound('the phone is reported as offline', () =>
     describeCurrentState(screen)?.text.endsWith(' went offline.'),
   );
   phone.open();
-  await advanceUntilFound('the phone is back', () => narrationOf(screen).events.at(-1)?.kind === 'restarted');
+  await advanceTimeUntilFound(
+    'the phone is back',
+    () => narrationOf(screen).events.at(-1)?.kind === 'restarted',
+  );
 });
 
 test('the slow-clock scenario makes the old leader serve a stale read', async () => {
   const screen = await openHostScreen('multi-paxos', 3);
-  const [leader = ''] = leadersOf(narrationOf(screen));
+  const [leader = ''] = findLeaders(narrationOf(screen));
   screen.act(() => startStaleReadScenario(screen, leader, othersOf(screen, leader)));
   expect(await runPoll(screen, 'stale-read')).toBe('pizza');
   await expectTimeline(screen, 'elected', 'committed', 'cut', 'elected', 'committed');
 });
 
-test('the Byzantine scenario shows the primary’s equivocation, and the poll identifies it', async () => {
+test('the Byzantine scenario shows that the primary equivocates, and the class poll resolves to the primary as the Byzantine node', async () => {
   const screen = await openHostScreen('pbft', 4);
-  const [leader = ''] = leadersOf(narrationOf(screen));
+  const [leader = ''] = findLeaders(narrationOf(screen));
   startScenario(screen, 'equivocation', leader);
   expect(await runPoll(screen, 'who-is-byzantine')).toBe(leader);
   await expectTimeline(screen, 'elected', 'committed', 'equivocation', 'committed');
@@ -169,7 +172,7 @@ test.each([
   'the %s scenario produces the expected poll answer and timeline once commands are submitted',
   async (scenario, topic, answer, events) => {
     const screen = await openHostScreen('pbft', 4);
-    const [leader = ''] = leadersOf(narrationOf(screen));
+    const [leader = ''] = findLeaders(narrationOf(screen));
     startScenario(screen, scenario, leader);
     expect(await runPoll(screen, topic)).toBe(answer);
     await expectTimeline(screen, 'elected', ...events);
@@ -177,15 +180,17 @@ test.each([
 );
 
 test.each(['silent', 'collusion'] as const)(
-  'shows a note for the secret %s scenario until its faults are cleared',
+  'shows the host a reminder that the secret %s scenario is active, until its faults are cleared',
   async (scenario) => {
     const screen = await openHostScreen('pbft', 4);
-    const [leader = ''] = leadersOf(narrationOf(screen));
-    expect(activeSecretScenario(screen)).toBeNull();
+    const [leader = ''] = findLeaders(narrationOf(screen));
+    expect(getActiveSecretScenario(screen)).toBeNull();
     startScenario(screen, scenario, leader);
-    expect(await advanceUntilFound('the note appears', () => activeSecretScenario(screen))).toBe(scenario);
+    expect(await advanceTimeUntilFound('the note appears', () => getActiveSecretScenario(screen))).toBe(
+      scenario,
+    );
     screen.act(() => screen.app.quorate.clearFaults(screen.run));
-    await advanceUntilFound('the note disappears', () => activeSecretScenario(screen) === null);
+    await advanceTimeUntilFound('the note disappears', () => getActiveSecretScenario(screen) === null);
   },
 );
 
@@ -210,7 +215,7 @@ test('Paxos chooses a crashed proposer’s value after a single acceptor has acc
   screen.act(() => crashMidProposal(screen.app.quorate, othersOf(screen, screen.self?.id), 'red'));
   await expectTimeline(screen, 'cut', 'prepare', 'proposes', 'crashed');
   const { sim, quorate } = screen.app as SimulatedApp;
-  await advanceUntilFound('the run is paused', () => quorate.status().paused);
+  await advanceTimeUntilFound('the run is paused', () => quorate.status().paused);
   sim
     .tab(4)
     .quorate.propose('blue')
@@ -234,13 +239,13 @@ test.each([
   ['healed', ['elected', 'committed']],
   ['two-leaders', ['cut', 'elected', 'committed']],
 ])(
-  '%s: a late-joining phone sees a summary of earlier events although it traces only its own node',
+  '%s: a phone that joins late sees a summary of earlier events, although it receives trace events only from its own node',
   async (name, kinds) => {
     const screen = await lateJoinerScreen(name);
-    const summary = await advanceUntilFound('the summary is available', () => {
+    const summary = await advanceTimeUntilFound('the summary is available', () => {
       const { lateJoin } = screen;
       const events =
-        lateJoin.value === null ? [] : recapForLateJoiner(narrationOf(screen), lateJoin.value.joinedMs);
+        lateJoin.value === null ? [] : createRecapForLateJoiner(narrationOf(screen), lateJoin.value.joinedMs);
       return events.length === kinds.length && events;
     });
     expect(summary.map(({ kind }) => kind)).toEqual(kinds);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { generateKeys, nodeIdOf, signWith } from '../node/keys/index.js';
+import { deriveNodeId, generateKeys, signWithKeys } from '../node/keys/index.js';
 import { createLinkIdentity, createSigner } from './signatures.js';
 
 const room = 'maple-otter-42';
@@ -8,8 +8,8 @@ const bytes = new TextEncoder().encode('what is signed');
 async function identity() {
   const keys = await generateKeys();
   const { publicKey } = keys;
-  const sign = (message: Uint8Array) => signWith(keys, message);
-  return createLinkIdentity(room, createSigner({ nodeId: nodeIdOf(publicKey), publicKey, sign }));
+  const sign = (message: Uint8Array) => signWithKeys(keys, message);
+  return createLinkIdentity(room, createSigner({ nodeId: deriveNodeId(publicKey), publicKey, sign }));
 }
 
 describe('createLinkIdentity', () => {
@@ -23,7 +23,7 @@ describe('createLinkIdentity', () => {
     expect(await holds(a.publicKey, bytes)).toBe(true);
     expect(await holds(b.publicKey, bytes)).toBe(false);
     expect(await holds(a.publicKey, bytes.subarray(1))).toBe(false);
-    expect(b.nodeIdOf(a.publicKey)).toBe(nodeIdOf(a.publicKey));
+    expect(b.nodeIdOf(a.publicKey)).toBe(deriveNodeId(a.publicKey));
     expect(a.room).toBe(room);
   });
 

@@ -1,15 +1,15 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { type MembershipProof, membershipStatement } from '@quorate/shared/wire';
-import type { IdentityPort } from '../mesh/index.js';
-import { nodeIdOf, type UnclaimedIdentity, verify } from '../node/index.js';
-import type { Signer, Verify } from '../room/index.js';
+import { encodeMembershipStatement, type MembershipProof } from '@quorate/shared/wire';
+import type { MeshIdentityProvider } from '../mesh/index.js';
+import { deriveNodeId, type UnclaimedIdentity, verifySignature } from '../node/index.js';
+import type { SignatureVerifier, Signer } from '../room/index.js';
 
 /**
  * Adapts the browser's signature verification to the room's callback interface. An error counts as an invalid
  * signature.
  */
-export const verifyWithCallback: Verify = (publicKey, bytes, signature, done) => {
-  verify(publicKey, bytes, signature).then(done, (cause: unknown) => {
+export const verifySignatureWithCallback: SignatureVerifier = (publicKey, bytes, signature, done) => {
+  verifySignature(publicKey, bytes, signature).then(done, (cause: unknown) => {
     console.error('Signature verification failed:', cause);
     done(false);
   });
@@ -32,10 +32,10 @@ export function createSigner({ nodeId, publicKey, sign }: Omit<UnclaimedIdentity
   };
 }
 
-/** Adapts a signer to the `IdentityPort` that the mesh uses to authenticate links in one room. */
-export function createLinkIdentity(room: string, { publicKey, sign }: Signer): IdentityPort {
+/** Adapts a signer to the `MeshIdentityProvider` that the mesh uses to authenticate links in one room. */
+export function createLinkIdentity(room: string, { publicKey, sign }: Signer): MeshIdentityProvider {
   const randomBytes = (length: number) => crypto.getRandomValues(new Uint8Array(length));
-  return { room, publicKey, nodeIdOf, randomBytes, sign, verify: verifyWithCallback };
+  return { room, publicKey, nodeIdOf: deriveNodeId, randomBytes, sign, verify: verifySignatureWithCallback };
 }
 
 /**
@@ -48,6 +48,6 @@ export function createMembershipProver({
 }: UnclaimedIdentity): (connection: string) => Promise<MembershipProof> {
   return async (connection) => ({
     publicKey: bytesToHex(publicKey),
-    signature: bytesToHex(await sign(membershipStatement(connection))),
+    signature: bytesToHex(await sign(encodeMembershipStatement(connection))),
   });
 }

@@ -9,7 +9,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-test('gives the joining tab its chosen name and removes that name from the example tabs', async () => {
+test("gives the user's tab the name that they chose, and gives no simulated tab the same name", async () => {
   const app = new SimulatedApp(4);
   const [kept] = await app.storedIdentities();
   await app.join(simulatedRoomCode, kept?.name ?? '');

@@ -1,7 +1,7 @@
 import { type Signal, signal } from '@preact/signals';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { QuorateError } from '../api/error.js';
-import { checkName, Quorate } from '../room/index.js';
+import { checkDisplayName, Quorate } from '../room/index.js';
 import {
   createSimulatedRoom,
   type SimulatedRoom,
@@ -10,8 +10,8 @@ import {
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 import type { App, AppError, PlaygroundControls, StoredIdentity } from '../views/index.js';
 import { runInRealTime } from './in-real-time.js';
-import { browserPage } from './page.js';
-import { RoomSignals } from './room-signals.js';
+import { browserPageEnvironment } from './page.js';
+import { ReactiveRoomState } from './room-signals.js';
 import { parseRoomCode } from './validation.js';
 
 const names = [
@@ -35,7 +35,7 @@ const seed = 1;
  * Creates a simulated room in which the tab at `tabIndex` has the given name. If `tabIndex` is null, all tabs
  * get example names.
  */
-export function createNamedRoom(
+export function createSimulatedRoomWithNamedTab(
   name: string,
   tabIndex: number | null,
   tabs: number,
@@ -50,7 +50,7 @@ export function createNamedRoom(
  * An application that runs a whole simulated room in this page and displays one of its tabs. It uses the
  * production room and node code, with virtual time that follows real time.
  */
-export class SimulatedApp extends RoomSignals implements App {
+export class SimulatedApp extends ReactiveRoomState implements App {
   readonly page: Signal<'home' | 'joining' | 'room' | 'error'> = signal('home');
   readonly problem: Signal<AppError | null> = signal(null);
   readonly progress: Signal<string | null> = signal(null);
@@ -99,8 +99,9 @@ export class SimulatedApp extends RoomSignals implements App {
   }
 
   /**
-   * Runs a fast-forward and emits its trace events only at the end, with one time offset. Otherwise their
-   * spacing would depend on this machine's speed.
+   * Calls `run`, which advances the simulation faster than real time, and emits the resulting trace events
+   * only at the end, all shifted by the same offset. Otherwise their spacing would depend on this machine's
+   * speed.
    */
   protected async fastForward(run: () => Promise<unknown>): Promise<void> {
     const deferred: ((behindMs: number) => void)[] = [];
@@ -121,12 +122,12 @@ export class SimulatedApp extends RoomSignals implements App {
   }
 
   async host(name: string): Promise<void> {
-    this.#enter(hostIndex, checkName(name));
+    this.#enter(hostIndex, checkDisplayName(name));
   }
 
   async join(code: string, name: string): Promise<void> {
     this.#find(code);
-    this.#enter(Math.min(this.#studentIndex, this.#tabs - 1), checkName(name));
+    this.#enter(Math.min(this.#studentIndex, this.#tabs - 1), checkDisplayName(name));
   }
 
   async watch(code: string): Promise<void> {
@@ -174,7 +175,7 @@ export class SimulatedApp extends RoomSignals implements App {
 
   /** Creates the simulated room and enters it as the tab at `tabIndex`, or as a watcher if that is null. */
   #enter(tabIndex: number | null, name = ''): void {
-    const sim = createNamedRoom(name, tabIndex, this.#tabs);
+    const sim = createSimulatedRoomWithNamedTab(name, tabIndex, this.#tabs);
     this.attachTab(sim, tabIndex === null ? sim.openWatcher() : sim.tab(tabIndex));
     this.#passTime(sim);
   }
@@ -194,7 +195,7 @@ export class SimulatedApp extends RoomSignals implements App {
   }
 
   #passTime(sim: SimulatedRoom): void {
-    const stop = runInRealTime(browserPage.scheduler, (ms) => {
+    const stop = runInRealTime(browserPageEnvironment.scheduler, (ms) => {
       sim.advance(ms);
       if (this.hasEnded()) stop();
     });
@@ -204,13 +205,13 @@ export class SimulatedApp extends RoomSignals implements App {
   protected hasEnded(): boolean {
     const over = this.#tab?.endReason ?? null;
     if (over === null) return false;
-    const atMs = over === 'ended' ? browserPage.scheduler.dateMs() : null;
+    const atMs = over === 'ended' ? browserPageEnvironment.scheduler.dateMs() : null;
     this.problem.value = { code: over, message: '', atMs };
     this.page.value = 'error';
     return true;
   }
 
   protected behindMs(): number {
-    return this.#tab === null ? 0 : browserPage.wallMs() - this.#tab.room.page.wallMs();
+    return this.#tab === null ? 0 : browserPageEnvironment.wallMs() - this.#tab.room.page.wallMs();
   }
 }

@@ -1,8 +1,8 @@
-import { formatSeedQuery, runSeed, seedOptions } from '@quorate/shared/sim';
+import { createSeedOptions, formatSeedQuery, runSeedSimulation } from '@quorate/shared/sim';
 import { describe, expect, it } from 'vitest';
 import type { RecordedRun } from '../recordings/index.js';
-import { RecordedQuorate } from '../room/index.js';
-import { finishedRunOf } from '../views/recorded/finished-run.js';
+import { RecordedRunApi } from '../room/index.js';
+import { buildFinishedRun } from '../views/recorded/finished-run.js';
 import { simulateScenario, simulateSeed } from './simulated-run.js';
 
 const task = {
@@ -18,12 +18,12 @@ const task = {
 
 function inspect(recorded: RecordedRun) {
   const events = recorded.events.flatMap((each) => ('seq' in each ? [each] : []));
-  const quorate = new RecordedQuorate({ ...recorded, id: recorded.run, recoveredFrom: null, events });
-  return { quorate, finished: finishedRunOf(recorded) };
+  const quorate = new RecordedRunApi({ ...recorded, id: recorded.run, recoveredFrom: null, events });
+  return { quorate, finished: buildFinishedRun(recorded) };
 }
 
 describe('simulateSeed', () => {
-  const report = runSeed(seedOptions(task, 4));
+  const report = runSeedSimulation(createSeedOptions(task, 4));
 
   it('reproduces the command-line simulator’s run for the same seed', () => {
     const { hashDiffers, recorded } = simulateSeed(new URLSearchParams(formatSeedQuery(task, report)));
@@ -32,7 +32,7 @@ describe('simulateSeed', () => {
     expect(inspect(recorded).finished.view.nodes.size).toBe(3);
   });
 
-  it('reports when the run’s hash differs from the one in the URL', () => {
+  it('reports when the hash of the simulated run differs from the expected hash in the URL', () => {
     const query = formatSeedQuery(task, { ...report, hash: '0123456789abcdef' });
     expect(simulateSeed(new URLSearchParams(query)).hashDiffers).toBe(true);
   });
@@ -61,7 +61,7 @@ run 1s`);
     expect([up(1_500), up(3_000)]).toEqual([2, 3]);
   });
 
-  it('records a failed expectation with its text and reason', async () => {
+  it('records a failed assertion of the scenario script with its text and the reason for the failure', async () => {
     const recorded = await simulateScenario(
       'cluster 3 raft\nrun until leader\nexpect /lunch = "pizza" at all',
     );

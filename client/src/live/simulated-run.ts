@@ -1,21 +1,21 @@
 import { type NodeId, quorateVersion, type RunId, type Violation } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
 import {
-  type ClusterSpec,
   formatStep,
   parseScript,
   runScenario,
+  type ScenarioClusterSpec,
   ScenarioError,
-  type TimedEvent,
+  type TimedTraceEvent,
 } from '@quorate/shared/scenario';
 import {
+  createSeedOptions,
   describeInvariant,
   parseSeedQuery,
-  runSeed,
-  type SeedOptions,
-  seedOptions,
-  simulatedRun,
-  VirtualDriver,
+  runSeedSimulation,
+  type SeedSimulationOptions,
+  SimulatedScenarioDriver,
+  simulatedRunId,
 } from '@quorate/shared/sim';
 import type { TraceEvent } from '@quorate/shared/trace';
 import {
@@ -31,7 +31,7 @@ import {
  */
 export type SimulatedSeedResult = { readonly recorded: RecordedRun; readonly hashDiffers: boolean };
 
-type World = Parameters<NonNullable<SeedOptions['onTrace']>>[1];
+type World = Parameters<NonNullable<SeedSimulationOptions['onTrace']>>[1];
 
 /** Collects the nodes' trace events and adds presence events for crashes and restarts. */
 class TraceRecorder {
@@ -69,7 +69,7 @@ class TraceRecorder {
  */
 export function simulateSeed(params: URLSearchParams): SimulatedSeedResult {
   const { task, seed, hash } = parseSeedQuery((name) => params.get(name));
-  const options = seedOptions(task, seed);
+  const options = createSeedOptions(task, seed);
   const recorder = new TraceRecorder();
   const worlds = new Set<World>();
   const onTrace = (events: readonly TraceEvent[], of: World): void => {
@@ -77,7 +77,7 @@ export function simulateSeed(params: URLSearchParams): SimulatedSeedResult {
     const down = of.nodes.filter(({ up }) => !up).map(({ id }) => id);
     recorder.record(events, down, of.scheduler.nowMs);
   };
-  const report = runSeed({ ...options, onTrace });
+  const report = runSeedSimulation({ ...options, onTrace });
   const [world] = worlds;
   if (world === undefined)
     throw new RangeError(`${task.protocol} produced no trace events, so there is nothing to show`);
@@ -89,7 +89,7 @@ export function simulateSeed(params: URLSearchParams): SimulatedSeedResult {
     hashDiffers: hash !== null && hash !== report.hash,
     recorded: {
       version: quorateVersion,
-      run: simulatedRun,
+      run: simulatedRunId,
       protocol: task.protocol,
       options: protocolOptions,
       voters,
@@ -99,7 +99,12 @@ export function simulateSeed(params: URLSearchParams): SimulatedSeedResult {
       failure:
         invariant === null
           ? null
-          : { invariant, description: describeInvariant(invariants, invariant), reason, atMs: violation?.atMs ?? null },
+          : {
+              invariant,
+              description: describeInvariant(invariants, invariant),
+              reason,
+              atMs: violation?.atMs ?? null,
+            },
       events: recorder.sortedEvents(),
     },
   };
@@ -144,23 +149,23 @@ export async function simulateScenario(source: string): Promise<RecordedRun> {
 }
 
 /** A scenario driver that passes all trace events to a recorder. */
-class RecordingDriver extends VirtualDriver {
+class RecordingDriver extends SimulatedScenarioDriver {
   readonly #recorder: TraceRecorder;
   nodes: readonly NodeId[] = [];
-  spec: ClusterSpec = { nodes: 0, protocol: '', seed: 0, options: {} };
+  spec: ScenarioClusterSpec = { nodes: 0, protocol: '', seed: 0, options: {} };
 
   constructor(recorder: TraceRecorder) {
     super();
     this.#recorder = recorder;
   }
 
-  override async open(spec: ClusterSpec): Promise<readonly NodeId[]> {
+  override async open(spec: ScenarioClusterSpec): Promise<readonly NodeId[]> {
     this.spec = spec;
     this.nodes = await super.open(spec);
     return this.nodes;
   }
 
-  override takeEvents(): readonly TimedEvent[] {
+  override takeEvents(): readonly TimedTraceEvent[] {
     const seen = super.takeEvents();
     const down = this.nodes.filter((node) => !this.inspect(node).up);
     this.#recorder.record(

@@ -1,13 +1,15 @@
 import { signal } from '@preact/signals';
 import nodeWorkerUrl from 'node-worker-url';
-import type { WorkerEvents, WorkerPort } from '../node/index.js';
+import type { NodeWorkerCallbacks, NodeWorkerConnection } from '../node/index.js';
 import { copyScriptToBlobUrl } from './worker-copy.js';
 
 /** Blob URL of the in-memory copy of the worker's scripts, or null if they have not been copied. */
 let copy: string | null = null;
 
-/** Whether downloading the worker's scripts has failed, because the server is offline or has been upgraded. */
-export const isWorkerMissing = signal(false);
+/**
+ * Whether downloading the worker's scripts has failed, because the server is offline or has been upgraded.
+ */
+export const hasWorkerDownloadFailed = signal(false);
 
 /**
  * Copies the worker's scripts into memory, so that a crashed node can restart without the server. Does
@@ -19,30 +21,34 @@ export function cacheWorkerScripts(): void {
   copyScriptToBlobUrl(nodeWorkerUrl).then(
     (address) => {
       copy = address;
-      isWorkerMissing.value = false;
+      hasWorkerDownloadFailed.value = false;
       performance.mark('worker cached');
     },
     (cause: unknown) => {
-      isWorkerMissing.value = true;
+      hasWorkerDownloadFailed.value = true;
       console.warn('Could not copy the worker’s scripts:', cause);
     },
   );
 }
 
-/** Starts the node's worker, from the copy in memory if there is one: even a running server may no longer have this build. */
-export function startWorker({ onMessage, onError }: WorkerEvents): WorkerPort {
+/**
+ * Starts the node's worker, from the copy in memory if there is one: even a running server may no longer have
+ * this build.
+ */
+export function startWorker({ onMessage, onError }: NodeWorkerCallbacks): NodeWorkerConnection {
   const script = copy ?? nodeWorkerUrl;
   const worker = create(script);
   if (worker === null) {
     setTimeout(() => onError('this browser could not start a worker'));
     return { post: () => undefined, terminate: () => undefined };
   }
-  worker.onmessage = ({ data }: MessageEvent<Parameters<WorkerEvents['onMessage']>[0]>) => onMessage(data);
+  worker.onmessage = ({ data }: MessageEvent<Parameters<NodeWorkerCallbacks['onMessage']>[0]>) =>
+    onMessage(data);
   worker.onerror = (event: Event) => {
     if (event instanceof ErrorEvent) return onError(event.message);
     // A plain Event means that the script did not load. A static host's CSP may forbid the copy, so the next start uses the network.
     if (script === copy) copy = null;
-    else isWorkerMissing.value = true;
+    else hasWorkerDownloadFailed.value = true;
     onError('the worker’s script could not be loaded');
   };
   return {

@@ -1,14 +1,14 @@
 import { signal } from '@preact/signals';
 import { beforeEach, expect, test } from 'vitest';
-import { leadersOf, partitionFaults } from '../narration/index.js';
+import { createPartitionFaults, findLeaders } from '../narration/index.js';
 import { splitSentence } from '../strings/index.js';
 import { chooseHeadline } from '../views/cluster/HeadlineBar.js';
-import { lobbyTextOf } from '../views/lobby/protocol-choice.js';
-import { clusterMembersOf, memberStateText } from '../views/members.js';
+import { getLobbyText } from '../views/lobby/protocol-choice.js';
+import { describeMemberState, getClusterMembers } from '../views/members.js';
 import { reducers } from '../views/reducers.js';
 import { Screen } from '../views/screen.js';
 import { SimulatedApp } from './simulated-app.js';
-import { advanceUntilFound, stubBrowser } from './testing/virtual-browser.js';
+import { advanceTimeUntilFound, stubBrowser } from './testing/virtual-browser.js';
 
 beforeEach(() => stubBrowser());
 
@@ -18,12 +18,13 @@ async function start(protocol: string, tabs: number) {
   const screen = new Screen(app, signal(reducers));
   const narration = () => screen.store.now.value.narration;
   await app.sim.waitFor(app.quorate.start({ protocol }));
-  await advanceUntilFound('all nodes run', () => narration().members.size === tabs);
-  if (screen.kind === 'log') await advanceUntilFound('there is a leader', () => leadersOf(narration())[0]);
-  const [leader = ''] = leadersOf(narration());
+  await advanceTimeUntilFound('all nodes run', () => narration().members.size === tabs);
+  if (screen.kind === 'log')
+    await advanceTimeUntilFound('there is a leader', () => findLeaders(narration())[0]);
+  const [leader = ''] = findLeaders(narration());
   const others = app.sim.tabs.flatMap(({ id }) => (id === leader ? [] : id));
   const waitForHeadline = (pattern: RegExp) =>
-    advanceUntilFound(`the headline matches ${pattern}`, () => {
+    advanceTimeUntilFound(`the headline matches ${pattern}`, () => {
       const { text = '', why = '' } = chooseHeadline(screen, null, null) ?? {};
       const shown = splitSentence(`${text} ${why}`).map((piece) => piece.text);
       return pattern.exec(shown.join(''))?.input;
@@ -43,7 +44,7 @@ test('PBFT: the headline names the primary and the view change, but not the sile
   await waitForHeadline(/A view change made .* the primary of view 1/);
 });
 
-test('Multi-Paxos: commands are chosen, not committed', async () => {
+test('Multi-Paxos: the UI describes commands as "chosen" rather than "committed"', async () => {
   const { screen, waitForHeadline } = await start('multi-paxos', 3);
   screen.sendMessage('pizza');
   expect(await waitForHeadline(/“pizza” is chosen\./)).not.toContain('commit');
@@ -52,18 +53,18 @@ test('Multi-Paxos: commands are chosen, not committed', async () => {
 test('Raft: the headline explains why a leader in a minority steps down', async () => {
   const { app, screen, leader, others, waitForHeadline } = await start('raft', 3);
   await app.sim.waitFor(app.quorate.pace.set(1 / 20));
-  await app.sim.waitFor(app.quorate.faults.set(partitionFaults([leader], others, [])));
+  await app.sim.waitFor(app.quorate.faults.set(createPartitionFaults([leader], others, [])));
   expect(await waitForHeadline(/lost contact with a quorum/)).toContain(screen.nameOf(leader));
 });
 
-test('broadcast: nodes are not voters, and are labelled by whether they have delivered the latest message', async () => {
+test('broadcast protocols: the UI labels nodes by whether they have delivered the latest message, and does not call them voters', async () => {
   const { app, screen, others, waitForHeadline } = await start('best-effort', 4);
   const [from = '', , ...unreached] = others;
   await app.sim.waitFor(app.quorate.faults.set(unreached.map((to) => ({ kind: 'cut', from, to }))));
   await waitForHeadline(/^Ada reaches only 1 of 3 other nodes\./);
   screen.sendMessage('pizza');
   await waitForHeadline(/^2 of 4 delivered/);
-  const labels = clusterMembersOf(screen).map((member) => memberStateText(member).split(' · ')[0]);
+  const labels = getClusterMembers(screen).map((member) => describeMemberState(member).split(' · ')[0]);
   expect(labels.sort()).toEqual(['delivered', 'delivered', 'not yet', 'not yet']);
-  expect(lobbyTextOf(screen).counts(4, 1, 0)).toBe('4 core nodes, 1 other node');
+  expect(getLobbyText(screen).counts(4, 1, 0)).toBe('4 core nodes, 1 other node');
 });

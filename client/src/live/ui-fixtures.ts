@@ -1,4 +1,4 @@
-import { cutsBetween, partitionFaults } from '../narration/index.js';
+import { createLinkCutFaults, createPartitionFaults } from '../narration/index.js';
 import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
 import { waitForLeader } from '../simulated-room/testing/room-helpers.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
@@ -8,7 +8,7 @@ import type { VirtualTab } from '../simulated-room/virtual-tab.js';
  * five voters by default.
  */
 
-/** A speed slow enough to hold a transient state for inspection. */
+/** A simulation speed slow enough that a short-lived state stays on screen for inspection. */
 const slow = 1 / 20;
 const voterCount = 5;
 
@@ -46,7 +46,7 @@ export const uiFixtures: { readonly [name: string]: (sim: SimulatedRoom) => Prom
     await startProtocol(sim, 'raft');
     await broadcast(sim, 1, 'kimbap');
     const [a = '', b = '', c = '', d = '', e = ''] = sim.tabs.map(({ id }) => id);
-    const cuts = [...cutsBetween([a, b], [c, d, e]), ...cutsBetween([c, d], [e])];
+    const cuts = [...createLinkCutFaults([a, b], [c, d, e]), ...createLinkCutFaults([c, d], [e])];
     await sim.waitFor(sim.host.quorate.faults.set(cuts));
     sim.advance(8_000);
   },
@@ -61,7 +61,7 @@ export const uiFixtures: { readonly [name: string]: (sim: SimulatedRoom) => Prom
     await broadcast(sim, 1, 'kimbap');
     const away = others(sim, leader)[0]?.id ?? '';
     const rest = sim.tabs.map(({ id }) => id).filter((id) => id !== away);
-    await sim.waitFor(sim.host.quorate.faults.set(cutsBetween([away], rest)));
+    await sim.waitFor(sim.host.quorate.faults.set(createLinkCutFaults([away], rest)));
     for (const message of ['tea', 'pizza', 'bulgogi']) await broadcast(sim, 8, message);
   },
   'long-timeline': async (sim) => {
@@ -96,7 +96,7 @@ export const uiFixtures: { readonly [name: string]: (sim: SimulatedRoom) => Prom
     const [one, two] = others(sim, leader).map(({ id }) => id);
     if (one === undefined || two === undefined) throw new RangeError('expected four voters');
     const rest = sim.tabs.map(({ id }) => id).filter((id) => id !== one && id !== two);
-    await sim.waitFor(sim.host.quorate.faults.set(cutsBetween([one, two], rest)));
+    await sim.waitFor(sim.host.quorate.faults.set(createLinkCutFaults([one, two], rest)));
     fireAndForget(sim.tab(3).quorate.broadcast('tea'));
     sim.advance(7_000);
   },
@@ -114,8 +114,8 @@ export const uiFixtures: { readonly [name: string]: (sim: SimulatedRoom) => Prom
     sim.advance(1_000);
   },
   /**
-   * The proposer and one acceptor that promised have crashed, so the next proposer learns of the value that
-   * another acceptor accepted.
+   * Sets up a Paxos run in which the proposer and one acceptor that promised have crashed. The next proposer
+   * will learn of a value that another acceptor accepted.
    */
   'paxos-partial-accept': async (sim) => {
     await startProtocol(sim, 'paxos');
@@ -151,7 +151,10 @@ export const uiFixtures: { readonly [name: string]: (sim: SimulatedRoom) => Prom
     await broadcast(sim, 1, 'hello');
     await broadcast(sim, 2, 'good morning');
   },
-  /** A partitioned leader with a slow clock is about to read a value that the other nodes have changed. */
+  /**
+   * Sets up a run in which a partitioned leader with a slow clock is about to read a value that the other
+   * nodes have changed.
+   */
   'slow-clock': async (sim) => {
     const { quorate } = sim.host;
     const stale = await startProtocol(sim, 'multi-paxos');
@@ -160,7 +163,7 @@ export const uiFixtures: { readonly [name: string]: (sim: SimulatedRoom) => Prom
     const write = (value: string) =>
       sim.waitFor(quorate.submitAt(writer, { op: 'put', path: '/lunch', value }));
     await write('pizza');
-    const cuts = partitionFaults(
+    const cuts = createPartitionFaults(
       [stale.id],
       rest.map(({ id }) => id),
       sim.tabs.slice(voterCount).map(({ id }) => id),
@@ -237,7 +240,7 @@ async function leaveInMinority(sim: SimulatedRoom): Promise<VirtualTab> {
     const stale = waitForLeader(sim, voters);
     const [friend, ...rest] = others(sim, stale);
     const away = [stale.id, friend?.id ?? ''];
-    const cuts = partitionFaults(
+    const cuts = createPartitionFaults(
       away,
       rest.map(({ id }) => id),
       clients,

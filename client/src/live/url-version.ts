@@ -6,7 +6,7 @@ const key = 'v';
  * Adds the current Quorate version to a query string, because another version may replay the same actions
  * differently.
  */
-export function withVersionParam(search: string): string {
+export function addVersionParam(search: string): string {
   const params = new URLSearchParams(search);
   params.set(key, quorateVersion);
   return `?${params}`;
@@ -16,7 +16,7 @@ export function withVersionParam(search: string): string {
  * Returns the Quorate version recorded in a query string if it differs from the current one, and otherwise
  * null.
  */
-export function foreignVersionIn(search: string): string | null {
+export function findMismatchedVersionParam(search: string): string | null {
   const version = new URLSearchParams(search).get(key);
   return version === quorateVersion ? null : version;
 }

@@ -1,4 +1,4 @@
-import { describeIssues, normaliseRoomCode, RoomCodeSchema } from '@quorate/shared/wire';
+import { describeValidationIssues, normaliseRoomCode, RoomCodeSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../api/error.js';
 import type { QuorateErrorCode } from '../api/types.js';
@@ -10,7 +10,7 @@ import { isHostKey } from '../room/index.js';
 export function parseRoomCode(typed: string): string {
   const code = v.safeParse(RoomCodeSchema, normaliseRoomCode(typed));
   if (code.success) return code.output;
-  throw new QuorateError('unknown-room', `A ${describeIssues(code.issues, 'code')}.`);
+  throw new QuorateError('unknown-room', `A ${describeValidationIssues(code.issues, 'code')}.`);
 }
 
 /**
@@ -35,7 +35,7 @@ const knownCodes: { readonly [code: string]: QuorateErrorCode } = {
   unreachable: 'unreachable',
 };
 
-export function asQuorateError(cause: unknown): QuorateError {
+export function toQuorateError(cause: unknown): QuorateError {
   if (cause instanceof QuorateError) return cause;
   if (cause instanceof BrowserError) return new QuorateError(cause.code, cause.message);
   if (cause instanceof SignalingError)

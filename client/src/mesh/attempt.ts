@@ -1,5 +1,5 @@
 import type { Link } from './link.js';
-import type { ConnectionSignal, MeshSignal } from './signals.js';
+import type { ConnectionSignal, MeshSignalingMessage } from './signals.js';
 import type { SignalRoute } from './types.js';
 
 /** The state of one attempt to establish a link. It also represents the link while the link is up. */
@@ -9,27 +9,34 @@ export type ConnectionAttempt = {
   readonly initiatorSession: string;
   readonly cancelDeadline: () => void;
   /**
-   * The signals that the initiator has sent, kept so that they can be resent to a peer page that connects
-   * later.
+   * The signaling messages that the initiator has sent, kept so that they can be resent if the peer's page
+   * comes online later.
    */
-  readonly sent: MeshSignal[];
+  readonly sent: MeshSignalingMessage[];
   /** The session id of the peer's page, known once its answer or offer has arrived. */
   peerSession: string | null;
   /**
-   * The route by which the peer's session description arrived. That route determines who is at the other end.
+   * Whether the peer's SDP offer or answer came through the signaling server or through another tab. Whoever
+   * forwarded it could have substituted an impostor.
    */
   route: SignalRoute;
-  /** True if this attempt sends its signals through linked tabs when any are available. */
+  /**
+   * True if this attempt sends its signaling messages through already linked tabs, when there are any,
+   * instead of the server.
+   */
   readonly viaPeers: boolean;
   upAtMs: number | null;
 };
 
-/** Wraps a connection's signal in a `MeshSignal` that the page `session` sends to the peer. */
+/**
+ * Converts a connection's offer, answer or ICE candidate into the signaling message for the peer. `session`
+ * identifies the sending page load.
+ */
 export function toMeshSignal(
   signal: ConnectionSignal,
   session: string,
   initiatorSession: string,
-): MeshSignal {
+): MeshSignalingMessage {
   switch (signal.type) {
     case 'candidate':
       return { kind: 'candidate', session, initiatorSession, candidate: signal.candidate };

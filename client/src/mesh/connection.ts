@@ -1,15 +1,15 @@
 import type { ChannelName } from '../framing/index.js';
-import type { Fingerprints } from './fingerprint.js';
+import type { CertificateFingerprints } from './fingerprint.js';
 import type { ConnectionSignal } from './signals.js';
-import type { LinkProblem, Tampering } from './types.js';
+import type { LinkFailureReason, PacketTamperingKind } from './types.js';
 
 /**
  * How a connection ended. `peer` means that the other side closed it; a healthy page sends `goodbye` before
  * doing so.
  */
-export type ConnectionEnd =
+export type ConnectionEndReason =
   | { readonly by: 'peer' }
-  | { readonly by: 'failure'; readonly problem: LinkProblem };
+  | { readonly by: 'failure'; readonly problem: LinkFailureReason };
 
 export type ConnectionEvents = {
   onSignal(signal: ConnectionSignal): void;
@@ -25,12 +25,12 @@ export type ConnectionEvents = {
    * Called when a packet fails verification. Only relay connections report this, because DTLS drops such
    * packets silently.
    */
-  onTampered?(tampering: Tampering): void;
+  onTampered?(tampering: PacketTamperingKind): void;
   /**
    * Called once when the connection ends. It is never called after `destroy` or before the factory has
    * returned.
    */
-  onEnd(end: ConnectionEnd): void;
+  onEnd(end: ConnectionEndReason): void;
 };
 
 /**
@@ -52,7 +52,7 @@ export type Connection = {
    * each session description contains exactly one. The local DTLS stack verifies the peer against the remote
    * fingerprint.
    */
-  fingerprints(): Fingerprints | null;
+  fingerprints(): CertificateFingerprints | null;
   /**
    * Calls `done`, synchronously or later, with whether traffic goes through a TURN server, or with null if
    * that is not yet known.

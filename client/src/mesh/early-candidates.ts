@@ -1,6 +1,6 @@
-import type { MeshSignal } from './signals.js';
+import type { MeshSignalingMessage } from './signals.js';
 
-type Candidate = (MeshSignal & { readonly kind: 'candidate' })['candidate'];
+type Candidate = (MeshSignalingMessage & { readonly kind: 'candidate' })['candidate'];
 type Offer = { readonly session: string; readonly generation: number };
 
 const MAX_CANDIDATES = 32;

@@ -37,7 +37,7 @@ describe('parseFingerprint', () => {
       'a second line in different letter case',
       sdp(line(), line(other).replace('a=fingerprint', 'A=FINGERPRINT')),
     ],
-  ])('returns null if the description has %s', (_, description) => {
+  ])('returns null if the SDP description has %s', (_, description) => {
     expect(parseFingerprint(description)).toBeNull();
   });
 

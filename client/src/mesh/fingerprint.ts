@@ -2,7 +2,7 @@
  * The SHA-256 fingerprints (32 bytes each) of the two certificates of a DTLS connection, as seen by the local
  * side.
  */
-export type Fingerprints = {
+export type CertificateFingerprints = {
   readonly local: Uint8Array;
   readonly remote: Uint8Array;
 };

@@ -9,19 +9,22 @@ import { MeshViolation } from '../framing/index.js';
  * these.
  */
 export const MESH_FRAME_TAG = 0xc1;
-/** Larger forwarding frames are rejected without being decoded. A session description is at most 32 KiB. */
+/**
+ * Maximum size of a frame that forwards signaling between tabs. Larger frames are rejected without being
+ * decoded. An SDP description is at most 32 KiB.
+ */
 export const MAX_FORWARDING_FRAME_BYTES = 40 * 1024;
 /**
  * Maximum number of links that a forwarded message may cross. An overlay of 100 tabs with six links each has
  * a diameter of four or five.
  */
-export const MAX_HOPS = 8;
+export const MAX_FORWARDING_HOPS = 8;
 
 const node = v.pipe(v.string(), v.minLength(1), v.maxLength(64));
 /** A message id: the originating page's session id plus a counter. */
 const id = v.pipe(v.string(), v.minLength(1), v.maxLength(96));
 /** The number of links that the message crossed before the current one. */
-const hops = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(MAX_HOPS - 1));
+const hops = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(MAX_FORWARDING_HOPS - 1));
 const route = { id, from: node, to: node, hops };
 
 const schema = v.variant('kind', [
@@ -30,9 +33,15 @@ const schema = v.variant('kind', [
    * remembers where it came from.
    */
   v.object({ kind: v.literal('find'), ...route }),
-  /** A route reply. It follows the reverse path of the `find` with this id and reports a route to `to`. */
+  /**
+   * A route reply, which reports that a route to the tab `to` exists. It travels back along the path of the
+   * route request (`find`) with the same id.
+   */
   v.object({ kind: v.literal('found'), id, to: node }),
-  /** A signal that travels along a discovered route. Only `to` interprets `data`. */
+  /**
+   * A signaling message that is forwarded along a discovered route. Only the destination tab `to` interprets
+   * `data`.
+   */
   v.object({ kind: v.literal('pass'), ...route, generation: CounterSchema, data: v.unknown() }),
   /**
    * A route error. It returns to `from` along the reverse path and reports that there is no longer a route to
@@ -48,7 +57,7 @@ export function isForwardingFrame(frame: Uint8Array): boolean {
   return frame[0] === MESH_FRAME_TAG && frame[1] !== MESH_FRAME_TAG;
 }
 
-export function encodeForwarding(message: ForwardingMessage): Uint8Array<ArrayBuffer> {
+export function encodeForwardingMessage(message: ForwardingMessage): Uint8Array<ArrayBuffer> {
   const encoded = encodeValue(message);
   const frame = new Uint8Array(encoded.length + 1);
   frame[0] = MESH_FRAME_TAG;
@@ -57,7 +66,7 @@ export function encodeForwarding(message: ForwardingMessage): Uint8Array<ArrayBu
 }
 
 /** Decodes and validates a frame for which `isForwardingFrame` is true. */
-export function decodeForwarding(frame: Uint8Array): ForwardingMessage | MeshViolation {
+export function decodeForwardingMessage(frame: Uint8Array): ForwardingMessage | MeshViolation {
   if (frame.length > MAX_FORWARDING_FRAME_BYTES) {
     return new MeshViolation('oversized', `a forwarded signal of ${frame.length} bytes is too large`);
   }

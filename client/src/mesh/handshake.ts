@@ -1,10 +1,15 @@
 import { equalBytes } from '@quorate/shared/core';
 import { MeshViolation } from '../framing/index.js';
-import type { Fingerprints } from './fingerprint.js';
-import type { IdentityPort } from './identity.js';
+import type { CertificateFingerprints } from './fingerprint.js';
+import type { MeshIdentityProvider } from './identity.js';
 import type { LinkMessage } from './link-messages.js';
-import { checkStatement, encodeStatement, type LinkParty, type LinkStatement } from './link-proof.js';
-import type { ProofProblem } from './types.js';
+import {
+  checkHandshakeStatement,
+  encodeHandshakeStatement,
+  type HandshakeParty,
+  type HandshakeStatement,
+} from './link-proof.js';
+import type { AuthFailureReason } from './types.js';
 
 const NONCE_BYTES = 32;
 
@@ -15,7 +20,7 @@ type Proof = Extract<LinkMessage, { type: 'proof' }>;
 export type HandshakeOptions = {
   readonly self: string;
   readonly peer: string;
-  readonly identity: IdentityPort;
+  readonly identity: MeshIdentityProvider;
   readonly send: (message: HandshakeMessage) => void;
   /** Called once the peer's identity is verified and the local proof has been sent. */
   readonly onProven: () => void;
@@ -23,12 +28,12 @@ export type HandshakeOptions = {
    * Called when authentication fails; no callback follows it. `notifyPeer` is true if the peer does not yet
    * know about the failure.
    */
-  readonly onFailed: (problem: ProofProblem, notifyPeer: boolean) => void;
+  readonly onFailed: (problem: AuthFailureReason, notifyPeer: boolean) => void;
 };
 
 type HandshakeState =
   | { readonly kind: 'closed' }
-  | { readonly kind: 'begun'; readonly fingerprints: Fingerprints }
+  | { readonly kind: 'begun'; readonly fingerprints: CertificateFingerprints }
   | { readonly kind: 'proven' }
   | { readonly kind: 'ended' };
 
@@ -49,7 +54,7 @@ export class Handshake {
   /**
    * The problem found in the peer's proof: null if the proof is valid, undefined until it has been checked.
    */
-  #verdict: ProofProblem | null | undefined = undefined;
+  #verdict: AuthFailureReason | null | undefined = undefined;
   /** True if the peer has rejected this side's proof. */
   isRefused = false;
 
@@ -66,7 +71,7 @@ export class Handshake {
    * Starts the handshake once the channels are open. `fingerprints` is null unless each session description
    * contains exactly one.
    */
-  begin(fingerprints: Fingerprints | null): void {
+  begin(fingerprints: CertificateFingerprints | null): void {
     if (this.#state.kind !== 'closed') return;
     const { identity, send } = this.#options;
     send({ type: 'identity', publicKey: identity.publicKey, nonce: this.#nonce });
@@ -103,10 +108,10 @@ export class Handshake {
     return null;
   }
 
-  #sendProof(peerIdentity: Identity, fingerprints: Fingerprints): void {
+  #sendProof(peerIdentity: Identity, fingerprints: CertificateFingerprints): void {
     const { identity, peer } = this.#options;
     if (identity.nodeIdOf(peerIdentity.publicKey) !== peer) return this.#fail('identity-mismatch', true);
-    const statement = encodeStatement({
+    const statement = encodeHandshakeStatement({
       room: identity.room,
       signer: this.#localParty(fingerprints),
       verifier: this.#remoteParty(peerIdentity, fingerprints),
@@ -130,7 +135,7 @@ export class Handshake {
       );
     this.#peerProof = proof;
     const { fingerprints } = this.#state;
-    const expected: LinkStatement = {
+    const expected: HandshakeStatement = {
       room: identity.room,
       signer: this.#remoteParty(peerIdentity, fingerprints),
       verifier: this.#localParty(fingerprints),
@@ -142,7 +147,7 @@ export class Handshake {
       return null;
     }
     identity.verify(peerIdentity.publicKey, statement, signature, (isValid) =>
-      this.#setVerdict(isValid ? checkStatement(expected, statement) : 'proof-invalid'),
+      this.#setVerdict(isValid ? checkHandshakeStatement(expected, statement) : 'proof-invalid'),
     );
     return null;
   }
@@ -154,7 +159,7 @@ export class Handshake {
     else this.#finishIfReady();
   }
 
-  #setVerdict(verdict: ProofProblem | null): void {
+  #setVerdict(verdict: AuthFailureReason | null): void {
     this.#verdict = verdict;
     this.#finishIfReady();
   }
@@ -167,18 +172,18 @@ export class Handshake {
     this.#options.onProven();
   }
 
-  #fail(problem: ProofProblem, notifyPeer: boolean): void {
+  #fail(problem: AuthFailureReason, notifyPeer: boolean): void {
     if (this.#state.kind === 'ended') return;
     this.#state = { kind: 'ended' };
     this.#options.onFailed(problem, notifyPeer);
   }
 
-  #localParty({ local }: Fingerprints): LinkParty {
+  #localParty({ local }: CertificateFingerprints): HandshakeParty {
     const { self, identity } = this.#options;
     return { id: self, key: identity.publicKey, nonce: this.#nonce, fingerprint: local };
   }
 
-  #remoteParty({ publicKey, nonce }: Identity, { remote }: Fingerprints): LinkParty {
+  #remoteParty({ publicKey, nonce }: Identity, { remote }: CertificateFingerprints): HandshakeParty {
     return { id: this.#options.peer, key: publicKey, nonce, fingerprint: remote };
   }
 }

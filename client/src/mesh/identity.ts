@@ -1,9 +1,8 @@
 /**
- * Provides this tab's identity and verifies the identities of peers. Like the runtime's crypto port, it
- * returns results through callbacks, because signing and verifying may be asynchronous or run on another
- * thread.
+ * Provides this tab's identity and verifies the identities of peers. It returns results through callbacks,
+ * because signing and verifying may be asynchronous or run on another thread.
  */
-export type IdentityPort = {
+export type MeshIdentityProvider = {
   /** The room's code. Identity proofs are valid only in this room. */
   readonly room: string;
   /** The Ed25519 public key, 32 bytes. This tab's id is its hash. */

@@ -2,7 +2,12 @@ import { encodeValue } from '@quorate/shared/wire';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MeshViolation } from '../framing/index.js';
-import { decodeLinkMessage, encodeLinkMessage, LINK_VERSION, type LinkMessage } from './link-messages.js';
+import {
+  decodeLinkMessage,
+  encodeLinkMessage,
+  LINK_PROTOCOL_VERSION,
+  type LinkMessage,
+} from './link-messages.js';
 
 const bytes = (length: number): Uint8Array => new Uint8Array(length).map((_, index) => index);
 
@@ -41,9 +46,11 @@ describe('link messages', () => {
     expect(decodeLinkMessage(encodeLinkMessage(message))).toEqual(message);
   });
 
-  it('returns a violation for malformed input and never throws', () => {
+  it('decodes malformed input as a protocol violation and never throws', () => {
     for (const message of malformed)
-      expect(decodeLinkMessage(encodeValue([LINK_VERSION, message]))).toMatchObject({ code: 'malformed' });
+      expect(decodeLinkMessage(encodeValue([LINK_PROTOCOL_VERSION, message]))).toMatchObject({
+        code: 'malformed',
+      });
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 600 }), (frame) => {
         expect(decodeLinkMessage(frame)).toBeInstanceOf(MeshViolation);
@@ -51,8 +58,8 @@ describe('link messages', () => {
     );
   });
 
-  it('reports wrong-version for a message from another link version', () => {
-    for (const version of [LINK_VERSION - 1, LINK_VERSION + 1])
+  it('reports a `wrong-version` violation for a message from another version of the link protocol', () => {
+    for (const version of [LINK_PROTOCOL_VERSION - 1, LINK_PROTOCOL_VERSION + 1])
       expect(decodeLinkMessage(encodeValue([version, messages[0]]))).toMatchObject({ code: 'wrong-version' });
   });
 });

@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   type ChannelName,
+  type FrameLane,
   FrameReader,
-  type Lane,
   MAX_MESSAGE_BYTES,
   MeshViolation,
   MessageWriter,
@@ -12,7 +12,7 @@ import type { Connection, ConnectionEvents } from './connection.js';
 import { Handshake } from './handshake.js';
 import { Link } from './link.js';
 import { decodeLinkMessage, encodeLinkMessage, type LinkMessage } from './link-messages.js';
-import { virtualIdentity } from './virtual-identity.js';
+import { createFakeIdentityProvider } from './virtual-identity.js';
 import { VirtualClock } from './virtual-network.js';
 
 /** The main channel's high-water mark plus the one message that may exceed it. */
@@ -33,8 +33,8 @@ function setUp() {
   const buffers: Record<ChannelName, number[]> = { main: [], bulk: [] };
   const readers = { main: new FrameReader('main'), bulk: new FrameReader('bulk') };
   /**
-   * The messages passed to the browser, in order. `lanes` lists the lanes of the caller frames that each
-   * message completed.
+   * The data channel messages passed to the browser, in order. `lanes` gives the priority lane of each
+   * application frame that ends in that message.
    */
   const sentMessages: SentMessage[] = [];
   const arrived: string[] = [];
@@ -63,7 +63,7 @@ function setUp() {
   const peer = new Handshake({
     self: 'b',
     peer: 'a',
-    identity: virtualIdentity('b', (run) => clock.soon(run)),
+    identity: createFakeIdentityProvider('b', (run) => clock.soon(run)),
     send: (message) => sendFromPeer(message),
     onProven: () => sendFromPeer({ type: 'hello', wanted: true }),
     onFailed: (problem) => expect.fail(problem),
@@ -82,7 +82,7 @@ function setUp() {
     {
       self: 'a',
       peer: 'b',
-      identity: virtualIdentity('a', (run) => clock.soon(run)),
+      identity: createFakeIdentityProvider('a', (run) => clock.soon(run)),
       initiator: true,
       connect: (_options, given) => {
         events = given;
@@ -133,7 +133,7 @@ function frame(serial: number, bytes: number): Uint8Array {
 }
 
 type Step =
-  | { readonly kind: 'send'; readonly lane: Lane; readonly bytes: number }
+  | { readonly kind: 'send'; readonly lane: FrameLane; readonly bytes: number }
   | { readonly kind: 'drain'; readonly channel: ChannelName; readonly count: number }
   | { readonly kind: 'turn' };
 
@@ -142,7 +142,7 @@ const anyStep: fc.Arbitrary<Step> = fc.oneof(
     weight: 4,
     arbitrary: fc.record({
       kind: fc.constant('send' as const),
-      lane: fc.constantFrom<Lane>('control', 'protocol', 'bulk'),
+      lane: fc.constantFrom<FrameLane>('control', 'protocol', 'bulk'),
       bytes: fc.oneof(fc.integer({ min: 4, max: 2_000 }), fc.integer({ min: 4, max: 120_000 })),
     }),
   },
@@ -189,11 +189,11 @@ describe('Link send order', () => {
     expect(arrived).toEqual(['protocol 1', 'bulk 2']);
   });
 
-  it('keeps each lane in order, sends bulk last and buffers one bulk message at a time, for any sequence of sends and drains', () => {
+  it('for any sequence of sends and buffer drains, keeps the order within each priority lane, sends `bulk` data last, and buffers only one `bulk` message at a time', () => {
     fc.assert(
       fc.property(fc.array(anyStep, { maxLength: 80 }), (steps) => {
         const { clock, link, connection, arrived, onSent, drain } = setUp();
-        const sent: Record<Lane, string[]> = { control: [], protocol: [], bulk: [] };
+        const sent: Record<FrameLane, string[]> = { control: [], protocol: [], bulk: [] };
         const urgentArrived = (): number => arrived.filter((name) => !name.startsWith('bulk')).length;
         onSent.push(({ channel, bytes }) => {
           expect(bytes).toBeLessThanOrEqual(MAX_MESSAGE_BYTES);
@@ -224,6 +224,6 @@ describe('Link send order', () => {
   });
 });
 
-function sumOf(sent: Readonly<Record<Lane, readonly string[]>>): number {
+function sumOf(sent: Readonly<Record<FrameLane, readonly string[]>>): number {
   return sent.control.length + sent.protocol.length + sent.bulk.length;
 }

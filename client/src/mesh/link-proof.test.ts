@@ -1,22 +1,22 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { MAX_STATEMENT_BYTES } from './link-messages.js';
+import { MAX_HANDSHAKE_STATEMENT_BYTES } from './link-messages.js';
 import {
-  checkStatement,
-  decodeStatement,
-  encodeStatement,
-  type LinkParty,
-  type LinkStatement,
+  checkHandshakeStatement,
+  decodeHandshakeStatement,
+  encodeHandshakeStatement,
+  type HandshakeParty,
+  type HandshakeStatement,
 } from './link-proof.js';
 
 const bytes32 = fc.uint8Array({ minLength: 32, maxLength: 32 });
-const party = fc.record<LinkParty>({
+const party = fc.record<HandshakeParty>({
   id: fc.string({ maxLength: 26 }),
   key: bytes32,
   nonce: bytes32,
   fingerprint: bytes32,
 });
-const statement = fc.record<LinkStatement>({
+const statement = fc.record<HandshakeStatement>({
   room: fc.string({ maxLength: 20 }),
   signer: party,
   verifier: party,
@@ -26,10 +26,10 @@ const statement = fc.record<LinkStatement>({
  * confuse.
  */
 const text = fc.constantFrom('', 'a', 'aa', 'ab', 'b', 'a\u0000', '\u0000a');
-const similarStatements = fc.record<LinkStatement>({
+const similarStatements = fc.record<HandshakeStatement>({
   room: text,
-  signer: fc.record<LinkParty>({ id: text, key: small(), nonce: small(), fingerprint: small() }),
-  verifier: fc.record<LinkParty>({ id: text, key: small(), nonce: small(), fingerprint: small() }),
+  signer: fc.record<HandshakeParty>({ id: text, key: small(), nonce: small(), fingerprint: small() }),
+  verifier: fc.record<HandshakeParty>({ id: text, key: small(), nonce: small(), fingerprint: small() }),
 });
 
 function small(): fc.Arbitrary<Uint8Array> {
@@ -37,17 +37,17 @@ function small(): fc.Arbitrary<Uint8Array> {
 }
 
 const filled = (byte: number): Uint8Array => new Uint8Array(32).fill(byte);
-const expected: LinkStatement = {
+const expected: HandshakeStatement = {
   room: 'maple-otter-42',
   signer: { id: 'b'.repeat(26), key: filled(1), nonce: filled(2), fingerprint: filled(3) },
   verifier: { id: 'a'.repeat(26), key: filled(4), nonce: filled(5), fingerprint: filled(6) },
 };
 
-describe('encodeStatement', () => {
+describe('encoding the statement that a tab signs in the link handshake', () => {
   it('round-trips a statement', () => {
     fc.assert(
       fc.property(statement, (message) => {
-        expect(decodeStatement(encodeStatement(message))).toEqual(message);
+        expect(decodeHandshakeStatement(encodeHandshakeStatement(message))).toEqual(message);
       }),
     );
   });
@@ -56,45 +56,46 @@ describe('encodeStatement', () => {
     fc.assert(
       fc.property(similarStatements, similarStatements, (one, other) => {
         const isSame = JSON.stringify(one) === JSON.stringify(other);
-        expect(encodeStatement(one).join() === encodeStatement(other).join()).toBe(isSame);
+        expect(encodeHandshakeStatement(one).join() === encodeHandshakeStatement(other).join()).toBe(isSame);
       }),
       { numRuns: 2_000 },
     );
   });
 
   it('fits the size limit with ids and a room code of maximum length', () => {
-    const longest = encodeStatement({ ...expected, room: 'x'.repeat(64) });
-    expect(longest.length).toBeLessThanOrEqual(MAX_STATEMENT_BYTES);
+    const longest = encodeHandshakeStatement({ ...expected, room: 'x'.repeat(64) });
+    expect(longest.length).toBeLessThanOrEqual(MAX_HANDSHAKE_STATEMENT_BYTES);
   });
 
   it('starts with a domain separation tag', () => {
-    const encoded = encodeStatement(expected);
+    const encoded = encodeHandshakeStatement(expected);
     expect(new TextDecoder().decode(encoded.subarray(0, 21))).toBe('quorate link proof 1\n');
-    expect(decodeStatement(encoded.subarray(21))).toBeNull();
+    expect(decodeHandshakeStatement(encoded.subarray(21))).toBeNull();
   });
 
   it('decodes invalid bytes as null and never throws', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 64 }), (bytes) => {
-        const tag = encodeStatement(expected).subarray(0, 21);
-        expect(decodeStatement(bytes)).toBeNull();
-        expect(decodeStatement(new Uint8Array([...tag, ...bytes]))).toBeNull();
+        const tag = encodeHandshakeStatement(expected).subarray(0, 21);
+        expect(decodeHandshakeStatement(bytes)).toBeNull();
+        expect(decodeHandshakeStatement(new Uint8Array([...tag, ...bytes]))).toBeNull();
       }),
     );
   });
 });
 
-describe('checkStatement', () => {
-  const problem = (change: Partial<LinkStatement>) =>
-    checkStatement(expected, encodeStatement({ ...expected, ...change }));
-  const signer = (change: Partial<LinkParty>) => problem({ signer: { ...expected.signer, ...change } });
-  const verifier = (change: Partial<LinkParty>) => problem({ verifier: { ...expected.verifier, ...change } });
+describe('checking the statement that a peer signed in the link handshake', () => {
+  const problem = (change: Partial<HandshakeStatement>) =>
+    checkHandshakeStatement(expected, encodeHandshakeStatement({ ...expected, ...change }));
+  const signer = (change: Partial<HandshakeParty>) => problem({ signer: { ...expected.signer, ...change } });
+  const verifier = (change: Partial<HandshakeParty>) =>
+    problem({ verifier: { ...expected.verifier, ...change } });
 
-  it('accepts the expected statement', () => {
+  it('accepts a statement that matches the expected one', () => {
     expect(problem({})).toBeNull();
   });
 
-  it('reports a man in the middle when only the fingerprints differ', () => {
+  it('reports a man-in-the-middle attack when only the certificate fingerprints differ', () => {
     expect(signer({ fingerprint: filled(9) })).toBe('fingerprint-swapped');
     expect(verifier({ fingerprint: filled(9) })).toBe('fingerprint-swapped');
     expect(
@@ -105,7 +106,7 @@ describe('checkStatement', () => {
     ).toBe('fingerprint-swapped');
   });
 
-  it('reports a replay for a statement from another link, peer, direction or room', () => {
+  it('reports a replay attack for a statement made for another link, peer, direction or room', () => {
     for (const change of [{ id: 'c' }, { key: filled(9) }, { nonce: filled(9) }]) {
       expect(signer(change)).toBe('proof-replayed');
       expect(verifier(change)).toBe('proof-replayed');
@@ -118,7 +119,9 @@ describe('checkStatement', () => {
   });
 
   it('rejects a malformed statement or one with trailing bytes', () => {
-    expect(checkStatement(expected, new Uint8Array())).toBe('proof-invalid');
-    expect(checkStatement(expected, new Uint8Array([...encodeStatement(expected), 0]))).toBe('proof-invalid');
+    expect(checkHandshakeStatement(expected, new Uint8Array())).toBe('proof-invalid');
+    expect(
+      checkHandshakeStatement(expected, new Uint8Array([...encodeHandshakeStatement(expected), 0])),
+    ).toBe('proof-invalid');
   });
 });

@@ -1,8 +1,8 @@
 import { equalBytes } from '@quorate/shared/core';
 import { decodeValue, encodeValue, WireError } from '@quorate/shared/wire';
 import * as v from 'valibot';
-import { LINK_VERSION } from './link-messages.js';
-import type { ProofProblem } from './types.js';
+import { LINK_PROTOCOL_VERSION } from './link-messages.js';
+import type { AuthFailureReason } from './types.js';
 
 /**
  * The statement that one side of a link signs to prove its identity. It names the signer and the verifier,
@@ -10,14 +10,14 @@ import type { ProofProblem } from './types.js';
  * on another link. It includes both certificate fingerprints as the signer sees them, which exposes a man in
  * the middle.
  */
-export type LinkStatement = {
+export type HandshakeStatement = {
   readonly room: string;
-  readonly signer: LinkParty;
-  readonly verifier: LinkParty;
+  readonly signer: HandshakeParty;
+  readonly verifier: HandshakeParty;
 };
 
 /** The identity of one end of a link, as it appears in a signed handshake statement. */
-export type LinkParty = {
+export type HandshakeParty = {
   readonly id: string;
   /** The Ed25519 public key, 32 bytes. */
   readonly key: Uint8Array;
@@ -35,11 +35,20 @@ const TAG = new TextEncoder().encode('quorate link proof 1\n');
 
 const bytes = v.pipe(v.instance(Uint8Array), v.length(32));
 const PartySchema = v.strictTuple([v.string(), bytes, bytes, bytes]);
-const StatementSchema = v.strictTuple([v.literal(LINK_VERSION), v.string(), PartySchema, PartySchema]);
+const StatementSchema = v.strictTuple([
+  v.literal(LINK_PROTOCOL_VERSION),
+  v.string(),
+  PartySchema,
+  PartySchema,
+]);
 
 /** Encodes a statement as the bytes to sign. Different statements always have different encodings. */
-export function encodeStatement({ room, signer, verifier }: LinkStatement): Uint8Array<ArrayBuffer> {
-  const content = encodeValue([LINK_VERSION, room, partyTuple(signer), partyTuple(verifier)]);
+export function encodeHandshakeStatement({
+  room,
+  signer,
+  verifier,
+}: HandshakeStatement): Uint8Array<ArrayBuffer> {
+  const content = encodeValue([LINK_PROTOCOL_VERSION, room, partyTuple(signer), partyTuple(verifier)]);
   const encoded = new Uint8Array(TAG.length + content.length);
   encoded.set(TAG);
   encoded.set(content, TAG.length);
@@ -47,7 +56,7 @@ export function encodeStatement({ room, signer, verifier }: LinkStatement): Uint
 }
 
 /** Decodes a signed statement. Returns null if the bytes are not a link statement. */
-export function decodeStatement(encoded: Uint8Array): LinkStatement | null {
+export function decodeHandshakeStatement(encoded: Uint8Array): HandshakeStatement | null {
   if (!equalBytes(encoded.subarray(0, TAG.length), TAG)) return null;
   const result = v.safeParse(StatementSchema, tryDecode(encoded.subarray(TAG.length)));
   if (!result.success) return null;
@@ -59,9 +68,12 @@ export function decodeStatement(encoded: Uint8Array): LinkStatement | null {
  * Compares a statement that the peer has validly signed with the `expected` one. Returns the problem, or null
  * if they match. A man in the middle is reported only if everything except the fingerprints matches.
  */
-export function checkStatement(expected: LinkStatement, encoded: Uint8Array): ProofProblem | null {
-  if (equalBytes(encoded, encodeStatement(expected))) return null;
-  const given = decodeStatement(encoded);
+export function checkHandshakeStatement(
+  expected: HandshakeStatement,
+  encoded: Uint8Array,
+): AuthFailureReason | null {
+  if (equalBytes(encoded, encodeHandshakeStatement(expected))) return null;
+  const given = decodeHandshakeStatement(encoded);
   if (given === null) return 'proof-invalid';
   const isForThisLink =
     given.room === expected.room &&
@@ -75,15 +87,15 @@ export function checkStatement(expected: LinkStatement, encoded: Uint8Array): Pr
   return isSameConnection ? 'proof-invalid' : 'fingerprint-swapped';
 }
 
-function isSameParty(a: LinkParty, b: LinkParty): boolean {
+function isSameParty(a: HandshakeParty, b: HandshakeParty): boolean {
   return a.id === b.id && equalBytes(a.key, b.key) && equalBytes(a.nonce, b.nonce);
 }
 
-function partyTuple({ id, key, nonce, fingerprint }: LinkParty): readonly unknown[] {
+function partyTuple({ id, key, nonce, fingerprint }: HandshakeParty): readonly unknown[] {
   return [id, key, nonce, fingerprint];
 }
 
-function partyOf([id, key, nonce, fingerprint]: v.InferOutput<typeof PartySchema>): LinkParty {
+function partyOf([id, key, nonce, fingerprint]: v.InferOutput<typeof PartySchema>): HandshakeParty {
   return { id, key, nonce, fingerprint };
 }
 

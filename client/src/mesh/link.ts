@@ -1,22 +1,28 @@
 import {
   type ChannelName,
-  channelOf,
+  type FrameLane,
   FrameReader,
-  type Lane,
+  getChannelForLane,
+  type LinkViolationCode,
   MAX_FRAME_BYTES,
   MAX_MESSAGE_BYTES,
   MeshViolation,
   type MessageWriter,
   SendQueue,
-  type ViolationCode,
   type WireLane,
 } from '../framing/index.js';
-import type { Connection, ConnectionEnd } from './connection.js';
+import type { Connection, ConnectionEndReason } from './connection.js';
 import { Handshake, type HandshakeMessage } from './handshake.js';
 import { decodeLinkMessage, encodeLinkMessage, type LinkMessage } from './link-messages.js';
-import type { PeerContext } from './peer-context.js';
+import type { PeerConnectorDependencies } from './peer-context.js';
 import type { ConnectionSignal } from './signals.js';
-import type { DownReason, LinkProblem, ProofProblem, SendOutcome, Tampering } from './types.js';
+import type {
+  AuthFailureReason,
+  LinkDownReason,
+  LinkFailureReason,
+  PacketTamperingKind,
+  SendOutcome,
+} from './types.js';
 
 /**
  * No more messages are passed to a channel while it has this many bytes buffered. The `main` limit is small
@@ -52,27 +58,33 @@ const PROOF_TIMEOUT_MS = 10_000;
 const GOODBYE_LINGER_MS = 1_000;
 const SMOOTHING = 0.5;
 
-export type LinkEnd = { readonly reason: DownReason; readonly problem: LinkProblem | null };
+export type LinkEndReason = { readonly reason: LinkDownReason; readonly problem: LinkFailureReason | null };
 
 export type LinkEvents = {
   onSignal(signal: ConnectionSignal): void;
   /** Called once both sides are ready and authenticated. */
   onUp(): void;
-  onFrame(lane: Lane, frame: Uint8Array<ArrayBuffer>): void;
+  onFrame(lane: FrameLane, frame: Uint8Array<ArrayBuffer>): void;
   onChange(): void;
-  /** Called with whether an owner on the peer's side wants the link. */
+  /** Called with whether the peer's tab currently requests this link. */
   onPeerWants(wanted: boolean): void;
   onViolation(violation: MeshViolation): void;
-  onViolationReported(code: ViolationCode): void;
-  onTampered(tampering: Tampering): void;
+  onViolationReported(code: LinkViolationCode): void;
+  onTampered(tampering: PacketTamperingKind): void;
   /** Called once when the link ends, unless this side ended it. */
-  onEnd(end: LinkEnd): void;
+  onEnd(end: LinkEndReason): void;
 };
 
-export type LinkOptions = Pick<PeerContext, 'self' | 'identity' | 'connect' | 'scheduler' | 'writer'> & {
+export type LinkOptions = Pick<
+  PeerConnectorDependencies,
+  'self' | 'identity' | 'connect' | 'scheduler' | 'writer'
+> & {
   readonly peer: string;
   readonly initiator: boolean;
-  /** Returns whether a local owner wants the link. Called when the handshake succeeds. */
+  /**
+   * Returns whether any component of this tab currently requests the link. Called when the handshake
+   * succeeds.
+   */
   readonly wanted: () => boolean;
 };
 
@@ -81,9 +93,9 @@ type Phase = 'opening' | 'up' | 'ended';
 type ChannelState = { readonly reader: FrameReader; readonly queue: SendQueue };
 
 /**
- * One generation of the link to a peer. It authenticates both sides over a connection and then handles
- * frames, pings, silence detection, protocol violations and shutdown. Until the peer is authenticated, its
- * frames are not delivered and its pings are not answered.
+ * A single connection to a peer; reconnecting creates a new `Link`. It authenticates both sides and then
+ * handles frames, pings, silence detection, protocol violations and shutdown. Until the peer is
+ * authenticated, its frames are not delivered and its pings are not answered.
  */
 export class Link {
   readonly #options: LinkOptions;
@@ -97,7 +109,10 @@ export class Link {
   /** True once the data channels are open. From then on the link enforces its own handshake timeout. */
   isOpen = false;
   #isOtherVersion = false;
-  /** The peer's `hello`, which may arrive before its proof has been verified. */
+  /**
+   * The peer's `hello` message, which accepts this side's identity proof. It is stored because it may arrive
+   * before the peer's own proof has been verified.
+   */
   #hello: { readonly wanted: boolean } | null = null;
   #lastReceivedAtMs: number;
   #silent = false;
@@ -159,25 +174,25 @@ export class Link {
     if (this.#phase !== 'ended') this.#connection.signal(signal);
   }
 
-  send(lane: Lane, frame: Uint8Array): SendOutcome {
+  send(lane: FrameLane, frame: Uint8Array): SendOutcome {
     if (frame.length > MAX_FRAME_BYTES) return 'too-large';
     if (this.#phase !== 'up') return 'no-link';
     if (!this.#push(lane, frame)) return 'overflow';
-    return this.#isBackedUp(channelOf(lane)) ? 'queued' : 'sent';
+    return this.#isBackedUp(getChannelForLane(lane)) ? 'queued' : 'sent';
   }
 
   openChannel(id: number): RTCDataChannel | null {
     return this.#phase === 'up' ? (this.#connection.openChannel?.(id) ?? null) : null;
   }
 
-  /** Informs the peer whether a local owner wants the link. */
+  /** Informs the peer whether any component of this tab currently requests the link. */
   sendWanted(wanted: boolean): void {
     // Before authentication, the upcoming `hello` carries this flag instead.
     if (this.#handshake.isProven) this.#queueLinkMessage({ type: 'wanted', wanted });
   }
 
   /** Informs the peer of a protocol violation in something that it sent outside this link. */
-  reportViolation(code: ViolationCode): void {
+  reportViolation(code: LinkViolationCode): void {
     this.#queueLinkMessage({ type: 'violation', code });
   }
 
@@ -205,7 +220,7 @@ export class Link {
    * Ends the link from this side without emitting further events. Pass `linger = false` if the page is
    * unloading and cannot wait.
    */
-  end(reason: DownReason, linger = true): void {
+  end(reason: LinkDownReason, linger = true): void {
     if (this.#phase === 'ended') return;
     this.#close();
     if (this.isOpen) this.#sendImmediately({ type: 'goodbye', reason });
@@ -259,15 +274,18 @@ export class Link {
     this.#markUp();
   }
 
-  #onAuthFailed(problem: ProofProblem, notifyPeer: boolean): void {
-    this.#abort(problem, notifyPeer ? { type: 'proofRejected', problem } : { type: 'goodbye', reason: 'lost' });
+  #onAuthFailed(problem: AuthFailureReason, notifyPeer: boolean): void {
+    this.#abort(
+      problem,
+      notifyPeer ? { type: 'proofRejected', problem } : { type: 'goodbye', reason: 'lost' },
+    );
   }
 
   /**
    * Aborts a link that is not up yet. Queued messages, in particular the local proof, are flushed before
    * `finalMessage` is sent.
    */
-  #abort(problem: LinkProblem, finalMessage: LinkMessage = { type: 'goodbye', reason: 'lost' }): void {
+  #abort(problem: LinkFailureReason, finalMessage: LinkMessage = { type: 'goodbye', reason: 'lost' }): void {
     if (this.#phase !== 'opening') return;
     this.#flush();
     this.#close();
@@ -334,7 +352,7 @@ export class Link {
     }
   }
 
-  #onGoodbye(reason: DownReason): void {
+  #onGoodbye(reason: LinkDownReason): void {
     // The peer abandoned an open link that was not up yet, which means that its handshake timed out. This
     // side's would have timed out shortly.
     const problem = reason === 'lost' && this.#phase === 'opening' && this.isOpen ? 'proof-timeout' : null;
@@ -401,14 +419,14 @@ export class Link {
     this.#events.onEnd({ reason: 'lost', problem: 'too-many-violations' });
   }
 
-  #onConnectionEnd(end: ConnectionEnd): void {
+  #onConnectionEnd(end: ConnectionEndReason): void {
     // A page that closes a link deliberately sends `goodbye` first, so a close without one means that the
     // page is gone.
     if (end.by === 'peer') this.#finish({ reason: 'crashed', problem: null });
     else this.#finish({ reason: 'lost', problem: end.problem });
   }
 
-  #finish({ reason, problem }: LinkEnd): void {
+  #finish({ reason, problem }: LinkEndReason): void {
     const ended = this.#phase === 'ended';
     // The peer rejected the local proof and closed the connection before this side found the cause.
     const isRefused = this.#handshake.isRefused;
@@ -422,7 +440,7 @@ export class Link {
   }
 
   #push(lane: WireLane, frame: Uint8Array): boolean {
-    if (!this.#channels[channelOf(lane)].queue.push(lane, frame)) return false;
+    if (!this.#channels[getChannelForLane(lane)].queue.push(lane, frame)) return false;
     if (!this.#flushing) {
       this.#flushing = true;
       this.#options.scheduler.soon(() => {

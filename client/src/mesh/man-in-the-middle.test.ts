@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { encodeLinkMessage } from './link-messages.js';
 import { interceptLink, MaliciousForwarder } from './virtual-attackers.js';
-import { virtualKeyOf } from './virtual-identity.js';
-import { createMeshHarness, createScriptedPair, linkInfoOf, linkStateOf } from './virtual-pages.js';
+import { createFakePublicKey } from './virtual-identity.js';
+import { createMeshHarness, createPageWithScriptedPeer, getLinkInfo, getLinkState } from './virtual-pages.js';
 
 const other32 = new Uint8Array(32).fill(0x55);
 
 describe('the mesh under a man-in-the-middle attack', () => {
-  it('detects the attack on both pages and links them through a third tab, which is unaffected', () => {
+  it('detects the attack at both ends and then connects them by signaling through a third tab', () => {
     const world = createMeshHarness();
     const { clock, open } = world;
     const [a, b, c] = [open('a'), open('b'), open('c')];
@@ -45,7 +45,7 @@ describe('the mesh under a man-in-the-middle attack', () => {
     ]);
   });
 
-  it('times out when the attacker drops the proofs, then links through another tab', () => {
+  it('times out when the attacker drops the identity proofs, and then connects by signaling through another tab', () => {
     const world = createMeshHarness();
     const { clock, open } = world;
     const [a, b] = [open('a'), open('b')];
@@ -54,7 +54,7 @@ describe('the mesh under a man-in-the-middle attack', () => {
     interceptLink(world, ['a', 'b'], (message) => (message.type === 'proof' ? null : message));
     a.mesh.want('b', 'test');
     clock.advance(10_100);
-    expect([linkInfoOf(a, 'b')?.problem, linkInfoOf(b, 'a')?.problem]).toContain('proof-timeout');
+    expect([getLinkInfo(a, 'b')?.problem, getLinkInfo(b, 'a')?.problem]).toContain('proof-timeout');
     expect([a.log, b.log]).toEqual([['up c'], ['up c']]);
     clock.advance(20_000);
     expect([a.log, b.log]).toEqual([
@@ -76,10 +76,10 @@ describe('the mesh under a man-in-the-middle attack', () => {
     expect(network.connections.length).toBeLessThan(400);
     world.relay.copies = () => 1;
     clock.advance(30_000);
-    expect([linkStateOf(a, 'b'), linkStateOf(b, 'a')]).toEqual(['direct', 'direct']);
+    expect([getLinkState(a, 'b'), getLinkState(b, 'a')]).toEqual(['direct', 'direct']);
   });
 
-  it("creates at most about one connection per second for an attacker's offers", () => {
+  it('creates at most about one connection per second, however many SDP offers an attacker sends', () => {
     const { clock, network, relay, open } = createMeshHarness();
     const b = open('b');
     const before = network.connections.length;
@@ -95,7 +95,7 @@ describe('the mesh under a man-in-the-middle attack', () => {
           onReady: () => {
             const frame = encodeLinkMessage({
               type: 'identity',
-              publicKey: virtualKeyOf('eve'),
+              publicKey: createFakePublicKey('eve'),
               nonce: other32,
             });
             eve.send('main', Uint8Array.of(1, 0b1100, 0, frame.length, ...frame));
@@ -119,7 +119,7 @@ describe('the mesh under a man-in-the-middle attack', () => {
     expect(b.log.every((line) => line === 'auth-failed a identity-mismatch by server')).toBe(true);
   });
 
-  it('names the forwarding tab that impersonated the peer and signals through the server next', () => {
+  it('reports which forwarding tab impersonated the peer, and uses the signaling server for the next attempt', () => {
     const world = createMeshHarness();
     const { clock, relay, open } = world;
     const a = open('a');
@@ -135,7 +135,7 @@ describe('the mesh under a man-in-the-middle attack', () => {
     a.mesh.want('b', 'test');
     clock.advance(6_000);
     expect(relay.sent.slice(sent)).toContainEqual(expect.objectContaining({ from: 'a', to: 'b' }));
-    expect(linkStateOf(a, 'c')).toBe('direct');
+    expect(getLinkState(a, 'c')).toBe('direct');
   });
 
   it('avoids a malicious forwarding tab when another tab has a route', () => {
@@ -154,11 +154,11 @@ describe('the mesh under a man-in-the-middle attack', () => {
     expect(a.log).toContain('auth-failed b identity-mismatch by c');
     clock.advance(10_000);
     expect(a.log.filter((line) => line.startsWith('auth-failed'))).toHaveLength(1);
-    expect([linkStateOf(a, 'b'), linkStateOf(b, 'a')]).toEqual(['direct', 'direct']);
+    expect([getLinkState(a, 'b'), getLinkState(b, 'a')]).toEqual(['direct', 'direct']);
     expect(d.log).toHaveLength(2);
   });
 
-  it('retries the server after a one-off attack, in case no tab has a route', () => {
+  it('tries the signaling server again after a one-off attack, because no other tab may be able to forward to the peer', () => {
     const world = createMeshHarness();
     const { clock, relay, open } = world;
     const [a, b] = [open('a'), open('b')];
@@ -170,11 +170,13 @@ describe('the mesh under a man-in-the-middle attack', () => {
     expect(a.log).toContain('auth-failed b fingerprint-swapped by server');
     relay.copies = () => 1;
     clock.advance(40_000);
-    expect([linkStateOf(a, 'b'), linkStateOf(b, 'a')]).toEqual(['direct', 'direct']);
+    expect([getLinkState(a, 'b'), getLinkState(b, 'a')]).toEqual(['direct', 'direct']);
   });
 
   it('does not let forged session ids bypass the backoff', () => {
-    const { clock, relay, a, puppet } = createScriptedPair((made) => made.sendIdentity(virtualKeyOf('eve')));
+    const { clock, relay, a, puppet } = createPageWithScriptedPeer((made) =>
+      made.sendIdentity(createFakePublicKey('eve')),
+    );
     expect(a.log).toEqual(['auth-failed b identity-mismatch by server']);
     const sent = relay.sent.length;
     clock.advance(1_900);

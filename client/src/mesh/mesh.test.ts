@@ -2,15 +2,15 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { SendOutcome } from './types.js';
 import type { RelayedSignal } from './virtual-network.js';
-import { createLinkedPair, createMeshHarness, linkInfoOf, linkStateOf } from './virtual-pages.js';
+import { createLinkedPagePair, createMeshHarness, getLinkInfo, getLinkState } from './virtual-pages.js';
 
 describe('the mesh: connection requests', () => {
-  it('creates a single link when two tabs request each other', () => {
-    const { a, b, network } = createLinkedPair();
+  it('creates a single link when two tabs each request a link to the other', () => {
+    const { a, b, network } = createLinkedPagePair();
     expect([a.log, b.log]).toEqual([['up b'], ['up a']]);
     expect(network.connections.length).toBe(2);
-    expect(linkInfoOf(a, 'b')).toMatchObject({ state: 'direct', generation: 1 });
-    expect(linkInfoOf(b, 'a')).toMatchObject({ state: 'direct', generation: 1 });
+    expect(getLinkInfo(a, 'b')).toMatchObject({ state: 'direct', generation: 1 });
+    expect(getLinkInfo(b, 'a')).toMatchObject({ state: 'direct', generation: 1 });
   });
 
   it.each([
@@ -25,31 +25,31 @@ describe('the mesh: connection requests', () => {
     expect(pages[wanted]?.log).toEqual([`up ${wanting}`]);
   });
 
-  it('keeps a link until the last owner on either side releases it', () => {
-    const { a, b, clock } = createLinkedPair();
+  it('keeps a link open until every requester on both sides has released it', () => {
+    const { a, b, clock } = createLinkedPagePair();
     a.mesh.want('b', 'second');
     a.mesh.release('b', 'test');
     b.mesh.release('a', 'test');
     clock.run();
-    expect([linkStateOf(a, 'b'), linkStateOf(b, 'a')]).toEqual(['direct', 'direct']);
+    expect([getLinkState(a, 'b'), getLinkState(b, 'a')]).toEqual(['direct', 'direct']);
     a.mesh.release('b', 'second');
     clock.run();
     expect([a.log.at(-1), b.log.at(-1)]).toEqual(['down b released', 'down a released']);
     clock.advance(60_000);
-    expect([linkStateOf(a, 'b'), linkStateOf(b, 'a')]).toEqual(['none', 'none']);
+    expect([getLinkState(a, 'b'), getLinkState(b, 'a')]).toEqual(['none', 'none']);
   });
 
-  it('ignores a release by a non-owner', () => {
-    const { a, b, clock } = createLinkedPair();
+  it('ignores the release of a link by a caller that never requested it', () => {
+    const { a, b, clock } = createLinkedPagePair();
     b.mesh.release('a', 'test');
     a.mesh.release('b', 'stranger');
     clock.run();
-    expect(linkStateOf(a, 'b')).toBe('direct');
+    expect(getLinkState(a, 'b')).toBe('direct');
   });
 });
 
-describe('the mesh: generations and sessions', () => {
-  it('ignores duplicated and replayed signals', () => {
+describe('the mesh: reconnections and page reloads', () => {
+  it('ignores duplicated and replayed signaling messages', () => {
     const { clock, relay, network, open } = createMeshHarness();
     relay.copies = () => 3;
     const a = open('a');
@@ -65,35 +65,38 @@ describe('the mesh: generations and sessions', () => {
     ]);
     for (const signal of relay.sent.filter(({ generation }) => generation === 1)) relay.deliver(signal);
     clock.run();
-    expect([linkStateOf(a, 'b'), linkStateOf(b, 'a'), a.log.length]).toEqual(['direct', 'direct', 3]);
+    expect([getLinkState(a, 'b'), getLinkState(b, 'a'), a.log.length]).toEqual(['direct', 'direct', 3]);
   });
 
-  it('replaces the link with a newer generation when only one side notices a failure', () => {
-    const { a, b, clock, network } = createLinkedPair();
+  it('replaces the link with a new connection when only one side notices a failure', () => {
+    const { a, b, clock, network } = createLinkedPagePair();
     clock.advance(20_000);
     network.connections[1]?.fail('ice-failed');
     clock.advance(2_000);
     expect(b.log).toEqual(['up a', 'down a lost', 'up a']);
     expect(a.log).toEqual(['up b', 'down b replaced', 'up b']);
-    expect(linkInfoOf(a, 'b')?.generation).toBe(2);
+    expect(getLinkInfo(a, 'b')?.generation).toBe(2);
   });
 
-  it.each(['a', 'b'])('links to a reloaded page %s immediately and reports the old page as crashed', (id) => {
-    const { clock, relay, open, a, b } = createLinkedPair();
-    clock.advance(20_000);
-    const other = id === 'a' ? b : a;
-    const otherId = id === 'a' ? 'b' : 'a';
-    const old = relay.sent.filter(({ from }) => from === id);
-    const again = open(id);
-    again.mesh.want(otherId, 'test');
-    clock.run();
-    expect(other.log).toEqual([`up ${id}`, `down ${id} crashed`, `up ${id}`]);
-    expect(again.log).toEqual([`up ${otherId}`]);
-    for (const signal of old) relay.deliver(signal);
-    clock.run();
-    expect(linkStateOf(again, otherId)).toBe('direct');
-    expect(other.log.length).toBe(3);
-  });
+  it.each(['a', 'b'])(
+    'when tab %s reloads, links to its new page immediately and reports the old page as crashed',
+    (id) => {
+      const { clock, relay, open, a, b } = createLinkedPagePair();
+      clock.advance(20_000);
+      const other = id === 'a' ? b : a;
+      const otherId = id === 'a' ? 'b' : 'a';
+      const old = relay.sent.filter(({ from }) => from === id);
+      const again = open(id);
+      again.mesh.want(otherId, 'test');
+      clock.run();
+      expect(other.log).toEqual([`up ${id}`, `down ${id} crashed`, `up ${id}`]);
+      expect(again.log).toEqual([`up ${otherId}`]);
+      for (const signal of old) relay.deliver(signal);
+      clock.run();
+      expect(getLinkState(again, otherId)).toBe('direct');
+      expect(other.log.length).toBe(3);
+    },
+  );
 
   it.each([
     ['from an older generation', (old: RelayedSignal, _last: RelayedSignal) => old],
@@ -105,7 +108,7 @@ describe('the mesh: generations and sessions', () => {
         data: Object.assign(structuredClone(old.data) ?? {}, { initiatorSession: 'another page' }),
       }),
     ],
-  ])('ignores an answer %s', (_what, wrong) => {
+  ])('ignores an SDP answer %s', (_what, wrong) => {
     const { clock, relay, open } = createMeshHarness();
     const answers: RelayedSignal[] = [];
     relay.copies = (signal) => {
@@ -124,10 +127,10 @@ describe('the mesh: generations and sessions', () => {
     relay.deliver(wrong(old, last));
     relay.deliver(last);
     clock.run();
-    expect([linkStateOf(a, 'b'), linkStateOf(b, 'a')]).toEqual(['direct', 'direct']);
+    expect([getLinkState(a, 'b'), getLinkState(b, 'a')]).toEqual(['direct', 'direct']);
   });
 
-  it('buffers a bounded number of candidates that arrive before their offer, and only for that offer', () => {
+  it('buffers a bounded number of ICE candidates that arrive before their SDP offer, and applies them only to that offer', () => {
     const { clock, relay, network, open } = createMeshHarness();
     relay.copies = () => 0;
     const a = open('a');
@@ -152,7 +155,7 @@ describe('the mesh: generations and sessions', () => {
     expect(taken).toEqual([...Array.from({ length: 32 }, (_, count) => `early ${count}`), 'late']);
   });
 
-  it('resends an offer to a page that was absent when it was first sent', () => {
+  it('resends an SDP offer to a peer that was offline when it was first sent', () => {
     const { clock, network, open } = createMeshHarness();
     const a = open('a');
     a.mesh.want('b', 'test');
@@ -160,19 +163,19 @@ describe('the mesh: generations and sessions', () => {
     const b = open('b');
     b.mesh.want('a', 'test');
     clock.run();
-    expect([linkStateOf(a, 'b'), linkStateOf(b, 'a')]).toEqual(['direct', 'direct']);
+    expect([getLinkState(a, 'b'), getLinkState(b, 'a')]).toEqual(['direct', 'direct']);
     expect(network.connections.length).toBe(2);
   });
 });
 
 describe('the mesh: failures', () => {
   it('re-establishes a lost link', () => {
-    const { a, b, clock, network } = createLinkedPair();
+    const { a, b, clock, network } = createLinkedPagePair();
     network.failAll('ice-failed');
     clock.run();
-    expect([linkStateOf(a, 'b'), linkInfoOf(a, 'b')?.problem]).toEqual(['backoff', 'ice-failed']);
+    expect([getLinkState(a, 'b'), getLinkInfo(a, 'b')?.problem]).toEqual(['backoff', 'ice-failed']);
     clock.advance(5_000);
-    expect([linkStateOf(a, 'b'), linkStateOf(b, 'a')]).toEqual(['direct', 'direct']);
+    expect([getLinkState(a, 'b'), getLinkState(b, 'a')]).toEqual(['direct', 'direct']);
   });
 
   it('abandons a stuck connection setup after 15 seconds and retries', () => {
@@ -183,15 +186,15 @@ describe('the mesh: failures', () => {
     a.mesh.want('b', 'test');
     b.mesh.want('a', 'test');
     clock.advance(14_000);
-    expect([linkStateOf(a, 'b'), linkStateOf(b, 'a')]).toEqual(['connecting', 'connecting']);
+    expect([getLinkState(a, 'b'), getLinkState(b, 'a')]).toEqual(['connecting', 'connecting']);
     clock.advance(1_100);
-    expect(linkInfoOf(a, 'b')).toMatchObject({ state: 'backoff', problem: 'set-up-timeout' });
+    expect(getLinkInfo(a, 'b')).toMatchObject({ state: 'backoff', problem: 'set-up-timeout' });
     network.stuck = false;
     clock.advance(30_000);
     expect([a.log, b.log]).toEqual([['up b'], ['up a']]);
   });
 
-  it('probes an absent peer indefinitely without creating a connection for each probe', () => {
+  it('keeps checking whether an offline peer is back, without creating a connection for each check', () => {
     const { clock, relay, network, open } = createMeshHarness();
     const a = open('a');
     a.mesh.want('b', 'test');
@@ -202,10 +205,10 @@ describe('the mesh: failures', () => {
     expect(probes).toBeLessThan(400);
     const b = open('b');
     clock.advance(16_000);
-    expect([linkStateOf(a, 'b'), linkStateOf(b, 'a')]).toEqual(['direct', 'direct']);
+    expect([getLinkState(a, 'b'), getLinkState(b, 'a')]).toEqual(['direct', 'direct']);
   });
 
-  it('creates at most one connection per second for offer requests after failures', () => {
+  it('creates at most one connection per second when connections fail and the peer keeps requesting offers', () => {
     const { clock, relay, network, open } = createMeshHarness();
     network.exhausted = true;
     const a = open('a');
@@ -216,10 +219,10 @@ describe('the mesh: failures', () => {
     }
     expect(network.connections.length).toBeGreaterThan(5);
     expect(network.connections.length).toBeLessThanOrEqual(11);
-    expect(linkStateOf(a, 'b')).not.toBe('direct');
+    expect(getLinkState(a, 'b')).not.toBe('direct');
   });
 
-  it("reports too-many-connections and backs off when the browser's connection limit is reached", () => {
+  it("reports `too-many-connections` and backs off when the browser's connection limit is reached", () => {
     const { clock, network, open } = createMeshHarness();
     network.exhausted = true;
     const a = open('a');
@@ -227,15 +230,15 @@ describe('the mesh: failures', () => {
     a.mesh.want('b', 'test');
     b.mesh.want('a', 'test');
     clock.run();
-    expect(linkInfoOf(a, 'b')).toMatchObject({ state: 'backoff', problem: 'too-many-connections' });
+    expect(getLinkInfo(a, 'b')).toMatchObject({ state: 'backoff', problem: 'too-many-connections' });
     clock.advance(60_000);
     expect(network.connections.length).toBeLessThan(120);
     network.exhausted = false;
     clock.advance(30_000);
-    expect([linkStateOf(a, 'b'), linkStateOf(b, 'a')]).toEqual(['direct', 'direct']);
+    expect([getLinkState(a, 'b'), getLinkState(b, 'a')]).toEqual(['direct', 'direct']);
   });
 
-  it("links to a reloaded page even if the old page's signals arrive after the new page's", () => {
+  it('links to a reloaded page even if signaling messages from before the reload arrive after newer ones', () => {
     const { clock, relay, network, open } = createMeshHarness();
     const a = open('a');
     const before = open('b');
@@ -250,10 +253,10 @@ describe('the mesh: failures', () => {
     b.mesh.want('a', 'test');
     network.stuck = false;
     clock.advance(60_000);
-    expect([linkStateOf(a, 'b'), linkStateOf(b, 'a')]).toEqual(['direct', 'direct']);
+    expect([getLinkState(a, 'b'), getLinkState(b, 'a')]).toEqual(['direct', 'direct']);
   });
 
-  it('reconnects after any sequence of lost or duplicated signals, failures, reloads, requests and goodbyes', () => {
+  it('reconnects after any sequence of lost or duplicated signaling messages, failures, reloads, link requests and departures', () => {
     const step = fc.tuple(
       fc.constantFrom('want', 'release', 'fail', 'reload', 'leave', 'close', 'stuck', 'gone', 'wait'),
       fc.constantFrom('a', 'b', 'c'),
@@ -294,7 +297,7 @@ describe('the mesh: failures', () => {
           clock.advance(120_000);
           for (const [id, page] of pages) {
             for (const peer of [...pages.keys()].filter((other) => other !== id)) {
-              expect(`${id} ${peer} ${linkStateOf(page, peer)}`).toBe(`${id} ${peer} direct`);
+              expect(`${id} ${peer} ${getLinkState(page, peer)}`).toBe(`${id} ${peer} direct`);
               expect(page.mesh.send(peer, 'control', new TextEncoder().encode(id))).toBe('sent');
             }
           }
@@ -311,9 +314,9 @@ describe('the mesh: failures', () => {
   });
 });
 
-describe('the mesh: goodbyes', () => {
+describe('the mesh: leaving and closing', () => {
   it('notifies peers when the tab leaves and stays disconnected until it requests a link again', () => {
-    const { a, b, clock } = createLinkedPair();
+    const { a, b, clock } = createLinkedPagePair();
     b.mesh.goodbye('leave');
     clock.advance(120_000);
     expect([a.log, b.log]).toEqual([
@@ -322,24 +325,24 @@ describe('the mesh: goodbyes', () => {
     ]);
     b.mesh.want('a', 'test');
     clock.advance(2_000);
-    expect(linkStateOf(a, 'b')).toBe('direct');
+    expect(getLinkState(a, 'b')).toBe('direct');
   });
 
-  it('reports a page as crashed on pagehide and relinks it when it returns from the back/forward cache', () => {
-    const { a, b, clock } = createLinkedPair();
+  it('reports a page as crashed on `pagehide`, and reconnects it when it returns from the back/forward cache', () => {
+    const { a, b, clock } = createLinkedPagePair();
     b.events.dispatchEvent(new Event('pagehide'));
     clock.advance(60_000);
     expect(a.log).toEqual(['up b', 'down b crashed']);
     b.events.dispatchEvent(new Event('pageshow'));
     clock.advance(16_000);
-    expect(linkStateOf(a, 'b')).toBe('backoff');
+    expect(getLinkState(a, 'b')).toBe('backoff');
     b.events.dispatchEvent(Object.assign(new Event('pageshow'), { persisted: true }));
     clock.advance(2_000);
-    expect([linkStateOf(a, 'b'), linkStateOf(b, 'a')]).toEqual(['direct', 'direct']);
+    expect([getLinkState(a, 'b'), getLinkState(b, 'a')]).toEqual(['direct', 'direct']);
   });
 
   it('does not reconnect an unloading page when a listener requests a link that just went down', () => {
-    const { a, b, clock } = createLinkedPair();
+    const { a, b, clock } = createLinkedPagePair();
     b.mesh.on({ onDown: (peer) => b.mesh.want(peer, 'again') });
     b.events.dispatchEvent(new Event('pagehide'));
     clock.advance(60_000);
@@ -351,18 +354,18 @@ describe('the mesh: goodbyes', () => {
     clock.advance(2_000);
     b.mesh.release('a', 'test');
     clock.run();
-    expect(linkStateOf(a, 'b')).toBe('direct');
+    expect(getLinkState(a, 'b')).toBe('direct');
   });
 
-  it('reports a page as crashed when it closes its connection without a goodbye', () => {
-    const { a, network, clock } = createLinkedPair();
+  it('reports a peer as crashed when it closes its connection without sending a `goodbye` message', () => {
+    const { a, network, clock } = createLinkedPagePair();
     network.connections[1]?.destroy();
     clock.run();
     expect(a.log).toEqual(['up b', 'down b crashed']);
   });
 
-  it('emits no events and creates no links after close', () => {
-    const { a, b, clock } = createLinkedPair();
+  it('emits no events and creates no links after `close` is called', () => {
+    const { a, b, clock } = createLinkedPagePair();
     b.mesh.close();
     clock.advance(60_000);
     expect(b.log).toEqual(['up a']);
@@ -373,55 +376,55 @@ describe('the mesh: goodbyes', () => {
   });
 });
 
-describe('the mesh: silence and round trips', () => {
-  it('measures the round-trip time with pings and marks a link silent when nothing arrives', () => {
-    const { a, b, clock, network } = createLinkedPair();
-    expect(linkInfoOf(a, 'b')?.roundTripMs).toBe(0);
+describe('the mesh: unresponsive peers and round-trip times', () => {
+  it('measures the round-trip time with pings, and marks a link as `silent` when nothing arrives', () => {
+    const { a, b, clock, network } = createLinkedPagePair();
+    expect(getLinkInfo(a, 'b')?.roundTripMs).toBe(0);
     clock.advance(30_000);
-    expect(linkStateOf(a, 'b')).toBe('direct');
+    expect(getLinkState(a, 'b')).toBe('direct');
     network.held = true;
     clock.advance(4_000);
-    expect(linkStateOf(a, 'b')).toBe('direct');
+    expect(getLinkState(a, 'b')).toBe('direct');
     clock.advance(2_000);
-    expect([linkStateOf(a, 'b'), linkStateOf(b, 'a')]).toEqual(['silent', 'silent']);
+    expect([getLinkState(a, 'b'), getLinkState(b, 'a')]).toEqual(['silent', 'silent']);
     network.release();
     clock.run();
-    expect([linkStateOf(a, 'b'), linkStateOf(b, 'a')]).toEqual(['direct', 'direct']);
-    expect(linkInfoOf(a, 'b')?.roundTripMs).toBeGreaterThan(2_000);
+    expect([getLinkState(a, 'b'), getLinkState(b, 'a')]).toEqual(['direct', 'direct']);
+    expect(getLinkInfo(a, 'b')?.roundTripMs).toBeGreaterThan(2_000);
     expect(a.log).toEqual(['up b']);
   });
 
-  it('marks a link silent as soon as ICE disconnects, until a message arrives', () => {
-    const { a, b, clock, network } = createLinkedPair();
+  it('marks a link as `silent` from the moment ICE disconnects until the next message arrives', () => {
+    const { a, b, clock, network } = createLinkedPagePair();
     clock.advance(10_000);
     network.connections[0]?.events.onIce(false);
-    expect(linkStateOf(a, 'b')).toBe('silent');
+    expect(getLinkState(a, 'b')).toBe('silent');
     b.mesh.send('a', 'protocol', Uint8Array.of(1));
     clock.run();
-    expect(linkStateOf(a, 'b')).toBe('direct');
+    expect(getLinkState(a, 'b')).toBe('direct');
   });
 
-  it('does not mark peers silent for the time that this page was suspended', () => {
-    const { a, clock } = createLinkedPair();
+  it('does not treat peers as unresponsive because of time during which this page was suspended', () => {
+    const { a, clock } = createLinkedPagePair();
     clock.advance(10_000);
     const states: string[] = [];
-    a.mesh.on({ onChange: (peer) => states.push(linkStateOf(a, peer)) });
+    a.mesh.on({ onChange: (peer) => states.push(getLinkState(a, peer)) });
     clock.advance(60_000, true);
     expect(states).not.toContain('silent');
   });
 
   it('reports when a link goes through TURN', async () => {
-    const { a, clock, network } = createLinkedPair();
+    const { a, clock, network } = createLinkedPagePair();
     for (const connection of network.connections) connection.viaTurn = true;
     clock.advance(12_000);
     await Promise.resolve();
-    expect(linkStateOf(a, 'b')).toBe('turn');
+    expect(getLinkState(a, 'b')).toBe('turn');
   });
 });
 
 describe('the mesh: frames', () => {
   it('batches the frames of one event loop turn into one message', () => {
-    const { a, b, clock, network } = createLinkedPair();
+    const { a, b, clock, network } = createLinkedPagePair();
     const before = network.connections[0]?.messagesSent ?? 0;
     for (let byte = 0; byte < 50; byte += 1) a.mesh.send('b', 'protocol', Uint8Array.of(byte));
     clock.run();
@@ -429,8 +432,8 @@ describe('the mesh: frames', () => {
     expect(b.frames.map(({ frame }) => frame[0])).toEqual(Array.from({ length: 50 }, (_, byte) => byte));
   });
 
-  it('queues frames behind a full channel, overflows at the limit, and delivers the accepted frames in order', () => {
-    const { a, b, clock, network } = createLinkedPair();
+  it('queues frames while the data channel is full, rejects frames beyond the queue limit, and delivers the accepted frames in order', () => {
+    const { a, b, clock, network } = createLinkedPagePair();
     network.held = true;
     const outcomes: SendOutcome[] = [];
     for (let name = 0; name < 12; name += 1) {
@@ -451,21 +454,21 @@ describe('the mesh: frames', () => {
   });
 
   it('does not fill a channel beyond its high-water mark', () => {
-    const { a, clock, network } = createLinkedPair();
+    const { a, clock, network } = createLinkedPagePair();
     network.held = true;
     a.mesh.send('b', 'protocol', new Uint8Array(4 * 1024 * 1024));
     clock.run();
     expect(network.connections[0]?.bufferedBytes('main')).toBeLessThanOrEqual(256 * 1024 + 16 * 1024);
   });
 
-  it('returns too-large for an oversized frame and no-link for an unlinked peer', () => {
-    const { a } = createLinkedPair();
+  it('returns `too-large` when sending an oversized frame, and `no-link` when sending to a peer without a link', () => {
+    const { a } = createLinkedPagePair();
     expect(a.mesh.send('b', 'bulk', new Uint8Array(4 * 1024 * 1024 + 1))).toBe('too-large');
     expect(a.mesh.send('c', 'bulk', Uint8Array.of(1))).toBe('no-link');
   });
 
   it("rethrows a listener's error and still calls the other listeners", () => {
-    const { a, b, clock } = createLinkedPair();
+    const { a, b, clock } = createLinkedPagePair();
     const later: number[] = [];
     b.mesh.on({
       onFrame: (_peer, _lane, frame) => {
@@ -478,6 +481,6 @@ describe('the mesh: frames', () => {
     expect(() => clock.run()).toThrow('a bug of the listener');
     clock.run();
     expect(later).toEqual([1, 2]);
-    expect(linkStateOf(b, 'a')).toBe('direct');
+    expect(getLinkState(b, 'a')).toBe('direct');
   });
 });

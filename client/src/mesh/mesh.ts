@@ -1,21 +1,26 @@
-import { type Lane, MeshViolation, MessageWriter } from '../framing/index.js';
+import { type FrameLane, MeshViolation, MessageWriter } from '../framing/index.js';
 import type { ConnectionFactory } from './connection.js';
 import { isForwardingFrame } from './forwarding-messages.js';
-import type { IdentityPort } from './identity.js';
+import type { MeshIdentityProvider } from './identity.js';
 import { combineListeners } from './mesh-listeners.js';
 import { PeerConnector } from './peer-connector.js';
-import type { PeerContext } from './peer-context.js';
+import type { PeerConnectorDependencies } from './peer-context.js';
 import { PeerRateLimiter } from './peer-rate-limiter.js';
 import { SignalForwarder } from './signal-forwarder.js';
-import { isSignalRefusal, type MeshSignal, parseSignal, signalRefusal } from './signals.js';
+import {
+  invalidSignalReply,
+  isInvalidSignalReply,
+  type MeshSignalingMessage,
+  parseSignal,
+} from './signals.js';
 import type {
-  DownReason,
+  LinkDownReason,
   LinkInfo,
   LinkState,
   Mesh,
   MeshListener,
   Scheduler,
-  SignalPort,
+  SignalingTransport,
   SignalRoute,
   SinglePathMesh,
 } from './types.js';
@@ -27,39 +32,41 @@ const TICK_MS = 1_000;
  */
 const SUSPENDED_AFTER_MS = 3_000;
 /**
- * Incoming signals from new peers are rejected beyond this number of peers. Peers that this tab wants are
- * always allowed.
+ * Maximum number of peers to track. Beyond it, signaling messages from new peers are rejected, unless this
+ * tab has requested a link to them.
  */
 const MAX_PEERS = 256;
 const SESSION_BYTES = 12;
 /**
- * Rate limits for replies to invalid signals. The server counts the replies as this tab's signals, so a flood
- * of garbage must not cause a flood of replies.
+ * Rate limits for error replies to invalid signaling messages. The server counts the replies against this
+ * tab's own quota, so a flood of garbage must not cause a flood of replies.
  */
 const REFUSAL_LIMIT_PER_PEER = { maxMessages: 1, messagesPerSecond: 1 } as const;
 const REFUSAL_LIMIT_TOTAL = { maxMessages: 32, messagesPerSecond: 32 } as const;
-const initiatingKinds: ReadonlySet<unknown> = new Set<MeshSignal['kind']>([
+const initiatingKinds: ReadonlySet<unknown> = new Set<MeshSignalingMessage['kind']>([
   'offer',
   'request-offer',
   'probe',
 ]);
 
 /** The source of page lifecycle events; `window` in a browser. */
-export type PageEvents = Pick<EventTarget, 'addEventListener' | 'removeEventListener'>;
+export type PageLifecycleEventTarget = Pick<EventTarget, 'addEventListener' | 'removeEventListener'>;
 
-/** The environment that a mesh depends on. `browserPorts` provides it in a browser. */
-export type MeshPorts = {
+/** The environment that a mesh depends on. `createBrowserMeshDependencies` provides it in a browser. */
+export type MeshDependencies = {
   readonly connect: ConnectionFactory;
   readonly scheduler: Scheduler;
   /** Returns a random number from 0 to 1. */
   readonly random: () => number;
-  readonly page: PageEvents;
+  readonly page: PageLifecycleEventTarget;
 };
 
-export type MeshOptions = MeshPorts & {
-  readonly signal: SignalPort;
-  /** The identity whose public key `signal.self` is derived from. */
-  readonly identity: IdentityPort;
+export type MeshOptions = MeshDependencies & {
+  readonly signal: SignalingTransport;
+  /**
+   * This tab's public key and signing functions. The tab's id (`signal.self`) must be derived from that key.
+   */
+  readonly identity: MeshIdentityProvider;
 };
 
 /**
@@ -74,12 +81,12 @@ class PeerMesh implements SinglePathMesh {
   readonly #pairs = new Map<string, PeerConnector>();
   readonly #listeners = new Set<MeshListener>();
   readonly #events: Required<MeshListener>;
-  readonly #context: PeerContext;
+  readonly #context: PeerConnectorDependencies;
   readonly #refusals = new PeerRateLimiter(REFUSAL_LIMIT_PER_PEER);
   readonly #allRefusals = new PeerRateLimiter(REFUSAL_LIMIT_TOTAL);
   readonly #refuse: (to: string) => void;
   readonly #forwarder: SignalForwarder;
-  readonly #page: PageEvents;
+  readonly #page: PageLifecycleEventTarget;
   #generation = 0;
   #presence: 'awake' | 'crashed' | 'left' = 'awake';
   #closed = false;
@@ -99,7 +106,7 @@ class PeerMesh implements SinglePathMesh {
         this.#generation += 1;
         return this.#generation;
       },
-      sendSignal: (to, generation, data: MeshSignal, viaPeers) => {
+      sendSignal: (to, generation, data: MeshSignalingMessage, viaPeers) => {
         if (viaPeers && this.#neighbours().length > 0)
           this.#forwarder.send(to, generation, data, startsAttempt(data));
         else signal.send(to, generation, data);
@@ -114,7 +121,7 @@ class PeerMesh implements SinglePathMesh {
         },
       },
     };
-    this.#refuse = (to) => signal.send(to, 0, signalRefusal);
+    this.#refuse = (to) => signal.send(to, 0, invalidSignalReply);
     this.#page = page;
     this.#page.addEventListener('pagehide', this.#onPageHide);
     this.#page.addEventListener('pageshow', this.#onPageShow);
@@ -143,7 +150,7 @@ class PeerMesh implements SinglePathMesh {
     return this.#pairs.get(peer)?.info.state ?? 'closed';
   }
 
-  drop(peer: string, reason: DownReason): void {
+  drop(peer: string, reason: LinkDownReason): void {
     this.#pairs.get(peer)?.drop(reason);
   }
 
@@ -224,7 +231,7 @@ class PeerMesh implements SinglePathMesh {
     return [...this.#pairs].flatMap(([peer, pair]) => (pair.isResponsive ? [peer] : []));
   }
 
-  #onFrame(peer: string, lane: Lane, frame: Uint8Array<ArrayBuffer>): void {
+  #onFrame(peer: string, lane: FrameLane, frame: Uint8Array<ArrayBuffer>): void {
     if (lane !== 'control' || !isForwardingFrame(frame)) return this.#events.onFrame(peer, lane, frame);
     const violation = this.#forwarder.receive(peer, frame);
     if (violation === null) return;
@@ -243,8 +250,8 @@ class PeerMesh implements SinglePathMesh {
   }
 
   /**
-   * Evicts one idle peer if the table is full. Idle peers are otherwise kept, because they remember which
-   * sessions were superseded.
+   * Evicts one idle peer if the peer table is full. Idle peers are otherwise kept, because their records are
+   * needed to ignore late messages from before a reload.
    */
   #evictIdlePair(): void {
     if (this.#pairs.size < MAX_PEERS) return;
@@ -257,7 +264,8 @@ class PeerMesh implements SinglePathMesh {
 
   #onSignal(from: string, generation: number, data: unknown, route: SignalRoute): void {
     if (this.#presence !== 'awake' || from === this.#context.self) return;
-    if (isSignalRefusal(data)) return this.#context.events.onViolationReported(from, signalRefusal.code);
+    if (isInvalidSignalReply(data))
+      return this.#context.events.onViolationReported(from, invalidSignalReply.code);
     const signal = parseSignal(generation, data);
     if (signal instanceof MeshViolation) return this.#refuseSignal(from, signal);
     this.#evictIdlePair();
@@ -269,8 +277,8 @@ class PeerMesh implements SinglePathMesh {
   }
 
   /**
-   * Reports an invalid signal and notifies its sender, over the link if there is one and otherwise through
-   * the signaling port.
+   * Reports an invalid signaling message to local listeners and notifies its sender, over the link if there
+   * is one and otherwise by signaling.
    */
   #refuseSignal(from: string, violation: MeshViolation): void {
     this.#context.events.onViolation(from, violation);
@@ -288,12 +296,12 @@ class PeerMesh implements SinglePathMesh {
   }
 }
 
-/** Returns true if the signal starts a new connection attempt rather than continuing one. */
+/** Returns true if the signaling message starts a new connection attempt rather than continuing one. */
 function startsAttempt(data: unknown): boolean {
   return typeof data === 'object' && data !== null && 'kind' in data && initiatingKinds.has(data.kind);
 }
 
 /** Generates a random session id that distinguishes this page load from all others of the same tab. */
-function newSession({ randomBytes }: IdentityPort): string {
+function newSession({ randomBytes }: MeshIdentityProvider): string {
   return [...randomBytes(SESSION_BYTES)].map((byte) => byte.toString(16).padStart(2, '0')).join('');
 }

@@ -1,22 +1,22 @@
-import type { Lane, MeshViolation, ViolationCode } from '../framing/index.js';
+import type { FrameLane, LinkViolationCode, MeshViolation } from '../framing/index.js';
 import { type ConnectionAttempt, toMeshSignal } from './attempt.js';
 import { EarlyCandidateBuffer } from './early-candidates.js';
-import { Link, type LinkEnd } from './link.js';
-import type { PeerContext } from './peer-context.js';
-import { PeerSessions } from './peer-sessions.js';
+import { Link, type LinkEndReason } from './link.js';
+import type { PeerConnectorDependencies } from './peer-context.js';
+import { PeerSessionTracker } from './peer-sessions.js';
 import { SignalRouteSelector } from './signal-route-selector.js';
-import type { ConnectionSignal, MeshSignal } from './signals.js';
+import type { ConnectionSignal, MeshSignalingMessage } from './signals.js';
 import {
-  type DownReason,
-  isProofProblem,
+  isAuthFailureReason,
+  type LinkDownReason,
+  type LinkFailureReason,
   type LinkInfo,
-  type LinkProblem,
   type LinkState,
   type SendOutcome,
   type SignalRoute,
 } from './types.js';
 
-export const SET_UP_TIMEOUT_MS = 15_000;
+export const CONNECTION_SETUP_TIMEOUT_MS = 15_000;
 const BACKOFF_BASE_MS = 500;
 const MAX_BACKOFF_MS = 15_000;
 /** A link that stays up this long counts as a success, so the backoff resets when it ends. */
@@ -36,7 +36,7 @@ const MIN_CONNECT_INTERVAL_MS = 1_000;
 /** Maximum number of signals (an offer and its candidates) kept for resending. */
 const MAX_SENT_SIGNALS = 64;
 
-type CandidateSignal = MeshSignal & { readonly kind: 'candidate' };
+type CandidateSignal = MeshSignalingMessage & { readonly kind: 'candidate' };
 
 type Phase =
   | { readonly kind: 'idle' }
@@ -46,30 +46,33 @@ type Phase =
 const IDLE: Phase = { kind: 'idle' };
 
 /**
- * Maintains the link to one peer for as long as either side wants it. The node with the smaller id is the
- * initiator and sends every offer, each with a new generation; the other side sends `request-offer`. After a
- * failure the initiator sends `probe` and waits for a request, so that no connections are spent on an absent
- * peer.
+ * Maintains the link to one peer for as long as either side requests it. The node with the smaller id is the
+ * initiator and sends every SDP offer, each with a new attempt number (generation); the other side sends
+ * `request-offer`. After a failure the initiator sends `probe` and waits for a request, so that it creates no
+ * connections to an absent peer.
  */
 export class PeerConnector {
   readonly peer: string;
-  readonly #context: PeerContext;
+  readonly #context: PeerConnectorDependencies;
   readonly #initiator: boolean;
   readonly #owners = new Set<string>();
   #phase: Phase = IDLE;
   #peerWants = false;
-  readonly #sessions = new PeerSessions();
-  /** The session and generation of the last offer received. */
+  readonly #sessions = new PeerSessionTracker();
+  /**
+   * Identifies the last SDP offer received, by the peer's page load (`session`) and its attempt number
+   * (`generation`).
+   */
   #lastOffer: { readonly session: string; readonly generation: number } | null = null;
   readonly #early = new EarlyCandidateBuffer();
   readonly #routeSelector = new SignalRouteSelector();
   #authFailedAtMs = Number.NEGATIVE_INFINITY;
   #generation = 0;
   #failures = 0;
-  #problem: LinkProblem | null = null;
+  #problem: LinkFailureReason | null = null;
   #connectedAtMs = Number.NEGATIVE_INFINITY;
 
-  constructor(peer: string, context: PeerContext) {
+  constructor(peer: string, context: PeerConnectorDependencies) {
     this.peer = peer;
     this.#context = context;
     this.#initiator = context.self < peer;
@@ -116,7 +119,8 @@ export class PeerConnector {
   }
 
   /**
-   * Sends `goodbye` and stops. After a crash the owners are kept, so that `start` can resume on their behalf.
+   * Sends `goodbye` to the peer and stops connecting. After a crash the requests for this link are kept, so
+   * that `start` can restore it.
    */
   stop(reason: 'crashed' | 'left'): void {
     if (reason === 'left') this.#owners.clear();
@@ -141,12 +145,12 @@ export class PeerConnector {
     this.#goIdle();
   }
 
-  drop(reason: DownReason): void {
+  drop(reason: LinkDownReason): void {
     if (this.#phase.kind === 'linked' && this.isUp)
       this.#endAttempt(this.#phase.attempt, reason, undefined, false);
   }
 
-  send(lane: Lane, frame: Uint8Array): SendOutcome {
+  send(lane: FrameLane, frame: Uint8Array): SendOutcome {
     return this.#phase.kind === 'linked' ? this.#phase.attempt.link.send(lane, frame) : 'no-link';
   }
 
@@ -155,7 +159,7 @@ export class PeerConnector {
   }
 
   /** Informs the peer of a protocol violation over the link. Returns false if the link is not up. */
-  reportViolation(code: ViolationCode): boolean {
+  reportViolation(code: LinkViolationCode): boolean {
     if (this.#phase.kind !== 'linked' || !this.isUp) return false;
     this.#phase.attempt.link.reportViolation(code);
     return true;
@@ -170,10 +174,10 @@ export class PeerConnector {
   }
 
   /**
-   * Handles a signal from the peer that arrived by `route`. Returns false if the peer's role does not allow
-   * that kind of signal.
+   * Handles a signaling message from the peer. Returns false if the peer may not send that kind of message,
+   * such as an offer from the side that is not the initiator.
    */
-  onSignal(generation: number, signal: MeshSignal, route: SignalRoute): boolean {
+  onSignal(generation: number, signal: MeshSignalingMessage, route: SignalRoute): boolean {
     const forInitiator = signal.kind === 'request-offer' || signal.kind === 'answer';
     if (signal.kind !== 'candidate' && forInitiator !== this.#initiator) return false;
     if (!this.#observeSession(signal.session)) return true;
@@ -210,7 +214,8 @@ export class PeerConnector {
   // Signals
 
   /**
-   * Records which of the peer's sessions sent a signal. Returns false if that session has been superseded.
+   * Records which of the peer's page loads (sessions) sent a signaling message. Returns false if a later page
+   * load has superseded it.
    */
   #observeSession(session: string): boolean {
     const page = this.#sessions.observe(session, this.#context.scheduler.now(), this.isUp);
@@ -253,7 +258,11 @@ export class PeerConnector {
     this.#early.add({ session, generation }, candidate);
   }
 
-  #onAnswer(generation: number, signal: MeshSignal & { readonly kind: 'answer' }, route: SignalRoute): void {
+  #onAnswer(
+    generation: number,
+    signal: MeshSignalingMessage & { readonly kind: 'answer' },
+    route: SignalRoute,
+  ): void {
     const { session, initiatorSession, sdp } = signal;
     const attempt = this.#attempt(generation, initiatorSession);
     if (attempt === null || attempt.peerSession !== null) return;
@@ -311,7 +320,7 @@ export class PeerConnector {
       : null;
   }
 
-  #signal(generation: number, signal: MeshSignal, viaPeers: boolean): void {
+  #signal(generation: number, signal: MeshSignalingMessage, viaPeers: boolean): void {
     this.#context.sendSignal(this.peer, generation, signal, viaPeers);
   }
 
@@ -358,7 +367,7 @@ export class PeerConnector {
       ),
       generation,
       initiatorSession,
-      cancelDeadline: scheduler.after(SET_UP_TIMEOUT_MS, fail),
+      cancelDeadline: scheduler.after(CONNECTION_SETUP_TIMEOUT_MS, fail),
       sent: [],
       peerSession: this.#initiator ? null : initiatorSession,
       route,
@@ -403,15 +412,15 @@ export class PeerConnector {
    */
   #endAttempt(
     attempt: ConnectionAttempt,
-    goodbye: DownReason,
-    end: LinkEnd = { reason: goodbye, problem: null },
+    goodbye: LinkDownReason,
+    end: LinkEndReason = { reason: goodbye, problem: null },
     linger = true,
   ): void {
     attempt.link.end(goodbye, linger);
     this.#onAttemptEnd(attempt, end);
   }
 
-  #onAttemptEnd(attempt: ConnectionAttempt, { reason, problem }: LinkEnd): void {
+  #onAttemptEnd(attempt: ConnectionAttempt, { reason, problem }: LinkEndReason): void {
     if (this.#phase.kind !== 'linked' || this.#phase.attempt !== attempt) return;
     attempt.cancelDeadline();
     this.#phase = IDLE;
@@ -424,16 +433,16 @@ export class PeerConnector {
     if (problem === 'too-many-connections') {
       this.#failures = Math.max(this.#failures, CONNECTION_LIMIT_PENALTY);
     }
-    if (isProofProblem(problem)) {
+    if (isAuthFailureReason(problem)) {
       this.#failures = Math.max(this.#failures, AUTH_FAILURE_PENALTY);
       this.#authFailedAtMs = now;
     }
     // An attacker on this route may be withholding the proofs.
-    if (isProofProblem(problem) || problem === 'proof-timeout')
+    if (isAuthFailureReason(problem) || problem === 'proof-timeout')
       this.#routeSelector.recordFailure(attempt.route);
     if (this.#owners.size > 0) this.#backOff();
     if (attempt.upAtMs !== null) this.#context.events.onDown(this.peer, reason);
-    if (isProofProblem(problem)) this.#context.events.onAuthFailed(this.peer, problem, attempt.route);
+    if (isAuthFailureReason(problem)) this.#context.events.onAuthFailed(this.peer, problem, attempt.route);
     this.#context.events.onChange(this.peer);
   }
 

@@ -1,15 +1,16 @@
 import type { MessageWriter } from '../framing/index.js';
 import type { MeshOptions } from './mesh.js';
-import type { MeshSignal } from './signals.js';
+import type { MeshSignalingMessage } from './signals.js';
 import type { MeshListener } from './types.js';
 
-/** The state and ports that all `PeerConnector` instances of a mesh share. */
-export type PeerContext = Pick<MeshOptions, 'identity' | 'connect' | 'scheduler' | 'random'> & {
+/** The state and dependencies that all `PeerConnector` instances of a mesh share. */
+export type PeerConnectorDependencies = Pick<MeshOptions, 'identity' | 'connect' | 'scheduler' | 'random'> & {
   readonly self: string;
   /** The session id of this page load; see signals.ts. */
   readonly session: string;
   /**
-   * Returns false after the mesh has said goodbye. Connection requests are then recorded but not acted on.
+   * Returns false after this tab has told its peers that it is leaving or closing. Link requests are then
+   * recorded but not acted on.
    */
   readonly isAwake: () => boolean;
   readonly nextGeneration: () => number;
@@ -17,7 +18,12 @@ export type PeerContext = Pick<MeshOptions, 'identity' | 'connect' | 'scheduler'
    * Sends a signal. If `viaPeers` is true, it goes through linked tabs when there are any, even if the server
    * is available.
    */
-  readonly sendSignal: (to: string, generation: number, signal: MeshSignal, viaPeers: boolean) => void;
+  readonly sendSignal: (
+    to: string,
+    generation: number,
+    signal: MeshSignalingMessage,
+    viaPeers: boolean,
+  ) => void;
   readonly writer: MessageWriter;
   readonly events: Required<MeshListener>;
 };

@@ -1,22 +1,25 @@
 import { encodeValue } from '@quorate/shared/wire';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { encodeLinkMessage, LINK_VERSION, type LinkMessage } from './link-messages.js';
-import type { LinkStatement } from './link-proof.js';
-import { proofProblems } from './types.js';
+import { encodeLinkMessage, LINK_PROTOCOL_VERSION, type LinkMessage } from './link-messages.js';
+import type { HandshakeStatement } from './link-proof.js';
+import { authFailureReasons } from './types.js';
 import { ScriptedPeer } from './virtual-attackers.js';
-import { virtualIdentity, virtualKeyOf } from './virtual-identity.js';
+import { createFakeIdentityProvider, createFakePublicKey } from './virtual-identity.js';
 import {
-  createLinkedPair,
+  createLinkedPagePair,
   createMeshHarness,
-  createScriptedPair,
-  linkInfoOf,
-  linkStateOf,
+  createPageWithScriptedPeer,
+  getLinkInfo,
+  getLinkState,
 } from './virtual-pages.js';
 
-/** Creates a page and a scripted peer that have exchanged identities but not proofs. */
+/**
+ * Creates a page and a test-controlled peer that are midway through the handshake: they have exchanged public
+ * keys but not signed proofs.
+ */
 function createAfterIdentities() {
-  const met = createScriptedPair((puppet) => puppet.sendIdentity());
+  const met = createPageWithScriptedPeer((puppet) => puppet.sendIdentity());
   return { ...met, statement: met.puppet.statement('a') };
 }
 
@@ -25,7 +28,7 @@ const other32 = new Uint8Array(32).fill(0x55);
 describe('the link handshake', () => {
   it('brings the link up once both sides are authenticated and delivers no frames before that', () => {
     const { clock, puppet, a, statement } = createAfterIdentities();
-    expect(linkStateOf(a, 'b')).toBe('connecting');
+    expect(getLinkState(a, 'b')).toBe('connecting');
     expect(a.mesh.send('b', 'control', Uint8Array.of(1))).toBe('no-link');
     puppet.send('control', Uint8Array.of(7));
     puppet.send('protocol', Uint8Array.of(7));
@@ -35,15 +38,15 @@ describe('the link handshake', () => {
     clock.run();
     // At this point a has accepted b's proof, but b has not yet accepted a's.
     expect(puppet.received.at(-1)).toEqual({ type: 'hello', wanted: true });
-    expect(linkStateOf(a, 'b')).toBe('connecting');
+    expect(getLinkState(a, 'b')).toBe('connecting');
     puppet.sendLinkMessages({ type: 'hello', wanted: true });
     puppet.send('control', Uint8Array.of(8));
     clock.run();
-    expect(linkStateOf(a, 'b')).toBe('direct');
+    expect(getLinkState(a, 'b')).toBe('direct');
     expect(a.frames).toEqual([{ peer: 'b', lane: 'control', frame: Uint8Array.of(8) }]);
   });
 
-  it('does not bring the link up for a hello, frame, ping or wanted message without a proof', () => {
+  it('does not bring the link up when the peer sends `hello`, `ping`, `wanted` or a data frame without proving its identity', () => {
     const { clock, puppet, a } = createAfterIdentities();
     puppet.sendLinkMessages(
       { type: 'hello', wanted: true },
@@ -58,12 +61,12 @@ describe('the link handshake', () => {
     expect(puppet.received.filter(({ type }) => type === 'pong')).toEqual([]);
   });
 
-  it("honours a wanted message that arrives while the peer's proof is still being verified", () => {
+  it("applies the peer's request to keep the link (`wanted`) even if it arrives while the peer's identity proof is being verified", () => {
     const { clock, puppet, a, statement } = createAfterIdentities();
     puppet.sendProof(statement);
     puppet.sendLinkMessages({ type: 'hello', wanted: true }, { type: 'wanted', wanted: false });
     clock.run();
-    expect(linkStateOf(a, 'b')).toBe('direct');
+    expect(getLinkState(a, 'b')).toBe('direct');
     expect(a.log).toEqual(['up b']);
     a.mesh.release('b', 'test');
     clock.run();
@@ -80,8 +83,8 @@ describe('the link handshake', () => {
           clock.after(delaysMs[delayIndex++ % delaysMs.length] ?? 0, run);
         };
         network.latencyMs = () => delaysMs[delayIndex++ % delaysMs.length] ?? 0;
-        const a = open('a', virtualIdentity('a', late));
-        const b = open('b', virtualIdentity('b', late));
+        const a = open('a', createFakeIdentityProvider('a', late));
+        const b = open('b', createFakeIdentityProvider('b', late));
         a.mesh.want('b', 'test');
         clock.advance(1_000);
         expect([a.log, b.log]).toEqual([['up b'], ['up a']]);
@@ -92,29 +95,33 @@ describe('the link handshake', () => {
 
 describe('identity proof verification', () => {
   const change = {
-    signer: (part: Partial<LinkStatement['signer']>) => (input: LinkStatement) => ({
+    signer: (part: Partial<HandshakeStatement['signer']>) => (input: HandshakeStatement) => ({
       ...input,
       signer: { ...input.signer, ...part },
     }),
-    verifier: (part: Partial<LinkStatement['verifier']>) => (input: LinkStatement) => ({
+    verifier: (part: Partial<HandshakeStatement['verifier']>) => (input: HandshakeStatement) => ({
       ...input,
       verifier: { ...input.verifier, ...part },
     }),
   };
 
   it.each([
-    ['made for another room', 'proof-replayed', (input: LinkStatement) => ({ ...input, room: 'another' })],
+    [
+      'made for another room',
+      'proof-replayed',
+      (input: HandshakeStatement) => ({ ...input, room: 'another' }),
+    ],
     ['with another verifier nonce', 'proof-replayed', change.verifier({ nonce: other32 })],
     ['with another signer nonce', 'proof-replayed', change.signer({ nonce: other32 })],
-    ['made for another tab', 'proof-replayed', change.verifier({ id: 'c', key: virtualKeyOf('c') })],
+    ['made for another tab', 'proof-replayed', change.verifier({ id: 'c', key: createFakePublicKey('c') })],
     [
       'made for the opposite direction',
       'proof-replayed',
-      ({ room, signer, verifier }: LinkStatement) => ({ room, signer: verifier, verifier: signer }),
+      ({ room, signer, verifier }: HandshakeStatement) => ({ room, signer: verifier, verifier: signer }),
     ],
     ['with another signer certificate', 'fingerprint-swapped', change.signer({ fingerprint: other32 })],
     ['with another verifier certificate', 'fingerprint-swapped', change.verifier({ fingerprint: other32 })],
-  ] as const)('rejects a proof %s as %s and does not link', (_, problem, changed) => {
+  ] as const)('rejects a proof %s with the error `%s`, and establishes no link', (_, problem, changed) => {
     const { clock, puppet, a, statement } = createAfterIdentities();
     puppet.sendProof(changed(statement));
     puppet.sendLinkMessages({ type: 'hello', wanted: true });
@@ -122,12 +129,13 @@ describe('identity proof verification', () => {
     expect(a.log).toEqual([`auth-failed b ${problem} by server`]);
     expect(a.frames).toEqual([]);
     expect(puppet.received.at(-1)).toEqual({ type: 'proofRejected', problem });
-    expect(linkInfoOf(a, 'b')).toMatchObject({ state: 'backoff', problem });
+    expect(getLinkInfo(a, 'b')).toMatchObject({ state: 'backoff', problem });
   });
 
   it('rejects a proof that is corrupt or signed with the wrong key', () => {
     for (const sendBadProof of [
-      (puppet: ScriptedPeer, input: LinkStatement) => puppet.sendProof(input, virtualKeyOf('eve')),
+      (puppet: ScriptedPeer, input: HandshakeStatement) =>
+        puppet.sendProof(input, createFakePublicKey('eve')),
       (puppet: ScriptedPeer) => puppet.sendProof(Uint8Array.of(1, 2, 3)),
       (puppet: ScriptedPeer) =>
         puppet.sendLinkMessages({
@@ -158,7 +166,7 @@ describe('identity proof verification', () => {
     expect(a.log).toEqual(['up b', 'down b lost', 'auth-failed b proof-replayed by server']);
   });
 
-  it("rejects a page's own reflected proof without verifying the signature", () => {
+  it("rejects a page's own proof when the peer sends it back, without verifying the signature", () => {
     const { clock, puppet, a, cryptoOps } = createAfterIdentities();
     const own = puppet.received.find(({ type }) => type === 'proof');
     if (own === undefined) throw new Error('a has not sent its proof');
@@ -169,8 +177,8 @@ describe('identity proof verification', () => {
   });
 
   it("rejects a key that does not match the peer's id before signing or verifying anything", () => {
-    for (const key of [virtualKeyOf('a'), virtualKeyOf('eve')]) {
-      const { clock, puppet, a, cryptoOps } = createScriptedPair();
+    for (const key of [createFakePublicKey('a'), createFakePublicKey('eve')]) {
+      const { clock, puppet, a, cryptoOps } = createPageWithScriptedPeer();
       puppet.sendIdentity(key);
       clock.run();
       expect(a.log).toEqual(['auth-failed b identity-mismatch by server']);
@@ -182,9 +190,9 @@ describe('identity proof verification', () => {
   it('times out if no proof arrives within ten seconds of the channels opening', () => {
     const { clock, puppet, a } = createAfterIdentities();
     clock.advance(9_900);
-    expect(linkStateOf(a, 'b')).toBe('connecting');
+    expect(getLinkState(a, 'b')).toBe('connecting');
     clock.advance(200);
-    expect(linkInfoOf(a, 'b')).toMatchObject({ state: 'backoff', problem: 'proof-timeout' });
+    expect(getLinkInfo(a, 'b')).toMatchObject({ state: 'backoff', problem: 'proof-timeout' });
     expect(puppet.received.at(-1)).toEqual({ type: 'goodbye', reason: 'lost' });
     expect(a.log).toEqual([]);
   });
@@ -195,15 +203,15 @@ describe('identity proof verification', () => {
     const slow = (run: () => void): void => {
       clock.after(4_000, run);
     };
-    const a = open('a', virtualIdentity('a', slow));
-    const b = open('b', virtualIdentity('b', slow));
+    const a = open('a', createFakeIdentityProvider('a', slow));
+    const b = open('b', createFakeIdentityProvider('b', slow));
     a.mesh.want('b', 'test');
     clock.advance(23_000);
     expect([a.log, b.log]).toEqual([['up b'], ['up a']]);
     expect(network.connections.length).toBe(2);
   });
 
-  it('does not sign or verify again for repeated identities and proofs', () => {
+  it('does not sign or verify again when the peer repeats its handshake messages', () => {
     const { clock, puppet, a, statement, cryptoOps } = createAfterIdentities();
     puppet.sendProof(statement);
     for (let count = 0; count < 1_000; count += 1) {
@@ -212,12 +220,12 @@ describe('identity proof verification', () => {
     }
     clock.run();
     expect(cryptoOps).toEqual({ verified: 1, signed: 1 });
-    expect(linkInfoOf(a, 'b')?.problem).toBe('too-many-violations');
+    expect(getLinkInfo(a, 'b')?.problem).toBe('too-many-violations');
     expect(a.log.filter((line) => line === 'violation b out-of-sequence')).toHaveLength(10);
   });
 
-  it('reports proof-refused when the peer rejects the local proof, whatever reason it gives', () => {
-    for (const problem of proofProblems) {
+  it('reports `proof-refused` when the peer rejects the local proof, whatever reason it gives', () => {
+    for (const problem of authFailureReasons) {
       const { clock, puppet, a, statement } = createAfterIdentities();
       puppet.sendProof(statement);
       puppet.sendLinkMessages({ type: 'proofRejected', problem });
@@ -226,7 +234,7 @@ describe('identity proof verification', () => {
     }
   });
 
-  it('does not link if the peer rejects the local proof after its own was accepted', () => {
+  it("establishes no link if the peer rejects the local proof, even though the peer's proof was accepted", () => {
     const { clock, puppet, a, statement } = createAfterIdentities();
     puppet.sendProof(statement);
     clock.run();
@@ -235,14 +243,14 @@ describe('identity proof verification', () => {
     expect(a.log).toEqual(['auth-failed b proof-refused by server']);
   });
 
-  it('treats a proof rejection on an established link as a violation and stays up', () => {
-    const { a, clock, network } = createLinkedPair();
+  it('treats a `proofRejected` message on an established link as a protocol violation and keeps the link up', () => {
+    const { a, clock, network } = createLinkedPagePair();
     const [mine] = network.connections;
     const frame = encodeLinkMessage({ type: 'proofRejected', problem: 'proof-invalid' });
     mine?.receive('main', Uint8Array.of(1, 0b1100, 0, frame.length, ...frame));
     clock.run();
     expect(a.log).toEqual(['up b', 'violation b out-of-sequence']);
-    expect(linkStateOf(a, 'b')).toBe('direct');
+    expect(getLinkState(a, 'b')).toBe('direct');
   });
 
   it('never authenticates a peer that lacks the private key, whatever it sends', () => {
@@ -250,7 +258,7 @@ describe('identity proof verification', () => {
     const message: fc.Arbitrary<LinkMessage> = fc.oneof(
       fc.record({
         type: fc.constant('identity'),
-        publicKey: fc.constant(virtualKeyOf('b')),
+        publicKey: fc.constant(createFakePublicKey('b')),
         nonce: bytes(32),
       }),
       fc.record({ type: fc.constant('identity'), publicKey: bytes(32), nonce: bytes(32) }),
@@ -269,7 +277,7 @@ describe('identity proof verification', () => {
     );
     fc.assert(
       fc.property(fc.array(input, { maxLength: 20 }), (all) => {
-        const { clock, puppet, a } = createScriptedPair();
+        const { clock, puppet, a } = createPageWithScriptedPeer();
         for (const { lane, frame } of all) puppet.send(lane, frame);
         clock.advance(1_000);
         expect(a.frames).toEqual([]);
@@ -280,18 +288,18 @@ describe('identity proof verification', () => {
 });
 
 describe('link version mismatch', () => {
-  const hello = encodeValue([LINK_VERSION + 1, { type: 'hello' }]);
+  const hello = encodeValue([LINK_PROTOCOL_VERSION + 1, { type: 'hello' }]);
 
-  it('reports wrong-version to the peer and does not link', () => {
-    const { clock, puppet, a } = createScriptedPair((made) => made.send('link', hello));
+  it('sends the peer a `wrong-version` error and establishes no link', () => {
+    const { clock, puppet, a } = createPageWithScriptedPeer((made) => made.send('link', hello));
     expect(puppet.received).toContainEqual({ type: 'violation', code: 'wrong-version' });
     expect(a.log).toEqual(['violation b wrong-version']);
-    expect(linkInfoOf(a, 'b')).toMatchObject({ state: 'backoff', problem: 'other-version' });
+    expect(getLinkInfo(a, 'b')).toMatchObject({ state: 'backoff', problem: 'other-version' });
     clock.advance(60_000);
     expect(puppet.links).toBeLessThan(12);
   });
 
-  it("reports wrong-version even if the peer's message arrives before the local channels open", () => {
+  it("reports `wrong-version` even if the peer's message arrives before the local channels open", () => {
     const { clock, network, open, relay } = createMeshHarness();
     const a = open('a');
     const puppet = new ScriptedPeer(network, 'b');
@@ -305,6 +313,6 @@ describe('link version mismatch', () => {
     mine?.events.onReady();
     clock.run();
     expect(puppet.received).toContainEqual({ type: 'violation', code: 'wrong-version' });
-    expect(linkInfoOf(a, 'b')?.problem).toBe('other-version');
+    expect(getLinkInfo(a, 'b')?.problem).toBe('other-version');
   });
 });

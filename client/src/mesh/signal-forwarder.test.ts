@@ -2,13 +2,13 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MeshViolation } from '../framing/index.js';
 import {
-  decodeForwarding,
-  encodeForwarding,
+  decodeForwardingMessage,
+  encodeForwardingMessage,
   type ForwardingMessage,
-  MAX_HOPS,
+  MAX_FORWARDING_HOPS,
 } from './forwarding-messages.js';
 import { SignalForwarder } from './signal-forwarder.js';
-import { createMeshHarness, linkStateOf, type VirtualPage } from './virtual-pages.js';
+import { createMeshHarness, getLinkState, type VirtualPage } from './virtual-pages.js';
 
 /** Creates pages with the given links and then takes the signaling server down. */
 function createLinked(ids: readonly string[], pairs: readonly (readonly [string, string])[]) {
@@ -51,7 +51,7 @@ describe('signaling through peers', () => {
     network.connections[0]?.fail('ice-failed');
     clock.advance(8_000);
     expect(page('a').log).toEqual(['up b', 'up c', 'up d', 'down b lost', 'up b']);
-    expect(linkStateOf(page('b'), 'a')).toBe('direct');
+    expect(getLinkState(page('b'), 'a')).toBe('direct');
   });
 
   it('opens a new link across two hops and across the maximum number of hops', () => {
@@ -61,18 +61,21 @@ describe('signaling through peers', () => {
     page('a').mesh.want('c', 'test');
     page('i').mesh.want('a', 'test');
     clock.advance(5_000);
-    expect([linkStateOf(page('a'), 'c'), linkStateOf(page('a'), 'i')]).toEqual(['direct', 'direct']);
-    expect(ids.length).toBe(MAX_HOPS + 1);
+    expect([getLinkState(page('a'), 'c'), getLinkState(page('a'), 'i')]).toEqual(['direct', 'direct']);
+    expect(ids.length).toBe(MAX_FORWARDING_HOPS + 1);
   });
 
-  it.each(['j', 'l'])('does not reach %s beyond the hop limit and reports no violation', (far) => {
-    const ids = lettersTo(far);
-    const { clock, page, pages } = createLinked(ids, chain(ids));
-    page('a').mesh.want(far, 'test');
-    clock.advance(60_000);
-    expect(linkStateOf(page('a'), far)).not.toBe('direct');
-    for (const { log } of pages.values()) expect(log.filter((line) => !line.startsWith('up'))).toEqual([]);
-  });
+  it.each(['j', 'l'])(
+    'cannot connect to tab %s, which is beyond the hop limit, and reports no protocol violation',
+    (far) => {
+      const ids = lettersTo(far);
+      const { clock, page, pages } = createLinked(ids, chain(ids));
+      page('a').mesh.want(far, 'test');
+      clock.advance(60_000);
+      expect(getLinkState(page('a'), far)).not.toBe('direct');
+      for (const { log } of pages.values()) expect(log.filter((line) => !line.startsWith('up'))).toEqual([]);
+    },
+  );
 
   it('fully connects two halves of a mesh that are joined by a single link', () => {
     const [left, right] = [
@@ -84,7 +87,7 @@ describe('signaling through peers', () => {
     for (const [a, b] of allPairs(ids)) link(page, a, b);
     clock.advance(30_000);
     for (const { mesh } of pages.values()) expect(mesh.links().size).toBe(5);
-    for (const [a, b] of allPairs(ids)) expect(linkStateOf(page(a), b)).toBe('direct');
+    for (const [a, b] of allPairs(ids)) expect(getLinkState(page(a), b)).toBe('direct');
   });
 
   it('forwards through peers only when the server cannot reach the recipient', () => {
@@ -100,16 +103,16 @@ describe('signaling through peers', () => {
     relay.sent.length = 0;
     page('a').mesh.want('c', 'test');
     clock.advance(1_000);
-    expect(linkStateOf(page('a'), 'c')).toBe('direct');
+    expect(getLinkState(page('a'), 'c')).toBe('direct');
     expect(relay.sent).toEqual([]);
     relay.disconnected.clear();
     page('a').mesh.release('c', 'test');
     clock.advance(1_000);
-    expect(linkStateOf(page('a'), 'c')).toBe('none');
+    expect(getLinkState(page('a'), 'c')).toBe('none');
     relay.undelivered.length = 0;
     page('c').mesh.want('a', 'test');
     clock.advance(1_000);
-    expect(linkStateOf(page('a'), 'c')).toBe('direct');
+    expect(getLinkState(page('a'), 'c')).toBe('direct');
     expect(relay.undelivered).toEqual([]);
   });
 
@@ -117,7 +120,7 @@ describe('signaling through peers', () => {
     const { clock, page } = createLinked(['a', 'b'], []);
     page('a').mesh.want('b', 'test');
     clock.advance(120_000);
-    expect(linkStateOf(page('a'), 'b')).toBe('backoff');
+    expect(getLinkState(page('a'), 'b')).toBe('backoff');
   });
 
   it('finds another route when the previous one is gone', () => {
@@ -138,13 +141,13 @@ describe('signaling through peers', () => {
     ] as const)
       page(from).mesh.release(to, 'test');
     clock.advance(1_000);
-    expect(linkStateOf(page('a'), 'z')).toBe('none');
+    expect(getLinkState(page('a'), 'z')).toBe('none');
     page('a').mesh.want('z', 'again');
     clock.advance(20_000);
-    expect(linkStateOf(page('a'), 'z')).toBe('direct');
+    expect(getLinkState(page('a'), 'z')).toBe('direct');
   });
 
-  it('restores all links after any sequence of failures, however signals are reordered', () => {
+  it('restores all links after any sequence of failures, in whatever order signaling messages arrive', () => {
     const ids = ['a', 'b', 'c', 'd', 'e'];
     const failing = fc.array(fc.nat(30), { minLength: 1, maxLength: 12 });
     const delays = fc.array(fc.nat(1_500), { minLength: 1, maxLength: 9 });
@@ -162,8 +165,8 @@ describe('signaling through peers', () => {
         }
         clock.advance(120_000);
         for (const [a, b] of allPairs(ids)) {
-          expect(`${a} ${b} ${linkStateOf(page(a), b)}`).toBe(`${a} ${b} direct`);
-          expect(`${b} ${a} ${linkStateOf(page(b), a)}`).toBe(`${b} ${a} direct`);
+          expect(`${a} ${b} ${getLinkState(page(a), b)}`).toBe(`${a} ${b} direct`);
+          expect(`${b} ${a} ${getLinkState(page(b), a)}`).toBe(`${b} ${a} direct`);
         }
       }),
       { numRuns: 60 },
@@ -173,7 +176,7 @@ describe('signaling through peers', () => {
 
 /** Sends an arbitrary forwarding message from a page, bypassing its own forwarder. */
 function sendAs(page: VirtualPage, to: string, message: ForwardingMessage): void {
-  page.mesh.send(to, 'control', encodeForwarding(message));
+  page.mesh.send(to, 'control', encodeForwardingMessage(message));
 }
 
 describe('SignalForwarder', () => {
@@ -223,7 +226,7 @@ describe('SignalForwarder', () => {
     clock.run();
     expect(carried).toBe(500);
     expect(page('a').log).toContain('reported-by b too-often');
-    expect(linkStateOf(page('a'), 'b')).toBe('direct');
+    expect(getLinkState(page('a'), 'b')).toBe('direct');
     clock.advance(1_000);
     sendAs(page('a'), 'b', pass('x', 'c', 'one more', 'nonsense'));
     clock.run();
@@ -234,27 +237,35 @@ describe('SignalForwarder', () => {
     ['that cannot be decoded', Uint8Array.of(0xc1, 0xdc)],
     [
       'of an unknown kind',
-      encodeForwarding({ kind: 'lost', from: 'x', to: 'y' }).map((byte) => (byte === 0x6c ? 0x6d : byte)),
+      encodeForwardingMessage({ kind: 'lost', from: 'x', to: 'y' }).map((byte) =>
+        byte === 0x6c ? 0x6d : byte,
+      ),
     ],
-    ['with too many hops', encodeForwarding({ kind: 'find', id: '1', from: 'x', to: 'y', hops: MAX_HOPS })],
-    ['with a forged origin', encodeForwarding({ kind: 'find', id: '1', from: 'x', to: 'y', hops: 0 })],
+    [
+      'with too many hops',
+      encodeForwardingMessage({ kind: 'find', id: '1', from: 'x', to: 'y', hops: MAX_FORWARDING_HOPS }),
+    ],
+    ['with a forged origin', encodeForwardingMessage({ kind: 'find', id: '1', from: 'x', to: 'y', hops: 0 })],
     [
       'with an invalid generation',
-      encodeForwarding({ ...pass('x', 'c', '1', null), generation: -1 } as ForwardingMessage),
+      encodeForwardingMessage({ ...pass('x', 'c', '1', null), generation: -1 } as ForwardingMessage),
     ],
-  ])('reports a message %s to its sender and closes the link at the tenth', (_, frame) => {
-    const { clock, page } = createLinked(['a', 'b'], [['a', 'b']]);
-    page('a').mesh.send('b', 'control', new Uint8Array(frame));
-    clock.run();
-    expect(page('a').log).toEqual(['up b', 'reported-by b malformed']);
-    expect(page('b').log).toEqual(['up a', 'violation a malformed']);
-    expect(page('b').frames).toEqual([]);
-    for (let i = 1; i < 10; i += 1) page('a').mesh.send('b', 'control', new Uint8Array(frame));
-    clock.run();
-    expect(page('b').log.at(-1)).toBe('down a lost');
-  });
+  ])(
+    'reports a protocol violation to the sender of a message %s, and closes the link after ten such messages',
+    (_, frame) => {
+      const { clock, page } = createLinked(['a', 'b'], [['a', 'b']]);
+      page('a').mesh.send('b', 'control', new Uint8Array(frame));
+      clock.run();
+      expect(page('a').log).toEqual(['up b', 'reported-by b malformed']);
+      expect(page('b').log).toEqual(['up a', 'violation a malformed']);
+      expect(page('b').frames).toEqual([]);
+      for (let i = 1; i < 10; i += 1) page('a').mesh.send('b', 'control', new Uint8Array(frame));
+      clock.run();
+      expect(page('b').log.at(-1)).toBe('down a lost');
+    },
+  );
 
-  it('reports an invalid signal to its origin along the reverse route', () => {
+  it('reports an invalid signaling message to its original sender along the reverse route', () => {
     const { clock, page } = createLinked(
       ['a', 'b', 'c'],
       [
@@ -268,17 +279,17 @@ describe('SignalForwarder', () => {
     expect(page('a').log).toContain('reported-by c bad-signal');
   });
 
-  it('ignores forwarded signals from a peer whose direct link is responsive', () => {
+  it('ignores forwarded signaling messages from a peer whose direct link is responsive', () => {
     const { clock, page } = createLinked(['a', 'b', 'e'], allPairs(['a', 'b', 'e']));
     clock.advance(20_000);
     sendAs(page('e'), 'b', pass('a', 'b', '1', { kind: 'offer', session: 'forged', sdp: 'v=0' }));
     sendAs(page('e'), 'b', pass('a', 'b', '2', { kind: 'probe', session: 'forged' }, 99));
     clock.advance(1_000);
     expect(page('b').log).toEqual(['up a', 'up e']);
-    expect(linkStateOf(page('a'), 'b')).toBe('direct');
+    expect(getLinkState(page('a'), 'b')).toBe('direct');
   });
 
-  it('uses another route for the next attempt when a forwarder drops signals', () => {
+  it('uses another route for the next attempt when a forwarding tab drops signaling messages', () => {
     const nodes = createForwarders({ a: ['h', 'p'], p: ['a', 'z'], z: ['h', 'p'] });
     // h replies to every route request and drops the signals sent to it.
     nodes.hostile.set('h', (from, message) => {
@@ -310,7 +321,7 @@ function createForwarders(links: Record<string, string[]>) {
   const nodes = { links, received, hostile, nowMs: 0, send, call };
   function deliver(from: string, to: string, frame: Uint8Array): void {
     queue.push(() => {
-      const message = decodeForwarding(frame);
+      const message = decodeForwardingMessage(frame);
       if (message instanceof MeshViolation) throw message;
       const hostileHandler = hostile.get(to);
       if (hostileHandler === undefined) forwarders.get(to)?.receive(from, frame);
@@ -322,7 +333,7 @@ function createForwarders(links: Record<string, string[]>) {
   }
   function send(from: string, to: string, message: ForwardingMessage): void {
     const isRunning = queue.length > 0;
-    deliver(from, to, encodeForwarding(message));
+    deliver(from, to, encodeForwardingMessage(message));
     if (!isRunning) run();
   }
   function call(from: string, to: string, data: string, calls = true): void {

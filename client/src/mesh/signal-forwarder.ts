@@ -1,10 +1,10 @@
 import { evictOldest } from '@quorate/shared/core';
 import { MeshViolation } from '../framing/index.js';
 import {
-  decodeForwarding,
-  encodeForwarding,
+  decodeForwardingMessage,
+  encodeForwardingMessage,
   type ForwardingMessage,
-  MAX_HOPS,
+  MAX_FORWARDING_HOPS,
 } from './forwarding-messages.js';
 import { PeerRateLimiter } from './peer-rate-limiter.js';
 import { RoutingTable } from './routes.js';
@@ -25,7 +25,8 @@ const MAX_PENDING_SEARCHES = 64;
 /** The route discovery timeout. After it, the caller has to send its signals again. */
 const FIND_TIMEOUT_MS = 4_000;
 /**
- * Limits on the message ids that are remembered to avoid forwarding duplicates. The oldest are evicted first.
+ * Maximum number of route request ids that are remembered to avoid forwarding duplicates. The oldest are
+ * evicted first.
  */
 const MAX_SEEN_FINDS = 512;
 const MAX_SEEN_SIGNALS = 4_096;
@@ -35,7 +36,7 @@ type Pass = ForwardingMessage & { readonly kind: 'pass' };
 type WaitingSignal = { readonly generation: number; readonly data: unknown };
 type Search = { readonly sinceMs: number; readonly signals: WaitingSignal[] };
 
-export type ForwarderContext = {
+export type SignalForwarderDependencies = {
   readonly self: string;
   /** This page's session id, which makes its message ids unique. */
   readonly session: string;
@@ -51,13 +52,13 @@ export type ForwarderContext = {
 };
 
 /**
- * Forwards signals between unlinked tabs through tabs that are linked. As in AODV, a route is discovered by
- * flooding a request, and the reply returns along the reverse path. Delivery is best-effort; `PeerConnector`
- * retries lost signals. Forwarders can drop and forge signals; this folder's README explains what is still
- * guaranteed.
+ * Forwards signaling messages between unlinked tabs through tabs that are linked. As in AODV routing, a route
+ * is discovered by flooding a request, and the reply returns along the reverse path. Delivery is best-effort;
+ * `PeerConnector` retries lost messages. Forwarding tabs can drop and forge messages; this folder's README
+ * explains what is still guaranteed.
  */
 export class SignalForwarder {
-  readonly #context: ForwarderContext;
+  readonly #context: SignalForwarderDependencies;
   readonly #routes = new RoutingTable();
   readonly #budgets = new PeerRateLimiter(FORWARDING_LIMITS);
   /** Each route request seen, with the neighbour that it came from (null if it originated here). */
@@ -68,7 +69,7 @@ export class SignalForwarder {
   readonly #unanswered = new Set<string>();
   #messageCount = 0;
 
-  constructor(context: ForwarderContext) {
+  constructor(context: SignalForwarderDependencies) {
     this.#context = context;
   }
 
@@ -105,7 +106,7 @@ export class SignalForwarder {
         'too-often',
         'too many signals to forward for one neighbour; wait a few seconds',
       );
-    const message = decodeForwarding(frame);
+    const message = decodeForwardingMessage(frame);
     if (message instanceof MeshViolation) return message;
     switch (message.kind) {
       case 'find':
@@ -173,7 +174,7 @@ export class SignalForwarder {
     }
     // Reply to every neighbour that asks, not just the first, so that the origin learns several routes.
     if (to === self || neighbours().includes(to)) this.#send(neighbour, { kind: 'found', id, to });
-    else if (isNew && hops + 1 < MAX_HOPS) {
+    else if (isNew && hops + 1 < MAX_FORWARDING_HOPS) {
       const others = neighbours().filter((other) => other !== neighbour && other !== from);
       for (const other of others) this.#send(other, { ...find, hops: hops + 1 });
     }
@@ -216,7 +217,7 @@ export class SignalForwarder {
       return null;
     }
     const next = this.#nextHop(to);
-    if (next === null || next === neighbour || hops + 1 >= MAX_HOPS)
+    if (next === null || next === neighbour || hops + 1 >= MAX_FORWARDING_HOPS)
       this.#send(neighbour, { kind: 'lost', from, to });
     else this.#send(next, { ...pass, hops: hops + 1 });
     return null;
@@ -239,6 +240,6 @@ export class SignalForwarder {
   }
 
   #send(neighbour: string, message: ForwardingMessage): void {
-    this.#context.send(neighbour, encodeForwarding(message));
+    this.#context.send(neighbour, encodeForwardingMessage(message));
   }
 }

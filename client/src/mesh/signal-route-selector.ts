@@ -1,9 +1,9 @@
 import type { SignalRoute } from './types.js';
 
 /**
- * Chooses the signaling route to a peer. It uses the server until that route leads to an impostor. After that
- * it alternates between linked tabs and the server, because no tab may have a route and the server may not
- * have been at fault.
+ * Chooses whether signaling to a peer goes through the server or through linked tabs. It uses the server
+ * until a connection set up that way fails authentication. After that it alternates between the two, because
+ * no tab may have a route and the server may not have been at fault.
  */
 export class SignalRouteSelector {
   #distrustsServer = false;
@@ -16,12 +16,12 @@ export class SignalRouteSelector {
     return viaPeers;
   }
 
-  /** Records that the route led to the authenticated peer. */
+  /** Records that a connection set up over this signaling route reached the real peer. */
   recordSuccess(route: SignalRoute): void {
     if (route.by === 'server') this.#trust(true);
   }
 
-  /** Records that the route led to an impostor. */
+  /** Records that a connection set up over this signaling route failed authentication. */
   recordFailure(route: SignalRoute): void {
     this.#trust(route.by !== 'server');
   }

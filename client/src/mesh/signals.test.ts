@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MeshViolation } from '../framing/index.js';
-import { type MeshSignal, parseConnectionSignal, parseSignal } from './signals.js';
+import { type MeshSignalingMessage, parseConnectionSignal, parseSignal } from './signals.js';
 
-const valid: readonly MeshSignal[] = [
+const valid: readonly MeshSignalingMessage[] = [
   { kind: 'offer', session: 's', sdp: 'v=0' },
   { kind: 'answer', session: 's', initiatorSession: 't', sdp: 'v=0' },
   {
@@ -16,7 +16,7 @@ const valid: readonly MeshSignal[] = [
   { kind: 'probe', session: 's' },
 ];
 
-describe('signal parsing', () => {
+describe('parsing signaling messages', () => {
   it.each(valid)('accepts a valid $kind signal', (signal) => {
     expect(parseSignal(3, structuredClone(signal))).toEqual(signal);
   });
@@ -29,7 +29,7 @@ describe('signal parsing', () => {
     ['a negative generation', -1, { kind: 'probe', session: 's' }],
     ['a generation above the counter limit', 2 ** 48 + 1, { kind: 'probe', session: 's' }],
     ['a non-numeric generation', '1', { kind: 'probe', session: 's' }],
-  ])('returns a violation for a signal with %s', (_what, generation, data) => {
+  ])('returns a protocol violation for a message with %s', (_what, generation, data) => {
     expect(parseSignal(generation, data)).toMatchObject({ code: 'bad-signal' });
   });
 

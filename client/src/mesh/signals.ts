@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { MeshViolation } from '../framing/index.js';
 
 /*
- * The signaling messages that two tabs exchange through a `SignalPort`. `session` identifies the sending
+ * The signaling messages that two tabs exchange through a `SignalingTransport`. `session` identifies the sending
  * page. It is random for each page load, so a tab that returns with the same node id is recognised as
  * restarted. A connection is identified by its initiator's session and the signal's generation.
  */
@@ -22,13 +22,13 @@ const candidate = v.object({
 const schema = v.variant('kind', [
   /** Sent by the initiator to start a new connection. */
   v.object({ kind: v.literal('offer'), session, sdp }),
-  /** The responder's reply, addressed to the page `initiatorSession`. */
+  /** The SDP answer to an offer. `initiatorSession` identifies the page load that sent the offer. */
   v.object({ kind: v.literal('answer'), session, initiatorSession: session, sdp }),
   /** An ICE candidate, sent by either side. */
   v.object({ kind: v.literal('candidate'), session, initiatorSession: session, candidate }),
   /**
-   * Sent by the responder to ask for an offer. The generation and `initiatorSession` identify the last offer
-   * that it saw, or are zero and null if it has seen none.
+   * Asks the initiating side to send an SDP offer. `initiatorSession` and the accompanying attempt number
+   * (generation) identify the last offer that the sender saw, or are null and zero if it has seen none.
    */
   v.object({ kind: v.literal('request-offer'), session, initiatorSession: v.nullable(session) }),
   /**
@@ -39,28 +39,28 @@ const schema = v.variant('kind', [
 ]);
 
 /**
- * Sent instead of a signal to report that the receiver's last signal was invalid. It is separate from the
- * signal schema because tabs of every version must recognise it and not reply.
+ * The reply to an invalid signaling message. It is separate from the schema of those messages because tabs of
+ * every version must recognise it and not reply.
  */
-export const signalRefusal = { kind: 'refused', code: 'bad-signal' } as const;
+export const invalidSignalReply = { kind: 'refused', code: 'bad-signal' } as const;
 
 /**
- * Returns true if the data is a signal refusal, ignoring its other fields. A refusal must never be refused in
- * turn.
+ * Returns true if the data is the error reply to an invalid signaling message, ignoring its other fields.
+ * Such a reply must never be answered with another one.
  */
-export function isSignalRefusal(data: unknown): boolean {
-  return typeof data === 'object' && data !== null && 'kind' in data && data.kind === signalRefusal.kind;
+export function isInvalidSignalReply(data: unknown): boolean {
+  return typeof data === 'object' && data !== null && 'kind' in data && data.kind === invalidSignalReply.kind;
 }
 
-export type MeshSignal = v.InferOutput<typeof schema>;
+export type MeshSignalingMessage = v.InferOutput<typeof schema>;
 
 /** The part of a signal that simple-peer produces and consumes. */
 export type ConnectionSignal =
   | { readonly type: 'offer' | 'answer'; readonly sdp: string }
   | { readonly type: 'candidate'; readonly candidate: v.InferOutput<typeof candidate> };
 
-/** Validates a signal received from a `SignalPort`. */
-export function parseSignal(generation: unknown, data: unknown): MeshSignal | MeshViolation {
+/** Validates a signal received from a `SignalingTransport`. */
+export function parseSignal(generation: unknown, data: unknown): MeshSignalingMessage | MeshViolation {
   if (!v.is(CounterSchema, generation)) {
     return new MeshViolation('bad-signal', "a signal's generation must be a non-negative integer");
   }

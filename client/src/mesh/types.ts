@@ -1,10 +1,10 @@
-import type { Lane, MeshViolation, ViolationCode } from '../framing/index.js';
+import type { FrameLane, LinkViolationCode, MeshViolation } from '../framing/index.js';
 
 /**
  * Carries signaling messages between tabs that are not linked yet. The implementation must set `from` to the
  * true sender.
  */
-export type SignalPort = {
+export type SignalingTransport = {
   readonly self: string;
   send(to: string, generation: number, data: unknown): void;
   onSignal(handler: (from: string, generation: number, data: unknown) => void): void;
@@ -38,8 +38,8 @@ export type SendOutcome = 'sent' | 'queued' | 'no-link' | 'overflow' | 'too-larg
  * - `released`: neither side wants the link.
  * - `replaced`: a newer generation has taken over.
  */
-export const downReasons = ['left', 'crashed', 'lost', 'released', 'replaced'] as const;
-export type DownReason = (typeof downReasons)[number];
+export const linkDownReasons = ['left', 'crashed', 'lost', 'released', 'replaced'] as const;
+export type LinkDownReason = (typeof linkDownReasons)[number];
 
 /**
  * The reasons why a peer can fail authentication.
@@ -50,17 +50,17 @@ export type DownReason = (typeof downReasons)[number];
  * - `fingerprint-swapped`: the signer sees different certificates, which indicates a man in the middle.
  * - `proof-refused`: the peer rejected this tab's proof.
  */
-export const proofProblems = [
+export const authFailureReasons = [
   'identity-mismatch',
   'proof-invalid',
   'proof-replayed',
   'fingerprint-swapped',
   'proof-refused',
 ] as const;
-export type ProofProblem = (typeof proofProblems)[number];
+export type AuthFailureReason = (typeof authFailureReasons)[number];
 
-export function isProofProblem(problem: LinkProblem | null): problem is ProofProblem {
-  const all: readonly (LinkProblem | null)[] = proofProblems;
+export function isAuthFailureReason(problem: LinkFailureReason | null): problem is AuthFailureReason {
+  const all: readonly (LinkFailureReason | null)[] = authFailureReasons;
   return all.includes(problem);
 }
 
@@ -68,7 +68,7 @@ export function isProofProblem(problem: LinkProblem | null): problem is ProofPro
  * Why a relayed packet failed verification. `late` means that it was a duplicate or arrived after a later
  * packet.
  */
-export type Tampering = 'changed' | 'late' | 'misdirected';
+export type PacketTamperingKind = 'changed' | 'late' | 'misdirected';
 
 /**
  * The route by which a peer's signals arrived: the signaling server, or the linked tab that forwarded them
@@ -80,8 +80,8 @@ export type SignalRoute = { readonly by: 'server' } | { readonly by: 'tab'; read
  * Why the last connection attempt or link failed. `proof-timeout` means that the channels opened but no
  * identity proof arrived. `other-version` means that the peer runs an incompatible version.
  */
-export type LinkProblem =
-  | ProofProblem
+export type LinkFailureReason =
+  | AuthFailureReason
   | 'proof-timeout'
   | 'other-version'
   | 'set-up-timeout'
@@ -95,14 +95,14 @@ export type LinkInfo = {
   readonly generation: number;
   /** The smoothed round-trip time, or null until the first pong. */
   readonly roundTripMs: number | null;
-  readonly problem: LinkProblem | null;
+  readonly problem: LinkFailureReason | null;
 };
 
 export type MeshListener = {
   /** Called for each incoming frame. The frame has its own buffer, which can be transferred to a worker. */
-  onFrame?(peer: string, lane: Lane, frame: Uint8Array<ArrayBuffer>): void;
+  onFrame?(peer: string, lane: FrameLane, frame: Uint8Array<ArrayBuffer>): void;
   onUp?(peer: string): void;
-  onDown?(peer: string, reason: DownReason): void;
+  onDown?(peer: string, reason: LinkDownReason): void;
   /** Called when a link's state or round-trip time changes. */
   onChange?(peer: string): void;
   /**
@@ -111,7 +111,7 @@ export type MeshListener = {
    */
   onPath?(peer: string, isRelayed: boolean): void;
   /** Called when a relayed packet from the peer fails verification. The link stays up. */
-  onTampered?(peer: string, tampering: Tampering): void;
+  onTampered?(peer: string, tampering: PacketTamperingKind): void;
   /**
    * Called when the peer violates the link protocol. The frame or signal is dropped and the peer is notified;
    * notifications about signals are rate-limited.
@@ -121,9 +121,9 @@ export type MeshListener = {
    * Called when the page claiming to be `peer` fails authentication, so that no link is established. `route`
    * is how its signals arrived.
    */
-  onAuthFailed?(peer: string, problem: ProofProblem, route: SignalRoute): void;
+  onAuthFailed?(peer: string, problem: AuthFailureReason, route: SignalRoute): void;
   /** Called when the peer reports that this tab violated the link protocol. */
-  onViolationReported?(peer: string, code: ViolationCode): void;
+  onViolationReported?(peer: string, code: LinkViolationCode): void;
 };
 
 /**
@@ -133,17 +133,20 @@ export type MeshListener = {
  */
 export type Mesh = {
   /**
-   * Requests a link on behalf of `owner`. The mesh keeps it up, reconnecting indefinitely, until all owners
-   * release it.
+   * Requests a link to a peer. `owner` names the requesting component. The mesh keeps the link up,
+   * reconnecting indefinitely, until every requester has released it.
    */
   want(peer: string, owner: string): void;
-  /** Withdraws the owner's request. The link closes once it has no owner on either side. */
+  /**
+   * Withdraws the request for a link that `owner` made with `want`. The link closes once neither side has a
+   * request for it.
+   */
   release(peer: string, owner: string): void;
   /**
    * Sends one frame of at most `MAX_FRAME_BYTES`, which the caller must not modify afterwards. Frames sent in
    * the same event loop turn are batched. Never throws; failures are reported in the return value.
    */
-  send(peer: string, lane: Lane, frame: Uint8Array): SendOutcome;
+  send(peer: string, lane: FrameLane, frame: Uint8Array): SendOutcome;
   /**
    * Opens an extra data channel to a linked peer, which must open its end with the same id. The channel
    * closes with the link, and the mesh does not inspect its traffic. Returns null if there is no link or it
@@ -154,9 +157,9 @@ export type Mesh = {
   /** Adds a listener and returns an unsubscribe function. */
   on(listener: MeshListener): () => void;
   /**
-   * Notifies every peer immediately and closes all links. `leave` clears all owners, and the mesh stays idle
-   * until `want` is called again. `crash` keeps the owners in case the page returns from the back/forward
-   * cache.
+   * Notifies every peer immediately and closes all links. `leave` discards all link requests, and the mesh
+   * stays idle until `want` is called again. `crash` keeps them in case the page returns from the
+   * back/forward cache.
    */
   goodbye(kind: 'crash' | 'leave'): void;
   /** Shuts the mesh down without notifying peers, cancelling its timers and removing its listeners. */
@@ -167,7 +170,7 @@ export type Mesh = {
 export type SinglePathMesh = Mesh & {
   stateOf(peer: string): LinkState;
   /** Ends the link to a peer and sends it the reason. If the link is still wanted, it is re-established. */
-  drop(peer: string, reason: DownReason): void;
+  drop(peer: string, reason: LinkDownReason): void;
   /**
    * Handles a violation that a higher layer found in the peer's frames as if the link had found it. Returns
    * false if there is no link.

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { createLinkedPair, createMeshHarness, linkInfoOf, linkStateOf } from './virtual-pages.js';
+import { createLinkedPagePair, createMeshHarness, getLinkInfo, getLinkState } from './virtual-pages.js';
 
-describe('the mesh: violations', () => {
+describe('the mesh: protocol violations by a peer', () => {
   it('drops a malformed message, reports it on both sides and keeps the link', () => {
-    const { a, b, clock, network } = createLinkedPair();
+    const { a, b, clock, network } = createLinkedPagePair();
     network.connections[1]?.receive('main', Uint8Array.of(77, 1, 2, 3, 4));
     clock.run();
     expect([a.log, b.log]).toEqual([
@@ -16,20 +16,20 @@ describe('the mesh: violations', () => {
   });
 
   it('closes the link after ten violations in ten seconds, but not after ten in a minute', () => {
-    const { b, clock, network } = createLinkedPair();
+    const { b, clock, network } = createLinkedPagePair();
     for (let count = 0; count < 10; count += 1) {
       network.connections[1]?.receive('main', 'text');
       clock.advance(6_000);
     }
-    expect(linkStateOf(b, 'a')).toBe('direct');
+    expect(getLinkState(b, 'a')).toBe('direct');
     for (let count = 0; count < 10; count += 1) network.connections[1]?.receive('bulk', 'text');
     clock.run();
     expect(b.log.at(-1)).toBe('down a lost');
-    expect(linkInfoOf(b, 'a')?.problem).toBe('too-many-violations');
+    expect(getLinkInfo(b, 'a')?.problem).toBe('too-many-violations');
   });
 
-  it('reports invalid or wrong-role signals on both sides and keeps the link', () => {
-    const { a, b, clock, relay } = createLinkedPair();
+  it('reports a signaling message that is invalid, or that only the other side may send, at both ends and keeps the link', () => {
+    const { a, b, clock, relay } = createLinkedPagePair();
     const bad = (from: string, to: string, data: unknown) => relay.deliver({ from, to, generation: 9, data });
     bad('a', 'b', 'nonsense');
     bad('b', 'a', { kind: 'offer', session: 's', sdp: 'v=0' });
@@ -42,7 +42,7 @@ describe('the mesh: violations', () => {
       'violation a bad-signal',
       'reported-by a bad-signal',
     ]);
-    expect([linkStateOf(a, 'b'), linkStateOf(b, 'a')]).toEqual(['direct', 'direct']);
+    expect([getLinkState(a, 'b'), getLinkState(b, 'a')]).toEqual(['direct', 'direct']);
   });
 
   it.each([
@@ -50,15 +50,18 @@ describe('the mesh: violations', () => {
     ['oversized', { kind: 'offer', session: 's', sdp: 'v'.repeat(40_000) }, 1],
     ['from a future version', { kind: 'restart-ice', session: 's' }, 1],
     ['of an invalid generation', { kind: 'probe', session: 's' }, -1],
-  ])('refuses a signal that is %s through the server when there is no link', (_, data, generation) => {
-    const { clock, relay, open } = createMeshHarness();
-    const [a, b] = [open('a'), open('b')];
-    relay.deliver({ from: 'a', to: 'b', generation, data });
-    clock.run();
-    expect([a.log, b.log]).toEqual([['reported-by b bad-signal'], ['violation a bad-signal']]);
-  });
+  ])(
+    'sends an error reply through the server for a signaling message that is %s, when there is no link',
+    (_, data, generation) => {
+      const { clock, relay, open } = createMeshHarness();
+      const [a, b] = [open('a'), open('b')];
+      relay.deliver({ from: 'a', to: 'b', generation, data });
+      clock.run();
+      expect([a.log, b.log]).toEqual([['reported-by b bad-signal'], ['violation a bad-signal']]);
+    },
+  );
 
-  it('sends at most one refusal per second and never refuses a refusal', () => {
+  it('sends at most one error reply per second for invalid signaling messages, and never replies to an error reply', () => {
     const { clock, relay, open } = createMeshHarness();
     const [a, b] = [open('a'), open('b')];
     for (let count = 0; count < 100; count += 1)
@@ -74,8 +77,8 @@ describe('the mesh: violations', () => {
     expect(b.log.filter((line) => line.startsWith('violation'))).toHaveLength(101);
   });
 
-  it('rejects signals from unknown peers beyond the peer limit', () => {
-    const { a, clock, relay } = createLinkedPair();
+  it('rejects signaling messages from new peers once the maximum number of peers is reached', () => {
+    const { a, clock, relay } = createLinkedPagePair();
     for (let count = 0; count < 400; count += 1) {
       const offerRequest = { kind: 'request-offer', session: `${count}`, initiatorSession: null };
       relay.deliver({ from: `stranger ${count}`, to: 'a', generation: 0, data: offerRequest });

@@ -1,11 +1,15 @@
 import { FrameReader, MeshViolation, MessageWriter, type WireLane } from '../framing/index.js';
 import type { Connection } from './connection.js';
-import { decodeForwarding, encodeForwarding, type ForwardingMessage } from './forwarding-messages.js';
+import {
+  decodeForwardingMessage,
+  encodeForwardingMessage,
+  type ForwardingMessage,
+} from './forwarding-messages.js';
 import { decodeLinkMessage, encodeLinkMessage, type LinkMessage } from './link-messages.js';
-import { encodeStatement, type LinkStatement } from './link-proof.js';
+import { encodeHandshakeStatement, type HandshakeStatement } from './link-proof.js';
 import { type ConnectionSignal, parseSignal } from './signals.js';
-import type { SignalPort } from './types.js';
-import { virtualKeyOf, virtualSignature } from './virtual-identity.js';
+import type { SignalingTransport } from './types.js';
+import { createFakePublicKey, createFakeSignature } from './virtual-identity.js';
 import type { RelayedSignal, VirtualNetwork, VirtualSignalingServer } from './virtual-network.js';
 
 /* Malicious peers and servers for the mesh tests. */
@@ -99,11 +103,11 @@ export class MaliciousForwarder {
     { relay, network }: { readonly relay: VirtualSignalingServer; readonly network: VirtualNetwork },
     page: string,
   ) {
-    this.#asB = new ScriptedPeer(network, 'b', (puppet) => puppet.sendIdentity(virtualKeyOf('c')));
+    this.#asB = new ScriptedPeer(network, 'b', (puppet) => puppet.sendIdentity(createFakePublicKey('c')));
     this.#puppet = new ScriptedPeer(network, 'c', (puppet) => puppet.sendIdentity());
     this.#puppet.join(relay);
     this.#puppet.onOtherFrame = (lane, frame) => {
-      const message = lane === 'control' ? decodeForwarding(frame) : null;
+      const message = lane === 'control' ? decodeForwardingMessage(frame) : null;
       if (message !== null && !(message instanceof MeshViolation)) this.#takeRelayed(page, message);
     };
   }
@@ -118,7 +122,7 @@ export class MaliciousForwarder {
     this.#passed += 1;
     const id = `forged ${this.#passed}`;
     const message = { kind: 'pass', id, from: 'b', to, hops: 1, generation, data } as const;
-    this.#puppet.send('control', encodeForwarding(message));
+    this.#puppet.send('control', encodeForwardingMessage(message));
   }
 
   requestOfferAsB(page: string): void {
@@ -127,7 +131,7 @@ export class MaliciousForwarder {
 
   #takeRelayed(page: string, message: ForwardingMessage): void {
     if (message.kind === 'find' && message.to === 'b')
-      this.#puppet.send('control', encodeForwarding({ kind: 'found', id: message.id, to: 'b' }));
+      this.#puppet.send('control', encodeForwardingMessage({ kind: 'found', id: message.id, to: 'b' }));
     if (message.kind !== 'pass' || message.to !== 'b') return;
     const { generation, data } = message;
     if (Reflect.get(Object(data), 'kind') === 'probe') this.requestOfferAsB(page);
@@ -141,7 +145,10 @@ export class MaliciousForwarder {
 export class ScriptedPeer {
   readonly id: string;
   readonly received: LinkMessage[] = [];
-  /** Received frames from other lanes, and link frames that could not be decoded. */
+  /**
+   * Received frames that are not valid connection management messages: application frames, and frames that
+   * could not be decoded.
+   */
   readonly otherFrames: { readonly lane: WireLane; readonly frame: Uint8Array }[] = [];
   nonce = new Uint8Array(32).fill(0xee);
   session = 'puppet';
@@ -166,7 +173,7 @@ export class ScriptedPeer {
   }
 
   /** Joins the signaling server as `id` and replies to every `probe` with `request-offer`. */
-  join(relay: VirtualSignalingServer): SignalPort {
+  join(relay: VirtualSignalingServer): SignalingTransport {
     const port = relay.join(this.id);
     port.onSignal((from, generation, data) => {
       const signal = parseSignal(generation, data);
@@ -222,12 +229,15 @@ export class ScriptedPeer {
     this.#connection?.send('main', this.#writer.takeMessage());
   }
 
-  sendIdentity(key = virtualKeyOf(this.id)): void {
+  sendIdentity(key = createFakePublicKey(this.id)): void {
     this.sendLinkMessages({ type: 'identity', publicKey: key, nonce: this.nonce });
   }
 
-  /** Returns the statement that a correct page would sign in this peer's position. */
-  statement(verifier: string): LinkStatement {
+  /**
+   * Returns the handshake data that an honest peer with this id would sign to prove its identity to
+   * `verifier`.
+   */
+  statement(verifier: string): HandshakeStatement {
     const identity = this.received.find((message) => message.type === 'identity');
     const fingerprints = this.#connection?.fingerprints();
     if (identity === undefined || fingerprints === undefined || fingerprints === null)
@@ -237,7 +247,7 @@ export class ScriptedPeer {
       room: 'room',
       signer: {
         id: this.id,
-        key: virtualKeyOf(this.id),
+        key: createFakePublicKey(this.id),
         nonce: this.nonce,
         fingerprint: fingerprints.local,
       },
@@ -245,8 +255,8 @@ export class ScriptedPeer {
     };
   }
 
-  sendProof(statement: LinkStatement | Uint8Array, key = virtualKeyOf(this.id)): void {
-    const bytes = statement instanceof Uint8Array ? statement : encodeStatement(statement);
-    this.sendLinkMessages({ type: 'proof', statement: bytes, signature: virtualSignature(key, bytes) });
+  sendProof(statement: HandshakeStatement | Uint8Array, key = createFakePublicKey(this.id)): void {
+    const bytes = statement instanceof Uint8Array ? statement : encodeHandshakeStatement(statement);
+    this.sendLinkMessages({ type: 'proof', statement: bytes, signature: createFakeSignature(key, bytes) });
   }
 }

@@ -1,6 +1,6 @@
 import { sha512 } from '@noble/hashes/sha2.js';
 import { nextInt, seedRandom } from '@quorate/shared/core';
-import type { IdentityPort } from './identity.js';
+import type { MeshIdentityProvider } from './identity.js';
 
 const KEY_BYTES = 32;
 
@@ -9,21 +9,25 @@ const KEY_BYTES = 32;
  * hash of the key and the message: it matches only that pair, but a test can forge it.
  */
 
-export function virtualKeyOf(id: string): Uint8Array<ArrayBuffer> {
+export function createFakePublicKey(id: string): Uint8Array<ArrayBuffer> {
   const key = new Uint8Array(KEY_BYTES);
   key.set(new TextEncoder().encode(id));
   return key;
 }
 
-export function virtualSignature(key: Uint8Array, bytes: Uint8Array): Uint8Array {
+export function createFakeSignature(key: Uint8Array, bytes: Uint8Array): Uint8Array {
   return sha512(new Uint8Array([...key, ...bytes]));
 }
 
 let identities = 0;
 
-/** Creates a fake `IdentityPort` whose callbacks run asynchronously through `soon`. */
-export function virtualIdentity(id: string, soon: (run: () => void) => void, room = 'room'): IdentityPort {
-  const publicKey = virtualKeyOf(id);
+/** Creates a fake `MeshIdentityProvider` whose callbacks run asynchronously through `soon`. */
+export function createFakeIdentityProvider(
+  id: string,
+  soon: (run: () => void) => void,
+  room = 'room',
+): MeshIdentityProvider {
+  const publicKey = createFakePublicKey(id);
   identities += 1;
   const random = seedRandom(identities, 'identity');
   return {
@@ -31,9 +35,9 @@ export function virtualIdentity(id: string, soon: (run: () => void) => void, roo
     publicKey,
     nodeIdOf: (key) => new TextDecoder().decode(key.subarray(0, key.indexOf(0))),
     randomBytes: (length) => Uint8Array.from({ length }, () => nextInt(random, 0, 255)),
-    sign: (bytes, done) => soon(() => done(virtualSignature(publicKey, bytes))),
+    sign: (bytes, done) => soon(() => done(createFakeSignature(publicKey, bytes))),
     verify: (key, bytes, signature, done) => {
-      const expected = virtualSignature(key, bytes);
+      const expected = createFakeSignature(key, bytes);
       soon(() => done(expected.every((byte, index) => byte === signature[index])));
     },
   };

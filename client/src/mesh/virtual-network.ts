@@ -1,9 +1,9 @@
 import { TimerQueue } from '@quorate/shared/core';
 import type { ChannelName } from '../framing/index.js';
 import type { Connection, ConnectionEvents, ConnectionFactory } from './connection.js';
-import type { Fingerprints } from './fingerprint.js';
+import type { CertificateFingerprints } from './fingerprint.js';
 import type { ConnectionSignal } from './signals.js';
-import type { LinkProblem, Scheduler, SignalPort } from './types.js';
+import type { LinkFailureReason, Scheduler, SignalingTransport } from './types.js';
 
 /*
  * Virtual time, signaling and connections for the mesh tests. Nothing happens until `run` or `advance` is
@@ -11,8 +11,8 @@ import type { LinkProblem, Scheduler, SignalPort } from './types.js';
  */
 
 /**
- * A browser reports a silent peer as unreachable after a few seconds, and fails the connection after about 15
- * seconds.
+ * Time after which a simulated connection reports an unresponsive peer as unreachable. Real browsers do so
+ * after a few seconds, and fail the connection after about 15 seconds.
  */
 const unreachableAfterMs = 5_000;
 const iceFailedAfterMs = 16_000;
@@ -75,8 +75,8 @@ export type RelayedSignal = {
   readonly data: unknown;
 };
 
-type Handler = Parameters<SignalPort['onSignal']>[0];
-type Undelivered = Parameters<NonNullable<SignalPort['onUndelivered']>>[0];
+type Handler = Parameters<SignalingTransport['onSignal']>[0];
+type Undelivered = Parameters<NonNullable<SignalingTransport['onUndelivered']>>[0];
 
 /**
  * A fake signaling server that delivers each signal to the page currently registered under the recipient's
@@ -102,7 +102,7 @@ export class VirtualSignalingServer {
   }
 
   /** Registers a page under this id, replacing any page that had it before. */
-  join(self: string): SignalPort {
+  join(self: string): SignalingTransport {
     let onUndelivered: Undelivered = () => undefined;
     return {
       self,
@@ -183,7 +183,7 @@ export class VirtualNetwork {
     for (const connection of this.live) connection.drain();
   }
 
-  failAll(problem: LinkProblem): void {
+  failAll(problem: LinkFailureReason): void {
     for (const connection of this.live) connection.fail(problem);
   }
 }
@@ -272,10 +272,10 @@ export class VirtualConnection implements Connection {
   }
 
   /**
-   * Returns the fingerprints of the actual two ends, since DTLS binds a connection to the certificate in the
-   * description.
+   * Returns the certificate fingerprints of this end and of the end that it is really connected to. As with
+   * DTLS, a man in the middle cannot fake them.
    */
-  fingerprints(): Fingerprints | null {
+  fingerprints(): CertificateFingerprints | null {
     if (this.#remote === null || this.#network.ambiguous) return null;
     return { local: this.#fingerprint(), remote: this.#remote.#fingerprint() };
   }
@@ -288,7 +288,7 @@ export class VirtualConnection implements Connection {
     this.#network.clock.soon(() => done(this.viaTurn));
   }
 
-  fail(problem: LinkProblem): void {
+  fail(problem: LinkFailureReason): void {
     if (this.#phase === 'live') this.#timeOutRemote();
     this.#end(() => this.events.onEnd({ by: 'failure', problem }));
   }

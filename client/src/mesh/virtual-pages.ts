@@ -1,9 +1,9 @@
-import type { Lane, ViolationCode } from '../framing/index.js';
-import type { IdentityPort } from './identity.js';
+import type { FrameLane, LinkViolationCode } from '../framing/index.js';
+import type { MeshIdentityProvider } from './identity.js';
 import { createMesh } from './mesh.js';
-import type { DownReason, Mesh } from './types.js';
+import type { LinkDownReason, Mesh } from './types.js';
 import { ScriptedPeer } from './virtual-attackers.js';
-import { virtualIdentity } from './virtual-identity.js';
+import { createFakeIdentityProvider } from './virtual-identity.js';
 import { VirtualClock, VirtualNetwork, VirtualSignalingServer } from './virtual-network.js';
 
 /** A simulated page: its mesh and a record of the events that the mesh emitted. */
@@ -11,7 +11,7 @@ export type VirtualPage = {
   readonly mesh: Mesh;
   readonly events: EventTarget;
   readonly log: string[];
-  readonly frames: { readonly peer: string; readonly lane: Lane; readonly frame: Uint8Array }[];
+  readonly frames: { readonly peer: string; readonly lane: FrameLane; readonly frame: Uint8Array }[];
 };
 
 /** Creates a virtual clock, signaling server and network on which tests can open pages. */
@@ -19,7 +19,10 @@ export function createMeshHarness() {
   const clock = new VirtualClock();
   const relay = new VirtualSignalingServer(clock);
   const network = new VirtualNetwork(clock);
-  const open = (id: string, identity = virtualIdentity(id, (run) => clock.soon(run))): VirtualPage => {
+  const open = (
+    id: string,
+    identity = createFakeIdentityProvider(id, (run) => clock.soon(run)),
+  ): VirtualPage => {
     const events = new EventTarget();
     const mesh = createMesh({
       signal: relay.join(id),
@@ -32,9 +35,9 @@ export function createMeshHarness() {
     const page: VirtualPage = { mesh, events, log: [], frames: [] };
     mesh.on({
       onUp: (peer) => page.log.push(`up ${peer}`),
-      onDown: (peer, reason: DownReason) => page.log.push(`down ${peer} ${reason}`),
+      onDown: (peer, reason: LinkDownReason) => page.log.push(`down ${peer} ${reason}`),
       onViolation: (peer, { code }) => page.log.push(`violation ${peer} ${code}`),
-      onViolationReported: (peer, code: ViolationCode) => page.log.push(`reported-by ${peer} ${code}`),
+      onViolationReported: (peer, code: LinkViolationCode) => page.log.push(`reported-by ${peer} ${code}`),
       onAuthFailed: (peer, problem, route) =>
         page.log.push(`auth-failed ${peer} ${problem} by ${route.by === 'tab' ? route.tab : route.by}`),
       onFrame: (peer, lane, frame) => page.frames.push({ peer, lane, frame }),
@@ -45,7 +48,7 @@ export function createMeshHarness() {
 }
 
 /** Creates two linked pages, with `a` as the initiator. */
-export function createLinkedPair() {
+export function createLinkedPagePair() {
   const world = createMeshHarness();
   const a = world.open('a');
   const b = world.open('b');
@@ -59,11 +62,11 @@ export function createLinkedPair() {
  * Creates page `a` and a scripted peer that answers as `b`. `cryptoOps` counts the signatures that `a`
  * creates and verifies.
  */
-export function createScriptedPair(onReady?: (puppet: ScriptedPeer) => void) {
+export function createPageWithScriptedPeer(onReady?: (puppet: ScriptedPeer) => void) {
   const world = createMeshHarness();
-  const identity = virtualIdentity('a', (run) => world.clock.soon(run));
+  const identity = createFakeIdentityProvider('a', (run) => world.clock.soon(run));
   const cryptoOps = { verified: 0, signed: 0 };
-  const counting: IdentityPort = {
+  const counting: MeshIdentityProvider = {
     ...identity,
     sign: (...given) => {
       cryptoOps.signed += 1;
@@ -82,5 +85,5 @@ export function createScriptedPair(onReady?: (puppet: ScriptedPeer) => void) {
   return { ...world, a, puppet, cryptoOps };
 }
 
-export const linkStateOf = ({ mesh }: VirtualPage, peer: string) => mesh.links().get(peer)?.state ?? 'none';
-export const linkInfoOf = ({ mesh }: VirtualPage, peer: string) => mesh.links().get(peer);
+export const getLinkState = ({ mesh }: VirtualPage, peer: string) => mesh.links().get(peer)?.state ?? 'none';
+export const getLinkInfo = ({ mesh }: VirtualPage, peer: string) => mesh.links().get(peer);

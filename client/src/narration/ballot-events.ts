@@ -4,8 +4,11 @@ import type { EventTime, TimelineEvent } from './timeline-events.js';
 
 type Note = Extract<TraceEvent, { readonly type: 'note' }>;
 
-/** Converts a trace note from single-decree Paxos into a timeline event. Returns null for other notes. */
-export function timelineEventOfPaxosNote(
+/**
+ * Converts a `note` trace event, in which a single-decree Paxos node logs a protocol step, into an event for
+ * the UI's timeline. Returns null for other notes.
+ */
+export function convertPaxosNoteToTimelineEvent(
   { members, events }: Narration,
   { node, code, data }: Note,
   when: EventTime,

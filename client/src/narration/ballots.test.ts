@@ -1,9 +1,9 @@
 import { emptyLogObservation, type Observation } from '@quorate/shared/core';
 import { expect, test } from 'vitest';
-import { paxosProgressOf, paxosStateOf } from './ballots.js';
+import { computePaxosProgress, getPaxosNodeState } from './ballots.js';
 
 const node = (detail: Observation['detail']) =>
-  paxosStateOf({ ...emptyLogObservation, role: 'acceptor', detail: { quorum: 2, ...detail } });
+  getPaxosNodeState({ ...emptyLogObservation, role: 'acceptor', detail: { quorum: 2, ...detail } });
 const accepted = (ballot: number, text: string, by = 'a') =>
   node({
     promised: ballot,
@@ -14,7 +14,7 @@ const accepted = (ballot: number, text: string, by = 'a') =>
   });
 const chosen = (text: string) => node({ chosenValue: text, chosenBy: 'a', chosenDigest: text });
 
-test('reads the promised ballot, accepted value and chosen value from an observation', () => {
+test("reads the promised ballot, accepted value and chosen value from a Paxos node's reported state", () => {
   expect(node({ promised: 3, accepted: 0 })).toEqual({
     promised: 3,
     accepted: null,
@@ -27,9 +27,9 @@ test('reads the promised ballot, accepted value and chosen value from an observa
 });
 
 test('counts the votes for a value separately for each ballot', () => {
-  expect(paxosProgressOf([node({}), node({})])).toEqual({ kind: 'nothing' });
+  expect(computePaxosProgress([node({}), node({})])).toEqual({ kind: 'nothing' });
   const nodes = [accepted(1, 'red'), accepted(5, 'blue'), accepted(5, 'blue'), accepted(6, 'blue')];
-  expect(paxosProgressOf(nodes)).toMatchObject({
+  expect(computePaxosProgress(nodes)).toMatchObject({
     kind: 'accepted',
     ballot: 5,
     votes: 2,
@@ -38,11 +38,11 @@ test('counts the votes for a value separately for each ballot', () => {
 });
 
 test('lists the chosen value once, or both values if a Byzantine node caused two to be chosen', () => {
-  expect(paxosProgressOf([chosen('red'), chosen('red'), node({})])).toMatchObject({
+  expect(computePaxosProgress([chosen('red'), chosen('red'), node({})])).toMatchObject({
     learnerCount: 2,
     values: [{ text: 'red' }],
   });
-  expect(paxosProgressOf([chosen('red'), chosen('blue')])).toMatchObject({
+  expect(computePaxosProgress([chosen('red'), chosen('blue')])).toMatchObject({
     values: [{ text: 'red' }, { text: 'blue' }],
   });
 });

@@ -1,14 +1,14 @@
 import type { Observation } from '@quorate/shared/core';
 
 /** A Paxos value as a node reports it in its trace. Equal values have the same `digest`. */
-export type ReportedValue = { readonly text: string; readonly by: string; readonly digest: string };
+export type ReportedPaxosValue = { readonly text: string; readonly by: string; readonly digest: string };
 
 /** The state of one node in single-decree Paxos. */
 export type PaxosNodeState = {
   /** The highest ballot that the node has promised, or 0 for none. The node rejects lower ballots. */
   readonly promised: number;
-  readonly accepted: { readonly ballot: number; readonly value: ReportedValue } | null;
-  readonly chosen: ReportedValue | null;
+  readonly accepted: { readonly ballot: number; readonly value: ReportedPaxosValue } | null;
+  readonly chosen: ReportedPaxosValue | null;
   /** Number of acceptors that must accept a value in one ballot for the value to be chosen. */
   readonly quorum: number;
   /** False for a node that only proposes, when proposers and acceptors run on separate nodes. */
@@ -16,10 +16,10 @@ export type PaxosNodeState = {
 };
 
 /**
- * Reads the Paxos state from a node's observation. Other protocols yield a state with nothing promised or
- * accepted.
+ * Extracts the Paxos state from the state that a node has reported. For other protocols, it returns a state
+ * with nothing promised or accepted.
  */
-export function paxosStateOf({ detail }: Observation): PaxosNodeState {
+export function getPaxosNodeState({ detail }: Observation): PaxosNodeState {
   const accepted = reportedValueOf(detail, 'accepted');
   return {
     promised: numberOf(detail['promised']),
@@ -30,11 +30,13 @@ export function paxosStateOf({ detail }: Observation): PaxosNodeState {
   };
 }
 
-/** Returns the Paxos state of every node that has reported an observation. */
-export function paxosStatesOf(
+/** Returns the Paxos state of every node that has reported its state. */
+export function getPaxosNodeStates(
   nodes: readonly { readonly node: ObservedNode | undefined }[],
 ): readonly PaxosNodeState[] {
-  return nodes.flatMap(({ node }) => (node?.observation == null ? [] : [paxosStateOf(node.observation)]));
+  return nodes.flatMap(({ node }) =>
+    node?.observation == null ? [] : [getPaxosNodeState(node.observation)],
+  );
 }
 
 type ObservedNode = { readonly observation: Observation | null };
@@ -45,7 +47,7 @@ export type PaxosProgress =
   /** The value with the most votes in a single ballot. The highest ballot wins a tie. */
   | {
       readonly kind: 'accepted';
-      readonly value: ReportedValue;
+      readonly value: ReportedPaxosValue;
       readonly ballot: number;
       readonly votes: number;
       /**
@@ -58,12 +60,18 @@ export type PaxosProgress =
    * `learnerCount` nodes have learned the chosen value. There are several `values` only if a node is
    * Byzantine.
    */
-  | { readonly kind: 'chosen'; readonly values: readonly ReportedValue[]; readonly learnerCount: number };
+  | {
+      readonly kind: 'chosen';
+      readonly values: readonly ReportedPaxosValue[];
+      readonly learnerCount: number;
+    };
 
-export function paxosProgressOf(nodes: readonly PaxosNodeState[]): PaxosProgress {
+export function computePaxosProgress(nodes: readonly PaxosNodeState[]): PaxosProgress {
   const chosen = nodes.flatMap((node) => (node.chosen === null ? [] : [node.chosen]));
   if (chosen.length > 0) {
-    const values = chosen.filter((value, i) => chosen.findIndex((other) => isSameValue(other, value)) === i);
+    const values = chosen.filter(
+      (value, i) => chosen.findIndex((other) => isSamePaxosValue(other, value)) === i,
+    );
     return { kind: 'chosen', values, learnerCount: chosen.length };
   }
   let most: Extract<PaxosProgress, { kind: 'accepted' }> | null = null;
@@ -71,7 +79,7 @@ export function paxosProgressOf(nodes: readonly PaxosNodeState[]): PaxosProgress
     if (accepted === null) continue;
     const { ballot, value } = accepted;
     const withSameValue = nodes.filter(
-      (node) => node.accepted !== null && isSameValue(node.accepted.value, value),
+      (node) => node.accepted !== null && isSamePaxosValue(node.accepted.value, value),
     );
     const votes = withSameValue.filter((node) => node.accepted?.ballot === ballot).length;
     const isReproposed = withSameValue.some(
@@ -84,11 +92,14 @@ export function paxosProgressOf(nodes: readonly PaxosNodeState[]): PaxosProgress
 }
 
 /** Returns whether two values have the same digest and the same proposer. */
-export function isSameValue(one: ReportedValue, other: ReportedValue): boolean {
+export function isSamePaxosValue(one: ReportedPaxosValue, other: ReportedPaxosValue): boolean {
   return one.by === other.by && one.digest === other.digest;
 }
 
-function reportedValueOf(detail: Observation['detail'], what: 'accepted' | 'chosen'): ReportedValue | null {
+function reportedValueOf(
+  detail: Observation['detail'],
+  what: 'accepted' | 'chosen',
+): ReportedPaxosValue | null {
   const digest = detail[`${what}Digest`];
   if (typeof digest !== 'string') return null;
   return { text: String(detail[`${what}Value`]), by: String(detail[`${what}By`]), digest };

@@ -15,9 +15,10 @@ export type TrackedBroadcast = {
 const maxBroadcasts = 64;
 
 /**
- * Applies a `delivery` trace event. Returns the updated narration and the resulting timeline event, if any.
+ * Records that a node has delivered a broadcast message. Returns the updated summary of the run (the
+ * narration) and the resulting timeline event, if any.
  */
-export function applyDelivery(
+export function applyDeliveryEvent(
   narration: Narration,
   event: Extract<TraceEvent, { readonly type: 'delivery' }>,
   when: EventTime,

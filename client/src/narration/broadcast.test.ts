@@ -1,25 +1,28 @@
 import type { NodeId } from '@quorate/shared/core';
-import { runnableProtocols } from '@quorate/shared/manifest';
+import { listProtocolNames } from '@quorate/shared/manifest';
 import { expect, test } from 'vitest';
-import { type BroadcastHeadline, broadcastHeadline, isPartiallyDelivered } from './broadcast.js';
-import { type ActualNodeStates, narrateSeeds } from './testing/simulated.js';
+import { type BroadcastHeadline, computeBroadcastHeadline, isPartiallyDelivered } from './broadcast.js';
+import { type ActualNodeStates, checkNarrationInSimulations } from './testing/simulated.js';
 
 const isFull = process.env['QUORATE_FULL'] === '1';
 
-test.each(runnableProtocols('broadcast'))(
-  '%s: every broadcast headline matches the actual state of the simulated nodes',
+test.each(listProtocolNames('broadcast'))(
+  '%s: every on-screen headline about a broadcast matches the actual state of the simulated nodes',
   (name) => {
     const headlineKinds = new Set<string>();
     /**
-     * Pairs of receiver and sender with at least one delivery in any incarnation. A restarted node resets its
-     * own counters.
+     * Records, as `seed receiver sender`, which nodes have ever delivered a message from which senders. The
+     * test tracks this itself because a node's counters reset when it restarts.
      */
     const deliveries = new Set<string>();
-    /** The nodes predicted never to deliver a message, keyed by seed and text. */
+    /**
+     * The nodes that the code under test predicts will never deliver a message, keyed by simulation seed and
+     * message text.
+     */
     const never = new Map<string, readonly NodeId[]>();
-    narrateSeeds(name, isFull ? 200 : 2, ({ seed, narration, when, recent, inFlight }) => {
+    checkNarrationInSimulations(name, isFull ? 200 : 2, ({ seed, narration, when, recent, inFlight }) => {
       const spreading = { protocol: name, inFlight };
-      const headline = broadcastHeadline(narration, spreading, when.seenMs);
+      const headline = computeBroadcastHeadline(narration, spreading, when.seenMs);
       headlineKinds.add(headline.kind);
       const { members, broadcasts } = narration;
       // With several broadcasts or a restart, a node's counters no longer show which messages it has

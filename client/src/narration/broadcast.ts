@@ -1,11 +1,11 @@
 import type { MessageId } from '@quorate/shared/trace';
 import type { TrackedBroadcast } from './broadcast-events.js';
-import { headlineHoldMs, type NodeStatusChange, statusChangeOf } from './headline.js';
+import { getCurrentNodeStatusChange, headlineDisplayDurationMs, type NodeStatusChange } from './headline.js';
 import type { Narration } from './narration.js';
 
 /**
- * The headline for a broadcast protocol. `of` is the number of running nodes, and `has` is how many of them
- * have delivered the message.
+ * The data for the one-sentence status shown on screen for a broadcast protocol. `of` is the number of
+ * running nodes, and `has` is how many of them have delivered the message.
  */
 export type BroadcastHeadline =
   | { readonly kind: 'idle' }
@@ -24,7 +24,7 @@ export type BroadcastHeadline =
   | (NodeStatusChange & { readonly up: number });
 
 /** The name of the running protocol and the messages that are still in flight. */
-export type BroadcastContext = {
+export type BroadcastHeadlineInput = {
   readonly protocol: string | null;
   readonly inFlight: ReadonlyMap<MessageId, unknown>;
 };
@@ -32,7 +32,7 @@ export type BroadcastContext = {
 /**
  * Returns whether only the original sender transmits a message in this protocol, as in best-effort broadcast.
  */
-export function hasNoRelaying(protocol: string | null | undefined): boolean {
+export function isNonRelayingProtocol(protocol: string | null | undefined): boolean {
   return protocol === 'best-effort';
 }
 
@@ -46,9 +46,9 @@ const crashSettleMs = 1_000;
  * Returns the headline for a broadcast run: a recent crash or restart, or else how many nodes have delivered
  * the latest message. `nowMs` is on this tab's clock.
  */
-export function broadcastHeadline(
+export function computeBroadcastHeadline(
   narration: Narration,
-  context: BroadcastContext,
+  context: BroadcastHeadlineInput,
   nowMs: number,
 ): BroadcastHeadline {
   const { members, broadcasts, events } = narration;
@@ -66,8 +66,8 @@ export function broadcastHeadline(
   const lastEvent = events.at(-1);
   // With no node running, "all have delivered it" would be true only vacuously.
   const statusChange =
-    running.length === 0 || nowMs - (lastEvent?.seenMs ?? 0) < headlineHoldMs
-      ? statusChangeOf(narration, lastEvent)
+    running.length === 0 || nowMs - (lastEvent?.seenMs ?? 0) < headlineDisplayDurationMs
+      ? getCurrentNodeStatusChange(narration, lastEvent)
       : null;
   if (statusChange !== null && !(isIncomplete && statusChange.nodes.includes(counted.origin)))
     return { ...statusChange, up: running.length };
@@ -83,13 +83,13 @@ export function broadcastHeadline(
 export function isPartiallyDelivered(
   { members, events }: Narration,
   { origin, incarnation, deliveredBy }: TrackedBroadcast,
-  { protocol, inFlight }: BroadcastContext,
+  { protocol, inFlight }: BroadcastHeadlineInput,
   nowMs: number,
 ): boolean {
   const sender = members.get(origin);
   const crash = events.findLast((event) => event.kind === 'crashed' && event.nodes.includes(origin));
   return (
-    hasNoRelaying(protocol) &&
+    isNonRelayingProtocol(protocol) &&
     sender !== undefined &&
     (!sender.isUp || sender.incarnation > incarnation) &&
     nowMs - (crash?.seenMs ?? 0) >= crashSettleMs &&

@@ -1,4 +1,4 @@
-import { type Epoch, epochAt, type Index, type NodeId, type Observation } from '@quorate/shared/core';
+import { type Epoch, getEpochAtIndex, type Index, type NodeId, type Observation } from '@quorate/shared/core';
 import { parseValueText } from '@quorate/shared/store';
 
 /** A command that a client has submitted. */
@@ -10,7 +10,7 @@ export type SubmittedCommand = {
 };
 
 /** A submitted command together with the log index and epoch that a leader assigned to it. */
-export type CommandEntry = SubmittedCommand & {
+export type CommandLogEntry = SubmittedCommand & {
   /** The path that a `put` command writes to, without the leading slash. Absent for other commands. */
   readonly path?: string | undefined;
   readonly index: Index;
@@ -37,7 +37,7 @@ export function summarizeCommand(command: string): string {
 }
 
 /** Returns the path of a `put` command without the leading slash, or undefined for other commands. */
-export function pathOfPut(command: string): string | undefined {
+export function getPutCommandPath(command: string): string | undefined {
   return putPattern.exec(command)?.[1];
 }
 
@@ -45,13 +45,13 @@ export function pathOfPut(command: string): string | undefined {
  * Returns whether a node's log contains the entry with this index and epoch, which together identify an
  * entry. Returns null if a snapshot covers the index.
  */
-export function hasEntry(
+export function hasLogEntry(
   observation: Observation,
-  { index, epoch }: Pick<CommandEntry, 'index' | 'epoch'>,
+  { index, epoch }: Pick<CommandLogEntry, 'index' | 'epoch'>,
 ): boolean | null {
   const accepted = observation.accepted?.find(([slot]) => slot === index);
   if (accepted !== undefined) return accepted[1] === epoch;
   if (index > observation.lastIndex) return false;
   if (index < observation.firstIndex) return null;
-  return epochAt(observation, index) === epoch;
+  return getEpochAtIndex(observation, index) === epoch;
 }

@@ -36,8 +36,8 @@ test('classifies cut links as an isolated minority, several partitions, one link
 });
 
 /**
- * Returns `emit`, which applies a trace event for each given node, and `timeline`, which lists each timeline
- * event's time with its number of cut links or its kind.
+ * Creates a test harness. `emit` applies a trace event once for each given node. `timeline` lists the
+ * resulting timeline events as pairs of a time and either the number of cut links or the event's kind.
  */
 function createHarness() {
   const envelope = { run: 'r', instance: 'server', seq: 1, count: 1, clock: 1, wallMs: 0, incarnation: 1 };
@@ -55,7 +55,7 @@ function createHarness() {
   return { emit, timeline };
 }
 
-test('records a partition once, when a majority of nodes has reported it, and ignores late reports', () => {
+test('adds a network partition to the timeline once, when a majority of nodes has reported it, and ignores later reports of it', () => {
   const { emit, timeline } = createHarness();
   const links = cut('ab cde');
   emit(1, 'ab', { type: 'cuts', links });
@@ -73,7 +73,7 @@ test('records a partition once, when a majority of nodes has reported it, and ig
   ]);
 });
 
-test('records no event when links to a crashed node heal, but records one when they are cut again', () => {
+test('adds no timeline event when the links to a crashed node are restored, but adds one when they are cut again', () => {
   const { emit, timeline } = createHarness();
   const links = cut('a cde');
   emit(1, 'abcde', { type: 'cuts', links });

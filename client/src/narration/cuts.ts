@@ -1,20 +1,26 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { Narration } from './narration.js';
-import { connectedComponents } from './network-partitions.js';
+import { findConnectedComponents } from './network-partitions.js';
 import type { EventTime, TimelineEvent } from './timeline-events.js';
 
 /** A list of directed links that are cut. */
 export type CutLinks = Extract<TraceEvent, { readonly type: 'cuts' }>['links'];
 
 /** The cut links that each node last reported, with the incarnation that made the report. */
-export type ReportedCuts = ReadonlyMap<NodeId, { readonly incarnation: number; readonly links: CutLinks }>;
+export type CutLinksByReportingNode = ReadonlyMap<
+  NodeId,
+  { readonly incarnation: number; readonly links: CutLinks }
+>;
 
 /**
  * Returns the set of cut links that a majority of the running nodes report, or null if no set has a majority.
  * A node that learns of a cut late therefore does not change the result.
  */
-export function majorityCutLinks({ members, cuts }: Pick<Narration, 'members' | 'cuts'>): CutLinks | null {
+export function findCutLinksReportedByMajority({
+  members,
+  cuts,
+}: Pick<Narration, 'members' | 'cuts'>): CutLinks | null {
   const running = [...members].filter(([, { isUp }]) => isUp);
   const reported = running.map(([node, { incarnation }]) => {
     const last = cuts.get(node);
@@ -31,7 +37,7 @@ export function majorityCutLinks({ members, cuts }: Pick<Narration, 'members' | 
  * Returns a timeline event if the set of cut links has changed, or null otherwise. Healing a link to a
  * crashed node does not count as a change.
  */
-export function timelineEventOfCut(
+export function createTimelineEventForCutLinks(
   { members, cut }: Narration,
   links: CutLinks,
   when: EventTime,
@@ -63,7 +69,7 @@ export type PartitionShape =
 
 export function classifyPartition(links: CutLinks, voters: readonly NodeId[]): PartitionShape {
   const isCut = (from: NodeId, to: NodeId): boolean => links.some(([a, b]) => a === from && b === to);
-  const groups = connectedComponents(voters, (from, to) => !isCut(from, to)).toSorted(
+  const groups = findConnectedComponents(voters, (from, to) => !isCut(from, to)).toSorted(
     (a, b) => a.length - b.length,
   );
   const [least = [], next = []] = groups;

@@ -1,8 +1,8 @@
 import type { Narration } from './narration.js';
 
 /**
- * The narration of a run in which nothing has happened yet. It has its own module so that a page can use it
- * before the narration code has loaded.
+ * The initial narration (the summary of a run that the UI displays), before anything has happened. It has its
+ * own module so that a page can use it before the narration code has loaded.
  */
 export const emptyNarration: Narration = {
   members: new Map(),

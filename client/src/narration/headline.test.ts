@@ -1,9 +1,9 @@
-import { type Observation, serverInstance } from '@quorate/shared/core';
+import { type Observation, serverInstanceName } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { expect, test } from 'vitest';
 import { emptyNarration } from './empty-narration.js';
-import { headlineHoldMs, headlineOf, recentStepDownOf } from './headline.js';
-import { applyNodeDown, applyTraceEvent, type MemberState, type Narration } from './narration.js';
+import { computeHeadline, findRecentlySteppedDownLeader, headlineDisplayDurationMs } from './headline.js';
+import { applyNodeDown, applyTraceEvent, type NarratedNodeState, type Narration } from './narration.js';
 
 const voters = ['n1', 'n2', 'n3'];
 const quorum = { voters, needed: 2 };
@@ -12,19 +12,19 @@ const lateMs = 60_000;
 function narrationOf(members: {
   readonly [node: string]: readonly [role: string, epoch: number];
 }): Narration {
-  const all = Object.entries(members).map(([node, [role, epoch]]): [string, MemberState] => [
+  const all = Object.entries(members).map(([node, [role, epoch]]): [string, NarratedNodeState] => [
     node,
     { incarnation: 1, isUp: true, role, epoch, observation: null },
   ]);
   return { ...emptyNarration, members: new Map(all) };
 }
 
-test('reports an election instead of the old leader once there is a candidate in a newer term', () => {
+test('the headline reports an election instead of the old leader once there is a candidate in a newer term', () => {
   const narration = narrationOf({ n1: ['leader', 5], n2: ['candidate', 7], n3: ['follower', 7] });
-  expect(headlineOf(narration, quorum, lateMs)).toEqual({ kind: 'candidate', nodes: ['n2'], epoch: 7 });
+  expect(computeHeadline(narration, quorum, lateMs)).toEqual({ kind: 'candidate', nodes: ['n2'], epoch: 7 });
 });
 
-test('does not report the crash of a node that is no longer a voter', () => {
+test('the headline does not report the crash of a node that is no longer a voter', () => {
   const narration = narrationOf({
     n1: ['leader', 5],
     n2: ['follower', 5],
@@ -32,11 +32,11 @@ test('does not report the crash of a node that is no longer a voter', () => {
     n4: ['follower', 5],
   });
   const gone = applyNodeDown(narration, 'n4', { atMs: 0, seenMs: 0 });
-  expect(headlineOf(gone, { voters: [...voters, 'n4'], needed: 3 }, lateMs)?.kind).toBe('crashed');
-  expect(headlineOf(gone, quorum, lateMs)?.kind).toBe('elected');
+  expect(computeHeadline(gone, { voters: [...voters, 'n4'], needed: 3 }, lateMs)?.kind).toBe('crashed');
+  expect(computeHeadline(gone, quorum, lateMs)?.kind).toBe('elected');
 });
 
-test('keeps an overwritten entry in the headline for the hold time even if its retry commits at once', () => {
+test("the headline keeps reporting an overwritten entry for a few seconds, even if the client's retry commits at once", () => {
   const observation = { firstIndex: 1, lastIndex: 0, commitIndex: 0 } as Observation;
   const narration = narrationOf({ n1: ['leader', 5], n2: ['follower', 5], n3: ['follower', 5] });
   const n3 = { incarnation: 1, isUp: true, role: 'follower', epoch: 5, observation };
@@ -49,15 +49,18 @@ test('keeps an overwritten entry in the headline for the hold time even if its r
       { kind: 'committed', atMs: 1, seenMs: lateMs + 100, count: 1, entry: { ...entry, index: 4, epoch: 5 } },
     ],
   };
-  expect(headlineOf(withOverwrite, quorum, lateMs + 1_000)?.kind).toBe('overwritten');
-  expect(headlineOf(withOverwrite, quorum, lateMs + headlineHoldMs)?.kind).toBe('committed');
+  expect(computeHeadline(withOverwrite, quorum, lateMs + 1_000)?.kind).toBe('overwritten');
+  expect(computeHeadline(withOverwrite, quorum, lateMs + headlineDisplayDurationMs)?.kind).toBe('committed');
 });
 
-test('counts at least a quorum as holding a committed entry whose reports are late', () => {
+test('the headline says that at least a quorum stores a committed entry, even before the nodes have reported storing it', () => {
   const narration = narrationOf({ n1: ['leader', 5], n2: ['follower', 5], n3: ['follower', 5] });
   const entry = { author: 'n3', text: 'pizza', request: '1/1', index: 3, epoch: 5, seenMs: 0 };
   const events: Narration['events'] = [{ kind: 'committed', atMs: 0, seenMs: 0, count: 1, entry }];
-  expect(headlineOf({ ...narration, events }, quorum, lateMs)).toMatchObject({ kind: 'committed', holders: 2 });
+  expect(computeHeadline({ ...narration, events }, quorum, lateMs)).toMatchObject({
+    kind: 'committed',
+    holders: 2,
+  });
 });
 
 test.each([
@@ -65,28 +68,33 @@ test.each([
   ['preparing', 'phase-1'],
   ['prospective-leader', 'discovery'],
   ['view-change', 'view-change'],
-])('reports a %s node as the step %s only while there is no leader', (role, step) => {
-  const others = { n2: [role, 6], n3: ['follower', 5] } as const;
-  const headline = headlineOf(narrationOf(others), quorum, lateMs);
-  expect(headline).toEqual({ kind: 'succession', step, nodes: ['n2'], epoch: 6 });
-  expect(headlineOf(narrationOf({ n1: ['leader', 5], ...others }), quorum, lateMs)?.kind).toBe('elected');
-});
+])(
+  'a node in the role `%s` makes the headline report the leader-change step `%s`, but only while there is no leader',
+  (role, step) => {
+    const others = { n2: [role, 6], n3: ['follower', 5] } as const;
+    const headline = computeHeadline(narrationOf(others), quorum, lateMs);
+    expect(headline).toEqual({ kind: 'succession', step, nodes: ['n2'], epoch: 6 });
+    expect(computeHeadline(narrationOf({ n1: ['leader', 5], ...others }), quorum, lateMs)?.kind).toBe(
+      'elected',
+    );
+  },
+);
 
 function withNote(narration: Narration, node: string, code: string, data: object): Narration {
-  const note = { type: 'note', instance: serverInstance, node, code, data } as TraceEvent;
+  const note = { type: 'note', instance: serverInstanceName, node, code, data } as TraceEvent;
   return applyTraceEvent(narration, note, { atMs: 0, seenMs: 0 });
 }
 
-test('does not say that a candidate timed out if leadership was transferred to it', () => {
+test('the headline does not say that a candidate timed out if leadership was transferred to it', () => {
   const inTerm = (term: number): Narration =>
     withNote(narrationOf({ n1: ['follower', 5], n2: ['candidate', term] }), 'n2', 'timeout-now', { term: 5 });
-  expect(headlineOf(inTerm(6), quorum, lateMs)).toMatchObject({ kind: 'succession', step: 'transfer' });
-  expect(headlineOf(inTerm(7), quorum, lateMs)?.kind).toBe('candidate');
+  expect(computeHeadline(inTerm(6), quorum, lateMs)).toMatchObject({ kind: 'succession', step: 'transfer' });
+  expect(computeHeadline(inTerm(7), quorum, lateMs)?.kind).toBe('candidate');
 });
 
-test('reports a step-down only if it is recent and CheckQuorum caused it', () => {
+test('the headline reports that a leader stepped down only if that happened recently and for lack of a quorum (CheckQuorum)', () => {
   const after = (reason: string): Narration => withNote(emptyNarration, 'n1', 'stepped-down', { reason });
-  expect(recentStepDownOf(after('no-quorum'), 1_000)).toBe('n1');
-  expect(recentStepDownOf(after('no-quorum'), headlineHoldMs)).toBeNull();
-  expect(recentStepDownOf(after('higher-term'), 1_000)).toBeNull();
+  expect(findRecentlySteppedDownLeader(after('no-quorum'), 1_000)).toBe('n1');
+  expect(findRecentlySteppedDownLeader(after('no-quorum'), headlineDisplayDurationMs)).toBeNull();
+  expect(findRecentlySteppedDownLeader(after('higher-term'), 1_000)).toBeNull();
 });

@@ -1,7 +1,7 @@
 import type { NodeId } from '@quorate/shared/core';
-import { type CommandEntry, hasEntry, isSameRequest, type SubmittedCommand } from './command-entry.js';
-import { isEntryRetried, isLeading, type MemberState, type Narration } from './narration.js';
-import { prepareProgressOf } from './prepare-progress.js';
+import { type CommandLogEntry, hasLogEntry, isSameRequest, type SubmittedCommand } from './command-entry.js';
+import { isActingAsLeader, isEntryRetried, type NarratedNodeState, type Narration } from './narration.js';
+import { computePbftPrepareProgress } from './prepare-progress.js';
 import type { ReceivedProposal } from './proposals.js';
 import { isViewChanging } from './protocol-phase.js';
 import type { TimelineEvent } from './timeline-events.js';
@@ -19,16 +19,19 @@ export type Headline =
   | { readonly kind: 'two-leaders'; readonly node: NodeId; readonly epoch: number; readonly stale: NodeId }
   | { readonly kind: 'no-quorum'; readonly up: number }
   | { readonly kind: 'leaderless'; readonly crashed: NodeId | null }
-  /** `nodes` are at the same step of replacing the leader, in the same epoch. */
+  /**
+   * `nodes` are trying to replace the leader, and have reached the same step (such as PreVote or a view
+   * change) in the same epoch.
+   */
   | {
       readonly kind: 'succession';
-      readonly step: SuccessionStep;
+      readonly step: LeaderChangeStep;
       readonly nodes: readonly NodeId[];
       readonly epoch: number;
     }
   /** Raft: `nodes` are candidates in the same term. */
   | { readonly kind: 'candidate'; readonly nodes: readonly NodeId[]; readonly epoch: number }
-  | { readonly kind: 'uncommitted'; readonly entry: CommandEntry; readonly holders: number }
+  | { readonly kind: 'uncommitted'; readonly entry: CommandLogEntry; readonly holders: number }
   /** PBFT: a command is in the prepare phase and has `prepareCount` prepares. */
   | { readonly kind: 'preparing'; readonly entry: SubmittedCommand; readonly prepareCount: number }
   /** `node` has equivocated: it sent conflicting proposals to two other nodes. */
@@ -37,24 +40,27 @@ export type Headline =
       readonly node: NodeId;
       readonly proposals: readonly [ReceivedProposal, ReceivedProposal];
     }
-  /** `isRetry`: an earlier entry with the same command was overwritten. */
+  /**
+   * An entry has been committed. `isRetry` is true if the client resubmitted the command after an earlier
+   * entry for it was overwritten.
+   */
   | {
       readonly kind: 'committed';
-      readonly entry: CommandEntry;
+      readonly entry: CommandLogEntry;
       readonly count: number;
       readonly holders: number;
       readonly isRetry: boolean;
     }
   | {
       readonly kind: 'overwritten';
-      readonly entry: CommandEntry;
+      readonly entry: CommandLogEntry;
       readonly node: NodeId;
       readonly isRetried: boolean;
     }
   | (NodeStatusChange & { readonly up: number });
 
 /** A step towards a new leader, other than a Raft election that follows a timeout. */
-export type SuccessionStep =
+export type LeaderChangeStep =
   | 'pre-vote'
   | 'transfer'
   | 'phase-1'
@@ -69,14 +75,14 @@ export type NodeStatusChange = { readonly kind: 'crashed' | 'restarted'; readonl
  * How long an event such as a new leader stays in the headline, and how long an entry may be uncommitted
  * before the headline reports it as waiting, in real-time ms.
  */
-export const headlineHoldMs = 6_000;
+export const headlineDisplayDurationMs = 6_000;
 
 /**
  * Returns the current headline for a log-based protocol, or null if there is nothing to report. In order of
  * priority, it reports a newly elected leader, a condition that blocks all commits, or the latest event that
  * still applies. `nowMs` is on this tab's clock.
  */
-export function headlineOf(
+export function computeHeadline(
   fullNarration: Narration,
   { voters, needed }: QuorumConfig,
   nowMs: number,
@@ -84,31 +90,37 @@ export function headlineOf(
   // Ignore nodes that are no longer voters.
   const members = new Map([...fullNarration.members].filter(([node]) => voters.includes(node)));
   const narration = { ...fullNarration, members };
-  const leaders = leadersOf(narration);
+  const leaders = findLeaders(narration);
   const up = voters.filter((node) => narration.members.get(node)?.isUp).length;
   const elected = narration.events.findLast((event) => event.kind === 'elected' && event.node === leaders[0]);
   // Keep showing two rival leaders until one of them commits an entry.
   const hasRivalLeaders = leaders.length > 1 && narration.events.at(-1)?.kind !== 'committed';
-  if (elected !== undefined && (hasRivalLeaders || nowMs - elected.seenMs < headlineHoldMs))
+  // A Byzantine or partitioned primary still reports itself as the primary while it is being replaced.
+  const running = [...members.values()].flatMap(({ isUp, observation }) => (isUp ? (observation ?? []) : []));
+  const viewChange = isViewChanging(running) ? successionHeadline(narration) : null;
+  if (
+    viewChange === null &&
+    elected !== undefined &&
+    (hasRivalLeaders || nowMs - elected.seenMs < headlineDisplayDurationMs)
+  )
     return leaderHeadline(narration, leaders);
   if (narration.members.size > 0 && up < needed) return { kind: 'no-quorum', up };
   const [leader] = leaders;
   if (leader === undefined) return leaderlessHeadline(narration);
-  // A Byzantine or partitioned primary still reports itself as the primary while it is being replaced.
-  const running = [...members.values()].flatMap(({ isUp, observation }) => (isUp ? (observation ?? []) : []));
-  const viewChange = isViewChanging(running) ? successionHeadline(narration) : null;
   if (viewChange !== null) return viewChange;
   const election = electionHeadline(narration);
   // An election in a newer term overrides a node that still reports itself as leader, such as a locked phone.
   if (election !== null && election.epoch > (members.get(leader)?.epoch ?? 0)) return election;
   const late = [...narration.uncommitted.values()].findLast(
-    (entry) => nowMs - entry.seenMs >= headlineHoldMs && isStoredOnRunningNode(narration, entry),
+    (entry) => nowMs - entry.seenMs >= headlineDisplayDurationMs && isStoredOnRunningNode(narration, entry),
   );
   const last = latestRelevantEvent(narration, leaders, nowMs);
-  const preparing = prepareProgressOf(narration).find(({ seenMs }) => nowMs - seenMs >= headlineHoldMs);
-  if (preparing !== undefined && preparing.seenMs + headlineHoldMs > (last?.seenMs ?? 0))
+  const preparing = computePbftPrepareProgress(narration).find(
+    ({ seenMs }) => nowMs - seenMs >= headlineDisplayDurationMs,
+  );
+  if (preparing !== undefined && preparing.seenMs + headlineDisplayDurationMs > (last?.seenMs ?? 0))
     return { kind: 'preparing', entry: preparing.command, prepareCount: preparing.prepareCount };
-  if (late !== undefined && late.seenMs + headlineHoldMs > (last?.seenMs ?? 0))
+  if (late !== undefined && late.seenMs + headlineDisplayDurationMs > (last?.seenMs ?? 0))
     return { kind: 'uncommitted', entry: late, holders: countHolders(narration, voters, late) };
   switch (last?.kind) {
     case 'committed':
@@ -135,7 +147,7 @@ export function headlineOf(
     case 'equivocation':
       return { kind: 'equivocation', node: last.node, proposals: last.proposals };
     default: {
-      const statusChange = statusChangeOf(narration, last);
+      const statusChange = getCurrentNodeStatusChange(narration, last);
       return statusChange === null ? leaderHeadline(narration, leaders) : { ...statusChange, up };
     }
   }
@@ -152,13 +164,14 @@ function latestRelevantEvent(
 ): TimelineEvent | undefined {
   const current = narration.events.filter((event) => isEventCurrent(narration, leaders, event));
   const [before, last] = [current.at(-2), current.at(-1)];
-  const isRecentOverwrite = before?.kind === 'overwritten' && nowMs - before.seenMs < headlineHoldMs;
+  const isRecentOverwrite =
+    before?.kind === 'overwritten' && nowMs - before.seenMs < headlineDisplayDurationMs;
   return last?.kind === 'committed' && isRecentOverwrite ? before : last;
 }
 
 /** Returns the running nodes that consider themselves leader, newest epoch first. */
-export function leadersOf({ members }: Narration): readonly NodeId[] {
-  const leading = [...members].filter(([, member]) => isLeading(member));
+export function findLeaders({ members }: Narration): readonly NodeId[] {
+  const leading = [...members].filter(([, member]) => isActingAsLeader(member));
   return leading.sort(([, a], [, b]) => b.epoch - a.epoch).map(([node]) => node);
 }
 
@@ -171,7 +184,10 @@ function leaderHeadline({ members, votes }: Narration, [node, stale]: readonly N
   return { kind: 'elected', node, epoch, votes: new Set(votes.get(`${node}/${epoch}`)).add(node).size };
 }
 
-function electionHeadline({ members, transfer }: Narration): Extract<Headline, { readonly kind: 'candidate' | 'succession' }> | null {
+function electionHeadline({
+  members,
+  transfer,
+}: Narration): Extract<Headline, { readonly kind: 'candidate' | 'succession' }> | null {
   const election = [...members].filter(([, { isUp, role }]) => isUp && role === 'candidate');
   const epoch = Math.max(0, ...election.map(([, member]) => member.epoch));
   const nodes = election.flatMap(([node, member]) => (member.epoch === epoch ? node : []));
@@ -180,7 +196,7 @@ function electionHeadline({ members, transfer }: Narration): Extract<Headline, {
   return nodes.length === 0 ? null : { kind: 'candidate', nodes, epoch };
 }
 
-function successionStepOf({ isUp, role, observation }: MemberState): SuccessionStep | null {
+function successionStepOf({ isUp, role, observation }: NarratedNodeState): LeaderChangeStep | null {
   if (!isUp) return null;
   switch (role) {
     case 'pre-candidate':
@@ -196,7 +212,10 @@ function successionStepOf({ isUp, role, observation }: MemberState): SuccessionS
   }
 }
 
-/** Returns the step that is under way in the newest epoch, or null if no node is trying to replace the leader. */
+/**
+ * Returns a headline for the leader change that is under way in the newest epoch, or null if no node is
+ * trying to replace the leader.
+ */
 function successionHeadline({ members }: Narration): Headline | null {
   const active = [...members].flatMap(([node, member]) => {
     const step = successionStepOf(member);
@@ -215,8 +234,8 @@ function successionHeadline({ members }: Narration): Headline | null {
  * Returns the leader that has just stepped down for lack of a quorum, or null. A later election takes
  * priority.
  */
-export function recentStepDownOf({ stepDown, events }: Narration, nowMs: number): NodeId | null {
-  if (stepDown === null || nowMs - stepDown.seenMs >= headlineHoldMs) return null;
+export function findRecentlySteppedDownLeader({ stepDown, events }: Narration, nowMs: number): NodeId | null {
+  if (stepDown === null || nowMs - stepDown.seenMs >= headlineDisplayDurationMs) return null;
   const elected = events.findLast(({ kind }) => kind === 'elected');
   return elected !== undefined && elected.seenMs > stepDown.seenMs ? null : stepDown.node;
 }
@@ -234,10 +253,10 @@ function leaderlessHeadline(narration: Narration): Headline | null {
 }
 
 /**
- * Returns the nodes of a crash or restart event that are still down or still up, respectively. Returns null
- * if there are none.
+ * Returns the part of a crash or restart event that still applies: the crashed nodes that are still down, or
+ * the restarted nodes that are still up. Returns null if there are none.
  */
-export function statusChangeOf(
+export function getCurrentNodeStatusChange(
   { members }: Narration,
   event: TimelineEvent | undefined,
 ): NodeStatusChange | null {
@@ -263,10 +282,10 @@ export function isEventCurrent(
       return event.node === leader;
     case 'crashed':
     case 'restarted':
-      return statusChangeOf(narration, event) !== null;
+      return getCurrentNodeStatusChange(narration, event) !== null;
     case 'overwritten': {
       const observation = members.get(event.node)?.observation ?? null;
-      return observation !== null && hasEntry(observation, event.entry) === false;
+      return observation !== null && hasLogEntry(observation, event.entry) === false;
     }
     case 'committed':
     case 'equivocation':
@@ -280,16 +299,16 @@ export function isEventCurrent(
 /**
  * Counts the voters that store the entry. An index that a snapshot covers is committed and counts as stored.
  */
-function countHolders({ members }: Narration, voters: readonly NodeId[], entry: CommandEntry): number {
+function countHolders({ members }: Narration, voters: readonly NodeId[], entry: CommandLogEntry): number {
   return voters.filter((node) => {
     const observation = members.get(node)?.observation ?? null;
-    return observation !== null && hasEntry(observation, entry) !== false;
+    return observation !== null && hasLogEntry(observation, entry) !== false;
   }).length;
 }
 
 /** Returns whether a running node stores the entry, so that it can still be committed. */
-function isStoredOnRunningNode({ members }: Narration, entry: CommandEntry): boolean {
+function isStoredOnRunningNode({ members }: Narration, entry: CommandLogEntry): boolean {
   return [...members.values()].some(
-    ({ isUp, observation }) => isUp && observation !== null && hasEntry(observation, entry) === true,
+    ({ isUp, observation }) => isUp && observation !== null && hasLogEntry(observation, entry) === true,
   );
 }

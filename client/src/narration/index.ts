@@ -1,17 +1,24 @@
 export {
-  isSameValue,
+  computePaxosProgress,
+  getPaxosNodeState,
+  getPaxosNodeStates,
+  isSamePaxosValue,
   type PaxosNodeState,
-  paxosProgressOf,
-  paxosStateOf,
-  paxosStatesOf,
-  type ReportedValue,
+  type ReportedPaxosValue,
 } from './ballots.js';
-export { type BroadcastHeadline, broadcastHeadline, hasNoRelaying } from './broadcast.js';
-export { type CommandEntry, hasEntry } from './command-entry.js';
+export { type BroadcastHeadline, computeBroadcastHeadline, isNonRelayingProtocol } from './broadcast.js';
+export { type CommandLogEntry, hasLogEntry } from './command-entry.js';
 export { type CutLinks, classifyPartition, type PartitionShape } from './cuts.js';
 export { emptyNarration } from './empty-narration.js';
-export { type Headline, headlineHoldMs, headlineOf, leadersOf, type QuorumConfig, recentStepDownOf } from './headline.js';
-export { type LeadershipSpan, leadershipSpansOf } from './leadership-spans.js';
+export {
+  computeHeadline,
+  findLeaders,
+  findRecentlySteppedDownLeader,
+  type Headline,
+  headlineDisplayDurationMs,
+  type QuorumConfig,
+} from './headline.js';
+export { computeLeadershipSpans, type LeadershipSpan } from './leadership-spans.js';
 export { type LogBranch, type LogSegment, type MergedLog, mergeLogs } from './merged-log.js';
 export {
   applyNodeDown,
@@ -21,27 +28,27 @@ export {
   type Narration,
 } from './narration.js';
 export { findPartitions, type NetworkPartition } from './network-partitions.js';
-export { cutsBetween, partitionFaults } from './partition-faults.js';
-export { type PaxosHeadline, paxosHeadline } from './paxos-headline.js';
+export { createLinkCutFaults, createPartitionFaults } from './partition-faults.js';
+export { computePaxosHeadline, type PaxosHeadline } from './paxos-headline.js';
 export {
-  type ByzantineKnowledge,
-  minColludersToBreakSafety,
-  type PollContext,
+  countColludersNeededToBreakSafety,
+  findCorrectPollChoice,
+  type KnownByzantineNodes,
+  type PollSuggestionInput,
   type PollTopic,
-  resolvePoll,
   type SuggestedPoll,
   suggestPolls,
 } from './polls/index.js';
-export { type PrepareProgress, prepareProgressOf } from './prepare-progress.js';
-export { commandsOfProposal, type ReceivedProposal } from './proposals.js';
-export { clusterPhaseOf, nodePhaseOf, protocolPhases } from './protocol-phase.js';
-export { recapForLateJoiner } from './recap.js';
+export { computePbftPrepareProgress, type PbftPrepareProgress } from './prepare-progress.js';
+export { getProposalCommands, type ReceivedProposal } from './proposals.js';
+export { getClusterPhase, getNodePhase, protocolPhases } from './protocol-phase.js';
+export { createRecapForLateJoiner } from './recap.js';
 export type { EventTime, TimelineEvent } from './timeline-events.js';
 export {
-  eventToleranceMs,
+  computeReplayRange,
+  convertTimelinePositionToTime,
+  convertTimeToTimelinePosition,
   previousEventIndex,
   type ReplayRange,
-  replayRangeOf,
-  timeAtPosition,
-  timelinePositionAt,
+  simultaneousEventToleranceMs,
 } from './timeline-position.js';

@@ -1,9 +1,10 @@
 import type { TimelineEvent } from './timeline-events.js';
-import { timelinePositionAt } from './timeline-position.js';
+import { convertTimeToTimelinePosition } from './timeline-position.js';
 
 /**
- * A range of timeline positions with the epochs of its leaders, newest first. There are two epochs until an
- * old leader learns of the new one. In leaderless Paxos, the epoch is the highest ballot so far.
+ * A stretch of the timeline during which the set of leaders does not change, with their epochs, newest first.
+ * There are two epochs while an old leader has not yet learned of the new one. In leaderless Paxos, the epoch
+ * is the highest ballot so far.
  */
 export type LeadershipSpan = {
   readonly from: number;
@@ -12,8 +13,8 @@ export type LeadershipSpan = {
 };
 
 /**
- * A gap between two leaders that is shorter than this counts as a handover and is not drawn, because the
- * evenly spaced timeline would exaggerate it.
+ * Longest gap between two leaders that the timeline omits. The timeline spaces events evenly, so it would
+ * exaggerate such a short gap.
  */
 const maxHandoverMs = 50;
 
@@ -21,7 +22,7 @@ const maxHandoverMs = 50;
  * Splits the timeline between positions `first` and `end` into spans that each have a constant set of
  * leaders.
  */
-export function leadershipSpansOf(
+export function computeLeadershipSpans(
   events: readonly TimelineEvent[],
   nowMs: number,
   first: number,
@@ -54,5 +55,5 @@ function endOf(events: readonly TimelineEvent[], untilMs: number | null, nowMs: 
   if (untilMs === null) return events.length;
   const next = events.findIndex(({ kind, atMs }) => kind === 'elected' && atMs >= untilMs);
   const isHandedOver = (events[next]?.atMs ?? Infinity) - untilMs < maxHandoverMs;
-  return isHandedOver ? next : timelinePositionAt(events, untilMs, nowMs);
+  return isHandedOver ? next : convertTimeToTimelinePosition(events, untilMs, nowMs);
 }

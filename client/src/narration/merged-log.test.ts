@@ -1,6 +1,6 @@
 import { type Epoch, emptyLogObservation, type Observation } from '@quorate/shared/core';
 import { expect, test } from 'vitest';
-import type { CommandEntry } from './command-entry.js';
+import type { CommandLogEntry } from './command-entry.js';
 import { emptyNarration } from './empty-narration.js';
 import { type LogBranch, type LogSegment, mergeLogs } from './merged-log.js';
 import type { Narration } from './narration.js';
@@ -25,9 +25,16 @@ function narrationOf(
     ] as const;
   });
   const all = entries.map(
-    ([index, epoch, text]): CommandEntry => ({ index, epoch, text, author: 'n', request: text, seenMs: 0 }),
+    ([index, epoch, text]): CommandLogEntry => ({
+      index,
+      epoch,
+      text,
+      author: 'n',
+      request: text,
+      seenMs: 0,
+    }),
   );
-  const isCommitted = ({ index, epoch }: CommandEntry): boolean =>
+  const isCommitted = ({ index, epoch }: CommandLogEntry): boolean =>
     Object.values(nodes).some(({ log, commit }) => commit >= index && log[index - 1] === epoch);
   return {
     ...emptyNarration,
@@ -57,7 +64,7 @@ const entries = [
   [5, 2, 'bulgogi'],
 ] as const;
 
-test('merges divergent logs into a common prefix and one branch per side, listing the nodes that are behind', () => {
+test('merges divergent logs into a common prefix and one branch per conflicting suffix, and lists the nodes that store only part of a branch', () => {
   const old = { log: [1, 1, 1, 1], commit: 3 };
   const narration = narrationOf(
     {
@@ -74,7 +81,7 @@ test('merges divergent logs into a common prefix and one branch per side, listin
   expect(branches.map(formatBranch)).toEqual(['pizza? at ab', '| bulgogi✓ at cd, not yet e']);
 });
 
-test('puts uncommitted entries in a single branch when logs agree, and has no branch when all are committed', () => {
+test('when the logs do not conflict, shows the uncommitted entries as a single branch, or no branch if all entries are committed', () => {
   const nodes = { a: { log: [1, 1, 1, 1], commit: 2 }, b: { log: [1, 1, 1], commit: 2 } };
   const { commonPrefix, branches } = mergeLogs(narrationOf(nodes, entries), ['a', 'b']);
   expect([formatSegments(commonPrefix), ...branches.map(formatBranch)]).toEqual([
@@ -85,7 +92,7 @@ test('puts uncommitted entries in a single branch when logs agree, and has no br
   expect(mergeLogs(narrationOf(allCommitted, entries), ['a', 'b'])).toMatchObject({ branches: [] });
 });
 
-test('creates no branch for internal entries or for entries that a crash lost before they reached the disk', () => {
+test('shows no log branch for entries without a user command, or for entries that a crash lost before they reached the disk', () => {
   const internalOnly = { a: { log: [1, 1, 1, 1], commit: 3 }, b: { log: [1, 1, 1, 2], commit: 4 } };
   expect(mergeLogs(narrationOf(internalOnly, entries.slice(0, 2)), ['a', 'b']).branches).toEqual([]);
   const narration = narrationOf({ ...internalOnly, a: { ...internalOnly.a, isUp: false } }, entries);

@@ -1,13 +1,13 @@
-import { type Epoch, epochAt, type Index, type NodeId, type Observation } from '@quorate/shared/core';
-import { type CommandEntry, isSameRequest } from './command-entry.js';
-import type { MemberState, Narration } from './narration.js';
+import { type Epoch, getEpochAtIndex, type Index, type NodeId, type Observation } from '@quorate/shared/core';
+import { type CommandLogEntry, isSameRequest } from './command-entry.js';
+import type { NarratedNodeState, Narration } from './narration.js';
 
 /**
  * Part of a log for display: either one entry with a user's command, or `count` consecutive internal entries,
  * such as a leader's no-op or the opening of a session.
  */
 export type LogSegment =
-  | { readonly kind: 'command'; readonly entry: CommandEntry; readonly isCommitted: boolean }
+  | { readonly kind: 'command'; readonly entry: CommandLogEntry; readonly isCommitted: boolean }
   | { readonly kind: 'internal'; readonly first: Index; readonly count: number };
 
 /** One of the suffixes that follow the point where the nodes' logs diverge. */
@@ -81,7 +81,7 @@ function isCommandSegment(piece: LogSegment): piece is Extract<LogSegment, { rea
   return piece.kind === 'command';
 }
 
-function logOf(node: NodeId, member: MemberState | undefined): readonly Log[] {
+function logOf(node: NodeId, member: NarratedNodeState | undefined): readonly Log[] {
   const observation = member?.observation ?? null;
   if (member === undefined || observation === null) return [];
   const last = Math.max(observation.lastIndex, observation.accepted?.at(-1)?.[0] ?? 0);
@@ -123,11 +123,11 @@ function epochIn({ observation, last }: Log, index: Index): Epoch | null {
   if (accepted !== undefined) return accepted[1];
   return index < observation.firstIndex || index > Math.min(last, observation.lastIndex)
     ? null
-    : epochAt(observation, index);
+    : getEpochAtIndex(observation, index);
 }
 
 /** Returns the command entry that the log holds at `index`, if any. */
-function entryAt(narration: Narration, log: Log, index: Index): CommandEntry | undefined {
+function entryAt(narration: Narration, log: Log, index: Index): CommandLogEntry | undefined {
   const committed = narration.committed.get(index);
   if (index <= log.observation.commitIndex) return committed;
   const epoch = epochIn(log, index);

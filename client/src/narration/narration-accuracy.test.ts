@@ -1,29 +1,29 @@
 import { majority, type NodeId, type Observation } from '@quorate/shared/core';
-import { runnableProtocols } from '@quorate/shared/manifest';
+import { listProtocolNames } from '@quorate/shared/manifest';
 import { expect, test } from 'vitest';
-import { type CommandEntry, hasEntry } from './command-entry.js';
-import { type Headline, headlineOf, type SuccessionStep } from './headline.js';
+import { type CommandLogEntry, hasLogEntry } from './command-entry.js';
+import { computeHeadline, type Headline, type LeaderChangeStep } from './headline.js';
 import { type MergedLog, mergeLogs } from './merged-log.js';
-import { recapForLateJoiner } from './recap.js';
-import { type ActualNodeStates, narrateSeeds } from './testing/simulated.js';
+import { createRecapForLateJoiner } from './recap.js';
+import { type ActualNodeStates, checkNarrationInSimulations } from './testing/simulated.js';
 import type { TimelineEvent } from './timeline-events.js';
 
 const isFull = process.env['QUORATE_FULL'] === '1';
 
-test.each(runnableProtocols('log'))(
-  '%s: every headline, recap and merged log matches the actual state of the simulated nodes',
+test.each(listProtocolNames('log'))(
+  '%s: every on-screen headline, summary for late joiners and combined log view matches the actual state of the simulated nodes',
   (name) => {
     const headlineKinds = new Set<string>();
     let forks = 0;
-    narrateSeeds(name, isFull ? 200 : 1, ({ seed, narration, when, voters, recent }) => {
+    checkNarrationInSimulations(name, isFull ? 200 : 1, ({ seed, narration, when, voters, recent }) => {
       const history = mergeLogs(narration, voters);
       forks += history.branches.length > 1 ? 1 : 0;
       if (!recent.some((truth) => matchesLogs(history, truth)))
         expect({ seed, when, history, recent }).toBe('true');
-      for (const event of recapForLateJoiner(narration, Number.POSITIVE_INFINITY))
+      for (const event of createRecapForLateJoiner(narration, Number.POSITIVE_INFINITY))
         if (!recent.some((truth) => isStillTrue(event, truth)))
           expect({ seed, when, event, recent }).toBe('true');
-      const headline = headlineOf(narration, { voters, needed: majority(voters.length) }, when.seenMs);
+      const headline = computeHeadline(narration, { voters, needed: majority(voters.length) }, when.seenMs);
       if (headline === null) return;
       headlineKinds.add(headline.kind);
       if (!recent.some((truth) => isTrue(headline, truth)))
@@ -35,8 +35,8 @@ test.each(runnableProtocols('log'))(
 );
 
 /**
- * Returns whether each node listed for a branch stores its entries, and no entry shown as uncommitted is
- * committed.
+ * Returns whether the combined log view is accurate: each node that it lists for a branch really stores that
+ * branch's entries, and no entry shown as uncommitted is committed.
  */
 function matchesLogs({ branches }: MergedLog, { nodes }: ActualNodeStates): boolean {
   const states = [...nodes.values()].filter((state) => state !== null);
@@ -46,11 +46,11 @@ function matchesLogs({ branches }: MergedLog, { nodes }: ActualNodeStates): bool
       const { entry, isCommitted } = piece;
       // In Multi-Paxos, each node may hold the command under a different ballot.
       const has = (state: Observation): boolean =>
-        hasEntry(state, entry) !== false ||
+        hasLogEntry(state, entry) !== false ||
         (isCommitted && (state.accepted ?? []).some(([slot]) => slot === entry.index));
       const holders = upToDate.flatMap((node) => nodes.get(node) ?? []);
       const isKnown = states.some(
-        (state) => state.commitIndex >= entry.index && hasEntry(state, entry) === true,
+        (state) => state.commitIndex >= entry.index && hasLogEntry(state, entry) === true,
       );
       return holders.every(has) && (isCommitted || !isKnown);
     }),
@@ -77,7 +77,7 @@ function isStillTrue(event: TimelineEvent, truth: ActualNodeStates): boolean {
   }
 }
 
-const successionRoles: { readonly [step in SuccessionStep]: string } = {
+const successionRoles: { readonly [step in LeaderChangeStep]: string } = {
   'pre-vote': 'pre-candidate',
   transfer: 'candidate',
   'phase-1': 'preparing',
@@ -86,8 +86,11 @@ const successionRoles: { readonly [step in SuccessionStep]: string } = {
   'view-change': 'view-change',
 };
 
-/** Only ZAB reports a phase besides its role. */
-function isInPhase({ detail }: Observation, step: SuccessionStep): boolean {
+/**
+ * Returns whether a node's reported phase matches this step of a leader change. Only ZAB reports a phase, so
+ * it is always true for other protocols.
+ */
+function isInPhase({ detail }: Observation, step: LeaderChangeStep): boolean {
   return (detail['phase'] ?? step) === step;
 }
 
@@ -99,9 +102,10 @@ function isTrue(headline: Headline, { nodes }: ActualNodeStates): boolean {
       state?.leader === node && state.votesNeeded === undefined && (epoch ?? state.epoch) === state.epoch
     );
   };
-  const has = (entry: CommandEntry): boolean => states.some((state) => hasEntry(state, entry) !== false);
-  const isCommitted = (entry: CommandEntry): boolean =>
-    states.some((state) => state.commitIndex >= entry.index && hasEntry(state, entry) === true);
+  const has = (entry: CommandLogEntry): boolean =>
+    states.some((state) => hasLogEntry(state, entry) !== false);
+  const isCommitted = (entry: CommandLogEntry): boolean =>
+    states.some((state) => state.commitIndex >= entry.index && hasLogEntry(state, entry) === true);
   switch (headline.kind) {
     case 'elected':
       return leads(headline.node, headline.epoch);
@@ -115,7 +119,11 @@ function isTrue(headline: Headline, { nodes }: ActualNodeStates): boolean {
     case 'succession':
       return headline.nodes.every((node) => {
         const state = nodes.get(node);
-        return state?.role === successionRoles[headline.step] && state.epoch === headline.epoch && isInPhase(state, headline.step);
+        return (
+          state?.role === successionRoles[headline.step] &&
+          state.epoch === headline.epoch &&
+          isInPhase(state, headline.step)
+        );
       });
     case 'leaderless':
       return [...nodes.keys()].every((node) => !leads(node));
@@ -135,7 +143,7 @@ function isTrue(headline: Headline, { nodes }: ActualNodeStates): boolean {
       return has(headline.entry);
     case 'overwritten': {
       const state = nodes.get(headline.node) ?? null;
-      return state !== null && hasEntry(state, headline.entry) === false;
+      return state !== null && hasLogEntry(state, headline.entry) === false;
     }
     case 'crashed':
       return headline.nodes.every((node) => nodes.get(node) === null) && states.length === headline.up;

@@ -4,18 +4,34 @@ import {
   type Index,
   type NodeId,
   type Observation,
-  serverInstance,
+  serverInstanceName,
 } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
-import { timelineEventOfPaxosNote } from './ballot-events.js';
-import { applyDelivery, type TrackedBroadcast } from './broadcast-events.js';
-import { type CommandEntry, hasEntry, isSameRequest, pathOfPut, summarizeCommand } from './command-entry.js';
-import { type CutLinks, majorityCutLinks, type ReportedCuts, timelineEventOfCut } from './cuts.js';
+import { convertPaxosNoteToTimelineEvent } from './ballot-events.js';
+import { applyDeliveryEvent, type TrackedBroadcast } from './broadcast-events.js';
+import {
+  type CommandLogEntry,
+  getPutCommandPath,
+  hasLogEntry,
+  isSameRequest,
+  summarizeCommand,
+} from './command-entry.js';
+import {
+  type CutLinks,
+  type CutLinksByReportingNode,
+  createTimelineEventForCutLinks,
+  findCutLinksReportedByMajority,
+} from './cuts.js';
 import { type AcceptedProposals, addProposal, findEquivocation } from './proposals.js';
-import { appendTimelineEvent, type EventTime, endLeadership, type TimelineEvent } from './timeline-events.js';
+import {
+  appendTimelineEvent,
+  type EventTime,
+  markLeadershipEnded,
+  type TimelineEvent,
+} from './timeline-events.js';
 
-/** The state of one node, as far as the narration needs it. */
-export type MemberState = {
+/** The state of one node, limited to what is needed to describe the run on screen. */
+export type NarratedNodeState = {
   readonly incarnation: number;
   readonly isUp: boolean;
   readonly role: string;
@@ -28,25 +44,28 @@ export type MemberState = {
  * parts that do not change.
  */
 export type Narration = {
-  readonly members: ReadonlyMap<NodeId, MemberState>;
-  readonly cuts: ReportedCuts;
+  readonly members: ReadonlyMap<NodeId, NarratedNodeState>;
+  readonly cuts: CutLinksByReportingNode;
   /** The links that are currently cut. */
   readonly cut: CutLinks;
   /** Entries that no node has reported as committed, keyed by index and epoch, oldest first. */
-  readonly uncommitted: ReadonlyMap<string, CommandEntry>;
+  readonly uncommitted: ReadonlyMap<string, CommandLogEntry>;
   /** The most recently committed entries, keyed by log index. */
-  readonly committed: ReadonlyMap<Index, CommandEntry>;
+  readonly committed: ReadonlyMap<Index, CommandLogEntry>;
   /** PBFT: the proposals that replicas have accepted from a primary. */
   readonly proposals: AcceptedProposals;
   /** The nodes that voted in each election, keyed by candidate and term. */
   readonly votes: ReadonlyMap<string, ReadonlySet<NodeId>>;
-  /** Raft: the node that last received TimeoutNow, and the term in which that made it a candidate. */
+  /**
+   * Raft: the target of the latest leadership transfer (the node that received TimeoutNow), and the term in
+   * which it became a candidate.
+   */
   readonly transfer: { readonly node: NodeId; readonly epoch: Epoch } | null;
   /** Raft: the leader that last stepped down because it had lost contact with a quorum. */
   readonly stepDown: { readonly node: NodeId; readonly seenMs: number } | null;
   /**
-   * For each node, the highest committed index known to this tab when the node last served a read from its
-   * lease.
+   * For each node that has served a read under its leader lease, the highest log index that this tab knew to
+   * be committed at the time of the latest such read.
    */
   readonly leaseReads: ReadonlyMap<NodeId, Index>;
   /** The most recent messages of a broadcast protocol, keyed by broadcast name. */
@@ -55,18 +74,18 @@ export type Narration = {
   readonly events: readonly TimelineEvent[];
 };
 
-/** Limits on the size of the narration's maps. The oldest items are evicted first. */
+/** Maximum number of uncommitted entries to track. The oldest are evicted first, as with the limits below. */
 const maxUncommitted = 64;
 const maxCommitted = 512;
 const maxElections = 32;
 
 /**
- * The protocols' names for the leader role. The role decides, because a candidate may also report itself as
- * the leader.
+ * The names that the protocols use for the leader role. Leaders are identified by role, because a candidate
+ * may also name itself in its `leader` field.
  */
 const leadingRoles: ReadonlySet<string> = new Set(['leader', 'leading', 'primary']);
 
-export function isLeading({ isUp, role }: MemberState): boolean {
+export function isActingAsLeader({ isUp, role }: NarratedNodeState): boolean {
   return isUp && leadingRoles.has(role);
 }
 
@@ -75,7 +94,7 @@ type NodeIncarnation = { readonly node: NodeId; readonly incarnation: number };
 /** Returns the narration updated with one trace event. This function is pure. */
 export function applyTraceEvent(narration: Narration, event: TraceEvent, when: EventTime): Narration {
   // When the runtime itself fails, its `crashed` event names no instance.
-  if (event.instance !== serverInstance && event.type !== 'crashed') return narration;
+  if (event.instance !== serverInstanceName && event.type !== 'crashed') return narration;
   switch (event.type) {
     case 'started':
       return applyStart(narration, event, event.recovered, when);
@@ -95,11 +114,14 @@ export function applyTraceEvent(narration: Narration, event: TraceEvent, when: E
       return applyProposal(narration, event, when);
     case 'cuts': {
       const cuts = new Map(narration.cuts).set(event.node, event);
-      const cut = majorityCutLinks({ ...narration, cuts }) ?? narration.cut;
-      return withTimelineEvent({ ...narration, cuts, cut }, timelineEventOfCut(narration, cut, when));
+      const cut = findCutLinksReportedByMajority({ ...narration, cuts }) ?? narration.cut;
+      return withTimelineEvent(
+        { ...narration, cuts, cut },
+        createTimelineEventForCutLinks(narration, cut, when),
+      );
     }
     case 'delivery':
-      return withTimelineEvent(...applyDelivery(narration, event, when));
+      return withTimelineEvent(...applyDeliveryEvent(narration, event, when));
     case 'note':
       return applyNote(narration, event, when);
     default:
@@ -111,7 +133,7 @@ export function applyTraceEvent(narration: Narration, event: TraceEvent, when: E
 export function applyNodeDown(narration: Narration, node: NodeId, when: EventTime): Narration {
   const member = narration.members.get(node);
   if (member?.isUp !== true) return narration;
-  const leader = isLeading(member) ? node : null;
+  const leader = isActingAsLeader(member) ? node : null;
   const gone = withMember(narration, node, { ...member, isUp: false }, when);
   return withTimelineEvent(gone, { ...when, kind: 'crashed', nodes: [node], leader });
 }
@@ -137,8 +159,8 @@ export function applyNodeReturn(narration: Narration, node: NodeId, when: EventT
   return withTimelineEvent(back, { ...when, kind: 'restarted', node });
 }
 
-/** Returns whether the room has regained contact with the node but the node has not reported a role since. */
-function hasJustReturned({ isUp, role }: MemberState): boolean {
+/** Returns whether a node is reachable again after being down, but has not yet reported its role. */
+function hasJustReturned({ isUp, role }: NarratedNodeState): boolean {
   return isUp && role === '';
 }
 
@@ -166,7 +188,7 @@ function applyRole(
   if (incarnation < (member?.incarnation ?? 0)) return narration;
   const before = member?.incarnation === incarnation ? member : undefined;
   if (before?.role === role && before.epoch === epoch) return narration;
-  const now: MemberState = {
+  const now: NarratedNodeState = {
     incarnation,
     isUp: before?.isUp ?? true,
     role,
@@ -174,7 +196,7 @@ function applyRole(
     observation: before?.observation ?? null,
   };
   const next = withMember(narration, node, now, when);
-  return isLeading(now)
+  return isActingAsLeader(now)
     ? withTimelineEvent(next, { ...when, kind: 'elected', node, epoch, untilMs: null })
     : next;
 }
@@ -193,7 +215,7 @@ function applyState(
   return detectCommits(detectOverwrites(seen, node, member.observation, when), when);
 }
 
-/** Adds a timeline event for each entry that the node has discarded since its previous observation. */
+/** Adds a timeline event for each log entry that a node has discarded since it last reported its state. */
 function detectOverwrites(
   narration: Narration,
   node: NodeId,
@@ -207,18 +229,23 @@ function detectOverwrites(
     // Nothing is lost if the same request is already committed, after a client's retry or a Multi-Paxos
     // re-proposal.
     const isAlreadyCommitted = [...narration.committed.values()].some((other) => isSameRequest(other, entry));
-    if (isAlreadyCommitted || hasEntry(before, entry) !== true || hasEntry(now, entry) !== false) continue;
+    if (isAlreadyCommitted || hasLogEntry(before, entry) !== true || hasLogEntry(now, entry) !== false)
+      continue;
     // Multi-Paxos accepts the same command again under a higher ballot, which overwrites nothing.
     const isAcceptedAgain = [...narration.uncommitted.values()].some(
-      (other) => other.index === entry.index && isSameRequest(other, entry) && hasEntry(now, other) === true,
+      (other) =>
+        other.index === entry.index && isSameRequest(other, entry) && hasLogEntry(now, other) === true,
     );
     if (!isAcceptedAgain) next = withTimelineEvent(next, { ...when, kind: 'overwritten', node, entry });
   }
   return next;
 }
 
-/** Returns whether the client has submitted this entry's command again, so that it also appears at another index. */
-export function isEntryRetried({ uncommitted, committed }: Narration, entry: CommandEntry): boolean {
+/**
+ * Returns whether the client has submitted this entry's command again, so that it also appears at another
+ * index.
+ */
+export function isEntryRetried({ uncommitted, committed }: Narration, entry: CommandLogEntry): boolean {
   return [...uncommitted.values(), ...committed.values()].some(
     (other) => other.epoch > entry.epoch && other.index !== entry.index && isSameRequest(other, entry),
   );
@@ -237,7 +264,7 @@ function applyWrittenEntries(
       epoch,
       author,
       text: summarizeCommand(command),
-      path: pathOfPut(command),
+      path: getPutCommandPath(command),
       request,
       seenMs,
     };
@@ -270,7 +297,8 @@ function applyProposal(
 }
 
 /**
- * Moves entries that are now known to be committed. An entry and its commit can be reported in either order.
+ * Moves the entries that are now known to be committed from `uncommitted` to `committed`. An entry and its
+ * commit can be reported in either order.
  */
 function detectCommits(narration: Narration, when: EventTime): Narration {
   let next = narration;
@@ -294,12 +322,12 @@ function detectCommits(narration: Narration, when: EventTime): Narration {
 }
 
 /** Returns whether some node stores the entry at or below its commit index. */
-function isCommittedEntry({ members }: Narration, entry: CommandEntry): boolean {
+function isCommittedEntry({ members }: Narration, entry: CommandLogEntry): boolean {
   for (const { observation } of members.values())
     if (
       observation !== null &&
       observation.commitIndex >= entry.index &&
-      hasEntry(observation, entry) === true
+      hasLogEntry(observation, entry) === true
     )
       return true;
   return false;
@@ -325,7 +353,7 @@ function applyNote(
       return { ...narration, leaseReads: new Map(narration.leaseReads).set(event.node, committed) };
     }
     default:
-      return withTimelineEvent(narration, timelineEventOfPaxosNote(narration, event, when));
+      return withTimelineEvent(narration, convertPaxosNoteToTimelineEvent(narration, event, when));
   }
 }
 
@@ -341,12 +369,17 @@ function applyVote(
   return { ...narration, votes };
 }
 
-function withMember(narration: Narration, node: NodeId, member: MemberState, { atMs }: EventTime): Narration {
+function withMember(
+  narration: Narration,
+  node: NodeId,
+  member: NarratedNodeState,
+  { atMs }: EventTime,
+): Narration {
   const before = narration.members.get(node);
-  const isStillLeading = isLeading(member) && member.epoch === before?.epoch;
+  const isStillLeading = isActingAsLeader(member) && member.epoch === before?.epoch;
   const events =
-    before !== undefined && isLeading(before) && !isStillLeading
-      ? endLeadership(narration.events, node, atMs)
+    before !== undefined && isActingAsLeader(before) && !isStillLeading
+      ? markLeadershipEnded(narration.events, node, atMs)
       : narration.events;
   return { ...narration, members: new Map(narration.members).set(node, member), events };
 }

@@ -1,4 +1,4 @@
-import { byzantineQuorum, majority } from '@quorate/shared/core';
+import { byzantineQuorumSize, majority } from '@quorate/shared/core';
 import type { Fault } from '@quorate/shared/faults';
 import { expect, test } from 'vitest';
 import { findPartitions, type NetworkTopology } from './network-partitions.js';
@@ -35,7 +35,7 @@ test('keeps a crashed node in its partition but does not count it towards the qu
 });
 
 test('does not treat three of five nodes as a PBFT quorum, and does not count non-voters', () => {
-  expect(shown({ faults: between('ab', 'cde') }, { ...quorum, needed: byzantineQuorum(5) })).toEqual([
+  expect(shown({ faults: between('ab', 'cde') }, { ...quorum, needed: byzantineQuorumSize(5) })).toEqual([
     'ab 2 waits',
     'cde 3 waits',
   ]);

@@ -31,7 +31,7 @@ export function findPartitions(
   const cuts = faults.filter(({ kind }) => kind === 'cut');
   if (cuts.length === 0) return [];
   const reaches = (from: NodeId, to: NodeId): boolean => !cuts.some((cut) => affectsLink(cut, from, to));
-  const sorted = connectedComponents(nodes, reaches);
+  const sorted = findConnectedComponents(nodes, reaches);
   if (sorted.length < 2) return [];
   const sideOf = (client: NodeId): readonly NodeId[] | null => {
     const reached = sorted.filter((group) => group.some((node) => reaches(client, node)));
@@ -49,7 +49,7 @@ export function findPartitions(
  * Groups the nodes into connected components, where a link in either direction connects two nodes. Preserves
  * the order of `nodes`.
  */
-export function connectedComponents(
+export function findConnectedComponents(
   nodes: readonly NodeId[],
   reaches: (from: NodeId, to: NodeId) => boolean,
 ): readonly (readonly NodeId[])[] {

@@ -2,13 +2,13 @@ import { majority } from '@quorate/shared/core';
 import { parseFault } from '@quorate/shared/faults';
 import { expect, test } from 'vitest';
 import { findPartitions } from './network-partitions.js';
-import { partitionFaults } from './partition-faults.js';
+import { createPartitionFaults } from './partition-faults.js';
 
-test('divides the clients between the two sides in proportion to the voters, within the limit on cuts', () => {
+test('a network partition divides the clients between its two sides in proportion to the voters, without exceeding the maximum number of cut links', () => {
   const nodes = ['a', 'b', 'c', 'd', 'e'];
   const sizes = (count: number): readonly number[] => {
     const clients = Array.from({ length: count }, (_, i) => `client ${i}`);
-    const faults = partitionFaults(['a', 'b'], ['c', 'd', 'e'], clients).map(parseFault);
+    const faults = createPartitionFaults(['a', 'b'], ['c', 'd', 'e'], clients).map(parseFault);
     expect(faults.length).toBeLessThanOrEqual(100);
     const sides = { nodes, clients, faults, isUp: () => true };
     return findPartitions(sides, { voters: nodes, needed: majority(5) }).map(

@@ -1,10 +1,16 @@
 import type { FaultInput } from '@quorate/shared/faults';
 
-/** Maximum number of cuts in one partition, a little below the room's limit on active faults. */
+/**
+ * Maximum number of link cuts used to create one network partition. It is a little below the room's limit on
+ * active faults.
+ */
 const maxCuts = 100;
 
 /** Returns the faults that cut every link between two groups of nodes, in both directions. */
-export function cutsBetween(left: readonly string[], right: readonly string[]): readonly FaultInput[] {
+export function createLinkCutFaults(
+  left: readonly string[],
+  right: readonly string[],
+): readonly FaultInput[] {
   return left.flatMap((a) => right.flatMap((b) => [cut(a, b), cut(b, a)]));
 }
 
@@ -13,12 +19,12 @@ export function cutsBetween(left: readonly string[], right: readonly string[]): 
  * client reaches only its own side, so that users can see a command wait in the minority. Clients that would
  * exceed `maxCuts` stay connected to both sides.
  */
-export function partitionFaults(
+export function createPartitionFaults(
   left: readonly string[],
   right: readonly string[],
   clients: readonly string[],
 ): readonly FaultInput[] {
-  const cuts = [...cutsBetween(left, right)];
+  const cuts = [...createLinkCutFaults(left, right)];
   const share = left.length / (left.length + right.length);
   for (const [i, client] of clients.entries()) {
     const isLeft = Math.floor((i + 1) * share) > Math.floor(i * share);

@@ -1,16 +1,16 @@
 import { majority, type NodeId } from '@quorate/shared/core';
 import { expect, test } from 'vitest';
-import { type PaxosNodeState, paxosStateOf } from './ballots.js';
-import { type PaxosHeadline, paxosHeadline } from './paxos-headline.js';
-import { type ActualNodeStates, narrateSeeds } from './testing/simulated.js';
+import { getPaxosNodeState, type PaxosNodeState } from './ballots.js';
+import { computePaxosHeadline, type PaxosHeadline } from './paxos-headline.js';
+import { type ActualNodeStates, checkNarrationInSimulations } from './testing/simulated.js';
 
 const isFull = process.env['QUORATE_FULL'] === '1';
 
 test('every Paxos headline matches the actual state of the simulated nodes', () => {
   const headlineKinds = new Set<string>();
-  narrateSeeds('paxos', isFull ? 200 : 6, ({ seed, narration, when, voters, recent }) => {
+  checkNarrationInSimulations('paxos', isFull ? 200 : 6, ({ seed, narration, when, voters, recent }) => {
     const quorum = { voters, needed: majority(voters.length) };
-    const headline = paxosHeadline(narration, quorum, when.seenMs);
+    const headline = computePaxosHeadline(narration, quorum, when.seenMs);
     headlineKinds.add(headline.kind);
     if (!recent.some((truth) => isTrue(headline, truth)))
       expect({ seed, when, headline, recent }).toBe('true');
@@ -19,7 +19,7 @@ test('every Paxos headline matches the actual state of the simulated nodes', () 
 });
 
 function isTrue(headline: PaxosHeadline, { nodes }: ActualNodeStates): boolean {
-  const running = [...nodes.values()].flatMap((state) => (state === null ? [] : [paxosStateOf(state)]));
+  const running = [...nodes.values()].flatMap((state) => (state === null ? [] : [getPaxosNodeState(state)]));
   const acceptors = running.filter(({ isAcceptor }) => isAcceptor);
   const votes = (isMeant: (accepted: NonNullable<PaxosNodeState['accepted']>) => boolean): number =>
     acceptors.filter(({ accepted }) => accepted !== null && isMeant(accepted)).length;

@@ -1,12 +1,25 @@
 import type { NodeId } from '@quorate/shared/core';
-import { isSameValue, type PaxosNodeState, paxosStateOf, type ReportedValue } from './ballots.js';
-import { headlineHoldMs, type NodeStatusChange, type QuorumConfig, statusChangeOf } from './headline.js';
+import {
+  getPaxosNodeState,
+  isSamePaxosValue,
+  type PaxosNodeState,
+  type ReportedPaxosValue,
+} from './ballots.js';
+import {
+  getCurrentNodeStatusChange,
+  headlineDisplayDurationMs,
+  type NodeStatusChange,
+  type QuorumConfig,
+} from './headline.js';
 import type { Narration } from './narration.js';
 
 /** The progress of the highest ballot or, if no node is proposing, the value accepted so far (if any). */
 type BallotProgress =
   | { readonly kind: 'idle' }
-  /** Phase 1. `preempted` is the proposer whose lower ballot the acceptors now reject. */
+  /**
+   * A proposer is in Paxos phase 1 (prepare). `preempted` is the proposer whose lower ballot the acceptors
+   * now reject, if any.
+   */
   | {
       readonly kind: 'prepare';
       readonly node: NodeId;
@@ -15,8 +28,8 @@ type BallotProgress =
       readonly preempted: NodeId | null;
     }
   /**
-   * Phase 2. `isBound` means that an acceptor had already accepted this value, so the proposer had to adopt
-   * it.
+   * A proposer is in Paxos phase 2 (accept). `isBound` means that an acceptor had already accepted this
+   * value, so the proposer had to adopt it.
    */
   | {
       readonly kind: 'proposes';
@@ -29,8 +42,8 @@ type BallotProgress =
   | { readonly kind: 'accepted'; readonly value: string };
 
 /**
- * The headline for single-decree Paxos. There are `of` acceptors, and `needed` of them form a quorum. The
- * other counts include running nodes only.
+ * The data for the one-sentence status shown on screen for single-decree Paxos. `of` is the number of
+ * acceptors and `needed` is the quorum size. All other counts include running nodes only.
  */
 export type PaxosHeadline = { readonly of: number; readonly needed: number } & (
   | BallotProgress
@@ -46,30 +59,37 @@ type Acceptor = { readonly node: NodeId; readonly isUp: boolean; readonly ballot
  * the chosen value, the lack of a quorum, or the progress of the highest ballot. `nowMs` is on this tab's
  * clock.
  */
-export function paxosHeadline(narration: Narration, quorum: QuorumConfig, nowMs: number): PaxosHeadline {
+export function computePaxosHeadline(
+  narration: Narration,
+  quorum: QuorumConfig,
+  nowMs: number,
+): PaxosHeadline {
   const acceptors = acceptorsOf(narration, quorum);
   const up = acceptors.filter(({ isUp }) => isUp).length;
   const needed = acceptors.find(({ ballots }) => ballots !== null)?.ballots?.quorum ?? quorum.needed;
   const counts = { of: acceptors.length, needed };
-  const accepted = runningAcceptors(narration, quorum).flatMap(({ ballots }) => ballots.accepted ?? []);
+  const accepted = findRunningAcceptors(narration, quorum).flatMap(({ ballots }) => ballots.accepted ?? []);
   const chosen = findChosenValue(narration);
   const state = chosen === null ? ballotProgressOf(narration, quorum) : null;
   const last = narration.events.at(-1);
-  const statusChange = nowMs - (last?.seenMs ?? 0) < headlineHoldMs ? statusChangeOf(narration, last) : null;
+  const statusChange =
+    nowMs - (last?.seenMs ?? 0) < headlineDisplayDurationMs
+      ? getCurrentNodeStatusChange(narration, last)
+      : null;
   // A value that a crashed proposer left accepted but not chosen matters more than the crash itself.
   if (statusChange !== null && (up >= needed || chosen !== null) && state?.kind !== 'accepted')
     return { ...counts, ...statusChange, up, chosen: chosen?.text ?? null };
   if (chosen !== null) {
     const { text: value, by } = chosen;
     // A majority accepted the value, even if some of those acceptors are down now.
-    const votes = Math.max(needed, accepted.filter((each) => isSameValue(each.value, chosen)).length);
+    const votes = Math.max(needed, accepted.filter((each) => isSamePaxosValue(each.value, chosen)).length);
     return { ...counts, kind: 'chosen', value, by, votes };
   }
   return up < needed || state === null ? { ...counts, kind: 'no-quorum', up } : { ...counts, ...state };
 }
 
 function ballotProgressOf(narration: Narration, quorum: QuorumConfig): BallotProgress {
-  const running = runningAcceptors(narration, quorum);
+  const running = findRunningAcceptors(narration, quorum);
   const accepted = running.flatMap(({ ballots }) => ballots.accepted ?? []);
   const votesUnder = (ballot: number): number => accepted.filter((each) => each.ballot === ballot).length;
   const [newest, older] = proposersOf(narration);
@@ -91,9 +111,9 @@ function ballotProgressOf(narration: Narration, quorum: QuorumConfig): BallotPro
 }
 
 /** Returns the chosen value if any node, running or crashed, has learned it. Returns null otherwise. */
-export function findChosenValue({ members }: Pick<Narration, 'members'>): ReportedValue | null {
+export function findChosenValue({ members }: Pick<Narration, 'members'>): ReportedPaxosValue | null {
   for (const { observation } of members.values()) {
-    const chosen = observation === null ? null : paxosStateOf(observation).chosen;
+    const chosen = observation === null ? null : getPaxosNodeState(observation).chosen;
     if (chosen !== null) return chosen;
   }
   return null;
@@ -103,13 +123,13 @@ export function findChosenValue({ members }: Pick<Narration, 'members'>): Report
 function acceptorsOf({ members }: Narration, { voters }: QuorumConfig): readonly Acceptor[] {
   return voters.flatMap((node) => {
     const member = members.get(node);
-    const ballots = member?.observation == null ? null : paxosStateOf(member.observation);
+    const ballots = member?.observation == null ? null : getPaxosNodeState(member.observation);
     return ballots?.isAcceptor === false ? [] : [{ node, isUp: member?.isUp ?? false, ballots }];
   });
 }
 
 /** Returns the running acceptors that have reported their Paxos state. */
-export function runningAcceptors(
+export function findRunningAcceptors(
   narration: Narration,
   quorum: QuorumConfig,
 ): readonly { readonly node: NodeId; readonly ballots: PaxosNodeState }[] {

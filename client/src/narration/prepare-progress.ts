@@ -3,10 +3,11 @@ import type { SubmittedCommand } from './command-entry.js';
 import type { Narration } from './narration.js';
 
 /**
- * A PBFT command in the prepare phase, with the lowest prepare count that any running replica reports for it.
- * A replica that accepts the command but stays silent is not counted.
+ * A PBFT command in the prepare phase, with the number of PREPARE messages collected for it. The number is
+ * the lowest that any running replica reports, so it excludes a replica that accepts the command but sends no
+ * PREPARE.
  */
-export type PrepareProgress = {
+export type PbftPrepareProgress = {
   readonly command: SubmittedCommand;
   readonly epoch: Epoch;
   readonly prepareCount: number;
@@ -17,12 +18,15 @@ export type PrepareProgress = {
  * Returns the commands that no running replica has executed yet, ordered by sequence number. For each
  * sequence number, it picks the proposal with the most prepares.
  */
-export function prepareProgressOf({ proposals, members }: Narration): readonly PrepareProgress[] {
+export function computePbftPrepareProgress({
+  proposals,
+  members,
+}: Narration): readonly PbftPrepareProgress[] {
   const shown = [...members.values()].flatMap(({ isUp, observation }) =>
     isUp && observation?.slots !== undefined ? [observation.slots] : [],
   );
   const executed = Math.max(0, ...shown.map((slots) => slots.executed));
-  const found = new Map<number, PrepareProgress>();
+  const found = new Map<number, PbftPrepareProgress>();
   for (const { sequence, digest, epoch, commands, seenMs } of proposals.values()) {
     const [command] = commands;
     if (command === undefined || sequence <= executed) continue;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type AcceptedProposals, addProposal, commandsOfProposal } from './proposals.js';
+import { type AcceptedProposals, addProposal, getProposalCommands } from './proposals.js';
 
 const place = {
   incarnation: 1,
@@ -28,11 +28,11 @@ function accept(
   );
 }
 
-test('keeps conflicting proposals while later ones are evicted', () => {
+test('keeps conflicting PBFT proposals in the bounded history, even when newer proposals are evicted', () => {
   let proposals = accept(accept(new Map(), 'a', 1, 'aaaa', 'pizza'), 'b', 1, 'bbbb');
   for (let sequence = 2; sequence < 400; sequence += 1)
     proposals = accept(proposals, 'a', sequence, 'cccc', 'tea');
-  expect(commandsOfProposal(proposals, 0, 1, 'aaaa')).toEqual(['pizza']);
-  expect(commandsOfProposal(proposals, 0, 1, 'bbbb')).toEqual([]);
-  expect(commandsOfProposal(proposals, 0, 2, 'cccc')).toBeNull();
+  expect(getProposalCommands(proposals, 0, 1, 'aaaa')).toEqual(['pizza']);
+  expect(getProposalCommands(proposals, 0, 1, 'bbbb')).toEqual([]);
+  expect(getProposalCommands(proposals, 0, 2, 'cccc')).toBeNull();
 });

@@ -1,10 +1,10 @@
 import type { Observation } from '@quorate/shared/core';
-import { faultKinds, findSimulatedProtocol, runSeed } from '@quorate/shared/sim';
+import { faultKinds, findSimulatedProtocol, runSeedSimulation } from '@quorate/shared/sim';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { expect, test } from 'vitest';
 import { emptyNarration } from './empty-narration.js';
 import { applyTraceEvent, type Narration } from './narration.js';
-import { prepareProgressOf } from './prepare-progress.js';
+import { computePbftPrepareProgress } from './prepare-progress.js';
 import { addProposal, findEquivocation } from './proposals.js';
 
 type Event = Extract<TraceEvent, { readonly type: 'proposed' }>;
@@ -59,7 +59,7 @@ test('does not treat the primary’s own copy of a proposal as evidence of equiv
   expect(describeEquivocation([proposed('ada', 1, 'a', 'tea'), proposed('jun', 1, 'b', 'pizza')])).toBeNull();
 });
 
-test('reports the lowest prepare count among the replicas until one of them executes the command', () => {
+test('reports the lowest number of PREPARE messages that any replica has collected for a command, until one replica executes it', () => {
   const withProposals = ['ada', 'jun', 'lea'].reduce<Narration>(
     (narration, node) =>
       applyTraceEvent(narration, proposed(node, 3, node === 'lea' ? 'b' : 'a', 'tea'), {
@@ -85,8 +85,8 @@ test('reports the lowest prepare count among the replicas until one of them exec
     ]);
     return { ...withProposals, members };
   };
-  expect(prepareProgressOf(at(2))).toMatchObject([{ command: { text: 'tea' }, prepareCount: 2 }]);
-  expect(prepareProgressOf(at(3))).toEqual([]);
+  expect(computePbftPrepareProgress(at(2))).toMatchObject([{ command: { text: 'tea' }, prepareCount: 2 }]);
+  expect(computePbftPrepareProgress(at(3))).toEqual([]);
 });
 
 test('attributes equivocation only to the Byzantine node, under every kind of fault', () => {
@@ -103,7 +103,7 @@ test('attributes equivocation only to the Byzantine node, under every kind of fa
         narration = applyTraceEvent(narration, event, { atMs: event.atMs, seenMs: event.atMs });
     };
     const byzantineNodes = new Map([[byzantineNode, { strategies, plan: seed, colluders: [byzantineNode] }]]);
-    runSeed({ protocol, nodes: 4, seed, steps: 1_500, faults, byzantineNodes, onTrace });
+    runSeedSimulation({ protocol, nodes: 4, seed, steps: 1_500, faults, byzantineNodes, onTrace });
     for (const event of narration.events) {
       if (event.kind !== 'equivocation') continue;
       equivocations += 1;

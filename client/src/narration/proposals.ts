@@ -10,7 +10,7 @@ export type AcceptedProposal = {
   readonly sequence: number;
   readonly epoch: Epoch;
   readonly digest: string;
-  /** The first few commands of the batch. Empty for the null request. */
+  /** The first few commands of the proposed batch. Empty for PBFT's null request (a no-op). */
   readonly commands: readonly SubmittedCommand[];
   readonly acceptedBy: ReadonlySet<NodeId>;
   /** When this tab first saw the proposal, on its own clock. */
@@ -20,7 +20,10 @@ export type AcceptedProposal = {
 export type AcceptedProposals = ReadonlyMap<string, AcceptedProposal>;
 
 const maxProposals = 256;
-/** Maximum number of conflicting proposals that are exempt from eviction, so that a violation can be explained for the rest of the run. */
+/**
+ * Maximum number of conflicting proposals that are never evicted from the history. They are kept so that the
+ * UI can explain an agreement violation for the rest of the run.
+ */
 const maxPinned = 128;
 
 export function addProposal(
@@ -59,7 +62,10 @@ function evictOldest(proposals: Map<string, AcceptedProposal>): void {
   if (oldest !== undefined) proposals.delete(oldest[0]);
 }
 
-/** Returns the groups of different proposals for one sequence number in one view, in the order given. */
+/**
+ * Groups the proposals that conflict: each group holds different proposals for the same sequence number and
+ * view. Preserves the input order.
+ */
 function conflictsIn(proposals: readonly AcceptedProposal[]): readonly (readonly AcceptedProposal[])[] {
   const slots = new Map<string, readonly AcceptedProposal[]>();
   for (const proposal of proposals) {
@@ -69,8 +75,11 @@ function conflictsIn(proposals: readonly AcceptedProposal[]): readonly (readonly
   return [...slots.values()].filter(({ length }) => length > 1);
 }
 
-/** Returns the commands of a proposal as text: none for the null request, and null if the proposal is unknown. */
-export function commandsOfProposal(
+/**
+ * Returns the text of each command in a PBFT proposal. Returns an empty list for the null request (a no-op),
+ * and null if the proposal is unknown.
+ */
+export function getProposalCommands(
   proposals: AcceptedProposals,
   epoch: Epoch,
   sequence: number,
@@ -83,7 +92,10 @@ export function commandsOfProposal(
   return found?.commands.map(({ text }) => text) ?? null;
 }
 
-/** The first command that node `to` received from the primary, or null if it has received none. */
+/**
+ * One side of an equivocation: a replica (`to`) and the first command that the primary sent it from the
+ * conflicting sequence number onwards, or null if there is none.
+ */
 export type ReceivedProposal = { readonly to: NodeId; readonly command: SubmittedCommand | null };
 
 /**

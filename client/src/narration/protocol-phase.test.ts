@@ -1,7 +1,7 @@
 import type { Observation, SlotPhase } from '@quorate/shared/core';
 import { expect, test } from 'vitest';
-import { clusterPhaseOf, nodePhaseOf, protocolPhases } from './protocol-phase.js';
-import { narrateSeeds } from './testing/simulated.js';
+import { getClusterPhase, getNodePhase, protocolPhases } from './protocol-phase.js';
+import { checkNarrationInSimulations } from './testing/simulated.js';
 
 function observed(role: string, epoch: number, rest: object = {}): Observation {
   return { role, epoch, leader: null, detail: { f: 1 }, ...rest } as unknown as Observation;
@@ -15,39 +15,42 @@ function replica(role: string, phase: SlotPhase, prepares: number): Observation 
 
 test('PBFT: follows a request through pre-prepare, prepare and commit', () => {
   const primary = replica('primary', 'pre-prepared', 1);
-  expect(clusterPhaseOf('pbft', [primary, observed('backup', 0)])).toBe('pre-prepare');
-  expect(clusterPhaseOf('pbft', [primary, replica('backup', 'pre-prepared', 2)])).toBe('prepare');
-  expect(clusterPhaseOf('pbft', [primary, replica('backup', 'prepared', 3)])).toBe('commit');
+  expect(getClusterPhase('pbft', [primary, observed('backup', 0)])).toBe('pre-prepare');
+  expect(getClusterPhase('pbft', [primary, replica('backup', 'pre-prepared', 2)])).toBe('prepare');
+  expect(getClusterPhase('pbft', [primary, replica('backup', 'prepared', 3)])).toBe('commit');
 });
 
-test('PBFT: a replica that lags behind is in a phase, but the cluster is idle', () => {
+test('PBFT: the cluster is shown as idle once the primary has executed a request, even if a lagging replica is still preparing it', () => {
   const behind = replica('backup', 'pre-prepared', 2);
-  expect(nodePhaseOf('pbft', behind)).toBe('prepare');
-  expect(clusterPhaseOf('pbft', [replica('primary', 'executed', 3), behind])).toBeNull();
+  expect(getNodePhase('pbft', behind)).toBe('prepare');
+  expect(getClusterPhase('pbft', [replica('primary', 'executed', 3), behind])).toBeNull();
 });
 
-test('PBFT: the cluster changes view once it has no primary or more than f replicas have left the view', () => {
+test('PBFT: the cluster is shown as changing view once it has no primary or more than f replicas have left the view', () => {
   const [primary, changing] = [observed('primary', 0), observed('view-change', 1)];
-  expect(clusterPhaseOf('pbft', [primary, changing])).toBeNull();
-  expect(clusterPhaseOf('pbft', [primary, changing, changing])).toBe('view-change');
-  expect(clusterPhaseOf('pbft', [observed('backup', 0), changing])).toBe('view-change');
-  expect(clusterPhaseOf('pbft', [observed('primary', 1), changing, changing])).toBeNull();
+  expect(getClusterPhase('pbft', [primary, changing])).toBeNull();
+  expect(getClusterPhase('pbft', [primary, changing, changing])).toBe('view-change');
+  expect(getClusterPhase('pbft', [observed('backup', 0), changing])).toBe('view-change');
+  expect(getClusterPhase('pbft', [observed('primary', 1), changing, changing])).toBeNull();
 });
 
-test('ZAB: neither a partitioned node nor a follower of a crashed leader determines the phase', () => {
+test('ZAB: the phase shown for the cluster ignores partitioned nodes and followers of a crashed leader', () => {
   const node = (role: string, phase: string): Observation => observed(role, 1, { detail: { phase } });
   const looking = node('looking', 'election');
-  expect(clusterPhaseOf('zab', [looking, node('leading', 'broadcast')])).toBe('broadcast');
-  expect(clusterPhaseOf('zab', [node('following', 'broadcast'), looking])).toBe('election');
+  expect(getClusterPhase('zab', [looking, node('leading', 'broadcast')])).toBe('broadcast');
+  expect(getClusterPhase('zab', [node('following', 'broadcast'), looking])).toBe('election');
 });
 
-test.each(['paxos', 'multi-paxos', 'zab', 'pbft'])('%s: a simulated run reaches only its listed phases', (name) => {
-  const seen = new Set<string | null>();
-  narrateSeeds(name, 1, ({ recent }) => {
-    const running = [...(recent.at(-1)?.nodes.values() ?? [])].filter((state) => state !== null);
-    seen.add(clusterPhaseOf(name, running));
-  });
-  seen.delete(null);
-  expect(seen.size).toBeGreaterThan(1);
-  expect(protocolPhases[name]).toEqual(expect.arrayContaining([...seen]));
-});
+test.each(['paxos', 'multi-paxos', 'zab', 'pbft'])(
+  '%s: every phase shown during a simulated run is listed in `protocolPhases`',
+  (name) => {
+    const seen = new Set<string | null>();
+    checkNarrationInSimulations(name, 1, ({ recent }) => {
+      const running = [...(recent.at(-1)?.nodes.values() ?? [])].filter((state) => state !== null);
+      seen.add(getClusterPhase(name, running));
+    });
+    seen.delete(null);
+    expect(seen.size).toBeGreaterThan(1);
+    expect(protocolPhases[name]).toEqual(expect.arrayContaining([...seen]));
+  },
+);

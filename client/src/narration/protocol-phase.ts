@@ -1,7 +1,10 @@
 import type { Observation } from '@quorate/shared/core';
-import { paxosStateOf } from './ballots.js';
+import { getPaxosNodeState } from './ballots.js';
 
-/** The phases that the screens name, in the order of each protocol's paper. Other protocols have none. */
+/**
+ * The names of each protocol's phases as the UI shows them, in the order of the protocol's paper. Protocols
+ * that are not listed have no phases.
+ */
 export const protocolPhases: { readonly [protocol: string]: readonly string[] } = {
   paxos: ['phase-1', 'phase-2', 'chosen'],
   'multi-paxos': ['phase-1', 'phase-2'],
@@ -10,11 +13,11 @@ export const protocolPhases: { readonly [protocol: string]: readonly string[] } 
 };
 
 /** Returns the phase that one node is in, or null if it is idle. */
-export function nodePhaseOf(protocol: string, observation: Observation): string | null {
+export function getNodePhase(protocol: string, observation: Observation): string | null {
   const { role, leader, detail, slots } = observation;
   switch (protocol) {
     case 'paxos':
-      if (paxosStateOf(observation).chosen !== null) return 'chosen';
+      if (getPaxosNodeState(observation).chosen !== null) return 'chosen';
       return role === 'preparing' ? 'phase-1' : role === 'proposing' ? 'phase-2' : null;
     case 'multi-paxos':
       return role === 'preparing' ? 'phase-1' : leader === null ? null : 'phase-2';
@@ -31,13 +34,13 @@ export function nodePhaseOf(protocol: string, observation: Observation): string 
  * Returns the phase of the whole cluster from the observations of its running nodes, or null if it is idle.
  * The leader or proposer determines it, because the other nodes may be partitioned or out of date.
  */
-export function clusterPhaseOf(protocol: string, running: readonly Observation[]): string | null {
+export function getClusterPhase(protocol: string, running: readonly Observation[]): string | null {
   if (protocol === 'pbft') return pbftPhaseOf(running);
-  if (protocol === 'paxos' && running.some((each) => nodePhaseOf(protocol, each) === 'chosen'))
+  if (protocol === 'paxos' && running.some((each) => getNodePhase(protocol, each) === 'chosen'))
     return 'chosen';
   const newestFirst = running.toSorted((a, b) => b.epoch - a.epoch);
   const [driver] = drivingRoles.flatMap((roles) => newestFirst.filter(({ role }) => roles.includes(role)));
-  return driver === undefined ? null : nodePhaseOf(protocol, driver);
+  return driver === undefined ? null : getNodePhase(protocol, driver);
 }
 
 /** The roles that determine the cluster's phase, in order of priority. */
@@ -48,7 +51,10 @@ const drivingRoles = [['leading'], ['preparing', 'proposing', 'prospective-leade
  * replicas have left it, because the rest still form a quorum.
  */
 export function isViewChanging(running: readonly Observation[]): boolean {
-  const primaryView = Math.max(-1, ...running.flatMap(({ role, epoch }) => (role === 'primary' ? epoch : [])));
+  const primaryView = Math.max(
+    -1,
+    ...running.flatMap(({ role, epoch }) => (role === 'primary' ? epoch : [])),
+  );
   const left = running.filter(({ role, epoch }) => role === 'view-change' && epoch > primaryView);
   return left.length > (primaryView === -1 ? 0 : Number(left[0]?.detail['f'] ?? 0));
 }
@@ -60,7 +66,10 @@ function pbftPhaseOf(running: readonly Observation[]): string | null {
   return protocolPhases['pbft']?.findLast((phase) => phases.includes(phase)) ?? null;
 }
 
-/** PBFT: returns the phase of the replica's first sequence number after `executed`. */
+/**
+ * PBFT: returns the phase (such as prepare or commit) that a replica has reached for its first sequence
+ * number above `executed`.
+ */
 function slotPhaseOf({ role, slots }: Observation, executed: number): string | null {
   const slot = slots?.shown.find(({ sequence }) => sequence > executed);
   switch (slot?.phase) {

@@ -1,9 +1,12 @@
 import { areSameLinks } from './cuts.js';
-import { isEventCurrent, leadersOf, statusChangeOf } from './headline.js';
+import { findLeaders, getCurrentNodeStatusChange, isEventCurrent } from './headline.js';
 import type { Narration } from './narration.js';
 import type { TimelineEvent } from './timeline-events.js';
 
-/** The event kinds of each recap topic: leadership, faults and outcomes. */
+/**
+ * The kinds of timeline event that the summary for a late joiner covers, grouped into three topics:
+ * leadership, faults and outcomes.
+ */
 const topics: readonly (readonly TimelineEvent['kind'][])[] = [
   ['elected', 'proposes'],
   ['crashed', 'cut', 'equivocation'],
@@ -18,7 +21,7 @@ const maxReportDelayMs = 3_000;
  * order. Returns an empty list for a single event, which the headline already shows. Events after `joinedMs`
  * (on this tab's clock) are left out.
  */
-export function recapForLateJoiner(narration: Narration, joinedMs: number): readonly TimelineEvent[] {
+export function createRecapForLateJoiner(narration: Narration, joinedMs: number): readonly TimelineEvent[] {
   const before = narration.events.filter(({ seenMs }) => seenMs <= joinedMs + maxReportDelayMs);
   const selected = new Set(
     topics.map((kinds) =>
@@ -29,7 +32,9 @@ export function recapForLateJoiner(narration: Narration, joinedMs: number): read
   if (inOrder.length < 2) return [];
   // Some of the crashed nodes may have restarted since.
   return inOrder.map((event) =>
-    event.kind === 'crashed' ? { ...event, nodes: statusChangeOf(narration, event)?.nodes ?? [] } : event,
+    event.kind === 'crashed'
+      ? { ...event, nodes: getCurrentNodeStatusChange(narration, event)?.nodes ?? [] }
+      : event,
   );
 }
 
@@ -43,6 +48,6 @@ function isStillRelevant(narration: Narration, event: TimelineEvent): boolean {
     case 'delivered-by-all':
       return true;
     default:
-      return isEventCurrent(narration, leadersOf(narration), event);
+      return isEventCurrent(narration, findLeaders(narration), event);
   }
 }

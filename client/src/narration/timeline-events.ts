@@ -1,5 +1,5 @@
 import type { NodeId } from '@quorate/shared/core';
-import type { CommandEntry } from './command-entry.js';
+import type { CommandLogEntry } from './command-entry.js';
 import type { CutLinks } from './cuts.js';
 import type { ReceivedProposal } from './proposals.js';
 
@@ -25,9 +25,9 @@ export type TimelineEvent = EventTime &
     /** The set of cut links changed to `links`. */
     | { readonly kind: 'cut'; readonly links: CutLinks }
     /** `count` consecutive entries were committed, of which `entry` is the last. */
-    | { readonly kind: 'committed'; readonly entry: CommandEntry; readonly count: number }
+    | { readonly kind: 'committed'; readonly entry: CommandLogEntry; readonly count: number }
     /** `node` discarded an uncommitted entry, which another entry has replaced or will replace. */
-    | { readonly kind: 'overwritten'; readonly entry: CommandEntry; readonly node: NodeId }
+    | { readonly kind: 'overwritten'; readonly entry: CommandLogEntry; readonly node: NodeId }
     /** Paxos: `node` started a new ballot. */
     | { readonly kind: 'prepare'; readonly node: NodeId; readonly epoch: number }
     /**
@@ -120,7 +120,7 @@ export function appendTimelineEvent(
 }
 
 /** Returns the timeline with the node's current leadership marked as ended at `untilMs`. */
-export function endLeadership(
+export function markLeadershipEnded(
   events: readonly TimelineEvent[],
   node: NodeId,
   untilMs: number,

@@ -1,36 +1,45 @@
 import { expect, test } from 'vitest';
-import { leadershipSpansOf } from './leadership-spans.js';
+import { computeLeadershipSpans } from './leadership-spans.js';
 import type { TimelineEvent } from './timeline-events.js';
-import { eventToleranceMs, replayRangeOf, timeAtPosition, timelinePositionAt } from './timeline-position.js';
+import {
+  computeReplayRange,
+  convertTimelinePositionToTime,
+  convertTimeToTimelinePosition,
+  simultaneousEventToleranceMs,
+} from './timeline-position.js';
 
 const at = (atMs: number): TimelineEvent => ({ kind: 'restarted', node: 'n1', atMs, seenMs: 0 });
 const events = [at(100), at(101), at(900)];
 
 test('spaces timeline events evenly and places the present after the last event', () => {
-  expect([100, 101, 900, 1_000].map((ms) => timelinePositionAt(events, ms, 1_000))).toEqual([0, 1, 2, 3]);
-  expect(timelinePositionAt(events, 950, 1_000)).toBe(2.5);
-  expect(timelinePositionAt(events, 5, 1_000)).toBe(0);
-  expect(timeAtPosition(events, 2, 1_000)).toBe(900 + eventToleranceMs);
-  expect(timeAtPosition(events, 3, 1_000)).toBe(1_000);
+  expect([100, 101, 900, 1_000].map((ms) => convertTimeToTimelinePosition(events, ms, 1_000))).toEqual([
+    0, 1, 2, 3,
+  ]);
+  expect(convertTimeToTimelinePosition(events, 950, 1_000)).toBe(2.5);
+  expect(convertTimeToTimelinePosition(events, 5, 1_000)).toBe(0);
+  expect(convertTimelinePositionToTime(events, 2, 1_000)).toBe(900 + simultaneousEventToleranceMs);
+  expect(convertTimelinePositionToTime(events, 3, 1_000)).toBe(1_000);
   for (const place of [0.25, 1.5, 2.75])
-    expect(timelinePositionAt(events, timeAtPosition(events, place, 1_000), 1_000)).toBeCloseTo(place, 0);
+    expect(
+      convertTimeToTimelinePosition(events, convertTimelinePositionToTime(events, place, 1_000), 1_000),
+    ).toBeCloseTo(place, 0);
 });
 
-test('replays the time since the previous event in 4 to 15 seconds', () => {
-  expect(replayRangeOf(events, 2, 1)).toEqual({
+test('the replay of a timeline event covers the time since the previous event and lasts between 4 and 15 seconds', () => {
+  expect(computeReplayRange(events, 2, 1)).toEqual({
     fromMs: 101,
-    toMs: 900 + eventToleranceMs,
+    toMs: 900 + simultaneousEventToleranceMs,
     durationMs: 4_000,
   });
   // At one twentieth of real speed, this interval originally took sixteen seconds.
-  const slow = replayRangeOf(events, 2, 1 / 20);
-  expect(slow?.toMs).toBe(900 + eventToleranceMs);
+  const slow = computeReplayRange(events, 2, 1 / 20);
+  expect(slow?.toMs).toBe(900 + simultaneousEventToleranceMs);
   expect(slow?.fromMs).toBe(525);
   expect(slow?.durationMs).toBeCloseTo(15_000, -2);
-  expect(replayRangeOf(events, 3, 1)).toBeNull();
+  expect(computeReplayRange(events, 3, 1)).toBeNull();
 });
 
-test('shows two leaders until the old one steps down, and no leader after a crash', () => {
+test('the timeline shows two leaders until the old one steps down, and no leader after the leader crashes', () => {
   const led = (epoch: number, atMs: number, untilMs: number | null): TimelineEvent => ({
     kind: 'elected',
     node: `n${epoch}`,
@@ -40,14 +49,14 @@ test('shows two leaders until the old one steps down, and no leader after a cras
     seenMs: 0,
   });
   const line = [led(1, 100, 250), led(2, 200, 400), at(300), led(3, 500, null)];
-  expect(leadershipSpansOf(line, 600, 0, 4)).toEqual([
+  expect(computeLeadershipSpans(line, 600, 0, 4)).toEqual([
     { from: 0, to: 1, epochs: [1] },
     { from: 1, to: 1.5, epochs: [2, 1] },
     { from: 1.5, to: 2.5, epochs: [2] },
     { from: 2.5, to: 3, epochs: [] },
     { from: 3, to: 4, epochs: [3] },
   ]);
-  expect(leadershipSpansOf(line, 600, 2, 3).map(({ epochs }) => epochs)).toEqual([[2], []]);
+  expect(computeLeadershipSpans(line, 600, 2, 3).map(({ epochs }) => epochs)).toEqual([[2], []]);
 });
 
 test('shows the highest Paxos ballot on the timeline, even after its value is chosen', () => {
@@ -59,7 +68,7 @@ test('shows the highest Paxos ballot on the timeline, even after its value is ch
     seenMs: 0,
   });
   const chosen: TimelineEvent = { kind: 'chosen', node: 'n1', epoch: 7, value: 'red', atMs: 9, seenMs: 0 };
-  expect(leadershipSpansOf([at(0), asks(2), asks(7), chosen], 600, 0, 4)).toEqual([
+  expect(computeLeadershipSpans([at(0), asks(2), asks(7), chosen], 600, 0, 4)).toEqual([
     { from: 0, to: 1, epochs: [] },
     { from: 1, to: 2, epochs: [2] },
     { from: 2, to: 4, epochs: [7] },

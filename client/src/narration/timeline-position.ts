@@ -4,15 +4,22 @@ import type { TimelineEvent } from './timeline-events.js';
  * Trace events that follow a timeline event within this many ms of cluster time are displayed together with
  * it.
  */
-export const eventToleranceMs = 0.5;
+export const simultaneousEventToleranceMs = 0.5;
 
 /*
  * The timeline spaces events evenly, regardless of the time between them. Position 0 is the first event, and
  * the position after the last event is the present.
  */
 
-/** Converts a cluster time to a timeline position, interpolating linearly between events. */
-export function timelinePositionAt(events: readonly TimelineEvent[], atMs: number, nowMs: number): number {
+/**
+ * Converts a cluster time to a position on the timeline, where events are evenly spaced. It interpolates
+ * linearly between events.
+ */
+export function convertTimeToTimelinePosition(
+  events: readonly TimelineEvent[],
+  atMs: number,
+  nowMs: number,
+): number {
   const i = events.findLastIndex((event) => event.atMs <= atMs);
   if (i < 0) return 0;
   const from = events[i]?.atMs ?? 0;
@@ -21,9 +28,13 @@ export function timelinePositionAt(events: readonly TimelineEvent[], atMs: numbe
 }
 
 /** Converts a timeline position to a cluster time. */
-export function timeAtPosition(events: readonly TimelineEvent[], position: number, nowMs: number): number {
+export function convertTimelinePositionToTime(
+  events: readonly TimelineEvent[],
+  position: number,
+  nowMs: number,
+): number {
   const i = Math.min(Math.floor(position), events.length - 1);
-  const from = (events[i]?.atMs ?? 0) + eventToleranceMs;
+  const from = (events[i]?.atMs ?? 0) + simultaneousEventToleranceMs;
   const to = events[i + 1]?.atMs ?? nowMs;
   return from + Math.max(0, to - from) * (position - i);
 }
@@ -36,7 +47,7 @@ export function previousEventIndex(events: readonly TimelineEvent[], atMs: numbe
   const i =
     atMs === null
       ? events.length - 1
-      : events.findLastIndex((event) => event.atMs < atMs - 2 * eventToleranceMs);
+      : events.findLastIndex((event) => event.atMs < atMs - 2 * simultaneousEventToleranceMs);
   return i < 0 ? null : i;
 }
 
@@ -44,7 +55,7 @@ export function previousEventIndex(events: readonly TimelineEvent[], atMs: numbe
  * Returns the range of cluster time that led up to a timeline event, and the real time in which to replay it.
  * The replay runs at half the original speed and lasts between 4 and 15 seconds.
  */
-export function replayRangeOf(
+export function computeReplayRange(
   events: readonly TimelineEvent[],
   index: number,
   timeScale: number,
@@ -54,7 +65,7 @@ export function replayRangeOf(
   const longestMs = (maxReplayMs / 2) * timeScale;
   const before = events.slice(0, index).findLast(({ atMs }) => atMs < event.atMs)?.atMs ?? 0;
   const fromMs = Math.max(before, event.atMs - longestMs);
-  const toMs = event.atMs + eventToleranceMs;
+  const toMs = event.atMs + simultaneousEventToleranceMs;
   return { fromMs, toMs, durationMs: Math.max(minReplayMs, ((toMs - fromMs) / timeScale) * 2) };
 }
 

@@ -1,5 +1,5 @@
 /** The addresses that phones use to join a network check. */
-export type CheckAddresses = {
+export type NetworkCheckAddresses = {
   /** URL of the check page, without a query string. */
   readonly page: URL;
   /** URL of the signaling server. */
@@ -21,11 +21,11 @@ export function isLoopback({ hostname }: URL): boolean {
  * Returns the page and server URLs to give to phones. If the server's URL is a loopback address, its first
  * LAN address is used instead.
  */
-export function resolveCheckAddresses(
+export function resolveNetworkCheckAddresses(
   pageUrl: string,
   serverUrl: string,
   lanAddresses: readonly string[],
-): CheckAddresses {
+): NetworkCheckAddresses {
   const page = new URL(pageUrl);
   const server = new URL(serverUrl);
   const [first, ...others] = isLoopback(server) ? lanAddresses : [];

@@ -1,7 +1,7 @@
 import { withTimeout } from '../browser/index.js';
 import { reloadIfOutdated } from '../outdated.js';
 
-/** The timeout is long because the worker's script loads over the network under test. */
+/** Timeout of the storage test. It is long because the worker's script loads over the network under test. */
 const timeoutMs = 30_000;
 
 /** Checks whether a worker can write to node storage and read the data back in this browser. */

@@ -10,7 +10,7 @@ const maxClockOffsetMs = 100 * 365 * 86_400_000;
  * The results of the network check on one phone. `untried` means that the peer could not take part, so the
  * probe says nothing about the network.
  */
-export const CheckResultsSchema = v.object({
+export const NetworkCheckResultsSchema = v.object({
   /** The transport used to reach the signaling server. */
   server: v.picklist(['websocket', 'polling']),
   /** Whether a data channel to the host works without TURN. */
@@ -31,13 +31,15 @@ export const CheckResultsSchema = v.object({
   screen: v.picklist(['ok', 'refused', 'missing', 'needs-https']),
 });
 
-export type CheckResults = v.InferOutput<typeof CheckResultsSchema>;
+export type NetworkCheckResults = v.InferOutput<typeof NetworkCheckResultsSchema>;
 
 /** The results so far. A missing field means that its probe is still running. */
-export type PartialCheckResults = { readonly [Key in keyof CheckResults]?: CheckResults[Key] | undefined };
+export type PartialNetworkCheckResults = {
+  readonly [Key in keyof NetworkCheckResults]?: NetworkCheckResults[Key] | undefined;
+};
 
-export function isComplete(found: PartialCheckResults): found is CheckResults {
-  return v.is(CheckResultsSchema, found);
+export function areCheckResultsComplete(found: PartialNetworkCheckResults): found is NetworkCheckResults {
+  return v.is(NetworkCheckResultsSchema, found);
 }
 
 /**

@@ -1,20 +1,20 @@
 import { expect, it } from 'vitest';
-import { resolveCheckAddresses } from './addresses.js';
-import { type FirewallRule, requiredFirewallRules } from './firewall-rules.js';
+import { resolveNetworkCheckAddresses } from './addresses.js';
+import { type FirewallRule, listRequiredFirewallRules } from './firewall-rules.js';
 
 const lan = ['http://192.168.1.20:3000', 'http://10.8.0.2:3000'];
 const lines = (rules: readonly FirewallRule[]) =>
   rules.map(({ purpose, to, ports }) => `${purpose} ${to} ${ports}`);
 
 it('replaces localhost with the laptop’s LAN address and lists the required ports', () => {
-  const addresses = resolveCheckAddresses(
+  const addresses = resolveNetworkCheckAddresses(
     'http://localhost:3000/check/?host=1',
     'http://localhost:3000',
     lan,
   );
   expect(addresses.page.href).toBe('http://192.168.1.20:3000/check/');
   expect(addresses).toMatchObject({ others: ['10.8.0.2'], isLaptop: true });
-  expect(lines(requiredFirewallRules(addresses, [{ urls: 'stun:192.168.1.20:3000' }]))).toEqual([
+  expect(lines(listRequiredFirewallRules(addresses, [{ urls: 'stun:192.168.1.20:3000' }]))).toEqual([
     'server 192.168.1.20 TCP 3000',
     'direct null UDP 1024–65535',
     'stun 192.168.1.20 UDP 3000',
@@ -22,8 +22,8 @@ it('replaces localhost with the laptop’s LAN address and lists the required po
   ]);
 });
 
-it('keeps a server’s hostname, and lists a separately hosted page and each TURN host once', () => {
-  const addresses = resolveCheckAddresses(
+it('lists the signaling server by hostname, and lists a separately hosted web page and each TURN host once', () => {
+  const addresses = resolveNetworkCheckAddresses(
     'https://school.example/quorate/check/',
     'https://signal.example:8443',
     lan,
@@ -40,7 +40,7 @@ it('keeps a server’s hostname, and lists a separately hosted page and each TUR
     },
     { urls: ['turn:turn.example:3478?transport=udp', 'turns:[2001:db8::1]'] },
   ];
-  expect(lines(requiredFirewallRules(addresses, iceServers))).toEqual([
+  expect(lines(listRequiredFirewallRules(addresses, iceServers))).toEqual([
     'server signal.example TCP 8443',
     'page school.example TCP 443',
     'direct null UDP 1024–65535',
@@ -50,8 +50,8 @@ it('keeps a server’s hostname, and lists a separately hosted page and each TUR
   ]);
 });
 
-it('keeps a proxy’s path prefix, except in a LAN address, which bypasses the proxy', () => {
+it('keeps a reverse proxy’s path prefix in URLs, except in a LAN address, which bypasses the proxy', () => {
   const [page, server] = ['http://localhost:8080/quorate/check/', 'http://localhost:8080/quorate/'];
-  expect(resolveCheckAddresses(page, server, []).page.href).toBe(page);
-  expect(resolveCheckAddresses(page, server, lan).page.href).toBe('http://192.168.1.20:3000/check/');
+  expect(resolveNetworkCheckAddresses(page, server, []).page.href).toBe(page);
+  expect(resolveNetworkCheckAddresses(page, server, lan).page.href).toBe('http://192.168.1.20:3000/check/');
 });

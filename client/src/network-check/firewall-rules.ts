@@ -1,5 +1,5 @@
 import type { IceServer } from '@quorate/shared/wire';
-import type { CheckAddresses } from './addresses.js';
+import type { NetworkCheckAddresses } from './addresses.js';
 
 /** Traffic from the students' devices that a firewall must allow. */
 export type FirewallRule = {
@@ -35,8 +35,8 @@ function iceRules(purpose: 'stun' | 'turn', iceServers: readonly IceServer[]): F
  * Lists the firewall rules for a class that uses these addresses and ICE servers, with the essential ones
  * first.
  */
-export function requiredFirewallRules(
-  { page, server }: CheckAddresses,
+export function listRequiredFirewallRules(
+  { page, server }: NetworkCheckAddresses,
   iceServers: readonly IceServer[],
 ): FirewallRule[] {
   return [

@@ -1,18 +1,18 @@
 import { effect, type ReadonlySignal, signal } from '@preact/signals';
 import type { IceServer } from '@quorate/shared/wire';
 import type { SignalingClient } from '../mesh/index.js';
-import type { CheckAddresses } from './addresses.js';
+import type { NetworkCheckAddresses } from './addresses.js';
 import { type NetworkCheckError, toNetworkCheckError } from './check-error.js';
 import { LinkProber } from './link-probes.js';
-import { checkMemberNames } from './members.js';
-import { CheckChannel } from './messages.js';
+import { networkCheckMemberNames } from './members.js';
+import { NetworkCheckChannel } from './messages.js';
 import { PhoneList } from './phone-list.js';
 import { echoRelayPackets } from './relay-probe.js';
 
 /** A running network check that phones can join. */
-export type OpenCheckSession = {
+export type RunningNetworkCheck = {
   readonly code: string;
-  readonly addresses: CheckAddresses;
+  readonly addresses: NetworkCheckAddresses;
   readonly iceServers: readonly IceServer[];
   readonly hasRelay: boolean;
 };
@@ -24,12 +24,19 @@ export type OpenCheckSession = {
 export class HostNetworkCheck {
   readonly #list = new PhoneList();
   readonly phones = this.#list.phones;
-  readonly opened = signal<OpenCheckSession | null>(null);
+  readonly opened = signal<RunningNetworkCheck | null>(null);
   readonly error = signal<NetworkCheckError | null>(null);
 
-  /** `found` resolves once `signaling` has been given the server's URL. */
-  constructor(signaling: SignalingClient, nodeId: string, found: Promise<ReadonlySignal<CheckAddresses>>) {
-    const messages = new CheckChannel(signaling);
+  /**
+   * Creates the host's side of the check. The promise `found` must resolve once the signaling client has been
+   * given the server's URL.
+   */
+  constructor(
+    signaling: SignalingClient,
+    nodeId: string,
+    found: Promise<ReadonlySignal<NetworkCheckAddresses>>,
+  ) {
+    const messages = new NetworkCheckChannel(signaling);
     new LinkProber(messages, () => signaling.iceServers);
     echoRelayPackets(signaling.packets(nodeId));
     messages.on((from, asked, message) => {
@@ -47,10 +54,10 @@ export class HostNetworkCheck {
   async #open(
     signaling: SignalingClient,
     nodeId: string,
-    found: Promise<ReadonlySignal<CheckAddresses>>,
+    found: Promise<ReadonlySignal<NetworkCheckAddresses>>,
   ): Promise<void> {
     const addresses = await found;
-    const { code } = await signaling.open(checkMemberNames.host, nodeId);
+    const { code } = await signaling.open(networkCheckMemberNames.host, nodeId);
     const follow = (): void => {
       this.error.value = signaling.state === 'online' ? null : 'no-server';
       // A restarted server may have different options.

@@ -2,11 +2,11 @@ import type { IceServer } from '@quorate/shared/wire';
 import {
   type Connection,
   type ConnectionEvents,
+  createSimplePeerConnectionFactory,
   parseConnectionSignal,
-  simplePeerConnections,
 } from '../mesh/index.js';
-import type { CheckChannel, CheckMessage } from './messages.js';
-import { createProbePayload, isEchoOf } from './probe-payload.js';
+import type { NetworkCheckChannel, NetworkCheckMessage } from './messages.js';
+import { createProbePayload, isEchoOfPayload } from './probe-payload.js';
 
 type LinkPath = 'direct' | 'turn';
 /**
@@ -24,7 +24,7 @@ const maxIncomingProbes = 128;
 export const hasWebRtc = (): boolean => typeof RTCPeerConnection !== 'undefined';
 
 /** Filters the ICE servers for a path: only TURN servers for `turn`, and all others for `direct`. */
-export function iceServersForPath(path: LinkPath, iceServers: readonly IceServer[]): IceServer[] {
+export function selectIceServersForPath(path: LinkPath, iceServers: readonly IceServer[]): IceServer[] {
   return iceServers
     .map((server) => ({
       ...server,
@@ -43,7 +43,7 @@ export class LinkProber {
   #probeCount = 0;
 
   constructor(
-    private readonly messages: CheckChannel,
+    private readonly messages: NetworkCheckChannel,
     private readonly iceServers: () => readonly IceServer[],
   ) {
     messages.on((from, number, message) => {
@@ -78,7 +78,7 @@ export class LinkProber {
       const connection = this.#connect(to, path, true, {
         onSignal: (signal) => this.messages.send(to, number, { kind: 'initiatorSignal', path, signal }),
         onReady: () => connection.send('main', sent),
-        onMessage: (_channel, back) => end(isEchoOf(sent, back)),
+        onMessage: (_channel, back) => end(isEchoOfPayload(sent, back)),
         onEnd: () => end(false),
       });
       const stopListening = this.messages.on((from, of, message) => {
@@ -90,7 +90,11 @@ export class LinkProber {
     });
   }
 
-  #answer(from: string, number: number, message: Extract<CheckMessage, { kind: 'initiatorSignal' }>): void {
+  #answer(
+    from: string,
+    number: number,
+    message: Extract<NetworkCheckMessage, { kind: 'initiatorSignal' }>,
+  ): void {
     const signal = parseConnectionSignal(message.signal);
     if (signal === null) return;
     const key = `${from} ${message.path}`;
@@ -128,8 +132,8 @@ export class LinkProber {
     initiator: boolean,
     events: Omit<ConnectionEvents, 'onWritable' | 'onIce'>,
   ): Connection {
-    const servers = () => iceServersForPath(path, this.iceServers());
-    return simplePeerConnections(servers, path === 'turn' ? 'relay' : 'all')(
+    const servers = () => selectIceServersForPath(path, this.iceServers());
+    return createSimplePeerConnectionFactory(servers, path === 'turn' ? 'relay' : 'all')(
       { peer, initiator, lowWaterBytes: { main: 0, bulk: 0 } },
       { ...events, onWritable: () => undefined, onIce: () => undefined },
     );

@@ -1,13 +1,13 @@
 import { type Json, NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { Listeners, PeerRateLimiter, type SignalingClient } from '../mesh/index.js';
-import { CheckResultsSchema } from './findings.js';
+import { NetworkCheckResultsSchema } from './findings.js';
 
 const pathSchema = v.picklist(['direct', 'turn']);
 
 /**
- * The messages of a network check, which are sent as signals. The signal's generation field identifies the
- * request or probe, and replies echo it.
+ * The schema of the network check's messages, which travel through the signaling server. The `generation`
+ * number sent with each one identifies the request or probe, and replies echo it.
  */
 const MessageSchema = v.variant('kind', [
   /**
@@ -17,7 +17,7 @@ const MessageSchema = v.variant('kind', [
     kind: v.literal('report'),
     device: NodeIdSchema,
     browser: v.pipe(v.string(), v.regex(/^(Chrome|Edge|Firefox|Safari|other)\/(phone|tablet|laptop)$/)),
-    found: v.partial(CheckResultsSchema),
+    found: v.partial(NetworkCheckResultsSchema),
   }),
   /**
    * The host's reply: its current time, the phone's number in the list (null if the list is full), and
@@ -30,15 +30,16 @@ const MessageSchema = v.variant('kind', [
     neighbour: v.nullable(NodeIdSchema),
   }),
   /**
-   * An SDP description or ICE candidate from the probe's initiator (`initiatorSignal`) or from its peer (`responderSignal`).
+   * An SDP description or ICE candidate from the probe's initiator (`initiatorSignal`) or from its peer
+   * (`responderSignal`).
    */
   v.object({ kind: v.literal('initiatorSignal'), path: pathSchema, signal: v.unknown() }),
   v.object({ kind: v.literal('responderSignal'), signal: v.unknown() }),
 ]);
 
-export type CheckMessage = v.InferOutput<typeof MessageSchema>;
-export type PhoneReport = Extract<CheckMessage, { kind: 'report' }>;
-export type ReportAck = Extract<CheckMessage, { kind: 'ack' }>;
+export type NetworkCheckMessage = v.InferOutput<typeof MessageSchema>;
+export type PhoneReport = Extract<NetworkCheckMessage, { kind: 'report' }>;
+export type PhoneReportAck = Extract<NetworkCheckMessage, { kind: 'ack' }>;
 
 /** Per-sender rate limit. A check needs about 20 messages, plus one for each ICE candidate. */
 const budget = { maxMessages: 200, messagesPerSecond: 10 };
@@ -47,8 +48,8 @@ const budget = { maxMessages: 200, messagesPerSecond: 10 };
  * Sends and receives network check messages over signaling. It drops malformed messages and those over the
  * sender's rate limit.
  */
-export class CheckChannel {
-  readonly #listeners = new Listeners<[from: string, number: number, message: CheckMessage]>();
+export class NetworkCheckChannel {
+  readonly #listeners = new Listeners<[from: string, number: number, message: NetworkCheckMessage]>();
   readonly on = this.#listeners.add;
 
   constructor(private readonly signaling: Pick<SignalingClient, 'onSignal' | 'signal'>) {
@@ -61,7 +62,7 @@ export class CheckChannel {
   }
 
   /** Sends a message. A failure is only logged, because every caller that expects a reply has a timeout. */
-  send(to: string, number: number, message: CheckMessage): void {
+  send(to: string, number: number, message: NetworkCheckMessage): void {
     // The JSON round trip removes results that are still undefined.
     const data: Json = JSON.parse(JSON.stringify(message));
     this.signaling.signal(to, number, data).catch((cause: unknown) => console.warn('Not sent:', cause));

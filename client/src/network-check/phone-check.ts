@@ -3,10 +3,10 @@ import { withTimeout } from '../browser/index.js';
 import type { SignalingClient } from '../mesh/index.js';
 import { type NetworkCheckError, toNetworkCheckError } from './check-error.js';
 import { probeDisk } from './disk-probe.js';
-import { type ClockSample, estimateClockOffsetMs, type PartialCheckResults } from './findings.js';
-import { hasWebRtc, iceServersForPath, LinkProber } from './link-probes.js';
-import { checkMemberNames } from './members.js';
-import { CheckChannel, type ReportAck } from './messages.js';
+import { type ClockSample, estimateClockOffsetMs, type PartialNetworkCheckResults } from './findings.js';
+import { hasWebRtc, LinkProber, selectIceServersForPath } from './link-probes.js';
+import { networkCheckMemberNames } from './members.js';
+import { NetworkCheckChannel, type PhoneReportAck } from './messages.js';
 import { createRelayProbe } from './relay-probe.js';
 
 export type LocalPhoneInfo = {
@@ -18,7 +18,7 @@ export type LocalPhoneInfo = {
    * The wake lock result. It can change at any time, because Safari grants the lock only after the first
    * touch.
    */
-  readonly screen: ReadonlySignal<PartialCheckResults['screen']>;
+  readonly screen: ReadonlySignal<PartialNetworkCheckResults['screen']>;
 };
 
 const clockSamples = 3;
@@ -29,16 +29,16 @@ const clockSamples = 3;
  * signaling, so they arrive even if WebRTC fails.
  */
 export class PhoneNetworkCheck {
-  readonly found = signal<PartialCheckResults>({});
+  readonly found = signal<PartialNetworkCheckResults>({});
   /** This phone's number in the host's list. */
   readonly number = signal<number | null>(null);
   readonly error = signal<NetworkCheckError | null>(null);
-  readonly #messages: CheckChannel;
+  readonly #messages: NetworkCheckChannel;
   readonly #links: LinkProber;
   readonly #probeRelay: ReturnType<typeof createRelayProbe>;
   /**
-   * The current round of probes. A round is abandoned if the server or the host is lost, because its probes
-   * would fail for that reason alone.
+   * The current round of connectivity probes, or null if there is none. A round is cancelled if the server or
+   * the host becomes unreachable, because its probes would fail for that reason alone.
    */
   #round: { readonly host: string } | null = null;
   #reports = 0;
@@ -50,7 +50,7 @@ export class PhoneNetworkCheck {
     private readonly phone: LocalPhoneInfo,
     serverFound: Promise<unknown>,
   ) {
-    this.#messages = new CheckChannel(signaling);
+    this.#messages = new NetworkCheckChannel(signaling);
     this.#links = new LinkProber(this.#messages, () => signaling.iceServers);
     this.#probeRelay = createRelayProbe(signaling.packets(phone.nodeId));
     phone.screen.subscribe((screen) => this.#record(this.#round, { screen }));
@@ -65,11 +65,11 @@ export class PhoneNetworkCheck {
     const { signaling } = this;
     const { members } = await signaling.join({
       code,
-      name: checkMemberNames.phone,
+      name: networkCheckMemberNames.phone,
       nodeId: this.phone.nodeId,
       watch: true,
     });
-    const host = members.find(({ name }) => name === checkMemberNames.host)?.nodeId;
+    const host = members.find(({ name }) => name === networkCheckMemberNames.host)?.nodeId;
     if (host === undefined) {
       // The code may belong to a normal room, where this page would appear as a tab that never connects.
       this.error.value = 'no-check';
@@ -95,7 +95,7 @@ export class PhoneNetworkCheck {
     this.#round = round;
     this.error.value = null;
     this.found.value = { server: this.signaling.transport, screen: this.phone.screen.value };
-    const record = (found: PartialCheckResults): void => this.#record(round, found);
+    const record = (found: PartialNetworkCheckResults): void => this.#record(round, found);
     try {
       record({ clockAheadMs: await this.#probeClock(host) });
       await Promise.all([
@@ -123,7 +123,7 @@ export class PhoneNetworkCheck {
     return estimateClockOffsetMs(samples);
   }
 
-  async #probeDirect(host: string, record: (found: PartialCheckResults) => void): Promise<void> {
+  async #probeDirect(host: string, record: (found: PartialNetworkCheckResults) => void): Promise<void> {
     if (!hasWebRtc()) return record({ direct: 'no-webrtc', neighbour: 'untried' });
     const direct = await this.#links.probe(host, 'direct');
     if (direct === 'failed') return record({ direct, neighbour: 'untried' });
@@ -132,18 +132,21 @@ export class PhoneNetworkCheck {
     record({ neighbour: neighbour === null ? 'untried' : await this.#links.probe(neighbour, 'direct') });
   }
 
-  async #probeTurn(host: string): Promise<PartialCheckResults['turn']> {
-    if (iceServersForPath('turn', this.signaling.iceServers).length === 0) return 'not-set-up';
+  async #probeTurn(host: string): Promise<PartialNetworkCheckResults['turn']> {
+    if (selectIceServersForPath('turn', this.signaling.iceServers).length === 0) return 'not-set-up';
     return hasWebRtc() ? this.#links.probe(host, 'turn') : 'no-webrtc';
   }
 
-  #record(round: { readonly host: string } | null, found: PartialCheckResults): void {
+  #record(round: { readonly host: string } | null, found: PartialNetworkCheckResults): void {
     if (round === null || round !== this.#round) return;
     this.found.value = { ...this.found.peek(), ...found };
     this.#report(round.host);
   }
 
-  /** Sends the current results to the host and returns the report's number. */
+  /**
+   * Sends this phone's results so far to the host, and returns the request number that the host's reply will
+   * echo.
+   */
   #report(host: string): number {
     const { device, browser } = this.phone;
     this.#messages.send(host, ++this.#reports, { kind: 'report', device, browser, found: this.found.peek() });
@@ -151,10 +154,10 @@ export class PhoneNetworkCheck {
   }
 
   /** Sends a report and waits for the host's reply. Rejects on timeout. */
-  #request(host: string): Promise<ReportAck> {
+  #request(host: string): Promise<PhoneReportAck> {
     const asked = this.#report(host);
     let stopListening = (): void => undefined;
-    const answer = new Promise<ReportAck>((resolve) => {
+    const answer = new Promise<PhoneReportAck>((resolve) => {
       stopListening = this.#messages.on((from, number, message) => {
         if (from === host && number === asked && message.kind === 'ack') resolve(message);
       });

@@ -1,11 +1,11 @@
 import { type Json, signalingLimits } from '@quorate/shared/wire';
 import { expect, it } from 'vitest';
 import { Listeners } from '../mesh/index.js';
-import type { PartialCheckResults } from './findings.js';
-import { CheckChannel, type PhoneReport } from './messages.js';
+import type { PartialNetworkCheckResults } from './findings.js';
+import { NetworkCheckChannel, type PhoneReport } from './messages.js';
 import { PhoneList } from './phone-list.js';
 
-function report(device: string, found: PartialCheckResults = {}): PhoneReport {
+function report(device: string, found: PartialNetworkCheckResults = {}): PhoneReport {
   return { kind: 'report', device: device.padStart(16, 'd'), browser: 'Chrome/phone', found };
 }
 
@@ -22,7 +22,7 @@ it('keeps a phone’s row after it leaves, and merges new results when it return
   ]);
 });
 
-it('allows one row per member and limits the number of rows', () => {
+it('allows one row in the phone list per connected tab, and limits the total number of rows', () => {
   const list = new PhoneList();
   expect([list.recordReport('eve', report('a')), list.recordReport('eve', report('b'))]).toEqual([1, null]);
   for (let at = 0; at < 1_000; at++) list.recordReport(`eve ${at}`, report(String(at)));
@@ -30,7 +30,7 @@ it('allows one row per member and limits the number of rows', () => {
   expect(list.recordReport('eve', report('a'))).toBe(1);
 });
 
-it('picks a connected phone whose direct link works as the neighbour to probe', () => {
+it('for the phone-to-phone test, picks a connected phone whose direct link to the host works', () => {
   const list = new PhoneList();
   list.recordReport('ann', report('a', { direct: 'ok' }));
   expect(list.neighbourOf('ann')).toBeNull();
@@ -44,7 +44,7 @@ it('picks a connected phone whose direct link works as the neighbour to probe', 
 it('drops malformed reports and rate-limits each sender separately', () => {
   const signals = new Listeners<[from: string, generation: number, data: Json]>();
   const senders: string[] = [];
-  new CheckChannel({ onSignal: signals.add, signal: () => Promise.resolve() }).on((from) =>
+  new NetworkCheckChannel({ onSignal: signals.add, signal: () => Promise.resolve() }).on((from) =>
     senders.push(from),
   );
   const good = { ...report('a'), found: {} };

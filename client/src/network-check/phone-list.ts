@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 import { signalingLimits } from '@quorate/shared/wire';
-import type { PartialCheckResults } from './findings.js';
+import type { PartialNetworkCheckResults } from './findings.js';
 import type { PhoneReport } from './messages.js';
 
 /** One row in the host's list of phones. The browser and results are self-reported by the phone. */
@@ -8,7 +8,7 @@ export type PhoneStatus = {
   readonly number: number;
   /** The browser and device type, such as `Chrome/phone`. */
   readonly browser: string;
-  readonly found: PartialCheckResults;
+  readonly found: PartialNetworkCheckResults;
   /** Whether the phone's page is currently connected. */
   readonly isHere: boolean;
 };

@@ -6,7 +6,7 @@ export function createProbePayload(): Uint8Array<ArrayBuffer> {
   return crypto.getRandomValues(new Uint8Array(16 * 1024));
 }
 
-export function isEchoOf(sent: Uint8Array, back: unknown): boolean {
+export function isEchoOfPayload(sent: Uint8Array, back: unknown): boolean {
   return (
     back instanceof Uint8Array && back.length === sent.length && back.every((byte, at) => byte === sent[at])
   );

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { type CheckResults, estimateClockOffsetMs } from './findings.js';
-import { checkStatus, phoneVerdict, summariseChecks } from './verdict.js';
+import { estimateClockOffsetMs, type NetworkCheckResults } from './findings.js';
+import { computePhoneVerdict, getNetworkCheckStatus, summariseChecks } from './verdict.js';
 
-const allOk: CheckResults = {
+const allOk: NetworkCheckResults = {
   server: 'websocket',
   direct: 'ok',
   neighbour: 'ok',
@@ -12,12 +12,12 @@ const allOk: CheckResults = {
   clockAheadMs: 0,
   screen: 'ok',
 };
-const isolated: CheckResults = { ...allOk, direct: 'failed', neighbour: 'untried' };
-const noWebRtc: CheckResults = { ...allOk, direct: 'no-webrtc', neighbour: 'untried' };
-const unreachable: CheckResults = { ...isolated, relay: 'off' };
+const isolated: NetworkCheckResults = { ...allOk, direct: 'failed', neighbour: 'untried' };
+const noWebRtc: NetworkCheckResults = { ...allOk, direct: 'no-webrtc', neighbour: 'untried' };
+const unreachable: NetworkCheckResults = { ...isolated, relay: 'off' };
 
-describe('phoneVerdict', () => {
-  it.each<[string, CheckResults, string, string]>([
+describe('the network check verdict for one phone', () => {
+  it.each<[string, NetworkCheckResults, string, string]>([
     ['an open network', allOk, 'direct', 'nothing'],
     ['no relay, and none needed', { ...allOk, relay: 'off', turn: 'failed' }, 'direct', 'nothing'],
     ['a proxy without WebSocket', { ...allOk, server: 'polling' }, 'direct', 'nothing'],
@@ -40,13 +40,14 @@ describe('phoneVerdict', () => {
       'nothing',
     ],
     ['no disk', { ...allOk, disk: 'failed' }, 'out', 'disk'],
-  ])('reports the expected path and advice for %s', (_case, found, path, advice) => {
-    expect(phoneVerdict(found)).toEqual({ path, advice });
+  ])('reports the expected connection type and advice for %s', (_case, found, path, advice) => {
+    expect(computePhoneVerdict(found)).toEqual({ path, advice });
   });
 
-  it('gives no verdict until every probe, including the neighbour probe, has finished', () => {
-    for (const key of Object.keys(allOk)) expect(phoneVerdict({ ...allOk, [key]: undefined })).toBeNull();
-    expect(checkStatus('direct', { direct: 'ok' })).toBe('trying');
+  it('gives no verdict until every probe has finished, including the one to another phone', () => {
+    for (const key of Object.keys(allOk))
+      expect(computePhoneVerdict({ ...allOk, [key]: undefined })).toBeNull();
+    expect(getNetworkCheckStatus('direct', { direct: 'ok' })).toBe('trying');
   });
 });
 
@@ -62,7 +63,7 @@ describe('summariseChecks', () => {
   });
 
   it('asks for a second phone until a link between two phones has been probed', () => {
-    const first: CheckResults = { ...allOk, neighbour: 'untried' };
+    const first: NetworkCheckResults = { ...allOk, neighbour: 'untried' };
     const all = [[first], [first, first], [first, noWebRtc], [first, allOk], [isolated]];
     expect(all.map((phones) => summariseChecks(phones)?.needsSecondPhone)).toEqual([
       true,
@@ -75,11 +76,11 @@ describe('summariseChecks', () => {
 });
 
 describe('estimateClockOffsetMs', () => {
-  it('reports no offset when the host merely responds slowly', () => {
+  it('reports no clock offset when the host merely responds slowly', () => {
     expect(estimateClockOffsetMs([{ askedMs: 0, hostMs: 29_000, answeredMs: 30_000 }])).toBe(0);
   });
 
-  it('reports the offset that the fastest round trip proves', () => {
+  it('estimates the clock offset from the fastest round trip, which gives the tightest bound', () => {
     const samples = (offMs: number) => [
       { askedMs: offMs, hostMs: 900, answeredMs: offMs + 2_000 },
       { askedMs: offMs + 2_000, hostMs: 2_010, answeredMs: offMs + 2_020 },

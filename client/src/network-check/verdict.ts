@@ -1,14 +1,27 @@
-import { type CheckResults, isComplete, type PartialCheckResults } from './findings.js';
+import {
+  areCheckResultsComplete,
+  type NetworkCheckResults,
+  type PartialNetworkCheckResults,
+} from './findings.js';
 
 /** The individual checks, in display order. */
-export const checkNames = ['page', 'server', 'direct', 'turn', 'relay', 'disk', 'clock', 'screen'] as const;
-export type CheckName = (typeof checkNames)[number];
+export const networkCheckNames = [
+  'page',
+  'server',
+  'direct',
+  'turn',
+  'relay',
+  'disk',
+  'clock',
+  'screen',
+] as const;
+export type NetworkCheckName = (typeof networkCheckNames)[number];
 
 /**
  * The displayed status of one check. A `warning` does not prevent a class, and `none` means that
  * the check does not apply.
  */
-export type CheckStatus = 'ok' | 'failed' | 'warning' | 'none' | 'trying';
+export type NetworkCheckStatus = 'ok' | 'failed' | 'warning' | 'none' | 'trying';
 
 /** The advice codes, most urgent first. The first four mean that the phone cannot take part. */
 const adviceByUrgency = [
@@ -50,7 +63,10 @@ const statusByOutcome = {
   'needs-https': 'warning',
 } as const;
 
-export function checkStatus(check: CheckName, found: PartialCheckResults): CheckStatus {
+export function getNetworkCheckStatus(
+  check: NetworkCheckName,
+  found: PartialNetworkCheckResults,
+): NetworkCheckStatus {
   if (check === 'page') return 'ok';
   if (check === 'clock') {
     if (found.clockAheadMs === undefined) return 'trying';
@@ -65,8 +81,8 @@ export function checkStatus(check: CheckName, found: PartialCheckResults): Check
 /**
  * Returns whether and how a phone can take part, with advice. Returns null while any probe is still running.
  */
-export function phoneVerdict(found: PartialCheckResults): PhoneVerdict | null {
-  if (!isComplete(found)) return null;
+export function computePhoneVerdict(found: PartialNetworkCheckResults): PhoneVerdict | null {
+  if (!areCheckResultsComplete(found)) return null;
   const path = bestPath(found);
   const hasWebRtc = found.direct !== 'no-webrtc';
   if (path === 'out') {
@@ -75,9 +91,12 @@ export function phoneVerdict(found: PartialCheckResults): PhoneVerdict | null {
   }
   if (found.disk === 'failed') return { path: 'out', advice: 'disk' };
   if (path === 'relayed')
-    return { path, advice: checkStatus('direct', found) === 'failed' ? 'relayed' : 'relayed-browser' };
+    return {
+      path,
+      advice: getNetworkCheckStatus('direct', found) === 'failed' ? 'relayed' : 'relayed-browser',
+    };
   if (path === 'turn') return { path, advice: 'turn' };
-  if (checkStatus('clock', found) !== 'ok') return { path, advice: 'clock' };
+  if (getNetworkCheckStatus('clock', found) !== 'ok') return { path, advice: 'clock' };
   return { path, advice: found.screen === 'ok' ? 'nothing' : 'screen' };
 }
 
@@ -85,18 +104,18 @@ export function phoneVerdict(found: PartialCheckResults): PhoneVerdict | null {
  * Whether this check's failure prevents the phone from taking part. A failed path is not blocking if another
  * path works.
  */
-export function isBlockingFailure(check: CheckName, found: PartialCheckResults): boolean {
-  if (checkStatus(check, found) !== 'failed') return false;
-  return check === 'disk' || (isComplete(found) && bestPath(found) === 'out');
+export function isBlockingFailure(check: NetworkCheckName, found: PartialNetworkCheckResults): boolean {
+  if (getNetworkCheckStatus(check, found) !== 'failed') return false;
+  return check === 'disk' || (areCheckResultsComplete(found) && bestPath(found) === 'out');
 }
 
-function bestPath(found: CheckResults): PhoneVerdict['path'] {
-  if (checkStatus('direct', found) === 'ok') return 'direct';
+function bestPath(found: NetworkCheckResults): PhoneVerdict['path'] {
+  if (getNetworkCheckStatus('direct', found) === 'ok') return 'direct';
   if (found.turn === 'ok') return 'turn';
   return found.relay === 'ok' ? 'relayed' : 'out';
 }
 
-export type CheckSummary = {
+export type NetworkCheckSummary = {
   /** Number of phones that have finished the check, and how many of those can take part. */
   readonly checked: number;
   readonly ready: number;
@@ -109,8 +128,8 @@ export type CheckSummary = {
 };
 
 /** Summarises the results of all phones. Returns null until at least one phone has a verdict. */
-export function summariseChecks(all: readonly PartialCheckResults[]): CheckSummary | null {
-  const verdicts = all.flatMap((found) => phoneVerdict(found) ?? []);
+export function summariseChecks(all: readonly PartialNetworkCheckResults[]): NetworkCheckSummary | null {
+  const verdicts = all.flatMap((found) => computePhoneVerdict(found) ?? []);
   const advice = adviceByUrgency.find((each) => verdicts.some((verdict) => verdict.advice === each));
   if (advice === undefined) return null;
   return {

@@ -6,14 +6,14 @@ export {
   type UnclaimedIdentity,
 } from './identity/claim.js';
 export { forgetIdentity, listStoredIdentities } from './identity/stored-identities.js';
-export { nodeIdOf, verify } from './keys/index.js';
+export { deriveNodeId, verifySignature } from './keys/index.js';
 export {
-  type InputsOutcome,
+  type FetchInputsOutcome,
   NodeHandle,
   type NodeListener,
+  type NodeWorkerCallbacks,
+  type NodeWorkerConnection,
   type RequestOutcome,
-  type WorkerEvents,
-  type WorkerPort,
 } from './node-handle.js';
 export type { NodeFailure } from './worker/messages.js';
 export type { TraceChunk } from './worker/trace-writer.js';

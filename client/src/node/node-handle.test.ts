@@ -1,14 +1,14 @@
-import type { ControlAction } from '@quorate/shared/core';
+import type { AdminAction } from '@quorate/shared/core';
 import { describe, expect, test } from 'vitest';
 import { VirtualClock } from '../mesh/virtual-network.js';
 import {
-  type InputsOutcome,
-  maxPublicKeys,
+  type FetchInputsOutcome,
+  maxCachedPublicKeys,
   NodeHandle,
+  type NodeWorkerCallbacks,
   type RequestOutcome,
-  type WorkerEvents,
 } from './node-handle.js';
-import { virtualKeys } from './virtual-ports.js';
+import { createFakeKeyPair } from './virtual-ports.js';
 import type { FromWorkerMessage, ToWorkerMessage, WorkerRequest } from './worker/messages.js';
 
 /** A fake worker that only records the messages posted to it. */
@@ -18,7 +18,7 @@ type IdleWorker = {
   isTerminated: boolean;
 };
 
-function idleWorker({ onMessage }: WorkerEvents): IdleWorker {
+function idleWorker({ onMessage }: NodeWorkerCallbacks): IdleWorker {
   return { posted: [], emit: onMessage, isTerminated: false };
 }
 
@@ -30,7 +30,7 @@ function createIdleNode(onCrash: (nodeHandle: NodeHandle) => void = () => undefi
   const nodeHandle: NodeHandle = new NodeHandle({
     self: 'n1',
     room: 'room',
-    keys: virtualKeys('n1'),
+    keys: createFakeKeyPair('n1'),
     fence: { generation },
     isReturning: false,
     listener: {
@@ -76,12 +76,12 @@ describe('NodeHandle requests', () => {
   const requests = ({ posted }: IdleWorker): readonly WorkerRequest[] =>
     posted.flatMap((message) => (message.type === 'requests' ? message.requests : []));
 
-  test('rejects requests beyond the limit with busy and does not send them to the worker', () => {
+  test('fails a request with a `busy` error, without sending it to the worker, when too many are pending', () => {
     const { nodeHandle, worker, time } = createIdleNode();
     const answers = Array.from({ length: 4_096 }, () => request(nodeHandle));
     const busy = { ok: false, error: 'busy' };
     expect(request(nodeHandle)).toEqual([busy]);
-    const action: ControlAction = { kind: 'transferLeadership', to: 'n2' };
+    const action: AdminAction = { kind: 'transferLeadership', to: 'n2' };
     const refused: RequestOutcome[] = [];
     nodeHandle.control('r', action, (outcome) => refused.push(outcome));
     expect(refused).toEqual([busy]);
@@ -98,7 +98,7 @@ describe('NodeHandle requests', () => {
     expect([next, answers[0], answers[1]]).toEqual([['crashed'], [answer], ['crashed']]);
   });
 
-  test('fails pending requests after reporting a crash, so that a callback can restart the node and retry', () => {
+  test('fails pending requests only after calling `onCrash`, so that their callbacks can restart the node and retry', () => {
     const order: string[] = [];
     const { nodeHandle, worker, time } = createIdleNode(() => order.push('crashed'));
     nodeHandle.request('r', 'read', operation, () => {
@@ -128,7 +128,7 @@ test('increases the incarnation number on every restart and reload, regardless o
   expect(incarnationOf(createIdleNode(undefined, 2).worker())).toBeGreaterThan(second);
 });
 
-test('calls back once when the disk opens or the worker ends', () => {
+test('`whenOpened` calls its callback once, when the worker has opened its disk or has crashed', () => {
   const { nodeHandle, worker } = createIdleNode();
   const observed: string[] = [];
   nodeHandle.whenOpened(() => observed.push('first'));
@@ -145,8 +145,8 @@ test('calls back once when the disk opens or the worker ends', () => {
 describe('fetching recorded inputs', () => {
   const recording = { state: {}, events: [], end: {} };
 
-  const request = (nodeHandle: NodeHandle, instance: string): InputsOutcome[] => {
-    const outcomes: InputsOutcome[] = [];
+  const request = (nodeHandle: NodeHandle, instance: string): FetchInputsOutcome[] => {
+    const outcomes: FetchInputsOutcome[] = [];
     nodeHandle.inputs('run1', instance, (outcome) => outcomes.push(outcome));
     return outcomes;
   };
@@ -162,7 +162,7 @@ describe('fetching recorded inputs', () => {
     expect([first, second]).toEqual([[recording], [null]]);
   });
 
-  test('fails pending and later requests with crashed after a crash', () => {
+  test('fails pending and later fetches with a `crashed` error after the node crashes', () => {
     const { nodeHandle } = createIdleNode();
     const requests = request(nodeHandle, 'server');
     nodeHandle.crash('by button');
@@ -217,7 +217,7 @@ describe('the public key cache', () => {
     return [...nodes];
   };
 
-  test('drops the key of a forgotten tab unless it is a voter', () => {
+  test("`forgetKey` deletes a node's public key unless that node is a voter", () => {
     const { nodeHandle, worker } = createIdleNode();
     nodeHandle.joinRun({ ...run, voters: ['n1', 'voter'] });
     for (const node of ['voter', 'guest']) nodeHandle.publicKey(node, key);
@@ -233,9 +233,9 @@ describe('the public key cache', () => {
     nodeHandle.joinRun({ ...run, voters: ['n1', 'voter'] });
     nodeHandle.peer('linked', true);
     for (const node of ['voter', 'linked']) nodeHandle.publicKey(node, key);
-    for (let i = 0; i < 2 * maxPublicKeys; i++) nodeHandle.publicKey(`made-up-${i}`, key);
+    for (let i = 0; i < 2 * maxCachedPublicKeys; i++) nodeHandle.publicKey(`made-up-${i}`, key);
     nodeHandle.publicKey('newcomer', key);
-    expect(known(worker())).toHaveLength(maxPublicKeys);
+    expect(known(worker())).toHaveLength(maxCachedPublicKeys);
     expect(known(worker())).toEqual(expect.arrayContaining(['voter', 'linked', 'newcomer']));
   });
 });
@@ -243,7 +243,7 @@ describe('the public key cache', () => {
 describe('Byzantine behaviour', () => {
   const spec = { strategies: ['silent'], plan: 1, colluders: ['n1'] } as const;
 
-  test('is sent to every new worker before the run starts, until it is cleared or the run ends', () => {
+  test("the handle resends a node's Byzantine behaviour to each restarted worker until it is cleared or the run ends", () => {
     const { nodeHandle, worker } = createIdleNode();
     nodeHandle.joinRun(run);
     nodeHandle.setByzantine('run1', spec);

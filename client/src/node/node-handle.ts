@@ -1,12 +1,12 @@
-import type { ControlAction, InstanceName, NodeId, RunId } from '@quorate/shared/core';
-import type { ByzantineSpec, FaultEntry } from '@quorate/shared/faults';
+import type { AdminAction, InstanceName, NodeId, RunId } from '@quorate/shared/core';
+import type { ByzantineSpec, FaultWithId } from '@quorate/shared/faults';
 import type {
   InputRecording,
   ManualStep,
+  ManualStepError,
   Membership,
   PauseCondition,
   RequestResult,
-  StepError,
 } from '@quorate/shared/runtime';
 import type { WireErrorCode } from '@quorate/shared/wire';
 import type { Scheduler } from '../mesh/index.js';
@@ -32,11 +32,11 @@ const incarnationsPerPage = 1_000_000;
  * Maximum number of cached public keys. This exceeds the size of a room's roster, and so the number of voters
  * and linked tabs.
  */
-export const maxPublicKeys = 1_024;
+export const maxCachedPublicKeys = 1_024;
 const busy = { ok: false, error: 'busy' } as const;
 
 /** The page's interface to the Web Worker that runs a node. */
-export type WorkerPort = {
+export type NodeWorkerConnection = {
   /** Posts a message to the worker. Objects in `transfer` are moved, so the page can no longer use them. */
   post(message: ToWorkerMessage, transfer?: Transferable[]): void;
   /** Terminates the worker immediately. */
@@ -44,23 +44,23 @@ export type WorkerPort = {
 };
 
 /** Callbacks for a worker's events. None is called before the call that started the worker has returned. */
-export type WorkerEvents = {
+export type NodeWorkerCallbacks = {
   onMessage(message: FromWorkerMessage): void;
   onError(reason: string): void;
 };
 
 /** The result of a request, or `crashed` if the node's worker ended before it replied. */
 export type RequestOutcome = RequestResult | 'crashed';
-/** The result of a single step: null on success, otherwise the error. */
-export type StepOutcome = StepError | 'crashed' | null;
-/** The result of fetching an instance's recorded inputs. Null if the instance does not run on this node. */
-export type InputsOutcome = InputRecording | 'crashed' | null;
+/** The result of single-stepping a paused node: null on success, otherwise the error. */
+export type ManualStepOutcome = ManualStepError | 'crashed' | null;
+/** A protocol instance's recorded input events, or null if the instance does not run on this node. */
+export type FetchInputsOutcome = InputRecording | 'crashed' | null;
 
 export type NodeListener = {
   onFrames(frames: readonly OutgoingFrame[]): void;
   /** Called when the node requests or releases a link. `owner` identifies the run and protocol instance. */
   onWantLink(peer: NodeId, owner: string, wanted: boolean): void;
-  /** Called when the node has paused at the milestone that this run was asked to stop at. */
+  /** Called when the node has paused itself at the protocol event that `pauseAt` requested. */
   onMilestoneReached(run: RunId): void;
   onTrace(chunk: TraceChunk): void;
   onSummary(summary: Extract<FromWorkerMessage, { type: 'summary' }>): void;
@@ -80,7 +80,7 @@ export type NodeHandleOptions = {
   /** True if the node has run before, in which case its disk must already exist. */
   readonly isReturning: boolean;
   readonly listener: NodeListener;
-  readonly createWorker: (events: WorkerEvents) => WorkerPort;
+  readonly createWorker: (events: NodeWorkerCallbacks) => NodeWorkerConnection;
   readonly scheduler: Scheduler;
   /** Returns a random number in [0, 1). */
   readonly random: () => number;
@@ -98,18 +98,18 @@ export class NodeHandle {
   readonly #peers = new Set<NodeId>();
   readonly #publicKeys = new Map<NodeId, Uint8Array>();
   readonly #pending = new Map<number, (outcome: RequestOutcome) => void>();
-  readonly #pendingInputs = new Map<number, (outcome: InputsOutcome) => void>();
+  readonly #pendingInputs = new Map<number, (outcome: FetchInputsOutcome) => void>();
   /**
    * The links that the worker has requested. They are released when it crashes, since it cannot do that
    * itself.
    */
   readonly #linkRequests = new Map<string, WantLink>();
-  #worker: WorkerPort | null = null;
+  #worker: NodeWorkerConnection | null = null;
   #runs = new Map<RunId, RunConfig>();
   /** The runs that have ended. The set is bounded because the room document lists only a few runs. */
   readonly #ended = new Set<RunId>();
-  readonly #steps = new Map<number, (outcome: StepOutcome) => void>();
-  /** The watches that this tab's user has set on the stores of its runs. */
+  readonly #steps = new Map<number, (outcome: ManualStepOutcome) => void>();
+  /** The user's pending watches, which are one-time subscriptions to changes in the replicated store. */
   readonly watches = new WatchRegistry();
   #timeScale = { pace: 1, paused: false };
   #hasTraceReaders = false;
@@ -178,7 +178,7 @@ export class NodeHandle {
     this.watches.cancelRun(run);
   }
 
-  setFaults(run: RunId, faults: readonly FaultEntry[]): void {
+  setFaults(run: RunId, faults: readonly FaultWithId[]): void {
     const current = this.#runs.get(run);
     if (current === undefined) return;
     this.#runs.set(run, { ...current, faults });
@@ -208,23 +208,24 @@ export class NodeHandle {
     this.#post({ type: 'administrators', nodes });
   }
 
-  /** Sets who takes part in a run, now and after each restart. The runtime authorises every incoming frame against it. */
+  /**
+   * Sets who takes part in a run, now and after each restart. The runtime authorises every incoming frame
+   * against it.
+   */
   setMembership(run: RunId, membership: Membership): void {
     this.#membership = { type: 'membership', run, membership };
     this.#post(this.#membership);
   }
 
-  /**
-   * Makes the node pause itself at the given milestone; null cancels that. Call it before resuming the node.
-   */
+  /** Makes the node pause when the protocol event `until` occurs; null cancels. Call before resuming. */
   pauseAt(run: RunId, until: PauseCondition | null): void {
     if (this.#pausesAt?.run === run && this.#pausesAt.until?.milestone === until?.milestone) return;
     this.#pausesAt = { run, until };
     this.#post({ type: 'pauseAt', run, until });
   }
 
-  /** Executes a single step on the paused node. */
-  step(run: RunId, step: ManualStep, done: (outcome: StepOutcome) => void): void {
+  /** Makes the paused node execute one event: deliver a message, drop a message or fire a timer. */
+  step(run: RunId, step: ManualStep, done: (outcome: ManualStepOutcome) => void): void {
     if (this.#worker === null) return done('crashed');
     const id = this.#nextRequest++;
     this.#steps.set(id, done);
@@ -268,7 +269,7 @@ export class NodeHandle {
    */
   publicKey(node: NodeId, publicKey: Uint8Array): void {
     if (this.#publicKeys.has(node)) return;
-    if (this.#publicKeys.size >= maxPublicKeys) {
+    if (this.#publicKeys.size >= maxCachedPublicKeys) {
       const unused = [...this.#publicKeys.keys()].find((one) => !this.#peers.has(one) && !this.#isVoter(one));
       if (unused === undefined) return;
       this.#dropKey(unused);
@@ -277,10 +278,7 @@ export class NodeHandle {
     this.#post({ type: 'publicKey', node, publicKey });
   }
 
-  /**
-   * Drops the key of a tab that the room has forgotten. Voters' keys are kept, because certificates still
-   * contain their signatures.
-   */
+  /** Deletes a departed tab's public key. Voters' keys are kept, to verify their earlier signatures. */
   forgetKey(node: NodeId): void {
     if (this.#publicKeys.has(node) && !this.#isVoter(node)) this.#dropKey(node);
   }
@@ -298,10 +296,7 @@ export class NodeHandle {
     this.#worker?.post({ type: 'frame', from, frame, isBulk }, [frame.buffer]);
   }
 
-  /**
-   * Sets whether this node's trace has a live reader. Without one, the worker sends the trace only
-   * occasionally.
-   */
+  /** Sets whether any tab is displaying this node's trace. If none is, the worker sends it less often. */
   setTraceLive(isLive: boolean): void {
     if (this.#hasTraceReaders === isLive) return;
     this.#hasTraceReaders = isLive;
@@ -326,7 +321,7 @@ export class NodeHandle {
   }
 
   /** Requests a membership change or a leadership transfer. */
-  control(run: RunId, action: ControlAction, done: (outcome: RequestOutcome) => void): void {
+  control(run: RunId, action: AdminAction, done: (outcome: RequestOutcome) => void): void {
     const id = this.#registerRequest(done);
     if (id !== null) this.#post({ type: 'control', id, run, action });
   }
@@ -347,8 +342,8 @@ export class NodeHandle {
     return id;
   }
 
-  /** Fetches a protocol instance's recorded inputs, as far back as they are retained. */
-  inputs(run: RunId, instance: InstanceName, done: (outcome: InputsOutcome) => void): void {
+  /** Fetches the input events that a protocol instance has recorded, as far back as they are retained. */
+  inputs(run: RunId, instance: InstanceName, done: (outcome: FetchInputsOutcome) => void): void {
     if (this.#worker === null) return done('crashed');
     const id = this.#nextRequest++;
     this.#pendingInputs.set(id, done);

@@ -1,14 +1,14 @@
 import type { NodeId } from '@quorate/shared/core';
 import { DiskError } from '@quorate/shared/runtime';
-import { createMemoryDisk, type DurableAreas, type MemoryDiskOptions } from '@quorate/shared/sim';
+import { createMemoryDisk, type DurableDiskAreas, type MemoryDiskOptions } from '@quorate/shared/sim';
 import type { OpenDiskOptions, OpenedDisk } from './disk/index.js';
 
-/** One opening of a disk. Only the newest opening may write. */
-type DiskLease = { readonly platter: DurableAreas; readonly generation: number };
+/** A worker's handle on an open simulated disk. Only the handle with the highest `generation` may write. */
+type DiskLease = { readonly platter: DurableDiskAreas; readonly generation: number };
 
 /**
- * Simulates the disks that browsers keep for their nodes. The disks outlive workers and are fenced like those
- * in IndexedDB.
+ * Simulates the browser storage that serves as each node's disk. A disk survives its worker, and opening it
+ * again blocks writes from the previous worker.
  */
 export class VirtualDisks {
   readonly #flushMs: () => number;

@@ -1,13 +1,13 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { equalBytes } from '@quorate/shared/core';
 import type { Scheduler } from '../mesh/index.js';
-import { virtualSignature } from '../mesh/virtual-identity.js';
+import { createFakeSignature } from '../mesh/virtual-identity.js';
 import type { StoredKeys } from './keys/index.js';
-import type { Signatures, WorkerClock } from './worker/ports.js';
+import type { AsyncSignatureScheme, WorkerClock } from './worker/ports.js';
 
 /* A clock and signatures for a node worker that runs in virtual time. */
 
-export function virtualWorkerClock(scheduler: Scheduler): WorkerClock {
+export function createVirtualWorkerClock(scheduler: Scheduler): WorkerClock {
   return {
     nowMs: () => scheduler.now(),
     dateMs: () => scheduler.dateMs(),
@@ -20,16 +20,19 @@ export function virtualWorkerClock(scheduler: Scheduler): WorkerClock {
  * Derives a deterministic fake key pair from a name. The node id is derived from it in the same way as from a
  * real key.
  */
-export function virtualKeys(name: string): StoredKeys {
+export function createFakeKeyPair(name: string): StoredKeys {
   const key = sha256(new TextEncoder().encode(name)).slice();
   return { publicKey: key, privateKey: key };
 }
 
-/** Returns fake signing and verification, using the same scheme as the mesh's `virtualIdentity`. */
-export function virtualSignatures(scheduler: Pick<Scheduler, 'soon'>): Signatures {
+/**
+ * Returns fake `sign` and `verify` functions for simulations. Their signatures are compatible with those of
+ * simulated network links.
+ */
+export function createFakeSignatureScheme(scheduler: Pick<Scheduler, 'soon'>): AsyncSignatureScheme {
   return {
-    sign: ({ publicKey }, bytes, done) => scheduler.soon(() => done(virtualSignature(publicKey, bytes))),
+    sign: ({ publicKey }, bytes, done) => scheduler.soon(() => done(createFakeSignature(publicKey, bytes))),
     verify: (publicKey, bytes, signature, done) =>
-      scheduler.soon(() => done(equalBytes(virtualSignature(publicKey, bytes), signature))),
+      scheduler.soon(() => done(equalBytes(createFakeSignature(publicKey, bytes), signature))),
   };
 }

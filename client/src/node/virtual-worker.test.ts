@@ -1,14 +1,14 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { instancesAt, type NodeId, nextFloat, seedRandom } from '@quorate/shared/core';
+import { getInstanceNamesForNode, type NodeId, nextFloat, seedRandom } from '@quorate/shared/core';
 import { findProtocol } from '@quorate/shared/registry';
 import { type Command, decodeResult, encodeOperation } from '@quorate/shared/store';
 import type { TraceEvent } from '@quorate/shared/trace';
-import { decodeEvents, nodeIdOf } from '@quorate/shared/wire';
+import { decodeEvents, deriveNodeId } from '@quorate/shared/wire';
 import { describe, expect, test } from 'vitest';
 import { VirtualClock } from '../mesh/virtual-network.js';
 import { NodeHandle, type NodeHandleOptions, type RequestOutcome } from './node-handle.js';
 import { VirtualDisks } from './virtual-disks.js';
-import { virtualKeys } from './virtual-ports.js';
+import { createFakeKeyPair } from './virtual-ports.js';
 import { startVirtualWorker } from './virtual-worker.js';
 import type { RunConfig } from './worker/messages.js';
 
@@ -29,22 +29,22 @@ class TestCluster {
     const state = seedRandom(seed);
     this.#random = () => nextFloat(state);
     this.#disks = new VirtualDisks(() => 1 + this.#random());
-    const keys = names.map(virtualKeys);
-    const nodes = keys.map(({ publicKey }) => nodeIdOf(publicKey));
+    const keys = names.map(createFakeKeyPair);
+    const nodes = keys.map(({ publicKey }) => deriveNodeId(publicKey));
     for (const [index, node] of nodes.entries())
-      this.handles.set(node, this.open(node, { keys: keys[index] ?? virtualKeys('nobody') }));
+      this.handles.set(node, this.open(node, { keys: keys[index] ?? createFakeKeyPair('nobody') }));
     const found = findProtocol(protocol);
     const run: RunConfig = {
       run: 'run1',
       protocol,
       voters: nodes,
       options: {},
-      instances: found === null ? [] : instancesAt(found, true),
+      instances: found === null ? [] : getInstanceNamesForNode(found, true),
       faults: [],
       recoverFrom: null,
     };
     for (const handle of this.handles.values()) {
-      for (const { publicKey } of keys) handle.publicKey(nodeIdOf(publicKey), publicKey);
+      for (const { publicKey } of keys) handle.publicKey(deriveNodeId(publicKey), publicKey);
       handle.joinRun(run);
     }
     for (const node of nodes) this.#link(node, true);
@@ -197,7 +197,7 @@ describe('nodes in virtual time', () => {
 });
 
 describe('restarting a node', () => {
-  test('crashes when its disk is removed and refuses to restart without it', () => {
+  test('a node crashes when its disk is deleted, and then fails to restart', () => {
     const room = new TestCluster('raft', names);
     const node = room.leader();
     room.loseDisk(node);
@@ -209,10 +209,10 @@ describe('restarting a node', () => {
     expect(room.handle(node).alive).toBe(false);
   });
 
-  test('stops the old tab when another tab takes over the node, and the old tab cannot restart', () => {
+  test("a tab's node stops and cannot restart once another tab has opened the same node's disk", () => {
     const room = new TestCluster('raft', names);
-    const keys = virtualKeys(names[0]);
-    const node = nodeIdOf(keys.publicKey);
+    const keys = createFakeKeyPair(names[0]);
+    const node = deriveNodeId(keys.publicKey);
     room.leader();
     const successor = room.open(node, { keys, fence: { generation: 2 }, isReturning: true });
     room.submit(node, put(7));
@@ -225,12 +225,12 @@ describe('restarting a node', () => {
   });
 });
 
-test('emits nothing from a terminated worker and loses its pending writes', () => {
+test('a terminated worker sends no more messages and loses its pending disk writes', () => {
   const time = new VirtualClock();
   const received: string[] = [];
   const disks = new VirtualDisks(() => 5);
-  const keys = virtualKeys('ada');
-  const self = nodeIdOf(keys.publicKey);
+  const keys = createFakeKeyPair('ada');
+  const self = deriveNodeId(keys.publicKey);
   const worker = startVirtualWorker(time, disks, {
     onMessage: ({ type }) => received.push(type),
     onError: (reason) => received.push(reason),

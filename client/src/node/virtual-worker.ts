@@ -1,16 +1,17 @@
 import { DiskError } from '@quorate/shared/runtime';
 import { encodeEvents } from '@quorate/shared/wire';
 import type { Scheduler } from '../mesh/index.js';
-import type { WorkerEvents, WorkerPort } from './node-handle.js';
+import type { NodeWorkerCallbacks, NodeWorkerConnection } from './node-handle.js';
 import type { VirtualDisks } from './virtual-disks.js';
-import { virtualSignatures, virtualWorkerClock } from './virtual-ports.js';
+import { createFakeSignatureScheme, createVirtualWorkerClock } from './virtual-ports.js';
 import type { FromWorkerMessage, ToWorkerMessage } from './worker/messages.js';
 import { NodeWorker } from './worker/node-worker.js';
 import * as registry from './worker/registry.js';
 
 /**
- * Returns false for frames and traces. They make up nearly all traffic and are never modified, and copying
- * them would take a tenth of the run time.
+ * Returns whether a message between page and worker must be cloned, as `postMessage` would do. Network frames
+ * and traces are not cloned: they are never modified, and cloning them would take a tenth of the simulation's
+ * time.
  */
 function needsCopy({ type }: FromWorkerMessage | ToWorkerMessage): boolean {
   return type !== 'frame' && type !== 'frames' && type !== 'trace';
@@ -24,9 +25,9 @@ function needsCopy({ type }: FromWorkerMessage | ToWorkerMessage): boolean {
 export function startVirtualWorker(
   scheduler: Scheduler,
   disks: VirtualDisks,
-  { onMessage, onError }: WorkerEvents,
+  { onMessage, onError }: NodeWorkerCallbacks,
   encode = encodeEvents,
-): WorkerPort {
+): NodeWorkerConnection {
   let isAlive = true;
   const whileAlive = (run: () => void) => () => {
     if (isAlive) run();
@@ -60,9 +61,9 @@ export function startVirtualWorker(
         else done(opened);
       }),
     loadRegistry: (done) => time.soon(() => done(registry)),
-    clock: virtualWorkerClock(time),
+    clock: createVirtualWorkerClock(time),
     wallMs: () => startedAtMs + scheduler.now(),
-    signatures: virtualSignatures(time),
+    signatures: createFakeSignatureScheme(time),
     encodeEvents: encode,
   });
   return {

@@ -8,7 +8,7 @@ function listener(): { readonly received: (number | null)[]; readonly callback: 
   return { received, callback: (index) => received.push(index) };
 }
 
-test('fires a watch once, for its own run only, whether the event arrives before or after registration', () => {
+test("a watch's callback is called once, only for its own run, even if the change is reported before the callback is registered", () => {
   const watches = new WatchRegistry();
   const [early, late] = [listener(), listener()];
   watches.handleNotice('run', fired(1, 5));
@@ -21,7 +21,7 @@ test('fires a watch once, for its own run only, whether the event arrives before
   expect([early.received, late.received]).toEqual([[5], [7]]);
 });
 
-test('reports a watch as lost when its session expires, its run ends or the node crashes', () => {
+test("a watch is reported as lost when the client's session expires, the run ends or the node crashes", () => {
   const watches = new WatchRegistry();
   const all = ['a', 'b', 'c'].map((run) => {
     const { received, callback } = listener();

@@ -11,7 +11,10 @@ const maxEarlyEvents = 1_024;
  */
 export type WatchCallback = (index: Index | null) => void;
 
-/** Holds the user's pending watches until each one fires or is lost. */
+/**
+ * Holds the callbacks of the user's watches, which are one-time subscriptions to changes in the replicated
+ * store, until each watch fires or is lost.
+ */
 export class WatchRegistry {
   readonly #open = new Map<RunId, Map<Index, WatchCallback>>();
   readonly #early = new Map<string, Index>();

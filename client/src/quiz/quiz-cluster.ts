@@ -1,17 +1,18 @@
 import { assert, type Effect, type NodeId, type Protocol } from '@quorate/shared/core';
 import type { DriverAction } from '@quorate/shared/scenario';
-import { VirtualDriver } from '@quorate/shared/sim';
+import { SimulatedScenarioDriver } from '@quorate/shared/sim';
 import type { Json } from '@quorate/shared/store';
 
-/** The id of the node whose role the learner plays in the quiz. */
-export const learnerNodeId: NodeId = 'n1';
+/** The id of the node that the student plays in the quiz. */
+export const studentNodeId: NodeId = 'n1';
 const nodes = 5;
 /** Time allowed for the nodes to open their disks and links. */
 const openWithinMs = 100;
 const maxSettleMs = 1_000;
 
 /**
- * A message delivered to the learner's node, the node's state just before it, and the protocol's real answer.
+ * A message delivered to the node that the student plays, the node's state just before it, and the reply that
+ * the protocol really sent.
  */
 export type CapturedMessage<Message, Snapshot> = {
   readonly from: NodeId;
@@ -24,24 +25,29 @@ type Delivered<Message, Snapshot> = Omit<CapturedMessage<Message, Snapshot>, 'an
   readonly effects: readonly Effect<Message>[];
 };
 
-/** A cluster of five production nodes in virtual time, which quiz scenarios drive step by step. */
+/**
+ * A simulated cluster of five nodes that run the real protocol code. Quiz scenarios drive it step by step.
+ */
 export class QuizCluster<
   State extends { readonly self: NodeId },
   Message extends { readonly type: string },
   Snapshot,
 > {
-  protected readonly driver: VirtualDriver;
+  protected readonly driver: SimulatedScenarioDriver;
   readonly #protocol: Protocol<State, unknown, Message, unknown>;
   #nodes: readonly NodeId[] = [];
   /** The deliveries captured so far, or null while not capturing. */
   #delivered: Delivered<Message, Snapshot>[] | null = null;
 
-  /** `snapshot` extracts the part of the learner's node's state that is captured with each message. */
+  /**
+   * Creates the cluster. `snapshot` selects the part of the student's node's state that is recorded with each
+   * message delivered to it.
+   */
   constructor(protocol: Protocol<State, unknown, Message, unknown>, snapshot: (state: State) => Snapshot) {
     const { server } = protocol.instances;
     const step: typeof server.process.step = (state, event) => {
       const delivered = this.#delivered;
-      if (delivered === null || state.self !== learnerNodeId || event.type !== 'deliver')
+      if (delivered === null || state.self !== studentNodeId || event.type !== 'deliver')
         return server.process.step(state, event);
       const { from, message } = event;
       const stateBefore = snapshot(state);
@@ -51,7 +57,7 @@ export class QuizCluster<
     };
     const watched = { ...server, process: { ...server.process, step } };
     this.#protocol = protocol;
-    this.driver = new VirtualDriver(() => ({
+    this.driver = new SimulatedScenarioDriver(() => ({
       ...protocol,
       instances: { ...protocol.instances, server: watched },
     }));
@@ -61,9 +67,9 @@ export class QuizCluster<
     return this.#nodes;
   }
 
-  /** All nodes except the learner's. */
+  /** All nodes except the one that the student plays. */
   get others(): readonly NodeId[] {
-    return this.#nodes.filter((node) => node !== learnerNodeId);
+    return this.#nodes.filter((node) => node !== studentNodeId);
   }
 
   async open(seed: number, options: Json): Promise<void> {
@@ -76,7 +82,10 @@ export class QuizCluster<
     await this.driver.act({ type: 'setCuts', cuts: links.map(([from, to]) => ({ from, to })) });
   }
 
-  /** Holds back messages of one kind, or delivers or duplicates the first held message of that kind. */
+  /**
+   * Manipulates messages of one kind from `from` to `to`. `hold` delays all of them, `deliver` releases the
+   * first delayed one, and `copy` duplicates it.
+   */
   async control(
     type: 'hold' | 'deliver' | 'copy',
     kind: string,
@@ -102,8 +111,8 @@ export class QuizCluster<
   }
 
   /**
-   * Runs an action until the cluster settles, and returns every message delivered to the learner's node with
-   * the resulting effects.
+   * Runs an action and then the cluster until no messages are in flight. Returns every message delivered to
+   * the node that the student plays, with the effects that it caused.
    */
   protected async recordDeliveries(
     action: () => Promise<void> | void,
@@ -117,8 +126,8 @@ export class QuizCluster<
   }
 
   /**
-   * Runs an action and returns the first message of this type that `from` delivers to the learner's node,
-   * with the node's answer.
+   * Runs an action, and returns the first message of this type from `from` to the node that the student
+   * plays, with that node's reply.
    */
   async capture(
     type: Message['type'],

@@ -1,6 +1,6 @@
 import { type RandomState, shuffled } from '@quorate/shared/core';
 
-/** Maximum number of questions whose answer is yes, and likewise no. */
+/** Maximum number of questions in a quiz that have the same correct answer (accept or reject). */
 const questionsPerAnswer = 4;
 /** Example values, short enough that five fit side by side on a phone. */
 const values = 'tea rice soup pizza cake bread tofu corn jam milk plums beans pasta eggs honey salad'.split(
@@ -8,8 +8,8 @@ const values = 'tea rice soup pizza cake bread tofu corn jam milk plums beans pa
 );
 
 /**
- * Returns a shuffled selection of scenario names, with up to four each from `accepted` and `refused`.
- * Scenarios in `always` are always included, in place of accepted ones.
+ * Picks the scenarios for a quiz and returns their names in random order: up to four from `accepted` and up
+ * to four from `refused`. Each scenario in `always` is included and replaces one from `accepted`.
  */
 export function sampleScenarios<Scenario extends string>(
   random: RandomState,

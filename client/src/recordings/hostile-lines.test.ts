@@ -2,8 +2,8 @@ import { seedRandom } from '@quorate/shared/core';
 import { mutateValue } from '@quorate/shared/fuzz';
 import { expect, it } from 'vitest';
 import { simulateSeed } from '../live/simulated-run.js';
-import { RecordedQuorate } from '../room/index.js';
-import { finishedRunOf } from '../views/recorded/finished-run.js';
+import { RecordedRunApi } from '../room/index.js';
+import { buildFinishedRun } from '../views/recorded/finished-run.js';
 import { parseRecording, serialiseRecording, UnreadableRecordingError } from './json-lines.js';
 import { isTraceEvent, type RecordedRun } from './recorded-run.js';
 import { toShiViz } from './shiviz.js';
@@ -13,8 +13,8 @@ const rounds = 80;
 /** Runs all the processing that a page does when it opens a recording. */
 function show(recorded: RecordedRun): void {
   const events = recorded.events.filter(isTraceEvent);
-  const quorate = new RecordedQuorate({ ...recorded, id: recorded.run, recoveredFrom: null, events });
-  finishedRunOf(recorded);
+  const quorate = new RecordedRunApi({ ...recorded, id: recorded.run, recoveredFrom: null, events });
+  buildFinishedRun(recorded);
   quorate.safety();
   toShiViz(recorded);
 }

@@ -4,7 +4,7 @@ export {
   maxRecordingLines,
   type ParsedRecording,
   parseRecording,
-  type RecordingProblem,
+  type RecordingParseProblem,
   serialiseRecording,
   UnreadableRecordingError,
 } from './json-lines.js';

@@ -1,4 +1,4 @@
-import { runnableProtocols } from '@quorate/shared/manifest';
+import { listProtocolNames } from '@quorate/shared/manifest';
 import { describe, expect, it } from 'vitest';
 import { simulateSeed } from '../live/simulated-run.js';
 import {
@@ -32,7 +32,7 @@ function problemOf(at: number, line: string) {
 }
 
 describe('JSON Lines recordings', () => {
-  it.each(runnableProtocols())('round-trips a %s run', (protocol) => {
+  it.each(listProtocolNames())('round-trips a %s run', (protocol) => {
     const recorded = recordedOf(protocol);
     const source = serialiseRecording(recorded).join('\n');
     expect(looksLikeRecording(source)).toBe(true);
@@ -47,7 +47,7 @@ describe('JSON Lines recordings', () => {
     ['is not JSON', '{"type":', 'not JSON'],
     ['lacks a field', '{"type":"stopped"}', 'stopped has an invalid field: node'],
     ['belongs to another run', JSON.stringify({ ...run.events[5], run: 'other' }), 'another run'],
-  ])('reports the number of a line that %s', (_what, line, why) => {
+  ])('reports the line number in the error when a line %s', (_what, line, why) => {
     expect(problemOf(7, line)).toEqual({ is: 'bad-line', line: 7, why: expect.stringContaining(why) });
   });
 

@@ -12,10 +12,7 @@ type RecordingEntry = RecordedRun['events'][number];
  */
 const formatVersion = 2;
 
-/**
- * Maximum size of a recording. It covers an hour of a class in slow motion, which is more than the cluster
- * view retains.
- */
+/** Maximum number of lines in a recording file. It is enough for a one-hour lesson run in slow motion. */
 export const maxRecordingLines = 200_000;
 export const maxRecordingBytes = 100_000_000;
 
@@ -23,7 +20,7 @@ export const maxRecordingBytes = 100_000_000;
  * The reason why a file cannot be opened as a recording. `line` is the 1-based number of the first invalid
  * line.
  */
-export type RecordingProblem =
+export type RecordingParseProblem =
   | { readonly is: 'too-large' }
   | { readonly is: 'no-recording' }
   | { readonly is: 'web-page' }
@@ -33,9 +30,9 @@ export type RecordingProblem =
 
 export class UnreadableRecordingError extends Error {
   override readonly name = 'UnreadableRecordingError';
-  readonly problem: RecordingProblem;
+  readonly problem: RecordingParseProblem;
 
-  constructor(problem: RecordingProblem) {
+  constructor(problem: RecordingParseProblem) {
     super(problem.is);
     this.problem = problem;
   }
@@ -60,7 +57,9 @@ const HeaderSchema = v.object({
   names: v.record(name, name),
   byzantineNodes: nodes,
   hiddenWords: v.pipe(v.array(text), v.maxLength(256)),
-  failure: v.nullable(v.object({ invariant: v.nullable(name), description: text, reason: text, atMs: v.nullable(ms) })),
+  failure: v.nullable(
+    v.object({ invariant: v.nullable(name), description: text, reason: text, atMs: v.nullable(ms) }),
+  ),
 });
 const PresenceSchema = v.object({ type: v.picklist(['gone', 'back']), node: name, wallMs: ms });
 

@@ -39,13 +39,16 @@ export type RecordedRun = {
   /** User-submitted words that must be redacted on screen. */
   readonly hiddenWords: readonly string[];
   readonly failure: RecordedFailure | null;
-  /** The Byzantine nodes, whose reports are ignored when checking invariants. */
+  /** The Byzantine nodes, whose trace events are ignored when checking invariants. */
   readonly byzantineNodes: readonly NodeId[];
   /** All events, in chronological order. */
   readonly events: readonly (TraceEvent | PresenceEvent)[];
 };
 
-/** Whether an entry is a node's own trace event rather than a presence event. */
+/**
+ * Returns true if a node recorded the event itself, and false if an observer added it to note that a node
+ * went down or came back.
+ */
 export function isTraceEvent(event: TraceEvent | PresenceEvent): event is TraceEvent {
   return event.type !== 'gone' && event.type !== 'back';
 }

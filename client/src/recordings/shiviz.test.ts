@@ -59,7 +59,7 @@ describe('vector clocks', () => {
 
 describe('ShiViz export', () => {
   it.each(seeds)(
-    'matches the regular expression in its header, and numbers each host’s events from 1: %s',
+    "writes a log that its own header's regular expression parses, with each node's events numbered from 1: %s",
     (_protocol, run) => {
       const names = { ...run.names, node1: 'Ada Lovelace', node2: 'Ada Lovelace' };
       const [parser = '', delimiter, ...lines] = toShiViz({ ...run, names });
@@ -80,10 +80,12 @@ describe('ShiViz export', () => {
   if (gossip === undefined) throw new Error('the gossip run is missing');
 
   it.each(['\n', '\r', '\r\n', '\u2028', '\u2029'])(
-    'escapes the line break %j in a broadcast',
+    'escapes the line break %j in the text of a broadcast message',
     (lineBreak) => {
       const preview = `one${lineBreak}two {three}`;
-      const events = gossip.events.map((event) => (event.type === 'delivery' ? { ...event, preview } : event));
+      const events = gossip.events.map((event) =>
+        event.type === 'delivery' ? { ...event, preview } : event,
+      );
       const lines = toShiViz({ ...gossip, events });
       expect(lines.filter((line) => !/^.*$/.test(line))).toEqual([]);
       expect(lines.join()).toContain('one\\ntwo {three}');

@@ -2,10 +2,16 @@ import type { NodeId } from '@quorate/shared/core';
 import type { RecordedRun } from './recorded-run.js';
 import { assignVectorClocks } from './vector-clocks.js';
 
-/** ShiViz's header: the expression that parses each event, then an empty delimiter because the log holds one execution. */
+/**
+ * ShiViz's header: the expression that parses each event, then an empty delimiter because the log holds one
+ * execution.
+ */
 const header = ['(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})', ''];
 
-/** Returns the lines of a ShiViz log of the run: for each event its description, then its host and vector clock. */
+/**
+ * Returns the lines of a ShiViz log of the run: for each event its description, then its host and vector
+ * clock.
+ */
 export function toShiViz(run: RecordedRun): readonly string[] {
   const hosts = hostNames(run);
   const hostOf = (node: NodeId): string => hosts.get(node) ?? node;

@@ -1,5 +1,5 @@
 import type { NodeId } from '@quorate/shared/core';
-import { transcriptText } from '@quorate/shared/sim';
+import { describeTraceEventBody } from '@quorate/shared/sim';
 import type { MessageId } from '@quorate/shared/trace';
 import { isTraceEvent, type RecordedRun } from './recorded-run.js';
 
@@ -58,11 +58,11 @@ export function assignVectorClocks(events: RecordedRun['events']): readonly Cloc
   return clocked;
 }
 
-/** Groups events by node, and drops those without a transcript line, such as state snapshots. */
+/** Groups events by node, and drops those that have no text description, such as state snapshots. */
 function groupByNode(events: RecordedRun['events']): readonly NodeTimeline[] {
   const timelines = new Map<NodeId, NodeTimeline>();
   for (const each of events) {
-    const text = isTraceEvent(each) ? transcriptText(each) : `is ${each.type}`;
+    const text = isTraceEvent(each) ? describeTraceEventBody(each) : `is ${each.type}`;
     if (text === null) continue;
     const { node } = each;
     const timeline: NodeTimeline = timelines.get(node) ?? { node, described: [], clock: new Map(), next: 0 };
@@ -73,8 +73,8 @@ function groupByNode(events: RecordedRun['events']): readonly NodeTimeline[] {
 }
 
 /**
- * Returns the timeline whose next event is the earliest that is not waiting for a send, or null when all
- * events are processed.
+ * Returns the node timeline with the earliest next event, skipping any whose next event delivers a message
+ * whose send has not been processed yet. Returns null when all events are processed.
  */
 function nextTimeline(
   timelines: readonly NodeTimeline[],

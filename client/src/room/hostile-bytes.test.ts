@@ -1,6 +1,6 @@
 import { constants, deflateRawSync } from 'node:zlib';
 import { seedRandom } from '@quorate/shared/core';
-import { fuzzBytes, mutateBytes, mutateValue } from '@quorate/shared/fuzz';
+import { generateMalformedBytes, mutateBytes, mutateValue } from '@quorate/shared/fuzz';
 import { parseTraceEvent } from '@quorate/shared/trace';
 import { decodeValue, encodeValue, inflate, WireError } from '@quorate/shared/wire';
 import { describe, expect, test } from 'vitest';
@@ -11,7 +11,7 @@ import {
   MeshViolation,
   MessageWriter,
 } from '../framing/index.js';
-import { decodeForwarding, encodeForwarding } from '../mesh/forwarding-messages.js';
+import { decodeForwardingMessage, encodeForwardingMessage } from '../mesh/forwarding-messages.js';
 import { decodeLinkMessage, encodeLinkMessage } from '../mesh/link-messages.js';
 import { parseSignal } from '../mesh/signals.js';
 import { VirtualClock } from '../mesh/virtual-network.js';
@@ -20,12 +20,17 @@ import {
   controlPlaneVersion,
   decodeControlMessage,
   encodeControlMessage,
-  encodeRefusal,
-  readRefusal,
+  encodeRejectionNotice,
+  readRejectionNotice,
 } from './control-plane/messages.js';
-import { InvalidVersionError, readVersion, type SignedDocument, verifyVersion } from './document/signed.js';
+import {
+  decodeDocumentVersion,
+  InvalidVersionError,
+  type SignedDocument,
+  verifyVersionSignatures,
+} from './document/signed.js';
 import { createSigner, openTestRoom, testRoomCode, verify } from './testing/fixtures.js';
-import { encodeFollow, readTraceMessage } from './trace/trace-messages.js';
+import { encodeTraceRequest, readTraceMessage } from './trace/trace-messages.js';
 import { TraceReader } from './trace/trace-reader.js';
 import { TraceStore } from './trace/trace-store.js';
 
@@ -36,8 +41,8 @@ const zeros = new Uint8Array(16);
 const sdp = 'v=0\r\n'.repeat(30);
 
 /**
- * Calls `read` with many inputs and returns how many it accepted. `read` may throw only the errors that its
- * boundary declares.
+ * Calls the decoder `read` with many inputs and returns how many it accepted. `read` may throw only the
+ * decoder's documented errors.
  */
 function feed(read: (input: number) => boolean): number {
   let accepted = 0;
@@ -57,7 +62,7 @@ function isAccepted(read: () => unknown, refusals: readonly (new (...args: never
 }
 
 describe('malicious input from another tab', () => {
-  test('reads or rejects mutated data channel messages and buffers at most one incomplete frame per lane', () => {
+  test('reads or rejects mutated data channel messages, buffering at most one incomplete frame per channel', () => {
     const random = seedRandom(1, 'framing');
     const reader = new FrameReader('main');
     const valid = [1, 300, 40_000].flatMap((length) => messagesOf(new Uint8Array(length)));
@@ -95,7 +100,7 @@ describe('malicious input from another tab', () => {
     });
   });
 
-  test('parses or rejects mutated signals and forwarded signals without throwing', () => {
+  test('parses or rejects mutated WebRTC signaling messages without throwing', () => {
     const random = seedRandom(3, 'signals');
     const signals = [
       { kind: 'offer', session: 's', sdp },
@@ -114,8 +119,8 @@ describe('malicious input from another tab', () => {
       return isAccepted(() => parseSignal(mutateValue(random, 3, null), data), []);
     });
     const relayed = [
-      encodeForwarding({ kind: 'find', id: 'x1', from: id, to: 'b', hops: 1 }),
-      encodeForwarding({
+      encodeForwardingMessage({ kind: 'find', id: 'x1', from: id, to: 'b', hops: 1 }),
+      encodeForwardingMessage({
         kind: 'pass',
         id: 'x1',
         from: id,
@@ -124,12 +129,12 @@ describe('malicious input from another tab', () => {
         generation: 2,
         data: signals[0],
       }),
-      encodeForwarding({ kind: 'lost', from: id, to: 'b' }),
+      encodeForwardingMessage({ kind: 'lost', from: id, to: 'b' }),
     ];
-    feed(() => isAccepted(() => decodeForwarding(fuzzBytes(random, relayed, 1)), []));
+    feed(() => isAccepted(() => decodeForwardingMessage(generateMalformedBytes(random, relayed, 1)), []));
   });
 
-  test('decodes or rejects mutated control messages and refusals with only the declared errors', () => {
+  test('throws only the documented errors when decoding mutated control messages and rejection notices', () => {
     const random = seedRandom(4, 'system');
     const valid = [
       encodeControlMessage({ type: 'hello', document: null, tabs: [] }),
@@ -144,12 +149,12 @@ describe('malicious input from another tab', () => {
       encodeControlMessage({ type: 'broadcast', payload: zeros }),
       encodeControlMessage({ type: 'overlay', message: { kind: 'x' } }),
       encodeControlMessage({ type: 'reached', run: 'r', serial: 1 }),
-      encodeRefusal({ plane: 'data', code: 'malformed', message: 'why' }),
+      encodeRejectionNotice({ plane: 'data', code: 'malformed', message: 'why' }),
     ];
     const accepted = feed(() => {
-      const bytes = fuzzBytes(random, valid);
+      const bytes = generateMalformedBytes(random, valid);
       return isAccepted(() => {
-        readRefusal(decodeValue(bytes));
+        readRejectionNotice(decodeValue(bytes));
         return decodeControlMessage(bytes);
       }, [WireError, ControlMessageError]);
     });
@@ -190,11 +195,11 @@ describe('malicious input from another tab', () => {
       const bytes = mutateBytes(random, signed[part], signed.body);
       const changed = { ...signed, [part]: bytes };
       if (Buffer.from(bytes).equals(Buffer.from(signed[part]))) continue;
-      if (!isAccepted(() => readVersion(changed, testRoomCode), [InvalidVersionError])) continue;
+      if (!isAccepted(() => decodeDocumentVersion(changed, testRoomCode), [InvalidVersionError])) continue;
       // Verifying a signature takes a millisecond, so check only a few hundred.
       if (bytes.length !== 64 || verified > 200) continue;
       verified += 1;
-      verifyVersion(readVersion(changed, testRoomCode), verify, (isValid) => {
+      verifyVersionSignatures(decodeDocumentVersion(changed, testRoomCode), verify, (isValid) => {
         if (isValid) accepted.push(changed);
       });
     }
@@ -203,7 +208,7 @@ describe('malicious input from another tab', () => {
     const value = mutateValue(random, decodeValue(signed.body), null);
     expect(
       isAccepted(
-        () => readVersion({ ...signed, body: encodeValue(value) }, testRoomCode),
+        () => decodeDocumentVersion({ ...signed, body: encodeValue(value) }, testRoomCode),
         [InvalidVersionError],
       ),
     ).toBeTypeOf('boolean');
@@ -225,14 +230,14 @@ describe('a malicious trace', () => {
     const random = seedRandom(7, 'traces');
     const chunks = [[id, 1, 1, 5.5, deflated(story), null]];
     const valid = [
-      encodeFollow(new Map([[id, [1, 4]]]), 3),
+      encodeTraceRequest(new Map([[id, [1, 4]]]), 3),
       encodeValue([controlPlaneVersion, { type: 'chunks', chunks }]),
     ];
     for (const frame of valid) expect(readTraceMessage(frame)).not.toBeInstanceOf(Error);
-    feed(() => !(readTraceMessage(fuzzBytes(random, valid)) instanceof Error));
+    feed(() => !(readTraceMessage(generateMalformedBytes(random, valid)) instanceof Error));
   });
 
-  test('reports the sending node for chunks that do not inflate to a list of events', () => {
+  test('names the sending node in the error when a trace chunk does not decompress to a list of events', () => {
     const random = seedRandom(8, 'chunks');
     const bad: string[] = [];
     const received: unknown[] = [];
@@ -272,7 +277,7 @@ describe('a malicious trace', () => {
   });
 });
 
-/** Returns the data channel messages that carry a frame on the protocol lane. */
+/** Returns the data channel messages into which a protocol frame is split for sending. */
 function messagesOf(frame: Uint8Array): Uint8Array<ArrayBuffer>[] {
   const writer = new MessageWriter();
   const messages: Uint8Array<ArrayBuffer>[] = [];

@@ -1,25 +1,29 @@
-export { checkName } from './api/checks.js';
+export { checkDisplayName } from './api/checks.js';
 export { Quorate } from './api/quorate.js';
-export { RecordedQuorate } from './api/recorded-quorate.js';
-export { createDocument, type RoomDocument } from './document/document.js';
-export { hostKeyOf, isHostKey } from './document/host-key.js';
+export { RecordedRunApi } from './api/recorded-quorate.js';
+export { createRoomDocument, type RoomDocument } from './document/document.js';
+export { deriveHostKey, isHostKey } from './document/host-key.js';
 export {
   compareVersions,
+  decodeDocumentVersion,
   InvalidVersionError,
-  type RoomVersion,
-  readVersion,
+  type RoomDocumentVersion,
+  type SignatureVerifier,
   SignedDocumentSchema,
   type Signer,
   signFirstVersion,
-  type Verify,
-  verifyVersion,
+  verifyVersionSignatures,
 } from './document/signed.js';
 export {
   type ByzantineRecords,
   ByzantineRecordsSchema,
-  noByzantineRecords,
+  emptyByzantineRecords,
 } from './remote-commands/byzantine-records.js';
-export { noAnswers, type StoredAnswers, StoredAnswersSchema } from './remote-commands/stored-answers.js';
+export {
+  emptyStoredAnswers,
+  type StoredPollAnswers,
+  StoredPollAnswersSchema,
+} from './remote-commands/stored-answers.js';
 export { Room } from './room.js';
-export type { PagePort, PersistedRoomState } from './room-options.js';
+export type { PageEnvironment, PersistedRoomState } from './room-options.js';
 export { type TabRecord, TabRecordSchema } from './tabs/roster.js';

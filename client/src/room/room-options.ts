@@ -1,17 +1,17 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { Mesh, Scheduler } from '../mesh/index.js';
 import type { NodeHandle, NodeListener } from '../node/index.js';
-import type { RoomVersion, Signer, Verify } from './document/signed.js';
+import type { RoomDocumentVersion, SignatureVerifier, Signer } from './document/signed.js';
 import type { ByzantineRecords } from './remote-commands/byzantine-records.js';
-import type { StoredAnswers } from './remote-commands/stored-answers.js';
+import type { StoredPollAnswers } from './remote-commands/stored-answers.js';
 import type { TabRecord } from './tabs/roster.js';
-import type { Done } from './tools/done.js';
+import type { DoneCallback } from './tools/done.js';
 
 /**
  * The page environment that a room depends on, in a browser or a simulation. Asynchronous operations use
  * callbacks.
  */
-export type PagePort = {
+export type PageEnvironment = {
   readonly scheduler: Scheduler;
   /**
    * Returns fractional ms since the Unix epoch. The clock is shared by all tabs on a machine, so it orders
@@ -24,17 +24,17 @@ export type PagePort = {
   readonly isHidden: () => boolean;
   /** Registers a listener for when the page is hidden or shown. */
   readonly onVisibility: (listener: () => void) => void;
-  readonly verify: Verify;
+  readonly verify: SignatureVerifier;
 };
 
 /** The room state that a tab persists so that it can rejoin after a reload. */
 export type PersistedRoomState = {
-  readonly version: RoomVersion;
+  readonly version: RoomDocumentVersion;
   readonly tabs: readonly TabRecord[];
   /** The secret Byzantine nodes that this tab knows about. */
   readonly byzantine: ByzantineRecords;
   /** The poll answers that this tab knows about. */
-  readonly answers: StoredAnswers;
+  readonly answers: StoredPollAnswers;
 };
 
 /** The dependencies and initial state of a `Room`. */
@@ -45,10 +45,10 @@ export type RoomOptions = {
   /** Signs with this tab's key. Null if the page only observes. */
   readonly signer: Signer | null;
   readonly browser: string;
-  readonly page: PagePort;
+  readonly page: PageEnvironment;
   readonly mesh: Mesh;
   /** The verified document version that this tab loaded from disk, if any. */
-  readonly version: RoomVersion | null;
+  readonly version: RoomDocumentVersion | null;
   readonly tabs: readonly TabRecord[];
   /**
    * A prefix of the host's id, from the invite link or from storage. If null, the first host seen is trusted.
@@ -60,7 +60,7 @@ export type RoomOptions = {
   readonly setSignalingEnabled: (wanted: boolean) => void;
   readonly byzantine: PersistedRoomState['byzantine'];
   readonly answers: PersistedRoomState['answers'];
-  readonly save: (state: PersistedRoomState, done: Done) => void;
+  readonly save: (state: PersistedRoomState, done: DoneCallback) => void;
   /** The largest room in which this tab links to every other tab. Defaults to 12. */
   readonly maxFullMeshSize: number | undefined;
   /**

@@ -2,68 +2,68 @@ import type { NodeId, RunId } from '@quorate/shared/core';
 import type { Member } from '@quorate/shared/wire';
 import type { RoomInfo } from '../api/types.js';
 import { Listeners } from '../mesh/index.js';
-import { type NodeHandle, nodeIdOf } from '../node/index.js';
+import { deriveNodeId, type NodeHandle } from '../node/index.js';
 import { AntiEntropy } from './control-plane/anti-entropy.js';
 import { ControlPlane } from './control-plane/control-plane.js';
-import type { ControlMessage, Refusal } from './control-plane/messages.js';
-import { createOverlayPage } from './control-plane/page.js';
+import type { ControlMessage, RejectionNotice } from './control-plane/messages.js';
+import { createGossipOverlayEnvironment } from './control-plane/page.js';
 import type { NodeAction } from './control-plane/remote-command.js';
-import { DataPlane, leftRoomReason } from './data-plane/data-plane.js';
+import { DataPlane, leftRoomCrashReason } from './data-plane/data-plane.js';
 import type { DocumentChange } from './document/changes.js';
 import {
-  activeRuns,
+  findActiveRunForNode,
+  findDisplayedRun,
+  getRoomSettings,
+  listActiveRuns,
   type RoomDocument,
   type RunEntry,
-  roomSettingsOf,
-  runInView,
-  runOfNode,
 } from './document/document.js';
 import { describeHostTrust } from './document/host-key.js';
-import { checkControlPermission, isRemoved, roleOf } from './document/permissions.js';
-import { SharedDocument } from './document/shared-document.js';
-import type { RoomVersion } from './document/signed.js';
+import { checkControlPermission, getRoomRole, isRemovedFromRoom } from './document/permissions.js';
+import { RoomDocumentReplica } from './document/shared-document.js';
+import type { RoomDocumentVersion } from './document/signed.js';
 import { ByzantineController } from './remote-commands/byzantine-controller.js';
 import { PollAnswers } from './remote-commands/poll-answers.js';
 import { RemoteCommands } from './remote-commands/remote-commands.js';
-import type { PagePort, PersistedRoomState, RoomOptions } from './room-options.js';
+import type { PageEnvironment, PersistedRoomState, RoomOptions } from './room-options.js';
 import { logAuthFailures } from './tabs/auth-failures.js';
 import { RoomTopology } from './tabs/overlay-links.js';
-import { Presence } from './tabs/presence.js';
+import { TabPresenceTracker } from './tabs/presence.js';
 import { RoomLinks } from './tabs/room-links.js';
 import type { TabRecord } from './tabs/roster.js';
-import { SignalingPolicy, signalingConditions } from './tabs/signaling-policy.js';
-import { type Done, logFailure } from './tools/done.js';
+import { computeSignalingConditions, SignalingPolicy } from './tabs/signaling-policy.js';
+import { createFailureLogger, type DoneCallback } from './tools/done.js';
 import { TraceExchange } from './trace/trace-exchange.js';
 
 /** The interval, in real ms, for anti-entropy with a neighbour and for releasing unused links. */
 const repairIntervalMs = 5_000;
 
+type RoomSecrets = Pick<PersistedRoomState, 'byzantine' | 'answers'>;
+
 /**
- * This tab's membership of a room. The constructor creates the components in dependency order, and the
- * methods route link events, messages and document versions between them.
+ * This tab's connection to a room. It creates the room's components, such as links, presence and the
+ * document, and routes link events, messages and document versions between them.
  */
 export class Room {
   readonly self: NodeId;
-  readonly page: PagePort;
+  readonly page: PageEnvironment;
   /** The room's runs, faults and permissions, signed by the host. */
-  readonly #document: SharedDocument;
+  readonly #document: RoomDocumentReplica;
   /** Sends and receives room messages over all links. */
   readonly #controlPlane: ControlPlane;
   /** Tracks which tabs are present and which links this tab requests. */
   readonly links: RoomLinks;
-  /** The record that each tab publishes about itself. */
-  readonly #presence: Presence;
-  /** Exchanges the nodes' traces and summaries. */
+  /** Tracks the room's tabs through the status record that each one publishes about itself. */
+  readonly #presence: TabPresenceTracker;
+  /** Exchanges the nodes' trace events and state summaries with other tabs. */
   readonly trace: TraceExchange;
   /** Connects this tab's own node to the room. */
   readonly #dataPlane: DataPlane;
-  /** Sends and executes remote commands. */
   readonly #commands: RemoteCommands;
   readonly byzantine: ByzantineController;
-  /** Sends and collects poll answers. */
   readonly answers: PollAnswers;
-  #secrets: Pick<PersistedRoomState, 'byzantine' | 'answers'>;
-  /** Detects and repairs lost updates. */
+  #secrets: RoomSecrets;
+  /** Detects and repairs lost updates to the room document and to the tabs' status records. */
   readonly #antiEntropy: AntiEntropy;
   /** Controls whether this tab is connected to the signaling server. */
   readonly #signaling: SignalingPolicy;
@@ -132,9 +132,9 @@ export class Room {
     this.#begin();
   }
 
-  #createDocument(): SharedDocument {
+  #createDocument(): RoomDocumentReplica {
     const { page, version } = this.#options;
-    return new SharedDocument({
+    return new RoomDocumentReplica({
       ...this.#options,
       verify: page.verify,
       stored: version,
@@ -163,7 +163,7 @@ export class Room {
         onRefused: (by, refusal) => this.#onRefused(by, refusal),
       },
       {
-        ...createOverlayPage(page.scheduler, page.random),
+        ...createGossipOverlayEnvironment(page.scheduler, page.random),
         self: this.self,
         isRemoved: (node) => this.#isRemoved(node),
         isPartial: () => this.links.isPartial,
@@ -186,9 +186,9 @@ export class Room {
     });
   }
 
-  #createPresence(): Presence {
+  #createPresence(): TabPresenceTracker {
     const { signer, mesh, page } = this.#options;
-    return new Presence({
+    return new TabPresenceTracker({
       ...this.#options,
       ...page,
       publicKey: signer?.publicKey ?? null,
@@ -309,12 +309,12 @@ export class Room {
 
   /** The run that this tab takes part in. Null if no run is active or the tab is in no group. */
   get run(): RunEntry | null {
-    return runOfNode(this.document, this.self);
+    return findActiveRunForNode(this.document, this.self);
   }
 
   /** The run that this tab is viewing and that its controls act on. Null if no run is active. */
   get runInView(): RunEntry | null {
-    return runInView(this.document, this.self, this.#selectedRun);
+    return findDisplayedRun(this.document, this.self, this.#selectedRun);
   }
 
   /** Selects the run to view while it is active. Null selects the tab's own run or the first one. */
@@ -329,7 +329,7 @@ export class Room {
     return {
       code: this.#options.code,
       host: this.isHost,
-      coHost: roleOf(version, this.self) === 'co-host',
+      coHost: getRoomRole(version, this.self) === 'co-host',
       canControl: this.canControl,
       ...describeHostTrust(version?.document.host ?? null, this.self, this.#options.hostKey),
       hostMismatch: this.#document.hasHostMismatch,
@@ -339,10 +339,10 @@ export class Room {
       poll: this.answers.info(() =>
         this.#presence.roster.list().filter(({ id }) => this.links.isPresent(id) && !this.#isRemoved(id)),
       ),
-      ...roomSettingsOf(this.document),
+      ...getRoomSettings(this.document),
       ...this.#presence.info(),
       unreachable: this.links.unreachable,
-      byzantineNodes: activeRuns(this.document).flatMap((run) => this.byzantine.listByzantineNodes(run)),
+      byzantineNodes: listActiveRuns(this.document).flatMap((run) => this.byzantine.listByzantineNodes(run)),
     };
   }
 
@@ -366,12 +366,12 @@ export class Room {
   }
 
   /** Changes the room document. Hosts and co-hosts sign it; other permitted tabs ask one of them to. */
-  change(change: DocumentChange, done: Done): void {
+  change(change: DocumentChange, done: DoneCallback): void {
     this.#commands.change(change, done);
   }
 
   /** Sends a remote command, such as crash or restart, to a node if this tab is permitted to. */
-  sendCommand(node: NodeId, action: NodeAction, done: Done): void {
+  sendCommand(node: NodeId, action: NodeAction, done: DoneCallback): void {
     this.#commands.sendToNode(node, action, done);
   }
 
@@ -381,7 +381,7 @@ export class Room {
   }
 
   /** Controls what every projector view shows. Effective only for the host and co-hosts. */
-  get projector(): Pick<Presence, 'setProjectorReplay' | 'setProjectorOverlay'> {
+  get projector(): Pick<TabPresenceTracker, 'setProjectorReplay' | 'setProjectorOverlay'> {
     return this.#presence;
   }
 
@@ -389,7 +389,7 @@ export class Room {
   leave(): void {
     this.#presence.write({ left: true });
     this.#presence.publishOwnRecord();
-    this.nodeHandle?.crash(leftRoomReason);
+    this.nodeHandle?.crash(leftRoomCrashReason);
     this.#controlPlane.overlay.stop();
     this.#options.mesh.goodbye('leave');
     // Close the mesh, because a new link request would wake it up again.
@@ -478,14 +478,14 @@ export class Room {
     this.#changed.emit();
   }
 
-  /** Answers a removed tab's digest with the document, in case it missed its own removal. */
+  /** Sends the document to a removed tab that is still syncing, in case it missed its own removal. */
   #notifyRemoved(node: NodeId, { type }: ControlMessage): void {
     const document = this.#document.version?.signed ?? null;
     if (type === 'digest')
       this.#controlPlane.send(node, { type: 'sync', document, tabs: [], wantsReply: false });
   }
 
-  #onRefused(by: NodeId, { plane, code, message }: Refusal): void {
+  #onRefused(by: NodeId, { plane, code, message }: RejectionNotice): void {
     console.warn(`${by} dropped something that this tab sent (${plane}, ${code}): ${message}`);
     if (code !== 'wrong-version' || this.#otherVersions.has(by)) return;
     this.#otherVersions.add(by);
@@ -493,17 +493,17 @@ export class Room {
   }
 
   #isRemoved(node: NodeId): boolean {
-    return isRemoved(this.#document.version, node);
+    return isRemovedFromRoom(this.#document.version, node);
   }
 
-  /** Returns true for linked or rostered tabs. A forwarding tab could invent any number of others. */
+  /** Returns true if a tab is linked or in the roster. Any other id in gossip may be forged. */
   #isKnown(node: NodeId): boolean {
     return this.#controlPlane.peers.has(node) || this.#presence.roster.get(node) !== undefined;
   }
 
   #applyTabRecords(tabs: readonly TabRecord[], from: NodeId): void {
     for (const tab of tabs) {
-      if (tab.publicKey !== null && nodeIdOf(tab.publicKey) !== tab.id) continue;
+      if (tab.publicKey !== null && deriveNodeId(tab.publicKey) !== tab.id) continue;
       if (!this.#presence.receiveRecord(tab, from)) continue;
       this.#learnKey(tab);
       this.#dataPlane.peers.updatePeer(tab.id);
@@ -517,7 +517,7 @@ export class Room {
   }
 
   /** Persists and applies a new document version, and broadcasts it if `mustBroadcast` is set. */
-  #adopt(version: RoomVersion, mustBroadcast: boolean): void {
+  #adopt(version: RoomDocumentVersion, mustBroadcast: boolean): void {
     this.#save();
     if (mustBroadcast) this.#controlPlane.broadcast({ type: 'document', document: version.signed });
     for (const peer of version.document.removed) this.#controlPlane.overlay.peer(peer, false);
@@ -557,7 +557,7 @@ export class Room {
 
   #updateSignaling(): void {
     const { mesh } = this.#options;
-    const { isStopped, isWithHost } = signalingConditions(this.document, mesh.links(), this.links);
+    const { isStopped, isWithHost } = computeSignalingConditions(this.document, mesh.links(), this.links);
     this.#signaling.updateConnection(isStopped, isWithHost);
   }
 
@@ -576,13 +576,13 @@ export class Room {
     this.#dataPlane.reportReached();
   }
 
-  #save(done = logFailure('The room could not be saved to disk')): void {
+  #save(done = createFailureLogger('The room could not be saved to disk')): void {
     const { version } = this.#document;
     if (version === null || this.#halted) return done(null);
     this.#options.save({ version, tabs: this.#presence.recordsToStore(), ...this.#secrets }, done);
   }
 
-  #saveSecrets(changed: Partial<Pick<PersistedRoomState, 'byzantine' | 'answers'>>, done: Done): void {
+  #saveSecrets(changed: Partial<RoomSecrets>, done: DoneCallback): void {
     this.#secrets = { ...this.#secrets, ...changed };
     this.#save(done);
   }

@@ -1,11 +1,11 @@
-import { runnableProtocols } from '@quorate/shared/manifest';
+import { listProtocolNames } from '@quorate/shared/manifest';
 import { encodeEnvelope, encodeOpenSession, encodeOperation } from '@quorate/shared/store';
-import { deflate, encodeValue, traceDictionary } from '@quorate/shared/wire';
+import { deflate, encodeValue, traceCompressionDictionary } from '@quorate/shared/wire';
 import { describe, expect, test } from 'vitest';
 import type { Json } from '../api/types.js';
 import { type ControlMessage, encodeControlMessage } from '../room/control-plane/messages.js';
 import { createSimulatedRoom } from './simulated-room.js';
-import { tabAt, tabsExcept, waitForAgreement, waitForLeader } from './testing/room-helpers.js';
+import { getTabByIndex, tabsExcept, waitForAgreement, waitForLeader } from './testing/room-helpers.js';
 import { sendForgedMessage } from './testing/send-message.js';
 import type { VirtualTab } from './virtual-tab.js';
 
@@ -32,7 +32,7 @@ async function startWithOutsider(protocol: string, options: Json = {}) {
 }
 
 describe('a non-voting tab under Raft', () => {
-  test('cannot crash the voters with a conflicting entry', async () => {
+  test('cannot crash the voters by sending them a log entry that conflicts with theirs', async () => {
     const { sim, run, voters, outsider } = await startWithOutsider('raft');
     const term = termOf(waitForLeader(sim, voters)) + 1;
     for (const to of voters)
@@ -45,7 +45,7 @@ describe('a non-voting tab under Raft', () => {
   test('loses its server privileges when it is removed from the voters, and regains them when it is added again', async () => {
     const { sim, run, voters, outsider } = await startWithOutsider('raft');
     const { quorate } = sim.host;
-    const former = tabAt(voters, 2);
+    const former = getTabByIndex(voters, 2);
     const next = [...tabsExcept(voters, former), outsider];
     await sim.waitFor(quorate.reconfigure(next.map(({ id }) => id)));
     sim.advance(1_000);
@@ -117,7 +117,7 @@ test('a server of one group cannot disturb another group', async () => {
   await sim.waitFor(host.quorate.groups.split(groups, { protocol: 'raft' }));
   const leader = waitForLeader(sim, ours);
   const { run, lastIndex } = leader.quorate.status();
-  const [term, intruder] = [termOf(leader), tabAt(theirs, 0)];
+  const [term, intruder] = [termOf(leader), getTabByIndex(theirs, 0)];
   const requests = [{ request: 1, mode: 'write', body: encodeOpenSession(intruder.id, 'nonce') }];
   const configuration = { term: 0, index: 0 };
   sendForgedMessage(intruder, leader, run ?? '', {
@@ -143,11 +143,11 @@ test('a Raft newcomer catches up from a snapshot after all of the initial voters
   await sim.waitFor(host.quorate.reconfigure(ids.slice(3)));
   const voters = tabsExcept(tabs, ...tabs.slice(0, 3));
   waitForAgreement(sim, voters);
-  expect(tabAt(voters, 1).quorate.status().appliedIndex).toBeGreaterThan(12);
+  expect(getTabByIndex(voters, 1).quorate.status().appliedIndex).toBeGreaterThan(12);
 });
 
-test.each(runnableProtocols('log'))(
-  '%s: a student cannot write to the host’s chat path',
+test.each(listProtocolNames('log'))(
+  '%s: a student cannot write a chat message under the host’s key in the store',
   async (protocol) => {
     const { sim, outsider } = await startWithOutsider(protocol);
     const forged = outsider.quorate.submit({ op: 'put', path: `/chat/${sim.host.id}`, value: 'No exam' });
@@ -173,7 +173,7 @@ test.each(['anti-entropy', 'gossip'])(
       },
       nodeState: 'crashed' as const,
     };
-    const payload = deflate(encodeControlMessage({ type: 'tab', tab }), traceDictionary);
+    const payload = deflate(encodeControlMessage({ type: 'tab', tab }), traceCompressionDictionary);
     const relayed = { origin: ada.id, originIncarnation: 2 ** 47, sequence: 1, payload };
     const message: ControlMessage =
       way === 'gossip'
@@ -188,7 +188,7 @@ test.each(['anti-entropy', 'gossip'])(
   },
 );
 
-test('a non-voting tab cannot pause a run by falsely reporting that the step condition was reached', async () => {
+test('a non-voting tab cannot pause a run by falsely reporting the event that the run should pause at', async () => {
   const { sim, run, outsider } = await startWithOutsider('raft');
   const { host } = sim;
   host.room.change({ kind: 'pause', run, paused: false, until: 'commit', committed: 1_000 }, (error) =>

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { createSimulatedRoom } from './simulated-room.js';
 import {
-  deliveredMessages,
-  tabAt,
+  getDeliveredMessages,
+  getTabByIndex,
   tabsExcept,
   waitForAgreement,
   waitForDeliveries,
@@ -71,7 +71,7 @@ describe('classroom scenarios', () => {
     const primary = waitForLeader(sim, tabs);
     const others = tabsExcept(tabs, primary);
     primary.close();
-    const [first, second] = [tabAt(others, 0), tabAt(others, 1)];
+    const [first, second] = [getTabByIndex(others, 0), getTabByIndex(others, 1)];
     await sim.waitFor(first.quorate.submit({ op: 'put', path: '/a', value: 'after' }));
     second.close();
     second.open();
@@ -137,7 +137,7 @@ describe('classroom scenarios', () => {
       await sim.waitFor(host.quorate.start({ protocol: 'raft', voters }));
       const leader = waitForLeader(sim, voting);
       sim.advanceUntil(() => host.quorate.status().leader === leader.id);
-      const other = tabAt(tabsExcept(voting, leader), 0);
+      const other = getTabByIndex(tabsExcept(voting, leader), 0);
       // Crash another voter so that no new leader can be elected.
       await sim.waitFor(host.quorate.crash(other.id));
       if (end === 'crash') await sim.waitFor(host.quorate.crash(leader.id));
@@ -154,12 +154,12 @@ describe('classroom scenarios', () => {
     const sim = createSimulatedRoom(3, 4);
     const { tabs, host } = sim;
     await sim.waitFor(host.quorate.start({ protocol: 'raft' }));
-    const successor = tabAt(tabsExcept(tabs, waitForLeader(sim, tabs)), 0);
+    const successor = getTabByIndex(tabsExcept(tabs, waitForLeader(sim, tabs)), 0);
     await sim.waitFor(host.quorate.transferLeadership(successor.id));
     sim.advanceUntil(() => waitForLeader(sim, tabs) === successor);
   });
 
-  test('a host outside a group can reconfigure it before its first election and run an unsafe recovery on it', async () => {
+  test('the host can change the membership of a group that it is not in, and force its recovery after quorum loss', async () => {
     const sim = createSimulatedRoom(6, 21);
     const { host, tabs } = sim;
     const members = tabsExcept(tabs, host).toReversed();
@@ -172,7 +172,7 @@ describe('classroom scenarios', () => {
     sim.advanceUntil(() => host.quorate.status().voters.length === 4);
     await sim.waitFor(host.quorate.unsafeRecovery(run));
     const left = ids.slice(0, 2).toSorted().join();
-    sim.advanceUntil(() => tabAt(members, 0).quorate.status().voters.toSorted().join() === left);
+    sim.advanceUntil(() => getTabByIndex(members, 0).quorate.status().voters.toSorted().join() === left);
     // The recovered run starts from the previous run's disk, whose entries must not count as missing events.
     host.room.trace.setScope('run');
     sim.advanceUntil(() => (host.quorate.safety()?.reporters ?? 0) > 0);
@@ -264,7 +264,7 @@ describe('classroom scenarios', () => {
     expect(await sim.waitFor(back.quorate.broadcast('after'))).toMatchObject({ originIncarnation: 2 });
     waitForDeliveries(sim, tabsExcept(tabs, back), ['after', 'before', 'meanwhile']);
     // "before" appears twice in the trace: once when it was delivered and once when the log was restored.
-    sim.advanceUntil(() => deliveredMessages(back).join() === 'after,before,before,meanwhile');
+    sim.advanceUntil(() => getDeliveredMessages(back).join() === 'after,before,before,meanwhile');
   });
 
   test('a partial mesh of ten tabs delivers all broadcasts despite losing the server, a link and three tabs', async () => {

@@ -79,7 +79,7 @@ test('an unresponsive crashed non-voter does not prevent a run from starting', a
   warn.mockRestore();
 });
 
-test('a node that pauses at a step condition just as the run stops is not paused in the next run', async () => {
+test('a node that reaches a requested pause point just as the run stops is not paused in the next run', async () => {
   const sim = createSimulatedRoom(3, 3);
   const { host } = sim;
   await sim.waitFor(host.quorate.start({ protocol: 'raft' }));
@@ -93,7 +93,7 @@ test('a node that pauses at a step condition just as the run stops is not paused
   await expectWorkingRun(sim);
 });
 
-test('the run pauses at a step condition even if the first report of it is lost', async () => {
+test('the run pauses at the requested event even if the first report of that event is lost', async () => {
   const sim = createSimulatedRoom(3, 4);
   const { host, tabs } = sim;
   const voter = sim.tab(1);
@@ -111,7 +111,7 @@ test('the run pauses at a step condition even if the first report of it is lost'
 });
 
 test.each(['request', 'reply'])(
-  'a remote command completes when a full link refuses its %s',
+  'a remote command completes even if its %s is first dropped because the link’s send queue is full',
   async (lost) => {
     const sim = createSimulatedRoom(3, 5);
     const { host } = sim;

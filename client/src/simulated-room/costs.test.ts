@@ -1,11 +1,14 @@
 import { expect, test } from 'vitest';
 import { measureCommandCost } from '../views/model/costs.js';
 import { createSimulatedRoom } from './simulated-room.js';
-import { tabAt, tabsExcept, waitForLeader } from './testing/room-helpers.js';
+import { getTabByIndex, tabsExcept, waitForLeader } from './testing/room-helpers.js';
 
 const signed: ReadonlySet<string> = new Set(['PrePrepare', 'Prepare', 'Request']);
 
-/** The expected costs are counted as in the protocols' papers. See docs/costs.md. */
+/**
+ * Checks the number of messages, disk writes and message delays per command, counted as in each protocol's
+ * paper. See docs/costs.md.
+ */
 test.each([
   ['raft', 'leader', { messages: 4, writes: 3, delays: 2 }],
   ['multi-paxos', 'leader', { messages: 4, delays: 2 }],
@@ -21,7 +24,7 @@ test.each([
     await sim.waitFor(host.quorate.pace.set(1 / 20));
     await sim.waitFor(host.quorate.start({ protocol }));
     const leader = waitForLeader(sim, tabs);
-    const { quorate } = where === 'leader' ? leader : tabAt(tabsExcept(tabs, leader), 0);
+    const { quorate } = where === 'leader' ? leader : getTabByIndex(tabsExcept(tabs, leader), 0);
     const put = () => sim.waitFor(quorate.submit({ op: 'put', path: '/x', value: 1 }));
     quorate.trace();
     await put();

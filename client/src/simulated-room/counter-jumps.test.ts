@@ -1,8 +1,8 @@
-import { maxCounter, maxJump } from '@quorate/shared/core';
-import { encodeEnvelope, sessionRenewal } from '@quorate/shared/store';
+import { maxCounter, maxCounterJump } from '@quorate/shared/core';
+import { encodeEnvelope, sessionRenewalOperation } from '@quorate/shared/store';
 import { expect, test } from 'vitest';
 import { createSimulatedRoom } from './simulated-room.js';
-import { tabAt, tabsExcept, waitForAgreement, waitForLeader } from './testing/room-helpers.js';
+import { getTabByIndex, tabsExcept, waitForAgreement, waitForLeader } from './testing/room-helpers.js';
 import { sendForgedMessage } from './testing/send-message.js';
 import type { VirtualTab } from './virtual-tab.js';
 
@@ -16,7 +16,14 @@ async function start(protocol: string) {
   const run = await sim.waitFor(sim.host.quorate.start({ protocol, voters: tabs.map(({ id }) => id) }));
   const leader = waitForLeader(sim, tabs);
   const followers = tabsExcept(tabs, leader);
-  return { sim, tabs, run, leader, faulty: tabAt(followers, 0), follower: tabAt(followers, 1) };
+  return {
+    sim,
+    tabs,
+    run,
+    leader,
+    faulty: getTabByIndex(followers, 0),
+    follower: getTabByIndex(followers, 1),
+  };
 }
 
 /**
@@ -35,7 +42,7 @@ const raising: { readonly [protocol: string]: (to: number, place: number) => unk
 };
 
 test.each(Object.entries(raising))(
-  '%s: one message from a server cannot exhaust the epochs',
+  '%s: a malicious server cannot use up all term, ballot or epoch numbers with one message',
   async (protocol, raise) => {
     const { sim, tabs, run, leader, faulty } = await start(protocol);
     const before = epochOf(leader);
@@ -46,26 +53,26 @@ test.each(Object.entries(raising))(
 );
 
 test.each(Object.entries(raising))(
-  '%s: a node that has missed several large jumps catches up',
+  '%s: a node catches up after missing several large increases of the term, ballot or epoch',
   async (protocol, raise) => {
     const { sim, tabs, run, faulty, follower, leader } = await start(protocol);
     await sim.waitFor(follower.quorate.crash());
     const running = [leader, faulty];
     for (let jump = 0; jump < 3; jump++) {
       const target = waitForLeader(sim, running);
-      const [sender, before] = [tabAt(tabsExcept(running, target), 0), epochOf(target)];
-      sendForgedMessage(sender, target, run, raise(before + maxJump, tabs.indexOf(sender)));
+      const [sender, before] = [getTabByIndex(tabsExcept(running, target), 0), epochOf(target)];
+      sendForgedMessage(sender, target, run, raise(before + maxCounterJump, tabs.indexOf(sender)));
       sim.advanceUntil(() => running.every((tab) => epochOf(tab) > before));
     }
     await sim.waitFor(leader.quorate.submit(put));
     await sim.waitFor(sim.host.quorate.clearFaults());
     sim.advanceUntil(() => (follower.quorate.status().appliedIndex ?? 0) > 0);
     waitForAgreement(sim, tabs);
-    expect(epochOf(follower)).toBeGreaterThan(2 * maxJump);
+    expect(epochOf(follower)).toBeGreaterThan(2 * maxCounterJump);
   },
 );
 
-test('a client opens a new session after a server has used up its sequence numbers', async () => {
+test('a client opens a new session after a malicious server has used up the session’s sequence numbers', async () => {
   const { sim, run, leader, faulty, follower } = await start('raft');
   const { quorate, id: client } = follower;
   const created = { op: 'create', path: '/mine', value: 1, ephemeral: true, sessionMs: 600_000 } as const;
@@ -78,7 +85,7 @@ test('a client opens a new session after a server has used up its sequence numbe
     session,
     sequence: last,
     firstUnanswered: last,
-    operation: sessionRenewal,
+    operation: sessionRenewalOperation,
   });
   const forwarded = { client, hops: 1, configuration: { term: 0, index: 0 } };
   sendForgedMessage(faulty, leader, run, {

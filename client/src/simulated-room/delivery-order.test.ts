@@ -1,6 +1,6 @@
-import { runnableProtocols } from '@quorate/shared/manifest';
+import { listProtocolNames } from '@quorate/shared/manifest';
 import { expect, test } from 'vitest';
-import { broadcastNumbers } from '../views/parts/broadcast-numbers.js';
+import { broadcastNumberedMessages } from '../views/parts/broadcast-numbers.js';
 import { createSimulatedRoom } from './simulated-room.js';
 import type { VirtualTab } from './virtual-tab.js';
 
@@ -26,21 +26,23 @@ async function countDeliveryOrders(protocol: string): Promise<number> {
   await sim.waitFor(host.quorate.faults.add({ kind: 'delay', from: host.id, to: sim.tab(3).id, ms: 40 }));
   sim.advance(2_000);
   const senders = tabs.slice(0, 3);
-  await sim.waitFor(Promise.all(senders.map(({ quorate }, i) => broadcastNumbers(quorate, `table ${i}`))));
+  await sim.waitFor(
+    Promise.all(senders.map(({ quorate }, i) => broadcastNumberedMessages(quorate, `table ${i}`))),
+  );
   sim.advanceUntil(() => tabs.every((tab) => deliveredInOrder(tab).length === 15));
   const sets = new Set(tabs.map((tab) => deliveredInOrder(tab).toSorted().join()));
   expect(sets.size).toBe(1);
   return new Set(tabs.map((tab) => deliveredInOrder(tab).join())).size;
 }
 
-test.each(runnableProtocols('log'))(
+test.each(listProtocolNames('log'))(
   '%s delivers concurrent broadcasts in the same order at every node',
   async (protocol) => {
     expect(await countDeliveryOrders(protocol)).toBe(1);
   },
 );
 
-test.each(runnableProtocols('broadcast'))(
+test.each(listProtocolNames('broadcast'))(
   '%s can deliver concurrent broadcasts in different orders at different nodes',
   async (protocol) => {
     expect(await countDeliveryOrders(protocol)).toBeGreaterThan(1);

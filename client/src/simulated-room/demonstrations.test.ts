@@ -3,17 +3,17 @@ import { beforeEach, expect, test } from 'vitest';
 import {
   applyNodeDown,
   applyTraceEvent,
-  type ByzantineKnowledge,
+  createPartitionFaults,
   emptyNarration,
+  findCorrectPollChoice,
+  type KnownByzantineNodes,
   type Narration,
   type PollTopic,
-  partitionFaults,
-  resolvePoll,
   type SuggestedPoll,
   suggestPolls,
 } from '../narration/index.js';
 import { findFirstDivergence, type NodeDigests, withDigests } from '../views/model/digests.js';
-import { leaseBreakingClockFault } from '../views/model/node-faults.js';
+import { createLeaseBreakingClockFault } from '../views/model/node-faults.js';
 import { createSimulatedRoom, type SimulatedRoom } from './simulated-room.js';
 import { tabsExcept, waitForLeader } from './testing/room-helpers.js';
 
@@ -25,7 +25,10 @@ import { tabsExcept, waitForLeader } from './testing/room-helpers.js';
 /** Maximum delay before a node's trace includes the text of a written entry. */
 const traceDelayMs = 1_000;
 
-/** The narration that the host's cluster view has built so far, and its position in the trace. */
+/**
+ * The timeline events that the host's screen has derived so far, and the number of trace events that it has
+ * processed.
+ */
 let narrationState: { narration: Narration; traced: number } = { narration: emptyNarration, traced: 0 };
 beforeEach(() => {
   narrationState = { narration: emptyNarration, traced: 0 };
@@ -53,7 +56,7 @@ const quorumOf = ({ host }: SimulatedRoom) => {
 };
 
 /** Returns the host's knowledge of Byzantine nodes and of the evidence against them. */
-function byzantineState({ host, tabs }: SimulatedRoom): ByzantineKnowledge {
+function byzantineState({ host, tabs }: SimulatedRoom): KnownByzantineNodes {
   const { byzantineNodes } = host.quorate.room();
   const stores = host.quorate
     .trace()
@@ -116,7 +119,7 @@ function actualAnswer(sim: SimulatedRoom, question: SuggestedPoll): string | und
     byzantine: byzantineState(sim),
     watchedMs: sim.clock.now() - since,
   });
-  const right = waitForValue(sim, () => resolvePoll(question, scene()));
+  const right = waitForValue(sim, () => findCorrectPollChoice(question, scene()));
   return right === 'none' ? right : question.choices[right];
 }
 
@@ -162,7 +165,7 @@ test('a minority leader’s entry is overwritten after the partition heals, and 
   ]);
 });
 
-test('narrates a leader’s crash, the new election and the restart in order', async () => {
+test('the timeline describes a leader’s crash, the new election and the restart in order', async () => {
   const sim = createSimulatedRoom(5, 9);
   const { tabs, host } = sim;
   host.quorate.trace();
@@ -282,7 +285,7 @@ test('two colluding replicas out of four make the correct PBFT replicas diverge'
   expect(actualAnswer(sim, question)).toBe('no');
 });
 
-test('ZAB does not elect a node that lacks a committed entry, and the poll names that entry', async () => {
+test('ZAB does not elect a node that lacks a committed entry, and the class poll about the election shows that entry', async () => {
   const sim = createSimulatedRoom(5, 6);
   const { tabs, host } = sim;
   host.quorate.trace();
@@ -316,7 +319,7 @@ test.each([
   ['best-effort', 'no'],
   ['reliable', 'yes'],
 ])(
-  '%s broadcast: the poll predicts whether a crashed sender’s partial broadcast reaches all nodes',
+  '%s broadcast: the class poll’s correct answer matches whether all nodes deliver a message whose sender crashed midway',
   async (protocol, expected) => {
     const sim = createSimulatedRoom(5, 4);
     const { tabs, host } = sim;
@@ -388,12 +391,12 @@ test('a partitioned leader with a slow clock serves a stale read under its lease
   const write = (value: string) =>
     sim.waitFor(host.quorate.submitAt(others[0]?.id ?? '', { op: 'put', path: '/lunch', value }));
   await write('pizza');
-  const cuts = partitionFaults(
+  const cuts = createPartitionFaults(
     [leader.id],
     others.map(({ id }) => id),
     [],
   );
-  await sim.waitFor(host.quorate.faults.set([leaseBreakingClockFault(leader.id, 1 / 20), ...cuts]));
+  await sim.waitFor(host.quorate.faults.set([createLeaseBreakingClockFault(leader.id, 1 / 20), ...cuts]));
   waitForLeader(sim, others);
   await write('bulgogi');
   const question = waitForPoll(sim, 'stale-read', [leader.id]);

@@ -42,7 +42,7 @@ test('the host can remove a student who floods it with changes', async () => {
   expect(host.room.document?.removed).toEqual([eve.id]);
 });
 
-test('the host signs only a few of the changes that a student requests for their own node', async () => {
+test('the host rate-limits the room document changes that a student requests for their own node', async () => {
   const { sim, host, eve, run, flood } = await startRoom();
   const { version } = host.quorate.room();
   flood({ kind: 'endByzantine', run, node: eve.id, strategies: ['silent'] }, 200);

@@ -1,13 +1,13 @@
-import { deflate, traceDictionary } from '@quorate/shared/wire';
+import { deflate, traceCompressionDictionary } from '@quorate/shared/wire';
 import { expect, test } from 'vitest';
 import { encodeControlMessage, type RoomBroadcast } from '../room/control-plane/messages.js';
-import { latestTallyOf } from '../views/model/summaries.js';
+import { getLatestMessageCounts } from '../views/model/summaries.js';
 import { createSimulatedRoom } from './simulated-room.js';
-import { tabAt } from './testing/room-helpers.js';
+import { getTabByIndex } from './testing/room-helpers.js';
 import type { VirtualTab } from './virtual-tab.js';
 
 function forge(attacker: VirtualTab, to: VirtualTab, origin: VirtualTab, broadcast: RoomBroadcast): void {
-  const payload = deflate(encodeControlMessage(broadcast), traceDictionary);
+  const payload = deflate(encodeControlMessage(broadcast), traceCompressionDictionary);
   const message = { origin: origin.id, originIncarnation: 2 ** 47, sequence: 1, payload };
   const gossip = { type: 'gossip', message, round: 1, isRepair: false };
   attacker.mesh.send(to.id, 'control', encodeControlMessage({ type: 'overlay', message: gossip }));
@@ -21,18 +21,18 @@ async function startRaft() {
   return { sim, run, host: sim.host, ada: sim.tab(1), eve: sim.tab(3) };
 }
 
-test('gossip cannot forge the summary of a voter in a full mesh', async () => {
+test('in a full mesh, a tab cannot forge a voter’s state summary through gossip', async () => {
   const { sim, host, ada, eve } = await startRaft();
   await sim.waitFor(host.quorate.broadcast('pizza'));
   sim.advance(1_000);
-  const before = latestTallyOf(host.quorate.status().nodes);
+  const before = getLatestMessageCounts(host.quorate.status().nodes);
   const state = host.room.trace.summaries.events().findLast(({ node }) => node === ada.id);
   if (state?.type !== 'state') expect.fail();
   const observation = { ...state.observation, commitIndex: 999, lastIndex: 999 };
   const events = [{ ...state, tally: [['broccoli', 100]], observation }];
   forge(eve, host, ada, { type: 'summary', events, touched: {} });
   sim.advance(100);
-  expect(latestTallyOf(host.quorate.status().nodes)).toEqual(before);
+  expect(getLatestMessageCounts(host.quorate.status().nodes)).toEqual(before);
 });
 
 test.each(['open', 'closed'])(
@@ -70,13 +70,13 @@ test.each(['open', 'closed'])(
 test('in a partial mesh, a tab receives the real broadcasts of a linked tab once and no forged ones', () => {
   const sim = createSimulatedRoom(10, 9, { maxFullMeshTabs: 4, isFast: true });
   sim.advance(30_000);
-  const target = tabAt(
+  const target = getTabByIndex(
     sim.tabs.filter(({ room }) => room.links.isPartial),
     0,
   );
   const links = target.room.info().tabs.find(({ self }) => self)?.links ?? [];
   const linked = sim.tabs.filter(({ id }) => links.includes(id));
-  const [ada, eve] = [tabAt(linked, 0), tabAt(linked, 1)];
+  const [ada, eve] = [getTabByIndex(linked, 0), getTabByIndex(linked, 1)];
   const serials: number[] = [];
   target.room.onFlash((_node, serial) => serials.push(serial));
   forge(eve, target, ada, { type: 'flash', node: ada.id, serial: 666 });

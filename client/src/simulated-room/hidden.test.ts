@@ -8,7 +8,7 @@ const countRemoteEvents = (tab: VirtualTab): number =>
   tab.quorate.trace().filter(({ node }) => node !== tab.id).length;
 
 describe('trace subscriptions of a hidden page', () => {
-  test('a hidden page tracks the leader with few events, and catches up on the full trace when shown', async () => {
+  test('a hidden page still learns who the leader is while receiving few events, and catches up on the trace when shown', async () => {
     const sim = createSimulatedRoom(5, 12);
     const { tabs, host } = sim;
     const [visible, hidden] = [sim.tab(3), sim.tab(4)];

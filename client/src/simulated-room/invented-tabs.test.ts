@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { encodeControlMessage } from '../room/control-plane/messages.js';
 import { maxTabs, type TabRecord } from '../room/tabs/roster.js';
 import { createSimulatedRoom } from './simulated-room.js';
-import { tabAt } from './testing/room-helpers.js';
+import { getTabByIndex } from './testing/room-helpers.js';
 import type { VirtualTab } from './virtual-tab.js';
 
 function record(id: string, change: Partial<TabRecord>): TabRecord {
@@ -119,7 +119,7 @@ test('a forged record of an unlinked tab is corrected through common neighbours'
   for (const tab of neighbours) tab.mesh.want(victim.id, 'test');
   sim.advance(2_000);
   const tabs = [record(victim.id, { name: 'Forged' })];
-  tabAt(neighbours, 0).mesh.send(
+  getTabByIndex(neighbours, 0).mesh.send(
     target.id,
     'control',
     encodeControlMessage({ type: 'sync', document: null, tabs, wantsReply: false }),

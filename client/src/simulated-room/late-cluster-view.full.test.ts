@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import type { ViewState } from '../views/model/state.js';
 import { createSimulatedRoom } from './simulated-room.js';
-import { comparableViewState, observeViewState } from './testing/cluster-view.js';
+import { observeViewState, toComparableViewState } from './testing/cluster-view.js';
 
 /** Returns the text of each committed command, in log order. */
 function committedTexts({ narration }: ViewState): readonly string[] {
   return [...narration.committed.values()].sort((a, b) => a.index - b.index).map(({ text }) => text);
 }
 
-test('a view opened late in a long run shows the same commands, nodes and safety result from under half the events', async () => {
+test('a cluster view opened late in a long run matches one that was always open, while processing under half as many events', async () => {
   const sim = createSimulatedRoom(5, 3);
   const { host, tabs } = sim;
   const [always, late] = [sim.tab(3), sim.tab(4)];
@@ -23,7 +23,7 @@ test('a view opened late in a long run shows the same commands, nodes and safety
   const lateView = observeViewState(late);
   await sim.waitFor(host.quorate.pause());
   sim.advance(3_000);
-  const known = (view: ViewState) => [comparableViewState(view).nodes, view.stores, committedTexts(view)];
+  const known = (view: ViewState) => [toComparableViewState(view).nodes, view.stores, committedTexts(view)];
   expect(known(lateView())).toEqual(known(view()));
   expect(late.quorate.safety()).toEqual(always.quorate.safety());
   expect(late.quorate.safety()?.missing).toBe(0);

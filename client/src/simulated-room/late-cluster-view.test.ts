@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { createSimulatedRoom } from './simulated-room.js';
-import { comparableViewState, observeViewState } from './testing/cluster-view.js';
+import { observeViewState, toComparableViewState } from './testing/cluster-view.js';
 import { tabsExcept, waitForLeader } from './testing/room-helpers.js';
 
 test('a cluster view that is opened late, hidden and shown again matches one that was always open', async () => {
@@ -39,5 +39,5 @@ test('a cluster view that is opened late, hidden and shown again matches one tha
   await sim.waitFor(host.quorate.pause());
   sim.advance(3_000);
   for (const other of [lateView, lastView])
-    expect(comparableViewState(other())).toEqual(comparableViewState(view()));
+    expect(toComparableViewState(other())).toEqual(toComparableViewState(view()));
 });

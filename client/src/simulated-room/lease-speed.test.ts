@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { createSimulatedRoom } from './simulated-room.js';
-import { tabAt, tabsExcept, waitForLeader } from './testing/room-helpers.js';
+import { getTabByIndex, tabsExcept, waitForLeader } from './testing/room-helpers.js';
 
 const path = '/x';
 
@@ -15,7 +15,7 @@ async function withSilentLeader(protocol: 'raft' | 'multi-paxos') {
   const options = { leaseReads: true };
   await sim.waitFor(quorate.start({ protocol, options, voters: voters.map(({ id }) => id) }));
   const leader = waitForLeader(sim, voters);
-  const writer = tabAt(tabsExcept(voters, leader), 0);
+  const writer = getTabByIndex(tabsExcept(voters, leader), 0);
   await sim.waitFor(writer.quorate.submit({ op: 'put', path, value: 'old' }));
   await sim.waitFor(leader.quorate.submit({ op: 'get', path }));
   await sim.waitFor(quorate.pace.set(1 / 20));
@@ -39,7 +39,7 @@ async function withSilentLeader(protocol: 'raft' | 'multi-paxos') {
 }
 
 test.each(['multi-paxos', 'raft'] as const)(
-  '%s: a partitioned leader that misses a speed change does not serve a stale read',
+  '%s: a partitioned leader does not serve a stale read under its lease when the rest of the cluster is sped up',
   async (protocol) => {
     const { sim, quorate, readAfterWrite } = await withSilentLeader(protocol);
     await sim.waitFor(quorate.pace.set(1));

@@ -1,23 +1,23 @@
 import { expect, test } from 'vitest';
-import { checkName } from '../room/index.js';
-import { uniqueNames } from '../room/tabs/unique-names.js';
+import { checkDisplayName } from '../room/index.js';
+import { assignUniqueNames } from '../room/tabs/unique-names.js';
 import { findRejoinedVoters } from '../views/model/rejoined-voters.js';
 import { abbreviateNames } from '../views/parts/abbreviate.js';
 import { createSimulatedRoom } from './simulated-room.js';
 import type { VirtualTab } from './virtual-tab.js';
 
 const unique = (...names: string[]): string[] => [
-  ...uniqueNames(names.map((name, i) => ({ id: `n${i}`, name }))).values(),
+  ...assignUniqueNames(names.map((name, i) => ({ id: `n${i}`, name }))).values(),
 ];
 const namesAt = ({ quorate }: VirtualTab) => new Map(quorate.room().tabs.map(({ id, name }) => [id, name]));
 
 test.each(['\u200B', '\u3164', '\u2800\u2800', '\u200D \uFE0F', '\u0301', '\u00AD', '\uFFA0', '\u{E0041}'])(
   'rejects the invisible name %j',
-  (name) => expect(() => checkName(name)).toThrow('no visible characters'),
+  (name) => expect(() => checkDisplayName(name)).toThrow('no visible characters'),
 );
 
 test.each(['민지', 'Tomás', '❤️', '👩‍💻', 'محمد', 'हिन्दी'])('accepts the name %s unchanged', (name) =>
-  expect(checkName(name)).toBe(name),
+  expect(checkDisplayName(name)).toBe(name),
 );
 
 test('appends numbers to names that look the same', () => {
@@ -32,9 +32,9 @@ test('appends numbers to names that look the same', () => {
   ]);
 });
 
-test('keeps a numbered name valid, and its number visible when it is shortened', () => {
+test('a name with a number appended stays valid, and keeps the number when it is shortened', () => {
   const long = 'x'.repeat(32);
-  expect(unique(long, long).map(checkName)).toEqual([long, `${'x'.repeat(28)} (2)`]);
+  expect(unique(long, long).map(checkDisplayName)).toEqual([long, `${'x'.repeat(28)} (2)`]);
   expect(abbreviateNames(unique('Maximilian Alexandrov', 'Maximilian Alexandrov'))).toEqual([
     'Maximilian',
     'Maximilian (2)',
@@ -78,7 +78,7 @@ test('refuses to rename a tab to a name that is in use', async () => {
   expect(namesAt(sim.host).get(sim.tab(2).id)).toBe('JUN');
 });
 
-test('recognises a voter that came back as a new node under a numbered name', () => {
+test('a voter that rejoins as a new node, with a number appended to its name, is recognised as the same person', () => {
   const [self] = createSimulatedRoom(1, 1).host.quorate.room().tabs;
   if (self === undefined) throw new Error('the room is empty');
   const old = { ...self, id: 'old', name: 'Ada', presence: 'crashed' } as const;

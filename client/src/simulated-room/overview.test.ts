@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { createSimulatedRoom } from './simulated-room.js';
-import { tabAt } from './testing/room-helpers.js';
+import { getTabByIndex } from './testing/room-helpers.js';
 
 test('the group overview shows each group’s latest commits without subscribing to any trace', async () => {
   const sim = createSimulatedRoom(11, 1);
@@ -10,7 +10,7 @@ test('the group overview shows each group’s latest commits without subscribing
   const begin = async (first: number, protocol: string) => {
     const members = tabs.slice(first, first + 3);
     await sim.waitFor(host.quorate.groups.split([members.map(({ id }) => id)], { protocol }));
-    return tabAt(members, 1).quorate;
+    return getTabByIndex(members, 1).quorate;
   };
   const raft = await begin(1, 'raft');
   const paxos = await begin(4, 'paxos');

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { latestTallyOf } from '../views/model/summaries.js';
+import { getLatestMessageCounts } from '../views/model/summaries.js';
 import { createSimulatedRoom } from './simulated-room.js';
 
 const words = { topic: 'What is for lunch?', values: ['kimbap', 'pizza'], allowFreeText: false };
@@ -19,7 +19,7 @@ test('only the host can set the preset messages, and an empty list is rejected',
   });
 });
 
-test('a non-voter sees the tally of each tab’s latest message and the state of every voter', async () => {
+test('a non-voter sees every voter’s state, and how many tabs sent each value as their latest message', async () => {
   const sim = createSimulatedRoom(5, 1);
   const { host, tabs } = sim;
   const voters = tabs.slice(0, 3).map(({ id }) => id);
@@ -33,15 +33,15 @@ test('a non-voter sees the tally of each tab’s latest message and the state of
   ] as const)
     await broadcast(i, word);
   const { quorate } = sim.tab(4);
-  sim.advanceUntil(() => latestTallyOf(quorate.status().nodes)?.tally[0]?.[1] === 2);
-  expect(latestTallyOf(quorate.status().nodes)?.tally).toEqual([
+  sim.advanceUntil(() => getLatestMessageCounts(quorate.status().nodes)?.tally[0]?.[1] === 2);
+  expect(getLatestMessageCounts(quorate.status().nodes)?.tally).toEqual([
     ['kimbap', 2],
     ['pizza', 1],
   ]);
   sim.advanceUntil(() => voters.every((id) => quorate.status().nodes[id]?.observation.leader));
 });
 
-test('a hidden word stays hidden for all tabs, across late joins and a host reload, until it is shown again', async () => {
+test('a word that the host redacts stays redacted for all tabs, even after late joins and a host reload, until the host restores it', async () => {
   const sim = createSimulatedRoom(3, 1);
   const { host, tabs } = sim;
   const isHidden = (word: string) => tabs.every(({ room }) => room.info().hiddenWords.includes(word));
@@ -57,7 +57,7 @@ test('a hidden word stays hidden for all tabs, across late joins and a host relo
   sim.advanceUntil(() => late.room.info().hiddenWords.length === 0);
 });
 
-test('treats a hidden word with line breaks as one entry, and rejects punctuation-only words', async () => {
+test('a redacted word that contains line breaks counts as one word, and a word with only punctuation cannot be redacted', async () => {
   const sim = createSimulatedRoom(2, 1);
   const { quorate } = sim.host;
   await sim.waitFor(quorate.hideWord('a\n\nthe'));

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { createSimulatedRoom } from './simulated-room.js';
 
-test('every tab follows the host’s replay until the host returns to the present or closes', async () => {
+test('every tab shows the replay that the host starts, until the host returns to the live run or closes the tab', async () => {
   const sim = createSimulatedRoom(4, 7);
   const { tabs, host } = sim;
   const projector = sim.openWatcher();

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { runnableProtocols } from '@quorate/shared/manifest';
+import { listProtocolNames } from '@quorate/shared/manifest';
 import { describe, expect, test } from 'vitest';
 import type { CommandResult, QuorateApi } from '../api/types.js';
 import { DistributedQueue } from '../views/model/queue.js';
@@ -51,13 +51,13 @@ async function startRoom(protocol: string, seed: number): Promise<SimulatedRoom>
 }
 
 /**
- * Raft and PBFT cover both client implementations. The other protocols share Raft's client and run only in
- * the full suite.
+ * The protocols to test. By default these are Raft and PBFT, which cover both client implementations. The
+ * others use Raft's client and run only in the full suite.
  */
-const protocols = process.env['QUORATE_FULL'] === '1' ? runnableProtocols('log') : ['raft', 'pbft'];
+const protocols = process.env['QUORATE_FULL'] === '1' ? listProtocolNames('log') : ['raft', 'pbft'];
 
 describe.each(protocols)('coordination recipes under %s', (protocol) => {
-  test('grants a lock in request order, and releases it when the leader that holds it closes', async () => {
+  test('a lock is granted in request order, and released when its holder, the leader, closes its tab', async () => {
     const sim = await startRoom(protocol, 1);
     const { tabs } = sim;
     const leader = waitForLeader(sim, tabs);
@@ -134,7 +134,7 @@ describe.each(protocols)('coordination recipes under %s', (protocol) => {
     await left;
   });
 
-  test('a frozen lock holder briefly assumes that it still holds the lock, but its successor has a higher token', async () => {
+  test('a frozen lock holder briefly assumes that it still holds the lock, but its successor has a higher fencing token', async () => {
     const sim = await startRoom(protocol, 6);
     const [frozen, next] = [sim.tab(2), sim.tab(3)];
     const [old, successor] = [
@@ -165,7 +165,7 @@ describe.each(protocols)('coordination recipes under %s', (protocol) => {
   });
 });
 
-test('a frozen lock holder that watches its entry is notified on thawing that it has lost the lock', async () => {
+test('a frozen lock holder that watches its lock entry is notified, once it resumes, that it has lost the lock', async () => {
   const sim = await startRoom('raft', 7);
   const [frozen, next] = [sim.tab(2), sim.tab(3)];
   const old = await sim.waitFor(loadRecipes(frozen).lock('/lock', 'old'));

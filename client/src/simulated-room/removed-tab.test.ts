@@ -1,6 +1,6 @@
-import { queueEntryPrefix, queuePaths, storeLimits } from '@quorate/shared/store';
+import { getQueueEntryPrefix, reservedQueuePaths, storeLimits } from '@quorate/shared/store';
 import { expect, test } from 'vitest';
-import { latestTallyOf } from '../views/model/summaries.js';
+import { getLatestMessageCounts } from '../views/model/summaries.js';
 import { createSimulatedRoom, type SimulatedRoom } from './simulated-room.js';
 
 /** Starts a run in which the first `count` tabs vote, and one more does not. */
@@ -11,11 +11,11 @@ async function start(protocol: string, count: number): Promise<SimulatedRoom> {
   return sim;
 }
 
-test('a removed tab’s broadcast is excluded from the tally until the tab is readmitted', async () => {
+test('a removed tab’s message is left out of the counts of broadcast values until the tab is readmitted', async () => {
   const sim = await start('raft', 3);
   const { quorate } = sim.host;
   const eve = sim.tab(3);
-  const tally = () => Object.fromEntries(latestTallyOf(quorate.status().nodes)?.tally ?? []);
+  const tally = () => Object.fromEntries(getLatestMessageCounts(quorate.status().nodes)?.tally ?? []);
   await sim.waitFor(quorate.broadcast('pizza'));
   await sim.waitFor(eve.quorate.broadcast('broccoli'));
   sim.advance(1_000);
@@ -28,7 +28,7 @@ test('a removed tab’s broadcast is excluded from the tally until the tab is re
   expect(tally()).toEqual({ pizza: 1, broccoli: 1 });
 });
 
-test('the reports of a removed voter are discarded', async () => {
+test('the state that a voter has reported is discarded when it is removed from the room', async () => {
   const sim = await start('raft', 3);
   const { quorate } = sim.host;
   const { id } = sim.tab(2);
@@ -42,15 +42,15 @@ test.each([
   ['raft', 3],
   ['pbft', 4],
 ])(
-  '%s: a removed tab loses its queue places and locks, however long its session timeout',
+  '%s: a removed tab loses its locks and its places in lock queues without waiting for its session to time out',
   async (protocol, count) => {
     const sim = await start(protocol, count);
     const { quorate } = sim.host;
     const eve = sim.tab(count);
-    const queues = [...Object.values(queuePaths), '/lock'];
+    const queues = [...Object.values(reservedQueuePaths), '/lock'];
     const entry = { value: 'Eve', ephemeral: true, sequential: true, sessionMs: storeLimits.sessionMs.max };
     for (const queue of queues)
-      await sim.waitFor(eve.quorate.submit({ op: 'create', path: queueEntryPrefix(queue), ...entry }));
+      await sim.waitFor(eve.quorate.submit({ op: 'create', path: getQueueEntryPrefix(queue), ...entry }));
     await sim.waitFor(quorate.members.remove(eve.id));
     sim.advance(2_000);
     for (const path of queues)

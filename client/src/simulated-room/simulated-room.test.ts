@@ -78,7 +78,7 @@ describe('SimulatedRoom', () => {
     waitForDeliveries(sim, sim.tabs, ['hello']);
   });
 
-  test('reconnects to a host that reopens while its first page is frozen, even if signaling was stopped', async () => {
+  test('reconnects tabs to a host that opens a second page while its first is frozen, even if signaling was turned off', async () => {
     const sim = createSimulatedRoom(2, 1);
     const [host, other] = [sim.host, sim.tab(1)];
     await sim.waitFor(host.quorate.stopSignaling());

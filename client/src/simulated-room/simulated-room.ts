@@ -1,9 +1,9 @@
 import { nextFloat, seedRandom } from '@quorate/shared/core';
-import { nodeIdOf } from '@quorate/shared/wire';
+import { deriveNodeId } from '@quorate/shared/wire';
 import { VirtualClock, VirtualNetwork, VirtualSignalingServer } from '../mesh/virtual-network.js';
 import { VirtualDisks } from '../node/virtual-disks.js';
-import { virtualKeys } from '../node/virtual-ports.js';
-import { hostKeyOf } from '../room/index.js';
+import { createFakeKeyPair } from '../node/virtual-ports.js';
+import { deriveHostKey } from '../room/index.js';
 import { SimulatedSignalingServer } from './virtual-server.js';
 import { type SimulationEnvironment, VirtualTab } from './virtual-tab.js';
 
@@ -43,7 +43,7 @@ export class SimulatedRoom {
     this.relay.delayMs = () => 1 + 4 * random();
     this.server = new SimulatedSignalingServer(this.clock, random);
     const names = Array.from({ length: tabs }, (_, i) => given[i] ?? `tab ${i + 1}`);
-    const hostPublicKey = virtualKeys(names[0] ?? '').publicKey;
+    const hostPublicKey = createFakeKeyPair(names[0] ?? '').publicKey;
     this.#world = {
       ...options,
       code: simulatedRoomCode,
@@ -53,7 +53,7 @@ export class SimulatedRoom {
       relay: this.relay,
       server: this.server,
       disks: new VirtualDisks(() => 0.5 + 2 * random()),
-      hostKey: hostKeyOf(nodeIdOf(hostPublicKey)),
+      hostKey: deriveHostKey(deriveNodeId(hostPublicKey)),
     };
     this.tabs = names.map((name) => new VirtualTab(name, this.#world));
     this.tabs[0]?.createRoomDocument();

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { primaryAbandonedBy } from '../views/model/lone-view-change.js';
+import { findPrimaryDuringLoneViewChange } from '../views/model/lone-view-change.js';
 import { findRejoinedVoters, restoreRejoinedVoters } from '../views/model/rejoined-voters.js';
-import { commandWaitReason } from '../views/model/waiting.js';
+import { getCommandWaitReason } from '../views/model/waiting.js';
 import { createSimulatedRoom, type SimulatedRoom } from './simulated-room.js';
-import { tabAt, tabsExcept, waitForAgreement, waitForLeader } from './testing/room-helpers.js';
+import { getTabByIndex, tabsExcept, waitForAgreement, waitForLeader } from './testing/room-helpers.js';
 import type { VirtualTab } from './virtual-tab.js';
 
 /*
@@ -83,9 +83,9 @@ describe('losing the majority during joint consensus', () => {
     expect(await sim.waitFor(host.quorate.submit({ op: 'get', path: '/a' }))).toMatchObject({ value: 1 });
   });
 
-  test('reports that there is no majority, and keeps the data after an unsafe recovery', async () => {
+  test('reports that there is no majority, and keeps the data when the host forces a recovery from a surviving node', async () => {
     const { sim, host, left } = await startStuckReconfiguration(34);
-    expect(commandWaitReason(host.quorate.status(), host.room.info().tabs)).toBe('no-majority');
+    expect(getCommandWaitReason(host.quorate.status(), host.room.info().tabs)).toBe('no-majority');
     await sim.waitFor(host.quorate.unsafeRecovery());
     sim.advanceUntil(() => host.quorate.status().voters.toSorted().join() === idsOf(left).toSorted().join());
     expect(await sim.waitFor(host.quorate.submit({ op: 'get', path: '/a' }))).toMatchObject({ value: 1 });
@@ -129,12 +129,12 @@ describe('a PBFT replica that was partitioned for a few seconds', () => {
     const { host, tabs } = sim;
     await sim.waitFor(host.quorate.start({ protocol: 'pbft' }));
     const primary = waitForLeader(sim, tabs);
-    const away = tabAt(tabsExcept(tabs, primary), 0);
+    const away = getTabByIndex(tabsExcept(tabs, primary), 0);
     const put = (tab: VirtualTab, value: number): Promise<unknown> =>
       sim.waitFor(tab.quorate.submit({ op: 'put', path: '/a', value }));
     const left = (): string | null => {
       const { voters, nodes } = host.quorate.status();
-      return primaryAbandonedBy(voters, nodes, away.id);
+      return findPrimaryDuringLoneViewChange(voters, nodes, away.id);
     };
     await put(away, 1);
     expect(left()).toBeNull();
@@ -151,7 +151,7 @@ describe('a PBFT replica that was partitioned for a few seconds', () => {
     sim.advanceUntil(() => left() === primary.id);
     await sim.waitFor(host.quorate.crash(primary.id));
     const others = tabsExcept(tabs, primary);
-    await put(tabAt(others, 1), 3);
+    await put(getTabByIndex(others, 1), 3);
     waitForLeader(sim, others);
     expect(left()).toBeNull();
     waitForAgreement(sim, others);

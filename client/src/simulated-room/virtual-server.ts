@@ -36,7 +36,7 @@ export class SimulatedSignalingServer {
   #returning = new Map<NodeId, VirtualServerConnection>();
   #mutator: MemberListMutator | null = null;
 
-  /** `random` returns a number between 0 and 1. */
+  /** Creates the simulated server. `random` returns a number between 0 and 1. */
   constructor(clock: Scheduler, random: () => number) {
     this.#clock = clock;
     this.#random = random;

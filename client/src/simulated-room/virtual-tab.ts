@@ -1,7 +1,7 @@
 import { type NodeId, nextFloat, nextInt, type RandomState, seedRandom } from '@quorate/shared/core';
-import { encodeEvents, encodeEventsUncompressed, nodeIdOf } from '@quorate/shared/wire';
-import { type ConnectionEvents, createMesh, type IdentityPort, type Mesh } from '../mesh/index.js';
-import { virtualSignature } from '../mesh/virtual-identity.js';
+import { deriveNodeId, encodeEvents, encodeEventsUncompressed } from '@quorate/shared/wire';
+import { type ConnectionEvents, createMesh, type Mesh, type MeshIdentityProvider } from '../mesh/index.js';
+import { createFakeSignature } from '../mesh/virtual-identity.js';
 import type {
   VirtualClock,
   VirtualConnection,
@@ -11,18 +11,18 @@ import type {
 import { NodeHandle, type NodeListener } from '../node/index.js';
 import type { StoredKeys } from '../node/keys/index.js';
 import type { VirtualDisks } from '../node/virtual-disks.js';
-import { virtualKeys, virtualSignatures } from '../node/virtual-ports.js';
+import { createFakeKeyPair, createFakeSignatureScheme } from '../node/virtual-ports.js';
 import { startVirtualWorker } from '../node/virtual-worker.js';
 import {
   compareVersions,
-  createDocument,
-  noAnswers,
-  noByzantineRecords,
-  type PagePort,
+  createRoomDocument,
+  emptyByzantineRecords,
+  emptyStoredAnswers,
+  type PageEnvironment,
   type PersistedRoomState,
   Quorate,
   Room,
-  type RoomVersion,
+  type RoomDocumentVersion,
   type Signer,
   signFirstVersion,
   type TabRecord,
@@ -30,10 +30,10 @@ import {
 import { SimulatedPageScheduler } from './page-scheduler.js';
 import type { SimulatedSignalingServer, VirtualServerConnection } from './virtual-server.js';
 
-const noSecrets = { byzantine: noByzantineRecords, answers: noAnswers };
+const noSecrets = { byzantine: emptyByzantineRecords, answers: emptyStoredAnswers };
 /**
- * Maximum time that a thawed page takes to notice that another page has taken over its node. It equals the
- * lease renewal interval.
+ * Maximum time that a page takes, after it is unfrozen, to notice that another page has taken over its node.
+ * It equals the renewal interval of the identity's lease.
  */
 const takeoverDetectionMs = 2_000;
 /** Time allowed for a superseded page to shut down and close its connections. */
@@ -58,7 +58,7 @@ export type SimulationEnvironment = {
    */
   readonly isFast?: boolean | undefined;
   /** Called when a tab adopts a new version of the room document. */
-  readonly onVersion?: ((tab: VirtualTab, version: RoomVersion) => void) | undefined;
+  readonly onVersion?: ((tab: VirtualTab, version: RoomDocumentVersion) => void) | undefined;
 };
 
 /** The objects that exist only while a tab's page is open. */
@@ -93,8 +93,8 @@ export class VirtualTab {
   readonly #rng: RandomState;
   readonly #visibility = new Set<() => void>();
   /** The newest room document version in this tab's storage. */
-  #version: RoomVersion | null = null;
-  #activeVersion: RoomVersion | null = null;
+  #version: RoomDocumentVersion | null = null;
+  #activeVersion: RoomDocumentVersion | null = null;
   #tabs: readonly TabRecord[] = [];
   #secrets: Pick<PersistedRoomState, 'byzantine' | 'answers'> = noSecrets;
   #generation = 0;
@@ -111,8 +111,8 @@ export class VirtualTab {
     this.name = name;
     this.isWatching = isWatching;
     this.#environment = environment;
-    this.#keys = virtualKeys(name);
-    this.#id = nodeIdOf(this.#keys.publicKey);
+    this.#keys = createFakeKeyPair(name);
+    this.#id = deriveNodeId(this.#keys.publicKey);
     this.#rng = seedRandom(environment.seed, name);
   }
 
@@ -129,7 +129,7 @@ export class VirtualTab {
   }
 
   /** The room document version that the open page uses, or the stored version if the tab is closed. */
-  get version(): RoomVersion | null {
+  get version(): RoomDocumentVersion | null {
     return this.#page === null ? this.#version : this.#activeVersion;
   }
 
@@ -157,10 +157,10 @@ export class VirtualTab {
     const signer: Signer = {
       node: this.id,
       publicKey,
-      sign: (bytes, done) => done(virtualSignature(publicKey, bytes)),
+      sign: (bytes, done) => done(createFakeSignature(publicKey, bytes)),
     };
     const { code, clock } = this.#environment;
-    signFirstVersion(signer, createDocument(code, this.id, clock.dateMs()), (version) => {
+    signFirstVersion(signer, createRoomDocument(code, this.id, clock.dateMs()), (version) => {
       this.#version = version;
     });
   }
@@ -255,7 +255,8 @@ export class VirtualTab {
   }
 
   /**
-   * Whether a superseded page still runs its node or has live connections after its shutdown grace period.
+   * True if an old page of this tab, whose node another page has taken over, still runs that node or has live
+   * connections after its time to shut down.
    */
   get hasDuplicateNode(): boolean {
     if (this.#previousPage === null || this.#environment.clock.now() - this.#haltedAtMs < shutdownGraceMs)
@@ -282,8 +283,8 @@ export class VirtualTab {
   clearStorage(): void {
     this.#environment.disks.erase(this.id);
     this.#profiles += 1;
-    this.#keys = virtualKeys(`${this.name}, profile ${this.#profiles}`);
-    this.#id = nodeIdOf(this.#keys.publicKey);
+    this.#keys = createFakeKeyPair(`${this.name}, profile ${this.#profiles}`);
+    this.#id = deriveNodeId(this.#keys.publicKey);
     this.#version = null;
     this.#tabs = [];
     this.#secrets = noSecrets;
@@ -322,11 +323,11 @@ export class VirtualTab {
   #createMesh(scheduler: SimulatedPageScheduler, page: EventTarget, connections: VirtualConnection[]): Mesh {
     const { code, network, relay } = this.#environment;
     const { publicKey } = this.#keys;
-    const signatures = virtualSignatures(scheduler);
-    const identity: IdentityPort = {
+    const signatures = createFakeSignatureScheme(scheduler);
+    const identity: MeshIdentityProvider = {
       room: code,
       publicKey,
-      nodeIdOf,
+      nodeIdOf: deriveNodeId,
       randomBytes: (length) => Uint8Array.from({ length }, () => nextInt(this.#rng, 0, 255)),
       sign: (bytes, done) => signatures.sign(this.#keys, bytes, done),
       verify: signatures.verify,
@@ -376,7 +377,7 @@ export class VirtualTab {
             node: this.id,
             publicKey,
             sign: (bytes, done) =>
-              this.#afterRandomDelay(scheduler, () => done(virtualSignature(publicKey, bytes))),
+              this.#afterRandomDelay(scheduler, () => done(createFakeSignature(publicKey, bytes))),
           },
       browser: 'Chrome/laptop',
       page,
@@ -415,7 +416,7 @@ export class VirtualTab {
     });
   }
 
-  #createPage(scheduler: SimulatedPageScheduler): PagePort {
+  #createPage(scheduler: SimulatedPageScheduler): PageEnvironment {
     const startedAtMs = scheduler.dateMs() - scheduler.now();
     return {
       scheduler,
@@ -425,7 +426,7 @@ export class VirtualTab {
       onVisibility: (listener) => this.#visibility.add(scheduler.guard(listener)),
       verify: (key, bytes, signature, done) =>
         this.#afterRandomDelay(scheduler, () =>
-          virtualSignatures(scheduler).verify(key, bytes, signature, done),
+          createFakeSignatureScheme(scheduler).verify(key, bytes, signature, done),
         ),
     };
   }

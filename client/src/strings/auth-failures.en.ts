@@ -14,8 +14,14 @@ export const authFailuresEn = {
     late: (who: string) => `The server replayed or reordered a packet from ${who}.`,
     misdirected: (who: string) => `The server relayed a packet from another link in ${who}’s name.`,
   },
-  /** Follows a tampering warning, because the sender could have produced the same packet itself. */
+  /**
+   * The sentence shown after a warning that the relay tampered with a packet. It notes that the sender could
+   * have faked the tampering.
+   */
   discarded: (who: string) => `Alternatively, ${who} faked this. The packet was discarded.`,
-  /** Follows an authentication warning. `by` is the server or tab that relayed the signaling messages. */
+  /**
+   * The sentence shown after a warning that a peer failed authentication. `by` is the server or tab that
+   * relayed the signaling messages.
+   */
   signaledBy: (by: string) => `The signaling went through ${by}. No link was opened.`,
 };

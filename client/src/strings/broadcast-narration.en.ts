@@ -1,8 +1,8 @@
-import { counted, formatNumber, plural } from './sentence.js';
+import { formatCount, formatNumber, pluralize } from './sentence.js';
 
 /**
- * English text for the narration of a broadcast. Names and messages in the arguments are already marked with
- * `isolated` or `quoted`.
+ * English text that describes the progress of a broadcast. Names and messages in the arguments are already
+ * formatted for display by `isolated` or `quoted`.
  */
 export const broadcastNarrationEn = {
   /** Short label for the timeline. */
@@ -32,7 +32,7 @@ export const broadcastNarrationEn = {
   allDeliveredWhy: (by: string, of: number) =>
     `${by}’s broadcast reached every running node (${formatNumber(of)}).`,
   crashedMidBroadcast: (by: string, text: string, has: number, lacking: number) =>
-    `${by} crashed mid-broadcast: ${formatNumber(has)} delivered “${text}”, ${formatNumber(lacking)} ${plural(lacking, 'has', 'have')} not.`,
+    `${by} crashed mid-broadcast: ${formatNumber(has)} delivered “${text}”, ${formatNumber(lacking)} ${pluralize(lacking, 'has', 'have')} not.`,
   crashedMidBroadcastWhy: 'In best-effort broadcast, receivers do not relay messages.',
-  upWhy: (up: number) => `${counted(up, 'node is', 'nodes are')} up.`,
+  upWhy: (up: number) => `${formatCount(up, 'node is', 'nodes are')} up.`,
 };

@@ -1,10 +1,11 @@
-import { counted } from './sentence.js';
+import { formatCount } from './sentence.js';
 
 /** English text for Byzantine behaviours and the controls that enable and reveal them. */
 export const byzantineEn = {
   own: 'Become Byzantine…',
   /**
-   * Scenario buttons on the host's screen. Only the selected nodes' own tabs show that they are Byzantine.
+   * Text for the host's buttons that start scripted Byzantine attacks. Only the selected nodes' own tabs show
+   * that they are Byzantine.
    */
   scenarios: {
     equivocation: 'Secret Byzantine node',
@@ -65,7 +66,7 @@ export const byzantineEn = {
   was: (how: string) => `was Byzantine: ${how}`,
   wasByzantine: 'was Byzantine',
   choose: 'Select one or more behaviours. They stay secret until revealed.',
-  more: (count: number) => counted(count, 'more behaviour'),
+  more: (count: number) => formatCount(count, 'more behaviour'),
   correct: 'This node follows the protocol.',
   correctAsFarAsKnown: 'As far as this tab knows, this node follows the protocol.',
   now: (how: string) => `This node is Byzantine (${how}).`,

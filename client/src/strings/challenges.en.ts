@@ -1,15 +1,18 @@
-import { plural } from './sentence.js';
+import { pluralize } from './sentence.js';
 
 /**
- * The text of one challenge. `cast` holds the names of the nodes involved, in the order that the challenge
- * defines, already marked with `isolated`.
+ * The text of one challenge. `cast` holds the display-ready names of the nodes involved, in the order that
+ * the challenge defines.
  */
 export type ChallengeText = {
   readonly goal: (cast: readonly string[]) => string;
   /** Describes the starting situation. */
   readonly now: (cast: readonly string[]) => string;
   readonly moves: { readonly [move: string]: (cast: readonly string[]) => string };
-  /** Explains each outcome. `others` holds the names of other nodes whose actions determined it. */
+  /**
+   * The explanation of each way in which an attempt at the challenge can end. `others` holds the names of the
+   * other nodes that caused that result.
+   */
   readonly reasons: {
     readonly [reason: string]: (cast: readonly string[], others: readonly string[]) => string;
   };
@@ -41,7 +44,7 @@ export const challengesEn = {
     otherVersion: 'Another version of Quorate wrote this line. Check it with that version.',
   },
   omitted: (count: number) =>
-    `Too many lines: ${count} ${plural(count, 'is', 'are')} not shown. Paste the text in smaller parts.`,
+    `Too many lines: ${count} ${pluralize(count, 'is', 'are')} not shown. Paste the text in smaller parts.`,
   line: 'Send this line to your teacher',
   tooLong: 'Too many actions. Start over.',
   isGone: 'The server is offline, so this page can’t be reloaded. Open your offline copy instead.',
@@ -165,7 +168,8 @@ export const challengesEn = {
       reasons: {
         newEpoch: (_, [winner]) =>
           `${winner} reached a quorum first and started a new epoch without “pizza”.`,
-        newestHistory: ([who]) => `${who} restarted in time, and the node with the newest zxid wins the election.`,
+        newestHistory: ([who]) =>
+          `${who} restarted in time, and the node with the newest zxid wins the election.`,
       },
       hint: () => 'A new epoch needs a quorum: three of five.',
     },

@@ -22,7 +22,9 @@ export const leasesEn = {
   both: 'leases overlap: reads may be stale',
   drift: 'Slow the leader’s clock',
   driftTitle: 'Slows the leader’s clock, partitions the leader, then changes a value on the majority side',
-  /** The path that the stale read scenario writes to, followed by its old and new values. */
+  /**
+   * The store key that the stale read scenario writes to. The next two strings are its old and new values.
+   */
   lunch: 'lunch',
   before: 'pizza',
   after: 'bulgogi',

@@ -1,4 +1,4 @@
-import { counted } from './sentence.js';
+import { formatCount } from './sentence.js';
 
 /** English text for the panel that compares the cost of one command across protocols. */
 export const costsEn = {
@@ -10,7 +10,7 @@ export const costsEn = {
   disturbed:
     'Other entries interfered, so measure again. Presence and locks keep renewing their sessions: if they are in use, start a new run and measure first.',
   protocol: 'protocol',
-  of: (protocol: string, nodes: number) => `${protocol}, ${counted(nodes, 'node')}`,
+  of: (protocol: string, nodes: number) => `${protocol}, ${formatCount(nodes, 'node')}`,
   elsewhere: 'via another node',
   simulated: 'simulated',
   messages: 'messages',

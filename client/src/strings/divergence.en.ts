@@ -1,5 +1,5 @@
 import { summarizeNames } from './names.en.js';
-import { formatNumber, plural } from './sentence.js';
+import { formatNumber, pluralize } from './sentence.js';
 
 /**
  * English text for replicas whose state has diverged, and for replicas that are waiting to rejoin the others.
@@ -9,7 +9,7 @@ export const divergenceEn = {
   entry: (index: number, who: readonly string[]) =>
     `After entry ${formatNumber(index)}, the store differs on ${summarizeNames(who)}.`,
   batch: (sequence: number, who: readonly string[]) =>
-    `At sequence number ${formatNumber(sequence)}, ${summarizeNames(who)} ${plural(who.length, 'has', 'have')} a different request.`,
+    `At sequence number ${formatNumber(sequence)}, ${summarizeNames(who)} ${pluralize(who.length, 'has', 'have')} a different request.`,
   diverged: (sequence: number) => `Replicas differ at sequence number ${formatNumber(sequence)}.`,
   entryHere: 'the store differs from the majority’s after this entry',
   batchHere: 'differs from other replicas here',

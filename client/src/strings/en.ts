@@ -2,7 +2,7 @@ import { roomControlEn, signalingEn } from './control.en.js';
 import { errorsEn } from './errors.en.js';
 import { groupsEn } from './groups.en.js';
 import { protocolNamesEn } from './protocol-names.en.js';
-import { counted, formatNumber } from './sentence.js';
+import { formatCount, formatNumber } from './sentence.js';
 
 /**
  * English text for the pages outside a run. The text for the screens of a run is in `run.en.ts`. Other
@@ -129,11 +129,11 @@ export const en = {
     unreached: (names: readonly string[]) =>
       `Can’t reach ${names.join(', ')}: this Wi-Fi may isolate devices. Use a phone’s hotspot, or start the server without --relay off.`,
     meshLegend: ['filled: voter', 'outlined: non-voter', 'dotted: connecting', 'dashed: relayed'],
-    tabs: (n: number) => counted(n, 'tab'),
+    tabs: (n: number) => formatCount(n, 'tab'),
     counts: (vote: number, watch: number, closed: number) =>
       [
-        counted(vote, 'voter'),
-        counted(watch, 'non-voter'),
+        formatCount(vote, 'voter'),
+        formatCount(watch, 'non-voter'),
         ...(closed === 0 ? [] : [`${closed} offline`]),
       ].join(', '),
     votes: 'voter',
@@ -142,11 +142,11 @@ export const en = {
     chooseProtocol: 'Choose a protocol',
     voters: 'Voters',
     crashTolerance: (k: number | null) =>
-      k === null ? 'none yet' : `tolerates ${k === 0 ? 'no crashes' : counted(k, 'crash', 'crashes')}`,
+      k === null ? 'none yet' : `tolerates ${k === 0 ? 'no crashes' : formatCount(k, 'crash', 'crashes')}`,
     byzantineTolerance: (byzantineNodes: number, crashes: number) =>
       byzantineNodes > 0
-        ? `tolerates f = ${counted(byzantineNodes, 'Byzantine node')} (n ≥ 3f + 1) or ${counted(crashes, 'crash', 'crashes')}`
-        : `tolerates ${crashes === 0 ? 'no crashes and' : `${counted(crashes, 'crash', 'crashes')} but`} no Byzantine nodes`,
+        ? `tolerates f = ${formatCount(byzantineNodes, 'Byzantine node')} (n ≥ 3f + 1) or ${formatCount(crashes, 'crash', 'crashes')}`
+        : `tolerates ${crashes === 0 ? 'no crashes and' : `${formatCount(crashes, 'crash', 'crashes')} but`} no Byzantine nodes`,
     suggest: 'Suggest',
     rotateVoters: 'Rotate voters',
     joined: 'You have joined.',
@@ -165,11 +165,18 @@ export const en = {
     stop: 'Stop',
   },
 
-  /** Replacements for `lobby` under broadcast protocols, in which every tab is a node and none votes. */
+  /**
+   * Text that replaces the entries of `lobby` (the screen shown before a run starts) for broadcast protocols,
+   * in which every tab is a node and none votes.
+   */
   broadcastLobby: {
     meshLegend: ['filled: core node', 'outlined: other node', 'dotted: connecting', 'dashed: relayed'],
     counts: (core: number, others: number, closed: number) =>
-      [counted(core, 'core node'), counted(others, 'other node'), ...(closed === 0 ? [] : [`${closed} offline`])].join(', '),
+      [
+        formatCount(core, 'core node'),
+        formatCount(others, 'other node'),
+        ...(closed === 0 ? [] : [`${closed} offline`]),
+      ].join(', '),
     votes: 'core',
     watches: 'other',
     willVote: (name: string) => `${name} is a core node`,
@@ -221,10 +228,10 @@ export const en = {
     projectorTitle:
       'Opens the projector view: the headline, polls and the room code, without controls. Or press w here',
     code: 'Show the code and the QR code',
-    voters: (n: number) => counted(n, 'voter'),
-    nodes: (n: number) => counted(n, 'node'),
+    voters: (n: number) => formatCount(n, 'voter'),
+    nodes: (n: number) => formatCount(n, 'node'),
     watching: (n: number) => `${n} watching`,
-    clients: (n: number) => counted(n, 'client'),
+    clients: (n: number) => formatCount(n, 'client'),
     realTime: 'real time',
     slower: (times: number) => `${formatNumber(times)}× slower`,
     speed: 'Speed',

@@ -1,10 +1,11 @@
 import type { ClaimSlotKind } from '@quorate/shared/core';
 import { joinNames } from './names.en.js';
-import { formatNumber, plural } from './sentence.js';
+import { formatNumber, pluralize } from './sentence.js';
 
 /**
- * Describes the subject of two conflicting messages, for each `ClaimSlotKind`. `a` and `b` are the two numbers
- * that identify the slot, such as the view and the sequence number.
+ * Phrases that say what two conflicting messages were about, for each kind of protocol position
+ * (`ClaimSlotKind`). `a` and `b` are the numbers that identify the position, such as the view and the
+ * sequence number.
  */
 const places: { readonly [Kind in ClaimSlotKind]: (a: number, b: number) => string } = {
   'pre-prepare': (view, sequence) =>
@@ -38,7 +39,7 @@ export const evidenceEn = {
   /** One-line summaries. `names` is null while the accused nodes must stay anonymous. */
   summaries: {
     signed: (names: readonly string[] | null, count: number) =>
-      `Signatures prove that ${names === null ? (count === 1 ? 'a node' : `${count} nodes`) : joinNames(names)} ${plural(count, 'is', 'are')} Byzantine`,
+      `Signatures prove that ${names === null ? (count === 1 ? 'a node' : `${count} nodes`) : joinNames(names)} ${pluralize(count, 'is', 'are')} Byzantine`,
     unsigned: (names: readonly string[] | null, count: number) =>
       `${names === null ? (count === 1 ? 'A node' : `${count} nodes`) : joinNames(names)} reportedly sent conflicting messages`,
   },

@@ -1,4 +1,4 @@
-import { counted, formatNumber } from './sentence.js';
+import { formatCount, formatNumber } from './sentence.js';
 
 /** English text for groups, which are separate clusters that run side by side in one room. */
 export const groupsEn = {
@@ -10,21 +10,21 @@ export const groupsEn = {
   of: (size: number) => `Groups of ${size}`,
   needs: (size: number) => `A group needs ${size} tabs.`,
   plan: (groups: number, rest: number) =>
-    `${counted(groups, 'group')}, ${rest === 0 ? 'no tabs left over' : `${formatNumber(rest)} watching`}`,
+    `${formatCount(groups, 'group')}, ${rest === 0 ? 'no tabs left over' : `${formatNumber(rest)} watching`}`,
   each: (survives: string) => `each group ${survives}`,
   watch: 'Watch',
   byHand: 'To move a tab, choose another group in the list of tabs.',
   groupOf: (name: string) => `${name}’s group`,
   newGroup: 'new group',
   watches: 'watching',
-  start: (protocol: string, groups: number) => `Start ${protocol} in ${counted(groups, 'group')}`,
+  start: (protocol: string, groups: number) => `Start ${protocol} in ${formatCount(groups, 'group')}`,
   none: 'There are too few tabs for a group of this size.',
   few: (group: string, min: number) =>
     min === 3
       ? `${group} has two voters, which tolerate no crashes. Give it three, or one.`
       : `${group} has too few voters for this protocol. Give it ${min}, or one.`,
   many: (group: string) => `${group} has more than nine voters.`,
-  running: (groups: number) => `${counted(groups, 'group is', 'groups are')} running.`,
+  running: (groups: number) => `${formatCount(groups, 'group is', 'groups are')} running.`,
   stop: 'Stop',
   stopAll: 'Stop all',
   overview: 'Overview',
@@ -36,12 +36,12 @@ export const groupsEn = {
       ? `${formatNumber(committed)} committed`
       : `${formatNumber(committed)} of ${formatNumber(last)} committed`,
   delivered: (n: number) => `${formatNumber(n)} delivered`,
-  faults: (n: number) => counted(n, 'fault'),
+  faults: (n: number) => formatCount(n, 'fault'),
   offline: (n: number) => `${formatNumber(n)} offline`,
   pauseAll: 'Pause all',
   resumeAll: 'Resume all',
-  watching: (n: number) => `${counted(n, 'tab')} watching`,
-  count: (n: number) => counted(n, 'group'),
+  watching: (n: number) => `${formatCount(n, 'tab')} watching`,
+  count: (n: number) => formatCount(n, 'group'),
   elsewhere: (group: string) => `Your node is in ${group}. Switch to that group to submit a command.`,
   onlyWatches: 'This tab is not in a group, so it can only watch.',
   outside: 'You are watching',

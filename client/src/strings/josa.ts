@@ -4,7 +4,10 @@ const digitsWithRieul = new Set(['1', '7', '8']);
 /** Index of ㄹ among the 28 possible final consonants of a Hangul syllable (0 means none). */
 const rieul = 8;
 
-/** Returns the last character of a word, ignoring isolates, closing brackets, closing quotes and spaces. */
+/**
+ * Returns the last character of a word, ignoring Unicode bidirectional isolate characters, closing brackets,
+ * closing quotes and spaces.
+ */
 function lastCharacter(word: string): string {
   return [...word.replace(/[\u2068\u2069)”\s]/g, '')].at(-1) ?? '';
 }

@@ -6,10 +6,10 @@ export type Language = 'en' | 'ko';
 const storageKey = 'quorate.language';
 
 /** The Korean text bundle while Korean is selected, otherwise null. English is always loaded. */
-export const korean = signal<typeof import('./korean.js') | null>(null);
+export const koreanStringsBundle = signal<typeof import('./korean.js') | null>(null);
 
 /** The current UI language. Change it with `setLanguage`. */
-export const language = computed<Language>(() => (korean.value === null ? 'en' : 'ko'));
+export const language = computed<Language>(() => (koreanStringsBundle.value === null ? 'en' : 'ko'));
 
 /** Selects the UI language and stores the choice. The page switches once the text has loaded. */
 export async function setLanguage(next: Language): Promise<void> {
@@ -30,7 +30,7 @@ export function loadKorean(): Promise<typeof import('./korean.js')> {
 
 async function applyLanguage(next: Language): Promise<void> {
   try {
-    korean.value = next === 'ko' ? await loadKorean() : null;
+    koreanStringsBundle.value = next === 'ko' ? await loadKorean() : null;
   } catch (cause) {
     // The message is in Korean because only a user who selected Korean can see it.
     throw new Error(

@@ -1,14 +1,14 @@
 import { summarizeNames } from './names.en.js';
-import { counted, formatNumber, plural } from './sentence.js';
+import { formatCount, formatNumber, pluralize } from './sentence.js';
 
-/** Lists up to two names. A longer list becomes a count. */
+/** Joins up to two node names into one string. A longer list becomes a count of nodes. */
 function shortNames(names: readonly string[]): string {
   return names.length > 2 ? `${formatNumber(names.length)} nodes` : names.join(', ');
 }
 
 /**
- * English text for the narration of a replicated log: headlines, their explanations and the timeline. Names
- * and commands in the arguments are already marked with `isolated` or `quoted`.
+ * English sentences that describe what is happening to a replicated log: headlines, their explanations and
+ * timeline labels. Callers pass names and commands already marked up with `markName` or `markQuote`.
  */
 export const narrationEn = {
   title: 'Narration',
@@ -17,9 +17,12 @@ export const narrationEn = {
   gotIt: 'Got it',
   history: 'Replicated log',
   committedSoFar: 'Committed so far',
-  commandCount: (count: number) => counted(count, 'command'),
+  commandCount: (count: number) => formatCount(count, 'command'),
   nothingCommitted: 'Nothing yet.',
-  /** Labels for a branch of the replicated log: its status and the nodes that store it. */
+  /**
+   * The first of the labels that say whether a part of the replicated log is committed and which nodes store
+   * it.
+   */
   uncommitted: 'uncommitted',
   uncommittedCount: (count: number) => `${formatNumber(count)} uncommitted`,
   committedLabel: 'committed',
@@ -28,7 +31,7 @@ export const narrationEn = {
   onDisk: (names: readonly string[]) => `on disk only: ${names.join(', ')}`,
   catchingUp: (names: readonly string[]) => `catching up: ${names.join(', ')}`,
   internalEntries: (count: number) =>
-    `${counted(count, 'internal entry', 'internal entries')}, such as for elections or sessions`,
+    `${formatCount(count, 'internal entry', 'internal entries')}, such as for elections or sessions`,
   joinedCount: (count: number) => `${formatNumber(count)} joined`,
   emptyLog: 'The log has no commands yet.',
   noCommands: 'No commands to show. Elections and client sessions also add log entries.',
@@ -36,7 +39,7 @@ export const narrationEn = {
   past: 'past',
   resume: 'Resume',
   projectorShowsPast: 'The projector is showing the past.',
-  earlier: (count: number) => counted(count, 'earlier event'),
+  earlier: (count: number) => formatCount(count, 'earlier event'),
   later: (count: number) => `${formatNumber(count)} later`,
   before: 'Back',
   nothingBefore: 'Nothing has happened yet.',
@@ -47,7 +50,7 @@ export const narrationEn = {
     elected: (node: string) => `${node} leads`,
     crashed: (names: readonly string[]) => `${shortNames(names)} crashed`,
     restarted: (node: string) => `${node} restarted`,
-    commands: (count: number) => counted(count, 'command'),
+    commands: (count: number) => formatCount(count, 'command'),
     overwritten: (word: string) => `${word} overwritten`,
     equivocation: 'equivocation',
     partitioned: (names: readonly string[]) => `partition: ${shortNames(names)}`,
@@ -59,7 +62,7 @@ export const narrationEn = {
   /** Headlines for network partitions and cut links. */
   cut: {
     partitioned: (names: readonly string[]) =>
-      `Network partition: ${summarizeNames(names)} ${plural(names.length, 'is', 'are')} isolated.`,
+      `Network partition: ${summarizeNames(names)} ${pluralize(names.length, 'is', 'are')} isolated.`,
     partitionedWhy: 'No messages cross the partition in either direction.',
     parts: (count: number) => `The network has ${count} partitions.`,
     partsWhy: 'No messages get from one partition to another.',
@@ -75,7 +78,10 @@ export const narrationEn = {
     linksWhy: 'Some nodes can’t reach each other directly, but no node is isolated.',
   },
   elected: (node: string) => `${node} is the leader.`,
-  /** Explains how a node became leader, by protocol. `votes` counts only the votes reported so far. */
+  /**
+   * Sentences that explain how a node became leader, keyed by protocol. `votes` counts only the votes that
+   * this tab has seen so far.
+   */
   electedWhy: {
     raft: (node: string, epoch: number, votes: number, of: number) =>
       `${node} won term ${formatNumber(epoch)}${2 * votes > of ? ` with ${votes} of ${of} votes` : ''} and now sends heartbeats.`,
@@ -89,7 +95,10 @@ export const narrationEn = {
         : `A view change made ${node} the primary of view ${formatNumber(epoch)}.`,
   } as { readonly [words: string]: (node: string, epoch: number, votes: number, of: number) => string },
   twoLeaders: (node: string, stale: string) => `${node} is the leader. ${stale} is a stale leader.`,
-  /** `older` and `newer` name the epochs, such as `term 2`. */
+  /**
+   * Explains why two nodes act as leader: the node `stale` is still in the epoch `older` (such as `term 2`)
+   * and has not learned of `newer`.
+   */
   twoLeadersWhy: (stale: string, older: string, newer: string) =>
     `${stale} is still in ${older} and has not learned of ${newer}.`,
   steppedDown: (node: string) => `${node} lost contact with a quorum and stepped down (CheckQuorum).`,
@@ -100,17 +109,19 @@ export const narrationEn = {
     `Its partition has no quorum, which takes ${needed} of ${of}. Submit a command on each side.`,
   noQuorum: 'No quorum: the cluster is blocked.',
   noQuorumWhy: (up: number, of: number, needed: number) =>
-    `${up} of ${of} nodes ${plural(up, 'is', 'are')} up. The quorum is ${needed}.`,
+    `${up} of ${of} nodes ${pluralize(up, 'is', 'are')} up. The quorum is ${needed}.`,
   allDown: 'All nodes are down.',
   allDownWhy: (words: number) =>
-    words === 0 ? '' : `${counted(words, 'committed command is', 'committed commands are')} safe on disk.`,
+    words === 0
+      ? ''
+      : `${formatCount(words, 'committed command is', 'committed commands are')} safe on disk.`,
   restartAll: 'Restart all',
   noLeader: 'There is no leader.',
   candidates: (names: readonly string[]) =>
-    `${summarizeNames(names)} timed out and became ${plural(names.length, 'a candidate', 'candidates')}.`,
+    `${summarizeNames(names)} timed out and became ${pluralize(names.length, 'a candidate', 'candidates')}.`,
   candidatesWhy: (epoch: number, needed: number, of: number) =>
     `Each node has one vote in term ${formatNumber(epoch)}. A candidate needs a quorum: ${needed} of ${of}.`,
-  /** Headlines for the other steps that lead to a new leader, keyed by `SuccessionStep`. */
+  /** Headlines for the steps of replacing a leader, such as PreVote, Paxos phase 1 or a PBFT view change. */
   succession: {
     'pre-vote': (names: readonly string[]) => `${summarizeNames(names)} timed out and started PreVote.`,
     transfer: (names: readonly string[]) => `${summarizeNames(names)} became a candidate.`,
@@ -119,7 +130,7 @@ export const narrationEn = {
     synchronization: (names: readonly string[]) =>
       `Synchronization: ${summarizeNames(names)} sends its history.`,
     'view-change': (names: readonly string[]) =>
-      `View change: ${counted(names.length, 'replica wants', 'replicas want')} a new primary.`,
+      `View change: ${formatCount(names.length, 'replica wants', 'replicas want')} a new primary.`,
   },
   successionWhy: {
     'pre-vote': (_: number, needed: number, of: number) =>
@@ -136,7 +147,7 @@ export const narrationEn = {
       `View ${formatNumber(view)} needs VIEW-CHANGE from a quorum (${needed} of ${of}), then a NEW-VIEW.`,
   },
   phase: 'Phase',
-  /** The names of the phases in `protocolPhases`. */
+  /** Display names of protocol phases, such as Paxos's prepare phase or ZAB's discovery phase. */
   phases: {
     'phase-1': 'phase 1: prepare',
     'phase-2': 'phase 2: accept',
@@ -162,15 +173,18 @@ export const narrationEn = {
     holders < needed
       ? `It is in ${holders} of ${of} logs. Committing it needs a quorum of ${needed}.`
       : `It is in ${holders} of ${of} logs, but the leader has not confirmed a quorum yet.`,
-  /** Shows how many replicas have matching messages, compared with the quorum. */
+  /**
+   * Formats the number of PBFT replicas that have sent matching messages, compared with the quorum size: `2
+   * of 3 needed`.
+   */
   agree: (agree: number, needed: number) => `${agree} of ${needed} needed`,
   agreeWhy: (agree: number, needed: number) =>
     agree < needed
       ? `Prepare phase: ${agree} matching. The quorum is ${needed}, because replicas may be Byzantine.`
       : `Commit phase: a quorum of ${needed} has prepared it, and the replicas exchange COMMITs.`,
   /**
-   * Headline for equivocation. `who` is null while the sender's identity is secret. `otherWord` is null if
-   * `other` received no request.
+   * Headline for a node that sent the command `word` to `to` but `otherWord` (null for nothing) to `other`.
+   * `who` is the sender, or null while its identity is secret.
    */
   equivocation: (who: string | null, to: string, word: string, other: string, otherWord: string | null) =>
     otherWord === null
@@ -187,13 +201,13 @@ export const narrationEn = {
     `A quorum (${needed} of ${of}) committed it. 3f + 1 replicas tolerate f Byzantine nodes; here f = ${tolerated}.`,
   committedOnRetry: 'Its first entry was overwritten. The client retried, and the new entry was committed.',
   retried: 'The client has retried the command as a new entry.',
-  committedInARow: (count: number) => `${counted(count, 'command')} committed in a row.`,
+  committedInARow: (count: number) => `${formatCount(count, 'command')} committed in a row.`,
   overwritten: (node: string, word: string) => `“${word}” is overwritten in ${node}’s log.`,
   overwrittenWhy: 'That entry was uncommitted, so the new leader overwrote it.',
   crashed: (names: readonly string[]) =>
-    `${summarizeNames(names)} ${plural(names.length, 'has', 'have')} crashed.`,
+    `${summarizeNames(names)} ${pluralize(names.length, 'has', 'have')} crashed.`,
   restarted: (names: readonly string[]) => `${summarizeNames(names)} restarted.`,
   upWhy: (up: number, of: number, needed: number) =>
-    `${up} of ${of} nodes ${plural(up, 'is', 'are')} up. The quorum is ${needed}.`,
+    `${up} of ${of} nodes ${pluralize(up, 'is', 'are')} up. The quorum is ${needed}.`,
   restartedWhy: 'A node recovers its log from disk, then catches up with the others.',
 };

@@ -1,23 +1,26 @@
 import type {
-  CheckName,
-  CheckResults,
   FirewallRule,
   NetworkAdvice,
   NetworkCheckError,
+  NetworkCheckName,
+  NetworkCheckResults,
   PhoneVerdict,
 } from '../network-check/index.js';
 
 type Texts<Key extends string> = { readonly [key in Key]: string };
-/** The text for each result of a check: one word for the host's table, and one sentence for the phone. */
+/**
+ * The text for each possible result of a connectivity check: one word for the teacher's table, and one
+ * sentence for the tested phone.
+ */
 type Outcomes<Key extends string> = { readonly [key in Key]: readonly [word: string, line: string] };
 
 const outcomes: {
-  readonly server: Outcomes<CheckResults['server']>;
-  readonly direct: Outcomes<CheckResults['direct'] | 'all' | 'host-only'>;
-  readonly turn: Outcomes<CheckResults['turn']>;
-  readonly relay: Outcomes<CheckResults['relay']>;
-  readonly disk: Outcomes<CheckResults['disk']>;
-  readonly screen: Outcomes<CheckResults['screen']>;
+  readonly server: Outcomes<NetworkCheckResults['server']>;
+  readonly direct: Outcomes<NetworkCheckResults['direct'] | 'all' | 'host-only'>;
+  readonly turn: Outcomes<NetworkCheckResults['turn']>;
+  readonly relay: Outcomes<NetworkCheckResults['relay']>;
+  readonly disk: Outcomes<NetworkCheckResults['disk']>;
+  readonly screen: Outcomes<NetworkCheckResults['screen']>;
 } = {
   server: {
     websocket: ['yes', 'Connected by WebSocket.'],
@@ -55,7 +58,7 @@ const outcomes: {
   },
 };
 
-const names: Texts<CheckName> = {
+const names: Texts<NetworkCheckName> = {
   page: 'Page loads',
   server: 'Server reached',
   direct: 'Direct',
@@ -157,7 +160,10 @@ export const networkCheckEn = {
   trying: 'testing…',
   loaded: ['yes', 'This page has loaded.'] as readonly [string, string],
   clockRight: ['in sync', 'Matches the teacher’s clock.'] as readonly [string, string],
-  /** `by` is the formatted clock difference, such as `7 min`. */
+  /**
+   * Returns a short label and a sentence for a phone whose clock differs from the teacher's. `by` is the
+   * formatted difference, such as `7 min`.
+   */
   clockOff: (by: string, isAhead: boolean): readonly [string, string] => [
     `${isAhead ? '+' : '−'}${by}`,
     `${by} ${isAhead ? 'ahead of' : 'behind'} the teacher’s. Set it to automatic.`,
@@ -235,7 +241,10 @@ export const networkCheckEn = {
     purpose: 'Purpose',
     eachOther: 'other class devices',
     purposes,
-    /** `rules` lists the numbers of the required firewall rules, such as `1, 2`. */
+    /**
+     * Tells network administrators which firewall rules are enough for a lesson. `rules` lists their numbers,
+     * such as `1, 2`.
+     */
     enough: (rules: string) =>
       `Rule ${rules} is enough for a lesson, because the server can relay all messages. The other rules make it faster and let it continue without the server.`,
     notEnough: (rules: string) =>

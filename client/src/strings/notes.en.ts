@@ -3,17 +3,17 @@ import { paxosNotesEn } from './paxos.en.js';
 import { pbftNotesEn } from './pbft-notes.en.js';
 import { formatEntryRange } from './run.en.js';
 import {
-  counted,
-  emitterNames,
+  formatCount,
+  formatNoteField,
   formatNumber,
   formatRange,
+  getNodeNameFromField,
+  getNodeNamesFromField,
+  getNoteEmitterNames,
+  getReasonText,
+  getRejectionReasonText,
   type NoteSentence,
-  type Notes,
-  namesIn,
-  nodeNameIn,
-  reasonText,
-  rejectionReason,
-  text,
+  type NoteSentencesByCode,
 } from './sentence.js';
 import { zabNotesEn } from './zab.en.js';
 
@@ -22,7 +22,7 @@ const broadcasts = (first: number, last: number): string =>
     ? `broadcast ${formatNumber(last)}`
     : `broadcasts ${formatNumber(first)} to ${formatNumber(last)}`;
 
-/** Reasons for rejecting the vote request of the candidate `to`. */
+/** Text for each reason why a node rejects a vote request. `to` is the candidate's name. */
 const voteRejections: { readonly [reason: string]: (to: string) => string } = {
   'older-term': (to) => `${to}’s term is stale`,
   'already-voted': () => 'already voted in this term',
@@ -51,94 +51,100 @@ const neighbourDown: { readonly [why: string]: string } = {
   dropped: 'another neighbour took its place',
 };
 
-/** English sentence for each protocol note code. A code that is missing here is displayed as it is. */
-export const notesEn = {
+/**
+ * English sentences for the explanatory notes that protocols add to the trace, keyed by the note's code. A
+ * code without a sentence is displayed as it is.
+ */
+export const protocolNotesEn = {
   committed: (me, d, name) =>
-    `${me} committed ${formatRange(d, 'first', 'last', formatEntryRange)}, stored by a quorum: ${summarizeNames(namesIn(d, 'holders', name))}.`,
+    `${me} committed ${formatRange(d, 'first', 'last', formatEntryRange)}, stored by a quorum: ${summarizeNames(getNodeNamesFromField(d, 'holders', name))}.`,
   'vote-granted': (me, d, name) =>
-    `${summarizeNames(emitterNames(me, d, name))} voted for ${nodeNameIn(d, 'to', name)} in term ${text(d, 'term')}.`,
+    `${summarizeNames(getNoteEmitterNames(me, d, name))} voted for ${getNodeNameFromField(d, 'to', name)} in term ${formatNoteField(d, 'term')}.`,
   'vote-refused': (me, d, name) =>
-    `${summarizeNames(emitterNames(me, d, name))} did not vote for ${nodeNameIn(d, 'to', name)}: ${rejectionReason(voteRejections, d, name)}.`,
+    `${summarizeNames(getNoteEmitterNames(me, d, name))} did not vote for ${getNodeNameFromField(d, 'to', name)}: ${getRejectionReasonText(voteRejections, d, name)}.`,
   'pre-vote-granted': (me, d, name) =>
-    `${summarizeNames(emitterNames(me, d, name))} granted ${nodeNameIn(d, 'to', name)} a pre-vote for term ${text(d, 'term')}.`,
+    `${summarizeNames(getNoteEmitterNames(me, d, name))} granted ${getNodeNameFromField(d, 'to', name)} a pre-vote for term ${formatNoteField(d, 'term')}.`,
   'pre-vote-refused': (me, d, name) =>
-    `${summarizeNames(emitterNames(me, d, name))} denied ${nodeNameIn(d, 'to', name)} a pre-vote: ${rejectionReason(voteRejections, d, name)}.`,
+    `${summarizeNames(getNoteEmitterNames(me, d, name))} denied ${getNodeNameFromField(d, 'to', name)} a pre-vote: ${getRejectionReasonText(voteRejections, d, name)}.`,
   'read-by-lease': (me, d, name) => {
-    const client = nodeNameIn(d, 'client', name);
-    return `${me} used its lease to serve a read for ${client === me ? 'its own client' : client} at entry ${text(d, 'index')}, without a quorum.`;
+    const client = getNodeNameFromField(d, 'client', name);
+    return `${me} used its lease to serve a read for ${client === me ? 'its own client' : client} at entry ${formatNoteField(d, 'index')}, without a quorum.`;
   },
   'pre-vote-not-won': (me, d) =>
-    `${me} lost the pre-vote (${text(d, 'yes')} for, ${text(d, 'no')} against) and stays in term ${text(d, 'term')}.`,
+    `${me} lost the pre-vote (${formatNoteField(d, 'yes')} for, ${formatNoteField(d, 'no')} against) and stays in term ${formatNoteField(d, 'term')}.`,
   'election-not-won': (me, d) =>
-    `${me} did not win the election for term ${text(d, 'term')}: ${text(d, 'yes')} for, ${text(d, 'no')} against.`,
+    `${me} did not win the election for term ${formatNoteField(d, 'term')}: ${formatNoteField(d, 'yes')} for, ${formatNoteField(d, 'no')} against.`,
   'stepped-down': (me, d) =>
-    `${me} stepped down as ${roles[text(d, 'was')] ?? text(d, 'was')}: ${reasonText(steppedDown, d)}.`,
+    `${me} stepped down as ${roles[formatNoteField(d, 'was')] ?? formatNoteField(d, 'was')}: ${getReasonText(steppedDown, d)}.`,
   'term-raised': (me, d, name) =>
-    `${me} moved to term ${text(d, 'term')} after a message from ${nodeNameIn(d, 'from', name)}.`,
+    `${me} moved to term ${formatNoteField(d, 'term')} after a message from ${getNodeNameFromField(d, 'from', name)}.`,
   'second-leader': (me, d, name) =>
-    `${nodeNameIn(d, 'from', name)} claims to be the leader of term ${text(d, 'term')}, but ${me} is.`,
+    `${getNodeNameFromField(d, 'from', name)} claims to be the leader of term ${formatNoteField(d, 'term')}, but ${me} is.`,
   'log-truncated': (me, d) =>
     `${me} removed ${formatRange(d, 'from', 'to', formatEntryRange)} from its log, because of a conflict with the leader’s log.`,
   'append-rejected': (me, d, name) =>
-    `${nodeNameIn(d, 'from', name)} rejected AppendEntries (no match at entry ${text(d, 'prevLogIndex')}), so ${me} retries from entry ${text(d, 'nextIndex')}.`,
+    `${getNodeNameFromField(d, 'from', name)} rejected AppendEntries (no match at entry ${formatNoteField(d, 'prevLogIndex')}), so ${me} retries from entry ${formatNoteField(d, 'nextIndex')}.`,
   'snapshot-sent': (me, d, name) =>
-    `${nodeNameIn(d, 'to', name)} needs entry ${text(d, 'nextIndex')}, which ${me} has compacted, so it gets a snapshot (InstallSnapshot).`,
+    `${getNodeNameFromField(d, 'to', name)} needs entry ${formatNoteField(d, 'nextIndex')}, which ${me} has compacted, so it gets a snapshot (InstallSnapshot).`,
   'learners-added': (me, d, name) =>
-    `${me} added ${summarizeNames(namesIn(d, 'learners', name))} without a vote, to catch up first.`,
+    `${me} added ${summarizeNames(getNodeNamesFromField(d, 'learners', name))} without a vote, to catch up first.`,
   'learner-caught-up': (me, d, name) =>
-    `${nodeNameIn(d, 'node', name)} caught up with ${me}’s log and can become a voter.`,
+    `${getNodeNameFromField(d, 'node', name)} caught up with ${me}’s log and can become a voter.`,
   'learner-too-slow': (me, d, name) =>
-    `${me} stopped waiting for ${summarizeNames(namesIn(d, 'nodes', name))} to catch up. The voters are unchanged.`,
+    `${me} stopped waiting for ${summarizeNames(getNodeNamesFromField(d, 'nodes', name))} to catch up. The voters are unchanged.`,
   'joint-entered': (me, d, name) =>
-    `${me} entered joint consensus: decisions need a majority of the old voters (${summarizeNames(namesIn(d, 'voters', name))}) and of the new (${summarizeNames(namesIn(d, 'incoming', name))}).`,
+    `${me} entered joint consensus: decisions need a majority of the old voters (${summarizeNames(getNodeNamesFromField(d, 'voters', name))}) and of the new (${summarizeNames(getNodeNamesFromField(d, 'incoming', name))}).`,
   'configuration-entered': (me, d, name) =>
-    `${me} moved to the new configuration. Voters: ${summarizeNames(namesIn(d, 'voters', name))}.`,
+    `${me} moved to the new configuration. Voters: ${summarizeNames(getNodeNamesFromField(d, 'voters', name))}.`,
   'configuration-rolled-back': (me, d, name) =>
-    `${me} rolled back a membership change. Voters: ${summarizeNames(namesIn(d, 'voters', name))}.`,
+    `${me} rolled back a membership change. Voters: ${summarizeNames(getNodeNamesFromField(d, 'voters', name))}.`,
   'transfer-began': (me, d, name) =>
-    `${me} is transferring leadership to ${nodeNameIn(d, 'to', name)} and accepts no commands meanwhile.`,
+    `${me} is transferring leadership to ${getNodeNameFromField(d, 'to', name)} and accepts no commands meanwhile.`,
   'transfer-aborted': (me, d, name) =>
-    `The transfer to ${nodeNameIn(d, 'to', name)} timed out, so ${me} remains the leader.`,
+    `The transfer to ${getNodeNameFromField(d, 'to', name)} timed out, so ${me} remains the leader.`,
   'no-term-left': (me) =>
     `${me} can’t become a candidate: a Byzantine node raised the term to its maximum. Start a new run.`,
   'timeout-now': (me, d, name) =>
-    `${me} received TimeoutNow from ${nodeNameIn(d, 'from', name)} and starts an election immediately.`,
+    `${me} received TimeoutNow from ${getNodeNameFromField(d, 'from', name)} and starts an election immediately.`,
   'snapshot-stale': (me, d, name) =>
-    `${me} already had everything in the snapshot from ${nodeNameIn(d, 'from', name)}.`,
+    `${me} already had everything in the snapshot from ${getNodeNameFromField(d, 'from', name)}.`,
   'broadcast-dropped': (me, d, name) =>
-    `${me} stopped resending broadcast ${text(d, 'sequence')} to ${nodeNameIn(d, 'to', name)}: too many are unacknowledged.`,
+    `${me} stopped resending broadcast ${formatNoteField(d, 'sequence')} to ${getNodeNameFromField(d, 'to', name)}: too many are unacknowledged.`,
   'relays-for-suspected': (me, d, name) =>
-    `${nodeNameIn(d, 'origin', name)} may have crashed, so its broadcasts are relayed by ${summarizeNames(emitterNames(me, d, name))}.`,
+    `${getNodeNameFromField(d, 'origin', name)} may have crashed, so its broadcasts are relayed by ${summarizeNames(getNoteEmitterNames(me, d, name))}.`,
   'broadcast-missed': (me, d, name) =>
-    `${me} will never deliver ${nodeNameIn(d, 'origin', name)}’s ${formatRange(d, 'first', 'last', broadcasts)}: the other nodes ran out of buffer space.`,
+    `${me} will never deliver ${getNodeNameFromField(d, 'origin', name)}’s ${formatRange(d, 'first', 'last', broadcasts)}: the other nodes ran out of buffer space.`,
   'node-suspected': (me, d, name) =>
     d['isReported'] === true
-      ? `${nodeNameIn(d, 'node', name)} is suspected by ${summarizeNames(emitterNames(me, d, name))}, based on another node’s failure detector.`
-      : `${nodeNameIn(d, 'node', name)} is suspected by ${summarizeNames(emitterNames(me, d, name))}: the failure detector got no response.`,
+      ? `${getNodeNameFromField(d, 'node', name)} is suspected by ${summarizeNames(getNoteEmitterNames(me, d, name))}, based on another node’s failure detector.`
+      : `${getNodeNameFromField(d, 'node', name)} is suspected by ${summarizeNames(getNoteEmitterNames(me, d, name))}: the failure detector got no response.`,
   'node-trusted': (me, d, name) =>
-    `${nodeNameIn(d, 'node', name)} is no longer suspected by ${summarizeNames(emitterNames(me, d, name))}.`,
+    `${getNodeNameFromField(d, 'node', name)} is no longer suspected by ${summarizeNames(getNoteEmitterNames(me, d, name))}.`,
   'node-confirmed': (me, d, name) =>
-    `${summarizeNames(emitterNames(me, d, name))} declared ${nodeNameIn(d, 'node', name)} failed: the suspicion was not refuted in time.`,
+    `${summarizeNames(getNoteEmitterNames(me, d, name))} declared ${getNodeNameFromField(d, 'node', name)} failed: the suspicion was not refuted in time.`,
   'suspicion-refuted': (me, d) =>
-    `${me} refuted a suspicion by announcing incarnation ${text(d, 'incarnation')}.`,
+    `${me} refuted a suspicion by announcing incarnation ${formatNoteField(d, 'incarnation')}.`,
   'neighbour-down': (me, d, name) =>
-    `${me} removed ${nodeNameIn(d, 'node', name)} as a neighbour: ${neighbourDown[text(d, 'why')] ?? text(d, 'why')}.`,
+    `${me} removed ${getNodeNameFromField(d, 'node', name)} as a neighbour: ${neighbourDown[formatNoteField(d, 'why')] ?? formatNoteField(d, 'why')}.`,
   'candidate-failed': (me, d, name) =>
-    `${me} could not add ${nodeNameIn(d, 'node', name)} as a neighbour: there was no response.`,
+    `${me} could not add ${getNodeNameFromField(d, 'node', name)} as a neighbour: there was no response.`,
   graft: (me, d, name) =>
-    `${me} received only the ID of ${nodeNameIn(d, 'origin', name)}’s broadcast ${text(d, 'sequence')}, so it requests the message from ${nodeNameIn(d, 'to', name)} (GRAFT).`,
+    `${me} received only the ID of ${getNodeNameFromField(d, 'origin', name)}’s broadcast ${formatNoteField(d, 'sequence')}, so it requests the message from ${getNodeNameFromField(d, 'to', name)} (GRAFT).`,
   'message-abandoned': (me, d, name) =>
-    `${me} has no neighbour left to ask for ${nodeNameIn(d, 'origin', name)}’s broadcast ${text(d, 'sequence')}, and waits for anti-entropy.`,
+    `${me} has no neighbour left to ask for ${getNodeNameFromField(d, 'origin', name)}’s broadcast ${formatNoteField(d, 'sequence')}, and waits for anti-entropy.`,
   'tree-optimized': (me, d, name) =>
-    `${me} now receives broadcasts from ${nodeNameIn(d, 'to', name)} instead of ${nodeNameIn(d, 'from', name)}, which saves ${counted(Number(d['fewer']), 'hop')}.`,
+    `${me} now receives broadcasts from ${getNodeNameFromField(d, 'to', name)} instead of ${getNodeNameFromField(d, 'from', name)}, which saves ${formatCount(Number(d['fewer']), 'hop')}.`,
   'gap-abandoned': (me, d, name) =>
-    `${me} stopped waiting for ${nodeNameIn(d, 'origin', name)}’s ${formatRange(d, 'from', 'to', broadcasts)}.`,
+    `${me} stopped waiting for ${getNodeNameFromField(d, 'origin', name)}’s ${formatRange(d, 'from', 'to', broadcasts)}.`,
   'origin-refused': (me, d, name) =>
-    `${me} rejects broadcasts from ${nodeNameIn(d, 'origin', name)}: it already tracks too many senders.`,
+    `${me} rejects broadcasts from ${getNodeNameFromField(d, 'origin', name)}: it already tracks too many senders.`,
   ...paxosNotesEn,
   ...pbftNotesEn,
   ...zabNotesEn,
-} as const satisfies Notes;
+} as const satisfies NoteSentencesByCode;
 
-/** The type of a language's note table, which must have a sentence for every note code. */
-export type NoteTable = { readonly [Code in keyof typeof notesEn]: NoteSentence };
+/**
+ * One language's sentences for the explanatory notes that protocols add to the trace. It must have a sentence
+ * for every note code.
+ */
+export type NoteSentenceTable = { readonly [Code in keyof typeof protocolNotesEn]: NoteSentence };

@@ -1,10 +1,12 @@
 import { computed } from '@preact/signals';
-import { korean } from './language.js';
-import { notesEn } from './notes.en.js';
-import type { Notes } from './sentence.js';
+import { koreanStringsBundle } from './language.js';
+import { protocolNotesEn } from './notes.en.js';
+import type { NoteSentencesByCode } from './sentence.js';
 
 /**
- * The sentence for each protocol note code, in the current language. It is separate from `strings` because
- * only lazily loaded screens need it.
+ * The sentences, in the current language, for the explanatory notes that protocols add to the trace. They are
+ * separate from `strings` because only lazily loaded screens need them.
  */
-export const notes = computed<Notes>(() => korean.value?.notesKo ?? notesEn);
+export const noteSentences = computed<NoteSentencesByCode>(
+  () => koreanStringsBundle.value?.protocolNotesKo ?? protocolNotesEn,
+);

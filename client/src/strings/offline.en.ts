@@ -1,8 +1,8 @@
 import { summarizeNames } from './names.en.js';
 
 /**
- * English text for tabs that are offline, and for tabs that rejoin as a new node because their browser did
- * not store the old one.
+ * English text about tabs that are offline, and about tabs that rejoin as a new node because their browser
+ * lost the previous node's identity.
  */
 export const offlineEn = {
   translated: 'Browser translation stops this page from updating. Turn it off and reload this tab.',

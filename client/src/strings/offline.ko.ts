@@ -3,8 +3,8 @@ import { summarizeNames } from './names.ko.js';
 import type { offlineEn } from './offline.en.js';
 
 /**
- * Korean text for tabs that are offline, and for tabs that rejoin as a new node because their browser did not
- * store the old one.
+ * Korean text about tabs that are offline, and about tabs that rejoin as a new node because their browser
+ * lost the previous node's identity.
  */
 export const offlineKo: typeof offlineEn = {
   translated: '브라우저 번역 때문에 화면이 갱신되지 않습니다. 번역을 끄고 이 탭을 새로고침하세요.',

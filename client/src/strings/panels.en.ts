@@ -1,6 +1,6 @@
-import { counted, formatNumber } from './sentence.js';
+import { formatCount, formatNumber } from './sentence.js';
 
-/** English labels for the switch between the views of the log. */
+/** English labels for the switch between showing one merged replicated log and each node's own log. */
 export const logViewsEn = {
   title: 'Log',
   history: 'Replicated log',
@@ -38,15 +38,18 @@ export const deliveriesEn = {
   missing: (name: string) => `Not delivered by ${name}`,
   from: (name: string) => `from ${name}`,
   spread: (text: string, nodes: number, hops: number, copies: number) =>
-    `“${text}”: ${counted(nodes, 'node')}, at most ${counted(hops, 'hop')}, ${counted(copies, 'copy', 'copies')};`,
+    `“${text}”: ${formatCount(nodes, 'node')}, at most ${formatCount(hops, 'hop')}, ${formatCount(copies, 'copy', 'copies')};`,
   redundancy: (more: number) => `redundancy ${Math.round(more * 100) / 100}`,
-  /** Used when this tab may have missed some of the message's copies. */
+  /**
+   * Says how many nodes a broadcast reached, for when this tab may not have seen every copy and so cannot
+   * give full statistics.
+   */
   spreadInPart: (text: string, nodes: number) =>
-    `“${text}”: ${counted(nodes, 'node')}; this tab may have missed some copies`,
+    `“${text}”: ${formatCount(nodes, 'node')}; this tab may have missed some copies`,
 };
 
 /** English labels for a node's state fields under a broadcast protocol. */
-export const broadcastDetailEn = {
+export const broadcastStateFieldsEn = {
   eager: 'forwards to (eager)',
   lazy: 'announces to (lazy)',
   passive: 'passive view',
@@ -60,9 +63,9 @@ export const broadcastDetailEn = {
   delivered: 'delivered',
 } as { readonly [field: string]: string };
 
-/** English text for gaps in the trace. */
+/** English text that warns that some of the nodes' trace events never reached this page. */
 export const traceGapsEn = {
-  events: (count: number) => `${counted(count, 'event')} not shown`,
+  events: (count: number) => `${formatCount(count, 'event')} not shown`,
   hint: 'Nodes skipped these events under load, or they occurred before this page opened. Each node’s state is still complete.',
   verdict: 'This screen missed some events, so its check is incomplete.',
 };
@@ -77,7 +80,7 @@ export const chatEn = {
 };
 
 /** English text for single-stepping and breakpoints. */
-export const stepEn = {
+export const singleStepEn = {
   title: 'Single step',
   pauseWhen: 'Pause when…',
   invariantViolated: 'an invariant is violated',

@@ -1,15 +1,15 @@
 import type {
-  broadcastDetailEn,
+  broadcastStateFieldsEn,
   chatEn,
   deliveriesEn,
   logViewsEn,
   panelsEn,
-  stepEn,
+  singleStepEn,
   traceGapsEn,
 } from './panels.en.js';
 import { formatNumber } from './sentence.js';
 
-/** Korean labels for the switch between the views of the log. */
+/** Korean labels for the switch between showing one merged replicated log and each node's own log. */
 export const logViewsKo: typeof logViewsEn = {
   title: '로그',
   history: '복제 로그',
@@ -54,7 +54,7 @@ export const deliveriesKo: typeof deliveriesEn = {
 };
 
 /** Korean labels for a node's state fields under a broadcast protocol. */
-export const broadcastDetailKo: typeof broadcastDetailEn = {
+export const broadcastStateFieldsKo: typeof broadcastStateFieldsEn = {
   eager: '메시지 중계(eager)',
   lazy: 'ID만 알림(lazy)',
   passive: '예비 이웃(passive view)',
@@ -68,7 +68,7 @@ export const broadcastDetailKo: typeof broadcastDetailEn = {
   delivered: '전달됨',
 };
 
-/** Korean text for gaps in the trace. */
+/** Korean text that warns that some of the nodes' trace events never reached this page. */
 export const traceGapsKo: typeof traceGapsEn = {
   events: (count) => `표시되지 않은 이벤트 ${formatNumber(count)}개`,
   hint: '이벤트가 너무 많아 노드가 생략했거나, 이 페이지를 열기 전에 일어난 이벤트입니다. 각 노드의 상태는 빠짐없이 표시됩니다.',
@@ -85,7 +85,7 @@ export const chatKo: typeof chatEn = {
 };
 
 /** Korean text for single-stepping and breakpoints. */
-export const stepKo: typeof stepEn = {
+export const singleStepKo: typeof singleStepEn = {
   title: '한 단계씩 실행',
   pauseWhen: '자동 정지 조건…',
   invariantViolated: '불변식이 위반될 때',

@@ -1,4 +1,4 @@
-import { counted, formatNumber } from './sentence.js';
+import { formatCount, formatNumber } from './sentence.js';
 
 /** English labels for the network partitions in the cluster view. */
 export const partitionsEn = {
@@ -8,7 +8,7 @@ export const partitionsEn = {
   /** Describes the partition that the user's own node is in. */
   own: (up: number, of: number, hasQuorum: boolean) =>
     `Network partition: your side has ${up} of ${of} nodes${hasQuorum ? ', a quorum' : ' and no quorum'}.`,
-  clients: (count: number) => `+ ${counted(count, 'client')}`,
+  clients: (count: number) => `+ ${formatCount(count, 'client')}`,
   noQuorumWhy: (needed: number, largest: number) =>
-    `The quorum is ${formatNumber(needed)}, but the largest partition has ${counted(largest, 'node')} up.`,
+    `The quorum is ${formatNumber(needed)}, but the largest partition has ${formatCount(largest, 'node')} up.`,
 };

@@ -1,8 +1,8 @@
-import { formatNumber, plural } from './sentence.js';
+import { formatNumber, pluralize } from './sentence.js';
 
 /**
- * English text for the narration of single-decree Paxos. Names and values in the arguments are already marked
- * with `isolated` or `quoted`.
+ * English sentences that describe what is happening in single-decree Paxos. Callers pass names and values
+ * already marked up with `markName` or `markQuote`.
  */
 export const paxosNarrationEn = {
   timeline: {
@@ -17,11 +17,11 @@ export const paxosNarrationEn = {
   prepares: (node: string) => `Phase 1: ${node} sends Prepare.`,
   preparesHigher: (node: string, older: string) => `Phase 1: ${node} prepares a higher ballot than ${older}.`,
   preparesWhy: (promises: number, of: number, ballot: number) =>
-    `${promises} of ${of} acceptors ${plural(promises, 'has', 'have')} promised to reject ballots below ${formatNumber(ballot)}.`,
+    `${promises} of ${of} acceptors ${pluralize(promises, 'has', 'have')} promised to reject ballots below ${formatNumber(ballot)}.`,
   proposes: (node: string, value: string) => `Phase 2: ${node} proposes “${value}”.`,
   proposesWhy: (votes: number, of: number, needed: number) =>
     votes < needed
-      ? `${votes} of ${of} acceptors ${plural(votes, 'has', 'have')} accepted it. The quorum is ${needed}.`
+      ? `${votes} of ${of} acceptors ${pluralize(votes, 'has', 'have')} accepted it. The quorum is ${needed}.`
       : `${votes} of ${of} acceptors have accepted it: a quorum, but no node has learned that yet.`,
   bound: (node: string, value: string) => `Phase 2: ${node} must propose “${value}”.`,
   boundWhy: (votes: number, of: number) =>

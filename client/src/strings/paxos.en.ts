@@ -1,12 +1,23 @@
 import { summarizeNames } from './names.en.js';
-import { counted, emitterNames, formatNumber, type Notes, nodeNameIn, plural, text } from './sentence.js';
+import {
+  formatCount,
+  formatNoteField,
+  formatNumber,
+  getNodeNameFromField,
+  getNoteEmitterNames,
+  type NoteSentencesByCode,
+  pluralize,
+} from './sentence.js';
 
 /** English text for the table of Paxos ballots. */
 export const ballotsEn = {
   promised: 'promised',
   accepted: 'accepted',
   chosen: 'learned',
-  /** The status label under a node in the cluster view. */
+  /**
+   * Formats the label under a node in the cluster diagram: the ballot that it has promised and the value that
+   * it has accepted.
+   */
   state: (promised: number, accepted: string | null) =>
     accepted === null
       ? `promised ${formatNumber(promised)}`
@@ -15,13 +26,13 @@ export const ballotsEn = {
   nothingChosen: 'Nothing chosen yet',
   nothing: 'No value has been accepted yet.',
   progress: (value: string, votes: number, quorum: number, ballot: number) =>
-    `“${value}” has ${counted(votes, 'acceptance')} in ballot ${formatNumber(ballot)}. The quorum is ${quorum}.`,
+    `“${value}” has ${formatCount(votes, 'acceptance')} in ballot ${formatNumber(ballot)}. The quorum is ${quorum}.`,
   again: (value: string, votes: number, quorum: number, ballot: number) =>
     `“${value}” is proposed again because it may already be chosen. It has ${votes} of the ${quorum} acceptances needed in ballot ${formatNumber(ballot)}.`,
   notLearned: (value: string, votes: number, ballot: number) =>
-    `“${value}” is chosen, with ${counted(votes, 'acceptance')} in ballot ${formatNumber(ballot)}, but no node has learned that yet.`,
+    `“${value}” is chosen, with ${formatCount(votes, 'acceptance')} in ballot ${formatNumber(ballot)}, but no node has learned that yet.`,
   isChosen: (value: string, by: string, known: number, all: number) =>
-    `${by}’s “${value}” is chosen. ${known === all ? 'Every node has' : `${known} of ${all} nodes ${plural(known, 'has', 'have')}`} learned it.`,
+    `${by}’s “${value}” is chosen. ${known === all ? 'Every node has' : `${known} of ${all} nodes ${pluralize(known, 'has', 'have')}`} learned it.`,
   conflict: (one: string, other: string) =>
     `Nodes have learned two different values: “${one}” and “${other}”.`,
   of: (value: string, by: string) => `“${value}”, proposed by ${by}`,
@@ -57,25 +68,25 @@ export const proposeEn = {
   another: (own: string, value: string, by: string) => `${by}’s “${value}” is chosen, not your “${own}”.`,
 };
 
-/** English sentence for each Paxos note code. */
+/** English sentences for the explanatory notes that Paxos adds to the trace, keyed by the note's code. */
 export const paxosNotesEn = {
-  'ballot-begun': (me, d) => `Phase 1: ${me} sent Prepare for ballot ${text(d, 'ballot')}.`,
+  'ballot-begun': (me, d) => `Phase 1: ${me} sent Prepare for ballot ${formatNoteField(d, 'ballot')}.`,
   promised: (me, d, name) =>
-    `${summarizeNames(emitterNames(me, d, name))} promised ${nodeNameIn(d, 'to', name)} to reject ballots below ${text(d, 'ballot')}.`,
+    `${summarizeNames(getNoteEmitterNames(me, d, name))} promised ${getNodeNameFromField(d, 'to', name)} to reject ballots below ${formatNoteField(d, 'ballot')}.`,
   'ballot-refused': (me, d, name) =>
-    `${summarizeNames(emitterNames(me, d, name))} rejected ${nodeNameIn(d, 'to', name)}’s ballot ${text(d, 'ballot')}, having promised ballot ${text(d, 'promised')}.`,
+    `${summarizeNames(getNoteEmitterNames(me, d, name))} rejected ${getNodeNameFromField(d, 'to', name)}’s ballot ${formatNoteField(d, 'ballot')}, having promised ballot ${formatNoteField(d, 'promised')}.`,
   'ballot-won': (me, d) =>
-    `${me} completed phase 1 and is the leader: a quorum promised ballot ${text(d, 'ballot')} for all later slots.`,
+    `${me} completed phase 1 and is the leader: a quorum promised ballot ${formatNoteField(d, 'ballot')} for all later slots.`,
   'value-free': (me, d) =>
-    `Phase 2: no promise for ballot ${text(d, 'ballot')} reported an accepted value, so ${me} is free to propose “${text(d, 'value')}”.`,
+    `Phase 2: no promise for ballot ${formatNoteField(d, 'ballot')} reported an accepted value, so ${me} is free to propose “${formatNoteField(d, 'value')}”.`,
   'value-bound': (me, d, name) =>
-    `Phase 2: ${me} must propose ${nodeNameIn(d, 'by', name)}’s “${text(d, 'value')}” in ballot ${text(d, 'ballot')}, because it was accepted in ballot ${text(d, 'earlier')}.`,
+    `Phase 2: ${me} must propose ${getNodeNameFromField(d, 'by', name)}’s “${formatNoteField(d, 'value')}” in ballot ${formatNoteField(d, 'ballot')}, because it was accepted in ballot ${formatNoteField(d, 'earlier')}.`,
   'pre-empted': (me, d, name) =>
-    `${me} abandoned ballot ${text(d, 'ballot')}: ${nodeNameIn(d, 'from', name) === me ? 'it has itself' : `${nodeNameIn(d, 'from', name)} has`} promised ballot ${text(d, 'promised')}.`,
+    `${me} abandoned ballot ${formatNoteField(d, 'ballot')}: ${getNodeNameFromField(d, 'from', name) === me ? 'it has itself' : `${getNodeNameFromField(d, 'from', name)} has`} promised ballot ${formatNoteField(d, 'promised')}.`,
   'no-ballot-left': (me) =>
     `${me} can’t propose: a Byzantine node used the highest possible ballot. Start a new run.`,
   accepted: (me, d, name) =>
-    `${summarizeNames(emitterNames(me, d, name))} accepted “${text(d, 'value')}” in ballot ${text(d, 'ballot')}.`,
+    `${summarizeNames(getNoteEmitterNames(me, d, name))} accepted “${formatNoteField(d, 'value')}” in ballot ${formatNoteField(d, 'ballot')}.`,
   chosen: (me, d, name) =>
-    `${summarizeNames(emitterNames(me, d, name))} learned that ${nodeNameIn(d, 'by', name)}’s “${text(d, 'value')}” is chosen.`,
-} as const satisfies Notes;
+    `${summarizeNames(getNoteEmitterNames(me, d, name))} learned that ${getNodeNameFromField(d, 'by', name)}’s “${formatNoteField(d, 'value')}” is chosen.`,
+} as const satisfies NoteSentencesByCode;

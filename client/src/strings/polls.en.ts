@@ -1,31 +1,34 @@
 import { summarizeNames } from './names.en.js';
-import { formatNumber, plural } from './sentence.js';
+import { formatNumber, pluralize } from './sentence.js';
 
 /**
- * The outcome of a poll, which is used to explain the correct answer. Names and commands are already marked
- * with `isolated`.
+ * The outcome of a classroom poll, which is used to explain the correct answer. Names and commands are
+ * already marked up with `markName`.
  */
 export type PollOutcome = {
   /** The correct choice: the key of a predefined answer, a node ID or a command. */
   readonly choice: string;
   readonly text: string;
-  /** The protocol's key in `ProtocolTextTable`. */
+  /** The key under which the running protocol's UI text is stored, such as `raft`. */
   readonly protocol: string;
   /**
-   * A node that could have won instead but was missing a command that the winner had, or null if there is
-   * none.
+   * For a poll about an election: a losing node and the command (`word`) that its log lacked, or null if
+   * there is no such node.
    */
   readonly lacking: { readonly node: string; readonly word: string } | null;
 };
 
 /**
- * The text of one poll topic. `about` holds the names and commands that the poll refers to, already marked
- * with `isolated`.
+ * The text of one kind of built-in classroom poll. Its functions take `about`, the names and commands that
+ * the question mentions, already marked up with `markName`.
  */
 export type PollTopicText = {
   readonly before: (about: readonly string[]) => string;
   readonly ask: (about: readonly string[]) => string;
-  /** Returns a hint about what to look at on screen, given the protocol's key in `ProtocolTextTable`. */
+  /**
+   * Returns a hint about what to look at on screen. The argument identifies the running protocol, such as
+   * `raft`.
+   */
   readonly hint?: (words: string) => string;
   readonly choices: { readonly [choice: string]: string };
   /** Explains the outcome once the answer is revealed. */
@@ -130,7 +133,11 @@ export const pollsEn = {
     'retry-outcome': {
       before: ([, word]) => `${word} was overwritten.`,
       ask: ([, word]) => `Is ${word} lost?`,
-      choices: { lost: 'yes', behind: 'no, it gets a later index', 'original-index': 'no, it gets its old index' },
+      choices: {
+        lost: 'yes',
+        behind: 'no, it gets a later index',
+        'original-index': 'no, it gets its old index',
+      },
       why: ({ choice }) =>
         choice === 'lost'
           ? 'No retry by its client was committed.'
@@ -196,7 +203,7 @@ export const pollsEn = {
   discussTitle: 'Records the first answers, then lets students change theirs.',
   resumeAndReveal: 'Resume and reveal',
   asleep: (names: readonly string[]) =>
-    `${plural(names.length, 'Tab')} asleep: ${summarizeNames(names)}. Wait, or resume anyway.`,
+    `${pluralize(names.length, 'Tab')} asleep: ${summarizeNames(names)}. Wait, or resume anyway.`,
   close: 'Close',
   done: 'Done',
   closePoll: 'Close poll',

@@ -1,5 +1,5 @@
 import type { Observation } from '@quorate/shared/core';
-import { counted, formatNumber } from './sentence.js';
+import { formatCount, formatNumber } from './sentence.js';
 
 /** The UI text that differs between protocols, such as the names of roles, messages and epochs. */
 export type ProtocolText = {
@@ -18,7 +18,7 @@ export type ProtocolText = {
   readonly leader: string;
   /** Labels for the log indices that every protocol reports. An index without a label is not shown. */
   readonly indices: { readonly [index in 'lastIndex' | 'commitIndex' | 'appliedIndex']?: string };
-  /** Describes the `vote` breakpoint. It completes the phrase "Pause when…". */
+  /** The label of the breakpoint that pauses the run on a vote. It completes the phrase "Pause when…". */
   readonly voteBreakpoint: string;
   readonly legend: { readonly [kind: string]: string };
   /** Translated message names. A message that is not listed keeps its name from the paper. */
@@ -32,15 +32,18 @@ export type ProtocolText = {
     readonly lead: string;
     readonly follow: string;
     readonly electionTitles: { readonly [role: string]: string };
-    /** Explains each role to the node's owner. It is not shown while the node is collecting votes. */
+    /**
+     * A description of each role, shown to the user whose node has that role. It is not shown while the node
+     * is collecting votes.
+     */
     readonly roleDescriptions: { readonly [role: string]: string };
     readonly stateTitle: string;
     readonly summary: (of: Observation) => string;
     readonly ofEpoch: (leader: string, epoch: number) => string;
     readonly epoch: (epoch: number) => string;
     /**
-     * These describe what the node's running timer will trigger: `ifSilent` under a leader, `ifNoLeader` without one,
-     * and `ifLeading` on the leader itself.
+     * Says what the node will do if it receives nothing from `leader` within `time`. `ifNoLeader` and
+     * `ifLeading` say the same for a node without a leader and for the leader itself.
      */
     readonly ifSilent?: (leader: string, time: string) => string;
     readonly ifNoLeader?: (time: string) => string;
@@ -53,7 +56,10 @@ export type ProtocolTextTable = {
   readonly [table in 'raft' | 'multi-paxos' | 'zab' | 'pbft' | 'paxos']: ProtocolText;
 };
 
-/** English text for each protocol, keyed by the `terminology` field of its profile in `views/protocol-profiles.ts`. */
+/**
+ * English text for each protocol, keyed by the `terminology` field of its profile in
+ * `views/protocol-profiles.ts`.
+ */
 export const protocolTextEn: ProtocolTextTable = {
   raft: {
     note: 'number and colour: term',
@@ -88,14 +94,14 @@ export const protocolTextEn: ProtocolTextTable = {
       },
       stateTitle: 'My log',
       summary: ({ lastIndex, commitIndex }) =>
-        `${counted(lastIndex, 'entry', 'entries')}, ${formatNumber(commitIndex)} committed`,
+        `${formatCount(lastIndex, 'entry', 'entries')}, ${formatNumber(commitIndex)} committed`,
       ofEpoch: (leader, epoch) => `leader ${leader}, term ${epoch}`,
       epoch: (epoch) => `term ${epoch}`,
       ifSilent: (leader, time) =>
         `Election timeout: with no heartbeat from ${leader} in ${time}, you start an election.`,
       ifNoLeader: (time) => `Election timeout: with no leader in ${time}, you start an election.`,
       ifLeading: (time) => `Your next heartbeat is due in ${time}.`,
-      votesSoFar: (yes, needed) => `You have ${counted(yes, 'vote')}. The quorum is ${needed}.`,
+      votesSoFar: (yes, needed) => `You have ${formatCount(yes, 'vote')}. The quorum is ${needed}.`,
     },
   },
   'multi-paxos': {
@@ -130,13 +136,13 @@ export const protocolTextEn: ProtocolTextTable = {
         acceptor: 'You accept the leader’s proposals. A slot’s value is chosen once a quorum accepts it.',
       },
       stateTitle: 'My slots',
-      summary: ({ commitIndex }) => `${counted(commitIndex, 'slot', 'slots')} chosen`,
+      summary: ({ commitIndex }) => `${formatCount(commitIndex, 'slot', 'slots')} chosen`,
       ofEpoch: (leader, epoch) => `leader ${leader}, ballot ${epoch}`,
       epoch: (epoch) => (epoch === 0 ? '' : `ballot ${epoch}`),
       ifSilent: (leader, time) => `With no heartbeat from ${leader} in ${time}, you start a new ballot.`,
       ifNoLeader: (time) => `With no leader in ${time}, you start a new ballot.`,
       ifLeading: (time) => `Your next heartbeat is due in ${time}.`,
-      votesSoFar: (yes, needed) => `You have ${counted(yes, 'promise')}. The quorum is ${needed}.`,
+      votesSoFar: (yes, needed) => `You have ${formatCount(yes, 'promise')}. The quorum is ${needed}.`,
     },
   },
   zab: {
@@ -179,7 +185,7 @@ export const protocolTextEn: ProtocolTextTable = {
       },
       stateTitle: 'My history',
       summary: ({ lastIndex, commitIndex }) =>
-        `${counted(lastIndex, 'transaction', 'transactions')}, ${formatNumber(commitIndex)} committed`,
+        `${formatCount(lastIndex, 'transaction', 'transactions')}, ${formatNumber(commitIndex)} committed`,
       ofEpoch: (leader, epoch) => `leader ${leader}, epoch ${epoch}`,
       epoch: (epoch) => (epoch === 0 ? '' : `epoch ${epoch}`),
       votesSoFar: (yes, needed) => `You have ${yes} so far. The quorum is ${needed}.`,
@@ -230,7 +236,8 @@ export const protocolTextEn: ProtocolTextTable = {
       ifSilent: (leader, time) =>
         `If ${leader} gets no request executed within ${time}, you start a view change.`,
       ifNoLeader: (time) => `If the view does not start within ${time}, you move to the next one.`,
-      votesSoFar: (yes, needed) => `${counted(yes, 'VIEW-CHANGE message')} so far. The quorum is ${needed}.`,
+      votesSoFar: (yes, needed) =>
+        `${formatCount(yes, 'VIEW-CHANGE message')} so far. The quorum is ${needed}.`,
     },
   },
   paxos: {
@@ -277,13 +284,14 @@ export const protocolTextEn: ProtocolTextTable = {
       ofEpoch: (leader, epoch) => `proposer ${leader}, ballot ${epoch}`,
       epoch: (epoch) => (epoch === 0 ? '' : `ballot ${epoch}`),
       ifNoLeader: (time) => `You retry in ${time}.`,
-      votesSoFar: (yes, needed) => `You have ${counted(yes, 'reply', 'replies')}. The quorum is ${needed}.`,
+      votesSoFar: (yes, needed) =>
+        `You have ${formatCount(yes, 'reply', 'replies')}. The quorum is ${needed}.`,
     },
   },
 };
 
 /** English text for the table of PBFT sequence numbers. */
-export const sequencesEn = {
+export const pbftSequenceTableEn = {
   bars: (quorum: number) => `PREPAREs / COMMITs, quorum ${quorum}`,
   solid: 'solid: committed',
   executed: 'executed',

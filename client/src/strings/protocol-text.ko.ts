@@ -1,8 +1,11 @@
 import { josa } from './josa.js';
-import type { ProtocolTextTable, sequencesEn } from './protocol-text.en.js';
+import type { ProtocolTextTable, pbftSequenceTableEn } from './protocol-text.en.js';
 import { formatNumber } from './sentence.js';
 
-/** Korean text for each protocol, keyed by the `terminology` field of its profile in `views/protocol-profiles.ts`. */
+/**
+ * Korean text for each protocol, keyed by the `terminology` field of its profile in
+ * `views/protocol-profiles.ts`.
+ */
 export const protocolTextKo: ProtocolTextTable = {
   raft: {
     note: '숫자와 색: 임기(term)',
@@ -243,7 +246,7 @@ export const protocolTextKo: ProtocolTextTable = {
 };
 
 /** Korean text for the table of PBFT sequence numbers. */
-export const sequencesKo: typeof sequencesEn = {
+export const pbftSequenceTableKo: typeof pbftSequenceTableEn = {
   bars: (quorum) => `PREPARE / COMMIT, 정족수 ${quorum}`,
   solid: '실선: 커밋됨',
   executed: '실행됨',

@@ -1,18 +1,24 @@
 import type { PaxosAcceptorQuestion, PaxosProposerQuestion, RaftQuestion } from '../quiz/index.js';
 
 /**
- * Explains Raft's answer in each quiz scene. `who` is the message's sender, and `votedFor` is the candidate
- * that the learner's node has voted for.
+ * Explanations of the correct answer to each Raft quiz question. `who` is the incoming message's sender, and
+ * `votedFor` is the candidate that the student's node has voted for.
  */
-type RaftBecause = {
+type RaftExplanations = {
   readonly [scene in RaftQuestion['scenario']]: (who: string, votedFor: string) => string;
 };
-/** Explains Paxos's answer in each quiz scene. `word` is the value that the learner's node has accepted. */
-type PaxosBecause = {
+/**
+ * Explanations of the correct answer to each Paxos quiz question. `word` is the value that the student's node
+ * has accepted.
+ */
+type PaxosExplanations = {
   readonly [scene in PaxosAcceptorQuestion['scenario']]: (who: string, word: string) => string;
 };
 
-/** English text for the quiz, in which the learner answers messages in a node's place. */
+/**
+ * English text for the quiz, in which a student plays one node and chooses its response to each incoming
+ * message.
+ */
 export const quizEn = {
   title: 'Quiz: be the node',
   buttonTitle: 'Answer incoming messages in a node’s place',
@@ -90,7 +96,7 @@ export const quizEn = {
         `The previous entry differs in your log. ${who} now goes back to the last entry that matches.`,
       otherValue: () =>
         'The leader’s log wins. Your conflicting entry was never committed, so it is overwritten.',
-    } satisfies RaftBecause as RaftBecause,
+    } satisfies RaftExplanations,
   },
   paxos: {
     glossaryTitle: 'What are ballots and promises?',
@@ -132,6 +138,6 @@ export const quizEn = {
       newerAccepted: () => 'The message is late: you have since accepted a value in a higher ballot.',
       sameValue: () =>
         'It is the value that you accepted, but you have promised a higher ballot. Only the ballot counts.',
-    } satisfies PaxosBecause as PaxosBecause,
+    } satisfies PaxosExplanations,
   },
 };

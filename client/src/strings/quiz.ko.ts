@@ -1,7 +1,10 @@
 import { josa } from './josa.js';
 import type { quizEn } from './quiz.en.js';
 
-/** Korean text for the quiz, in which the learner answers messages in a node's place. */
+/**
+ * Korean text for the quiz, in which a student plays one node and chooses its response to each incoming
+ * message.
+ */
 export const quizKo: typeof quizEn = {
   title: '퀴즈: 노드가 되어 보기',
   buttonTitle: '노드 대신 메시지에 직접 응답해 봅니다',

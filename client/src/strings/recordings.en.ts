@@ -1,5 +1,5 @@
-import type { RecordingProblem } from '../recordings/index.js';
-import { counted } from './sentence.js';
+import type { RecordingParseProblem } from '../recordings/index.js';
+import { formatCount } from './sentence.js';
 
 /** English text for saving a run and for replaying one from a link or a file. */
 export const recordingsEn = {
@@ -35,7 +35,7 @@ export const recordingsEn = {
   cannotPlay: (why: string) =>
     `This link can’t be replayed: ${why}. Run the simulator again and open the new link.`,
   noScenario: (why: string) => `This file is neither a recording nor a valid scenario: ${why}`,
-  unreadable: (problem: RecordingProblem): string => {
+  unreadable: (problem: RecordingParseProblem): string => {
     switch (problem.is) {
       case 'too-large':
         return 'This file is too large to be a recording. Choose another file.';
@@ -52,5 +52,5 @@ export const recordingsEn = {
     }
   },
   skippedLines: (lines: number, version: string) =>
-    `This run was saved by version ${version}. This page skipped ${counted(lines, 'line')} that it can’t read. Open the file in that version to see everything.`,
+    `This run was saved by version ${version}. This page skipped ${formatCount(lines, 'line')} that it can’t read. Open the file in that version to see everything.`,
 };

@@ -6,7 +6,11 @@ import type { roomSettingsEn } from './room-settings.en.js';
  */
 export const roomSettingsKo: typeof roomSettingsEn = {
   studentsMay: '학생 권한',
-  students: { nothing: '노드 조작 불가', 'own-node': '자기 노드만 다운(PBFT는 비잔틴 전환도)', everything: '모두 가능' },
+  students: {
+    nothing: '노드 조작 불가',
+    'own-node': '자기 노드만 다운(PBFT는 비잔틴 전환도)',
+    everything: '모두 가능',
+  },
   editPresets: '기본 단어…',
   presetTopic: '주제',
   presetList: '단어(쉼표로 구분)',

@@ -13,35 +13,46 @@ import { summarizeNames } from './names.en.js';
 import { narrationEn } from './narration.en.js';
 import { offlineEn } from './offline.en.js';
 import {
-  broadcastDetailEn,
+  broadcastStateFieldsEn,
   chatEn,
   deliveriesEn,
   logViewsEn,
   panelsEn,
-  stepEn,
+  singleStepEn,
   traceGapsEn,
 } from './panels.en.js';
 import { partitionsEn } from './partitions.en.js';
 import { ballotsEn, proposeEn } from './paxos.en.js';
 import { paxosNarrationEn } from './paxos-narration.en.js';
 import { pollsEn } from './polls.en.js';
-import { protocolTextEn, sequencesEn } from './protocol-text.en.js';
+import { pbftSequenceTableEn, protocolTextEn } from './protocol-text.en.js';
 import { quizEn } from './quiz.en.js';
 import { recordingsEn } from './recordings.en.js';
 import { roomSettingsEn } from './room-settings.en.js';
 import { safetyEn } from './safety.en.js';
-import { counted, emitterNames, formatNumber, type Notes, namesIn, plural, text } from './sentence.js';
+import {
+  formatCount,
+  formatNoteField,
+  formatNumber,
+  getNodeNamesFromField,
+  getNoteEmitterNames,
+  type NoteSentencesByCode,
+  pluralize,
+} from './sentence.js';
 import { submitEn } from './submit.en.js';
-import { variantsEn } from './variants.en.js';
+import { protocolTextOverridesEn } from './variants.en.js';
 
 export const formatEntryRange = (first: number, last: number): string =>
   first === last ? `entry ${formatNumber(last)}` : `entries ${formatNumber(first)} to ${formatNumber(last)}`;
 
-/** English text that only the screens of a run use. It is loaded together with those screens. */
-export const runEn = {
+/**
+ * English text for the screens that show a running protocol. It is loaded lazily, together with those
+ * screens.
+ */
+export const runScreensEn = {
   protocolText: protocolTextEn,
-  variants: variantsEn,
-  sequences: sequencesEn,
+  variants: protocolTextOverridesEn,
+  sequences: pbftSequenceTableEn,
   ballots: ballotsEn,
   byzantine: byzantineEn,
   leases: leasesEn,
@@ -61,7 +72,7 @@ export const runEn = {
   results: logViewsEn,
   panels: panelsEn,
   deliveries: deliveriesEn,
-  broadcastDetail: broadcastDetailEn,
+  broadcastDetail: broadcastStateFieldsEn,
   evidence: evidenceEn,
   notShown: traceGapsEn,
   costs: costsEn,
@@ -78,7 +89,7 @@ export const runEn = {
   roomSettings: roomSettingsEn,
   chat: chatEn,
   propose: proposeEn,
-  step: stepEn,
+  step: singleStepEn,
 
   roles: {
     follower: 'follower',
@@ -121,7 +132,7 @@ export const runEn = {
     jointConsensus: 'Joint consensus: decisions need a majority of both the old and the new voters.',
     allVote: 'Every tab is a voter. Tabs that join later are listed here.',
     majorityGone: (here: number, all: number) =>
-      `${here} of ${all} voters ${plural(here, 'is', 'are')} online, and nothing commits without a quorum. Reopen the closed tabs. Only if they are permanently lost:`,
+      `${here} of ${all} voters ${pluralize(here, 'is', 'are')} online, and nothing commits without a quorum. Reopen the closed tabs. Only if they are permanently lost:`,
     unsafeRecovery: 'Recover from the remaining nodes (unsafe)',
     recovered: (name: string, last: number, committed: number) =>
       `Unsafe recovery: this run continues from ${name}’s log, which ended at entry ${last}. Any later commits are lost` +
@@ -200,35 +211,36 @@ export const runEn = {
   events: {
     title: 'Events',
     empty: 'No events yet.',
-    times: (n: number) => counted(n, 'time'),
+    times: (n: number) => formatCount(n, 'time'),
     sentences: {
-      'role:leader': (me, d) => `${me} became the leader of term ${text(d, 'epoch')}.`,
+      'role:leader': (me, d) => `${me} became the leader of term ${formatNoteField(d, 'epoch')}.`,
       'role:candidate': (me, d) =>
-        `${me} became a candidate in term ${text(d, 'epoch')} and sent RequestVote.`,
+        `${me} became a candidate in term ${formatNoteField(d, 'epoch')} and sent RequestVote.`,
       'role:pre-candidate': (me) => `${me} timed out and started a trial election (PreVote).`,
       'role:follower': (_, d, name) => {
-        const names = namesIn(d, 'nodes', name);
-        const follow = plural(names.length, 'follows', 'follow');
-        return `${summarizeNames(names)} ${follow} ${name(text(d, 'leader'))} in term ${text(d, 'epoch')}.`;
+        const names = getNodeNamesFromField(d, 'nodes', name);
+        const follow = pluralize(names.length, 'follows', 'follow');
+        return `${summarizeNames(names)} ${follow} ${name(formatNoteField(d, 'leader'))} in term ${formatNoteField(d, 'epoch')}.`;
       },
-      'role:primary': (me, d) => `${me} is the primary of view ${text(d, 'epoch')}.`,
+      'role:primary': (me, d) => `${me} is the primary of view ${formatNoteField(d, 'epoch')}.`,
       'role:backup': (_, d, name) =>
-        `${summarizeNames(namesIn(d, 'nodes', name))}: ${name(text(d, 'leader'))} is the primary of view ${text(d, 'epoch')}.`,
+        `${summarizeNames(getNodeNamesFromField(d, 'nodes', name))}: ${name(formatNoteField(d, 'leader'))} is the primary of view ${formatNoteField(d, 'epoch')}.`,
       'slot:pre-prepared': (me, d, name) =>
-        `${summarizeNames(emitterNames(me, d, name))} accepted the PRE-PREPARE for sequence number ${text(d, 'sequence')}, digest ${text(d, 'digest')}.`,
+        `${summarizeNames(getNoteEmitterNames(me, d, name))} accepted the PRE-PREPARE for sequence number ${formatNoteField(d, 'sequence')}, digest ${formatNoteField(d, 'digest')}.`,
       'slot:prepared': (me, d, name) =>
-        `Sequence number ${text(d, 'sequence')} is prepared on ${summarizeNames(emitterNames(me, d, name))}: a quorum of ${text(d, 'quorum')} agrees on digest ${text(d, 'digest')}.`,
+        `Sequence number ${formatNoteField(d, 'sequence')} is prepared on ${summarizeNames(getNoteEmitterNames(me, d, name))}: a quorum of ${formatNoteField(d, 'quorum')} agrees on digest ${formatNoteField(d, 'digest')}.`,
       'slot:executed': (me, d, name) =>
-        `${summarizeNames(emitterNames(me, d, name))} committed and executed sequence number ${text(d, 'sequence')}, with ${counted(Number(d['quorum']), 'COMMIT')}.`,
+        `${summarizeNames(getNoteEmitterNames(me, d, name))} committed and executed sequence number ${formatNoteField(d, 'sequence')}, with ${formatCount(Number(d['quorum']), 'COMMIT')}.`,
       crashed: (me) => `${me} crashed. Its disk is intact.`,
       started: (me) => `${me} started with an empty disk.`,
       restarted: (me) => `${me} restarted and recovered from its disk.`,
       stopped: (me) => `${me} stopped.`,
-      'snapshot:taken': (me, d) => `${me} took a snapshot up to entry ${text(d, 'index')}.`,
-      'snapshot:sent': (me, d, name) => `${me} sent its snapshot to ${name(text(d, 'peer'))}.`,
-      'snapshot:installed': (me, d) => `${me} installed a snapshot up to entry ${text(d, 'index')}.`,
+      'snapshot:taken': (me, d) => `${me} took a snapshot up to entry ${formatNoteField(d, 'index')}.`,
+      'snapshot:sent': (me, d, name) => `${me} sent its snapshot to ${name(formatNoteField(d, 'peer'))}.`,
+      'snapshot:installed': (me, d) =>
+        `${me} installed a snapshot up to entry ${formatNoteField(d, 'index')}.`,
       'snapshot:rejected': (me) => `${me} rejected a snapshot.`,
-    } as Notes,
+    } as NoteSentencesByCode,
     /** Fallback for an event code that has no sentence. */
     unknown: (me: string, code: string, data: string) => `${me}: ${code}${data === '' ? '' : ` (${data})`}`,
   },
@@ -246,7 +258,7 @@ export const runEn = {
     title: 'Node',
     choose: 'Select a node.',
     digest: 'store digest',
-    /** Labels for protocol-specific state fields, keyed by their names in the papers. */
+    /** Labels for protocol-specific state fields, keyed by the fields' names in the protocols' papers. */
     detail: {
       votedFor: 'votedFor',
       durableIndex: 'on disk up to',
@@ -256,10 +268,10 @@ export const runEn = {
     waiting: (name: string) => `Pending at ${name}`,
     nothingPending: 'No pending messages or timers.',
     details: 'Full state',
-    count: (n: number) => counted(n, 'message'),
+    count: (n: number) => formatCount(n, 'message'),
     more: (n: number) => `and ${formatNumber(n)} more`,
     from: (name: string) => `from ${name}`,
-    carries: (n: number) => (n === 0 ? 'heartbeat' : counted(n, 'entry', 'entries')),
+    carries: (n: number) => (n === 0 ? 'heartbeat' : formatCount(n, 'entry', 'entries')),
     left: (left: string, all: string) => `${left} of ${all} left`,
     faultsFor: (name: string) => `Faults for ${name}`,
   },
@@ -292,8 +304,8 @@ export const runEn = {
     dropTitle: 'Drops 30% of the messages to and from this node',
     titles: { cut: 'Cut', drop: 'Drop', delay: 'Delay', duplicate: 'Duplicate' },
     active: 'Active faults',
-    tabs: (n: number) => counted(n, 'tab'),
-    affected: (n: number) => (n === 0 ? 'no messages affected yet' : `${counted(n, 'message')} affected`),
+    tabs: (n: number) => formatCount(n, 'tab'),
+    affected: (n: number) => (n === 0 ? 'no messages affected yet' : `${formatCount(n, 'message')} affected`),
     isCrashed: 'This node has crashed.',
     hasLeft: 'This node has left the room.',
     tabClosed: 'This node’s tab is closed. Reopen the tab to restart it.',
@@ -352,4 +364,4 @@ export const runEn = {
   },
 };
 
-export type RunStrings = typeof runEn;
+export type RunStrings = typeof runScreensEn;

@@ -14,36 +14,36 @@ import { summarizeNames } from './names.ko.js';
 import { narrationKo } from './narration.ko.js';
 import { offlineKo } from './offline.ko.js';
 import {
-  broadcastDetailKo,
+  broadcastStateFieldsKo,
   chatKo,
   deliveriesKo,
   logViewsKo,
   panelsKo,
-  stepKo,
+  singleStepKo,
   traceGapsKo,
 } from './panels.ko.js';
 import { partitionsKo } from './partitions.ko.js';
 import { ballotsKo, proposeKo } from './paxos.ko.js';
 import { paxosNarrationKo } from './paxos-narration.ko.js';
 import { pollsKo } from './polls.ko.js';
-import { protocolTextKo, sequencesKo } from './protocol-text.ko.js';
+import { pbftSequenceTableKo, protocolTextKo } from './protocol-text.ko.js';
 import { quizKo } from './quiz.ko.js';
 import { recordingsKo } from './recordings.ko.js';
 import { roomSettingsKo } from './room-settings.ko.js';
 import type { RunStrings } from './run.en.js';
 import { safetyKo } from './safety.ko.js';
-import { emitterNames, formatNumber, namesIn, text } from './sentence.js';
+import { formatNoteField, formatNumber, getNodeNamesFromField, getNoteEmitterNames } from './sentence.js';
 import { submitKo } from './submit.ko.js';
-import { variantsKo } from './variants.ko.js';
+import { protocolTextOverridesKo } from './variants.ko.js';
 
 export const formatEntryRange = (first: number, last: number): string =>
   first === last ? `${formatNumber(last)}번 엔트리` : `${formatNumber(first)}–${formatNumber(last)}번 엔트리`;
 
-/** Korean text that only the screens of a run use. */
-export const runKo: RunStrings = {
+/** Korean text for the screens that show a running protocol. */
+export const runScreensKo: RunStrings = {
   protocolText: protocolTextKo,
-  variants: variantsKo,
-  sequences: sequencesKo,
+  variants: protocolTextOverridesKo,
+  sequences: pbftSequenceTableKo,
   ballots: ballotsKo,
   byzantine: byzantineKo,
   leases: leasesKo,
@@ -63,7 +63,7 @@ export const runKo: RunStrings = {
   results: logViewsKo,
   panels: panelsKo,
   deliveries: deliveriesKo,
-  broadcastDetail: broadcastDetailKo,
+  broadcastDetail: broadcastStateFieldsKo,
   evidence: evidenceKo,
   notShown: traceGapsKo,
   costs: costsKo,
@@ -80,7 +80,7 @@ export const runKo: RunStrings = {
   roomSettings: roomSettingsKo,
   chat: chatKo,
   propose: proposeKo,
-  step: stepKo,
+  step: singleStepKo,
 
   roles: {
     follower: '팔로워',
@@ -203,32 +203,33 @@ export const runKo: RunStrings = {
     empty: '아직 이벤트가 없습니다.',
     times: (n) => `${formatNumber(n)}회`,
     sentences: {
-      'role:leader': (me, d) => `${josa(me, '이/가')} 임기 ${text(d, 'epoch')}의 리더가 되었습니다.`,
+      'role:leader': (me, d) =>
+        `${josa(me, '이/가')} 임기 ${formatNoteField(d, 'epoch')}의 리더가 되었습니다.`,
       'role:candidate': (me, d) =>
-        `${josa(me, '이/가')} 임기 ${text(d, 'epoch')}의 후보가 되어 RequestVote를 보냈습니다.`,
+        `${josa(me, '이/가')} 임기 ${formatNoteField(d, 'epoch')}의 후보가 되어 RequestVote를 보냈습니다.`,
       'role:pre-candidate': (me) =>
         `${josa(me, '이/가')} 선거 타임아웃으로 사전 투표(PreVote)를 시작했습니다.`,
       'role:follower': (_, d, name) =>
-        `${josa(summarizeNames(namesIn(d, 'nodes', name)), '은/는')} 임기 ${text(d, 'epoch')}에서 ${josa(name(text(d, 'leader')), '을/를')} 따릅니다.`,
-      'role:primary': (me, d) => `${josa(me, '이/가')} 뷰 ${text(d, 'epoch')}의 프라이머리입니다.`,
+        `${josa(summarizeNames(getNodeNamesFromField(d, 'nodes', name)), '은/는')} 임기 ${formatNoteField(d, 'epoch')}에서 ${josa(name(formatNoteField(d, 'leader')), '을/를')} 따릅니다.`,
+      'role:primary': (me, d) => `${josa(me, '이/가')} 뷰 ${formatNoteField(d, 'epoch')}의 프라이머리입니다.`,
       'role:backup': (_, d, name) =>
-        `${summarizeNames(namesIn(d, 'nodes', name))}: 뷰 ${text(d, 'epoch')}의 프라이머리는 ${name(text(d, 'leader'))}입니다.`,
+        `${summarizeNames(getNodeNamesFromField(d, 'nodes', name))}: 뷰 ${formatNoteField(d, 'epoch')}의 프라이머리는 ${name(formatNoteField(d, 'leader'))}입니다.`,
       'slot:pre-prepared': (me, d, name) =>
-        `${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} 순번 ${text(d, 'sequence')}의 PRE-PREPARE를 수락했습니다(다이제스트 ${text(d, 'digest')}).`,
+        `${josa(summarizeNames(getNoteEmitterNames(me, d, name)), '이/가')} 순번 ${formatNoteField(d, 'sequence')}의 PRE-PREPARE를 수락했습니다(다이제스트 ${formatNoteField(d, 'digest')}).`,
       'slot:prepared': (me, d, name) =>
-        `${summarizeNames(emitterNames(me, d, name))}에서 순번 ${josa(text(d, 'sequence'), '이/가')} prepared 상태가 되었습니다: 정족수인 ${text(d, 'quorum')}개가 다이제스트 ${text(d, 'digest')}에 동의합니다.`,
+        `${summarizeNames(getNoteEmitterNames(me, d, name))}에서 순번 ${josa(formatNoteField(d, 'sequence'), '이/가')} prepared 상태가 되었습니다: 정족수인 ${formatNoteField(d, 'quorum')}개가 다이제스트 ${formatNoteField(d, 'digest')}에 동의합니다.`,
       'slot:executed': (me, d, name) =>
-        `${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} COMMIT ${text(d, 'quorum')}개를 모아 순번 ${josa(text(d, 'sequence'), '을/를')} 커밋하고 실행했습니다.`,
+        `${josa(summarizeNames(getNoteEmitterNames(me, d, name)), '이/가')} COMMIT ${formatNoteField(d, 'quorum')}개를 모아 순번 ${josa(formatNoteField(d, 'sequence'), '을/를')} 커밋하고 실행했습니다.`,
       crashed: (me) => `${josa(me, '이/가')} 다운되었습니다. 디스크는 그대로 남습니다.`,
       started: (me) => `${josa(me, '이/가')} 빈 디스크로 시작했습니다.`,
       restarted: (me) => `${josa(me, '이/가')} 재시작해 디스크에서 상태를 복구했습니다.`,
       stopped: (me) => `${josa(me, '이/가')} 종료되었습니다.`,
       'snapshot:taken': (me, d) =>
-        `${josa(me, '이/가')} ${text(d, 'index')}번 엔트리까지의 스냅샷을 만들었습니다.`,
+        `${josa(me, '이/가')} ${formatNoteField(d, 'index')}번 엔트리까지의 스냅샷을 만들었습니다.`,
       'snapshot:sent': (me, d, name) =>
-        `${josa(me, '이/가')} ${name(text(d, 'peer'))}에게 스냅샷을 보냈습니다.`,
+        `${josa(me, '이/가')} ${name(formatNoteField(d, 'peer'))}에게 스냅샷을 보냈습니다.`,
       'snapshot:installed': (me, d) =>
-        `${josa(me, '이/가')} ${text(d, 'index')}번 엔트리까지의 스냅샷을 설치했습니다.`,
+        `${josa(me, '이/가')} ${formatNoteField(d, 'index')}번 엔트리까지의 스냅샷을 설치했습니다.`,
       'snapshot:rejected': (me) => `${josa(me, '이/가')} 스냅샷을 거절했습니다.`,
     },
     unknown: (me, code, data) => `${me}: ${code}${data === '' ? '' : ` (${data})`}`,

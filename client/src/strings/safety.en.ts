@@ -1,6 +1,6 @@
 import { evidenceEn } from './evidence.en.js';
 import { joinNames } from './names.en.js';
-import { counted, formatNumber, plural } from './sentence.js';
+import { formatCount, formatNumber, pluralize } from './sentence.js';
 
 /**
  * Display names of invariants. An invariant that is not listed is shown as its code, with spaces for hyphens.
@@ -26,18 +26,21 @@ const reportsOf = (who: readonly string[]): string =>
     'or',
   )} reports`;
 
-/** Replicas and the commands that they hold at one sequence number. */
+/**
+ * One side of a PBFT agreement violation: some replicas, and the commands that they hold at the disputed
+ * sequence number.
+ */
 type Side = { readonly nodes: readonly string[]; readonly commands: readonly string[] };
 
 const holds = ({ nodes, commands }: Side): string =>
-  `${joinNames(nodes)} ${plural(nodes.length, 'has', 'have')} ${evidenceEn.commands(commands)}`;
+  `${joinNames(nodes)} ${pluralize(nodes.length, 'has', 'have')} ${evidenceEn.commands(commands)}`;
 
 /** English text for the safety panel, which shows whether each invariant holds. */
 export const safetyEn = {
   title: 'Safety',
-  /** Short labels for the button that opens the panel. */
-  holdInShort: (all: number) => counted(all, 'invariant holds', 'invariants hold'),
-  violatedInShort: (violated: number) => `${counted(violated, 'invariant')} violated`,
+  /** The label of the button that opens the safety panel, while all invariants hold. */
+  holdInShort: (all: number) => formatCount(all, 'invariant holds', 'invariants hold'),
+  violatedInShort: (violated: number) => `${formatCount(violated, 'invariant')} violated`,
   byzantineInShort: 'Byzantine fault',
   /** The headline for a violated invariant. */
   isViolated: (invariant: string) => `Invariant violated: ${invariant}.`,
@@ -46,7 +49,7 @@ export const safetyEn = {
     conflict: (sequence: number, first: Side, second: Side) =>
       `At sequence number ${formatNumber(sequence)}, ${holds(first)} but ${holds(second)}.`,
     byzantine: (names: readonly string[], all: number, tolerated: number) =>
-      `Byzantine: ${joinNames(names)} (${names.length} of ${all}). With n ≥ 3f + 1, only f = ${tolerated} ${plural(tolerated, 'is', 'are')} tolerated.`,
+      `Byzantine: ${joinNames(names)} (${names.length} of ${all}). With n ≥ 3f + 1, only f = ${tolerated} ${pluralize(tolerated, 'is', 'are')} tolerated.`,
   },
   byzantineWhy: 'A correct node never sends conflicting messages (equivocation). Which node is it?',
   toNow: 'Back to now',
@@ -60,14 +63,15 @@ export const safetyEn = {
   allHold: (all: number) =>
     all === 1 ? 'The invariant holds' : `${all === 2 ? 'Both' : `All ${all}`} invariants hold`,
   someHold: (some: number, all: number) =>
-    `${some} of ${counted(all, 'invariant')} ${plural(some, 'holds', 'hold')}. No data yet for the rest`,
-  someViolated: (some: number, all: number) => `${some} of ${counted(all, 'invariant')} violated`,
+    `${some} of ${formatCount(all, 'invariant')} ${pluralize(some, 'holds', 'hold')}. No data yet for the rest`,
+  someViolated: (some: number, all: number) => `${some} of ${formatCount(all, 'invariant')} violated`,
   uncheckable: 'Can’t be checked',
   incomplete: (missing: number) =>
-    `No violations, but ${counted(missing, 'report is', 'reports are')} missing`,
+    `No violations, but ${formatCount(missing, 'report is', 'reports are')} missing`,
   /**
-   * Explains a violation in a protocol that tolerates Byzantine nodes. Colluders send normal reports, so the
-   * nodes whose reports differ may be their victims.
+   * Gives the possible causes of a violation in a protocol that tolerates Byzantine nodes: too many nodes are
+   * Byzantine, or the nodes in `who` misreported their state. Those nodes are not accused outright, because
+   * they may be victims of colluders.
    */
   unless: (who: readonly string[], tolerance: number, all: number) =>
     who.length === 0
@@ -80,13 +84,16 @@ export const safetyEn = {
   clocks: 'leases are safe only with bounded clock skew, and one clock is too far off',
   /** Explains a violation when more nodes are known to be Byzantine than the protocol tolerates. */
   tooMany: (known: number, all: number, protocol: string, tolerance: number) =>
-    `${known} of ${all} nodes ${plural(known, 'is', 'are')} known to be Byzantine; ${protocol} tolerates ${tolerance === 0 ? 'none' : `f = ${tolerance}`}`,
+    `${known} of ${all} nodes ${pluralize(known, 'is', 'are')} known to be Byzantine; ${protocol} tolerates ${tolerance === 0 ? 'none' : `f = ${tolerance}`}`,
   tolerance: (byzantineNodes: number) =>
     byzantineNodes === 0
       ? 'This cluster tolerates no Byzantine nodes.'
-      : `This cluster tolerates f = ${counted(byzantineNodes, 'Byzantine node')} (n ≥ 3f + 1).`,
-  /** Gives only a count. The evidence panel names the nodes on request. */
-  leftOut: (count: number) => `Reports from ${counted(count, 'known Byzantine node')} are ignored.`,
+      : `This cluster tolerates f = ${formatCount(byzantineNodes, 'Byzantine node')} (n ≥ 3f + 1).`,
+  /**
+   * Says how many known Byzantine nodes the invariant checks ignore. It does not name them; the evidence
+   * panel does that on request.
+   */
+  leftOut: (count: number) => `Reports from ${formatCount(count, 'known Byzantine node')} are ignored.`,
   andMore: (more: number) => `And ${more} more.`,
   show: (who: string) => `Show on ${who}`,
   reasons: {

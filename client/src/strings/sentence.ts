@@ -1,15 +1,17 @@
-/** The fields of a protocol note or trace event, by name. */
+/**
+ * The data fields, by name, of a trace event or of an explanatory note that a protocol added to the trace.
+ */
 export type NoteData = { readonly [key: string]: string | number | boolean | null };
 
 /** Returns the display name for a node ID. */
-export type NameOf = (node: string) => string;
+export type NodeNameLookup = (node: string) => string;
 
 /**
- * Turns a protocol note into a sentence. `me` is the display name of the node that emitted the note, `data`
- * holds the note's fields, and `name` converts the node IDs in them to display names.
+ * Turns an explanatory note from a protocol's trace into a sentence. `me` is the display name of the node
+ * that emitted the note, `data` holds the note's fields, and `name` converts node IDs to display names.
  */
-export type NoteSentence = (me: string, data: NoteData, name: NameOf) => string;
-export type Notes = { readonly [code: string]: NoteSentence };
+export type NoteSentence = (me: string, data: NoteData, name: NodeNameLookup) => string;
+export type NoteSentencesByCode = { readonly [code: string]: NoteSentence };
 
 // Shared, because constructing a formatter takes longer than rendering a panel.
 const format = new Intl.NumberFormat('en-US', { maximumFractionDigits: 0 });
@@ -20,21 +22,21 @@ export function formatNumber(n: number): string {
 }
 
 /** Formats a field of a note as text. Returns a dash if the field is missing. */
-export function text(data: NoteData, key: string): string {
+export function formatNoteField(data: NoteData, key: string): string {
   const value = data[key];
   if (value === undefined || value === null) return '–';
   return typeof value === 'number' ? formatNumber(value) : String(value);
 }
 
 /** Returns the display name of the node whose ID is in the field `key`, or a dash if the field is missing. */
-export function nodeNameIn(data: NoteData, key: string, name: NameOf): string {
+export function getNodeNameFromField(data: NoteData, key: string, name: NodeNameLookup): string {
   const value = data[key];
   return typeof value === 'string' ? name(value) : '–';
 }
 
 /** Looks up the text for a note's `reason` code. Returns the code itself if the table has no entry for it. */
-export function reasonText(words: { readonly [reasonText: string]: string }, data: NoteData): string {
-  const code = text(data, 'reason');
+export function getReasonText(words: { readonly [reasonText: string]: string }, data: NoteData): string {
+  const code = formatNoteField(data, 'reason');
   return words[code] ?? code;
 }
 
@@ -42,13 +44,13 @@ export function reasonText(words: { readonly [reasonText: string]: string }, dat
  * Looks up the text for a rejection's `reason` code and inserts the name of the rejected node (the field
  * `to`). Returns the code itself if the table has no entry for it.
  */
-export function rejectionReason(
+export function getRejectionReasonText(
   words: { readonly [reasonText: string]: (to: string) => string },
   data: NoteData,
-  name: NameOf,
+  name: NodeNameLookup,
 ): string {
-  const code = text(data, 'reason');
-  return words[code]?.(nodeNameIn(data, 'to', name)) ?? code;
+  const code = formatNoteField(data, 'reason');
+  return words[code]?.(getNodeNameFromField(data, 'to', name)) ?? code;
 }
 
 /**
@@ -99,7 +101,7 @@ export function splitSentence(sentence: string): readonly SentencePiece[] {
 }
 
 /** Returns the display names for a field that contains space-separated node IDs. */
-export function namesIn(data: NoteData, key: string, name: NameOf): readonly string[] {
+export function getNodeNamesFromField(data: NoteData, key: string, name: NodeNameLookup): readonly string[] {
   const value = data[key];
   return typeof value === 'string' && value !== '' ? value.split(' ').map(name) : [];
 }
@@ -108,17 +110,17 @@ export function namesIn(data: NoteData, key: string, name: NameOf): readonly str
  * Returns the names of the nodes that emitted a note: all of them if identical notes from several nodes were
  * merged, otherwise only `me`.
  */
-export function emitterNames(me: string, d: NoteData, name: NameOf): readonly string[] {
-  const names = namesIn(d, 'nodes', name);
+export function getNoteEmitterNames(me: string, d: NoteData, name: NodeNameLookup): readonly string[] {
+  const names = getNodeNamesFromField(d, 'nodes', name);
   return names.length > 1 ? names : [me];
 }
 
-/** Returns the English word form that agrees with `count`: `plural(1, 'has', 'have')` is `has`. */
-export function plural(count: number, one: string, many = `${one}s`): string {
+/** Returns the English word form that agrees with `count`: `pluralize(1, 'has', 'have')` is `has`. */
+export function pluralize(count: number, one: string, many = `${one}s`): string {
   return count === 1 ? one : many;
 }
 
 /** Formats a count with its English noun: `1 hop`, `2 hops`. Pass `many` for an irregular plural. */
-export function counted(count: number, one: string, many?: string): string {
-  return `${formatNumber(count)} ${plural(count, one, many)}`;
+export function formatCount(count: number, one: string, many?: string): string {
+  return `${formatNumber(count)} ${pluralize(count, one, many)}`;
 }

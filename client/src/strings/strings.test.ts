@@ -3,10 +3,10 @@ import { describe, expect, it } from 'vitest';
 import { en } from './en.js';
 import { josa } from './josa.js';
 import { ko } from './ko.js';
-import { notesEn } from './notes.en.js';
-import { notesKo } from './notes.ko.js';
-import { runEn } from './run.en.js';
-import { runKo } from './run.ko.js';
+import { protocolNotesEn } from './notes.en.js';
+import { protocolNotesKo } from './notes.ko.js';
+import { runScreensEn } from './run.en.js';
+import { runScreensKo } from './run.ko.js';
 import { markName, markQuote, splitSentence } from './sentence.js';
 
 /**
@@ -21,13 +21,13 @@ function paths(value: unknown, at = ''): readonly string[] {
 describe('UI strings', () => {
   it('have the same keys in every language, including tables with arbitrary keys', () => {
     expect(paths(ko)).toEqual(paths(en));
-    expect(paths(runKo)).toEqual(paths(runEn));
-    expect(Object.keys(notesKo)).toEqual(Object.keys(notesEn));
+    expect(paths(runScreensKo)).toEqual(paths(runScreensEn));
+    expect(Object.keys(protocolNotesKo)).toEqual(Object.keys(protocolNotesEn));
   });
 
   it('mark node names in a sentence as separate pieces, in any script', () => {
     const name = (id: string): string => markName(id === 'b' ? '민지 Minji' : id);
-    const sentence = notesEn['vote-granted'](markName('Ada'), { to: 'b', term: 7 }, name);
+    const sentence = protocolNotesEn['vote-granted'](markName('Ada'), { to: 'b', term: 7 }, name);
     expect(splitSentence(sentence)).toEqual([
       { text: 'Ada', kind: 'name' },
       { text: ' voted for ', kind: 'plain' },
@@ -45,45 +45,45 @@ describe('UI strings', () => {
     ]);
   });
 
-  it('say "its own client" when a node serves a lease read to itself', () => {
+  it('say "its own client" when the node that serves a lease read is also the node that requested it', () => {
     const read = (client: string): string =>
-      notesEn['read-by-lease']('Ada', { client, index: 7 }, (id) => id);
+      protocolNotesEn['read-by-lease']('Ada', { client, index: 7 }, (id) => id);
     expect(read('Ada')).toBe(
       'Ada used its lease to serve a read for its own client at entry 7, without a quorum.',
     );
     expect(read('Jun')).toBe('Ada used its lease to serve a read for Jun at entry 7, without a quorum.');
   });
 
-  it('name the rejected candidate and every node that denied it a pre-vote', () => {
+  it('name the rejected candidate and every rejecting node in the sentence about a denied pre-vote', () => {
     const data = { to: 'c', term: 7, reason: 'log-shorter', nodes: 'a b' };
-    expect(notesEn['pre-vote-refused']('a', data, (id) => id)).toBe(
+    expect(protocolNotesEn['pre-vote-refused']('a', data, (id) => id)).toBe(
       'a and b denied c a pre-vote: c’s log is shorter.',
     );
-    expect(notesKo['pre-vote-refused']('a', data, (id) => id)).toContain('c의 로그가 더 짧습니다');
+    expect(protocolNotesKo['pre-vote-refused']('a', data, (id) => id)).toContain('c의 로그가 더 짧습니다');
   });
 
-  it('attribute an invalid NEW-VIEW to the previous primary, not to the primary of the requested view', () => {
+  it('blame the previous primary, not the next one, for a view change caused by an invalid NEW-VIEW', () => {
     const data = { view: 2, reason: 'new-view-refused' };
-    expect(notesEn['view-change']('Ada', data, (id) => id)).toBe(
+    expect(protocolNotesEn['view-change']('Ada', data, (id) => id)).toBe(
       'Ada requested a view change to view 2: the previous primary sent an invalid NEW-VIEW.',
     );
-    expect(notesKo['view-change']('Ada', data, (id) => id)).toContain(
+    expect(protocolNotesKo['view-change']('Ada', data, (id) => id)).toContain(
       '뷰 2로 뷰 변경을 요청했습니다: 이전 프라이머리가',
     );
   });
 
-  it('do not name a Byzantine primary in the notes that describe its messages', () => {
+  it('omit a Byzantine primary’s name from the sentences that describe its invalid messages', () => {
     const data = { view: 2, sequence: 5, from: 'Eve' };
     for (const code of ['conflicting-pre-prepare', 'new-view-refused'] as const) {
-      expect(notesEn[code]('Ada', data)).not.toContain('Eve');
-      expect(notesKo[code]('Ada', data, (id) => id)).not.toContain('Eve');
+      expect(protocolNotesEn[code]('Ada', data)).not.toContain('Eve');
+      expect(protocolNotesKo[code]('Ada', data, (id) => id)).not.toContain('Eve');
     }
   });
 
   it('use the singular for a count of one', () => {
     const one = { lastIndex: 1, commitIndex: 1 } as Observation;
-    expect(runEn.protocolText.raft?.myNode.summary(one)).toBe('1 entry, 1 committed');
-    expect(runEn.protocolText.zab?.myNode.summary(one)).toBe('1 transaction, 1 committed');
+    expect(runScreensEn.protocolText.raft?.myNode.summary(one)).toBe('1 entry, 1 committed');
+    expect(runScreensEn.protocolText.zab?.myNode.summary(one)).toBe('1 transaction, 1 committed');
   });
 
   it('choose the Korean particle from the final sound of the word', () => {

@@ -1,6 +1,6 @@
 /**
- * English text for submitting a preset or typed command and for reporting its outcome. Names and commands in
- * the arguments are already marked with `isolated`.
+ * English text for submitting a preset or typed command and for reporting its outcome. Callers pass names and
+ * commands already marked up with `markName`.
  */
 export const submitEn = {
   own: 'your own word',
@@ -26,7 +26,7 @@ export const submitEn = {
   show: 'Unhide',
   hidden: 'Hidden on every screen',
   reportedBy: (name: string) => `according to ${name}`,
-  /** Describes the network partition that a client is in. `which` comes from `ledBy` or `leaderless`. */
+  /** Tells the user which network partition they are in. `which` is a phrase such as `Ada’s partition`. */
   partition: (which: string, up: number, of: number) => `You are in ${which}: ${up} of ${of} nodes.`,
   ledBy: (leader: string) => `${leader}’s partition`,
   leaderless: 'a partition with no leader',

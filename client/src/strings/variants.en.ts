@@ -3,11 +3,13 @@ import type { groupsEn } from './groups.en.js';
 import { narrationEn } from './narration.en.js';
 import type { offlineEn } from './offline.en.js';
 import type { PollTopicText } from './polls.en.js';
-import { counted, formatNumber, plural } from './sentence.js';
+import { formatCount, formatNumber, pluralize } from './sentence.js';
 import type { submitEn } from './submit.en.js';
 
-/** Replacements for shared text, for a protocol whose paper does not say "leader" or "committed". */
-export type TextVariant = {
+/**
+ * Overrides of the shared UI text for a protocol with its own terms, such as PBFT's "primary" for "leader".
+ */
+export type ProtocolTextOverrides = {
   readonly narration?: Partial<typeof narrationEn>;
   readonly submit?: Partial<typeof submitEn>;
   readonly offline?: Partial<typeof offlineEn>;
@@ -19,8 +21,11 @@ export type TextVariant = {
   readonly pollTopics?: { readonly [topic: string]: Partial<PollTopicText> };
 };
 
-/** English replacements, keyed like `ProtocolTextTable`. Views read them through `protocolStringsOf`. */
-export const variantsEn: { readonly [terminology: string]: TextVariant } = {
+/**
+ * English overrides of the shared UI text, keyed by protocol, such as PBFT's "primary" for "leader". Views
+ * read them through `getProtocolStrings`.
+ */
+export const protocolTextOverridesEn: { readonly [terminology: string]: ProtocolTextOverrides } = {
   pbft: {
     narration: {
       timeline: { ...narrationEn.timeline, elected: (node) => `primary ${node}` },
@@ -64,16 +69,17 @@ export const variantsEn: { readonly [terminology: string]: TextVariant } = {
       uncommittedCount: (count) => `${formatNumber(count)} not known to be chosen`,
       committedLabel: 'chosen',
       allDownWhy: (count) =>
-        count === 0 ? '' : `${counted(count, 'chosen command is', 'chosen commands are')} safe on disk.`,
+        count === 0 ? '' : `${formatCount(count, 'chosen command is', 'chosen commands are')} safe on disk.`,
       notCommitted: (author, command) => `Phase 2: ${author}’s “${command}” is proposed.`,
       notCommittedWhy: (holders, of, needed) =>
         holders < needed
-          ? `${holders} of ${of} acceptors ${plural(holders, 'has', 'have')} accepted it. The quorum is ${needed}.`
+          ? `${holders} of ${of} acceptors ${pluralize(holders, 'has', 'have')} accepted it. The quorum is ${needed}.`
           : `${holders} of ${of} acceptors have accepted it, but the leader has not learned that yet.`,
       committed: (author, command) => `${author}’s “${command}” is chosen.`,
       committedWhy: () => 'A quorum accepted it in phase 2, so no other value can be chosen for its slot.',
-      committedOnRetry: 'Another value took its first slot. The client retried, and it was chosen for a later one.',
-      committedInARow: (count) => `${counted(count, 'command')} chosen in a row.`,
+      committedOnRetry:
+        'Another value took its first slot. The client retried, and it was chosen for a later one.',
+      committedInARow: (count) => `${formatCount(count, 'command')} chosen in a row.`,
       overwrittenWhy: 'It was not chosen for that slot, so a higher ballot replaced it.',
     },
     submit: {
@@ -91,7 +97,12 @@ export const variantsEn: { readonly [terminology: string]: TextVariant } = {
       committed: (chosen, last) =>
         `${formatNumber(chosen)}${chosen === last ? '' : ` of ${formatNumber(last)}`} chosen`,
     },
-    logs: { solid: 'solid: chosen', dashed: 'dashed: accepted', committed: 'chosen', uncommitted: 'accepted' },
+    logs: {
+      solid: 'solid: chosen',
+      dashed: 'dashed: accepted',
+      committed: 'chosen',
+      uncommitted: 'accepted',
+    },
     milestones: { commit: 'a command is chosen' },
     comparison: { committed: (command) => `“${command}” is chosen` },
     pollTopics: {
@@ -103,7 +114,9 @@ export const variantsEn: { readonly [terminology: string]: TextVariant } = {
       'is-overwritten': { why: () => 'It was not chosen for that slot, so a higher ballot replaced it.' },
       'retry-outcome': {
         why: ({ choice }) =>
-          choice === 'lost' ? 'No retry by its client was chosen.' : 'The client got no reply, so it retried.',
+          choice === 'lost'
+            ? 'No retry by its client was chosen.'
+            : 'The client got no reply, so it retried.',
       },
       'when-committed': {
         ask: () => 'When is it chosen?',

@@ -1,10 +1,13 @@
 import { josa } from './josa.js';
 import { narrationKo } from './narration.ko.js';
 import { formatNumber } from './sentence.js';
-import type { variantsEn } from './variants.en.js';
+import type { protocolTextOverridesEn } from './variants.en.js';
 
-/** Korean replacements for shared text, for protocols whose papers do not say "leader" or "committed". */
-export const variantsKo: typeof variantsEn = {
+/**
+ * Korean overrides of the shared UI text, for protocols with their own terms, such as PBFT's "primary" for
+ * "leader".
+ */
+export const protocolTextOverridesKo: typeof protocolTextOverridesEn = {
   pbft: {
     narration: {
       timeline: { ...narrationKo.timeline, elected: (node) => `${node} 프라이머리` },
@@ -48,7 +51,8 @@ export const variantsKo: typeof variantsEn = {
       committedLabel: '선택됨',
       allDownWhy: (count) =>
         count === 0 ? '' : `선택된 명령 ${formatNumber(count)}개는 디스크에 남아 있습니다.`,
-      notCommitted: (author, command) => `2단계: ${author}의 ${josa(`“${command}”`, '이/가')} 제안되었습니다.`,
+      notCommitted: (author, command) =>
+        `2단계: ${author}의 ${josa(`“${command}”`, '이/가')} 제안되었습니다.`,
       notCommittedWhy: (holders, of, needed) =>
         holders < needed
           ? `수락자 ${of}개 중 ${holders}개가 수락했습니다. 정족수(quorum)는 ${needed}개입니다.`
@@ -83,7 +87,9 @@ export const variantsKo: typeof variantsEn = {
         ask: () => '어느 명령이 먼저 선택될까요?',
         why: () => '정족수가 그 명령을 수락했습니다.',
       },
-      'is-overwritten': { why: () => '그 슬롯에서 선택되지 않은 값이어서 더 큰 제안 번호의 값으로 바뀌었습니다.' },
+      'is-overwritten': {
+        why: () => '그 슬롯에서 선택되지 않은 값이어서 더 큰 제안 번호의 값으로 바뀌었습니다.',
+      },
       'retry-outcome': {
         why: ({ choice }) =>
           choice === 'lost'

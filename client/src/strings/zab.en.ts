@@ -1,7 +1,15 @@
 import { summarizeNames } from './names.en.js';
-import { counted, emitterNames, type Notes, nodeNameIn, plural, reasonText, text } from './sentence.js';
+import {
+  formatCount,
+  formatNoteField,
+  getNodeNameFromField,
+  getNoteEmitterNames,
+  getReasonText,
+  type NoteSentencesByCode,
+  pluralize,
+} from './sentence.js';
 
-/** Reasons for entering the election phase. */
+/** Text for each reason why a ZAB node enters the election phase. */
 const reasons: { readonly [reason: string]: string } = {
   started: 'just started',
   'leader-silent': 'the leader timed out',
@@ -14,41 +22,45 @@ const reasons: { readonly [reason: string]: string } = {
   'later-epoch': 'another node has promised a later epoch',
 };
 
-/** English sentence for each ZAB note code. */
+/** English sentences for the explanatory notes that ZAB adds to the trace, keyed by the note's code. */
 export const zabNotesEn = {
   looking: (me, d, name) =>
-    `${summarizeNames(emitterNames(me, d, name))} entered the election phase: ${reasonText(reasons, d)}.`,
+    `${summarizeNames(getNoteEmitterNames(me, d, name))} entered the election phase: ${getReasonText(reasons, d)}.`,
   'votes-for': (me, d, name) =>
-    `Election: ${summarizeNames(emitterNames(me, d, name))} voted for ${nodeNameIn(d, 'to', name)} (epoch ${text(d, 'epoch')}, last zxid ${text(d, 'zxid')}).`,
+    `Election: ${summarizeNames(getNoteEmitterNames(me, d, name))} voted for ${getNodeNameFromField(d, 'to', name)} (epoch ${formatNoteField(d, 'epoch')}, last zxid ${formatNoteField(d, 'zxid')}).`,
   'prospective-leader-elected': (me) => `${me} is the prospective leader and starts the discovery phase.`,
   'epoch-promised': (me, d, name) =>
-    `Discovery: ${summarizeNames(emitterNames(me, d, name))} promised ${nodeNameIn(d, 'to', name)} to reject epochs below ${text(d, 'term')}.`,
+    `Discovery: ${summarizeNames(getNoteEmitterNames(me, d, name))} promised ${getNodeNameFromField(d, 'to', name)} to reject epochs below ${formatNoteField(d, 'term')}.`,
   'epoch-refused': (me, d, name) =>
-    `Discovery: ${me} rejected ${nodeNameIn(d, 'from', name)}’s epoch ${text(d, 'epoch')}, having promised epoch ${text(d, 'accepted')}.`,
+    `Discovery: ${me} rejected ${getNodeNameFromField(d, 'from', name)}’s epoch ${formatNoteField(d, 'epoch')}, having promised epoch ${formatNoteField(d, 'accepted')}.`,
   synchronizes: (me, d, name) => {
-    const to = nodeNameIn(d, 'to', name);
-    const lacks = counted(Number(d['lacks']), 'transaction');
-    switch (text(d, 'mode')) {
+    const to = getNodeNameFromField(d, 'to', name);
+    const lacks = formatCount(Number(d['lacks']), 'transaction');
+    switch (formatNoteField(d, 'mode')) {
       case 'TRUNC':
-        return `Synchronization (TRUNC): ${to} must drop its transactions after zxid ${text(d, 'keep')}, which ${me} does not have.${text(d, 'lacks') === '0' ? '' : ` It receives ${lacks}.`}`;
+        return `Synchronization (TRUNC): ${to} must drop its transactions after zxid ${formatNoteField(d, 'keep')}, which ${me} does not have.${formatNoteField(d, 'lacks') === '0' ? '' : ` It receives ${lacks}.`}`;
       case 'SNAP':
         return `Synchronization (SNAP): ${to} is too far behind, so ${me} sends a snapshot.`;
       default:
-        return text(d, 'lacks') === '0'
+        return formatNoteField(d, 'lacks') === '0'
           ? `Synchronization (DIFF): ${to} already has ${me}’s whole history.`
-          : `Synchronization (DIFF): ${to} matches ${me} up to zxid ${text(d, 'keep')} and receives ${lacks}.`;
+          : `Synchronization (DIFF): ${to} matches ${me} up to zxid ${formatNoteField(d, 'keep')} and receives ${lacks}.`;
     }
   },
   'history-truncated': (me, d) => {
-    const [from, to, last] = [text(d, 'from'), text(d, 'to'), text(d, 'last')];
+    const [from, to, last] = [
+      formatNoteField(d, 'from'),
+      formatNoteField(d, 'to'),
+      formatNoteField(d, 'last'),
+    ];
     return from === to
       ? `${me} truncated uncommitted entry ${to} (zxid ${last}).`
       : `${me} truncated uncommitted entries ${from} to ${to} (last zxid ${last}).`;
   },
   'epoch-adopted': (me, d, name) => {
-    const who = emitterNames(me, d, name);
-    return `${summarizeNames(who)} ${plural(who.length, 'follows', 'follow')} ${nodeNameIn(d, 'leader', name)} in epoch ${text(d, 'epoch')}.`;
+    const who = getNoteEmitterNames(me, d, name);
+    return `${summarizeNames(who)} ${pluralize(who.length, 'follows', 'follow')} ${getNodeNameFromField(d, 'leader', name)} in epoch ${formatNoteField(d, 'epoch')}.`;
   },
   established: (me, d) =>
-    `${me} is the leader of epoch ${text(d, 'epoch')}: a quorum has synchronized, so the broadcast phase starts.`,
-} as const satisfies Notes;
+    `${me} is the leader of epoch ${formatNoteField(d, 'epoch')}: a quorum has synchronized, so the broadcast phase starts.`,
+} as const satisfies NoteSentencesByCode;

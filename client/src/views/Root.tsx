@@ -9,13 +9,13 @@ import { Button } from './parts/Button.js';
 import { NodeFailureNotice } from './parts/NodeFailureNotice.js';
 import { Overlay } from './parts/Overlay.js';
 import { ReopenedRoomPrompt } from './parts/Reopened.js';
-import { Preferences, TopBar } from './parts/TopBar.js';
+import { PreferenceButtons, TopBar } from './parts/TopBar.js';
 import { loadRunScreens, RunScreen } from './RunScreen.js';
 import { type Screen, ScreenProvider, useScreen } from './screen.js';
 
 /**
- * Loads the web fonts. They would add 50% to what a phone downloads to join, so system fonts are used until
- * it has joined.
+ * Loads the web fonts. It is called only after joining a room, because the fonts would add 50% to a phone's
+ * initial download.
  */
 function loadFonts(): void {
   import('./fonts.js').catch((cause: unknown) => console.warn('The fonts could not be loaded:', cause));
@@ -62,7 +62,7 @@ export function Root(props: { readonly screen: Screen }) {
           <span class="brand">Quorate</span>
           <span class="muted">{strings.value.tagline}</span>
           <span class="space" />
-          <Preferences />
+          <PreferenceButtons />
         </header>
       )}
       <NoticeLine app={screen.app} />
@@ -207,7 +207,10 @@ function ProblemPage() {
   );
 }
 
-/** Returns the heading of the error page. A deliberate ending or removal is not presented as a failure. */
+/**
+ * Returns the heading of the error page. If the host ended the room or removed this tab, the heading does not
+ * call that a failure.
+ */
 function headingOf({ code }: AppError): string {
   const text = strings.value.problem;
   return code === 'ended' || code === 'removed' ? text.closedTitles[code] : text.title;

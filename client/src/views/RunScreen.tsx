@@ -6,13 +6,14 @@ import { loadedReducers } from './screens.js';
 const loaded = signal<typeof import('./run-screens.js') | 'missing' | null>(null);
 
 /**
- * This must be a separate function. Otherwise Vite loads the chunk's styles outside the error handler below.
+ * Imports the lazy chunk with the screens of a run. It must be a separate function, or Vite would load the
+ * chunk's styles outside the caller's error handler.
  */
 const runScreens = () => import('./run-screens.js');
 
 /**
  * Loads the lazy chunk with the components that `RunScreen` renders. Call it as soon as a tab joins a room,
- * because the room keeps running if the server goes offline.
+ * because the server may be offline by the time they are needed.
  */
 export function loadRunScreens(room: App['room']): void {
   runScreens().then(
@@ -38,7 +39,7 @@ function preloadRemainingChunks(): void {
 
 const componentNames = {
   cluster: 'ClusterView',
-  'my-node': 'MyNode',
+  'my-node': 'MyNodeScreen',
   evidence: 'EvidenceList',
   poll: 'PollPage',
   'poll-bar': 'PollBar',
@@ -47,14 +48,14 @@ const componentNames = {
   projector: 'ProjectorView',
   challenge: 'ChallengePage',
   keys: 'ShortcutList',
-  refused: 'RefusedList',
+  refused: 'RejectedUpdatesList',
   'playground-setup': 'PlaygroundSetup',
   notices: 'RoomNotices',
   permissions: 'PermissionsEditor',
   start: 'StartPanel',
   groups: 'GroupPreview',
   mesh: 'MeshDiagram',
-  replays: 'ReplayFollower',
+  replays: 'ProjectorReplaySync',
 } as const;
 
 /** Renders a lazily loaded screen or component, or a placeholder until its chunk has loaded. */
@@ -65,7 +66,9 @@ export function RunScreen(props: { readonly view: keyof typeof componentNames })
   const Wrapper = isPanel ? 'section' : 'main';
   if (screens === null || screens === 'missing')
     // Smaller components render nothing, because the enclosing screen shows the loading message.
-    return ['notices', 'permissions', 'playground-setup', 'replays', 'groups', 'mesh'].includes(props.view) ? null : (
+    return ['notices', 'permissions', 'playground-setup', 'replays', 'groups', 'mesh'].includes(
+      props.view,
+    ) ? null : (
       <Wrapper class={isPanel ? 'panel start' : 'home'}>
         <p class="intro" role={screens === null ? 'status' : 'alert'}>
           {/* There is no retry, because browsers cache a failed import until the page is reloaded. */}

@@ -2,14 +2,14 @@ import type { ReadonlySignal } from '@preact/signals';
 import type { Fault } from '@quorate/shared/faults';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type {
-  Evidence,
+  ClusterStatus,
+  EquivocationEvidence,
   GroupInfo,
   ProjectorOverlay,
   ProjectorReplay,
   QuorateApi,
   QuorateErrorCode,
   RoomInfo,
-  Status,
   TraceScope,
 } from '../api/types.js';
 import type { NodeFailure } from '../node/index.js';
@@ -18,7 +18,10 @@ import type { RecordedRun } from '../recordings/index.js';
 /** An active fault and the number of messages that it has affected. */
 export type ActiveFault = { readonly id: string; readonly fault: Fault; readonly touched: number };
 
-/** A name under which this browser has been in a room and can rejoin it. */
+/**
+ * A room and the user name under which this browser joined it earlier. It is stored so that the user can
+ * rejoin.
+ */
 export type StoredIdentity = {
   readonly room: string;
   readonly name: string;
@@ -48,7 +51,10 @@ export type AppNotice =
   | 'mixed-versions'
   | 'packet-too-large';
 
-/** The progress of a challenge. The names in it are keys of the challenge's UI strings. */
+/**
+ * The progress of a challenge, a puzzle that the user solves in a simulated cluster. The names of the
+ * challenge and its moves are keys of UI strings.
+ */
 export type ChallengeState = {
   readonly name: string;
   /** The names of all challenges, in order. */
@@ -58,12 +64,12 @@ export type ChallengeState = {
   /** The ids of the nodes that the challenge is about. */
   readonly actors: readonly string[];
   readonly moves: readonly string[];
-  /** The moves made so far, as indexes into `moves`. */
+  /** The moves that the user has made so far, as indexes into the challenge's list of available `moves`. */
   readonly done: readonly number[];
   readonly isPlaying: boolean;
   /**
-   * The result so far. `decisiveEvent` is the trace event that determined it, with any further nodes that the
-   * explanation names.
+   * Whether the challenge is still open, solved or lost. `decisiveEvent` holds the trace event that decided
+   * this and any other nodes that the explanation mentions.
    */
   readonly verdict: {
     readonly state: 'open' | 'solved' | 'lost';
@@ -74,17 +80,31 @@ export type ChallengeState = {
   readonly attempts: number;
 };
 
-/** The result of replaying an answer. `mismatch`: its moves do not solve the challenge. `error`: the replay threw. */
-export type AnswerGrade = 'pending' | 'solved' | 'mismatch' | 'error';
+/**
+ * The result of grading a student's challenge solution by replaying it. `mismatch`: its moves do not solve
+ * the challenge. `error`: the replay threw.
+ */
+export type SubmissionGrade = 'pending' | 'solved' | 'mismatch' | 'error';
 
-/** A pasted line: an answer with a link to its replay, or the reason why it cannot be read. */
-export type AnswerRow = { readonly name: string } & (
-  | { readonly challenge: string; readonly why: string; readonly link: string; readonly grade: AnswerGrade }
+/**
+ * One row of the teacher's grading table: a student's challenge solution with its grade and a link to its
+ * replay, or the reason why the pasted line cannot be read.
+ */
+export type SubmissionRow = { readonly name: string } & (
+  | {
+      readonly challenge: string;
+      readonly why: string;
+      readonly link: string;
+      readonly grade: SubmissionGrade;
+    }
   | { readonly problem: 'damaged' | 'homework' | 'otherVersion'; readonly excerpt: string }
 );
 
-/** `omitted` counts the lines that exceeded the limit for one paste. */
-export type AnswerTable = { readonly rows: readonly AnswerRow[]; readonly omitted: number };
+/**
+ * The challenge solutions that a teacher pasted for grading. `omitted` counts the lines that exceeded the
+ * limit for one paste.
+ */
+export type GradedSubmissions = { readonly rows: readonly SubmissionRow[]; readonly omitted: number };
 
 /**
  * The controls of a simulated cluster that runs entirely in this page, either as a free playground or as a
@@ -98,7 +118,7 @@ export interface PlaygroundNavigation {
   openAnswers(): Promise<void>;
   /** Opens a playground that simulates the given number of tabs. */
   openPlayground(tabs?: number): Promise<void>;
-  /** Opens the quiz, in which the learner answers messages in a node's place. */
+  /** Opens the quiz, in which a student plays one node and chooses its response to each incoming message. */
   openQuiz(): Promise<void>;
 }
 
@@ -112,7 +132,7 @@ export type PlaygroundAction = {
 };
 
 /** The `App` for one branch of a playground run. */
-export interface BranchApp extends App {
+export interface PlaygroundBranchApp extends App {
   /** Converts a time on this page's clock to the simulation time that was displayed then. */
   simulationTimeAt(wallMs: number): number;
 }
@@ -121,12 +141,13 @@ export interface BranchApp extends App {
 export type PlaygroundBranch = {
   readonly id: number;
   /** Null if the branch's simulation has been unloaded because it was not viewed recently. */
-  readonly app: BranchApp | null;
+  readonly app: PlaygroundBranchApp | null;
   readonly isShown: boolean;
   /** The id of the parent branch, or null for the original run. */
   readonly from: number | null;
   /**
-   * The first action that this branch added or omitted, or null if it does not differ from its parent yet.
+   * The first user action that distinguishes this branch from its parent, or null if there is none yet.
+   * `isLeftOut` is true if the branch omits the action instead of adding it.
    */
   readonly change: (PlaygroundAction & { readonly isLeftOut: boolean }) | null;
 };
@@ -136,37 +157,50 @@ export interface ChallengeSubmissions {
   /** The student's name, or an empty string if none was entered. */
   readonly name: string;
   /**
-   * Restarts the challenge with the variant for the named student. An empty name selects the default variant.
+   * Restarts the challenge in the version that is derived from this student's name. An empty name selects the
+   * default version.
    */
   playAs(name: string): Promise<void>;
   /** Encodes the student's moves and explanation as one line of text to send to the teacher. */
   encodeSubmission(why: string): string;
-  /** The graded answers, or null unless this is the teacher's page. */
-  readonly answers: ReadonlySignal<AnswerTable> | null;
-  /** Grades the answers in the pasted text, which replace any earlier ones. */
+  /** The students' graded challenge solutions, or null unless this is the teacher's page. */
+  readonly answers: ReadonlySignal<GradedSubmissions> | null;
+  /** Grades the student solutions in the pasted text and shows them in place of any earlier ones. */
   readAnswers(pasted: string): Promise<void>;
 }
 
-/** The controls of the free playground, in which a run can be branched at any earlier time. */
+/**
+ * The controls of the playground, a simulated cluster for free experiments. The user can go back to any
+ * earlier time and continue from there in a new branch.
+ */
 export interface FreePlaygroundControls extends PlaygroundNavigation {
   readonly challenge: null;
   readonly tabs: number;
   /** All branches, in order of creation. */
   readonly branches: ReadonlySignal<readonly PlaygroundBranch[]>;
-  /** True once the run no longer fits in the page's URL. The URL then keeps the last state that fitted. */
+  /**
+   * True once the user's actions no longer fit in the page's URL, where they are saved. The URL then keeps
+   * the last state that fitted.
+   */
   readonly isTooLong: ReadonlySignal<boolean>;
-  /** Returns how far the simulation's clock, which `quorate` reports, is behind this page's clock. */
+  /** Returns how many ms the simulation's clock is behind this page's clock. */
   behindMs(): number;
-  /** The changes made in the current run of the branch that is shown, oldest first. */
+  /** Returns the user's actions in the displayed branch's current run, oldest first. */
   actions(): readonly PlaygroundAction[];
   /** Whether the simulation pauses at the next invariant violation. */
   readonly pausesOnViolation: ReadonlySignal<boolean>;
   setPauseOnViolation(isWanted: boolean): void;
-  /** Creates a paused branch at an earlier time, given on this page's clock. */
+  /**
+   * Creates a paused copy (branch) of the simulation as it was at `wallMs`, an earlier time on this page's
+   * clock.
+   */
   branchAt(wallMs: number): Promise<void>;
-  /** Creates a branch that omits the given action, and runs it to the current time. */
+  /**
+   * Creates a copy (branch) of the simulation in which the given user action never happened, and runs it to
+   * the current time.
+   */
   branchWithout(action: PlaygroundAction): Promise<void>;
-  /** Creates a branch that starts just before the last action. */
+  /** Undoes the user's last action by creating a copy (branch) of the simulation from just before it. */
   undo(): Promise<void>;
   show(branch: number): Promise<void>;
 }
@@ -193,16 +227,22 @@ export interface App {
   readonly problem: ReadonlySignal<AppError | null>;
   /** A warning to show at the top of the page while in a room. */
   readonly notice: ReadonlySignal<AppNotice | null>;
-  /** Why this tab's node stopped by itself, or null. Absent where nodes are not real. */
+  /**
+   * The failure that stopped this tab's node, or null. Absent on pages that run no real node, such as a
+   * simulation.
+   */
   readonly nodeFailure?: ReadonlySignal<NodeFailure | null>;
   /** Discards this tab's identity and disk, and joins the room again under the same name. */
   joinAsNewNode?(): Promise<void>;
-  /** A description of the step that joining is waiting for, or null if it is not waiting. */
+  /** A description of what this tab is waiting for while it joins a room, or null if it is not waiting. */
   readonly progress: ReadonlySignal<string | null>;
   readonly room: ReadonlySignal<RoomInfo | null>;
   /** The status of the run that this tab displays. */
-  readonly status: ReadonlySignal<Status>;
-  /** The running groups, ordered by number. Empty if the whole room shares one run. */
+  readonly status: ReadonlySignal<ClusterStatus>;
+  /**
+   * The groups of tabs that each run their own cluster, ordered by number. Empty if the whole room forms one
+   * cluster.
+   */
   readonly groups: ReadonlySignal<readonly GroupInfo[]>;
   /**
    * The room named in the page's URL, with the host's key if the link includes it. Null if the URL names no
@@ -210,8 +250,8 @@ export interface App {
    */
   readonly invitedTo: { readonly room: string; readonly key: string | null } | null;
   /**
-   * When this tab was last in a room that it has now reopened and found empty, in ms since the Unix epoch.
-   * Null unless the user has yet to choose whether to continue that room.
+   * Set while the user must choose whether to continue a room that they reopened and found empty: the Unix
+   * time in ms at which this tab was last in it. Null otherwise.
    */
   readonly reopened: ReadonlySignal<number | null>;
   /** The recording that this page displays. Null until one is opened, and absent in a live room. */
@@ -220,13 +260,15 @@ export interface App {
   readonly watching: boolean;
   readonly faults: ReadonlySignal<readonly ActiveFault[]>;
   /** Evidence of equivocation, collected from all runs. */
-  readonly evidence: ReadonlySignal<readonly Evidence[]>;
+  readonly evidence: ReadonlySignal<readonly EquivocationEvidence[]>;
   /**
    * The URLs at which other devices can load the page, best first, such as `http://192.168.1.20:3000` or
    * `https://school.example/quorate/`.
    */
   readonly addresses: ReadonlySignal<readonly string[]>;
-  /** Makes one of `addresses` the preferred one, in this tab and in the browser's other tabs. */
+  /**
+   * Selects which of the server's URLs is shown in invitations, in this tab and in the browser's other tabs.
+   */
   chooseAddress?(address: string): void;
   /** The node that last asked to be highlighted in the cluster view. `serial` increases with each request. */
   readonly flashed: ReadonlySignal<{ readonly node: string; readonly serial: number } | null>;
@@ -245,9 +287,9 @@ export interface App {
    */
   join(code: string, name: string, key: string | null): Promise<void>;
   watch(code: string, key: string | null): Promise<void>;
-  /** Continues a reopened room. */
+  /** Continues with the old room after the user has reopened it and found it empty. */
   continueRoom(): void;
-  /** Leaves a reopened room and opens a new one under the same user name. */
+  /** Leaves the empty room that the user has reopened, and opens a new room under the same user name. */
   openNew(): Promise<void>;
   leave(): Promise<void>;
   /** Briefly highlights this tab's node in every cluster view ("Where am I?"). */

@@ -1,7 +1,7 @@
 /**
- * At real-time speed, the main thread idles for this multiple of a frame's drawing time before it draws
- * again. This node's messages pass through the same thread and are delayed by drawing. At slower speeds the
- * delay matters less, so the idle time shrinks in proportion.
+ * How long the main thread idles after a frame, as a multiple of the frame's drawing time. Idling lets this
+ * node's messages through, which share the thread. In slow motion their delay matters less, so the idle time
+ * shrinks in proportion.
  */
 const idleToDrawRatio = 5;
 /**
@@ -18,7 +18,7 @@ export class DrawBudget {
   #endedMs = 0;
   #isDrawing = false;
 
-  /** `onDrawn` is called after each frame has been painted. */
+  /** Creates a frame rate limiter that calls `onDrawn` after each frame has been painted. */
   constructor(onDrawn: () => void) {
     this.#drawn.port2.onmessage = () => {
       this.#endedMs = performance.now();

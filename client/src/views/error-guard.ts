@@ -24,7 +24,9 @@ export class ErrorGuard {
     return true;
   }
 
-  /** Clears the failure state of a step that will not run again. */
+  /**
+   * Forgets that the callback identified by `key` has failed. Call it when that callback will not run again.
+   */
   forget(key: unknown): void {
     this.#failing.delete(key);
   }

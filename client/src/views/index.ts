@@ -1,20 +1,20 @@
 export type {
   ActiveFault,
-  AnswerGrade,
-  AnswerTable,
   App,
   AppError,
   AppNotice,
   ChallengeControls,
   ChallengeState,
   FreePlaygroundControls,
+  GradedSubmissions,
   PlaygroundAction,
   PlaygroundBranch,
   PlaygroundControls,
   PlaygroundNavigation,
   StoredIdentity,
+  SubmissionGrade,
 } from './app.js';
-export { showTimelinePosition, viewedTimelinePosition } from './branches/viewed-position.js';
+export { getViewedTimelinePosition, showTimelinePosition } from './branches/viewed-position.js';
 export { canKeepScreenOn, keepScreenAwake } from './keep-awake.js';
 export { mountApp } from './mount.js';
 export { mountNetworkCheck, type NetworkCheckPage } from './network-check/mount.js';

@@ -113,7 +113,10 @@ function goToCommand(): void {
   field?.focus();
 }
 
-/** Cycles from the overview through each group and back. Returns false if there are no groups. */
+/**
+ * Switches the display to the next group's cluster, or from the last group back to the overview. Returns
+ * false if the room is not split into groups.
+ */
 function nextGroup(screen: Screen): boolean {
   const { groups } = screen;
   if (groups.length === 0) return false;

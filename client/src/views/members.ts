@@ -1,17 +1,23 @@
 import type { Observation, ProtocolKind } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
-import type { ByzantineStrategy, GroupInfo, Status, TabInfo } from '../api/types.js';
-import { paxosStateOf } from '../narration/index.js';
+import type { ByzantineStrategy, ClusterStatus, GroupInfo, TabInfo } from '../api/types.js';
+import { getPaxosNodeState } from '../narration/index.js';
 import { type ProtocolText, runStrings } from '../strings/index.js';
 import type { ActiveFault } from './app.js';
-import { agreementViolationOf } from './cluster/violation.js';
+import { findAgreementViolation } from './cluster/violation.js';
 import { findBlockingSequence } from './model/blocking-sequence.js';
-import { appearanceOf, isIsolated, isUp, leaderOf, type NodeAppearance } from './model/node-appearance.js';
+import {
+  findCurrentLeader,
+  getNodeAppearance,
+  isIsolated,
+  isUp,
+  type NodeAppearance,
+} from './model/node-appearance.js';
 import { newNodeView } from './model/reduce.js';
 import { emptyViewState, type NodeView, type ViewState } from './model/state.js';
 import { isTabRunning } from './model/waiting.js';
-import { protocolTermsOf } from './parts/protocol-terms.js';
-import { epochColourIndex, type ProtocolProfile, profileOf } from './protocol-profiles.js';
+import { getProtocolTerms } from './parts/protocol-terms.js';
+import { epochColourIndex, getProtocolProfile, type ProtocolDisplayProfile } from './protocol-profiles.js';
 import { redact } from './redaction/redact.js';
 import { type Screen, useScreen } from './screen.js';
 
@@ -30,11 +36,11 @@ export type ClusterMember = {
   readonly look: NodeAppearance;
   readonly membershipRole: MembershipRole;
   /**
-   * The node's revealed Byzantine strategies. Empty if the node is only proven Byzantine after a violation.
-   * Null for all other nodes, including secret Byzantine ones.
+   * The node's publicly known Byzantine strategies. Empty if a violation proved it Byzantine but its
+   * strategies are unknown. Null if it is correct or only secretly Byzantine.
    */
   readonly byzantineStrategies: readonly ByzantineStrategy[] | null;
-  /** Revealed Byzantine strategies that the node no longer uses. */
+  /** The Byzantine strategies that the node is publicly known to have used earlier. */
   readonly pastStrategies: readonly ByzantineStrategy[];
   /** The rate of the node's clock, where 1 is correct. */
   readonly clockRate: number;
@@ -47,27 +53,34 @@ export type ClusterMember = {
   /** The 1-based index of the colour of the node's epoch, or 0 for no colour. */
   readonly tint: number;
   /** The display settings and terminology of the node's protocol. */
-  readonly profile: ProtocolProfile;
+  readonly profile: ProtocolDisplayProfile;
   /** The missing sequence number that blocks the node from executing further commands, or null. */
   readonly missingSequence: number | null;
-  /** Whether the node has delivered the latest broadcast. Null if there is none, or under other protocols. */
+  /**
+   * Whether the node has delivered the latest broadcast. Null if nothing has been broadcast or the protocol
+   * is not a broadcast protocol.
+   */
   readonly hasDelivered: boolean | null;
 };
 
 /** Returns the cluster's nodes in ring order, with their current display state. */
 export function useClusterMembers(): readonly ClusterMember[] {
-  return clusterMembersOf(useScreen());
+  return getClusterMembers(useScreen());
 }
 
-/** Returns the cluster's nodes in ring order, for use outside a component. Reads signals. */
-export function clusterMembersOf(screen: Screen): readonly ClusterMember[] {
+/**
+ * Returns the cluster's nodes in the order in which they are drawn, for use outside a component. It reads
+ * signals, so a calling effect runs again on changes.
+ */
+export function getClusterMembers(screen: Screen): readonly ClusterMember[] {
   const view = screen.store.panels.value;
   const nodes = screen.nodes.value;
   const status = screen.app.status.value;
   const known = { view, nodes, faults: screen.faults.value, kind: screen.kind, profile: screen.profile };
   // The class is meant to find a Byzantine node itself, so proof alone marks one only after a violation.
   // Asking for the verdict makes a page follow every trace, which only the cluster view does anyway.
-  const proven = screen.view.value === 'cluster' ? (agreementViolationOf(screen)?.safety.excluded ?? []) : [];
+  const proven =
+    screen.view.value === 'cluster' ? (findAgreementViolation(screen)?.safety.excluded ?? []) : [];
   return nodes.map((id) => {
     const member = memberOf(screen, known, id, membershipRoleOf(id, status));
     const isUnmarked = member.byzantineStrategies === null && member.pastStrategies.length === 0;
@@ -76,10 +89,10 @@ export function clusterMembersOf(screen: Screen): readonly ClusterMember[] {
 }
 
 /**
- * Returns a group's voters, with display state taken from the summaries that every tab receives. Reads
- * signals.
+ * Returns the voters of one group's cluster for display. Their state comes from the status summaries that all
+ * nodes send to every tab, so no traces are needed.
  */
-export function groupMembersOf(
+export function getGroupMembers(
   screen: Screen,
   group: Pick<GroupInfo, 'run' | 'voters' | 'faults' | 'protocol' | 'nodes'>,
 ): readonly ClusterMember[] {
@@ -94,7 +107,7 @@ export function groupMembersOf(
     nodes: voters,
     faults: faults.map((fault) => ({ ...fault, touched: 0 })),
     kind: findManifest(protocol)?.kind ?? 'log',
-    profile: profileOf(protocol),
+    profile: getProtocolProfile(protocol),
   };
   return voters.map((id) => memberOf(screen, known, id, 'voter'));
 }
@@ -104,7 +117,7 @@ type Known = {
   readonly nodes: readonly string[];
   readonly faults: readonly ActiveFault[];
   readonly kind: ProtocolKind;
-  readonly profile: ProtocolProfile;
+  readonly profile: ProtocolDisplayProfile;
 };
 
 function memberOf(screen: Screen, known: Known, id: string, membershipRole: MembershipRole): ClusterMember {
@@ -113,11 +126,11 @@ function memberOf(screen: Screen, known: Known, id: string, membershipRole: Memb
   const tab = screen.tab(id);
   // Tab information describes the present, so ignore it when showing an earlier time.
   const isPast = screen.store.past.shown.value !== null;
-  const look = appearanceOf({
+  const look = getNodeAppearance({
     node,
     tab: isPast ? undefined : tab,
     isCut: isIsolated(id, nodes, faults),
-    leader: leaderOf(view),
+    leader: findCurrentLeader(view),
   });
   const delivered = Number(node?.observation?.detail['delivered'] ?? 0);
   const number = kind === 'broadcast' ? delivered : (node?.observation?.epoch ?? 0);
@@ -152,7 +165,7 @@ function memberOf(screen: Screen, known: Known, id: string, membershipRole: Memb
   };
 }
 
-function membershipRoleOf(id: string, status: Status): MembershipRole {
+function membershipRoleOf(id: string, status: ClusterStatus): MembershipRole {
   const { voters, incoming, learners } = status;
   if (learners.includes(id)) return 'learner';
   if (incoming.length === 0 || (voters.includes(id) && incoming.includes(id))) return 'voter';
@@ -160,9 +173,9 @@ function membershipRoleOf(id: string, status: Status): MembershipRole {
 }
 
 /** Returns a short description of a node's state, such as `leader · this tab`. */
-export function memberStateText(member: ClusterMember): string {
+export function describeMemberState(member: ClusterMember): string {
   const text = runStrings.value;
-  const words = protocolTermsOf(member.profile);
+  const words = getProtocolTerms(member.profile);
   const observation = member.node?.observation ?? null;
   const role = observation?.role ?? '';
   const isGone = member.look === 'crashed' && member.tab?.presence === 'crashed';
@@ -222,7 +235,7 @@ export function memberStateText(member: ClusterMember): string {
 function ballotsText({ profile }: ClusterMember, observation: Observation): string {
   if (profile.stateKind !== 'ballots') return '';
   const text = runStrings.value.ballots;
-  const { isAcceptor, promised, accepted, chosen } = paxosStateOf(observation);
+  const { isAcceptor, promised, accepted, chosen } = getPaxosNodeState(observation);
   if (isAcceptor)
     return promised === 0 ? '' : text.state(promised, accepted === null ? null : redact(accepted.value.text));
   return chosen === null ? '' : text.learned(redact(chosen.text));

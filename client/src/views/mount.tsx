@@ -4,13 +4,13 @@ import { restoreLanguage } from '../strings/index.js';
 import type { App } from './app.js';
 import { installKeyboardShortcuts } from './keyboard-shortcuts.js';
 import { Root } from './Root.js';
-import { screenOf } from './screens.js';
+import { getOrCreateScreen } from './screens.js';
 import { applyTheme, theme } from './theme.js';
 
 /** Renders an app into an element, restoring its previous UI state. Returns a function that unmounts it. */
 export function mountApp(app: App, element: Element): () => void {
   applyTheme(theme.peek());
-  const screen = screenOf(app);
+  const screen = getOrCreateScreen(app);
   // Install the shortcuts before rendering, because an effect would miss keys pressed before the first frame.
   const removeShortcuts = installKeyboardShortcuts(screen);
   const show = (): void => render(<Root screen={screen} />, element);

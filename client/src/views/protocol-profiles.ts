@@ -1,5 +1,5 @@
-import type { MessageInfo, Observation } from '@quorate/shared/core';
-import { runnableProtocols } from '@quorate/shared/manifest';
+import type { MessageDisplayInfo, Observation } from '@quorate/shared/core';
+import { listProtocolNames } from '@quorate/shared/manifest';
 
 /**
  * The shape with which a kind of message is drawn. In Raft, for example, shapes distinguish log entries, vote
@@ -19,7 +19,7 @@ export type MessageShape =
 /**
  * The display settings for one protocol. `terminology` is the key of the protocol's terms in the UI strings.
  */
-export type ProtocolProfile = {
+export type ProtocolDisplayProfile = {
   readonly terminology: 'raft' | 'multi-paxos' | 'zab' | 'pbft' | 'paxos';
   /**
    * How results are displayed: as log entries, as PBFT sequence numbers with their votes, or as Paxos ballots
@@ -39,7 +39,10 @@ export type ProtocolProfile = {
   readonly hasElections: boolean;
   /** The first epoch that can have a leader. It gets the first colour. */
   readonly firstEpoch: 0 | 1;
-  /** The shape of each message kind, keyed by its name in the protocol's paper. The default is `entries`. */
+  /**
+   * The shape drawn for each message kind, keyed by the kind's name in the protocol's paper. Unlisted kinds
+   * get the shape `entries`.
+   */
   readonly shapes: { readonly [kind: string]: MessageShape };
   /** The message kinds that belong to no epoch. */
   readonly epochlessKinds: ReadonlySet<string>;
@@ -47,13 +50,19 @@ export type ProtocolProfile = {
    * The message kinds of leader election or of Paxos phase 1. Responses without a payload need not be listed.
    */
   readonly electionKinds: ReadonlySet<string>;
-  /** The legend's items, each with the key of its label and a sample message. The projector omits minor ones. */
-  readonly legend: readonly { readonly text: string; readonly info: MessageInfo; readonly isMinor?: true }[];
+  /**
+   * The legend's items, each with the key of its label and a sample message. The projector omits minor ones.
+   */
+  readonly legend: readonly {
+    readonly text: string;
+    readonly info: MessageDisplayInfo;
+    readonly isMinor?: true;
+  }[];
 };
 
 const example = { epoch: 0, entries: 0, summary: {} };
 
-const raft: ProtocolProfile = {
+const raft: ProtocolDisplayProfile = {
   terminology: 'raft',
   stateKind: 'log',
   tableColumnsOf: ({ epoch, lastIndex, commitIndex, appliedIndex }) => [
@@ -87,7 +96,7 @@ const raft: ProtocolProfile = {
   ],
 };
 
-const zab: ProtocolProfile = {
+const zab: ProtocolDisplayProfile = {
   terminology: 'zab',
   stateKind: 'log',
   tableColumnsOf: raft.tableColumnsOf,
@@ -132,7 +141,7 @@ const zab: ProtocolProfile = {
   ],
 };
 
-const pbft: ProtocolProfile = {
+const pbft: ProtocolDisplayProfile = {
   terminology: 'pbft',
   stateKind: 'slots',
   tableColumnsOf: ({ epoch, slots }) => [epoch, slots?.low ?? 0, slots?.executed ?? 0, slots?.high ?? 0],
@@ -175,7 +184,7 @@ const pbft: ProtocolProfile = {
   ],
 };
 
-const paxos: ProtocolProfile = {
+const paxos: ProtocolDisplayProfile = {
   terminology: 'paxos',
   stateKind: 'ballots',
   tableColumnsOf: ({ epoch, detail }) => [
@@ -210,7 +219,7 @@ const paxos: ProtocolProfile = {
   ],
 };
 
-const multiPaxos: ProtocolProfile = {
+const multiPaxos: ProtocolDisplayProfile = {
   terminology: 'multi-paxos',
   stateKind: 'log',
   tableColumnsOf: raft.tableColumnsOf,
@@ -243,7 +252,7 @@ const multiPaxos: ProtocolProfile = {
 };
 
 /** The display profile of each protocol, keyed by protocol name. */
-const profiles: { readonly [protocol: string]: ProtocolProfile } = {
+const profiles: { readonly [protocol: string]: ProtocolDisplayProfile } = {
   raft,
   'multi-paxos': multiPaxos,
   zab,
@@ -252,23 +261,26 @@ const profiles: { readonly [protocol: string]: ProtocolProfile } = {
 };
 
 /** Returns a protocol's display profile. Falls back to Raft's if the protocol is null or has no profile. */
-export function profileOf(protocol: string | null): ProtocolProfile {
+export function getProtocolProfile(protocol: string | null): ProtocolDisplayProfile {
   return profiles[protocol ?? ''] ?? raft;
 }
 
-export function messageShapeOf(profile: ProtocolProfile, kind: string): MessageShape {
+export function getMessageShape(profile: ProtocolDisplayProfile, kind: string): MessageShape {
   return profile.shapes[kind] ?? 'entries';
 }
 
 /** Returns the 1-based colour index of an epoch. Index 0 means no epoch. */
-export function epochColourIndex({ firstEpoch }: ProtocolProfile, epoch: number): number {
+export function epochColourIndex({ firstEpoch }: ProtocolDisplayProfile, epoch: number): number {
   return epoch + 1 - firstEpoch;
 }
 
 /** Returns the colour index of a message's epoch, or 0 if the message belongs to no epoch. */
-export function messageColourIndex(profile: ProtocolProfile, { kind, epoch }: MessageInfo): number {
+export function messageColourIndex(
+  profile: ProtocolDisplayProfile,
+  { kind, epoch }: MessageDisplayInfo,
+): number {
   return profile.epochlessKinds.has(kind) ? 0 : epochColourIndex(profile, epoch);
 }
 
 /** The protocols that the lobby offers. */
-export const offeredProtocols = runnableProtocols();
+export const offeredProtocols = listProtocolNames();

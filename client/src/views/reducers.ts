@@ -1,13 +1,13 @@
 import { TraceRecording } from './model/recording.js';
-import { reduceRuns } from './model/reduce-runs.js';
+import { reduceRunViews } from './model/reduce-runs.js';
 
 /**
  * The functions that turn trace events into view state. They are loaded lazily with the run screens, after a
  * page has joined a room.
  */
 export const reducers = {
-  reduceRuns,
+  reduceRuns: reduceRunViews,
   newRecording: (run: string): TraceRecording => new TraceRecording(run),
 };
 
-export type Reducers = typeof reducers;
+export type TraceReducers = typeof reducers;

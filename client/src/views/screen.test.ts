@@ -44,7 +44,7 @@ function makeScreen() {
 
 const put = { op: 'put', path: '/a', value: 1 } as const;
 
-test('clears the trace jump and the selected entry when the next run starts', () => {
+test('clears the highlighted trace event and the selected log entry when the next run starts', () => {
   const { screen, selectRun } = makeScreen();
   screen.jumpedTo.value = { run: 'first', node: 'a', atMs: 7, description: '' };
   screen.chosenEntry.value = 3;
@@ -72,7 +72,7 @@ test('discards the command results of the previous run, including those that arr
   expect([...screen.ownCommands.value.keys()]).toEqual([1]);
 });
 
-test('follows all traces in the cluster view, and in the own-node view only for broadcast protocols', () => {
+test('subscribes to all nodes’ traces in the cluster view, but on the “My node” screen only for broadcast protocols', () => {
   const { screen, start, observed } = makeScreen();
   for (const view of ['lobby', 'cluster', 'my-node'] as const) screen.chosenView.value = view;
   start('gossip');
@@ -80,7 +80,7 @@ test('follows all traces in the cluster view, and in the own-node view only for 
   expect(observed.slice(-4)).toEqual(['run', 'own', 'run', 'own']);
 });
 
-test('follows no traces while the overview of groups is shown', () => {
+test('subscribes to no traces while the overview of all groups is shown', () => {
   const { screen, groups, observed } = makeScreen();
   screen.chosenView.value = 'cluster';
   expect(observed.at(-1)).toBe('run');

@@ -1,7 +1,7 @@
 import { computed, effect, type ReadonlySignal, type Signal, signal, untracked } from '@preact/signals';
 import type { ProtocolKind } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
-import { commandText } from '@quorate/shared/store';
+import { formatCommandText } from '@quorate/shared/store';
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import type {
@@ -10,23 +10,23 @@ import type {
   CommandResult,
   GroupInfo,
   PollInfo,
-  PresetValues,
+  PresetSubmissionValues,
   QuorateErrorCode,
   SafetyReport,
   TabInfo,
 } from '../api/types.js';
-import { previousEventIndex, type ReplayRange, timeAtPosition } from '../narration/index.js';
+import { convertTimelinePositionToTime, previousEventIndex, type ReplayRange } from '../narration/index.js';
 import { loadPreference, savePreference } from '../preferences.js';
 import { language, strings } from '../strings/index.js';
 import type { ActiveFault, App } from './app.js';
 import type { CommandCost } from './model/costs.js';
-import { leaderOf } from './model/node-appearance.js';
-import { eligibleTabs } from './model/voters.js';
+import { findCurrentLeader } from './model/node-appearance.js';
+import { getEligibleVoterTabs } from './model/voters.js';
 import { abbreviateNames } from './parts/abbreviate.js';
 import { tabName } from './parts/tab-text.js';
 import { publishReplayToProjectors } from './projector/publish-replay.js';
-import { type ProtocolProfile, profileOf } from './protocol-profiles.js';
-import type { Reducers } from './reducers.js';
+import { getProtocolProfile, type ProtocolDisplayProfile } from './protocol-profiles.js';
+import type { TraceReducers } from './reducers.js';
 import { ViewStore, wallNowMs } from './store.js';
 
 /** The names of the main screens inside a room. */
@@ -36,14 +36,21 @@ export type ViewName = 'lobby' | 'cluster' | 'my-node';
 export const clusterViewPanes = ['cluster', 'results'] as const;
 export type ClusterViewPane = (typeof clusterViewPanes)[number];
 
-/** The tabs of the log pane: the merged log, each node's log, the chat, and the shared activities. */
+/** The views of the results pane: merged log, per-node logs, delivered broadcasts and ZooKeeper recipes. */
 export const resultsViews = ['history', 'nodes', 'deliveries', 'coordination'] as const;
 export type ResultsView = (typeof resultsViews)[number];
 
 /** The side panels of the cluster view that have their own button. Only one panel is open at a time. */
-export const buttonPanels = ['messages', 'events', 'invariants', 'membership', 'costs', 'leases'] as const;
-export type ButtonPanel = (typeof buttonPanels)[number];
-export type Panel = ButtonPanel | 'node';
+export const sidePanelsWithButton = [
+  'messages',
+  'events',
+  'invariants',
+  'membership',
+  'costs',
+  'leases',
+] as const;
+export type SidePanelWithButton = (typeof sidePanelsWithButton)[number];
+export type SidePanelName = SidePanelWithButton | 'node';
 
 /** A command submitted from this tab, with its outcome. */
 export type SentCommand = {
@@ -60,7 +67,7 @@ export type SentMessage = {
   readonly text: string;
   readonly outcome:
     | { readonly type: 'waiting' }
-    /** In a log-based protocol, `sequence` is the log index. */
+    /** The message was sent and got the number `sequence`, which is its log index if there is a log. */
     | { readonly type: 'sent'; readonly sequence: number }
     | { readonly type: 'chosen'; readonly choice: ChosenValue }
     | { readonly type: 'error'; readonly message: string };
@@ -116,7 +123,7 @@ export class Screen {
   readonly overlay: Signal<'code' | 'keys' | 'refused' | 'evidence' | 'new-poll' | null> = signal(null);
   readonly pane: Signal<ClusterViewPane> = signal('cluster');
   readonly resultsView: Signal<ResultsView> = signal(remembered(resultsKey, resultsViews) ?? 'history');
-  readonly panel: Signal<Panel | null> = signal(remembered(panelKey, buttonPanels));
+  readonly panel: Signal<SidePanelName | null> = signal(remembered(panelKey, sidePanelsWithButton));
   readonly sent: Signal<readonly SentCommand[]> = signal([]);
   readonly lastMessage: Signal<SentMessage | null> = signal(null);
   /** The text of the commands submitted from this tab, keyed by log index. */
@@ -128,7 +135,7 @@ export class Screen {
   readonly chosenEntry: Signal<number | null> = signal(null);
   /** The trace event that the user has jumped to, or null while the panels are live. */
   readonly jumpedTo: Signal<TraceJump | null> = signal(null);
-  /** The number of refused entries that the user has already seen. */
+  /** The number of rejected updates to the room's settings that the user has already seen. */
   readonly refusedSeen: Signal<number> = signal(0);
   /** The latest cost measurements for each protocol in this room. */
   readonly costs: Signal<readonly MeasuredCost[]> = signal([]);
@@ -145,7 +152,7 @@ export class Screen {
   readonly safety: ReadonlySignal<SafetyReport | null>;
   /** The name of the running scenario, or null if there is none or it is unnamed. */
   readonly scenarioName: Signal<string | null> = signal(null);
-  /** The run that was in progress when this tab joined. Reset to null when the user dismisses the recap. */
+  /** The run that was in progress when this tab joined, or null once the user has dismissed its summary. */
   readonly lateJoin: Signal<{ readonly run: string; readonly joinedMs: number } | null> = signal(null);
   /** Whether the user has switched this tab to the projector view. */
   readonly isProjectorMode: Signal<boolean> = signal(false);
@@ -161,7 +168,7 @@ export class Screen {
   #keys = 0;
   #isPausedForPast = false;
 
-  constructor(app: App, reducers: ReadonlySignal<Reducers | null>) {
+  constructor(app: App, reducers: ReadonlySignal<TraceReducers | null>) {
     this.app = app;
     this.store = new ViewStore(app, reducers);
     const { past } = this.store;
@@ -221,7 +228,7 @@ export class Screen {
       if (chosen !== null && (this.groups.length === 0 || this.nodes.value.includes(chosen))) return chosen;
       const own = this.self?.id ?? null;
       if (own !== null && this.nodes.value.includes(own)) return own;
-      return leaderOf(this.store.panels.value) ?? this.nodes.value[0] ?? own;
+      return findCurrentLeader(this.store.panels.value) ?? this.nodes.value[0] ?? own;
     });
     this.inspectedNode = computed(() => (this.panel.value === 'node' ? this.node.value : null));
   }
@@ -230,7 +237,7 @@ export class Screen {
     return this.app.room.value?.tabs ?? [];
   }
 
-  /** The running groups. Empty if the whole room shares one run. */
+  /** The groups of tabs that each run their own cluster. Empty if the whole room forms one cluster. */
   get groups(): readonly GroupInfo[] {
     return this.app.groups.value;
   }
@@ -241,7 +248,7 @@ export class Screen {
    */
   get clients(): readonly string[] {
     if (this.groups.length > 0) return [];
-    return eligibleTabs(this.tabs).flatMap(({ id }) => (this.nodes.value.includes(id) ? [] : [id]));
+    return getEligibleVoterTabs(this.tabs).flatMap(({ id }) => (this.nodes.value.includes(id) ? [] : [id]));
   }
 
   /** The group that this tab's node belongs to, if any. */
@@ -322,12 +329,12 @@ export class Screen {
   }
 
   /** The display profile of the running protocol. */
-  get profile(): ProtocolProfile {
-    return profileOf(this.app.status.value.protocol);
+  get profile(): ProtocolDisplayProfile {
+    return getProtocolProfile(this.app.status.value.protocol);
   }
 
   /** The preset messages that users can submit with one press. */
-  get presets(): PresetValues {
+  get presets(): PresetSubmissionValues {
     return this.app.room.value?.presets ?? strings.value.control.words;
   }
 
@@ -430,14 +437,14 @@ export class Screen {
     this.act(async () => this.app.quorate.groups.show(run));
   }
 
-  /** Selects a tab of the log pane and persists the choice. */
+  /** Selects which view the results pane shows, and persists the choice. */
   showResults(view: ResultsView): void {
     this.resultsView.value = view;
     savePreference(resultsKey, view);
   }
 
   /** Opens a side panel, or closes the open one if `panel` is null, and persists the choice. */
-  showPanel(panel: Panel | null): void {
+  showPanel(panel: SidePanelName | null): void {
     this.panel.value = panel;
     savePreference(panelKey, panel);
   }
@@ -470,10 +477,7 @@ export class Screen {
     return this.store.past.shown.value === null ? null : strings.value.common.isPast;
   }
 
-  /**
-   * The last message submitted from this tab and its outcome. Null while an earlier time is shown, which may
-   * precede it.
-   */
+  /** The last message submitted from this tab and its outcome. Null while the user is viewing the past. */
   get visibleLastMessage(): SentMessage | null {
     return this.store.past.shown.value === null ? this.lastMessage.value : null;
   }
@@ -500,11 +504,13 @@ export class Screen {
     this.actInBackground(action);
   }
 
-  /** Like `act`, for work that the user did not start: it leaves an earlier error on the screen. */
+  /**
+   * Runs an action that the user did not start and displays any error. It does not clear an earlier error.
+   */
   actInBackground(action: () => Promise<unknown>): void {
     // The async wrapper turns a synchronous throw into a rejection.
     (async () => action())().catch((error: unknown) => {
-      this.actionError.value = errorText(error);
+      this.actionError.value = formatErrorMessage(error);
     });
   }
 
@@ -516,8 +522,8 @@ export class Screen {
   }
 
   /**
-   * Shows the run at an earlier cluster time, and pauses it if this tab has permission. Projector views
-   * follow unless `isSearching` is set.
+   * Shows the run at an earlier cluster time, and pauses it if this tab has permission. Projector views show
+   * the same time unless `isSearching` is set.
    */
   showTime(clusterMs: number, isSearching = false): void {
     if (!isSearching) publishReplayToProjectors(this, { fromMs: clusterMs, toMs: clusterMs, durationMs: 1 });
@@ -536,10 +542,12 @@ export class Screen {
   stepBack(): void {
     const before = this.previousEventIndex();
     if (before !== null)
-      this.showTime(timeAtPosition(this.store.timelineView.peek().narration.events, before, 0));
+      this.showTime(
+        convertTimelinePositionToTime(this.store.timelineView.peek().narration.events, before, 0),
+      );
   }
 
-  /** Replays the time that led up to a timeline event in slow motion, here and on projector views. */
+  /** Replays the lead-up to a timeline event in slow motion, in this tab and in projector views. */
   replay(replay: ReplayRange): void {
     this.#pauseForHistory();
     this.store.past.replay(replay.fromMs, replay.toMs, replay.durationMs);
@@ -581,7 +589,7 @@ export class Screen {
     const settle = (outcome: SentCommand['outcome']): void => {
       this.sent.value = this.sent.value.map((sent) => (sent.key === key ? { ...sent, outcome } : sent));
     };
-    const first: SentCommand = { key, text: commandText(command), outcome: { type: 'waiting' } };
+    const first: SentCommand = { key, text: formatCommandText(command), outcome: { type: 'waiting' } };
     this.sent.value = [first, ...this.sent.value].slice(0, maxSentCommands);
     const run = this.#ownRun();
     this.app.quorate.submit(command).then(
@@ -589,7 +597,7 @@ export class Screen {
         settle({ type: 'result', result });
         if ('index' in result && run === this.#ownRun()) this.#recordOwnCommand(result.index, first.text);
       },
-      (error: unknown) => settle({ type: 'error', message: errorText(error) }),
+      (error: unknown) => settle({ type: 'error', message: formatErrorMessage(error) }),
     );
   }
 
@@ -602,7 +610,7 @@ export class Screen {
     };
     this.lastMessage.value = first;
     this.#broadcastOrPropose(text).then(settle, (error: unknown) =>
-      settle({ type: 'error', message: errorText(error) }),
+      settle({ type: 'error', message: formatErrorMessage(error) }),
     );
   }
 
@@ -653,8 +661,8 @@ export function useScreen(): Screen {
 }
 
 /**
- * Matches the API call that an error message suggests to scripts. The UI removes it, because users have a
- * button instead.
+ * Matches a hint such as `: quorate.start()` at the end of an error message. The UI removes it, because users
+ * have a button instead.
  */
 const apiCallHint = /: quorate\.[\w.]+\(\)(?=\.$)/;
 
@@ -662,7 +670,7 @@ const apiCallHint = /: quorate\.[\w.]+\(\)(?=\.$)/;
  * Returns the text of an error in the UI's language. In English it prefers the error's own message, which is
  * more specific than the text for its code.
  */
-export function errorText(error: unknown): string {
+export function formatErrorMessage(error: unknown): string {
   const message = error instanceof Error ? error.message : String(error);
   const code = typeof error === 'object' && error !== null && 'code' in error ? String(error.code) : '';
   const known: string | undefined = isCode(code) ? strings.peek().errors[code] : undefined;

@@ -4,7 +4,7 @@ import { beforeEach, expect, test, vi } from 'vitest';
 import type { RoomInfo } from '../api/types.js';
 import type { App } from './app.js';
 import { ErrorGuard } from './error-guard.js';
-import { type Reducers, reducers } from './reducers.js';
+import { reducers, type TraceReducers } from './reducers.js';
 import { type RenderFrame, ViewStore } from './store.js';
 
 const envelope = {
@@ -51,7 +51,7 @@ const nextTask = (): Promise<void> =>
   });
 
 /** Creates a store whose animation frames the test triggers one at a time. */
-function makeStore(loaded = signal<Reducers | null>(reducers)) {
+function makeStore(loaded = signal<TraceReducers | null>(reducers)) {
   const reported: unknown[] = [];
   let emit: (events: readonly TraceEvent[]) => void = () => undefined;
   const room = signal<RoomInfo | null>(null);
@@ -78,7 +78,7 @@ function makeStore(loaded = signal<Reducers | null>(reducers)) {
   return { store, room, reported, draw, selectRun, emit: (...events: TraceEvent[]) => emit(events) };
 }
 
-test('reports a failing painter once and keeps calling the other painters', async () => {
+test('reports a drawing callback that throws in every frame only once, and keeps calling the other callbacks', async () => {
   const { store, reported, draw } = makeStore();
   const failure = new Error('simulated painter failure');
   store.onFrame(() => {
@@ -91,7 +91,7 @@ test('reports a failing painter once and keeps calling the other painters', asyn
   expect(reported).toEqual([failure]);
 });
 
-test('reports a painter again if it fails after a successful frame', async () => {
+test('reports a drawing callback’s error again if the callback has succeeded since its last failure', async () => {
   const { store, reported, draw } = makeStore();
   let frame = 0;
   store.onFrame(() => {
@@ -102,7 +102,7 @@ test('reports a painter again if it fails after a successful frame', async () =>
   expect(reported).toEqual([new Error('frame 1'), new Error('frame 3')]);
 });
 
-test('drops a batch of events that cannot be reduced and still shows later ones', async () => {
+test('drops a batch of trace events that makes the reducer throw, and still shows later batches', async () => {
   const { store, reported, draw, emit } = makeStore();
   const painted: RenderFrame[] = [];
   store.onFrame((frame) => painted.push(frame));
@@ -115,7 +115,7 @@ test('drops a batch of events that cannot be reduced and still shows later ones'
 });
 
 test('queues events until the reducers have loaded and then shows them', async () => {
-  const loaded = signal<Reducers | null>(null);
+  const loaded = signal<TraceReducers | null>(null);
   const { store, draw, emit } = makeStore(loaded);
   emit(good);
   await draw();
@@ -157,7 +157,7 @@ test('shows the current state of another run as soon as it is selected', async (
   expect([...store.panels.value.nodes.keys()]).toEqual(['n2', 'n3']);
 });
 
-test('idles longer between frames at higher speeds and then draws the queued events', async () => {
+test('waits longer between frames when the run is faster, and then draws the trace events queued meanwhile', async () => {
   for (const [timeScale, rests] of [
     [1, true],
     [0.01, false],
@@ -179,7 +179,7 @@ test('idles longer between frames at higher speeds and then draws the queued eve
   }
 });
 
-test('draws one frame for several requests, and stops drawing while the run is paused', async () => {
+test('draws a single frame for several redraw requests, and stops drawing while the run is paused', async () => {
   const { store, draw, emit } = makeStore();
   const painted: RenderFrame[] = [];
   store.onFrame((frame) => painted.push(frame));

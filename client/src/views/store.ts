@@ -6,11 +6,11 @@ import type { TimelineEvent } from '../narration/index.js';
 import type { App } from './app.js';
 import { DrawBudget } from './draw-budget.js';
 import { ErrorGuard } from './error-guard.js';
-import { clusterTimeAt } from './model/clock.js';
-import type { RunViews } from './model/reduce-runs.js';
+import { localToClusterTime } from './model/clock.js';
+import type { ViewStatesByRun } from './model/reduce-runs.js';
 import { emptyViewState, maxRecordedItems, type ViewState } from './model/state.js';
 import { isTabRunning } from './model/waiting.js';
-import type { Reducers } from './reducers.js';
+import type { TraceReducers } from './reducers.js';
 import { TimeTravel } from './time-travel.js';
 
 /**
@@ -32,8 +32,8 @@ const panelUpdateIntervalMs = 100;
  */
 const maxPendingEvents = 4000;
 /**
- * Interval between frames while nodes drop trace events under load, in ms. Such a node may share this
- * machine, and four frames a second are as many as a user can read.
+ * Interval between frames, in ms, while nodes are so overloaded that they drop trace events. Drawing less
+ * often helps such a node if it runs on this machine.
  */
 const overloadFrameIntervalMs = 250;
 const overloadHoldMs = 1000;
@@ -46,8 +46,8 @@ const idleAfterMs = 3000;
 const reconnectGraceMs = 2000;
 
 /**
- * Reduces an app's trace events to view state once per animation frame and notifies the painters. `panels` is
- * the state of the displayed run at the displayed time, which may be in the past. `now` is always the live
+ * Applies trace events to the view state once per animation frame and calls the drawing callbacks. `panels`
+ * is the state of the displayed run at the displayed time, which may be in the past. `now` is always the live
  * state. Both are at most `panelUpdateIntervalMs` old.
  */
 export class ViewStore {
@@ -58,9 +58,9 @@ export class ViewStore {
   readonly timelineView: ReadonlySignal<ViewState>;
   readonly #now = signal(emptyViewState(null));
   readonly #app: App;
-  readonly #reducers: ReadonlySignal<Reducers | null>;
+  readonly #reducers: ReadonlySignal<TraceReducers | null>;
   readonly #painters = new Set<(frame: RenderFrame) => void>();
-  #views: RunViews = new Map();
+  #views: ViewStatesByRun = new Map();
   /** The state of the displayed run, or of the last run after it has stopped. */
   #view = emptyViewState(null);
   #shown: RunId | null = null;
@@ -72,15 +72,20 @@ export class ViewStore {
   #isNextDue = false;
   #panelsAtMs = 0;
   #overloadedUntilMs = 0;
-  /** The time of the last event, whose markers may still be fading. */
+  /**
+   * The time of the last trace event. Drawing continues for a while after it, so that animations can finish.
+   */
   #lastActivityMs = 0;
   #roomSeen: RoomInfo | null = null;
   readonly #seenTabs = new Set<string>();
   /** When this page first received the room's list of tabs. */
   #joinedAtMs: number | null = null;
 
-  /** Events are queued for as long as `reducers` is null. */
-  constructor(app: App, reducers: ReadonlySignal<Reducers | null>, guard = new ErrorGuard()) {
+  /**
+   * Creates a store for the app's trace events. They are queued until the lazily loaded `reducers` are
+   * available.
+   */
+  constructor(app: App, reducers: ReadonlySignal<TraceReducers | null>, guard = new ErrorGuard()) {
     this.#app = app;
     this.#reducers = reducers;
     this.#guard = guard;
@@ -119,7 +124,7 @@ export class ViewStore {
 
   /** Returns the current cluster time regardless of the displayed time, or the end time of a recording. */
   liveMs(): number {
-    return this.past.finished.peek()?.endMs ?? clusterTimeAt(this.#view.clock, wallNowMs());
+    return this.past.finished.peek()?.endMs ?? localToClusterTime(this.#view.clock, wallNowMs());
   }
 
   /**
@@ -189,7 +194,7 @@ export class ViewStore {
     const past = this.past.shown.peek();
     const frame =
       past === null
-        ? { view: this.#view, nowMs, clusterMs: clusterTimeAt(this.#view.clock, nowMs), outcome: null }
+        ? { view: this.#view, nowMs, clusterMs: localToClusterTime(this.#view.clock, nowMs), outcome: null }
         : { view: past.view, nowMs: past.localMs, clusterMs: past.clusterMs, outcome: past.outcome };
     for (const painter of this.#painters) this.#guard.run(painter, () => painter(frame));
     const isIdle = (past !== null || this.#view.clock.paused) && nowMs - this.#lastActivityMs > idleAfterMs;

@@ -40,7 +40,7 @@ export function applyTheme(next: Theme): void {
 }
 
 /** Returns the palette of the current theme. */
-export function palette(): Palette {
+export function getCurrentPalette(): Palette {
   const of = theme.peek();
   if (cached?.of === of && cached.palette.epochs.at(-1) !== '') return cached.palette;
   const style = getComputedStyle(document.documentElement);
@@ -69,7 +69,7 @@ export function epochColour(colours: Palette, tint: number): string {
 }
 
 /** Returns the CSS `var()` expression for a 1-based epoch colour index. */
-export function epochColourVar(tint: number): string {
+export function getEpochColourCssVar(tint: number): string {
   return tint < 1 ? 'var(--faint)' : `var(--epoch-${(tint - 1) % epochColourCount})`;
 }
 

@@ -1,4 +1,4 @@
-import type { TraceBody, TraceEvent } from '@quorate/shared/trace';
+import type { TraceEvent, TraceEventBody } from '@quorate/shared/trace';
 import { afterEach, expect, test, vi } from 'vitest';
 import { reduceView } from './model/reduce.js';
 import { emptyViewState } from './model/state.js';
@@ -7,10 +7,10 @@ import { TimeTravel } from './time-travel.js';
 
 afterEach(() => vi.useRealTimers());
 
-test('shows a late joiner an earlier cut by reconstructing it from the nodes’ traces', () => {
+test('shows a tab that joined late a link that was cut earlier, by reconstructing the fault from the nodes’ traces', () => {
   const past = new TimeTravel(() => undefined);
   past.selectRun('r', reducers.newRecording);
-  const eventsFromAll = (wallMs: number, body: TraceBody): readonly TraceEvent[] =>
+  const eventsFromAll = (wallMs: number, body: TraceEventBody): readonly TraceEvent[] =>
     ['a', 'b', 'c'].map((node) => ({
       ...body,
       ...{
@@ -42,12 +42,12 @@ test('shows a late joiner an earlier cut by reconstructing it from the nodes’ 
   expect(shown(5_500)).toEqual([]);
 });
 
-test('shows the outcome event throughout a replay, but not when a single instant is shown', () => {
+test('exposes the event that a replay leads up to during the whole replay, but not when a single instant is shown', () => {
   vi.useFakeTimers();
   const past = new TimeTravel(() => undefined);
   past.selectRun('r', reducers.newRecording);
   const events = [0, 1_000].map((wallMs, i): TraceEvent => {
-    const body: TraceBody =
+    const body: TraceEventBody =
       i === 0 ? { type: 'started', recovered: false } : { type: 'crashed', why: 'killed' };
     return {
       ...body,
@@ -78,7 +78,7 @@ test('shows the outcome event throughout a replay, but not when a single instant
 test('places a crash before the election that it caused when old events arrive in one batch', () => {
   const past = new TimeTravel(() => undefined);
   past.selectRun('r', reducers.newRecording);
-  const at = (node: string, seq: number, wallMs: number, body: TraceBody): TraceEvent => ({
+  const at = (node: string, seq: number, wallMs: number, body: TraceEventBody): TraceEvent => ({
     ...body,
     ...{
       node,
@@ -92,7 +92,7 @@ test('places a crash before the election that it caused when old events arrive i
       wallMs,
     },
   });
-  const leads = (epoch: number): TraceBody => ({ type: 'role', role: 'leader', epoch, leader: null });
+  const leads = (epoch: number): TraceEventBody => ({ type: 'role', role: 'leader', epoch, leader: null });
   const events = [
     at('a', 1, 0, { type: 'started', recovered: false }),
     at('b', 1, 0, { type: 'started', recovered: false }),

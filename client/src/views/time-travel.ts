@@ -1,8 +1,8 @@
 import { type ReadonlySignal, type Signal, signal } from '@preact/signals';
-import { classifyEvent, type TraceEvent } from '@quorate/shared/trace';
+import { getTraceEventPriority, type TraceEvent } from '@quorate/shared/trace';
 import type { TimelineEvent } from '../narration/index.js';
 import type { ActiveFault } from './app.js';
-import { clusterTimeAt, localTimeOfClusterTime, type ViewClock } from './model/clock.js';
+import { clusterToLocalTime, localToClusterTime, type ViewClock } from './model/clock.js';
 import type { RecordedItem, TraceRecording } from './model/recording.js';
 import type { ViewState } from './model/state.js';
 
@@ -42,7 +42,7 @@ export class TimeTravel {
   #faults: readonly { readonly localMs: number; readonly on: readonly ActiveFault[] }[] = [];
   #replay: ReturnType<typeof setInterval> | null = null;
 
-  /** `changed` is called whenever the displayed time changes. */
+  /** Creates an empty history. `changed` is called whenever the displayed time changes. */
   constructor(changed: () => void) {
     this.#changed = changed;
     this.shown = this.#shown;
@@ -56,8 +56,8 @@ export class TimeTravel {
   }
 
   /**
-   * Records a batch of events and the view state that resulted from it. If events arrived out of order, as
-   * they do for a late joiner, returns the corrected clock and narration; otherwise returns null.
+   * Records a batch of trace events and the view state that resulted from it. If events arrived out of order,
+   * as they do for a tab that joins late, returns the corrected clock and timeline; otherwise returns null.
    * `hasSharedClock` means that all nodes use this tab's clock, so that the time of a crash is known exactly.
    */
   record(
@@ -72,7 +72,8 @@ export class TimeTravel {
     const { recording } = this.#recording;
     // At real-time speed there are too many messages to display individually or to store.
     const isRecorded = (event: TraceEvent): boolean =>
-      event.run === run && (clock.timeScale < 1 || event.type === 'note' || classifyEvent(event) !== 'noise');
+      event.run === run &&
+      (clock.timeScale < 1 || event.type === 'note' || getTraceEventPriority(event) !== 'noise');
     const recorded = events.filter(isRecorded);
     const correctedClock = recorded.length > 0 ? recording.add(clock, recorded) : null;
     const bestClock = correctedClock ?? clock;
@@ -82,7 +83,7 @@ export class TimeTravel {
     const shown = this.#shown.peek();
     // A newly opened projector view receives the history gradually, so recompute the state that it displays.
     if (shown !== null && this.#replay === null && this.finished.peek() === null)
-      this.#show(clusterTimeAt(bestClock, shown.localMs), shown.outcome);
+      this.#show(localToClusterTime(bestClock, shown.localMs), shown.outcome);
     return { clock: bestClock, narration: recording.viewAt(bestClock, nowMs).narration };
   }
 
@@ -144,13 +145,14 @@ export class TimeTravel {
     const clock = finished?.view.clock ?? this.#clock;
     const recording = finished?.recording ?? this.#recording?.recording;
     if (recording === undefined || clock === null) return null;
-    const localMs = localTimeOfClusterTime(clock, clusterMs);
+    const localMs = clusterToLocalTime(clock, clusterMs);
     return { view: recording.viewAt(clock, localMs), localMs };
   }
 }
 
 /**
- * Reconstructs cut faults from the nodes' traces, for times before this page received the room's fault list.
+ * Reconstructs which links were cut from the nodes' traces, for times before this page received the room's
+ * list of faults.
  */
 function reportedCutFaults({ narration }: ViewState): readonly ActiveFault[] {
   return narration.cut.map(([from, to]) => ({

@@ -1,15 +1,15 @@
-import { lastReceivedMs } from './fixed-timeout.js';
+import { findLastReceivedMs } from './fixed-timeout.js';
 import { type DetectorObservation, findFirstObservation, readObservations } from './observations.js';
 import { type BenchRoom, type BenchTab, sleep, waitUntil } from './room.js';
 
 /**
- * How a tab fails. `closed`: it sends a goodbye. `killed`: its process crashes. `frozen`: it is hidden and
- * frozen, then resumed once all nodes suspect it.
+ * How a tab fails. `closed`: it closes normally and notifies its peers. `killed`: its process crashes.
+ * `frozen`: it is hidden and frozen, then resumed once all nodes suspect it.
  */
 export type TabFailure = 'closed' | 'killed' | 'frozen';
 
 /** How one node detected the failure of another tab. Durations are in milliseconds. */
-export type Detection = {
+export type FailureDetectionTimes = {
   /** Time from the failure until the node was suspected. */
   readonly suspectedMs: number;
   /**
@@ -27,7 +27,7 @@ export type Detection = {
 };
 
 export type DetectionResult = {
-  readonly detections: readonly Detection[];
+  readonly detections: readonly FailureDetectionTimes[];
   /** Number of times that a resumed node wrongly suspected other nodes. */
   readonly accusations: number;
 };
@@ -43,13 +43,13 @@ const observeAfterThawMs = 3_000;
  * Makes a tab fail `count` times and returns how each of the other nodes detected it. `random` returns a
  * number from 0 to 1.
  */
-export async function measureDetection(
+export async function measureFailureDetection(
   room: BenchRoom,
   failure: TabFailure,
   count: number,
   random: () => number,
 ): Promise<DetectionResult> {
-  const detections: Detection[] = [];
+  const detections: FailureDetectionTimes[] = [];
   let accusations = 0;
   for (let i = 0; i < count; i++) {
     await settle(room);
@@ -102,7 +102,11 @@ async function freezeOne(room: BenchRoom): Promise<DetectionResult> {
 }
 
 /** Waits until the tab's node suspects the victim. */
-async function waitForSuspicion(tab: BenchTab, victim: BenchTab, endedMs: number): Promise<Detection> {
+async function waitForSuspicion(
+  tab: BenchTab,
+  victim: BenchTab,
+  endedMs: number,
+): Promise<FailureDetectionTimes> {
   // Look back far enough to include the victim's last message.
   const sinceMs = endedMs - 20 * heartbeatMs;
   let seen: readonly DetectorObservation[] = [];
@@ -124,7 +128,7 @@ async function waitForSuspicion(tab: BenchTab, victim: BenchTab, endedMs: number
   );
   return {
     suspectedMs: suspectedAtMs - endedMs,
-    lastMessageMs: (lastReceivedMs(seen, victim.id, suspectedAtMs) ?? endedMs) - endedMs,
+    lastMessageMs: (findLastReceivedMs(seen, victim.id, suspectedAtMs) ?? endedMs) - endedMs,
     linkEndedMs: ended === null ? null : ended.atMs - endedMs,
     trustedMs: null,
   };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { countFalseSuspicions, fixedTimeoutSuspicionMs, lastReceivedMs } from './fixed-timeout.js';
+import { computeFixedTimeoutSuspicionMs, countFalseSuspicions, findLastReceivedMs } from './fixed-timeout.js';
 import type { DetectorObservation } from './observations.js';
 
 const received = (atMs: number, node = 'a'): DetectorObservation => ({ atMs, what: 'received', node });
@@ -7,15 +7,15 @@ const ended: DetectorObservation = { atMs: 1_700, what: 'link-ended', node: 'a' 
 
 test('suspects a node one timeout after its last message, or as soon as its link closes', () => {
   const seen = [received(1_000), received(1_500), received(1_900, 'b')];
-  expect(fixedTimeoutSuspicionMs(seen, 'a', 1_000, 5_000)).toBe(2_500);
-  expect(fixedTimeoutSuspicionMs([...seen, ended], 'a', 1_000, 5_000)).toBe(1_700);
-  expect(fixedTimeoutSuspicionMs(seen, 'c', 1_000, 5_000)).toBeNull();
+  expect(computeFixedTimeoutSuspicionMs(seen, 'a', 1_000, 5_000)).toBe(2_500);
+  expect(computeFixedTimeoutSuspicionMs([...seen, ended], 'a', 1_000, 5_000)).toBe(1_700);
+  expect(computeFixedTimeoutSuspicionMs(seen, 'c', 1_000, 5_000)).toBeNull();
 });
 
-test('ignores messages that arrive after the given time', () => {
+test('ignores messages that arrive after the cut-off time when it computes when a node is suspected', () => {
   const seen = [received(1_000), received(9_000)];
-  expect(lastReceivedMs(seen, 'a', 5_000)).toBe(1_000);
-  expect(fixedTimeoutSuspicionMs(seen, 'a', 1_000, 5_000)).toBe(2_000);
+  expect(findLastReceivedMs(seen, 'a', 5_000)).toBe(1_000);
+  expect(computeFixedTimeoutSuspicionMs(seen, 'a', 1_000, 5_000)).toBe(2_000);
 });
 
 test('counts a gap longer than the timeout as a false suspicion only if another message follows', () => {

@@ -1,6 +1,6 @@
 import type { DetectorObservation } from './observations.js';
 
-/**
+/*
  * A textbook fixed-timeout failure detector, evaluated on the message arrivals that were recorded for the
  * real detector.
  */
@@ -9,13 +9,13 @@ import type { DetectorObservation } from './observations.js';
  * Returns the time at which a fixed timeout would suspect `node`: `timeoutMs` after its last message before
  * `untilMs`, or when its link closes if that is earlier. Returns null if no message was received.
  */
-export function fixedTimeoutSuspicionMs(
+export function computeFixedTimeoutSuspicionMs(
   seen: readonly DetectorObservation[],
   node: string,
   timeoutMs: number,
   untilMs: number,
 ): number | null {
-  const received = lastReceivedMs(seen, node, untilMs);
+  const received = findLastReceivedMs(seen, node, untilMs);
   if (received === null) return null;
   const ended = seen.find(
     (one) => one.node === node && one.what === 'link-ended' && one.atMs >= received && one.atMs <= untilMs,
@@ -24,7 +24,7 @@ export function fixedTimeoutSuspicionMs(
 }
 
 /** Returns the time of the last message from `node` before `untilMs`, or null if there is none. */
-export function lastReceivedMs(
+export function findLastReceivedMs(
   seen: readonly DetectorObservation[],
   node: string,
   untilMs: number,

@@ -2,9 +2,9 @@ import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { type RunningServer, startServer } from '../../support/server.js';
 import { createProfile, describeMachine, type MachineInfo } from '../browser.js';
-import { measureDetection } from './failures.js';
+import { measureFailureDetection } from './failures.js';
 import { observeQuietPeriod } from './quiet.js';
-import { type ConditionResult, formatDetectorTable } from './report.js';
+import { formatDetectorTable, type NetworkConditionResult } from './report.js';
 import { BenchRoom } from './room.js';
 
 const usage = `npm run bench -- detector-live [--quick] [--json]
@@ -33,7 +33,7 @@ function log(text: string): void {
 async function measure(
   server: RunningServer,
   size: Size,
-): Promise<readonly [MachineInfo, readonly ConditionResult[]]> {
+): Promise<readonly [MachineInfo, readonly NetworkConditionResult[]]> {
   const profile = await createProfile();
   try {
     const context = await profile.context();
@@ -50,23 +50,26 @@ async function measure(
   }
 }
 
-async function measureLossless(room: BenchRoom, { endings, stableMs }: Size): Promise<ConditionResult> {
+async function measureLossless(
+  room: BenchRoom,
+  { endings, stableMs }: Size,
+): Promise<NetworkConditionResult> {
   log('no failures');
   const quiet = await observeQuietPeriod(room, stableMs);
   log('closing tabs');
-  const closed = await measureDetection(room, 'closed', endings, Math.random);
+  const closed = await measureFailureDetection(room, 'closed', endings, Math.random);
   log('killing tabs');
-  const killed = await measureDetection(room, 'killed', endings, Math.random);
+  const killed = await measureFailureDetection(room, 'killed', endings, Math.random);
   log('freezing tabs');
-  const frozen = await measureDetection(room, 'frozen', endings, Math.random);
+  const frozen = await measureFailureDetection(room, 'frozen', endings, Math.random);
   return { name: '5 tabs, 2 of them hidden', heartbeatMs, closed, killed, frozen, quiet };
 }
 
-async function measureLossy(room: BenchRoom, { endings, lossyMs }: Size): Promise<ConditionResult> {
+async function measureLossy(room: BenchRoom, { endings, lossyMs }: Size): Promise<NetworkConditionResult> {
   log('20 % loss: no failures');
   const quiet = await observeQuietPeriod(room, lossyMs);
   log('killing tabs');
-  const killed = await measureDetection(room, 'killed', endings, Math.random);
+  const killed = await measureFailureDetection(room, 'killed', endings, Math.random);
   const name = '5 tabs, 2 of them hidden, 20 % loss';
   return { name, heartbeatMs, closed: null, killed, frozen: null, quiet };
 }

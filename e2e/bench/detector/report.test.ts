@@ -1,21 +1,28 @@
 import { expect, test } from 'vitest';
-import type { Detection, DetectionResult } from './failures.js';
-import { type ConditionResult, equalTimeoutMs, formatDetectorTable } from './report.js';
+import type { DetectionResult, FailureDetectionTimes } from './failures.js';
+import { computeEquivalentTimeoutMs, formatDetectorTable, type NetworkConditionResult } from './report.js';
 
-const detection = (suspectedMs: number, lastMessageMs: number, more: Partial<Detection> = {}): Detection => ({
+const detection = (
+  suspectedMs: number,
+  lastMessageMs: number,
+  more: Partial<FailureDetectionTimes> = {},
+): FailureDetectionTimes => ({
   suspectedMs,
   lastMessageMs,
   linkEndedMs: null,
   trustedMs: null,
   ...more,
 });
-const figures = (...all: readonly Detection[]): DetectionResult => ({ detections: all, accusations: 0 });
+const figures = (...all: readonly FailureDetectionTimes[]): DetectionResult => ({
+  detections: all,
+  accusations: 0,
+});
 
 /**
- * In the quiet period, one node receives messages at 100 and 3,000 ms and suspects their sender once in
- * between.
+ * Sample measurements. In their failure-free period, one node receives messages at 100 and 3,000 ms and
+ * wrongly suspects the sender once in between.
  */
-const condition: ConditionResult = {
+const condition: NetworkConditionResult = {
   name: 'two tabs',
   heartbeatMs: 500,
   closed: figures(detection(140, -200, { linkEndedMs: 30 })),
@@ -34,10 +41,10 @@ const condition: ConditionResult = {
 };
 
 test("the fixed timeout is chosen to match the real detector's mean detection time for a killed tab", () => {
-  expect(equalTimeoutMs(condition)).toBe(1_700);
+  expect(computeEquivalentTimeoutMs(condition)).toBe(1_700);
 });
 
-test('the table has a row for each detector, based on the same arrivals', () => {
+test('the table has one row for the real failure detector and one for a fixed timeout applied to the same messages', () => {
   expect(formatDetectorTable([condition]).split('\n').slice(2)).toEqual([
     '| two tabs | phi and gossip | 140 / 140 | 1500 / 1600 | 3.0 | 1500 / 1500 | 90 / 90 | 0 | 1 | 1.0 | 60 |',
     '| two tabs | fixed, 1700 ms | 30 / 30 | 1500 / 1600 | 3.0 | 1650 / 1650 | - | - | 1 | 1.0 | 60 |',

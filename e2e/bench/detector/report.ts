@@ -1,5 +1,5 @@
-import { summarise } from '../statistics.js';
-import type { Detection, DetectionResult } from './failures.js';
+import { summariseSamples } from '../statistics.js';
+import type { DetectionResult, FailureDetectionTimes } from './failures.js';
 import { countFalseSuspicions } from './fixed-timeout.js';
 import type { QuietPeriod } from './quiet.js';
 
@@ -7,7 +7,7 @@ import type { QuietPeriod } from './quiet.js';
  * The measurements under one network condition: detection times for each kind of failure, and a period
  * without failures.
  */
-export type ConditionResult = {
+export type NetworkConditionResult = {
   readonly name: string;
   readonly heartbeatMs: number;
   readonly closed: DetectionResult | null;
@@ -31,20 +31,20 @@ const columns = [
 ] as const;
 
 /** Formats a Markdown table with two rows per condition. Times are shown as median / worst. */
-export function formatDetectorTable(conditions: readonly ConditionResult[]): string {
+export function formatDetectorTable(conditions: readonly NetworkConditionResult[]): string {
   const lines = conditions.flatMap((condition) => [phiRow(condition), fixedRow(condition)]);
   return [columns, columns.map(() => '---'), ...lines].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
 }
 
 /** Returns the fixed timeout that would detect a killed tab as fast as the real detector does on average. */
-export function equalTimeoutMs({ killed }: ConditionResult): number {
+export function computeEquivalentTimeoutMs({ killed }: NetworkConditionResult): number {
   const silences = killed.detections.map(({ suspectedMs, lastMessageMs }) => suspectedMs - lastMessageMs);
   return silences.reduce((sum, silence) => sum + silence, 0) / silences.length;
 }
 
-function phiRow(condition: ConditionResult): readonly string[] {
+function phiRow(condition: NetworkConditionResult): readonly string[] {
   const { name, closed, killed, frozen, quiet } = condition;
-  const suspected = ({ suspectedMs }: Detection): number => suspectedMs;
+  const suspected = ({ suspectedMs }: FailureDetectionTimes): number => suspectedMs;
   const wrong = quiet.seen.flat().filter(({ what }) => what === 'suspected').length;
   return [
     name,
@@ -60,13 +60,13 @@ function phiRow(condition: ConditionResult): readonly string[] {
 }
 
 /**
- * Builds the row for the fixed timeout, from the same arrivals. Its behaviour after a thaw is omitted,
- * because the thawed node's arrivals do not determine it.
+ * Builds the table row for a fixed-timeout detector, evaluated on the message arrivals recorded for the real
+ * detector. It omits what happens after a frozen tab resumes, which those arrivals do not determine.
  */
-function fixedRow(condition: ConditionResult): readonly string[] {
+function fixedRow(condition: NetworkConditionResult): readonly string[] {
   const { name, closed, killed, frozen, quiet } = condition;
-  const timeoutMs = equalTimeoutMs(condition);
-  const suspected = ({ lastMessageMs, linkEndedMs }: Detection): number =>
+  const timeoutMs = computeEquivalentTimeoutMs(condition);
+  const suspected = ({ lastMessageMs, linkEndedMs }: FailureDetectionTimes): number =>
     Math.min(lastMessageMs + timeoutMs, linkEndedMs ?? Number.POSITIVE_INFINITY);
   const wrong = quiet.seen.reduce((sum, seen) => sum + countFalseSuspicions(seen, timeoutMs), 0);
   return [
@@ -82,14 +82,17 @@ function fixedRow(condition: ConditionResult): readonly string[] {
   ];
 }
 
-function times(figures: DetectionResult | null, of: (noticed: Detection) => number): string {
+function times(figures: DetectionResult | null, of: (noticed: FailureDetectionTimes) => number): string {
   if (figures === null) return '-';
-  const { p50, max } = summarise(figures.detections.map(of));
+  const { p50, max } = summariseSamples(figures.detections.map(of));
   return `${p50.toFixed(0)} / ${max.toFixed(0)}`;
 }
 
-function heartbeats({ killed, heartbeatMs }: ConditionResult, of: (noticed: Detection) => number): string {
-  return (summarise(killed.detections.map(of)).p50 / heartbeatMs).toFixed(1);
+function heartbeats(
+  { killed, heartbeatMs }: NetworkConditionResult,
+  of: (noticed: FailureDetectionTimes) => number,
+): string {
+  return (summariseSamples(killed.detections.map(of)).p50 / heartbeatMs).toFixed(1);
 }
 
 function rates(wrong: number, { forMs }: QuietPeriod): readonly string[] {

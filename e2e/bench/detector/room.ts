@@ -1,10 +1,15 @@
 import type { BrowserContext, Page } from '@playwright/test';
 import type { Page as BackgroundPage, Browser } from 'puppeteer-core';
-import { freezePage, hidePages, launchWithBackground, openInRoom } from '../../support/background.js';
+import {
+  freezePage,
+  hidePages,
+  launchBrowserWithBackgroundTabs,
+  openPageInRoom,
+} from '../../support/background.js';
 import { openTab } from '../../support/tabs.js';
 import { browserOptions } from '../browser.js';
 
-/** One tab of the benchmark room, in either browser. */
+/** One tab of the benchmark room, in either the browser for visible tabs or the one for hidden tabs. */
 export type BenchTab = {
   readonly id: string;
   readonly url: string;
@@ -54,7 +59,7 @@ export class BenchRoom {
       Array.from({ length: count }, (_, i) => `${origin}/?room=${code}&name=${kind}${i + 1}`);
     const visible = [host];
     for (const url of urls('visible', counts.visible - 1)) visible.push(await visibleTab(context, url));
-    const browser = await launchWithBackground(browserOptions());
+    const browser = await launchBrowserWithBackgroundTabs(browserOptions());
     const hidden: HiddenTab[] = [];
     for (const url of urls('hidden', counts.hidden)) hidden.push(await hiddenTab(browser, url));
     await hidePages(
@@ -87,7 +92,7 @@ export class BenchRoom {
       await waitUntil(() => tab.run(() => window.quorate.status().running, null), 'a node is running');
   }
 
-  /** Closes the tab normally, so that it sends a goodbye. */
+  /** Closes the tab normally, so that it notifies its peers. */
   async close({ page }: VisibleTab): Promise<void> {
     await page.close({ runBeforeUnload: false });
   }
@@ -115,7 +120,7 @@ export class BenchRoom {
     return back;
   }
 
-  /** Drops each data plane message with probability `rate`. */
+  /** Makes the network drop each protocol message with probability `rate`. */
   async setLossRate(rate: number): Promise<void> {
     await this.host.run(
       (given) =>
@@ -154,11 +159,14 @@ async function visibleTab(context: BrowserContext, url: string): Promise<Visible
 }
 
 async function hiddenTab(browser: Browser, url: string): Promise<HiddenTab> {
-  const page = await openInRoom(browser, url);
+  const page = await openPageInRoom(browser, url);
   return { ...(await tabOf((text) => page.evaluate(text))), url: page.url(), page };
 }
 
-/** Scripts are passed as text, because Playwright and Puppeteer have incompatible types for `evaluate`. */
+/**
+ * Wraps a page's `evaluate` function as a benchmark tab. Scripts are passed as text, because Playwright and
+ * Puppeteer have incompatible types for `evaluate`.
+ */
 async function tabOf(evaluate: (text: string) => Promise<unknown>): Promise<Pick<BenchTab, 'id' | 'run'>> {
   const run: BenchTab['run'] = async <Given, Result>(
     script: (given: Given) => Result | Promise<Result>,

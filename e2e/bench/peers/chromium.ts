@@ -2,7 +2,7 @@ import { readlinkSync } from 'node:fs';
 import path from 'node:path';
 import { type BrowserContext, chromium } from '@playwright/test';
 import { browserOptions } from '../browser.js';
-import { type ChildProcesses, fetchText, freePorts } from './processes.js';
+import { type ChildProcesses, fetchText, findFreePorts } from './processes.js';
 
 /**
  * Starts a Chromium in which background tabs are hidden. In a browser that Playwright launches, all tabs
@@ -10,7 +10,7 @@ import { type ChildProcesses, fetchText, freePorts } from './processes.js';
  */
 export async function startChromium(processes: ChildProcesses): Promise<BrowserContext> {
   const { executablePath = chromium.executablePath(), args = [] } = browserOptions();
-  const [port] = await freePorts(1);
+  const [port] = await findFreePorts(1);
   const profile = path.join(processes.folder, 'profile');
   const own = ['--headless=new', `--remote-debugging-port=${port}`, `--user-data-dir=${profile}`];
   processes.start(executablePath, [...args, ...own, 'about:blank']);

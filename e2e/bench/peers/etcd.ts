@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import http2 from 'node:http2';
 import path from 'node:path';
-import { type ChildProcesses, fetchText, freePorts } from './processes.js';
+import { type ChildProcesses, fetchText, findFreePorts } from './processes.js';
 import type { ComparedSystem } from './writes.js';
 
 /** Starts an etcd cluster of `count` members with default settings and connects to its leader. */
@@ -10,7 +10,7 @@ export async function startEtcd(
   program: string,
   count: number,
 ): Promise<ComparedSystem> {
-  const ports = await freePorts(2 * count);
+  const ports = await findFreePorts(2 * count);
   const members = Array.from({ length: count }, (_, i) => ({
     name: `etcd-${i + 1}`,
     clients: `http://127.0.0.1:${ports[2 * i]}`,

@@ -4,13 +4,13 @@ import type { BrowserContext } from '@playwright/test';
 import type { Json } from '../../../client/src/api/types.js';
 import { repositoryRoot } from '../../support/root.js';
 import { startServer } from '../../support/server.js';
-import { type Tab, tolerantTimeouts } from '../../support/tabs.js';
+import { generousRaftTimeouts, type Tab } from '../../support/tabs.js';
 import { describeMachine } from '../browser.js';
 import { Cluster } from '../cluster.js';
 import { measureLatency, measureThroughput, warmUp } from '../commits.js';
-import type { BenchSize, PeersOptions } from '../options.js';
+import type { BenchSampleSizes, SystemComparisonOptions } from '../options.js';
 import { type DurableBaselineResult, measureDurableBaseline } from '../quorum.js';
-import { summarise } from '../statistics.js';
+import { summariseSamples } from '../statistics.js';
 import { startChromium } from './chromium.js';
 import { startEtcd } from './etcd.js';
 import { ChildProcesses, findProgram } from './processes.js';
@@ -19,22 +19,23 @@ import { type ComparedSystem, measureSystemWrites, type WriteResult } from './wr
 import { startZookeeper } from './zookeeper.js';
 
 /**
- * Timeouts close to those of the compared system, or as long as allowed, so that a slow machine is not
- * mistaken for a failed leader.
+ * The Quorate protocols to compare, with their options. Timeouts are close to etcd's and ZooKeeper's, or as
+ * long as allowed, so that a slow machine is not mistaken for a failed leader.
  */
 const ours = {
-  raft: { name: 'Raft', options: tolerantTimeouts },
+  raft: { name: 'Raft', options: generousRaftTimeouts },
   zab: { name: 'ZAB', options: { tickMs: 250, syncLimit: 20, initLimit: 100 } },
 } as const satisfies { readonly [protocol: string]: { readonly name: string; readonly options: Json } };
 
 type Logger = (text: string) => void;
 
 /**
- * Compares Raft with etcd and ZAB with ZooKeeper, and measures the bare replication loop before and after.
- * Only one system runs at a time. Throws `UsageError` if a required program is missing.
+ * Compares Quorate's Raft with etcd and its ZAB with ZooKeeper. A baseline, replication without a consensus
+ * protocol, is measured before and after. Only one system runs at a time. Throws `UsageError` if a required
+ * program is missing.
  */
 export async function compareWithOtherSystems(
-  { tabs, size }: PeersOptions,
+  { tabs, size }: SystemComparisonOptions,
   log: Logger,
 ): Promise<SystemComparison> {
   const etcd = findProgram('etcd', '/usr/bin', 'etcd-server');
@@ -87,7 +88,7 @@ function logResult(figures: WriteResult, log: Logger): WriteResult {
 function pooled(before: DurableBaselineResult, after: DurableBaselineResult): WriteResult {
   return {
     name: 'bare loop',
-    latency: summarise([...before.tookMs, ...after.tookMs]),
+    latency: summariseSamples([...before.tookMs, ...after.tookMs]),
     perSecond: (before.valuesPerSecond + after.valuesPerSecond) / 2,
     elections: 0,
   };
@@ -99,7 +100,7 @@ async function measureQuorate(
   url: string,
   protocol: keyof typeof ours,
   tabs: number,
-  size: BenchSize,
+  size: BenchSampleSizes,
 ): Promise<WriteResult> {
   const { name, options } = ours[protocol];
   const cluster = await Cluster.open(context, url, tabs);
@@ -108,7 +109,7 @@ async function measureQuorate(
   const { tookMs, elections } = await measureLatency(await leaderInFront(cluster), size);
   const { perSecond } = await measureThroughput(await leaderInFront(cluster), size);
   await cluster.close();
-  return { name, latency: summarise(tookMs), perSecond, elections };
+  return { name, latency: summariseSamples(tookMs), perSecond, elections };
 }
 
 async function leaderInFront(cluster: Cluster): Promise<Tab> {

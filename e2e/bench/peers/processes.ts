@@ -87,7 +87,7 @@ export function findProgram(program: string, debianFolder: string, debianPackage
 }
 
 /** Returns `count` unused loopback ports. */
-export async function freePorts(count: number): Promise<readonly number[]> {
+export async function findFreePorts(count: number): Promise<readonly number[]> {
   const servers = Array.from({ length: count }, () => createServer().listen(0, '127.0.0.1'));
   await Promise.all(servers.map((server) => once(server, 'listening')));
   const ports = servers.map(portOf);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { summarise } from '../statistics.js';
+import { summariseSamples } from '../statistics.js';
 import { formatComparisonJson, formatComparisonReport, type SystemComparison } from './report.js';
 import type { WriteResult } from './writes.js';
 
@@ -16,7 +16,7 @@ const machine = {
 
 const figuresOf = (name: string, ms: number, perSecond: number, elections = 0): WriteResult => ({
   name,
-  latency: summarise([ms]),
+  latency: summariseSamples([ms]),
   perSecond,
   elections,
 });
@@ -29,7 +29,7 @@ const figures: SystemComparison = {
   pairs: [{ ours: figuresOf('Raft', 6, 1_000, 2), peer: figuresOf('etcd 3', 3, 4_000) }],
 };
 
-test('compares Quorate with the other system and the bare loop, and the other system with the bare loop only', () => {
+test('the report gives Quorate’s results relative to etcd or ZooKeeper, and both relative to the no-protocol baseline', () => {
   const cells = formatComparisonReport(figures)
     .split('\n')
     .slice(-3)
@@ -45,7 +45,7 @@ test('compares Quorate with the other system and the bare loop, and the other sy
   ]);
 });
 
-test("includes each pair's ratios in the JSON output", () => {
+test('the JSON output includes the latency and throughput ratios for each pair of compared systems', () => {
   expect(JSON.parse(formatComparisonJson(figures))).toMatchObject({
     tabs: 5,
     pairs: [

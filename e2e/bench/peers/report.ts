@@ -10,7 +10,10 @@ export type SystemComparison = {
   readonly pairs: readonly { readonly ours: WriteResult; readonly peer: WriteResult }[];
 };
 
-/** Results divided by those of a reference, which is either the other system or the bare loop. */
+/**
+ * Latency and throughput divided by those of a reference: etcd, ZooKeeper, or replication without a consensus
+ * protocol.
+ */
 type Ratios = { readonly p50: number; readonly p95: number; readonly perSecond: number };
 
 function ratiosOf(figures: WriteResult, reference: WriteResult): Ratios {

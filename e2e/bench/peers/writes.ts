@@ -1,6 +1,6 @@
-import { inFlight, valueBytes } from '../commits.js';
-import type { BenchSize } from '../options.js';
-import { median, type SampleSummary, summarise } from '../statistics.js';
+import { putsInFlight, valueBytes } from '../commits.js';
+import type { BenchSampleSizes } from '../options.js';
+import { median, type SampleSummary, summariseSamples } from '../statistics.js';
 
 /** A connection to the leader of a system that Quorate is compared with. */
 export type ComparedSystem = {
@@ -25,7 +25,7 @@ export type WriteResult = {
  */
 export const benchKeys = {
   latency: Array.from({ length: 16 }, (_, i) => `/bench/latency/${i}`),
-  load: Array.from({ length: inFlight }, (_, i) => `/bench/load/${i}`),
+  load: Array.from({ length: putsInFlight }, (_, i) => `/bench/load/${i}`),
 } as const;
 
 const value = 'v'.repeat(valueBytes);
@@ -36,7 +36,7 @@ const value = 'v'.repeat(valueBytes);
  */
 export async function measureSystemWrites(
   { name, put, close }: ComparedSystem,
-  size: BenchSize,
+  size: BenchSampleSizes,
 ): Promise<WriteResult> {
   await putConcurrently(put, size.warmUpMs);
   await putSequentially(put, size.warmUp);
@@ -46,7 +46,7 @@ export async function measureSystemWrites(
   for (let i = 0; i < size.throughputRepeats; i += 1)
     repeats.push(await putConcurrently(put, size.throughputMs));
   close();
-  return { name, latency: summarise(tookMs), perSecond: median(repeats), elections: 0 };
+  return { name, latency: summariseSamples(tookMs), perSecond: median(repeats), elections: 0 };
 }
 
 async function putSequentially(put: ComparedSystem['put'], count: number): Promise<readonly number[]> {

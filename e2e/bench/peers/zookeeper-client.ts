@@ -1,11 +1,11 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import {
-  connectRequest,
-  createRequest,
+  encodeConnectRequest,
+  encodeCreateRequest,
+  encodeSetDataRequest,
   MessageFramer,
   parseReplyHeader,
-  setDataRequest,
 } from './zookeeper-wire.js';
 
 /**
@@ -40,16 +40,16 @@ export class ZookeeperClient {
     const socket = connect(port, '127.0.0.1');
     await once(socket, 'connect');
     const client = new ZookeeperClient(socket);
-    await client.#send(connectRequest(sessionTimeoutMs));
+    await client.#send(encodeConnectRequest(sessionTimeoutMs));
     return client;
   }
 
   create(path: string): Promise<void> {
-    return this.#request((xid) => createRequest(xid, path));
+    return this.#request((xid) => encodeCreateRequest(xid, path));
   }
 
   setData(path: string, data: string): Promise<void> {
-    return this.#request((xid) => setDataRequest(xid, path, data));
+    return this.#request((xid) => encodeSetDataRequest(xid, path, data));
   }
 
   close(): void {

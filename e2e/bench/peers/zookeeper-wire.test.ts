@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import {
-  connectRequest,
-  createRequest,
+  encodeConnectRequest,
+  encodeCreateRequest,
+  encodeSetDataRequest,
   MessageFramer,
   parseReplyHeader,
-  setDataRequest,
 } from './zookeeper-wire.js';
 
 /** Parses hexadecimal bytes, ignoring spaces. */
@@ -12,20 +12,20 @@ const bytes = (hex: string): Buffer => Buffer.from(hex.replaceAll(' ', ''), 'hex
 
 test('encodes a connect request with no last zxid, session ID or password', () => {
   const password = `00000010 ${'00'.repeat(16)}`;
-  expect(connectRequest(40_000)).toEqual(
+  expect(encodeConnectRequest(40_000)).toEqual(
     bytes(`0000002c 00000000 0000000000000000 00009c40 0000000000000000 ${password}`),
   );
 });
 
 test('encodes a create request for an empty persistent znode with an open ACL', () => {
   const world = '0000001f 00000005 776f726c64 00000006 616e796f6e65';
-  expect(createRequest(7, '/a')).toEqual(
+  expect(encodeCreateRequest(7, '/a')).toEqual(
     bytes(`00000031 00000007 00000001 00000002 2f61 00000000 00000001 ${world} 00000000`),
   );
 });
 
 test('encodes a setData request that matches any version', () => {
-  expect(setDataRequest(8, '/a', 'v')).toEqual(
+  expect(encodeSetDataRequest(8, '/a', 'v')).toEqual(
     bytes('00000017 00000008 00000005 00000002 2f61 00000001 76 ffffffff'),
   );
 });

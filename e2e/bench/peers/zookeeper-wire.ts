@@ -8,19 +8,19 @@ const allPermissions = 31;
 const anyVersion = -1;
 
 /** Encodes a request for a new session that expires after `sessionTimeoutMs` of inactivity. */
-export function connectRequest(sessionTimeoutMs: number): Buffer {
+export function encodeConnectRequest(sessionTimeoutMs: number): Buffer {
   const [protocol, lastZxid, session, password] = [int(0), long(0n), long(0n), buffer(Buffer.alloc(16))];
   return message(protocol, lastZxid, int(sessionTimeoutMs), session, password);
 }
 
 /** Encodes a request to create an empty persistent znode with an open ACL. */
-export function createRequest(xid: number, path: string): Buffer {
+export function encodeCreateRequest(xid: number, path: string): Buffer {
   const access = [int(1), int(allPermissions), text('world'), text('anyone')];
   const persistent = int(0);
   return message(int(xid), int(types.create), text(path), text(''), ...access, persistent);
 }
 
-export function setDataRequest(xid: number, path: string, data: string): Buffer {
+export function encodeSetDataRequest(xid: number, path: string, data: string): Buffer {
   return message(int(xid), int(types.setData), text(path), text(data), int(anyVersion));
 }
 

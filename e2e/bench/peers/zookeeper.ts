@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import path from 'node:path';
 import { text } from 'node:stream/consumers';
-import { type ChildProcesses, freePorts } from './processes.js';
+import { type ChildProcesses, findFreePorts } from './processes.js';
 import { benchKeys, type ComparedSystem } from './writes.js';
 import { ZookeeperClient } from './zookeeper-client.js';
 
@@ -24,7 +24,7 @@ export async function startZookeeper(
   { java, classes }: JavaPrograms,
   count: number,
 ): Promise<ComparedSystem> {
-  const ports = await freePorts(3 * count);
+  const ports = await findFreePorts(3 * count);
   const servers = Array.from({ length: count }, (_, i) => ({
     id: i + 1,
     port: ports[3 * i] ?? 0,

@@ -22,7 +22,7 @@ export async function waitUntil(
   }
 }
 
-export async function freePort(): Promise<number> {
+export async function findFreePort(): Promise<number> {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
   const { port } = server.address() as AddressInfo;
@@ -31,7 +31,7 @@ export async function freePort(): Promise<number> {
 }
 
 /** Returns the HTTP status of a GET request, or 0 if the request fails. */
-export function httpStatusOf(url: string): Promise<number> {
+export function fetchHttpStatus(url: string): Promise<number> {
   return fetch(url).then(
     ({ status }) => status,
     () => 0,
@@ -117,10 +117,10 @@ export type TestDeployment = {
 
 /** Creates a signaling server process without starting it. */
 export async function createServerProcess(redisUrl: string, ...options: string[]): Promise<ManagedProcess> {
-  const port = await freePort();
+  const port = await findFreePort();
   const main = path.join(repositoryRoot, 'signaling-server/dist/src/main.js');
   const args = `--port ${port} --host 127.0.0.1 --stun off --trust-proxy loopback --drain 5`.split(' ');
-  const isReady = async (url: string) => (await httpStatusOf(`${url}/readyz`)) === 200;
+  const isReady = async (url: string) => (await fetchHttpStatus(`${url}/readyz`)) === 200;
   return new ManagedProcess(
     port,
     [process.execPath, main, ...args, ...options],
@@ -130,7 +130,7 @@ export async function createServerProcess(redisUrl: string, ...options: string[]
 }
 
 export async function startDeployment(...serverOptions: string[]): Promise<TestDeployment> {
-  const redisPort = String(await freePort());
+  const redisPort = String(await findFreePort());
   const redisCommand = async (...command: string[]) => {
     const env = { ...process.env, REDISCLI_AUTH: password };
     return (await promisify(execFile)('redis-cli', ['-p', redisPort, ...command], { env })).stdout.trim();
@@ -147,7 +147,7 @@ export async function startDeployment(...serverOptions: string[]): Promise<TestD
   );
   const server = () => createServerProcess(`redis://:${password}@127.0.0.1:${redisPort}`, ...serverOptions);
   const servers = [await server(), await server()] as const;
-  const port = await freePort();
+  const port = await findFreePort();
   const balancer = new ManagedProcess(
     port,
     ['haproxy', '-db', '-f', path.join(repositoryRoot, 'signaling-server/deploy/haproxy.cfg')],
@@ -156,7 +156,7 @@ export async function startDeployment(...serverOptions: string[]): Promise<TestD
       QUORATE_SERVER_1: `127.0.0.1:${servers[0].port}`,
       QUORATE_SERVER_2: `127.0.0.1:${servers[1].port}`,
     },
-    async (url) => (await httpStatusOf(`${url}/readyz`)) === 200,
+    async (url) => (await fetchHttpStatus(`${url}/readyz`)) === 200,
   );
   const stop = async () => {
     await Promise.all([balancer, ...servers, redis].map((program) => program.stop()));

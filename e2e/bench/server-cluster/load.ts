@@ -2,17 +2,21 @@ import path from 'node:path';
 import process from 'node:process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
-  freePort,
-  httpStatusOf,
+  fetchHttpStatus,
+  findFreePort,
   ManagedProcess,
   startDeployment,
   type TestDeployment,
   waitUntil,
 } from './deployment.js';
-import { createRingCheck, hasConsistentMembers, SimulatedTab } from './tab.js';
+import { createRingDeliveryCheck, hasConsistentMembers, SimulatedTab } from './tab.js';
 
-export type LoadOptions = { readonly rooms: number; readonly tabs: number; readonly minutes: number };
-export type JoinCost = { readonly perSecond: number; readonly cpuMsEach: number; readonly bytesEach: number };
+export type LoadTestOptions = { readonly rooms: number; readonly tabs: number; readonly minutes: number };
+export type RoomJoinMetrics = {
+  readonly perSecond: number;
+  readonly cpuMsEach: number;
+  readonly bytesEach: number;
+};
 export type LoadTestResult = Awaited<ReturnType<typeof runLoadTest>>;
 
 type Room = { readonly code: string; readonly tabs: SimulatedTab[] };
@@ -37,14 +41,14 @@ async function joinTab(url: string, code: string, transport?: 'polling'): Promis
 }
 
 /**
- * Fills the rooms and measures the cost. All clients come from one address, and one client per room uses long
- * polling.
+ * Joins all simulated tabs to their rooms, and measures the join rate and the servers' CPU time and memory
+ * per join. All clients come from one address, and one client per room uses long polling.
  */
 async function fill(
   url: string,
   servers: readonly ManagedProcess[],
-  load: LoadOptions,
-): Promise<{ rooms: Room[]; filling: JoinCost }> {
+  load: LoadTestOptions,
+): Promise<{ rooms: Room[]; filling: RoomJoinMetrics }> {
   const before = {
     cpu: await total(servers, cpu),
     memory: await total(servers, memory),
@@ -75,14 +79,14 @@ function disconnectAll(rooms: readonly Room[]): void {
   for (const { socket } of rooms.flatMap(({ tabs }) => tabs)) socket.disconnect();
 }
 
-async function fillBare(load: LoadOptions): Promise<JoinCost> {
-  const port = await freePort();
+async function fillBare(load: LoadTestOptions): Promise<RoomJoinMetrics> {
+  const port = await findFreePort();
   const main = path.join(import.meta.dirname, 'bare-server.js');
   const bare = new ManagedProcess(
     port,
     [process.execPath, main, String(port)],
     {},
-    async (url) => (await httpStatusOf(url)) === 200,
+    async (url) => (await fetchHttpStatus(url)) === 200,
   );
   await bare.start();
   const { rooms, filling } = await fill(bare.url, [bare], load);
@@ -92,8 +96,8 @@ async function fillBare(load: LoadOptions): Promise<JoinCost> {
 }
 
 /**
- * Makes the tabs send packets and signals, and replaces one member every second. Returns a function that
- * stops this and resolves to the counts.
+ * Starts background load: the tabs send relay packets and signaling messages, and every second one room
+ * member is replaced. Returns a function that stops the load and resolves to its statistics.
  */
 function startTraffic(url: string, rooms: readonly Room[]) {
   const counts = { newcomers: 0, newcomersRefused: 0, packets: 0, signals: 0 };
@@ -156,7 +160,7 @@ async function kill({ servers: [victim] }: TestDeployment, rooms: readonly Room[
  * circulate in each room.
  */
 async function checkRooms(rooms: readonly Room[]) {
-  let split = rooms.map(({ tabs }) => ({ tabs, isRingComplete: createRingCheck(tabs) }));
+  let split = rooms.map(({ tabs }) => ({ tabs, isRingComplete: createRingDeliveryCheck(tabs) }));
   for (let round = 0; round < 30 && split.length > 0; round++) {
     split = split.filter(({ tabs, isRingComplete }) => !(isRingComplete() && hasConsistentMembers(tabs)));
     await sleep(1000);
@@ -172,7 +176,7 @@ async function checkRooms(rooms: readonly Room[]) {
 /**
  * Runs the load test: fills the rooms, kills a server after a third of the time and restarts it at half time.
  */
-export async function runLoadTest(load: LoadOptions) {
+export async function runLoadTest(load: LoadTestOptions) {
   log('filling a bare socket.io server');
   const bare = await fillBare(load);
   const site = await startDeployment();

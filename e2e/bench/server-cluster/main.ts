@@ -2,7 +2,7 @@
 import { availableParallelism, loadavg } from 'node:os';
 import process from 'node:process';
 import { parseArgs } from 'node:util';
-import { type JoinCost, type LoadOptions, type LoadTestResult, runLoadTest } from './load.js';
+import { type LoadTestOptions, type LoadTestResult, type RoomJoinMetrics, runLoadTest } from './load.js';
 
 const usage = `npm run bench -- server-cluster [--rooms 200] [--tabs 25] [--minutes 10] [--json]
 
@@ -11,7 +11,7 @@ and restarts one server. Fails if a member is lost or a room is split. Requires 
 haproxy; their services do not need to be running.`;
 
 function report({ load, bare, filling, killed, end, ...run }: LoadTestResult): string {
-  const compareWithBaseline = (key: keyof JoinCost, unit = 1, digits = 0) =>
+  const compareWithBaseline = (key: keyof RoomJoinMetrics, unit = 1, digits = 0) =>
     `${(filling[key] / unit).toFixed(digits)}, ${(filling[key] / bare[key]).toFixed(2)} of bare socket.io's ${(bare[key] / unit).toFixed(digits)}`;
   const seconds = (ms: number) => `${(ms / 1000).toFixed(1)} s`;
   const megabytes = (bytes: number) => `${(bytes / 1e6).toFixed(0)} MB`;
@@ -57,7 +57,7 @@ try {
   });
   if (values.help) process.stdout.write(`${usage}\n`);
   else {
-    const load: LoadOptions = {
+    const load: LoadTestOptions = {
       rooms: parseInteger('rooms', values.rooms, 1, 1000),
       tabs: parseInteger('tabs', values.tabs, 2, 100),
       minutes: parseInteger('minutes', values.minutes, 1, 600),

@@ -6,13 +6,13 @@ import { afterEach, beforeAll, beforeEach, expect, it, onTestFinished } from 'vi
 import { repositoryRoot } from '../../support/root.js';
 import {
   createServerProcess,
-  httpStatusOf,
+  fetchHttpStatus,
   type ManagedProcess,
   startDeployment,
   type TestDeployment,
   waitUntil,
 } from './deployment.js';
-import { createRingCheck, hasConsistentMembers, SimulatedTab, type TabKeyPair } from './tab.js';
+import { createRingDeliveryCheck, hasConsistentMembers, SimulatedTab, type TabKeyPair } from './tab.js';
 
 let site: TestDeployment;
 let one: ManagedProcess;
@@ -48,7 +48,7 @@ async function fillRoom(first: SimulatedTab, ...others: SimulatedTab[]): Promise
 
 async function expectRoomWorks(room: readonly SimulatedTab[]): Promise<void> {
   await waitUntil('the member lists are consistent', () => hasConsistentMembers(room));
-  await waitUntil('packets circulate', createRingCheck(room));
+  await waitUntil('packets circulate', createRingDeliveryCheck(room));
   expect(room.filter(({ packets, isReplaced }) => packets.outOfOrder > 0 || isReplaced)).toHaveLength(0);
 }
 
@@ -77,7 +77,7 @@ const waitForServerCount = (server: ManagedProcess, count: number) =>
     async () => (await server.metric('quorate_servers')) === count,
   );
 
-it('tabs on two servers share one room, with signals, in-order packets and leave events', async () => {
+it('tabs on two different servers share one room and exchange signals, ordered packets and leave events', async () => {
   const [ann, ben] = [tabAt(one), tabAt(two)];
   await fillRoom(ann, ben);
   const signals: unknown[] = [];
@@ -102,7 +102,7 @@ it('a new room code works on the other server immediately, and a wrong code is r
   }
 });
 
-it('a membership can be taken over on the other server only with proof of identity', async () => {
+it('a second connection can take over a node ID through the other server only if it proves that it has the private key', async () => {
   const [ann, ben] = [tabAt(one), tabAt(two)];
   const code = await fillRoom(ann, ben);
   const answer = await tabAt(two).socket.emitWithAck('join', { code, name: 'eve', nodeId: ann.nodeId });
@@ -114,9 +114,9 @@ it('a membership can be taken over on the other server only with proof of identi
   expect(await one.metric('quorate_members')).toBe(0);
 });
 
-it('long polling sticks to its server even when that is not ready, and the load balancer exposes no metrics or cookies', async () => {
+it('the load balancer keeps long-polling clients on their server even when it is not ready, and exposes no metrics or cookies', async () => {
   const { room } = await openRoomViaBalancer();
-  expect(await httpStatusOf(`${site.balancer.url}/metrics`)).toBe(403);
+  expect(await fetchHttpStatus(`${site.balancer.url}/metrics`)).toBe(403);
   const handshake = await fetch(`${site.balancer.url}/socket.io/?EIO=4&transport=polling`);
   expect(handshake.headers.get('set-cookie')).toBeNull();
   await site.redis.stop();
@@ -127,7 +127,7 @@ it('long polling sticks to its server even when that is not ready, and the load 
   expect(room.map(({ connections }) => connections)).toEqual(room.map(() => 1));
 });
 
-it('when a server is killed, its tabs move, departed members are removed, and it learns the room again after a restart', async () => {
+it('the tabs of a killed server move to the other server, and the killed server recovers the member list after it restarts', async () => {
   const { room, code } = await openRoomViaBalancer();
   const gone = tabAt(one);
   await gone.join(code);
@@ -140,7 +140,7 @@ it('when a server is killed, its tabs move, departed members are removed, and it
   await admit(room, code, one);
 });
 
-it('stale memberships on a server that resumes after a freeze do not replace current ones', async () => {
+it('a server that resumes after a freeze does not overwrite current room memberships with its stale ones', async () => {
   const { room, code } = await openRoomViaBalancer();
   one.signal('SIGSTOP');
   await waitUntil('all tabs have moved', async () => (await two.metric('quorate_members')) === room.length);
@@ -155,7 +155,7 @@ it('a rolling upgrade drains and restarts each server in turn, and the logs cont
     const stopped = server.stop('SIGTERM');
     await waitUntil(
       'the server is not ready',
-      async () => (await httpStatusOf(`${server.url}/readyz`)) !== 200,
+      async () => (await fetchHttpStatus(`${server.url}/readyz`)) !== 200,
     );
     await admit(room, code, site.balancer);
     expect(await stopped).toBe(0);
@@ -177,8 +177,11 @@ it.each(['is killed and restarts empty', 'freezes'])(
     const code = await fillRoom(ann, ben, eve, leaver);
     if (how === 'freezes') site.redis.signal('SIGSTOP');
     else await site.redis.stop();
-    await waitUntil('the server is not ready', async () => (await httpStatusOf(`${one.url}/readyz`)) === 503);
-    expect(await httpStatusOf(`${one.url}/healthz`)).toBe(200);
+    await waitUntil(
+      'the server is not ready',
+      async () => (await fetchHttpStatus(`${one.url}/readyz`)) === 503,
+    );
+    expect(await fetchHttpStatus(`${one.url}/healthz`)).toBe(200);
     await waitUntil('the balancer has no ready server', () =>
       site.balancer.output.includes("'ready' has no server"),
     );

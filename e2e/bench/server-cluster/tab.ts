@@ -1,8 +1,8 @@
 import { generateKeyPairSync, sign } from 'node:crypto';
 import {
   type ClientToServerEvents,
-  membershipStatement,
-  nodeIdOf,
+  deriveNodeId,
+  encodeMembershipStatement,
   type RoomResponse,
   type ServerToClientEvents,
   signalingVersion,
@@ -20,8 +20,8 @@ const name = 'Annabelle';
 const responseTimeoutMs = 8000;
 
 /**
- * A real socket.io client that maintains its room membership like the page: it proves its identity, uses the
- * same reconnection delays and rejoins with `known`.
+ * Simulates a browser tab with a real socket.io client. Like the real page, it proves its identity,
+ * reconnects with the same delays and then rejoins its room.
  */
 export class SimulatedTab {
   readonly socket: Socket<ServerToClientEvents, ClientToServerEvents>;
@@ -42,7 +42,7 @@ export class SimulatedTab {
     transport: 'websocket' | 'polling' = 'websocket',
     readonly keys: TabKeyPair = makeKeys(),
   ) {
-    this.nodeId = nodeIdOf(keys.publicKey);
+    this.nodeId = deriveNodeId(keys.publicKey);
     this.socket = io(url, {
       transports: [transport],
       forceNew: true,
@@ -94,9 +94,11 @@ export class SimulatedTab {
 
   async #requestMembership(code?: string): Promise<RoomResponse> {
     if (!this.socket.connected) await new Promise<void>((resolve) => this.socket.once('connect', resolve));
-    const signature = sign(null, membershipStatement(this.socket.id ?? ''), this.keys.privateKey).toString(
-      'hex',
-    );
+    const signature = sign(
+      null,
+      encodeMembershipStatement(this.socket.id ?? ''),
+      this.keys.privateKey,
+    ).toString('hex');
     const request = {
       name,
       nodeId: this.nodeId,
@@ -137,10 +139,10 @@ export function hasConsistentMembers(room: readonly SimulatedTab[]): boolean {
 }
 
 /**
- * Returns a condition that is true once each tab has received a new packet from its predecessor. Each check
- * resends the missing packets, as real tabs do.
+ * Returns a function that checks whether every tab has received a new packet from the previous tab in the
+ * list, treated as a ring. Each call resends the packets that have not arrived, as real tabs do.
  */
-export function createRingCheck(room: readonly SimulatedTab[]): () => boolean {
+export function createRingDeliveryCheck(room: readonly SimulatedTab[]): () => boolean {
   const before = room.map(({ packets }) => packets.got);
   return () => {
     const waiting = room.filter(({ packets }, i) => packets.got === before[i]);

@@ -1,6 +1,6 @@
 import { DiskError, type DiskUnderTest, diskAcceptanceCases } from '@quorate/shared/runtime';
-import { hasDisk, removeDisk } from '../../../client/src/node/disk/index.js';
-import type { DiskKind } from './protocol.js';
+import { hasStoredDisk, removeStoredDisk } from '../../../client/src/node/disk/index.js';
+import type { DiskBackendKind } from './protocol.js';
 import { RemoteDisk } from './remote-disk.js';
 
 /*
@@ -10,7 +10,7 @@ import { RemoteDisk } from './remote-disk.js';
 let made = 0;
 const held = new Map<number, RemoteDisk>();
 
-async function makeDisk(kind: DiskKind, drop: (disk: () => void) => void): Promise<DiskUnderTest> {
+async function makeDisk(kind: DiskBackendKind, drop: (disk: () => void) => void): Promise<DiskUnderTest> {
   made += 1;
   const nodeId = `case-${Date.now().toString(36)}-${made}`;
   let disk = new RemoteDisk();
@@ -46,7 +46,7 @@ const codeOf = async (promise: Promise<unknown>): Promise<string> => {
 const harness = {
   cases: (): string[] => diskAcceptanceCases.map(({ name }) => name),
   /** Runs one acceptance case. Returns `ok` or the error message. */
-  run: async (name: string, kind: DiskKind): Promise<string> => {
+  run: async (name: string, kind: DiskBackendKind): Promise<string> => {
     const found = diskAcceptanceCases.find((one) => one.name === name);
     if (found === undefined) return 'no such case';
     const drops: (() => void)[] = [];
@@ -59,15 +59,15 @@ const harness = {
       for (const drop of drops) drop();
     }
   },
-  hasDisk,
-  removeDisk: (nodeId: string) => codeOf(removeDisk(nodeId)),
+  hasDisk: hasStoredDisk,
+  removeDisk: (nodeId: string) => codeOf(removeStoredDisk(nodeId)),
   /**
    * Opens a disk in a new worker and stores it under `slot`. Returns its kind and whether it was created, or
    * the error code.
    */
   open: async (
     slot: number,
-    kind: DiskKind,
+    kind: DiskBackendKind,
     nodeId: string,
     generation: number | null,
     mustExist = false,

@@ -1,18 +1,18 @@
-import type { DiskErrorCode, DiskStats, StoredContents, StoredOp } from '@quorate/shared/runtime';
+import type { DiskErrorCode, DiskStats, EncodedDiskOp, StoredContents } from '@quorate/shared/runtime';
 
-export type DiskKind = 'opfs' | 'indexeddb' | 'any';
+export type DiskBackendKind = 'opfs' | 'indexeddb' | 'any';
 
 /** A request from the test page to the worker that holds the disk. */
 export type DiskRequest =
   | {
       readonly call: 'start';
-      readonly kind: DiskKind;
+      readonly kind: DiskBackendKind;
       readonly nodeId: string;
       readonly generation: number | null;
       readonly mustExist: boolean;
     }
   | { readonly call: 'open'; readonly area: string }
-  | { readonly call: 'write'; readonly area: string; readonly ops: readonly StoredOp[] }
+  | { readonly call: 'write'; readonly area: string; readonly ops: readonly EncodedDiskOp[] }
   | { readonly call: 'remove'; readonly area: string }
   | { readonly call: 'list' | 'close' | 'stats' | 'failNext' }
   | { readonly call: 'measure'; readonly writes: number; readonly bytes: number };
@@ -32,5 +32,5 @@ export type DiskResponse = {
   readonly perSecond?: number;
 };
 
-export type ToWorker = { readonly id: number; readonly request: DiskRequest };
-export type FromWorker = { readonly id: number; readonly answer: DiskResponse };
+export type MessageToDiskWorker = { readonly id: number; readonly request: DiskRequest };
+export type MessageFromDiskWorker = { readonly id: number; readonly answer: DiskResponse };

@@ -1,5 +1,11 @@
-import { type Disk, DiskError, type StoredContents, type StoredOp } from '@quorate/shared/runtime';
-import type { DiskKind, DiskRequest, DiskResponse, FromWorker, ToWorker } from './protocol.js';
+import { type Disk, DiskError, type EncodedDiskOp, type StoredContents } from '@quorate/shared/runtime';
+import type {
+  DiskBackendKind,
+  DiskRequest,
+  DiskResponse,
+  MessageFromDiskWorker,
+  MessageToDiskWorker,
+} from './protocol.js';
 
 /** A proxy for a disk that runs in its own worker, so that tests can kill it. */
 export class RemoteDisk implements Disk {
@@ -8,7 +14,7 @@ export class RemoteDisk implements Disk {
   #nextId = 0;
 
   constructor() {
-    this.#worker.onmessage = ({ data: { id, answer } }: MessageEvent<FromWorker>) => {
+    this.#worker.onmessage = ({ data: { id, answer } }: MessageEvent<MessageFromDiskWorker>) => {
       const onResponse = this.#answers.get(id);
       this.#answers.delete(id);
       onResponse?.(answer);
@@ -16,7 +22,7 @@ export class RemoteDisk implements Disk {
   }
 
   start(
-    kind: DiskKind,
+    kind: DiskBackendKind,
     nodeId: string,
     generation: number | null = null,
     mustExist = false,
@@ -40,7 +46,7 @@ export class RemoteDisk implements Disk {
     this.#post({ call: 'open', area }, (answer) => done(errorOf(answer), answer.image ?? nothing));
   }
 
-  write(area: string, ops: readonly StoredOp[], done: (error: Error | null) => void): void {
+  write(area: string, ops: readonly EncodedDiskOp[], done: (error: Error | null) => void): void {
     this.#post({ call: 'write', area, ops }, (answer) => done(errorOf(answer)));
   }
 
@@ -59,7 +65,7 @@ export class RemoteDisk implements Disk {
   #post(request: DiskRequest, onResponse: (answer: DiskResponse) => void): void {
     const id = this.#nextId++;
     this.#answers.set(id, onResponse);
-    this.#worker.postMessage({ id, request } satisfies ToWorker);
+    this.#worker.postMessage({ id, request } satisfies MessageToDiskWorker);
   }
 }
 

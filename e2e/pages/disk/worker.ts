@@ -1,13 +1,14 @@
 import { type Disk, DiskError, type DiskStats } from '@quorate/shared/runtime';
 import { openDisk, openIndexedDbDisk, openOpfsDisk } from '../../../client/src/node/disk/index.js';
-import type { DiskRequest, DiskResponse, FromWorker, ToWorker } from './protocol.js';
+import type { DiskRequest, DiskResponse, MessageFromDiskWorker, MessageToDiskWorker } from './protocol.js';
 
 /* Worker that holds a disk for the test page, in the same way as the node worker. */
 let disk: (Disk & { stats(): DiskStats }) | null = null;
 const openers = { opfs: openOpfsDisk, indexeddb: openIndexedDbDisk, any: openDisk };
 
-addEventListener('message', ({ data: { id, request } }: MessageEvent<ToWorker>) => {
-  const answer = (given: DiskResponse): void => postMessage({ id, answer: given } satisfies FromWorker);
+addEventListener('message', ({ data: { id, request } }: MessageEvent<MessageToDiskWorker>) => {
+  const answer = (given: DiskResponse): void =>
+    postMessage({ id, answer: given } satisfies MessageFromDiskWorker);
   handle(request, answer).catch((error: unknown) => answer({ error: describe(error) }));
 });
 

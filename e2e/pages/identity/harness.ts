@@ -1,7 +1,7 @@
 import { DiskError } from '@quorate/shared/runtime';
-import { removeDisk } from '../../../client/src/node/disk/index.js';
+import { removeStoredDisk } from '../../../client/src/node/disk/index.js';
 import {
-  type ClaimOptions,
+  type ClaimIdentityOptions,
   claimIdentity,
   createIdentity,
   type IdentityClaim,
@@ -11,7 +11,7 @@ import {
   IdentityInUseError,
   listStoredIdentities,
 } from '../../../client/src/node/identity/stored-identities.js';
-import { nodeIdOf, verify } from '../../../client/src/node/keys/index.js';
+import { deriveNodeId, verifySignature } from '../../../client/src/node/keys/index.js';
 import { RemoteDisk } from '../disk/remote-disk.js';
 
 /*
@@ -29,11 +29,11 @@ type Outcome = {
   readonly origin: IdentityClaim['origin'];
   readonly generation: number;
   readonly disk: string;
-  /** Number of times that the claim reported waiting for a lease. */
+  /** Number of times that this tab reported waiting for another tab's lease on the identity to expire. */
   readonly waited: number;
 };
 
-async function claimAndOpenDisk(options: ClaimOptions): Promise<Outcome> {
+async function claimAndOpenDisk(options: ClaimIdentityOptions): Promise<Outcome> {
   const claim = await claimIdentity({
     ...options,
     onWaiting: () => {
@@ -62,13 +62,16 @@ const room = query.get('room');
 const byLink = room === null ? null : claimAndOpenDisk({ room, name: query.get('name') ?? '' });
 
 const harness = {
-  /** Returns the identity that this tab claimed from its URL. */
+  /** Returns the node identity that this tab acquired for the room and name in its URL. */
   claimFromUrl: () => {
     if (byLink === null) throw new Error('The URL has no room parameter.');
     return byLink;
   },
-  claim: (options: ClaimOptions) => claimAndOpenDisk(options),
-  /** Claims an identity as the creator of a room, whose key is generated before the room code is known. */
+  claim: (options: ClaimIdentityOptions) => claimAndOpenDisk(options),
+  /**
+   * Acquires a node identity as the creator of a room. The creator's key is generated before the room code is
+   * known.
+   */
   open: async (code: string, name: string) => {
     const fresh = await createIdentity();
     const outcome = await claimAndOpenDisk({ room: code, name, fresh });
@@ -82,9 +85,9 @@ const harness = {
     const { publicKey, nodeId, sign } = claimed.identity;
     const signature = await sign(Uint8Array.of(1, 2, 3));
     return (
-      nodeIdOf(publicKey) === nodeId &&
-      (await verify(publicKey, Uint8Array.of(1, 2, 3), signature)) &&
-      !(await verify(publicKey, Uint8Array.of(1, 2, 4), signature))
+      deriveNodeId(publicKey) === nodeId &&
+      (await verifySignature(publicKey, Uint8Array.of(1, 2, 3), signature)) &&
+      !(await verifySignature(publicKey, Uint8Array.of(1, 2, 4), signature))
     );
   },
   isSuperseded: () => isSuperseded,
@@ -112,7 +115,7 @@ const harness = {
       return error instanceof IdentityInUseError ? 'held' : String(error);
     }
   },
-  removeDisk,
+  removeDisk: removeStoredDisk,
   hasLocks: () => 'locks' in navigator,
 };
 

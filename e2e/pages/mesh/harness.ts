@@ -1,11 +1,11 @@
 import {
-  browserPorts,
+  createBrowserMeshDependencies,
   createMesh,
-  type Lane,
+  type FrameLane,
   type LinkInfo,
-  type SignalPort,
+  type SignalingTransport,
 } from '../../../client/src/mesh/index.js';
-import { virtualIdentity } from '../../../client/src/mesh/virtual-identity.js';
+import { createFakeIdentityProvider } from '../../../client/src/mesh/virtual-identity.js';
 
 /*
  * Test page for the mesh, opened as `/?id=NODE`. Pages in one browser context signal over a BroadcastChannel,
@@ -25,7 +25,7 @@ export type MeshLogEntry =
   | {
       readonly what: 'frame';
       readonly peer: string;
-      readonly lane: Lane;
+      readonly lane: FrameLane;
       readonly bytes: number;
       /**
        * The frame's first byte, which identifies it. `whole` is true if the remaining bytes match the pattern
@@ -38,7 +38,7 @@ export type MeshLogEntry =
 const self = new URLSearchParams(location.search).get('id') ?? '';
 const relay = new BroadcastChannel('mesh-signals');
 
-const signal: SignalPort = {
+const signal: SignalingTransport = {
   self,
   send: (to, generation, data) => relay.postMessage({ from: self, to, generation, data } satisfies Signal),
   onSignal: (handler) => {
@@ -76,11 +76,11 @@ const isWhole = (frame: Uint8Array): boolean => {
 const log: MeshLogEntry[] = [];
 const echoes = new Set<number>();
 const identity = {
-  ...virtualIdentity(self, queueMicrotask),
+  ...createFakeIdentityProvider(self, queueMicrotask),
   // Use real randomness, so that a reloaded page can be distinguished from its predecessor.
   randomBytes: (length: number) => crypto.getRandomValues(new Uint8Array(length)),
 };
-const mesh = createMesh({ signal, identity, ...browserPorts(() => []) });
+const mesh = createMesh({ signal, identity, ...createBrowserMeshDependencies(() => []) });
 
 mesh.on({
   onUp: (peer) => log.push({ what: 'up', peer }),
@@ -102,7 +102,7 @@ const harness = {
   release: (peer: string) => mesh.release(peer, 'test'),
   links: (): (LinkInfo & { readonly peer: string })[] =>
     [...mesh.links()].map(([peer, info]) => ({ ...info, peer })),
-  send: (peer: string, lane: Lane, name: number, bytes: number) =>
+  send: (peer: string, lane: FrameLane, name: number, bytes: number) =>
     mesh.send(peer, lane, content(name, bytes)),
   goodbye: () => mesh.goodbye('leave'),
   /** Makes this tab echo frames whose first byte is `name`. */

@@ -1,11 +1,11 @@
 import {
-  type FromWorker,
+  frameHeaderBytes,
   frameKinds,
-  headerBytes,
-  type JobResult,
-  type OutFrame,
+  type MessageFromEchoWorker,
+  type MessageToEchoWorker,
+  type OutgoingFrame,
   type RoundTripJob,
-  type ToWorker,
+  type RoundTripJobResult,
 } from './protocol.js';
 
 /*
@@ -14,11 +14,11 @@ import {
  * are posted to the page together, and incoming ones arrive individually.
  */
 const scope = globalThis as unknown as {
-  onmessage: ((event: MessageEvent<ToWorker>) => void) | null;
-  postMessage(message: FromWorker): void;
+  onmessage: ((event: MessageEvent<MessageToEchoWorker>) => void) | null;
+  postMessage(message: MessageFromEchoWorker): void;
 };
 
-let outbox: OutFrame[] = [];
+let outbox: OutgoingFrame[] = [];
 
 function send(to: string, frame: Uint8Array): void {
   if (outbox.length === 0) {
@@ -79,7 +79,10 @@ class Rounds {
   }
 }
 
-/** Declared here because TypeScript's worker library cannot be combined with its DOM library. */
+/**
+ * The part of the OPFS file handle API that gives synchronous access. It is declared here because
+ * TypeScript's worker library cannot be combined with its DOM library.
+ */
 type SyncFile = {
   createSyncAccessHandle(): Promise<{
     write(bytes: Uint8Array, options: { readonly at: number }): number;
@@ -104,7 +107,7 @@ function store(record: Uint8Array): void {
   disk.flush();
 }
 
-async function flushes(count: number, bytes: number): Promise<JobResult> {
+async function flushes(count: number, bytes: number): Promise<RoundTripJobResult> {
   disk ??= await openDisk();
   const record = new Uint8Array(bytes);
   const tookMs: number[] = [];
@@ -135,9 +138,9 @@ scope.onmessage = ({ data }) => {
   const view = new DataView(frame.buffer, frame.byteOffset, frame.byteLength);
   const [kind, serial] = [view.getUint8(0), view.getUint32(1)];
   if (kind === frameKinds.echo) send(from, frameOf(frameKinds.answer, serial, frame.length));
-  else if (kind === frameKinds.acknowledge) send(from, frameOf(frameKinds.answer, serial, headerBytes));
+  else if (kind === frameKinds.acknowledge) send(from, frameOf(frameKinds.answer, serial, frameHeaderBytes));
   else if (kind === frameKinds.store) {
     store(frame);
-    send(from, frameOf(frameKinds.answer, serial, headerBytes));
+    send(from, frameOf(frameKinds.answer, serial, frameHeaderBytes));
   } else rounds?.answered(serial);
 };

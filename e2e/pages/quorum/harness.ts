@@ -1,6 +1,15 @@
-import { browserPorts, createMesh, type SignalPort } from '../../../client/src/mesh/index.js';
-import { virtualIdentity } from '../../../client/src/mesh/virtual-identity.js';
-import type { FromWorker, JobResult, RoundTripJob, ToWorker } from './protocol.js';
+import {
+  createBrowserMeshDependencies,
+  createMesh,
+  type SignalingTransport,
+} from '../../../client/src/mesh/index.js';
+import { createFakeIdentityProvider } from '../../../client/src/mesh/virtual-identity.js';
+import type {
+  MessageFromEchoWorker,
+  MessageToEchoWorker,
+  RoundTripJob,
+  RoundTripJobResult,
+} from './protocol.js';
 
 /*
  * Benchmark page for the baseline, opened as `/?id=NODE`. It uses Quorate's mesh and a worker that only
@@ -15,7 +24,7 @@ type Signal = {
 
 const self = new URLSearchParams(location.search).get('id') ?? '';
 const relay = new BroadcastChannel('quorum-signals');
-const signal: SignalPort = {
+const signal: SignalingTransport = {
   self,
   send: (to, generation, data) => relay.postMessage({ from: self, to, generation, data } satisfies Signal),
   onSignal: (handler) => {
@@ -26,22 +35,22 @@ const signal: SignalPort = {
 };
 const mesh = createMesh({
   signal,
-  identity: virtualIdentity(self, queueMicrotask),
-  ...browserPorts(() => []),
+  identity: createFakeIdentityProvider(self, queueMicrotask),
+  ...createBrowserMeshDependencies(() => []),
 });
 const worker = new Worker(new URL('./echo-worker.ts', import.meta.url), { type: 'module' });
 let finished: {
-  readonly resolve: (result: JobResult) => void;
+  readonly resolve: (result: RoundTripJobResult) => void;
   readonly reject: (error: Error) => void;
 } | null = null;
 
-worker.onmessage = ({ data }: MessageEvent<FromWorker>) => {
+worker.onmessage = ({ data }: MessageEvent<MessageFromEchoWorker>) => {
   if (data.type === 'frames') for (const { to, frame } of data.frames) mesh.send(to, 'protocol', frame);
   else if (data.type === 'done') finished?.resolve(data.result);
   else finished?.reject(new Error(data.why));
 };
 
-/** Control lane frames are echoed on the main thread. Protocol lane frames are echoed by the worker. */
+/** First byte of a ping frame on the control lane, which the receiver's main thread answers with a pong. */
 const ping = 1;
 const pong = 2;
 let answered: (() => void) | null = null;
@@ -49,7 +58,7 @@ let answered: (() => void) | null = null;
 mesh.on({
   onFrame: (peer, lane, frame) => {
     if (lane === 'protocol') {
-      worker.postMessage({ type: 'frame', from: peer, frame } satisfies ToWorker, [frame.buffer]);
+      worker.postMessage({ type: 'frame', from: peer, frame } satisfies MessageToEchoWorker, [frame.buffer]);
       return;
     }
     if (frame[0] === ping) {
@@ -59,7 +68,7 @@ mesh.on({
   },
 });
 
-function runInWorker(message: ToWorker): Promise<JobResult> {
+function runInWorker(message: MessageToEchoWorker): Promise<RoundTripJobResult> {
   return new Promise((resolve, reject) => {
     finished = { resolve, reject };
     worker.postMessage(message);
@@ -86,13 +95,13 @@ const harness = {
     }
     return tookMs;
   },
-  /** Runs a job of round trips from this tab's worker to its peers' workers. */
-  rounds: (job: RoundTripJob): Promise<JobResult> => runInWorker({ type: 'job', job }),
+  /** Measures round trips between this tab's worker and its peers' workers, as specified by `job`. */
+  rounds: (job: RoundTripJob): Promise<RoundTripJobResult> => runInWorker({ type: 'job', job }),
   /** Opens the worker's file, then appends and flushes `count` records of `bytes` each. */
-  flushes: (count: number, bytes: number): Promise<JobResult> =>
+  flushes: (count: number, bytes: number): Promise<RoundTripJobResult> =>
     runInWorker({ type: 'flushes', count, bytes }),
 };
 
-export type QuorumHarness = typeof harness;
+export type QuorumLatencyHarness = typeof harness;
 
 Object.assign(globalThis, { harness });

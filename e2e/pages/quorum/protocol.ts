@@ -6,9 +6,9 @@
  * - `store`: the peer writes the frame to disk, then returns the header
  */
 export const frameKinds = { echo: 1, acknowledge: 2, answer: 3, store: 4 } as const;
-export const headerBytes = 5;
+export const frameHeaderBytes = 5;
 
-export type OutFrame = { readonly to: string; readonly frame: Uint8Array };
+export type OutgoingFrame = { readonly to: string; readonly frame: Uint8Array };
 
 /**
  * A measurement of `rounds` round trips with frames of `frameBytes`, of which `inFlight` run concurrently.
@@ -19,20 +19,26 @@ export type RoundTripJob = {
   readonly rounds: number;
   readonly inFlight: number;
   readonly frameBytes: number;
-  /** Number of responses that complete a round. With `store`, the sender's own write counts as one. */
+  /**
+   * Number of responses needed to complete one round trip. If the frames are written to disk (kind `store`),
+   * the sender's own write counts as one response.
+   */
   readonly answers: number;
 };
 
 /** The duration of each round in order of completion, and the total duration, in milliseconds. */
-export type JobResult = { readonly tookMs: readonly number[]; readonly allMs: number };
+export type RoundTripJobResult = { readonly tookMs: readonly number[]; readonly allMs: number };
 
-/** A message from the page to the worker. `frame` is forwarded in the same way as to the node worker. */
-export type ToWorker =
+/**
+ * A message from the page to the echo worker. A `frame` message forwards a received network frame, just as
+ * the real app forwards frames to its node worker.
+ */
+export type MessageToEchoWorker =
   | { readonly type: 'frame'; readonly from: string; readonly frame: Uint8Array }
   | { readonly type: 'job'; readonly job: RoundTripJob }
   | { readonly type: 'flushes'; readonly count: number; readonly bytes: number };
 
-export type FromWorker =
-  | { readonly type: 'frames'; readonly frames: readonly OutFrame[] }
-  | { readonly type: 'done'; readonly result: JobResult }
+export type MessageFromEchoWorker =
+  | { readonly type: 'frames'; readonly frames: readonly OutgoingFrame[] }
+  | { readonly type: 'done'; readonly result: RoundTripJobResult }
   | { readonly type: 'failed'; readonly why: string };

@@ -8,9 +8,12 @@ import { mountApp } from '../../../client/src/views/index.js';
  */
 
 const nodes = 30;
-/** One tenth of real time, at which messages are animated and nodes trace every event. */
+/**
+ * Simulation speed relative to real time. It is slow enough that messages are animated and nodes trace every
+ * event.
+ */
 const timeScale = 0.1;
-/** At this broadcast interval, the room emits about two thousand trace events per second. */
+/** Interval between broadcasts, chosen so that the room emits about two thousand trace events per second. */
 const broadcastEveryMs = 130;
 const frameMs = 1_000 / 60;
 

@@ -1,25 +1,30 @@
-import { nextInt, pick, type RandomState } from '@quorate/shared/core';
-import type { Route } from './transports.js';
+import { nextInt, pickRandom, type RandomState } from '@quorate/shared/core';
+import type { ConnectionTarget } from './transports.js';
 
 /** The resources available to one attack. All of its choices come from `random`. */
 export type AttackContext = {
   readonly random: RandomState;
-  readonly route: Route;
+  readonly route: ConnectionTarget;
   readonly stunPort: number;
   /** The server's static directory. Attacks change only its subdirectory `fuzz`. */
   readonly staticDir: string;
-  /** Counts something that was sent or received, for the report. */
+  /** Increments the fuzzer's counter for one kind of input sent or response received. */
   readonly count: (kind: string) => void;
 };
 
-export type Attack = (context: AttackContext) => Promise<void>;
+export type FuzzAttack = (context: AttackContext) => Promise<void>;
 
 /** Returns between `min` and `max` results of `generate`. */
-export function several<Item>(random: RandomState, min: number, max: number, generate: () => Item): Item[] {
+export function generateSeveral<Item>(
+  random: RandomState,
+  min: number,
+  max: number,
+  generate: () => Item,
+): Item[] {
   return Array.from({ length: nextInt(random, min, max) }, generate);
 }
 
 /** Calls one of the generators. */
-export function oneOf<Item>(random: RandomState, generators: readonly (() => Item)[]): Item {
-  return pick(random, generators)();
+export function generateOneOf<Item>(random: RandomState, generators: readonly (() => Item)[]): Item {
+  return pickRandom(random, generators)();
 }

@@ -13,18 +13,25 @@ const attacks = Object.entries({ ...httpAttacks, ...socketAttacks, STUN: stunAtt
 /** Number of attacks that run at the same time. */
 const concurrency = 8;
 
-/** Many inputs rightly get no response, so each attack drops its connections after this long. */
+/**
+ * Time after which an attack closes its connections. It is needed because the server correctly ignores many
+ * inputs without responding.
+ */
 const attackTimeoutMs = 1000;
 
 const healthTimeoutMs = 60_000;
 
-/** After each attack, the fuzzer rests for this multiple of the server's latency, which leaves CPU time for the tabs. */
+/**
+ * After each attack, the fuzzer rests for this multiple of the server's latency, which leaves CPU time for
+ * the tabs.
+ */
 const restFactor = 4;
 const maxRestMs = 2000;
 
 /**
- * Attacks a server over HTTP, WebSocket, long polling and STUN. Each round runs every kind of attack once. The seed and
- * an attack's number determine its inputs; how concurrent attacks interleave is left to the operating system.
+ * Attacks a server over HTTP, WebSocket, long polling and STUN. Each round runs every kind of attack once.
+ * The seed and an attack's number determine its inputs; how concurrent attacks interleave is left to the
+ * operating system.
  */
 export class ServerFuzzer {
   /** Attacks run, inputs sent and responses received, by kind. */

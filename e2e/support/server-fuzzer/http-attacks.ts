@@ -1,10 +1,15 @@
 import { mkdir, rm, symlink, writeFile } from 'node:fs/promises';
 import { METHODS } from 'node:http';
 import path from 'node:path';
-import { nextChance, nextInt, pick, type RandomState } from '@quorate/shared/core';
+import { nextBoolean, nextInt, pickRandom, type RandomState } from '@quorate/shared/core';
 import { mutateBytes, randomBytes } from '@quorate/shared/fuzz';
-import { type Attack, type AttackContext, oneOf, several } from './attack.js';
-import { Connection, enginePath, requestText, upgradeHeaders } from './transports.js';
+import { type AttackContext, type FuzzAttack, generateOneOf, generateSeveral } from './attack.js';
+import {
+  buildEngineIoPath,
+  formatHttpRequest,
+  RawSocketConnection,
+  webSocketUpgradeHeaders,
+} from './transports.js';
 
 const pages = ['/', '/index.html', '/icon.svg', '/check/', '/healthz', '/readyz', '/metrics', '/config.json'];
 const oddTargets = [
@@ -83,45 +88,45 @@ const headerValues: Readonly<Record<string, readonly string[]>> = {
 };
 
 function header(random: RandomState): string {
-  if (nextChance(random, 0.2)) {
-    const offset = () => pick(random, ['', '0', '1', '2', '9', '1e3', '9'.repeat(20)]);
-    return `Range: bytes=${several(random, 1, 2, () => `${offset()}-${offset()}`).join()}`;
+  if (nextBoolean(random, 0.2)) {
+    const offset = () => pickRandom(random, ['', '0', '1', '2', '9', '1e3', '9'.repeat(20)]);
+    return `Range: bytes=${generateSeveral(random, 1, 2, () => `${offset()}-${offset()}`).join()}`;
   }
-  const [name, values] = pick(random, Object.entries(headerValues));
-  return `${name}: ${pick(random, nextChance(random, 0.7) ? values : oddValues)}`;
+  const [name, values] = pickRandom(random, Object.entries(headerValues));
+  return `${name}: ${pickRandom(random, nextBoolean(random, 0.7) ? values : oddValues)}`;
 }
 
-export function oddHeaders(random: RandomState): string[] {
+export function generateUnusualHeaders(random: RandomState): string[] {
   return [
-    ...(nextChance(random, 0.95) ? ['Host: localhost'] : []),
-    ...several(random, 0, 4, () => header(random)),
+    ...(nextBoolean(random, 0.95) ? ['Host: localhost'] : []),
+    ...generateSeveral(random, 0, 4, () => header(random)),
   ];
 }
 
 function target(random: RandomState): string {
-  const parameter = () => `${pick(random, queryNames)}=${pick(random, queryValues)}`;
-  const query = several(random, 0, 2, parameter).join('&');
-  return oneOf(random, [
-    () => pick(random, pages),
-    () => `${pick(random, pages)}?${query}`,
-    () => pick(random, oddTargets),
-    () => `${enginePath(pick(random, ['polling', 'websocket']))}&${query}`,
+  const parameter = () => `${pickRandom(random, queryNames)}=${pickRandom(random, queryValues)}`;
+  const query = generateSeveral(random, 0, 2, parameter).join('&');
+  return generateOneOf(random, [
+    () => pickRandom(random, pages),
+    () => `${pickRandom(random, pages)}?${query}`,
+    () => pickRandom(random, oddTargets),
+    () => `${buildEngineIoPath(pickRandom(random, ['polling', 'websocket']))}&${query}`,
   ]);
 }
 
 function oddRequest(random: RandomState, headers: readonly string[] = []): string {
-  const method = nextChance(random, 0.75)
+  const method = nextBoolean(random, 0.75)
     ? 'GET'
-    : pick(random, [...METHODS, 'HEAD', 'POST', 'OPTIONS', 'PRI', 'get']);
-  return requestText(method, target(random), [...oddHeaders(random), ...headers]);
+    : pickRandom(random, [...METHODS, 'HEAD', 'POST', 'OPTIONS', 'PRI', 'get']);
+  return formatHttpRequest(method, target(random), [...generateUnusualHeaders(random), ...headers]);
 }
 
 /** Sends the data on a new connection, and counts the status codes in the first bytes that come back. */
-export async function exchange(
+export async function sendRawHttpRequest(
   { route, count }: AttackContext,
   data: string | Uint8Array,
-): Promise<Connection> {
-  const connection = new Connection(route);
+): Promise<RawSocketConnection> {
+  const connection = new RawSocketConnection(route);
   await connection.write(data);
   const response = (await connection.read())?.toString('latin1') ?? '';
   for (const [, status] of response.matchAll(/^HTTP\/1\.1 (\d{3})/gm)) count(`status ${status}`);
@@ -129,12 +134,12 @@ export async function exchange(
 }
 
 /** Files that the attacks delete and replace. They exist when the server starts. */
-export const volatileFiles = ['fuzz/a.js', 'fuzz/a.js.gz', 'fuzz/b.bin', 'fuzz/c/index.html'];
+export const filesChangedByAttacks = ['fuzz/a.js', 'fuzz/a.js.gz', 'fuzz/b.bin', 'fuzz/c/index.html'];
 
 async function changeFile({ random, staticDir }: AttackContext, name: string): Promise<void> {
   const file = path.join(staticDir, name);
-  const overwrite = () => writeFile(file, Buffer.alloc(pick(random, [0, 1, 70_000, 2_000_000])));
-  const replacement = pick(random, [
+  const overwrite = () => writeFile(file, Buffer.alloc(pickRandom(random, [0, 1, 70_000, 2_000_000])));
+  const replacement = pickRandom(random, [
     overwrite,
     overwrite,
     () => mkdir(file),
@@ -142,7 +147,7 @@ async function changeFile({ random, staticDir }: AttackContext, name: string): P
     () => Promise.resolve(),
   ]);
   try {
-    if (replacement !== overwrite || nextChance(random, 0.5))
+    if (replacement !== overwrite || nextBoolean(random, 0.5))
       await rm(file, { recursive: true, force: true });
     await replacement();
   } catch (error) {
@@ -152,55 +157,64 @@ async function changeFile({ random, staticDir }: AttackContext, name: string): P
   }
 }
 
-export const httpAttacks: Readonly<Record<string, Attack>> = {
+export const httpAttacks: Readonly<Record<string, FuzzAttack>> = {
   'odd requests': async (context) => {
-    await Promise.all(several(context.random, 4, 8, () => exchange(context, oddRequest(context.random))));
+    await Promise.all(
+      generateSeveral(context.random, 4, 8, () => sendRawHttpRequest(context, oddRequest(context.random))),
+    );
   },
   'odd headers on files': async (context) => {
     const { random } = context;
-    const request = () => requestText('GET', pick(random, ['/', '/icon.svg']), oddHeaders(random));
-    await Promise.all(several(random, 4, 8, () => exchange(context, request())));
+    const request = () =>
+      formatHttpRequest('GET', pickRandom(random, ['/', '/icon.svg']), generateUnusualHeaders(random));
+    await Promise.all(generateSeveral(random, 4, 8, () => sendRawHttpRequest(context, request())));
   },
   'mutated requests': async (context) => {
     const { random, route } = context;
     const bytes = () => new Uint8Array(Buffer.from(oddRequest(random), 'latin1'));
     // Under HTTPS, plain bytes attack the TLS handshake.
-    const isSecure = route.isSecure && nextChance(random, 0.5);
-    await exchange({ ...context, route: { ...route, isSecure } }, mutateBytes(random, bytes(), bytes()));
+    const isSecure = route.isSecure && nextBoolean(random, 0.5);
+    await sendRawHttpRequest(
+      { ...context, route: { ...route, isSecure } },
+      mutateBytes(random, bytes(), bytes()),
+    );
   },
   'aborted requests': async ({ random, route }) => {
-    const earlier = pick(random, ['', requestText('GET', pick(random, pages), ['Host: localhost'])]);
-    const request = earlier + oddRequest(random, nextChance(random, 0.5) ? upgradeHeaders : []);
-    const connection = new Connection(route);
+    const earlier = pickRandom(random, [
+      '',
+      formatHttpRequest('GET', pickRandom(random, pages), ['Host: localhost']),
+    ]);
+    const request = earlier + oddRequest(random, nextBoolean(random, 0.5) ? webSocketUpgradeHeaders : []);
+    const connection = new RawSocketConnection(route);
     await connection.write(
-      nextChance(random, 0.7) ? request : request.slice(0, nextInt(random, 1, request.length)),
+      nextBoolean(random, 0.7) ? request : request.slice(0, nextInt(random, 1, request.length)),
     );
-    if (nextChance(random, 0.5)) connection.reset();
+    if (nextBoolean(random, 0.5)) connection.reset();
     else connection.socket.end();
   },
   'pipelined requests': async (context) => {
     const { random } = context;
-    const request = () => requestText('GET', target(random), ['Host: localhost']);
-    const requests = several(random, 2, pick(random, [8, 100]), request);
-    const last = oddRequest(random, nextChance(random, 0.5) ? upgradeHeaders : []);
-    (await exchange(context, requests.join('') + last)).reset();
+    const request = () => formatHttpRequest('GET', target(random), ['Host: localhost']);
+    const requests = generateSeveral(random, 2, pickRandom(random, [8, 100]), request);
+    const last = oddRequest(random, nextBoolean(random, 0.5) ? webSocketUpgradeHeaders : []);
+    (await sendRawHttpRequest(context, requests.join('') + last)).reset();
   },
   'upgrades and CONNECT': async (context) => {
     const { random } = context;
-    const request = nextChance(random, 0.2)
-      ? requestText('CONNECT', target(random), oddHeaders(random))
-      : oddRequest(random, upgradeHeaders);
-    const connection = await exchange(context, request);
+    const request = nextBoolean(random, 0.2)
+      ? formatHttpRequest('CONNECT', target(random), generateUnusualHeaders(random))
+      : oddRequest(random, webSocketUpgradeHeaders);
+    const connection = await sendRawHttpRequest(context, request);
     await connection.write(randomBytes(random, 100));
     connection.reset();
   },
   'changing files': async (context) => {
-    const name = pick(context.random, volatileFiles);
-    const request = requestText('GET', `/${name.replace('.gz', '')}`, [
+    const name = pickRandom(context.random, filesChangedByAttacks);
+    const request = formatHttpRequest('GET', `/${name.replace('.gz', '')}`, [
       'Host: localhost',
       'Accept-Encoding: gzip',
     ]);
-    await Promise.all([exchange(context, request), changeFile(context, name)]);
-    await exchange(context, request);
+    await Promise.all([sendRawHttpRequest(context, request), changeFile(context, name)]);
+    await sendRawHttpRequest(context, request);
   },
 };

@@ -1,15 +1,15 @@
-import { nextChance, nextInt, nextUint32, pick, type RandomState } from '@quorate/shared/core';
+import { nextBoolean, nextInt, nextUint32, pickRandom, type RandomState } from '@quorate/shared/core';
 import { mutateBytes, mutateValue, randomBytes } from '@quorate/shared/fuzz';
 import { signalingLimits, signalingVersion } from '@quorate/shared/wire';
-import { type Attack, type AttackContext, oneOf, several } from './attack.js';
-import { exchange, oddHeaders } from './http-attacks.js';
+import { type AttackContext, type FuzzAttack, generateOneOf, generateSeveral } from './attack.js';
+import { generateUnusualHeaders, sendRawHttpRequest } from './http-attacks.js';
 import {
+  buildEngineIoPath,
+  type EngineIoPacket,
+  type EngineIoSession,
   encodeWebSocketFrame,
-  enginePath,
-  type Packet,
+  formatHttpRequest,
   PollingSession,
-  requestText,
-  type Session,
   WebSocketSession,
 } from './transports.js';
 
@@ -17,7 +17,10 @@ type Transport = 'websocket' | 'polling';
 
 const hello = `40{"version":${signalingVersion}}`;
 
-/** Names that mean something to socket.io, to EventEmitter, to Object, or to a tab. */
+/**
+ * Event and property names that have a special meaning in socket.io, EventEmitter, `Object.prototype` or
+ * Quorate's client.
+ */
 const reservedNames = [
   'error',
   'connect',
@@ -47,7 +50,7 @@ class Client {
   readonly nodeId: string;
 
   constructor(
-    readonly session: Session,
+    readonly session: EngineIoSession,
     private readonly context: AttackContext,
   ) {
     this.nodeId = String(nextUint32(context.random)).padStart(26, 'f');
@@ -61,7 +64,10 @@ class Client {
     return (await client.#receive('40{')) === undefined ? undefined : client;
   }
 
-  /** Sends an event, whose arguments are JSON text. Resolves to the acknowledgement, or to undefined if the session ends first. */
+  /**
+   * Sends an event, whose arguments are JSON text. Resolves to the acknowledgement, or to undefined if the
+   * session ends first.
+   */
   async request(event: string | number, ...args: readonly string[]): Promise<string | undefined> {
     const id = this.#nextId++;
     await this.session.send(`42${id}[${[JSON.stringify(event), ...args].join()}]`);
@@ -72,7 +78,7 @@ class Client {
   }
 
   /** Sends packets without waiting for answers. Resolves to whether the session survived them. */
-  async fire(packets: readonly Packet[]): Promise<boolean> {
+  async fire(packets: readonly EngineIoPacket[]): Promise<boolean> {
     await this.session.send(...packets);
     return (await this.request('ping', '{}')) !== undefined;
   }
@@ -101,8 +107,8 @@ function validRequests({ nodeId }: Client, { code, peer }: Room) {
 
 /** Returns JSON text that stresses any code that traverses, copies or spreads it. */
 function extremeJson(random: RandomState): string {
-  const size = pick(random, [17, 200, 5000, 10_000]);
-  return oneOf(random, [
+  const size = pickRandom(random, [17, 200, 5000, 10_000]);
+  return generateOneOf(random, [
     () => `${'['.repeat(3 * size)}${']'.repeat(3 * size)}`,
     () => `${'{"a":'.repeat(size)}0${'}'.repeat(size)}`,
     () => `[${'{},'.repeat(2 * size)}{}]`,
@@ -110,13 +116,15 @@ function extremeJson(random: RandomState): string {
     () => `"${'\\ud800'.repeat(size)}"`,
     () => '{"__proto__":{"ok":true},"constructor":{"prototype":1},"toJSON":1,"toString":null}',
     () => '{"_placeholder":true,"num":0}',
-    () => pick(random, ['null', '0', '""', '[]']),
+    () => pickRandom(random, ['null', '0', '""', '[]']),
   ]);
 }
 
-function binaryEvent(random: RandomState, event: string, to: string): Packet[] {
-  const index = nextChance(random, 0.8) ? 0 : pick(random, ['0.5', '1', '-1', '"length"', '"__proto__"']);
-  const size = pick(random, [
+function binaryEvent(random: RandomState, event: string, to: string): EngineIoPacket[] {
+  const index = nextBoolean(random, 0.8)
+    ? 0
+    : pickRandom(random, ['0.5', '1', '-1', '"length"', '"__proto__"']);
+  const size = pickRandom(random, [
     0,
     1,
     1000,
@@ -126,23 +134,28 @@ function binaryEvent(random: RandomState, event: string, to: string): Packet[] {
   return [`451-["${event}","${to}",{"_placeholder":true,"num":${index}}]`, new Uint8Array(size)];
 }
 
-function oddPackets(random: RandomState, client: Client, room: Room): Packet[] {
-  const [event, request] = pick(random, Object.entries(validRequests(client, room)));
+function oddPackets(random: RandomState, client: Client, room: Room): EngineIoPacket[] {
+  const [event, request] = pickRandom(random, Object.entries(validRequests(client, room)));
   const encode = (text: string) => new TextEncoder().encode(text);
-  const type = () => `${pick(random, ['4', '4', '4', '0', '2', '3', '5', '6', 'b'])}${nextInt(random, 0, 7)}`;
+  const type = () =>
+    `${pickRandom(random, ['4', '4', '4', '0', '2', '3', '5', '6', 'b'])}${nextInt(random, 0, 7)}`;
   const prefix = () =>
-    pick(random, ['', '1-', '0-', '10-', '1e0-', '/,', '/admin,', '/__proto__,', '7', '9'.repeat(400)]);
-  return oneOf<Packet[]>(random, [
-    () => [`${type()}${prefix()}${pick(random, ['', `["${event}"]`, '["error"]', extremeJson(random)])}`],
+    pickRandom(random, ['', '1-', '0-', '10-', '1e0-', '/,', '/admin,', '/__proto__,', '7', '9'.repeat(400)]);
+  return generateOneOf<EngineIoPacket[]>(random, [
+    () => [
+      `${type()}${prefix()}${pickRandom(random, ['', `["${event}"]`, '["error"]', extremeJson(random)])}`,
+    ],
     () => [
       Buffer.from(
         mutateBytes(random, encode(`421${JSON.stringify([event, request])}`), encode(hello)),
       ).toString(),
     ],
     () =>
-      binaryEvent(random, pick(random, [event, 'error', 'relay']), room.peer).slice(nextInt(random, 0, 1)),
+      binaryEvent(random, pickRandom(random, [event, 'error', 'relay']), room.peer).slice(
+        nextInt(random, 0, 1),
+      ),
     () => [`43${nextInt(random, 0, 9)}[${extremeJson(random)}]`],
-    () => [pick(random, ['', '4', '42', '41', '2', '2probe', '3', '5', '6', hello])],
+    () => [pickRandom(random, ['', '4', '42', '41', '2', '2probe', '3', '5', '6', hello])],
     () => [`42["ping","${'x'.repeat(signalingLimits.maxPacketBytes)}"]`],
     () => Array(nextInt(random, 30, 1000)).fill(`42${JSON.stringify([event, request])}`),
   ]);
@@ -153,18 +166,18 @@ type Step = (random: RandomState, client: Client, room: Room) => Promise<boolean
 
 const steps: Readonly<Record<string, Step>> = {
   'reserved names': (random, client) => {
-    const args = pick(random, ['', '', ',null', `,${extremeJson(random)}`, ',0'.repeat(32_000)]);
-    const name = nextChance(random, 0.3) ? 'error' : pick(random, reservedNames);
-    return client.fire([`42${pick(random, ['', '0'])}[${JSON.stringify(name)}${args}]`]);
+    const args = pickRandom(random, ['', '', ',null', `,${extremeJson(random)}`, ',0'.repeat(32_000)]);
+    const name = nextBoolean(random, 0.3) ? 'error' : pickRandom(random, reservedNames);
+    return client.fire([`42${pickRandom(random, ['', '0'])}[${JSON.stringify(name)}${args}]`]);
   },
   'mutated events': async (random, client, room) => {
     const requests = validRequests(client, room);
-    const [event, request] = pick(random, Object.entries(requests));
-    const payload = nextChance(random, 0.3) ? request : mutateValue(random, request, requests);
+    const [event, request] = pickRandom(random, Object.entries(requests));
+    const payload = nextBoolean(random, 0.3) ? request : mutateValue(random, request, requests);
     return (await client.request(event, JSON.stringify(payload))) !== undefined;
   },
   'signals and relay': async (random, client, { peer }) => {
-    if (nextChance(random, 0.5)) return client.fire(binaryEvent(random, 'relay', peer));
+    if (nextBoolean(random, 0.5)) return client.fire(binaryEvent(random, 'relay', peer));
     const signal = `{"to":"${peer}","generation":1,"data":${extremeJson(random)}}`;
     return (await client.request('signal', signal)) !== undefined;
   },
@@ -181,57 +194,60 @@ async function enterRoom(context: AttackContext, client: Client): Promise<Room |
   return { code, peer: peer.nodeId };
 }
 
-function eventAttack(transport: Transport, step: Step): Attack {
+function eventAttack(transport: Transport, step: Step): FuzzAttack {
   return async (context) => {
     const { random, count } = context;
     const client = await Client.connect(context, transport);
     if (client === undefined) return;
-    const entered = nextChance(random, 0.6) ? await enterRoom(context, client) : undefined;
+    const entered = nextBoolean(random, 0.6) ? await enterRoom(context, client) : undefined;
     const room = entered ?? { code: 'fuzz-room-10', peer: 'a'.repeat(26) };
     for (let i = 0; i < 8; i++) {
       count(`${transport} events ${entered ? 'in a room' : 'outside a room'}`);
       if (!(await step(random, client, room))) return;
     }
     // An abandoned polling session has to time out.
-    if (nextChance(random, 0.8)) await client.session.send('1');
+    if (nextBoolean(random, 0.8)) await client.session.send('1');
   };
 }
 
-const oddFrames: Attack = async (context) => {
+const oddFrames: FuzzAttack = async (context) => {
   const { random } = context;
   const session = await WebSocketSession.open(context.route);
   if (session === undefined) return;
   const auth = `{"version":${signalingVersion},"a":${extremeJson(random)}}`;
-  await session.send(pick(random, [hello, hello, `40${auth}`, `40${extremeJson(random)}`]));
+  await session.send(pickRandom(random, [hello, hello, `40${auth}`, `40${extremeJson(random)}`]));
   const next = () =>
-    oneOf<Uint8Array>(random, [
+    generateOneOf<Uint8Array>(random, [
       () =>
         encodeWebSocketFrame(
-          pick(random, [0x00, 0x01, 0x02, 0x80, 0x81, 0x82, 0x88, 0x89, 0x8a]),
+          pickRandom(random, [0x00, 0x01, 0x02, 0x80, 0x81, 0x82, 0x88, 0x89, 0x8a]),
           randomBytes(random, 130),
         ),
       () => encodeWebSocketFrame(nextInt(random, 0, 0xff), '42["ping",{}]'),
-      () => Buffer.concat(Array(500).fill(encodeWebSocketFrame(pick(random, [0x00, 0x89]), 'x'))),
+      () => Buffer.concat(Array(500).fill(encodeWebSocketFrame(pickRandom(random, [0x00, 0x89]), 'x'))),
       () => Uint8Array.of(0x81, 0xff, ...randomBytes(random, 12)),
     ]);
-  await session.connection.write(Buffer.concat(several(random, 1, 6, next)));
+  await session.connection.write(Buffer.concat(generateSeveral(random, 1, 6, next)));
   await session.receive();
-  if (nextChance(random, 0.5)) session.connection.reset();
+  if (nextBoolean(random, 0.5)) session.connection.reset();
 };
 
-/** Races polls, posts and upgrades of one session against each other. */
-const sessionRaces: Attack = async (context) => {
+/**
+ * An attack that sends concurrent long-polling GETs, POSTs and WebSocket upgrades for one engine.io session,
+ * to provoke race conditions.
+ */
+const sessionRaces: FuzzAttack = async (context) => {
   const { random, route } = context;
   const session = await PollingSession.open(route);
   if (session === undefined) return;
   await session.send(hello);
-  const url = enginePath('polling', session.sid);
+  const url = buildEngineIoPath('polling', session.sid);
   const raw = async (method: string, headers: readonly string[], body = '') => {
-    (await exchange(context, requestText(method, url, headers) + body)).reset();
+    (await sendRawHttpRequest(context, formatHttpRequest(method, url, headers) + body)).reset();
   };
   const upgrade = async () => {
-    const packets = several(random, 1, 3, () =>
-      pick(random, ['2probe', '2probe', '5', '5', '1', '42["ping",{}]']),
+    const packets = generateSeveral(random, 1, 3, () =>
+      pickRandom(random, ['2probe', '2probe', '5', '5', '1', '42["ping",{}]']),
     );
     const upgraded = await WebSocketSession.open(route, session.sid);
     await upgraded?.send(...packets);
@@ -242,8 +258,8 @@ const sessionRaces: Attack = async (context) => {
     () => session.receive(),
     // The answers are long enough to be compressed.
     () => session.send(...Array<string>(20).fill('421["unknown"]')),
-    () => raw('GET', ['Host: localhost', `Accept-Encoding: ${pick(random, ['gzip', 'deflate'])}`]),
-    () => raw(pick(random, ['GET', 'POST', 'PUT', 'HEAD', 'OPTIONS']), oddHeaders(random)),
+    () => raw('GET', ['Host: localhost', `Accept-Encoding: ${pickRandom(random, ['gzip', 'deflate'])}`]),
+    () => raw(pickRandom(random, ['GET', 'POST', 'PUT', 'HEAD', 'OPTIONS']), generateUnusualHeaders(random)),
     () => raw('POST', ['Host: localhost', 'Content-Length: 100'], '42["pi'),
     () =>
       raw(
@@ -252,11 +268,14 @@ const sessionRaces: Attack = async (context) => {
         `9000\r\n${'x'.repeat(0x9000)}\r\n`.repeat(3),
       ),
   ];
-  await Promise.race(several(random, 2, 4, () => oneOf(random, actions)));
-  await Promise.all([...several(random, 1, 3, () => oneOf(random, actions)), session.send('1')]);
+  await Promise.race(generateSeveral(random, 2, 4, () => generateOneOf(random, actions)));
+  await Promise.all([
+    ...generateSeveral(random, 1, 3, () => generateOneOf(random, actions)),
+    session.send('1'),
+  ]);
 };
 
-export const socketAttacks: Readonly<Record<string, Attack>> = {
+export const socketAttacks: Readonly<Record<string, FuzzAttack>> = {
   ...Object.fromEntries(
     (['websocket', 'polling'] as const).flatMap((transport) =>
       Object.entries(steps).map(([name, step]) => [

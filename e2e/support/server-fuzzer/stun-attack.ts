@@ -1,7 +1,7 @@
 import { createSocket } from 'node:dgram';
-import { nextInt, pick } from '@quorate/shared/core';
+import { nextInt, pickRandom } from '@quorate/shared/core';
 import { mutateBytes, randomBytes } from '@quorate/shared/fuzz';
-import { type Attack, oneOf, several } from './attack.js';
+import { type FuzzAttack, generateOneOf, generateSeveral } from './attack.js';
 
 /** A binding request (RFC 8489, section 5) with `length` bytes of attributes. */
 function bindingRequest(length: number): Uint8Array {
@@ -10,11 +10,11 @@ function bindingRequest(length: number): Uint8Array {
   return request;
 }
 
-export const stunAttack: Attack = async ({ random, route, stunPort, count }) => {
+export const stunAttack: FuzzAttack = async ({ random, route, stunPort, count }) => {
   const datagram = () =>
-    oneOf<Uint8Array>(random, [
+    generateOneOf<Uint8Array>(random, [
       () => randomBytes(random, 64),
-      () => bindingRequest(pick(random, [1, 4, 1400, 9000])),
+      () => bindingRequest(pickRandom(random, [1, 4, 1400, 9000])),
       () => mutateBytes(random, bindingRequest(nextInt(random, 0, 8)), randomBytes(random, 20)),
     ]);
   const socket = createSocket({ type: 'udp4', signal: route.signal });
@@ -22,7 +22,7 @@ export const stunAttack: Attack = async ({ random, route, stunPort, count }) => 
   await new Promise((resolve, reject) => {
     socket.on('error', reject).on('message', resolve).on('close', resolve);
     socket.bind(0, route.localAddress, () => {
-      for (const bytes of [...several(random, 5, 20, datagram), bindingRequest(0)]) {
+      for (const bytes of [...generateSeveral(random, 5, 20, datagram), bindingRequest(0)]) {
         count('STUN datagrams');
         socket.send(bytes, stunPort, '127.0.0.1');
       }

@@ -9,7 +9,7 @@ import process from 'node:process';
 import { createInterface } from 'node:readline';
 import { repositoryRoot } from '../root.js';
 import { readServerPort } from '../server.js';
-import { volatileFiles } from './http-attacks.js';
+import { filesChangedByAttacks } from './http-attacks.js';
 
 /** A small heap limit, so that a memory leak crashes the server much sooner than with Node's default. */
 const heapMegabytes = 256;
@@ -37,7 +37,7 @@ export class FuzzTargetServer {
       recursive: true,
       filter: (file) => !file.endsWith('.map'),
     });
-    for (const file of volatileFiles.map((name) => path.join(staticDir, name))) {
+    for (const file of filesChangedByAttacks.map((name) => path.join(staticDir, name))) {
       await mkdir(path.dirname(file), { recursive: true });
       await writeFile(file, 'initial');
     }

@@ -5,36 +5,36 @@ import { connect, type Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 
 /** Where one simulated client connects to, and which address it appears to have. */
-export type Route = {
+export type ConnectionTarget = {
   readonly port: number;
   readonly isSecure: boolean;
   readonly localAddress: string;
-  /** Sent as X-Forwarded-For. */
+  /** The client's fake IP address, sent in the X-Forwarded-For header. */
   readonly forwardedFor: string;
   /** Ends all of this client's connections. */
   readonly signal: AbortSignal;
 };
 
-export type Packet = string | Uint8Array;
+export type EngineIoPacket = string | Uint8Array;
 
-/** An engine.io session over either transport. */
-export type Session = {
-  send(...packets: readonly Packet[]): Promise<void>;
+/** An engine.io session over WebSocket or HTTP long polling. */
+export type EngineIoSession = {
+  send(...packets: readonly EngineIoPacket[]): Promise<void>;
   /** Resolves to the packets received since the last call, or to undefined when the session has ended. */
   receive(): Promise<string[] | undefined>;
 };
 
-export const enginePath = (transport: string, sid = ''): string =>
+export const buildEngineIoPath = (transport: string, sid = ''): string =>
   `/socket.io/?EIO=4&transport=${transport}${sid && `&sid=${sid}`}`;
 
 /** A TCP or TLS connection. Resets are an expected reaction to an attack, so errors only close it. */
-export class Connection {
+export class RawSocketConnection {
   readonly socket: Socket;
   readonly #tcp: Socket;
   #received: Buffer[] = [];
   #wake: () => void = () => undefined;
 
-  constructor({ port, isSecure, localAddress, signal }: Route) {
+  constructor({ port, isSecure, localAddress, signal }: ConnectionTarget) {
     this.#tcp = connect({ port, host: '127.0.0.1', localAddress, noDelay: true });
     this.socket = isSecure ? connectTls({ socket: this.#tcp, rejectUnauthorized: false }) : this.#tcp;
     const close = () => this.socket.destroy();
@@ -49,7 +49,7 @@ export class Connection {
     else signal.addEventListener('abort', close);
   }
 
-  write(data: Packet): Promise<void> {
+  write(data: EngineIoPacket): Promise<void> {
     const bytes = typeof data === 'string' ? Buffer.from(data, 'latin1') : data;
     return new Promise((resolve) => {
       this.#wake = resolve;
@@ -73,19 +73,22 @@ export class Connection {
   }
 }
 
-export function requestText(method: string, target: string, headers: readonly string[]): string {
+export function formatHttpRequest(method: string, target: string, headers: readonly string[]): string {
   return [`${method} ${target} HTTP/1.1`, ...headers, '', ''].join('\r\n');
 }
 
-export const upgradeHeaders = [
+export const webSocketUpgradeHeaders = [
   'Connection: Upgrade',
   'Upgrade: websocket',
   'Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==',
   'Sec-WebSocket-Version: 13',
 ];
 
-/** Encodes a WebSocket frame (RFC 6455, section 5.2) with a mask of zeros. `firstByte` holds FIN, RSV and the opcode. */
-export function encodeWebSocketFrame(firstByte: number, payload: Packet): Buffer {
+/**
+ * Encodes a WebSocket frame (RFC 6455, section 5.2) with a mask of zeros. `firstByte` holds FIN, RSV and the
+ * opcode.
+ */
+export function encodeWebSocketFrame(firstByte: number, payload: EngineIoPacket): Buffer {
   const bytes = Buffer.from(payload);
   const { length } = bytes;
   let size = [0x80 | length];
@@ -94,27 +97,30 @@ export function encodeWebSocketFrame(firstByte: number, payload: Packet): Buffer
   return Buffer.concat([Uint8Array.of(firstByte, ...size, 0, 0, 0, 0), bytes]);
 }
 
-export class WebSocketSession implements Session {
+export class WebSocketSession implements EngineIoSession {
   #unparsed: Buffer;
 
   private constructor(
-    readonly connection: Connection,
+    readonly connection: RawSocketConnection,
     unparsed: Buffer,
   ) {
     this.#unparsed = unparsed;
   }
 
-  /** Opens a new session, or an upgrade of the polling session `sid`. Resolves to undefined if the server refuses. */
-  static async open(route: Route, sid = ''): Promise<WebSocketSession | undefined> {
-    const connection = new Connection(route);
-    const headers = ['Host: localhost', `X-Forwarded-For: ${route.forwardedFor}`, ...upgradeHeaders];
-    await connection.write(requestText('GET', enginePath('websocket', sid), headers));
+  /**
+   * Opens a new session, or an upgrade of the polling session `sid`. Resolves to undefined if the server
+   * refuses.
+   */
+  static async open(route: ConnectionTarget, sid = ''): Promise<WebSocketSession | undefined> {
+    const connection = new RawSocketConnection(route);
+    const headers = ['Host: localhost', `X-Forwarded-For: ${route.forwardedFor}`, ...webSocketUpgradeHeaders];
+    await connection.write(formatHttpRequest('GET', buildEngineIoPath('websocket', sid), headers));
     const response = await connection.read();
     if (!response?.toString('latin1').startsWith('HTTP/1.1 101')) return undefined;
     return new WebSocketSession(connection, response.subarray(response.indexOf('\r\n\r\n') + 4));
   }
 
-  send(...packets: readonly Packet[]): Promise<void> {
+  send(...packets: readonly EngineIoPacket[]): Promise<void> {
     const frames = packets.map((packet) =>
       encodeWebSocketFrame(typeof packet === 'string' ? 0x81 : 0x82, packet),
     );
@@ -140,7 +146,7 @@ export class WebSocketSession implements Session {
 }
 
 /** Makes one well-formed request. Resolves to the body of a 200 response, and otherwise to undefined. */
-export function fetchText(route: Route, path: string, body?: string): Promise<string | undefined> {
+export function fetchText(route: ConnectionTarget, path: string, body?: string): Promise<string | undefined> {
   const { port, localAddress, forwardedFor, signal } = route;
   const method = body === undefined ? 'GET' : 'POST';
   const headers = { 'x-forwarded-for': forwardedFor };
@@ -160,26 +166,26 @@ export function fetchText(route: Route, path: string, body?: string): Promise<st
   });
 }
 
-export class PollingSession implements Session {
+export class PollingSession implements EngineIoSession {
   private constructor(
-    private readonly route: Route,
+    private readonly route: ConnectionTarget,
     readonly sid: string,
   ) {}
 
   /** Opens a long-polling session. Resolves to undefined if the server refuses. */
-  static async open(route: Route): Promise<PollingSession | undefined> {
-    const sid = /"sid":"([^"]+)"/.exec((await fetchText(route, enginePath('polling'))) ?? '')?.[1];
+  static async open(route: ConnectionTarget): Promise<PollingSession | undefined> {
+    const sid = /"sid":"([^"]+)"/.exec((await fetchText(route, buildEngineIoPath('polling'))) ?? '')?.[1];
     return sid === undefined ? undefined : new PollingSession(route, sid);
   }
 
-  async send(...packets: readonly Packet[]): Promise<void> {
+  async send(...packets: readonly EngineIoPacket[]): Promise<void> {
     const encoded = packets.map((packet) =>
       typeof packet === 'string' ? packet : `b${Buffer.from(packet).toString('base64')}`,
     );
-    await fetchText(this.route, enginePath('polling', this.sid), encoded.join('\x1e'));
+    await fetchText(this.route, buildEngineIoPath('polling', this.sid), encoded.join('\x1e'));
   }
 
   async receive(): Promise<string[] | undefined> {
-    return (await fetchText(this.route, enginePath('polling', this.sid)))?.split('\x1e');
+    return (await fetchText(this.route, buildEngineIoPath('polling', this.sid)))?.split('\x1e');
   }
 }

@@ -9,8 +9,8 @@ const mutants: readonly Mutant[] = [
     edits: [
       {
         file: server,
-        find: 'if (!addSequence(origin.received, sequence)) return;',
-        replace: 'addSequence(origin.received, sequence);',
+        find: 'if (!addSequenceNumber(origin.received, sequence)) return;',
+        replace: 'addSequenceNumber(origin.received, sequence);',
       },
     ],
     nodes: 3,
@@ -65,8 +65,8 @@ const mutants: readonly Mutant[] = [
     edits: [
       {
         file: server,
-        find: 'else advanceWatermark(origin.received, base - 1);',
-        replace: 'else advanceWatermark(origin.received, sequence - 1);',
+        find: 'else addSequenceNumbersUpTo(origin.received, base - 1);',
+        replace: 'else addSequenceNumbersUpTo(origin.received, sequence - 1);',
       },
     ],
     nodes: 3,

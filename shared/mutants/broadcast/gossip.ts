@@ -109,7 +109,11 @@ const messages: readonly Mutant[] = [
         find: 'maxIncarnationsPerOrigin = 64',
         replace: 'maxIncarnationsPerOrigin = 2',
       },
-      { file: `${folder}/limits`, find: 'maxRepairMessages = 64', replace: 'maxRepairMessages = 2' },
+      {
+        file: `${folder}/limits`,
+        find: 'maxBroadcastsPerRepair = 64',
+        replace: 'maxBroadcastsPerRepair = 2',
+      },
       { file: `${folder}/receipt/streams`, find: 'dropStreamMessages(store, streamId);', replace: '' },
     ],
     nodes: 5,
@@ -135,7 +139,7 @@ const tree: readonly Mutant[] = [
     edits: [
       {
         file: `${folder}/plumtree/push`,
-        find: "makeLazy(tree, from); send(step, from, { type: 'prune' }); } return;",
+        find: "makeLinkLazy(tree, from); send(step, from, { type: 'prune' }); } return;",
         replace: '} return;',
       },
     ],
@@ -149,7 +153,7 @@ const tree: readonly Mutant[] = [
     edits: [
       {
         file: `${folder}/plumtree/push`,
-        find: 'if (!state.tree.floods) makeLazy(state.tree, from);',
+        find: 'if (!state.tree.floods) makeLinkLazy(state.tree, from);',
         replace: '',
       },
     ],
@@ -163,7 +167,7 @@ const tree: readonly Mutant[] = [
     edits: [
       {
         file: `${folder}/plumtree/push`,
-        find: 'makeEager(tree, from); if (message === null) return;',
+        find: 'makeLinkEager(tree, from); if (message === null) return;',
         replace: 'if (message === null) return;',
       },
     ],
@@ -191,7 +195,13 @@ const overlay: readonly Mutant[] = [
   {
     name: 'keep-a-neighbour-in-the-passive-view',
     description: 'The active and passive views are disjoint (HyParView).',
-    edits: [{ file: views, find: 'removeFirst(membership.passive, node); // A lost peer', replace: '// A lost peer' }],
+    edits: [
+      {
+        file: views,
+        find: 'removeFirstOccurrence(membership.passive, node); // A lost peer',
+        replace: '// A lost peer',
+      },
+    ],
     nodes: 3,
     maxSeeds: 20,
     foundBy: ['views-disjoint'],
@@ -202,8 +212,8 @@ const overlay: readonly Mutant[] = [
     edits: [
       {
         file: `${folder}/plumtree/links`,
-        find: 'removeFirst(tree.eager, node) || removeFirst(tree.lazy, node);',
-        replace: 'removeFirst(tree.eager, node) || tree.lazy.includes(node);',
+        find: 'removeFirstOccurrence(tree.eager, node) || removeFirstOccurrence(tree.lazy, node);',
+        replace: 'removeFirstOccurrence(tree.eager, node) || tree.lazy.includes(node);',
       },
     ],
     nodes: 5,

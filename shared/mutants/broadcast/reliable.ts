@@ -28,7 +28,7 @@ const durability: readonly Mutant[] = [
       {
         file: `${folder}/store`,
         find: 'origin.writing.push(message.sequence);',
-        replace: 'addSequence(origin.have, message.sequence);',
+        replace: 'addSequenceNumber(origin.have, message.sequence);',
       },
     ],
     nodes: 3,
@@ -158,7 +158,7 @@ const deliveries: readonly Mutant[] = [
     edits: [
       {
         file: delivery,
-        find: 'if (hasSequence(origin.have, sequence) || origin.writing.includes(sequence)) return true;',
+        find: 'if (hasSequenceNumber(origin.have, sequence) || origin.writing.includes(sequence)) return true;',
         replace: 'if (origin.writing.includes(sequence)) return true;',
       },
     ],
@@ -206,7 +206,7 @@ const deliveries: readonly Mutant[] = [
     edits: [
       {
         file: `${folder}/store`,
-        find: 'if (index > state.durableIndex || !canDrop(state, entryAt(state, index))) break;',
+        find: 'if (index > state.durableIndex || !canDrop(state, getLogEntry(state, index))) break;',
         replace: 'if (index > state.durableIndex) break;',
       },
     ],

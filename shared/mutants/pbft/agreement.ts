@@ -12,9 +12,9 @@ export const agreementMutants: readonly Mutant[] = [
     edits: [
       {
         file: normal,
-        find: 'matchingPrepares(state, slot).slice(0, state.group.quorum - 1); if (prepares.length < state.group.quorum - 1) return;',
+        find: 'getMatchingPrepares(state, slot).slice(0, state.group.quorum - 1); if (prepares.length < state.group.quorum - 1) return;',
         replace:
-          'matchingPrepares(state, slot).slice(0, state.group.quorum - 2); if (prepares.length < state.group.quorum - 2) return;',
+          'getMatchingPrepares(state, slot).slice(0, state.group.quorum - 2); if (prepares.length < state.group.quorum - 2) return;',
       },
     ],
     nodes: 4,
@@ -27,8 +27,8 @@ export const agreementMutants: readonly Mutant[] = [
     edits: [
       {
         file: slots,
-        find: 'matchingCommits(state, slot).length >= state.group.quorum',
-        replace: 'matchingCommits(state, slot).length >= state.group.quorum - 1',
+        find: 'getMatchingCommits(state, slot).length >= state.group.quorum',
+        replace: 'getMatchingCommits(state, slot).length >= state.group.quorum - 1',
       },
     ],
     nodes: 4,
@@ -83,9 +83,9 @@ export const agreementMutants: readonly Mutant[] = [
     edits: [
       {
         file: normal,
-        find: "slot.ownPrepare = createStatement(state, 'prepare', accepted.body);",
+        find: "slot.ownPrepare = createUnsignedStatement(state, 'prepare', accepted.body);",
         replace:
-          "slot.ownPrepare = createStatement(state, 'prepare', accepted.body); slot.prepares[state.self] = slot.ownPrepare;",
+          "slot.ownPrepare = createUnsignedStatement(state, 'prepare', accepted.body); slot.prepares[state.self] = slot.ownPrepare;",
       },
       {
         file: normal,

@@ -148,8 +148,9 @@ export const byzantineMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'consensus/pbft/normal-case',
-        find: "note(step, 'conflicting-pre-prepare', { view, sequence, from: prePrepare.signer });",
-        replace: 'if (batchDigest(batch) === digest) acceptPrePrepare(step, known, prePrepare, batch);',
+        find: "addTraceNote(step, 'conflicting-pre-prepare', { view, sequence, from: prePrepare.signer });",
+        replace:
+          'if (computeBatchDigest(batch) === digest) acceptPrePrepare(step, known, prePrepare, batch);',
       },
     ],
     nodes: 4,

@@ -73,7 +73,8 @@ export const checkpointMutants: readonly Mutant[] = [
   },
   {
     name: 'never-resend-checkpoint',
-    description: 'A lagging replica is sent the stable checkpoint with its proof (4.3; journal version, 5.2).',
+    description:
+      'A lagging replica is sent the stable checkpoint with its proof (4.3; journal version, 5.2).',
     edits: [
       {
         file: 'consensus/pbft/status',

@@ -41,8 +41,8 @@ export const viewChangeMutants: readonly Mutant[] = [
     edits: [
       {
         file: newView,
-        find: 'newest.get(sequence)?.prePrepare.body.digest ?? nullDigest;',
-        replace: 'nullDigest;',
+        find: 'newest.get(sequence)?.prePrepare.body.digest ?? nullRequestDigest;',
+        replace: 'nullRequestDigest;',
       },
     ],
     nodes: 4,
@@ -55,7 +55,7 @@ export const viewChangeMutants: readonly Mutant[] = [
     edits: [
       {
         file: newView,
-        find: 'const digest = newest.get(sequence)?.prePrepare.body.digest ?? nullDigest;',
+        find: 'const digest = newest.get(sequence)?.prePrepare.body.digest ?? nullRequestDigest;',
         replace:
           'const digest = newest.get(sequence)?.prePrepare.body.digest; if (digest === undefined) continue;',
       },
@@ -108,7 +108,8 @@ export const viewChangeMutants: readonly Mutant[] = [
   },
   {
     name: 'stay-in-old-view',
-    description: 'A replica that has sent VIEW-CHANGE accepts no pre-prepares until the new view starts (4.4).',
+    description:
+      'A replica that has sent VIEW-CHANGE accepts no pre-prepares until the new view starts (4.4).',
     edits: [{ file: viewChange, find: 'state.isActive = false;', replace: '' }],
     nodes: 4,
     maxSeeds: 20,

@@ -1,4 +1,4 @@
-import { leaseControlMutants } from '../lease-controls.js';
+import { leaseTimingMutants } from '../lease-controls.js';
 import type { Mutant } from '../mutant.js';
 
 const reads = 'consensus/raft/reads';
@@ -7,7 +7,8 @@ const reads = 'consensus/raft/reads';
 export const raftClientMutants: readonly Mutant[] = [
   {
     name: 'read-without-a-round',
-    description: 'A leader answers a read only after a quorum has confirmed its leadership (dissertation 6.4).',
+    description:
+      'A leader answers a read only after a quorum has confirmed its leadership (dissertation 6.4).',
     edits: [
       {
         file: reads,
@@ -21,11 +22,12 @@ export const raftClientMutants: readonly Mutant[] = [
   },
   {
     name: 'read-before-the-first-commit',
-    description: 'A leader answers no read before an entry of its own term is committed (8, dissertation 6.4).',
+    description:
+      'A leader answers no read before an entry of its own term is committed (8, dissertation 6.4).',
     edits: [
       {
         file: reads,
-        find: 'return logs.termAt(log, commitIndex) === currentTerm;',
+        find: 'return logs.getTermAtIndex(log, commitIndex) === currentTerm;',
         replace: 'return currentTerm > 0;',
       },
     ],
@@ -55,8 +57,8 @@ export const raftClientMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'consensus/raft/leader',
-        find: 'recordRoundStart(leader.lease, leader.round, step.now);',
-        replace: `recordRoundStart(leader.lease, leader.round, step.now);
+        find: 'recordHeartbeatRoundStart(leader.lease, leader.round, step.now);',
+        replace: `recordHeartbeatRoundStart(leader.lease, leader.round, step.now);
           leader.lease.until = step.now + step.state.options.electionTimeoutMinMs;`,
       },
     ],
@@ -79,14 +81,15 @@ export const raftClientMutants: readonly Mutant[] = [
     maxSeeds: 340,
     foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],
   },
-  ...leaseControlMutants,
+  ...leaseTimingMutants,
   {
     name: 'duplicate-applied-again',
-    description: 'A repeated command returns its original result and is not executed again (8, dissertation 6.3).',
+    description:
+      'A repeated command returns its original result and is not executed again (8, dissertation 6.3).',
     edits: [
       {
         file: 'store/store',
-        find: 'return known.answer ?? encodeAnswer(resultDiscarded);',
+        find: 'return known.answer ?? encodeAnswer(resultDiscardedAnswer);',
         replace: 'return encodeAnswer(this.#execute(index, envelope));',
       },
     ],

@@ -8,11 +8,12 @@ const applying = 'consensus/log/apply-state';
 export const commitmentMutants: readonly Mutant[] = [
   {
     name: 'commit-old-term-by-count',
-    description: 'Only entries of the leader’s current term are committed by counting replicas (5.4.2, Figure 8).',
+    description:
+      'Only entries of the leader’s current term are committed by counting replicas (5.4.2, Figure 8).',
     edits: [
       {
         file: leader,
-        find: 'if (index <= state.commitIndex || logs.termAt(log, index) !== term) return;',
+        find: 'if (index <= state.commitIndex || logs.getTermAtIndex(log, index) !== term) return;',
         replace: 'if (index <= state.commitIndex) return;',
       },
     ],
@@ -40,8 +41,8 @@ export const commitmentMutants: readonly Mutant[] = [
     edits: [
       {
         file: leader,
-        find: 'node === self ? durability.durableIndex : progressOf(leader, node).matchIndex',
-        replace: 'node === self ? logs.lastIndex(log) : progressOf(leader, node).matchIndex',
+        find: 'node === self ? durability.durableIndex : getFollowerProgress(leader, node).matchIndex',
+        replace: 'node === self ? logs.lastIndex(log) : getFollowerProgress(leader, node).matchIndex',
       },
     ],
     nodes: 3,

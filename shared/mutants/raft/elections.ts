@@ -26,7 +26,7 @@ export const electionMutants: readonly Mutant[] = [
     edits: [
       {
         file: election,
-        find: 'if (logs.isUpToDate(log, lastLogTerm, lastLogIndex)) return null;',
+        find: 'if (logs.isOtherLogUpToDate(log, lastLogTerm, lastLogIndex)) return null;',
         replace: 'if (lastLogIndex >= 0) return null;',
       },
     ],
@@ -50,7 +50,8 @@ export const electionMutants: readonly Mutant[] = [
   },
   {
     name: 'vote-by-length-alone',
-    description: 'Of two logs the one that ends in the later term is the more up-to-date, however long (5.4.1).',
+    description:
+      'Of two logs the one that ends in the later term is the more up-to-date, however long (5.4.1).',
     edits: [
       {
         file: 'consensus/raft/log',

@@ -69,7 +69,7 @@ export const membershipMutants: readonly Mutant[] = [
     edits: [
       {
         file: membershipFile,
-        find: 'if (leader.transfer !== null || latestConfiguration(state).index > commitIndex) return;',
+        find: 'if (leader.transfer !== null || getLatestConfiguration(state).index > commitIndex) return;',
         replace: 'if (leader.transfer !== null) return;',
       },
     ],
@@ -98,7 +98,7 @@ export const membershipMutants: readonly Mutant[] = [
     edits: [
       {
         file: membershipFile,
-        find: 'if (logs.termAt(log, commitIndex) !== currentTerm) return;',
+        find: 'if (logs.getTermAtIndex(log, commitIndex) !== currentTerm) return;',
         replace: '',
       },
     ],

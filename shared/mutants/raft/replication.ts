@@ -27,8 +27,8 @@ export const replicationMutants: readonly Mutant[] = [
     edits: [
       {
         file: follower,
-        find: 'logs.termAt(log, prevLogIndex + known + 1) === entries[known]?.term',
-        replace: 'logs.termAt(log, prevLogIndex + known + 1) !== null',
+        find: 'logs.getTermAtIndex(log, prevLogIndex + known + 1) === entries[known]?.term',
+        replace: 'logs.getTermAtIndex(log, prevLogIndex + known + 1) !== null',
       },
     ],
     nodes: 3,
@@ -82,7 +82,8 @@ export const replicationMutants: readonly Mutant[] = [
   },
   {
     name: 'ack-the-whole-log',
-    description: 'A follower acknowledges only the entries that the message confirmed, not its whole log (5.3).',
+    description:
+      'A follower acknowledges only the entries that the message confirmed, not its whole log (5.3).',
     edits: [
       {
         file: follower,
@@ -134,8 +135,8 @@ export const replicationMutants: readonly Mutant[] = [
       },
       {
         file: 'consensus/raft/leader',
-        find: 'recordRoundStart(leader.lease, leader.round, step.now); }',
-        replace: `recordRoundStart(leader.lease, leader.round, step.now); }
+        find: 'recordHeartbeatRoundStart(leader.lease, leader.round, step.now); }',
+        replace: `recordHeartbeatRoundStart(leader.lease, leader.round, step.now); }
           const { log, commitIndex } = step.state;
           if (logs.lastIndex(log) > commitIndex) truncateLog(step, commitIndex + 1);`,
       },

@@ -5,7 +5,8 @@ const authorisation = 'runtime/messages/authorisation';
 const heldSends = 'runtime/messages/held-sends';
 
 /**
- * Mutants of the runtime, each of which breaks its contract with protocols in `shared/src/core/process.ts`.
+ * Mutants (deliberate bugs) in the runtime that executes protocols. Each breaks one guarantee documented in
+ * `shared/src/core/process.ts`.
  */
 export const runtimeMutants: readonly Mutant[] = [
   {

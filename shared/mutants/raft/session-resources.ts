@@ -67,9 +67,9 @@ export const sessionResourceMutants: readonly Mutant[] = [
     edits: [
       {
         file: session,
-        find: 'applySessionUpdate(step, answer.update, request.sequence); if (request.request === null) completeRenewal',
-        replace: `reply(step, request, answer.result);
-          applySessionUpdate(step, answer.update, request.sequence); if (request.request === null) completeRenewal`,
+        find: 'applySessionUpdate(step, answer.update, request.sequence); if (request.request === null) handleRenewalResponse',
+        replace: `replyToUser(step, request, answer.result);
+          applySessionUpdate(step, answer.update, request.sequence); if (request.request === null) handleRenewalResponse`,
       },
     ],
     nodes: 3,
@@ -88,7 +88,7 @@ export const sessionResourceMutants: readonly Mutant[] = [
     name: 'read-beside-a-watch',
     description: 'A client with watches accepts only replies that carry its session’s events.',
     edits: [
-      { file: session, find: 'if (isRead(mode) && ownership.sessionMs > 0)', replace: 'if (false)' },
+      { file: session, find: 'if (isReadMode(mode) && ownership.sessionMs > 0)', replace: 'if (false)' },
       {
         file: session,
         find: 'if (lacksEnvelope && session !== null && ownership.sessionMs > 0)',

@@ -10,7 +10,7 @@ export const snapshotMutants: readonly Mutant[] = [
     edits: [
       {
         file: snapshotsFile,
-        find: 'const configuration = configurationAt(state, index);',
+        find: 'const configuration = getConfigurationAtIndex(state, index);',
         replace: 'const configuration = state.configurations.at(-1);',
       },
     ],

@@ -1,4 +1,4 @@
-export { bestEffort, bestEffortFacts } from './best-effort/index.js';
+export { bestEffortManifest, bestEffortProtocol } from './best-effort/index.js';
 export { decodeBroadcastReply } from './common/accepted.js';
-export { gossip, gossipFacts } from './gossip/index.js';
-export { reliable, reliableFacts } from './reliable/index.js';
+export { gossipManifest, gossipProtocol } from './gossip/index.js';
+export { reliableBroadcastProtocol, reliableManifest } from './reliable/index.js';

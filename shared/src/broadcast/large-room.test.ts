@@ -3,8 +3,8 @@ import type { Process } from '../core/index.js';
 import { bestEffortServer } from './best-effort/best-effort.js';
 import { parseOptions as parseBestEffort } from './best-effort/options.js';
 import { parseOptions as parseReliable } from './reliable/options.js';
-import { reliableServer } from './reliable/reliable.js';
-import { SparseRoom } from './testing/index.js';
+import { reliableBroadcastServer } from './reliable/reliable.js';
+import { PartiallyConnectedRoom } from './testing/index.js';
 
 const voters = ['v1', 'v2', 'v3'];
 const others = Array.from({ length: 17 }, (_, i) => `n${i + 1}`);
@@ -18,10 +18,10 @@ const protocols: readonly (readonly [
   options: unknown,
 ])[] = [
   ['best-effort', bestEffortServer as Process<unknown, unknown, unknown>, parseBestEffort({})],
-  ['reliable', reliableServer as Process<unknown, unknown, unknown>, parseReliable({})],
+  ['reliable', reliableBroadcastServer as Process<unknown, unknown, unknown>, parseReliable({})],
   [
     'reliable (without digest rounds)',
-    reliableServer as Process<unknown, unknown, unknown>,
+    reliableBroadcastServer as Process<unknown, unknown, unknown>,
     parseReliable({ syncEveryMs: 0 }),
   ],
 ];
@@ -30,7 +30,7 @@ describe.each(protocols)(
   '%s broadcast in a partially connected room of twenty nodes',
   (_name, process, options) => {
     test('delivers broadcasts from voters and non-voters to every node exactly once', () => {
-      const room = new SparseRoom(process, { options, voters, others });
+      const room = new PartiallyConnectedRoom(process, { options, voters, others });
       room.advanceTime(1_000);
       expect(room.linkCount).toBe(linksOfVoters);
       for (const from of ['n1', 'v1', 'n2', 'n1']) {
@@ -47,7 +47,7 @@ test('reaches all of two hundred nodes while opening only a limited number of li
   const [[, process, options] = []] = protocols;
   if (process === undefined) expect.fail();
   const crowd = Array.from({ length: 197 }, (_, i) => `n${i + 1}`);
-  const room = new SparseRoom(process, { options, voters, others: crowd });
+  const room = new PartiallyConnectedRoom(process, { options, voters, others: crowd });
   room.advanceTime(1_000);
   const linksBefore = room.linkCount;
   room.broadcast('n1', 'hello');
@@ -59,10 +59,10 @@ test('reaches all of two hundred nodes while opening only a limited number of li
   expect(crowd.filter((node) => room.delivered(node).join() !== 'hello')).toEqual([]);
 });
 
-test('keeps a sender’s extra links for a minute after its last broadcast, and then closes them', () => {
+test('keeps the links that a sender opened for broadcasting for a minute after its last broadcast, and then closes them', () => {
   const [[, process, options] = []] = protocols;
   if (process === undefined) expect.fail();
-  const room = new SparseRoom(process, { options, voters, others });
+  const room = new PartiallyConnectedRoom(process, { options, voters, others });
   room.advanceTime(1_000);
   room.broadcast('n1', 'one');
   room.advanceTime(10_000);

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { nextChance, nextFloat, nextInt, pick, type RandomState, seedRandom } from '../core/index.js';
+import { nextBoolean, nextFloat, nextInt, pickRandom, type RandomState, seedRandom } from '../core/index.js';
 import type { Json } from '../store/index.js';
-import type { OperationLine } from './history.js';
+import type { HistoryLine } from './history.js';
 import { checkLinearizability } from './linearizability.js';
 
-type Invocation = Pick<OperationLine, 'f' | 'key' | 'value'> & { readonly ifVersion?: number };
+type Invocation = Pick<HistoryLine, 'f' | 'key' | 'value'> & { readonly ifVersion?: number };
 type ExecutedOperation = {
   readonly asked: Invocation;
   readonly from: number;
@@ -16,7 +16,10 @@ type ExecutedOperation = {
 type Entry = { readonly value: Json; readonly version: number };
 type Tree = ReadonlyMap<string, Entry>;
 
-/** A second, deliberately naive implementation of the store, written from its documentation. */
+/**
+ * Executes one operation on a deliberately naive reference implementation of the key-value store, written
+ * independently from its documentation.
+ */
 function execute(
   tree: Tree,
   { f, key, value, ifVersion }: Invocation,
@@ -64,7 +67,7 @@ function hasOrder(left: readonly ExecutedOperation[], tree: Tree): boolean {
   });
 }
 
-function linesOf(ran: readonly ExecutedOperation[]): OperationLine[] {
+function linesOf(ran: readonly ExecutedOperation[]): HistoryLine[] {
   return ran.flatMap(({ asked, from, until, type, found }, op) => {
     const { f, key, value, ifVersion } = asked;
     const condition = ifVersion === undefined ? {} : { ifVersion };
@@ -72,24 +75,24 @@ function linesOf(ran: readonly ExecutedOperation[]): OperationLine[] {
     return [
       { ...line, type: 'invoke', value, timeMs: from },
       { ...line, type, value: type === 'ok' ? found : value, timeMs: until },
-    ] satisfies OperationLine[];
+    ] satisfies HistoryLine[];
   });
 }
 
 function sampleInvocation(random: RandomState, keys: readonly string[], withLists: boolean): Invocation {
-  const key = pick(random, keys);
+  const key = pickRandom(random, keys);
   const value = nextInt(random, 0, 2);
-  const condition = nextChance(random, 0.3) ? { ifVersion: nextInt(random, 0, 2) } : {};
+  const condition = nextBoolean(random, 0.3) ? { ifVersion: nextInt(random, 0, 2) } : {};
   switch (nextInt(random, 0, withLists ? 6 : 5)) {
     case 0:
       return { f: 'delete', key, value: null, ...condition };
     case 1:
-      return { f: 'cas', key, value: [nextChance(random, 0.2) ? null : nextInt(random, 0, 2), value] };
+      return { f: 'cas', key, value: [nextBoolean(random, 0.2) ? null : nextInt(random, 0, 2), value] };
     case 2:
     case 3:
       return { f: 'put', key, value, ...condition };
     case 6:
-      return { f: 'list', key: pick(random, ['/', '/a']), value: null };
+      return { f: 'list', key: pickRandom(random, ['/', '/a']), value: null };
     default:
       return { f: 'get', key, value: null };
   }
@@ -107,8 +110,9 @@ function sampleHistory(
   const ran: ExecutedOperation[] = [];
   for (let at = 0; at < operations; at++) {
     const asked = sampleInvocation(random, keys, withLists);
-    const lost = nextChance(random, 0.2);
-    const outcome = lost && nextChance(random, 0.5) ? { ok: true, found: asked.value } : execute(tree, asked);
+    const lost = nextBoolean(random, 0.2);
+    const outcome =
+      lost && nextBoolean(random, 0.5) ? { ok: true, found: asked.value } : execute(tree, asked);
     if ('tree' in outcome) tree = outcome.tree;
     ran.push({
       asked,
@@ -118,7 +122,7 @@ function sampleHistory(
       found: outcome.found,
     });
   }
-  if (nextChance(random, 0.6)) corruptResult(ran, random);
+  if (nextBoolean(random, 0.6)) corruptResult(ran, random);
   return ran;
 }
 
@@ -128,12 +132,12 @@ function corruptResult(ran: ExecutedOperation[], random: RandomState): void {
   if (one === undefined || one.type === 'info') return;
   const { f, ifVersion } = one.asked;
   if (f === 'get') ran[at] = { ...one, found: nextInt(random, 0, 2) };
-  else if (f === 'list') ran[at] = { ...one, found: nextChance(random, 0.5) ? [] : ['/a'] };
+  else if (f === 'list') ran[at] = { ...one, found: nextBoolean(random, 0.5) ? [] : ['/a'] };
   else if (f === 'cas' || ifVersion !== undefined)
     ran[at] = { ...one, type: one.type === 'ok' ? 'fail' : 'ok' };
 }
 
-describe('the checker agrees with a brute-force search', () => {
+describe('the linearizability checker agrees with a brute-force search', () => {
   const seeds = fc.integer({ min: 0, max: 0x7fffffff });
   const verdicts = (withLists: boolean, keys: readonly string[]): Set<string> => {
     const seen = new Set<string>();
@@ -149,20 +153,20 @@ describe('the checker agrees with a brute-force search', () => {
     return seen;
   };
 
-  it('for histories on one path', () => {
+  it('for histories that use a single key', () => {
     expect(verdicts(false, ['/a'])).toEqual(new Set(['linearizable', 'violated']));
   });
 
-  it('for histories on several paths', () => {
+  it('for histories that use several keys', () => {
     expect(verdicts(false, ['/a', '/b'])).toEqual(new Set(['linearizable', 'violated']));
   });
 
-  it('for histories on several paths with list operations', () => {
+  it('for histories that use several keys and include `list` operations', () => {
     expect(verdicts(true, ['/a', '/a/x', '/a/y/z', '/b'])).toEqual(new Set(['linearizable', 'violated']));
   });
 });
 
-describe('the checker decides large histories within its step limit', () => {
+describe('the linearizability checker reaches a verdict on large histories within its step limit', () => {
   /**
    * Generates a history of sequential processes in which each operation takes effect at a random instant of
    * its interval.
@@ -173,7 +177,7 @@ describe('the checker decides large histories within its step limit', () => {
     keys: number,
     processes: number,
     lostRate: number,
-  ): OperationLine[] {
+  ): HistoryLine[] {
     const random = seedRandom(seed, 'big');
     const free = Array.from({ length: processes }, () => nextFloat(random));
     const planned = Array.from({ length: operations }, (_, op) => {
@@ -182,11 +186,11 @@ describe('the checker decides large histories within its step limit', () => {
       const until = from + 1 + nextFloat(random) * 5;
       free[process] = until + nextFloat(random);
       const key = `/k${nextInt(random, 1, keys)}`;
-      const asked: Invocation = nextChance(random, 0.4)
+      const asked: Invocation = nextBoolean(random, 0.4)
         ? { f: 'get', key, value: null }
-        : nextChance(random, 0.1)
+        : nextBoolean(random, 0.1)
           ? { f: 'delete', key, value: null }
-          : nextChance(random, 0.2)
+          : nextBoolean(random, 0.2)
             ? { f: 'cas', key, value: [nextInt(random, Math.max(0, op - 40), op), op] }
             : { f: 'put', key, value: op };
       return { op, process, from, until, asked, effect: from + nextFloat(random) * (until - from) };
@@ -195,10 +199,10 @@ describe('the checker decides large histories within its step limit', () => {
     const ran = planned
       .toSorted((a, b) => a.effect - b.effect)
       .map(({ op, process, from, until, asked }) => {
-        const lost = nextChance(random, lostRate);
-        const outcome = lost && nextChance(random, 0.5) ? null : execute(tree, asked);
+        const lost = nextBoolean(random, lostRate);
+        const outcome = lost && nextBoolean(random, 0.5) ? null : execute(tree, asked);
         if (outcome !== null) tree = outcome.tree;
-        const type: OperationLine['type'] = lost ? 'info' : outcome?.ok === false ? 'fail' : 'ok';
+        const type: HistoryLine['type'] = lost ? 'info' : outcome?.ok === false ? 'fail' : 'ok';
         const { f, key, value } = asked;
         const line = { op, process: `p${process}`, f, key };
         return [
@@ -214,7 +218,7 @@ describe('the checker decides large histories within its step limit', () => {
     ['20,000 operations of which one in fifty has an unknown outcome', 20_000, 20, 10, 0.02],
     ['5,000 operations on one path by 10 processes', 5_000, 1, 10, 0.01],
     ['5,000 operations on two paths by 50 processes', 5_000, 2, 50, 0],
-  ])('%s', (_, operations, keys, processes, lostRate) => {
+  ])('accepts a linearizable history of %s', (_, operations, keys, processes, lostRate) => {
     const lines = bigHistory(7, operations, keys, processes, lostRate);
     expect(checkLinearizability(lines)).toEqual({ verdict: 'linearizable' });
   });

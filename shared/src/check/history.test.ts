@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { HistoryError, parseHistory } from './history.js';
+import { InvalidHistoryError, parseHistory } from './history.js';
 
 const line = {
   op: 1,
@@ -28,7 +28,7 @@ describe('parseHistory', () => {
     ['a missing value', JSON.stringify({ ...line, value: undefined }), 'line 2: value'],
   ])('rejects %s and reports the line number', (_, bad, why) => {
     const text = `${JSON.stringify(line)}\n${bad}`;
-    expect(() => parseHistory(text)).toThrow(HistoryError);
+    expect(() => parseHistory(text)).toThrow(InvalidHistoryError);
     expect(() => parseHistory(text)).toThrow(why);
   });
 });

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { BasicCommand, Json } from '../store/index.js';
+import type { BasicStoreCommand, Json } from '../store/index.js';
 
 /**
  * One line of an operation history, as returned by `window.quorate.history()`. Each operation has an
@@ -9,11 +9,11 @@ import type { BasicCommand, Json } from '../store/index.js';
  * the paths of a list. `fail` means that the operation was executed but its condition did not hold. `info`
  * means that the outcome is unknown.
  */
-export type OperationLine = {
+export type HistoryLine = {
   readonly op: number;
   readonly process: string;
   readonly type: 'invoke' | 'ok' | 'fail' | 'info';
-  readonly f: BasicCommand['op'];
+  readonly f: BasicStoreCommand['op'];
   readonly key: string;
   readonly value: Json;
   readonly ifVersion?: number;
@@ -24,8 +24,8 @@ export type OperationLine = {
  * Thrown for a history that is malformed or inconsistent. The message gives the location and what was
  * expected.
  */
-export class HistoryError extends Error {
-  override readonly name = 'HistoryError';
+export class InvalidHistoryError extends Error {
+  override readonly name = 'InvalidHistoryError';
 }
 
 const whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
@@ -42,28 +42,28 @@ const LineSchema = v.object({
 });
 
 /**
- * Parses a history with one JSON object per line, ignoring empty lines. Throws a `HistoryError` with the line
- * number.
+ * Parses a history with one JSON object per line, ignoring empty lines. Throws a `InvalidHistoryError` with
+ * the line number.
  */
-export function parseHistory(text: string): OperationLine[] {
-  const lines: OperationLine[] = [];
+export function parseHistory(text: string): HistoryLine[] {
+  const lines: HistoryLine[] = [];
   text.split('\n').forEach((line, at) => {
     if (line.trim() !== '') lines.push(parseLine(line, at + 1));
   });
   return lines;
 }
 
-function parseLine(line: string, number: number): OperationLine {
+function parseLine(line: string, number: number): HistoryLine {
   let given: unknown;
   try {
     given = JSON.parse(line);
   } catch (error) {
-    throw new HistoryError(
+    throw new InvalidHistoryError(
       `line ${number} is not JSON: ${error instanceof Error ? error.message : String(error)}`,
     );
   }
   const parsed = v.safeParse(LineSchema, given, { abortEarly: true });
   if (parsed.success) return parsed.output;
   const [issue] = parsed.issues;
-  throw new HistoryError(`line ${number}: ${v.getDotPath(issue) ?? 'the line'}: ${issue.message}`);
+  throw new InvalidHistoryError(`line ${number}: ${v.getDotPath(issue) ?? 'the line'}: ${issue.message}`);
 }

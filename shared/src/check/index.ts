@@ -1,4 +1,4 @@
-export { HistoryError, type OperationLine, parseHistory } from './history.js';
+export { type HistoryLine, InvalidHistoryError, parseHistory } from './history.js';
 export {
   checkLinearizability,
   defaultMaxSearchSteps,
@@ -8,7 +8,7 @@ export {
 export {
   type InvariantVerdict,
   type SafetyReport,
-  TraceChecker,
   type TraceEventRef,
+  TraceInvariantChecker,
   type TraceViolation,
 } from './reports/index.js';

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../store/index.js';
-import { HistoryError, type OperationLine } from './history.js';
+import { type HistoryLine, InvalidHistoryError } from './history.js';
 import { checkLinearizability } from './linearizability.js';
 
 type Invocation = {
-  readonly f: OperationLine['f'];
+  readonly f: HistoryLine['f'];
   readonly key: string;
   readonly value?: Json;
   readonly ifVersion?: number;
@@ -48,11 +48,11 @@ function operation(
   return { by, from, until, asked, completion };
 }
 
-function historyOf(operations: readonly TestOperation[]): OperationLine[] {
-  const lines: OperationLine[] = [];
+function historyOf(operations: readonly TestOperation[]): HistoryLine[] {
+  const lines: HistoryLine[] = [];
   operations.forEach(({ by, from, until, asked, completion }, at) => {
     const { f, key, value = null, ifVersion } = asked;
-    const line = (type: OperationLine['type'], shown: Json, timeMs: number): OperationLine => ({
+    const line = (type: HistoryLine['type'], shown: Json, timeMs: number): HistoryLine => ({
       op: at + 1,
       process: by,
       type,
@@ -98,7 +98,7 @@ describe('checkLinearizability accepts', () => {
     ).toBe('linearizable');
   });
 
-  it('two overlapping reads during a write, of which only the earlier one sees it', () => {
+  it('two reads that overlap each other and a write, where only the read that started first sees the new value', () => {
     expect(
       verdictOf(
         operation('w', 0, 10, put('/a', 1)),
@@ -125,7 +125,7 @@ describe('checkLinearizability accepts', () => {
     ).toBe('linearizable');
   });
 
-  it('versions that start at one and restart after a deletion', () => {
+  it("a history in which a key's version starts at 1 and starts again at 1 after the key is deleted", () => {
     expect(
       verdictOf(
         operation('p', 0, 1, put('/a', 1, 0)),
@@ -138,13 +138,13 @@ describe('checkLinearizability accepts', () => {
     ).toBe('linearizable');
   });
 
-  it('a rejected unconditional write that changes nothing', () => {
+  it('an unconditional write that the store rejected and that therefore has no effect', () => {
     expect(
       verdictOf(operation('p', 0, 1, put('/a', 1), fail), operation('p', 2, 3, get('/a'), ok(null))),
     ).toBe('linearizable');
   });
 
-  it('list results that each reflect a single instant', () => {
+  it('`list` results that each match the state of the store at a single instant', () => {
     expect(
       verdictOf(
         operation('p', 0, 1, put('/a/x', 1)),
@@ -162,7 +162,7 @@ describe('checkLinearizability accepts', () => {
     );
   });
 
-  it('a reopened tab that reuses the number of an operation that is still open', () => {
+  it('a history in which a reopened tab reuses the id of an operation that never completed', () => {
     const lines = historyOf([
       operation('p', 0, 0, put('/a', 1), 'open'),
       operation('p', 5, 6, get('/a'), ok(1)),
@@ -265,7 +265,7 @@ describe('checkLinearizability reports a violation', () => {
     ).toBe('violated');
   });
 
-  it('for a list result that mixes two instants, although each path alone is consistent', () => {
+  it('for a `list` result that combines the states at two different instants, although each key alone is consistent', () => {
     expect(
       verdictOf(
         operation('p', 0, 1, put('/a', 1)),
@@ -284,7 +284,7 @@ describe('checkLinearizability reports a violation', () => {
     );
   });
 
-  it('on one path among many correct ones, with that path and the reason', () => {
+  it('on the one inconsistent key among many consistent ones, and names that key and the reason', () => {
     const operations = [
       ...Array.from({ length: 5 }, (_, i) => operation('p', 10 * i, 10 * i + 1, put(`/fine/${i}`, i))),
       operation('p', 60, 61, put('/bad', 1)),
@@ -299,12 +299,12 @@ describe('checkLinearizability reports a violation', () => {
     expect(verdict.operations.map(({ type }) => type)).toEqual(['invoke', 'ok']);
   });
 
-  it('for events with equal timestamps when a single recorder observed their order', () => {
+  it('for a stale read that starts at the timestamp at which the write ends, if events are ordered by line', () => {
     const lines = historyOf([operation('p', 0, 5, put('/a', 1)), operation('q', 5, 6, get('/a'), ok(null))]);
     expect(checkLinearizability(lines, { order: 'lines' }).verdict).toBe('violated');
   });
 
-  it('for a stale read only if the clock error cannot explain it', () => {
+  it('for a stale read only if the allowed clock skew between clients cannot explain it', () => {
     const lines = historyOf([operation('p', 0, 5, put('/a', 1)), operation('q', 7, 8, get('/a'), ok(null))]);
     expect(checkLinearizability(lines).verdict).toBe('violated');
     expect(checkLinearizability(lines, { clockErrorMs: 1 }).verdict).toBe('linearizable');
@@ -312,25 +312,28 @@ describe('checkLinearizability reports a violation', () => {
   });
 });
 
-describe('the bounded search', () => {
-  /** Concurrent writes and a read of a value that none of them wrote, so that every subset must be tried. */
+describe('the limits on the linearizability search', () => {
+  /**
+   * A history that is expensive to check: many concurrent writes and a read of a value that none of them
+   * wrote, so that every subset of the writes must be tried.
+   */
   const hard = historyOf([
     ...Array.from({ length: 14 }, (_, i) => operation(`w${i}`, 0, 100, put('/a', i))),
     operation('q', 101, 102, get('/a'), ok('none of them')),
   ]);
 
-  it('returns undecided, not linearizable, when it exceeds the step limit', () => {
+  it('returns `undecided` instead of `linearizable` when the search exceeds the step limit', () => {
     expect(checkLinearizability(hard, { maxSteps: 1_000 })).toMatchObject({
       verdict: 'undecided',
       key: '/a',
     });
   });
 
-  it("returns undecided when the caller's time has expired", () => {
+  it("returns `undecided` when the caller's deadline has passed", () => {
     expect(checkLinearizability(hard, { expired: () => true })).toMatchObject({ verdict: 'undecided' });
   });
 
-  it('still reports a violation on another path when one path is undecided', () => {
+  it('still reports a violation on one key when the search on another key is inconclusive', () => {
     const bad = historyOf([operation('q', 200, 201, get('/b'), ok('future'))]).map((line) => ({
       ...line,
       op: 99,
@@ -359,7 +362,7 @@ describe('checkLinearizability throws for an inconsistent history with', () => {
     ],
     ['a cas without two values', [{ ...invoked, f: 'cas' as const }], '[from, to]'],
   ])('%s', (_, lines, reason) => {
-    expect(() => checkLinearizability(lines)).toThrow(HistoryError);
+    expect(() => checkLinearizability(lines)).toThrow(InvalidHistoryError);
     expect(() => checkLinearizability(lines)).toThrow(reason);
   });
 });

@@ -1,25 +1,25 @@
 import type { Json } from '../store/index.js';
-import type { OperationLine } from './history.js';
-import { childOf, type ModelState, type ModelStep, StoreModel } from './model.js';
+import type { HistoryLine } from './history.js';
+import { findChildContainingPath, type ModelOperation, StoreModel, type StoreModelState } from './model.js';
 import {
   describeOperation,
   type HistoryOperation,
   type HistoryOrdering,
-  pairOperations,
+  pairInvocationsWithCompletions,
 } from './operations.js';
-import { findLinearization, type SearchLimits } from './search.js';
+import { findLinearization, type LinearizationSearchLimits } from './search.js';
 
 /**
- * Default limit on search steps per partition. It allows a few seconds of work, about a thousand times what a
- * typical history needs.
+ * Default limit on search steps for each independently checked group of paths. It allows a few seconds of
+ * work, about a thousand times what a typical history needs.
  */
 export const defaultMaxSearchSteps = 2_000_000;
 
-export type LinearizabilityOptions = Partial<HistoryOrdering & SearchLimits>;
+export type LinearizabilityOptions = Partial<HistoryOrdering & LinearizationSearchLimits>;
 
 /**
- * The result of a linearizability check. `key` is the affected path. `operations` holds the lines of the
- * operation that cannot be ordered and of those concurrent with it.
+ * The result of a linearizability check. For a violation, `key` is the affected path, and `operations` holds
+ * the history lines of the operation that cannot be ordered and of those concurrent with it.
  */
 export type LinearizabilityVerdict =
   | { readonly verdict: 'linearizable' }
@@ -27,7 +27,7 @@ export type LinearizabilityVerdict =
       readonly verdict: 'violated';
       readonly key: string;
       readonly reason: string;
-      readonly operations: readonly OperationLine[];
+      readonly operations: readonly HistoryLine[];
     }
   | { readonly verdict: 'undecided'; readonly key: string; readonly reason: string };
 
@@ -37,11 +37,11 @@ export type LinearizabilityVerdict =
  *
  * Paths are checked separately (Herlihy and Wing, locality), except that a list operation joins the paths
  * below it into one partition. A partition is `undecided` after `maxSteps` search steps or once `expired`
- * returns true. The verdict is `linearizable` only if an order was found. Throws `HistoryError` if the lines
+ * returns true. The verdict is `linearizable` only if an order was found. Throws `InvalidHistoryError` if the lines
  * are inconsistent.
  */
 export function checkLinearizability(
-  lines: readonly OperationLine[],
+  lines: readonly HistoryLine[],
   options: LinearizabilityOptions = {},
 ): LinearizabilityVerdict {
   const {
@@ -51,7 +51,7 @@ export function checkLinearizability(
     expired = () => false,
   } = options;
   let undecided: LinearizabilityVerdict | null = null;
-  for (const operations of partition(pairOperations(lines, { order, clockErrorMs }))) {
+  for (const operations of partition(pairInvocationsWithCompletions(lines, { order, clockErrorMs }))) {
     const model = new StoreModel(operations);
     const found = findLinearization(model, { maxSteps, expired });
     const key = operations.find(({ invoke }) => invoke.f === 'list')?.invoke.key ?? model.paths[0] ?? '/';
@@ -74,20 +74,20 @@ export function checkLinearizability(
   return undecided ?? { verdict: 'linearizable' };
 }
 
-function linesOf({ operation: { invoke, completion } }: ModelStep): OperationLine[] {
+function linesOf({ operation: { invoke, completion } }: ModelOperation): HistoryLine[] {
   return completion === null ? [invoke] : [invoke, completion];
 }
 
 function explain(
   model: StoreModel,
-  { operation: { invoke, completion } }: ModelStep,
-  states: readonly ModelState[],
+  { operation: { invoke, completion } }: ModelOperation,
+  states: readonly StoreModelState[],
 ): string {
   const possible = states.map((state) => model.describe(state, invoke.f, invoke.key)).join(' or ');
   return `${describeOperation(invoke)} ${describeOutcome(invoke, completion)}, which no order of the operations explains: by then it held ${possible}`;
 }
 
-function describeOutcome(invoke: OperationLine, completion: OperationLine | null): string {
+function describeOutcome(invoke: HistoryLine, completion: HistoryLine | null): string {
   const text = (value: Json): string => JSON.stringify(value);
   if (invoke.f === 'get' || invoke.f === 'list') return `found ${text(completion?.value ?? null)}`;
   const condition = invoke.ifVersion === undefined ? '' : ` at version ${invoke.ifVersion}`;
@@ -113,7 +113,8 @@ function partition(operations: readonly HistoryOperation[]): HistoryOperation[][
     // A list operation gets its own key, because it reveals nothing about the value at its own path.
     leaders.set(listingOf(parent), listingOf(parent));
     for (const path of paths) {
-      if (childOf(parent, path) !== null) leaders.set(leaderOf(path), leaderOf(listingOf(parent)));
+      if (findChildContainingPath(parent, path) !== null)
+        leaders.set(leaderOf(path), leaderOf(listingOf(parent)));
     }
   }
   const groups = new Map<string, HistoryOperation[]>();

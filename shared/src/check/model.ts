@@ -1,13 +1,13 @@
 import type { Json } from '../store/index.js';
 import { encodeCanonical } from '../wire/index.js';
-import type { OperationLine } from './history.js';
-import { type HistoryOperation, isList } from './operations.js';
+import type { HistoryLine } from './history.js';
+import { type HistoryOperation, isJsonArray } from './operations.js';
 
 /**
- * The condition under which an operation can take effect. `cell` is the index of a path and `wanted` is a
- * value ID or version; see `StoreModel`.
+ * The condition that the store must meet for an operation to take effect. `cell` is the index of a path in
+ * the model, and `wanted` is the required value ID or version; see `StoreModel`.
  */
-export type StepCondition =
+export type OperationPrecondition =
   | { readonly kind: 'none' }
   | {
       readonly kind: 'value' | 'version';
@@ -15,28 +15,35 @@ export type StepCondition =
       readonly wanted: number;
       readonly equal: boolean;
     }
-  /** For each child of the listed path, the cells at or below it and whether the list result included it. */
+  /**
+   * The condition for a `list` operation. For each child of the listed path, it holds the indexes of the
+   * paths at or below that child, and whether the result included the child.
+   */
   | {
       readonly kind: 'children';
       readonly children: readonly { readonly cells: readonly number[]; readonly shown: boolean }[];
     }
   | { readonly kind: 'never' };
 
-export type StepEffect = { readonly kind: 'put' | 'delete'; readonly cell: number; readonly value: number };
+export type OperationEffect = {
+  readonly kind: 'put' | 'delete';
+  readonly cell: number;
+  readonly value: number;
+};
 
 /**
  * An operation as the linearizability search sees it. `effect` is null for a read-only step. An `optional`
  * step has an unknown outcome and may never take effect.
  */
-export type ModelStep = {
+export type ModelOperation = {
   readonly operation: HistoryOperation;
   readonly optional: boolean;
-  readonly condition: StepCondition;
-  readonly effect: StepEffect | null;
+  readonly condition: OperationPrecondition;
+  readonly effect: OperationEffect | null;
 };
 
 /** The values and versions of all paths. States are interned, so equal states are the same object. */
-export type ModelState = {
+export type StoreModelState = {
   readonly id: number;
   readonly values: readonly number[];
   readonly versions: readonly number[];
@@ -46,18 +53,19 @@ export type ModelState = {
 const absentValueId = 0;
 
 /**
- * A sequential model of the store for the paths of one partition. Versions are capped at the highest number
- * that any condition in the history distinguishes: 0 if none uses them, and 1 if only existence matters.
+ * A sequential model of the key-value store, restricted to one independently checked group of paths. To keep
+ * the number of states small, version numbers stop increasing once no operation in the history could tell the
+ * difference.
  */
 export class StoreModel {
   readonly paths: readonly string[];
-  readonly steps: readonly ModelStep[];
-  readonly initial: ModelState;
+  readonly steps: readonly ModelOperation[];
+  readonly initial: StoreModelState;
   readonly #cellOf: ReadonlyMap<string, number>;
   readonly #versionCaps: number[];
   readonly #valueIds: Map<string, number>;
   readonly #values: Json[] = [null];
-  readonly #states = new Map<string, ModelState>();
+  readonly #states = new Map<string, StoreModelState>();
 
   constructor(operations: readonly HistoryOperation[]) {
     this.paths = [
@@ -65,7 +73,7 @@ export class StoreModel {
     ].sort();
     this.#cellOf = new Map(this.paths.map((path, cell) => [path, cell]));
     this.#versionCaps = this.paths.map(() => 0);
-    this.#valueIds = new Map([[keyOf(null), absentValueId]]);
+    this.#valueIds = new Map([[toCanonicalKey(null), absentValueId]]);
     for (const operation of operations) this.#raiseCaps(operation);
     this.steps = dropUnobservableSteps(
       operations.map((operation) => this.#stepOf(operation)).filter((step) => step !== null),
@@ -75,7 +83,7 @@ export class StoreModel {
   }
 
   /** Returns whether `step` can take effect in `state`. */
-  isEnabled({ condition }: ModelStep, { values, versions }: ModelState): boolean {
+  isEnabled({ condition }: ModelOperation, { values, versions }: StoreModelState): boolean {
     switch (condition.kind) {
       case 'none':
         return true;
@@ -93,7 +101,7 @@ export class StoreModel {
   }
 
   /** Returns the state after `step` takes effect in `state`. */
-  apply({ effect }: ModelStep, state: ModelState): ModelState {
+  apply({ effect }: ModelOperation, state: StoreModelState): StoreModelState {
     if (effect === null) return state;
     const { cell, kind, value } = effect;
     const cap = this.#versionCaps[cell] ?? 0;
@@ -103,9 +111,11 @@ export class StoreModel {
   }
 
   /** Describes, for error messages, what an operation `f` on `path` would observe in `state`. */
-  describe(state: ModelState, f: OperationLine['f'], path: string): string {
+  describe(state: StoreModelState, f: HistoryLine['f'], path: string): string {
     if (f === 'list') {
-      const children = this.paths.map((at, cell) => (state.versions[cell] === 0 ? null : childOf(path, at)));
+      const children = this.paths.map((at, cell) =>
+        state.versions[cell] === 0 ? null : findChildContainingPath(path, at),
+      );
       return `[${[...new Set(children.filter((child) => child !== null))].join(', ')}]`;
     }
     const cell = this.#cellOf.get(path) ?? 0;
@@ -116,17 +126,17 @@ export class StoreModel {
     return `${value} at version ${version}${version === cap ? ' or later' : ''}`;
   }
 
-  #intern(values: readonly number[], versions: readonly number[]): ModelState {
+  #intern(values: readonly number[], versions: readonly number[]): StoreModelState {
     const key = `${values.join()};${versions.join()}`;
     const known = this.#states.get(key);
     if (known !== undefined) return known;
-    const state: ModelState = { id: this.#states.size, values, versions };
+    const state: StoreModelState = { id: this.#states.size, values, versions };
     this.#states.set(key, state);
     return state;
   }
 
   #valueId(value: Json): number {
-    const key = keyOf(value);
+    const key = toCanonicalKey(value);
     const known = this.#valueIds.get(key);
     if (known !== undefined) return known;
     const id = this.#values.push(value) - 1;
@@ -137,7 +147,7 @@ export class StoreModel {
   #raiseCaps({ invoke }: HistoryOperation): void {
     if (invoke.f === 'list') {
       this.paths.forEach((path, cell) => {
-        if (childOf(invoke.key, path) !== null) this.#raiseCap(cell, 1);
+        if (findChildContainingPath(invoke.key, path) !== null) this.#raiseCap(cell, 1);
       });
       return;
     }
@@ -153,7 +163,7 @@ export class StoreModel {
    * Converts an operation to a step. Returns null if it constrains nothing, such as a read without a response
    * or a rejected unconditional write.
    */
-  #stepOf(operation: HistoryOperation): ModelStep | null {
+  #stepOf(operation: HistoryOperation): ModelOperation | null {
     const { invoke, completion } = operation;
     const type = completion?.type ?? 'info';
     const optional = type === 'info';
@@ -175,15 +185,15 @@ export class StoreModel {
         const equal = type !== 'fail';
         if (invoke.ifVersion === undefined && !equal) return null;
         const wanted = invoke.ifVersion;
-        const condition: StepCondition =
+        const condition: OperationPrecondition =
           wanted === undefined ? { kind: 'none' } : { kind: 'version', cell, wanted, equal };
         const value = invoke.f === 'put' ? this.#valueId(invoke.value) : absentValueId;
         return { operation, optional, condition, effect: equal ? { kind: invoke.f, cell, value } : null };
       }
       case 'cas': {
-        const [from = null, to = null] = isList(invoke.value) ? invoke.value : [];
+        const [from = null, to = null] = isJsonArray(invoke.value) ? invoke.value : [];
         const equal = type !== 'fail';
-        const condition: StepCondition = { kind: 'value', cell, wanted: this.#valueId(from), equal };
+        const condition: OperationPrecondition = { kind: 'value', cell, wanted: this.#valueId(from), equal };
         return {
           operation,
           optional,
@@ -194,11 +204,11 @@ export class StoreModel {
     }
   }
 
-  #listed(parent: string, found: Json): StepCondition {
-    const shown = new Set(isList(found) ? found : []);
+  #listed(parent: string, found: Json): OperationPrecondition {
+    const shown = new Set(isJsonArray(found) ? found : []);
     const cellsBelow = new Map<string, number[]>();
     this.paths.forEach((path, cell) => {
-      const child = childOf(parent, path);
+      const child = findChildContainingPath(parent, path);
       if (child === null) return;
       const cells = cellsBelow.get(child);
       if (cells === undefined) cellsBelow.set(child, [cell]);
@@ -216,7 +226,7 @@ export class StoreModel {
  * Returns the direct child of `parent` that equals or contains `path`, or null if `path` is not below
  * `parent`.
  */
-export function childOf(parent: string, path: string): string | null {
+export function findChildContainingPath(parent: string, path: string): string | null {
   const prefix = parent === '/' ? '/' : `${parent}/`;
   if (!path.startsWith(prefix)) return null;
   const end = path.indexOf('/', prefix.length);
@@ -224,18 +234,18 @@ export function childOf(parent: string, path: string): string | null {
 }
 
 /** Returns a canonical key for a value, independent of the order of its object keys. */
-function keyOf(value: Json): string {
+function toCanonicalKey(value: Json): string {
   let key = '';
   for (const byte of encodeCanonical(value)) key += String.fromCharCode(byte);
   return key;
 }
 
 /**
- * Removes writes of unknown outcome that no operation could have observed: no condition uses their path's
- * version, requires their value or requires a different value. Removing such a write from a valid order
- * leaves it valid.
+ * Removes writes of unknown outcome that no other operation could have observed, which shrinks the search
+ * without changing the verdict. A write is unobservable if no operation depends on its path's version,
+ * requires its value or requires a different value.
  */
-function dropUnobservableSteps(steps: readonly ModelStep[]): readonly ModelStep[] {
+function dropUnobservableSteps(steps: readonly ModelOperation[]): readonly ModelOperation[] {
   const wanted = new Set<string>();
   const sensitive = new Set<number>();
   for (const { condition } of steps) {

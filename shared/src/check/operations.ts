@@ -1,14 +1,14 @@
 import type { Json } from '../store/index.js';
-import { HistoryError, type OperationLine } from './history.js';
+import { type HistoryLine, InvalidHistoryError } from './history.js';
 
 /** An operation of a history, with the interval in which it can have taken effect. */
 export type HistoryOperation = {
-  readonly invoke: OperationLine;
+  readonly invoke: HistoryLine;
   /**
-   * The completion line. If it is null or `info`, the operation may take effect at any time after `from`, or
-   * never.
+   * The history line that completes the operation. If it is null or has type `info`, the outcome is unknown:
+   * the operation may take effect at any time after its invocation, or never.
    */
-  readonly completion: OperationLine | null;
+  readonly completion: HistoryLine | null;
   /**
    * Position of the invocation in the order of all events. `until` is that of the completion, or infinity if
    * the outcome is unknown.
@@ -24,26 +24,26 @@ export type HistoryOrdering = {
    */
   readonly order: 'time' | 'lines';
   /**
-   * Maximum difference between the recorders' clocks, by which intervals are widened. Applies only to the
-   * order `time`.
+   * Maximum difference between the clocks of the clients that recorded the history. Each operation's interval
+   * is widened by this much. Used only when events are ordered by time.
    */
   readonly clockErrorMs: number;
 };
 
 type PairedLines = {
-  readonly invoke: OperationLine;
-  completion: OperationLine | null;
+  readonly invoke: HistoryLine;
+  completion: HistoryLine | null;
   invokedAt: number;
   completedAt: number;
 };
 
 /**
  * Pairs the invocations and completions of a history. If a process reuses an operation number after its tab
- * was reopened, the earlier open operation keeps an unknown outcome. Throws `HistoryError` for inconsistent
- * lines.
+ * was reopened, the earlier open operation keeps an unknown outcome. Throws `InvalidHistoryError` for
+ * inconsistent lines.
  */
-export function pairOperations(
-  lines: readonly OperationLine[],
+export function pairInvocationsWithCompletions(
+  lines: readonly HistoryLine[],
   ordering: HistoryOrdering,
 ): HistoryOperation[] {
   const all: PairedLines[] = [];
@@ -59,8 +59,8 @@ export function pairOperations(
     }
     const open = latest.get(name);
     if (open === undefined)
-      throw new HistoryError(`${describeOperation(line)} completes but was never invoked`);
-    if (open.completion !== null) throw new HistoryError(`${describeOperation(line)} completes twice`);
+      throw new InvalidHistoryError(`${describeOperation(line)} completes but was never invoked`);
+    if (open.completion !== null) throw new InvalidHistoryError(`${describeOperation(line)} completes twice`);
     checkCompletion(open.invoke, line);
     open.completion = line;
     open.completedAt = at;
@@ -69,7 +69,7 @@ export function pairOperations(
 }
 
 /** Describes an operation and its process for error messages. */
-export function describeOperation({ f, key, process, op }: OperationLine): string {
+export function describeOperation({ f, key, process, op }: HistoryLine): string {
   return `${f} ${key} (operation ${op} of ${process})`;
 }
 
@@ -102,29 +102,29 @@ function assignPositions(
   }));
 }
 
-function checkInvocation(line: OperationLine): void {
-  if (line.f === 'cas' && (!isList(line.value) || line.value.length !== 2)) {
-    throw new HistoryError(`${describeOperation(line)}: a cas must be invoked with [from, to]`);
+function checkInvocation(line: HistoryLine): void {
+  if (line.f === 'cas' && (!isJsonArray(line.value) || line.value.length !== 2)) {
+    throw new InvalidHistoryError(`${describeOperation(line)}: a cas must be invoked with [from, to]`);
   }
 }
 
-function checkCompletion(invoke: OperationLine, line: OperationLine): void {
+function checkCompletion(invoke: HistoryLine, line: HistoryLine): void {
   if (line.f !== invoke.f || line.key !== invoke.key) {
-    throw new HistoryError(
+    throw new InvalidHistoryError(
       `${describeOperation(line)} completes an operation that was invoked as ${describeOperation(invoke)}`,
     );
   }
   if (line.timeMs < invoke.timeMs)
-    throw new HistoryError(`${describeOperation(line)} completes before it is invoked`);
+    throw new InvalidHistoryError(`${describeOperation(line)} completes before it is invoked`);
   if (line.type === 'fail' && (line.f === 'get' || line.f === 'list')) {
-    throw new HistoryError(`${describeOperation(line)}: a ${line.f} has no condition that could fail`);
+    throw new InvalidHistoryError(`${describeOperation(line)}: a ${line.f} has no condition that could fail`);
   }
-  if (line.type === 'ok' && line.f === 'list' && !(isList(line.value) && line.value.every(isText))) {
-    throw new HistoryError(`${describeOperation(line)}: a list must return an array of paths`);
+  if (line.type === 'ok' && line.f === 'list' && !(isJsonArray(line.value) && line.value.every(isText))) {
+    throw new InvalidHistoryError(`${describeOperation(line)}: a list must return an array of paths`);
   }
 }
 
-export function isList(value: Json): value is readonly Json[] {
+export function isJsonArray(value: Json): value is readonly Json[] {
   return Array.isArray(value);
 }
 

@@ -1,15 +1,15 @@
-import type { ModelState, ModelStep, StoreModel } from './model.js';
+import type { ModelOperation, StoreModel, StoreModelState } from './model.js';
 
-export type SearchLimits = {
+export type LinearizationSearchLimits = {
   /**
-   * Maximum number of search steps. Each configuration visited and each operation tried counts as one step.
+   * Maximum number of search steps. Visiting a search state or trying an operation each counts as one step.
    */
   readonly maxSteps: number;
-  /** Polled periodically. Returning true aborts the search. */
+  /** A deadline check that the search calls periodically. Returning true aborts the search. */
   readonly expired: () => boolean;
 };
 
-export type SearchResult =
+export type LinearizationSearchResult =
   | { readonly kind: 'order' }
   /**
    * No valid order exists. `stuck` is the first completed operation that no order could get past, and
@@ -17,9 +17,9 @@ export type SearchResult =
    */
   | {
       readonly kind: 'none';
-      readonly stuck: ModelStep;
-      readonly concurrent: readonly ModelStep[];
-      readonly states: readonly ModelState[];
+      readonly stuck: ModelOperation;
+      readonly concurrent: readonly ModelOperation[];
+      readonly states: readonly StoreModelState[];
     }
   | { readonly kind: 'undecided'; readonly steps: number; readonly expired: boolean };
 
@@ -30,12 +30,14 @@ export type SearchResult =
  */
 type Configuration = {
   readonly at: number;
-  readonly state: ModelState;
+  readonly state: StoreModelState;
   readonly done: readonly number[];
   readonly used: readonly number[];
 };
 
-/** The ranks of the operations that must read one value of one cell, and of those that write it. */
+/**
+ * For one value at one path, the indexes of the operations that read that value and of those that write it.
+ */
 type ValueUsers = {
   readonly readers: number[];
   readonly writers: number[];
@@ -43,10 +45,10 @@ type ValueUsers = {
 };
 type Frame = { readonly configuration: Configuration; next: number; candidates: readonly Candidate[] | null };
 /**
- * A step that may be linearized next. `rank` is its index among the completed operations or, if `optional`,
- * among those of unknown outcome.
+ * An operation that may be linearized next. `optional` is true if its outcome is unknown. `rank` is its index
+ * in the list of such operations, or otherwise in the list of completed ones.
  */
-type Candidate = { readonly step: ModelStep; readonly rank: number; readonly optional: boolean };
+type Candidate = { readonly step: ModelOperation; readonly rank: number; readonly optional: boolean };
 type Pending = {
   readonly reads: readonly number[];
   readonly writes: readonly number[];
@@ -68,39 +70,42 @@ const expiryInterval = 1_024;
  *   it.
  * - An operation of unknown outcome takes effect only directly before an operation that needs it.
  */
-export function findLinearization(model: StoreModel, limits: SearchLimits): SearchResult {
+export function findLinearization(
+  model: StoreModel,
+  limits: LinearizationSearchLimits,
+): LinearizationSearchResult {
   return new Search(model, limits).run();
 }
 
 class Search {
   readonly #model: StoreModel;
-  readonly #limits: SearchLimits;
+  readonly #limits: LinearizationSearchLimits;
   /**
    * Completed operations, sorted by completion. `#optional` holds those of unknown outcome, sorted by
    * invocation.
    */
-  readonly #completed: readonly ModelStep[];
-  readonly #optional: readonly ModelStep[];
+  readonly #completed: readonly ModelOperation[];
+  readonly #optional: readonly ModelOperation[];
   readonly #pending: readonly Pending[];
   readonly #needs: ReadonlyMap<string, ValueUsers>;
   readonly #seen = new Map<string, (readonly number[])[]>();
   #steps = 0;
   #furthest = -1;
-  #stuckStates: ModelState[] = [];
+  #stuckStates: StoreModelState[] = [];
 
-  constructor(model: StoreModel, limits: SearchLimits) {
+  constructor(model: StoreModel, limits: LinearizationSearchLimits) {
     this.#model = model;
     this.#limits = limits;
-    const byPlace = (a: ModelStep, b: ModelStep): number => a.operation.from - b.operation.from;
+    const byPlace = (a: ModelOperation, b: ModelOperation): number => a.operation.from - b.operation.from;
     this.#completed = model.steps
       .filter(({ optional }) => !optional)
       .sort((a, b) => a.operation.until - b.operation.until || byPlace(a, b));
     this.#optional = model.steps.filter(({ optional }) => optional).sort(byPlace);
-    this.#pending = pendingAt(this.#completed, this.#optional);
+    this.#pending = listPendingOperations(this.#completed, this.#optional);
     this.#needs = needsOf(this.#completed, this.#optional);
   }
 
-  run(): SearchResult {
+  run(): LinearizationSearchResult {
     const stack: Frame[] = [];
     const visit = (configuration: Configuration): boolean => {
       const settled = this.#settle(configuration);
@@ -148,7 +153,10 @@ class Search {
     return { at, state, done, used };
   }
 
-  /** Returns the next successor of a frame's configuration, or null when all have been tried. */
+  /**
+   * Returns the next untried search state that follows from the one in this stack frame, or null when all
+   * have been tried.
+   */
   #advance(frame: Frame): Configuration | null {
     const { configuration } = frame;
     // Usually the operation that completes next can take effect next, so try it before computing the other
@@ -172,8 +180,8 @@ class Search {
   }
 
   /**
-   * Returns the configuration after a candidate takes effect, or null if it cannot or that would be a dead
-   * end.
+   * Returns the search state after the candidate operation takes effect, or null if it cannot take effect or
+   * would lead to a dead end.
    */
   #try(from: Configuration, { step, rank, optional }: Candidate): Configuration | null {
     this.#steps += 1;
@@ -188,10 +196,10 @@ class Search {
   }
 
   /**
-   * Returns whether a value was overwritten that a completed operation has yet to read and that no remaining
-   * write can restore.
+   * Returns whether the last write leads to a dead end: it overwrote a value that some operation still has to
+   * read, and no remaining write can restore that value.
    */
-  #losesValue(before: ModelState, { at, state, done, used }: Configuration, cell: number): boolean {
+  #losesValue(before: StoreModelState, { at, state, done, used }: Configuration, cell: number): boolean {
     const value = before.values[cell] ?? 0;
     if (state.values[cell] === value) return false;
     const need = this.#needs.get(`${cell} ${value}`);
@@ -205,8 +213,9 @@ class Search {
   }
 
   /**
-   * Returns the operations that can take effect before the next completion. Those that enable that completion
-   * come first, and within each part, unknown outcomes come last.
+   * Returns the operations that may be linearized next, in the order in which to try them. Those that enable
+   * the next operation to complete come first. Within each of the two groups, operations of unknown outcome
+   * come last.
    */
   #candidates({ at, state, done, used }: Configuration): Candidate[] {
     const pending = this.#pending[at];
@@ -236,7 +245,8 @@ class Search {
   }
 
   /**
-   * Returns whether an equal or more permissive configuration was already visited. If not, records this one.
+   * Returns whether this search state can be skipped, because the same state was already visited using a
+   * subset of its operations of unknown outcome. Otherwise records the state as visited.
    */
   #isSeen({ at, state, done, used }: Configuration): boolean {
     const key = `${at} ${state.id} ${done.join()}`;
@@ -259,7 +269,7 @@ class Search {
       this.#stuckStates.push(state);
   }
 
-  #violation(): SearchResult {
+  #violation(): LinearizationSearchResult {
     const stuck = this.#completed[this.#furthest];
     if (stuck === undefined) throw new RangeError('A failed search must have a stuck operation.');
     const { from, until } = stuck.operation;
@@ -270,8 +280,11 @@ class Search {
   }
 }
 
-/** Returns, for each completion, the operations that were invoked before it and do not complete earlier. */
-function pendingAt(completed: readonly ModelStep[], optional: readonly ModelStep[]): Pending[] {
+/** Returns, for each completed operation, the operations that are in progress at the moment it completes. */
+function listPendingOperations(
+  completed: readonly ModelOperation[],
+  optional: readonly ModelOperation[],
+): Pending[] {
   const byInvocation = completed
     .map((_, rank) => rank)
     .sort((a, b) => placeOf(completed, a) - placeOf(completed, b));
@@ -293,8 +306,8 @@ function pendingAt(completed: readonly ModelStep[], optional: readonly ModelStep
 }
 
 function needsOf(
-  completed: readonly ModelStep[],
-  optional: readonly ModelStep[],
+  completed: readonly ModelOperation[],
+  optional: readonly ModelOperation[],
 ): ReadonlyMap<string, ValueUsers> {
   const needs = new Map<string, ValueUsers>();
   const needOf = (cell: number, value: number): ValueUsers => {
@@ -317,11 +330,11 @@ function needsOf(
 /** The conditions of the candidate operations that cannot take effect in the current state. */
 class BlockedConditions {
   readonly #model: StoreModel;
-  readonly #state: ModelState;
+  readonly #state: StoreModelState;
   readonly #values = new Set<string>();
-  readonly #others: ModelStep[] = [];
+  readonly #others: ModelOperation[] = [];
 
-  constructor(model: StoreModel, state: ModelState, candidates: readonly Candidate[]) {
+  constructor(model: StoreModel, state: StoreModelState, candidates: readonly Candidate[]) {
     this.#model = model;
     this.#state = state;
     for (const { step } of candidates) {
@@ -334,10 +347,10 @@ class BlockedConditions {
   }
 
   /**
-   * Returns whether applying `step` now would unblock another operation or change a version. Otherwise, any
-   * following operation could also occur without it.
+   * Returns whether applying `step` now would satisfy the condition of a blocked operation or change a
+   * version number. If not, the search need not try it yet.
    */
-  areUnblockedBy(step: ModelStep): boolean {
+  areUnblockedBy(step: ModelOperation): boolean {
     const { effect } = step;
     if (effect === null || !this.#model.isEnabled(step, this.#state)) return false;
     const after = this.#model.apply(step, this.#state);
@@ -347,7 +360,7 @@ class BlockedConditions {
   }
 }
 
-function placeOf(steps: readonly ModelStep[], rank: number): number {
+function placeOf(steps: readonly ModelOperation[], rank: number): number {
   return steps[rank]?.operation.from ?? 0;
 }
 

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { expect, it } from 'vitest';
-import { admitJump, CounterSchema, maxCounter, maxJump, nextCounter } from './counter.js';
+import { admitCounterJump, CounterSchema, maxCounter, maxCounterJump, nextCounterValue } from './counter.js';
 
 it('accepts only integer counters from 0 to the maximum', () => {
   for (const given of [0, 1, Date.UTC(2100), maxCounter])
@@ -10,19 +10,23 @@ it('accepts only integer counters from 0 to the maximum', () => {
 });
 
 it('increments the highest known counter value and saturates at the maximum', () => {
-  expect(nextCounter(3, 7)).toBe(8);
-  expect(nextCounter(maxCounter, 7)).toBe(maxCounter);
-  expect(v.is(CounterSchema, nextCounter(maxCounter))).toBe(true);
+  expect(nextCounterValue(3, 7)).toBe(8);
+  expect(nextCounterValue(maxCounter, 7)).toBe(maxCounter);
+  expect(v.is(CounterSchema, nextCounterValue(maxCounter))).toBe(true);
 });
 
-it('admits a jump of up to maxJump immediately, and rejects a jump to the maximum counter', () => {
+it('accepts a peer’s counter that is up to `maxJump` ahead, but not one at the maximum value', () => {
   const guard = { rejectedJumps: 0 };
-  expect([3, 7, 7 + maxJump].map((received) => admitJump(guard, received, 7))).toEqual([true, true, true]);
-  expect(admitJump(guard, maxCounter, 7)).toBe(false);
+  expect([3, 7, 7 + maxCounterJump].map((received) => admitCounterJump(guard, received, 7))).toEqual([
+    true,
+    true,
+    true,
+  ]);
+  expect(admitCounterJump(guard, maxCounter, 7)).toBe(false);
 });
 
-it('admits a jump of three times maxJump on every third message', () => {
+it('accepts a peer’s counter that is three times `maxJump` ahead only on every third message', () => {
   const guard = { rejectedJumps: 0 };
-  const admitted = Array.from({ length: 6 }, () => admitJump(guard, 3 * maxJump, 0));
+  const admitted = Array.from({ length: 6 }, () => admitCounterJump(guard, 3 * maxCounterJump, 0));
   expect(admitted).toEqual([false, false, true, false, false, true]);
 });

@@ -14,28 +14,37 @@ export const CounterSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0), 
  * Returns one more than the highest known value. It saturates at `maxCounter`, so that peers still accept the
  * result.
  */
-export function nextCounter(...known: readonly number[]): number {
+export function nextCounterValue(...known: readonly number[]): number {
   return Math.min(maxCounter, Math.max(...known) + 1);
 }
 
-/** The most that a single message can add to a term, ballot, epoch, view, round or incarnation. Correct nodes never drift this far apart. */
-export const maxJump = 2 ** 32;
+/**
+ * The most that a single message can add to a term, ballot, epoch, view, round or incarnation. Correct nodes
+ * never drift this far apart.
+ */
+export const maxCounterJump = 2 ** 32;
 
-/** The part of a Process's state that `admitJump` uses. */
-export type JumpGuard = {
-  /** Number of jumps rejected since the last one that was admitted. Not persisted. */
+/**
+ * The state with which `admitCounterJump` limits how far a peer's messages can advance a counter, such as a
+ * term.
+ */
+export type CounterJumpGuard = {
+  /**
+   * Number of messages rejected for advancing a counter too far, since the last large advance that was
+   * accepted. Not persisted.
+   */
   rejectedJumps: number;
 };
 
 /**
- * Returns whether a node whose counter is `known` may act on a peer's value, `received`. A jump of n times
- * `maxJump` takes n messages. One message therefore cannot exhaust the counter, and a node that is far behind
- * still catches up, because its peers retransmit.
+ * Returns whether a node whose counter (such as its term) is `known` may adopt a peer's value, `received`. A
+ * value that is n times `maxCounterJump` ahead is accepted only on the nth message. One message therefore
+ * cannot exhaust the counter, and a node that is far behind still catches up, because its peers retransmit.
  */
-export function admitJump(guard: JumpGuard, received: number, known: number): boolean {
+export function admitCounterJump(guard: CounterJumpGuard, received: number, known: number): boolean {
   const jump = received - known;
-  if (jump <= maxJump) return true;
-  const isAdmitted = jump <= maxJump * (guard.rejectedJumps + 1);
+  if (jump <= maxCounterJump) return true;
+  const isAdmitted = jump <= maxCounterJump * (guard.rejectedJumps + 1);
   guard.rejectedJumps = isAdmitted ? 0 : guard.rejectedJumps + 1;
   return isAdmitted;
 }

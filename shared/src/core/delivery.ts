@@ -19,24 +19,30 @@ export type BroadcastId = {
  * The output of a broadcast protocol's server when it delivers a broadcast. The origin also delivers its own
  * broadcasts.
  */
-export type Delivery = BroadcastId & {
+export type DeliveredBroadcast = BroadcastId & {
   readonly type: 'delivery';
   readonly payload: Uint8Array;
 };
 
 /**
- * The deliveries that a server finds in its log after a restart, in order. The server emits them once, before
- * any new delivery, and does not deliver them again. A crash between the write and the indication means that
- * the layer above may have missed the last few, which it detects by their ids.
+ * The broadcasts that a server delivered before its restart, in order, as found in its log. The server emits
+ * this list once, before any new delivery, and does not deliver them again. If it crashed after logging a
+ * broadcast but before delivering it, the layer above can detect the missed broadcast by its id.
  */
-export type RecoveredDeliveries = { readonly type: 'recovery'; readonly deliveries: readonly Delivery[] };
+export type RecoveredDeliveries = {
+  readonly type: 'recovery';
+  readonly deliveries: readonly DeliveredBroadcast[];
+};
 
-/** Returns whether an instance's output is a delivered broadcast. */
-export function isDelivery(output: unknown): output is Delivery {
+/** Returns whether the output of a protocol process is a delivered broadcast. */
+export function isDeliveredBroadcast(output: unknown): output is DeliveredBroadcast {
   return hasType(output, 'delivery') && 'payload' in output && output.payload instanceof Uint8Array;
 }
 
-/** Returns whether an instance's output is the list of deliveries recovered from its earlier incarnations. */
+/**
+ * Returns whether the output of a protocol process is the list of broadcasts that it delivered before its
+ * restart.
+ */
 export function isRecoveredDeliveries(output: unknown): output is RecoveredDeliveries {
   return hasType(output, 'recovery') && 'deliveries' in output && Array.isArray(output.deliveries);
 }

@@ -20,7 +20,7 @@ type PendingWrite = {
 export type DiskMirror = {
   readonly values: Map<string, unknown>;
   snapshot: Snapshot | null;
-  /** `log` contains the durable entries after this index, in their stored form. */
+  /** The index just before the first entry of `log`, which holds the durable entries in their stored form. */
   offset: Index;
   readonly log: unknown[];
   /** Writes in progress, oldest first. */
@@ -32,10 +32,10 @@ export function createDiskMirror(): DiskMirror {
 }
 
 /**
- * Applies the writes that `event` completes, and returns the values that became durable, in order. Call it
- * before `beginWrites`, because a completion always refers to an earlier step's write.
+ * Applies to the disk model the writes that `event` completes, and returns the values that became durable, in
+ * order. Call it before `recordStartedWrites`, because a completion always refers to an earlier step's write.
  */
-export function completeWrites<Message>(
+export function recordCompletedWrites<Message>(
   mirror: DiskMirror,
   event: ProcessEvent<Message>,
 ): readonly WrittenValue[] {
@@ -64,7 +64,7 @@ export function completeWrites<Message>(
   return done;
 }
 
-export function beginWrites<Message>(mirror: DiskMirror, effects: readonly Effect<Message>[]): void {
+export function recordStartedWrites<Message>(mirror: DiskMirror, effects: readonly Effect<Message>[]): void {
   for (const effect of effects) {
     if (effect.type === 'persist') begin(mirror, effect.write, effect.ops, null);
     else if (effect.type === 'takeSnapshot' || effect.type === 'installSnapshot')
@@ -87,7 +87,11 @@ function begin(
 }
 
 /** Returns the value that is guaranteed to be on disk under `key` once the write `after` has completed. */
-export function durableValueAfter({ values, pending }: DiskMirror, after: WriteId, key: string): unknown {
+export function getDurableValueAfterWrite(
+  { values, pending }: DiskMirror,
+  after: WriteId,
+  key: string,
+): unknown {
   let held = values.get(key);
   for (const { write, ops } of pending) {
     if (write === null) continue;
@@ -98,13 +102,13 @@ export function durableValueAfter({ values, pending }: DiskMirror, after: WriteI
 }
 
 /** Returns the last log index that is guaranteed to be on disk once the write `after` has completed. */
-export function durableLastIndexAfter(mirror: DiskMirror, after: WriteId): Index {
+export function getDurableLastIndexAfterWrite(mirror: DiskMirror, after: WriteId): Index {
   const covered = mirror.pending.findLast(({ write }) => write !== null && write <= after);
   return Math.max(covered?.lastIndex ?? mirror.offset + mirror.log.length, mirror.snapshot?.index ?? 0);
 }
 
 /** Returns the durable log entry at `index` in its stored form, or undefined if it is absent or compacted. */
-export function durableLogEntry({ offset, log }: DiskMirror, index: Index): unknown {
+export function getDurableLogEntry({ offset, log }: DiskMirror, index: Index): unknown {
   return log[index - offset - 1];
 }
 

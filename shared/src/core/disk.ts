@@ -1,9 +1,9 @@
 import type { Epoch, Index } from './ids.js';
 
 /**
- * One operation of a `persist` effect. An instance's disk has a few named values, one indexed log and at most
- * one snapshot. The operations of one effect are atomic. `compactTo` drops log entries up to and including
- * `index`.
+ * One disk operation that a process requests in a `persist` effect. Each process's disk holds a few named
+ * values, one indexed log and at most one snapshot. The operations of one effect are atomic. `compactTo`
+ * drops log entries up to and including `index`.
  */
 export type DiskOp =
   | { readonly kind: 'set'; readonly key: string; readonly value: unknown }
@@ -15,10 +15,10 @@ export type DiskOp =
 export type WrittenEntry = { readonly index: Index; readonly epoch: Epoch; readonly command: Uint8Array };
 
 /**
- * A batch of commands that a node has accepted for one sequence number. `digest` is the prefix of the batch's
- * digest that the node's `Observation` shows.
+ * A batch of commands that a node has accepted for one sequence number. `digest` is the first characters of
+ * the batch's hash, as shown in the UI.
  */
-export type Proposal = {
+export type AcceptedCommandBatch = {
   readonly sequence: number;
   readonly epoch: Epoch;
   readonly digest: string;

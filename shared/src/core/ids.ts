@@ -13,7 +13,7 @@ export type Index = number;
  * The number of a leadership period: Raft's term, the counter of a Paxos ballot, ZAB's epoch or PBFT's view.
  */
 export type Epoch = number;
-/** Identifies a `persist` effect of an instance. It increases by one with each write. */
+/** Identifies one disk write (`persist` effect) of a process. It increases by one with each write. */
 export type WriteId = number;
 /** Identifies a request that the local user has submitted to a client Process. */
 export type RequestId = number;

@@ -6,36 +6,40 @@ import type { Process } from './process.js';
  * Name of the instance that orders commands and applies them to the store. Invariant checkers and views
  * observe it.
  */
-export const serverInstance: InstanceName = 'server';
+export const serverInstanceName: InstanceName = 'server';
 /**
  * Name of the instance that handles the local user's requests. If a protocol has no client, its server
  * handles them.
  */
-export const clientInstance: InstanceName = 'client';
+export const clientInstanceName: InstanceName = 'client';
 
 /** The output of a failure detector: it now suspects a node, or trusts it again. */
-export type Suspicion = { readonly type: 'suspect' | 'trust'; readonly node: NodeId };
+export type SuspicionChange = { readonly type: 'suspect' | 'trust'; readonly node: NodeId };
 
 /**
- * A lower instance's output, converted to an event for the instance that uses it. The runtime adds the time.
+ * The output of a lower-layer process, such as a failure detector, converted to an input event for the
+ * process above it. The runtime adds the timestamp.
  */
-export type Indication =
-  | Suspicion
+export type LowerLayerEvent =
+  | SuspicionChange
   | { readonly type: 'indicated'; readonly from: InstanceName; readonly output: unknown };
 
 /** Describes one Process of a protocol: the nodes on which it runs and the instances on which it depends. */
 export type ProtocolInstance<State, Message, Options> = {
   readonly process: Process<State, Message, Options>;
   /**
-   * `servers` runs the instance on current and prospective voters. `all` runs it on every node in the run.
+   * The nodes that run this process: `servers` means the current and prospective voters, and `all` means
+   * every node.
    */
   readonly runsAt: 'servers' | 'all';
   /**
    * The local instances that this one depends on, each with a function that converts its outputs to events,
-   * such as `toSuspicion` or `toIndication`. This instance receives only outputs emitted after its own
-   * `start`.
+   * such as `toSuspicionEvent` or `toIndicatedEvent`. This instance receives only outputs emitted after its
+   * own `start`.
    */
-  readonly uses?: { readonly [below: InstanceName]: (output: unknown, from: InstanceName) => Indication };
+  readonly uses?: {
+    readonly [below: InstanceName]: (output: unknown, from: InstanceName) => LowerLayerEvent;
+  };
 };
 
 /**
@@ -54,27 +58,27 @@ export type InstancePlacement = {
 };
 
 /** Converts a failure detector's output to a `suspect` or `trust` event. */
-export function toSuspicion(output: unknown): Indication {
+export function toSuspicionEvent(output: unknown): LowerLayerEvent {
   assert(isSuspicion(output), 'a failure detector outputs only suspect or trust indications');
   return { type: output.type, node: output.node };
 }
 
 /** Wraps an output, such as a delivered broadcast, in an `indicated` event without changing it. */
-export function toIndication(output: unknown, from: InstanceName): Indication {
+export function toIndicatedEvent(output: unknown, from: InstanceName): LowerLayerEvent {
   return { type: 'indicated', from, output };
 }
 
 /**
  * Returns the names of the instances that run on a server node or a non-server node, in the protocol's order.
  */
-export function instancesAt(
+export function getInstanceNamesForNode(
   { instances }: { readonly instances: InstancePlacement },
   isServer: boolean,
 ): InstanceName[] {
   return Object.keys(instances).filter((name) => isServer || instances[name]?.runsAt === 'all');
 }
 
-function isSuspicion(output: unknown): output is Suspicion {
+function isSuspicion(output: unknown): output is SuspicionChange {
   if (typeof output !== 'object' || output === null || !('type' in output && 'node' in output)) return false;
   return (output.type === 'suspect' || output.type === 'trust') && typeof output.node === 'string';
 }

@@ -1,5 +1,5 @@
 import type { NodeId } from './ids.js';
-import { nextInt, pick, type RandomState } from './random.js';
+import { nextInt, pickRandom, type RandomState } from './random.js';
 
 /**
  * The Byzantine strategies that need protocol-specific message mutation. Withholding, delaying and replaying
@@ -31,7 +31,7 @@ export const unsignedMutationStrategies: readonly MutationStrategy[] = [
  * The protocol-independent classification of a message, from which a Byzantine strategy decides how to mutate
  * it.
  */
-export type MessageClass = {
+export type MessageClassification = {
   readonly kind: 'proposal' | 'vote' | 'view-change' | 'new-view' | 'checkpoint' | 'reply' | 'other';
   /** The leader of the epoch that the message refers to, or null if it refers to no epoch. */
   readonly leader: NodeId | null;
@@ -58,11 +58,14 @@ export type MutationContext<Message = never> = {
   readonly voters: readonly NodeId[];
   readonly random: RandomState;
   /**
-   * True if other nodes must derive the same forged proposal. It may then depend only on the proposal itself,
-   * not on `savedMessages`.
+   * True if this node colludes with other Byzantine nodes, which must all forge the same proposal. The
+   * forgery may then depend only on the original proposal, not on `savedMessages`.
    */
   readonly isColluding?: boolean;
-  /** Maps each proposal seen so far, by a protocol-specific key, to the digest of its reordered variant. */
+  /**
+   * Maps each proposal seen so far, by a protocol-specific key, to the digest that it has once its requests
+   * are reordered.
+   */
   readonly reorderedDigests: Map<string, string>;
   /**
    * Messages that the Byzantine node has saved to reuse as misleading evidence, by protocol-specific keys.
@@ -82,7 +85,7 @@ export interface MessageMutator<Message> {
    * strategies.
    */
   readonly strategies?: readonly MutationStrategy[];
-  classify(message: Message, voters: readonly NodeId[]): MessageClass;
+  classify(message: Message, voters: readonly NodeId[]): MessageClassification;
   /** Records a proposal, sent or received, for use in later mutations. */
   recordProposal(message: Message, context: MutationContext<Message>): void;
   /** Returns a mutated copy of the message, or null if this kind of mutation does not apply to it. */
@@ -97,6 +100,6 @@ export interface MessageMutator<Message> {
 export function corruptBytes(bytes: Uint8Array, random: RandomState): Uint8Array {
   const other = bytes.slice();
   const at = other.length === 0 ? 0 : nextInt(random, 0, other.length - 1);
-  other[at] = (other[at] ?? 0) ^ pick(random, [1, 2, 4, 8]);
+  other[at] = (other[at] ?? 0) ^ pickRandom(random, [1, 2, 4, 8]);
   return other;
 }

@@ -1,12 +1,12 @@
 import * as v from 'valibot';
 
 /** Thrown when a frame's body is not a valid message of its protocol. */
-export class MessageError extends Error {
-  override readonly name = 'MessageError';
+export class InvalidMessageError extends Error {
+  override readonly name = 'InvalidMessageError';
 }
 
 /**
- * Creates a parser that selects a schema by the message's `type`. The parser throws `MessageError` for
+ * Creates a parser that selects a schema by the message's `type`. The parser throws `InvalidMessageError` for
  * invalid input.
  */
 export function createMessageParser<Message extends { readonly type: string }>(
@@ -18,11 +18,11 @@ export function createMessageParser<Message extends { readonly type: string }>(
     const type = typeof given === 'object' && given !== null && 'type' in given ? given.type : undefined;
     const schema = typeof type === 'string' && Object.hasOwn(known, type) ? known[type] : undefined;
     if (schema === undefined) {
-      throw new MessageError(`unknown ${protocol} message type: ${String(type)}`);
+      throw new InvalidMessageError(`unknown ${protocol} message type: ${String(type)}`);
     }
     const parsed = v.safeParse(schema, given, { abortEarly: true });
     if (parsed.success) return parsed.output;
     const [issue] = parsed.issues;
-    throw new MessageError(`${String(type)}.${v.getDotPath(issue) ?? ''}: ${issue.message}`);
+    throw new InvalidMessageError(`${String(type)}.${v.getDotPath(issue) ?? ''}: ${issue.message}`);
   };
 }

@@ -1,14 +1,14 @@
 import { OptionsError } from './protocol.js';
 
 /** The default value and inclusive range of an integer option. */
-export type NumberOption = { readonly defaultValue: number; readonly min: number; readonly max: number };
+export type IntegerOptionSpec = { readonly defaultValue: number; readonly min: number; readonly max: number };
 
 /** A parser for the nested options of an underlying layer, such as a failure detector. */
-export type NestedOptions<Options> = (given: unknown) => Options;
+export type NestedOptionsParser<Options> = (given: unknown) => Options;
 
-type OptionSpecs = { readonly [name: string]: NumberOption | boolean | NestedOptions<unknown> };
+type OptionSpecs = { readonly [name: string]: IntegerOptionSpec | boolean | NestedOptionsParser<unknown> };
 type Parsed<Names extends OptionSpecs> = {
-  readonly [Name in keyof Names]: Names[Name] extends NestedOptions<infer Options>
+  readonly [Name in keyof Names]: Names[Name] extends NestedOptionsParser<infer Options>
     ? Options
     : Names[Name] extends boolean
       ? boolean
@@ -45,7 +45,7 @@ function read(name: string, option: OptionSpecs[string], given: unknown): unknow
   return typeof option === 'boolean' ? flag(name, option, given) : number(name, option, given);
 }
 
-function number(name: string, { defaultValue, min, max }: NumberOption, given: unknown): number {
+function number(name: string, { defaultValue, min, max }: IntegerOptionSpec, given: unknown): number {
   const value = given ?? defaultValue;
   if (typeof value !== 'number' || !Number.isInteger(value) || value < min || value > max) {
     throw new OptionsError(`${name} must be a whole number from ${min} to ${max}.`);

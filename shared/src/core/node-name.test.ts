@@ -1,20 +1,20 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { findProtocol } from '../registry.js';
-import { NodeNameSchema } from './node-name.js';
+import { ReceivedNodeIdSchema } from './node-name.js';
 
 describe('node id validation', () => {
   test.each(['n1', 'a'.repeat(64), 'constructor'])('accepts %s', (id) => {
-    expect(v.is(NodeNameSchema, id)).toBe(true);
+    expect(v.is(ReceivedNodeIdSchema, id)).toBe(true);
   });
 
   test.each(['', 'a'.repeat(65), '__proto__', '\ud800', 7])('rejects %s', (id) => {
-    expect(v.is(NodeNameSchema, id)).toBe(false);
+    expect(v.is(ReceivedNodeIdSchema, id)).toBe(false);
   });
 
   // A plain object cannot store the key `__proto__`, so duplicates from that origin would be delivered and
   // stored again.
-  test('makes reliable broadcast reject a message whose origin is __proto__', () => {
+  test('reliable broadcast rejects a message whose origin node id is `__proto__`', () => {
     const message = (origin: string) => ({
       origin,
       originIncarnation: 1,

@@ -9,7 +9,7 @@ export const maxNodeIdLength = 64;
  * plain object. It also rejects lone surrogates, because two such ids could become equal in transit, and
  * followers would then reject any entry that lists both.
  */
-export const NodeNameSchema = v.pipe(
+export const ReceivedNodeIdSchema = v.pipe(
   v.string(),
   v.minLength(1),
   v.maxLength(maxNodeIdLength),

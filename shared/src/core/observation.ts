@@ -17,8 +17,9 @@ export type Observation = {
   readonly appliedIndex: Index;
   readonly logEpochs: readonly (readonly [Index, Epoch])[];
   /**
-   * Number of votes needed to start the epoch. It is set only while the epoch has not started at this node,
-   * and never in protocols such as Raft, whose term starts with the first candidate.
+   * Number of votes needed to start the epoch (term, ballot or view). It is set only while this node is
+   * waiting for the epoch to start. Raft never sets it, because a term starts as soon as there is a
+   * candidate.
    */
   readonly votesNeeded?: number;
   /** The vote responses that a candidate has received so far. Absent in other roles. */
@@ -42,7 +43,7 @@ export type Observation = {
   readonly accepted?: readonly (readonly [Index, Epoch])[];
   /** The node's lease status. Absent if leases are not in use. */
   readonly lease?: LeaseStatus;
-  /** Additional fields for the inspector, named as in the protocol's paper. */
+  /** Additional protocol-specific fields for the UI's node inspector, named as in the protocol's paper. */
   readonly detail: { readonly [name: string]: string | number | boolean | null };
 };
 
@@ -58,7 +59,7 @@ export type LeaseStatus = {
 };
 
 /** Returns the epoch of the log entry at `index`, or 0 if it is unknown. */
-export function epochAt({ logEpochs }: Pick<Observation, 'logEpochs'>, index: Index): Epoch {
+export function getEpochAtIndex({ logEpochs }: Pick<Observation, 'logEpochs'>, index: Index): Epoch {
   let epoch = 0;
   for (const [first, of] of logEpochs) {
     if (first > index) break;
@@ -73,9 +74,10 @@ export function isLeader(node: NodeId, { leader }: Pick<Observation, 'leader'>):
 }
 
 /**
- * Returns the leader of the highest started epoch, based on the observations of the running nodes. This is
- * the node that names itself in that epoch, or a node that others name and whose own observation is still
- * from an older epoch. Returns null if the epoch has no leader yet.
+ * Returns the leader of the highest epoch that has started, judging by the states of the running nodes, or
+ * null if that epoch has no leader yet. The leader is the node that reports itself as leader in that epoch.
+ * Failing that, it is a node that others report as leader while its own reported state is still from an older
+ * epoch.
  */
 export function findLeader(
   running: Iterable<readonly [NodeId, Pick<Observation, 'leader' | 'epoch' | 'votesNeeded'>]>,
@@ -94,8 +96,8 @@ export function findLeader(
 export const maxDetailLength = 4_096;
 
 /**
- * Joins node ids for `Observation.detail`, omitting those that exceed `maxDetailLength`. The list can be long
- * because many nodes may have left and peers can invent ids.
+ * Joins node ids with spaces for display, leaving out those that do not fit in `maxDetailLength` characters.
+ * The list can be long, because many nodes may have left and peers can invent ids.
  */
 export function formatNodeList(nodes: readonly NodeId[]): string {
   const text = nodes.join(' ');
@@ -143,7 +145,7 @@ export type ObservedSlots = {
   readonly executed: number;
   /** The highest sequence number that this node knows to have been proposed. */
   readonly last: number;
-  /** Number of matching replicas needed for a certificate. */
+  /** Number of replicas whose matching messages are needed to prepare or commit a sequence number. */
   readonly quorum: number;
   /**
    * The most recently executed slots and the first unexecuted ones, in ascending order. Contains at most

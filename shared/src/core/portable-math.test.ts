@@ -6,7 +6,7 @@ import { exp, ln, ln1p, power } from './portable-math.js';
 const closeTo = (actual: number, expected: number) =>
   expect(Math.abs(actual - expected)).toBeLessThanOrEqual(4e-16 * Math.max(Math.abs(expected), 1e-300) * 4);
 
-test('logarithms and powers match Math to within rounding error', () => {
+test('logarithms and powers match the built-in `Math` functions to within rounding error', () => {
   fc.assert(
     fc.property(
       fc.double({ min: 1e-300, max: 1e300, noNaN: true }),
@@ -26,7 +26,7 @@ test('logarithms and powers match Math to within rounding error', () => {
   expect(ln(1)).toBe(0);
 });
 
-test('logarithms and powers give bit-identical results in every engine', () => {
+test('logarithms and powers give bit-identical results in every JavaScript engine', () => {
   const all = Float64Array.from({ length: 3_000 }, (_, at) => {
     const x = (at + 1) / 77;
     return [ln(x), exp(x - 20), power(x, 0.3)][at % 3] ?? 0;

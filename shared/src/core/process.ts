@@ -3,20 +3,23 @@ import type { Epoch, Index, InstanceName, NodeId, RequestId, WriteId } from './i
 import type { LeadershipStatus, Observation } from './observation.js';
 
 /** The slowest supported speed of a cluster, as a fraction of real time. */
-export const minSpeed = 1 / 1000;
+export const minClusterSpeed = 1 / 1000;
 
 /** The store's result for one applied log entry. */
 export type ApplyResult = {
   readonly index: Index;
   readonly result: Uint8Array;
-  /** Clients whose watches this entry has fired and who will not learn that from a reply. */
+  /**
+   * The clients that must be notified separately that this entry triggered one of their watches
+   * (subscriptions to changes in the store), because no reply will tell them.
+   */
   readonly clientsToNotify?: readonly NodeId[];
 };
 
 /**
- * An unsolicited notification from a client to its user. `fired` means that entry `index` triggered the watch
- * set by entry `watch`. `session-expired` means that the session has ended, along with its watches and
- * ephemeral entries.
+ * A notification that a client process sends to its user without a request. `fired` means that the log entry
+ * at `index` triggered the watch (a subscription to changes) that the entry at index `watch` created.
+ * `session-expired` means that the client's session has ended, along with its watches and ephemeral entries.
  */
 export type ClientNotification =
   | { readonly kind: 'fired'; readonly watch: Index; readonly index: Index }
@@ -26,7 +29,7 @@ export type ClientNotification =
  * An administrator's request to change the voters or the leader. `reconfigure` replaces the current voters
  * with `voters`. Requests are idempotent: repeating one that is complete or in progress gives the same reply.
  */
-export type ControlAction =
+export type AdminAction =
   | { readonly kind: 'reconfigure'; readonly voters: readonly NodeId[] }
   | { readonly kind: 'transferLeadership'; readonly to: NodeId };
 
@@ -73,7 +76,7 @@ export type ProcessEvent<Message> =
       readonly type: 'control';
       readonly now: number;
       readonly request: RequestId;
-      readonly action: ControlAction;
+      readonly action: AdminAction;
     }
   | { readonly type: 'persisted'; readonly now: number; readonly write: WriteId }
   /**
@@ -105,8 +108,8 @@ export type ProcessEvent<Message> =
       readonly output: unknown;
     }
   /**
-   * A link's state has changed. `connectFailed` reports one failed attempt to open a requested link. Attempts
-   * continue until the request is withdrawn.
+   * The link to `peer` has come up, gone down or failed to open. `connectFailed` reports one failed attempt
+   * to open a link that the process requested. Attempts continue until the request is withdrawn.
    */
   | { readonly type: 'peerUp' | 'peerDown' | 'connectFailed'; readonly now: number; readonly peer: NodeId }
   /**
@@ -137,7 +140,10 @@ export type ProcessEvent<Message> =
       readonly speed: number;
       readonly isPaused: boolean;
     }
-  /** The node slept for `byMs`, or (0) it resumed or changed speed. Intervals measured across this event are unreliable, so a leader ends its lease. */
+  /**
+   * The node's clock is discontinuous: its machine slept for `byMs`, or, if `byMs` is 0, the cluster resumed
+   * or changed speed. Intervals measured across this event are unreliable, so a leader ends its lease.
+   */
   | { readonly type: 'clockJumped'; readonly now: number; readonly byMs: number };
 
 /**
@@ -207,7 +213,10 @@ export type Effect<Message> =
   | { readonly type: 'reply'; readonly request: RequestId; readonly result: Uint8Array }
   | { readonly type: 'refuse'; readonly request: RequestId; readonly error: RequestError }
   | { readonly type: 'notify'; readonly notice: ClientNotification }
-  /** Emits an output, such as a delivered broadcast or a suspicion, to the instances that use this one. */
+  /**
+   * Emits an output, such as a delivered broadcast or a suspected failure, to the processes on this node that
+   * are layered on this one.
+   */
   | { readonly type: 'indicate'; readonly output: unknown }
   /**
    * Requests or releases a link. A request lasts until `disconnect` or until the instance stops. It is

@@ -1,11 +1,11 @@
-import type { DiskContents, DiskOp, Proposal, WrittenEntry } from './disk.js';
-import type { ExclusiveClaim, LazyClaim } from './evidence.js';
+import type { AcceptedCommandBatch, DiskContents, DiskOp, WrittenEntry } from './disk.js';
+import type { LazyClaim, SignedClaim } from './evidence.js';
 import type { Epoch, Index, InstanceName, NodeId } from './ids.js';
 import type { InstancePlacement, ProtocolInstances } from './instances.js';
 import type { InvariantChecker } from './invariants.js';
 import type { MessageMutator } from './message-mutator.js';
 import type { RandomState } from './random.js';
-import type { Sender } from './senders.js';
+import type { PermittedSender } from './senders.js';
 import type { Signed } from './signed.js';
 import type { TraceInvariant } from './trace-invariants.js';
 
@@ -27,20 +27,20 @@ export type ProtocolName = (typeof protocolNames)[number];
  * - `log`: applies commands to a store in a total order. `propose` and `read` return the store's results.
  * - `broadcast`: `propose` sends a payload to every node of the run. The `reply` contains the broadcast's id
  *   (`shared/src/broadcast/common/accepted.ts`) and means that the local node has accepted it. Each receiver
- *   emits a `Delivery`.
+ *   emits a `DeliveredBroadcast`.
  * - `decision`: chooses exactly one of the payloads proposed in a run. The `reply` contains the chosen value
- *   (`shared/src/consensus/paxos/value.ts`), and each node emits it as its only `Delivery`.
+ *   (`shared/src/consensus/paxos/value.ts`), and each node emits it as its only `DeliveredBroadcast`.
  *
  * Only `log` protocols have a store. The others refuse `read` with `unsupported`.
  */
 export type ProtocolKind = 'log' | 'broadcast' | 'decision';
 
 /** A summary of a message, for the trace and the views. */
-export type MessageInfo = {
+export type MessageDisplayInfo = {
   /** The message type as named in the paper, such as `AppendEntries`. */
   readonly kind: string;
   readonly epoch: Epoch;
-  /** Number of log entries in the message. A message with none is drawn hollow. */
+  /** Number of log entries in the message. The UI draws a message without entries as a hollow shape. */
   readonly entries: number;
   /** Whether a response is positive or negative. Absent for requests. */
   readonly answer?: 'yes' | 'no';
@@ -92,10 +92,11 @@ export interface SignedStatements<Message, Options> {
    */
   maxStatements?(voters: number, options: Options): number;
   /**
-   * Returns the claim that a statement makes, or null if it makes none or belongs to another protocol. `body`
-   * has not been validated. Two different claims for one slot prove that their signer has equivocated.
+   * Returns what a signed statement asserts: a value for a subject (slot), such as a vote in a view. Two
+   * different values for one slot prove that the signer has equivocated. Returns null if the statement
+   * asserts nothing or belongs to another protocol. The statement's `body` has not been validated.
    */
-  claimOf?(statement: Signed<unknown>, voters: readonly NodeId[]): ExclusiveClaim | null;
+  claimOf?(statement: Signed<unknown>, voters: readonly NodeId[]): SignedClaim | null;
   /**
    * Whether the protocol proves a snapshot's contents to other nodes. If so, the runtime reports the digest
    * of each snapshot. Equal stores serialise to equal bytes.
@@ -139,13 +140,13 @@ export interface ProtocolInvariants<State, Message, Options> {
   /** Returns the invariants that can be checked from nodes' traces alone. Defaults to none. */
   traceInvariants?(options: Options): readonly TraceInvariant[];
   /**
-   * Codes of the notes that can prove a violation when compared across nodes. The trace never drops these
-   * notes.
+   * Codes of the trace notes that can prove an invariant violation when they are compared across nodes. Rate
+   * limiting never drops these notes.
    */
   readonly evidenceNotes?: readonly string[];
   /**
-   * Returns the claims that the sender of an unsigned message makes to `self`. Receivers can compare their
-   * claims to detect equivocation, but cannot prove it.
+   * Returns the assertions in an unsigned message to `self` that a correct sender never contradicts, such as
+   * its vote in a term. Receivers can compare them to detect equivocation, but cannot prove it.
    */
   claims?(message: Message, self: NodeId): readonly LazyClaim[];
 }
@@ -183,23 +184,23 @@ export interface Protocol<State, ClientState, Message, Options> {
   /** Validates a decoded frame body. Throws if it is not a valid message for the instance `to`. */
   parseMessage(body: unknown, to: InstanceName): Message;
   /**
-   * Returns who may send this message. The runtime drops it if it comes from anyone else, so no Process sees it. Look the answer up in a
-   * `Senders` table, which has to list every message type.
+   * Returns who may send this message. The runtime drops it if it comes from anyone else, so no Process sees
+   * it. Look the answer up in a `PermittedSenderTable` table, which has to list every message type.
    */
-  senderOf(message: Message, options: Options): Sender;
+  senderOf(message: Message, options: Options): PermittedSender;
   /** Describes the protocol's signed statements. Absent if the protocol signs nothing. */
   readonly signed?: SignedStatements<Message, Options>;
-  describe(message: Message): MessageInfo;
+  describe(message: Message): MessageDisplayInfo;
   /**
    * Returns the command that a server's disk write stores, or null if it stores none. Views use it to show
    * uncommitted commands. Optional.
    */
   entryIn?(write: DiskOp): WrittenEntry | null;
   /**
-   * Returns the proposals that a server's disk writes accept. It replaces `entryIn` for protocols whose
-   * leader may equivocate.
+   * Returns the proposals that a server accepts by making these disk writes. Protocols whose leader may
+   * equivocate implement this instead of `entryIn`.
    */
-  proposalsIn?(writes: readonly DiskOp[]): readonly Proposal[];
+  proposalsIn?(writes: readonly DiskOp[]): readonly AcceptedCommandBatch[];
   /**
    * UNSAFE: converts the disk of `self` into the initial disk of a new run in which it is the only voter. Use
    * it only when a quorum is permanently lost. Committed entries that never reached this node are lost, and
@@ -214,8 +215,8 @@ export interface Protocol<State, ClientState, Message, Options> {
 }
 
 /**
- * The part of a protocol that pages need. It is separate so that a page does not have to load the
- * implementation.
+ * The metadata of a protocol that the UI needs. It is separate from `Protocol`, so that a page does not have
+ * to load the implementation.
  */
 export type ProtocolManifest<Message, Options> = Pick<
   Protocol<unknown, unknown, Message, Options>,
@@ -229,7 +230,7 @@ export type ProtocolManifest<Message, Options> = Pick<
 };
 
 /** A `ProtocolManifest` with its type parameters erased. */
-export type AnyManifest = ProtocolManifest<unknown, unknown>;
+export type AnyProtocolManifest = ProtocolManifest<unknown, unknown>;
 
 /**
  * A `Protocol` with its type parameters erased. Methods are bivariant, so every protocol is assignable to it.

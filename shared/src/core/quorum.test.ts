@@ -2,10 +2,10 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   byzantineFaultsTolerated,
-  byzantineQuorum,
-  crashesTolerated,
+  byzantineQuorumSize,
   kthLargest,
   majority,
+  maxToleratedCrashes,
 } from './quorum.js';
 
 describe('quorum arithmetic', () => {
@@ -16,25 +16,25 @@ describe('quorum arithmetic', () => {
     }
   });
 
-  it('leaves a majority after the tolerated number of crashes, but not after one more', () => {
+  it('a majority remains after the tolerated number of crashes, but not after one more', () => {
     for (let n = 1; n <= 20; n++) {
-      expect(n - crashesTolerated(n)).toBeGreaterThanOrEqual(majority(n));
-      expect(n - crashesTolerated(n) - 1).toBeLessThan(majority(n));
+      expect(n - maxToleratedCrashes(n)).toBeGreaterThanOrEqual(majority(n));
+      expect(n - maxToleratedCrashes(n) - 1).toBeLessThan(majority(n));
     }
   });
 
   it('tolerates f Byzantine nodes in clusters of 3f + 1 to 3f + 3', () => {
     expect([1, 3, 4, 6, 7, 10].map(byzantineFaultsTolerated)).toEqual([0, 0, 1, 1, 2, 3]);
-    for (let f = 0; f <= 6; f++) expect(byzantineQuorum(3 * f + 1)).toBe(2 * f + 1);
+    for (let f = 0; f <= 6; f++) expect(byzantineQuorumSize(3 * f + 1)).toBe(2 * f + 1);
   });
 
-  it('picks the smallest Byzantine quorum that intersects in a correct node and that correct nodes can form', () => {
+  it('the Byzantine quorum is the smallest size at which any two quorums share a correct node', () => {
     for (let n = 1; n <= 20; n++) {
       const byzantineNodes = byzantineFaultsTolerated(n);
       const shared = (group: number): number => 2 * group - n;
-      expect(shared(byzantineQuorum(n))).toBeGreaterThan(byzantineNodes);
-      expect(shared(byzantineQuorum(n) - 1)).toBeLessThanOrEqual(byzantineNodes);
-      expect(n - byzantineNodes).toBeGreaterThanOrEqual(byzantineQuorum(n));
+      expect(shared(byzantineQuorumSize(n))).toBeGreaterThan(byzantineNodes);
+      expect(shared(byzantineQuorumSize(n) - 1)).toBeLessThanOrEqual(byzantineNodes);
+      expect(n - byzantineNodes).toBeGreaterThanOrEqual(byzantineQuorumSize(n));
     }
   });
 
@@ -46,7 +46,7 @@ describe('quorum arithmetic', () => {
     expect(kthLargest([5], 0)).toBe(0);
   });
 
-  it('returns the largest value that at least k values reach, for arbitrary inputs', () => {
+  it('`kthLargest` returns the largest number that at least k of the inputs equal or exceed', () => {
     fc.assert(
       fc.property(
         fc.array(fc.nat(9), { minLength: 1, maxLength: 9 }),

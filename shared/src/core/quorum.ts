@@ -4,14 +4,11 @@ export function majority(n: number): number {
 }
 
 /** Returns the number of crashes that `n` voters tolerate: n - majority(n). */
-export function crashesTolerated(n: number): number {
+export function maxToleratedCrashes(n: number): number {
   return n - majority(n);
 }
 
-/**
- * Returns the largest value that at least `count` of `values` reach, or 0 if there are fewer than `count`
- * values.
- */
+/** Returns the `count`-th largest of `values`, or 0 if there are fewer than `count` values. */
 export function kthLargest(values: readonly number[], count: number): number {
   if (count < 1 || count > values.length) return 0;
   const sorted = [...values].sort((x, y) => y - x);
@@ -27,6 +24,6 @@ export function byzantineFaultsTolerated(n: number): number {
  * Returns the Byzantine quorum size for `n` nodes: ceil((n + f + 1) / 2), which is 2f + 1 when n = 3f + 1.
  * Any two quorums share a correct node, and the correct nodes alone form a quorum.
  */
-export function byzantineQuorum(n: number): number {
+export function byzantineQuorumSize(n: number): number {
   return Math.ceil((n + byzantineFaultsTolerated(n) + 1) / 2);
 }

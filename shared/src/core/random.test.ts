@@ -1,6 +1,14 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { nextChance, nextFloat, nextInt, nextLogUniformInt, nextUint32, pick, seedRandom } from './random.js';
+import {
+  nextBoolean,
+  nextFloat,
+  nextInt,
+  nextLogUniformInt,
+  nextUint32,
+  pickRandom,
+  seedRandom,
+} from './random.js';
 
 const sample = (seed: number, label: string, count = 8): number[] => {
   const state = seedRandom(seed, label);
@@ -46,7 +54,7 @@ describe('the seeded random generator', () => {
     for (const count of counts) expect(Math.abs(count - 10_000)).toBeLessThan(500);
   });
 
-  it('samples all orders of magnitude about equally, including both endpoints', () => {
+  it('samples log-uniform integers from every order of magnitude about equally often, including both ends of the range', () => {
     const state = seedRandom(7);
     const samples = Array.from({ length: 2_000 }, () => nextLogUniformInt(state, 0, 1_000));
     expect([Math.min(...samples), Math.max(...samples)]).toEqual([0, 1_000]);
@@ -55,17 +63,17 @@ describe('the seeded random generator', () => {
     expect(nextLogUniformInt(state, 5, 5)).toBe(5);
   });
 
-  it('never returns true for probability 0, and always for probability 1', () => {
+  it('samples a boolean that is never true for probability 0 and always true for probability 1', () => {
     const state = seedRandom(3);
     for (let i = 0; i < 1_000; i++) {
-      expect(nextChance(state, 0)).toBe(false);
-      expect(nextChance(state, 1)).toBe(true);
+      expect(nextBoolean(state, 0)).toBe(false);
+      expect(nextBoolean(state, 1)).toBe(true);
     }
   });
 
   it('picks one of the items, and throws for an empty list', () => {
     const state = seedRandom(3);
-    expect(['a', 'b']).toContain(pick(state, ['a', 'b']));
-    expect(() => pick(state, [])).toThrow(RangeError);
+    expect(['a', 'b']).toContain(pickRandom(state, ['a', 'b']));
+    expect(() => pickRandom(state, [])).toThrow(RangeError);
   });
 });

@@ -39,7 +39,7 @@ export function nextInt(state: RandomState, min: number, max: number): number {
  * endpoint, so that tests cover an option's whole range.
  */
 export function nextLogUniformInt(state: RandomState, min: number, max: number): number {
-  if (nextChance(state, 0.1)) return pick(state, [min, max]);
+  if (nextBoolean(state, 0.1)) return pickRandom(state, [min, max]);
   const lowest = Math.max(1, min);
   let doublings = 0;
   while (lowest * 2 ** doublings <= max) doublings += 1;
@@ -48,12 +48,12 @@ export function nextLogUniformInt(state: RandomState, min: number, max: number):
 }
 
 /** Returns true with probability `chance` and advances `state`. */
-export function nextChance(state: RandomState, chance: number): boolean {
+export function nextBoolean(state: RandomState, chance: number): boolean {
   return nextFloat(state) < chance;
 }
 
 /** Returns a random element of `items`, which must not be empty, and advances `state`. */
-export function pick<T>(state: RandomState, items: readonly T[]): T {
+export function pickRandom<T>(state: RandomState, items: readonly T[]): T {
   const item = items[nextInt(state, 0, items.length - 1)];
   if (item === undefined) throw new RangeError('pick needs at least one item');
   return item;

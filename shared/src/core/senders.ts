@@ -5,9 +5,9 @@
  * - `participant`: any node that takes part in the run, with or without a vote.
  * - `nobody`: the message can be parsed, but this protocol never sends it.
  */
-export type Sender = 'server' | 'participant' | 'nobody';
+export type PermittedSender = 'server' | 'participant' | 'nobody';
 
 /** The permitted sender of each message type. A missing type fails to compile. */
-export type Senders<Message extends { readonly type: string }> = {
-  readonly [Type in Message['type']]: Sender;
+export type PermittedSenderTable<Message extends { readonly type: string }> = {
+  readonly [Type in Message['type']]: PermittedSender;
 };

@@ -9,8 +9,8 @@ import type { InstanceName, NodeId } from './ids.js';
 export type Signed<Body> = {
   readonly signer: NodeId;
   /**
-   * The signer's Process that made the statement. It prevents a client's statement from passing as that of
-   * the server on the same node.
+   * The name of the process on the signing node that made the statement. It prevents a statement by a node's
+   * client from passing as one by its server.
    */
   readonly instance: InstanceName;
   readonly statement: string;

@@ -16,10 +16,10 @@ export type StepContext<State, Message> = {
  * The context of a step that may write to disk. `ops` collects the step's operations into one atomic write,
  * and is null until the first one.
  */
-export type WritingStepContext<State, Message> = StepContext<State, Message> & { ops: DiskOp[] | null };
+export type DiskWritingStepContext<State, Message> = StepContext<State, Message> & { ops: DiskOp[] | null };
 
 /** Adds a note to the trace that explains what the Process has just done. */
-export function note<Message>(
+export function addTraceNote<Message>(
   step: { readonly effects: Effect<Message>[] },
   code: string,
   data: { readonly [key: string]: string | number | boolean | null },
@@ -29,7 +29,7 @@ export function note<Message>(
 
 /** Adds a disk operation to this step's write, starting the write if necessary. Returns the write's id. */
 export function addDiskOp<Message>(
-  step: WritingStepContext<{ readonly durability: { lastWrite: WriteId } }, Message>,
+  step: DiskWritingStepContext<{ readonly durability: { lastWrite: WriteId } }, Message>,
   op: DiskOp,
 ): WriteId {
   const { durability } = step.state;

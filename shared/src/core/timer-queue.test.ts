@@ -59,7 +59,7 @@ describe('TimerQueue', () => {
     expect(queue.firstDueMs).toBe(2);
   });
 
-  it('behaves like a sorted list for any sequence of adds, cancellations and takes', () => {
+  it('behaves like a sorted list for any sequence of insertions, cancellations and removals', () => {
     const operation = fc.oneof(
       fc.record({ kind: fc.constant('add' as const), dueMs: fc.integer({ min: 0, max: 20 }) }),
       fc.record({ kind: fc.constant('remove' as const), which: fc.nat(40) }),

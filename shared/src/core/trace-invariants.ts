@@ -18,7 +18,7 @@ import type { Invariant } from './invariants.js';
  * - `one-value`: all nodes that emit `note` give the same `by` and `digest` for each value of the field
  *   `subject`, or for the whole run if `subject` is null.
  */
-export type TraceCheck =
+export type TraceInvariantCheck =
   | { readonly kind: 'leads'; readonly role: string; readonly rivalNote?: string }
   | { readonly kind: 'votes' | 'fresh-reads'; readonly note: string }
   | { readonly kind: 'one-value'; readonly note: string; readonly subject: string | null }
@@ -37,4 +37,4 @@ export type TraceCheck =
  * An invariant that is checked from nodes' traces. Traces can show that it is violated, but cannot prove that
  * it holds.
  */
-export type TraceInvariant = Invariant & TraceCheck;
+export type TraceInvariant = Invariant & TraceInvariantCheck;

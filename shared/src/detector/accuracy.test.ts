@@ -10,7 +10,7 @@ function expectNoSuspicions(cluster: TestCluster, since = 0): void {
 }
 
 describe('a running node', () => {
-  it('is not suspected for long if it can reach the others only through one node', () => {
+  it('is not suspected for long if it can reach the other nodes only through one intermediary', () => {
     const cluster = new TestCluster(6, { lambda: 1 });
     const [, ...leaves] = cluster.nodes;
     cluster.cutAll(leaves, leaves);
@@ -54,7 +54,7 @@ describe('a running node', () => {
   });
 
   it.each(['deaf', 'mute'])(
-    'that is %s for minutes causes no suspicions among the others, and is trusted again after healing',
+    'that is %s (its links work in only one direction) for minutes does not make the other nodes suspect each other',
     (what) => {
       const cluster = new TestCluster(4);
       const others = ['n1', 'n2', 'n3'];

@@ -3,8 +3,8 @@ import { makePing, TestDetector } from './testing/index.js';
 
 const { createSettled } = TestDetector;
 
-describe('awake time', () => {
-  it('stops once the heartbeat timer is more than half an interval late', () => {
+describe('the detector’s clock, which excludes time spent paused', () => {
+  it('stops advancing once the heartbeat timer is more than half an interval late', () => {
     const asksAfter = (sleptMs: number): boolean => {
       const node = createSettled(['b', 'c']);
       node.answering.delete('b');
@@ -15,7 +15,7 @@ describe('awake time', () => {
     expect([750, 751].map(asksAfter)).toEqual([true, false]);
   });
 
-  it('detects a failure on the same schedule after a pause as without one', () => {
+  it('makes a failure take as long to detect after a pause as without one', () => {
     const silence = (sleptMs: number): string[] => {
       const node = createSettled(['b', 'c']);
       node.sleep(sleptMs);
@@ -27,7 +27,7 @@ describe('awake time', () => {
   });
 });
 
-describe('the grace period', () => {
+describe('the grace period that peers get after the detector was paused', () => {
   it('starts at most once every ten heartbeats', () => {
     const node = createSettled(['b', 'c'], { acceptablePauseMs: 60_000 });
     node.answering.clear();

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { detectorInstance } from './instance.js';
+import { createDetectorInstance } from './instance.js';
 import { parseDetectorOptions } from './options.js';
 import { makeAck, makePing, makePingReq, makePingReqResponse, TestDetector } from './testing/index.js';
 
@@ -17,7 +17,7 @@ describe('a silent node', () => {
     expect(node.statusOf('b')).toBe('suspect 1');
   });
 
-  it('is not suspected while a helper can reach it', () => {
+  it('is not suspected while another node can reach it with an indirect probe', () => {
     const node = createSettled(['b', 'c', 'd', 'e']);
     node.answering.delete('b');
     for (let i = 0; i < 100; i++) {
@@ -30,7 +30,7 @@ describe('a silent node', () => {
     }
   });
 
-  it('is suspected despite a helper’s successful response to an earlier probe', () => {
+  it('is still suspected if the only successful indirect probe response belongs to an earlier probe', () => {
     const node = createSettled(['b', 'c', 'd', 'e']);
     node.answering.delete('b');
     node.advanceTime(900);
@@ -62,7 +62,7 @@ describe('a silent node', () => {
     expect(noticedAfter(1_000)).toBeGreaterThan(noticedAfter(0) + 500);
   });
 
-  it('is confirmed as failed if it does not refute in time, and is then retried periodically', () => {
+  it('is confirmed as failed if it does not refute the suspicion in time, and is then pinged periodically', () => {
     const node = createSettled(['b', 'c', 'd']);
     node.answering.delete('b');
     node.advanceTime(2_500);
@@ -78,7 +78,7 @@ describe('a silent node', () => {
     expect(node.sent('pingReq')).toHaveLength(5);
   });
 
-  it('is trusted again only after it refutes with a higher incarnation number', () => {
+  it('is trusted again only after it refutes the suspicion with a higher incarnation number', () => {
     const node = createSettled(['b', 'c', 'd']);
     node.answering.delete('b');
     node.advanceTime(2_500);
@@ -91,15 +91,15 @@ describe('a silent node', () => {
   });
 });
 
-describe('a closed link', () => {
-  it('causes an immediate suspicion if there are no helpers', () => {
+describe('a closed link to a peer', () => {
+  it('makes the detector suspect the peer immediately if no other node can probe it', () => {
     const node = createSettled(['b']);
     node.answering.delete('b');
     node.event({ type: 'peerDown', peer: 'b' });
     expect(node.indicated()).toEqual(['suspect b']);
   });
 
-  it('causes a suspicion as soon as all helpers report that they have no link either', () => {
+  it('makes the detector suspect the peer once all nodes asked to probe it report that they have no link either', () => {
     const node = createSettled(['b', 'c', 'd']);
     node.answering.delete('b');
     node.event({ type: 'peerDown', peer: 'b' });
@@ -115,7 +115,7 @@ describe('a closed link', () => {
     expect(node.indicated()).toEqual(['suspect b']);
   });
 
-  it('causes no suspicion if a helper reaches the node', () => {
+  it('does not make the detector suspect the peer if an indirect probe reaches it', () => {
     const node = createSettled(['b', 'c', 'd']);
     node.answering.delete('b');
     node.event({ type: 'peerDown', peer: 'b' });
@@ -126,7 +126,7 @@ describe('a closed link', () => {
     expect(node.indicated()).toEqual([]);
   });
 
-  it('makes a helper answer a PING-REQ for that node with a failure', () => {
+  it('makes the detector answer a PING-REQ for that peer with a failure', () => {
     const node = createSettled(['b', 'c']);
     node.answering.delete('b');
     node.event({ type: 'peerDown', peer: 'b' });
@@ -140,8 +140,8 @@ describe('a closed link', () => {
   });
 });
 
-describe('a helper for indirect probes', () => {
-  it('applies the target’s status carried in a PING-REQ or in its response', () => {
+describe('a node that is asked to probe a target indirectly', () => {
+  it('updates its record of the target’s status from a PING-REQ or from the response to one', () => {
     const node = createSettled(['b', 'c']);
     node.answering.clear();
     node.receive('c', makePingReq(7, 'b', { status: 'suspect', incarnation: 3 }));
@@ -175,7 +175,7 @@ describe('a helper for indirect probes', () => {
 describe('a suspicion reported by another node', () => {
   const suspect = { updates: [{ node: 'b', status: 'suspect', incarnation: 1 }] } as const;
 
-  it('is forwarded to the suspect, and indicated only once the suspect is also silent locally', () => {
+  it('is forwarded to the suspect, and reaches the upper layer only once this node gets no response either', () => {
     const node = createSettled(['b', 'c', 'd']);
     node.answering.delete('b');
     node.receive('c', makePing(1, suspect));
@@ -186,7 +186,7 @@ describe('a suspicion reported by another node', () => {
     expect(node.indicated()).toEqual(['suspect b']);
   });
 
-  it('is indicated for a responsive node only if it does not refute in time', () => {
+  it('reaches the upper layer for a responsive node only if that node does not refute it in time', () => {
     const node = createSettled(['b', 'c', 'd']);
     node.receive('c', makePing(1, suspect));
     node.advanceTime(4_999);
@@ -195,7 +195,7 @@ describe('a suspicion reported by another node', () => {
     expect(node.indicated()).toEqual(['suspect b']);
   });
 
-  it('triggers a ping to an unwatched suspect, and is indicated if the suspect stays silent', () => {
+  it('triggers a ping to a suspect that is not being monitored, and reaches the upper layer if there is no reply', () => {
     const node = createSettled(['b', 'c', 'd'], { watchedMax: 1 });
     const [other = ''] = ['b', 'c', 'd'].filter((one) => node.state.watches[one] === undefined);
     node.answering.delete(other);
@@ -207,7 +207,7 @@ describe('a suspicion reported by another node', () => {
     expect(node.indicated()).toEqual([`suspect ${other}`]);
   });
 
-  it('does not extend the refutation time when a second node reports it', () => {
+  it('does not get a later deadline for refutation when a second node reports it', () => {
     const node = createSettled(['b', 'c', 'd']);
     node.answering.delete('b');
     node.receive('c', makePing(1, suspect));
@@ -219,7 +219,7 @@ describe('a suspicion reported by another node', () => {
 });
 
 describe('dissemination of updates', () => {
-  it('piggybacks each update on λ ln(n + 1) messages, least-sent first', () => {
+  it('piggybacks each status update on λ ln(n + 1) messages, starting with the updates sent least often', () => {
     const node = createSettled(['b', 'c', 'd', 'e', 'f'], { updatesMax: 1, lambda: 2 });
     node.receive('c', makePing(1, { updates: [{ node: 'b', status: 'alive', incarnation: 5 }] }));
     node.receive('c', makePing(2, { updates: [{ node: 'd', status: 'alive', incarnation: 5 }] }));
@@ -249,7 +249,7 @@ it('answers a PING without re-evaluating suspicions', () => {
 
 it('reads the detector’s options from those of the enclosing protocol', () => {
   const options = { detector: parseDetectorOptions({ heartbeatMs: 77 }) };
-  const { process, runsAt } = detectorInstance((all: typeof options) => all.detector);
+  const { process, runsAt } = createDetectorInstance((all: typeof options) => all.detector);
   const state = process.create({ self: 'a', run: 'run', voters: ['a'], seed: 1, options });
   expect(state.options.heartbeatMs).toBe(77);
   expect(runsAt).toBe('servers');
@@ -275,7 +275,7 @@ describe('a detector that was paused', () => {
     expect(node.indicated()).toHaveLength(3);
   });
 
-  it('restarts its silence timers after a speed change', () => {
+  it('restarts the timeouts of its peers after the cluster’s speed changes', () => {
     const node = createSettled(['b', 'c', 'd']);
     node.answering.clear();
     node.advanceTime(1_000);
@@ -297,10 +297,10 @@ describe('a detector that was paused', () => {
   });
 });
 
-describe('in a large cluster', () => {
+describe('a detector in a large cluster', () => {
   const others = Array.from({ length: 40 }, (_, i) => `n${i + 1}`);
 
-  it('watches a limited subset of the nodes and requests links to them', () => {
+  it('monitors only a limited subset of the nodes, and requests links to those', () => {
     const node = TestDetector.createStarted(others);
     const requested = node.effects.flatMap((effect) => (effect.type === 'connect' ? [effect.peer] : []));
     expect(requested.sort()).toEqual(Object.keys(node.state.watches).sort());
@@ -310,7 +310,7 @@ describe('in a large cluster', () => {
     expect(node.sent('ping')).toHaveLength(110);
   });
 
-  it('eventually watches every node', () => {
+  it('eventually monitors every node', () => {
     const node = TestDetector.createStarted(others, { rotateMs: 1_000 });
     const seen = new Set<string>();
     for (let i = 0; i < 400; i++) {
@@ -320,7 +320,7 @@ describe('in a large cluster', () => {
     expect([...seen].sort()).toEqual([...others].sort());
   });
 
-  it('keeps watching an unresponsive node until it is confirmed, even with fast rotation', () => {
+  it('keeps monitoring an unresponsive node until its failure is confirmed, even if the monitored set rotates quickly', () => {
     const node = TestDetector.createStarted(others, { rotateMs: 100 });
     node.answering.delete('n1');
     node.advanceTime(120_000);

@@ -7,30 +7,38 @@ import {
   type Process,
   type ProcessEvent,
 } from '../core/index.js';
-import { startGracePeriod, toAwakeTime } from './awake-time.js';
-import { onHeartbeat, onHeartbeatTimeout, onSignOfLife, ping } from './heartbeat.js';
-import { onPersisted, recoverIncarnation, refuteSuspicion } from './incarnation.js';
-import { applyUpdate } from './members.js';
+import { startGracePeriod, toTimeExcludingPauses } from './awake-time.js';
+import { onHeartbeat, onHeartbeatTimeout, onSignOfLife, sendPing } from './heartbeat.js';
+import { onIncarnationPersisted, recoverIncarnation, refuteSuspicion } from './incarnation.js';
+import { applyMemberUpdate } from './members.js';
 import type { Ack, DetectorMessage, Ping, PingReq, PingReqResponse } from './messages.js';
 import type { DetectorOptions } from './options.js';
-import { createState, type DetectorState, type MemberState, statusReportFor } from './state.js';
-import { heartbeatTimer, type Step, send } from './step.js';
-import { evaluateSuspicions, findProbe, onHelperUnreachable, onLinkLost } from './suspicion.js';
-import { chooseWatched } from './watching.js';
+import { createDetectorState, type DetectorState, getMemberStatusReport, type MemberState } from './state.js';
+import { type DetectorStepContext, heartbeatTimerName, send } from './step.js';
+import {
+  evaluateSuspicions,
+  findProbeForResponse,
+  onHelperCannotReachTarget,
+  onLinkLost,
+} from './suspicion.js';
+import { chooseNodesToMonitor } from './watching.js';
 
-/** The failure detector process, which combines phi accrual with SWIM. It emits `Suspicion` indications. */
-export const detector: Process<DetectorState, DetectorMessage, DetectorOptions> = {
-  create: createState,
+/**
+ * The failure detector process, which combines phi accrual with SWIM. It notifies the layer above whenever it
+ * starts or stops suspecting a node.
+ */
+export const failureDetector: Process<DetectorState, DetectorMessage, DetectorOptions> = {
+  create: createDetectorState,
   step,
   observe,
 };
 
 function step(state: DetectorState, event: ProcessEvent<DetectorMessage>): Effect<DetectorMessage>[] {
-  const current: Step = { state, now: toAwakeTime(state, event.now), effects: [] };
+  const current: DetectorStepContext = { state, now: toTimeExcludingPauses(state, event.now), effects: [] };
   trackLink(state, event);
   if (event.type === 'start') recoverIncarnation(current, event.disk);
   else if (event.type === 'persisted') {
-    if (onPersisted(current)) startProbing(current);
+    if (onIncarnationPersisted(current)) startProbing(current);
   } else if (state.incarnation.current > 0) handle(current, event);
   if (mayChangeSuspicions(event)) evaluateSuspicions(current);
   return current.effects;
@@ -45,8 +53,8 @@ function mayChangeSuspicions(event: ProcessEvent<DetectorMessage>): boolean {
 }
 
 /** Starts watching and pinging peers once the incarnation number is durable. */
-function startProbing(step: Step): void {
-  chooseWatched(step);
+function startProbing(step: DetectorStepContext): void {
+  chooseNodesToMonitor(step);
   onHeartbeatTimeout(step);
 }
 
@@ -55,12 +63,12 @@ function trackLink({ linked }: DetectorState, event: ProcessEvent<DetectorMessag
   if (event.type === 'peerDown') delete linked[event.peer];
 }
 
-function handle(step: Step, event: ProcessEvent<DetectorMessage>): void {
+function handle(step: DetectorStepContext, event: ProcessEvent<DetectorMessage>): void {
   switch (event.type) {
     case 'deliver':
       return onDeliver(step, event.from, event.message);
     case 'timeout':
-      if (event.timer === heartbeatTimer) onHeartbeatTimeout(step);
+      if (event.timer === heartbeatTimerName) onHeartbeatTimeout(step);
       return;
     case 'peerUp':
       return onPeerUp(step, event.peer);
@@ -80,15 +88,15 @@ function handle(step: Step, event: ProcessEvent<DetectorMessage>): void {
  * Pings a newly connected peer unless it is known to be alive. A suspected peer can then refute the
  * suspicion, and an unknown one becomes a member by answering.
  */
-function onPeerUp(step: Step, peer: NodeId): void {
-  if (step.state.members[peer]?.status !== 'alive') ping(step, peer, 0);
+function onPeerUp(step: DetectorStepContext, peer: NodeId): void {
+  if (step.state.members[peer]?.status !== 'alive') sendPing(step, peer, 0);
 }
 
-function onDeliver(step: Step, from: NodeId, message: DetectorMessage): void {
+function onDeliver(step: DetectorStepContext, from: NodeId, message: DetectorMessage): void {
   const { incarnation, suspectedIncarnation, updates } = message;
   onSignOfLife(step, from);
-  applyUpdate(step, { node: from, status: 'alive', incarnation });
-  for (const update of updates) applyUpdate(step, update);
+  applyMemberUpdate(step, { node: from, status: 'alive', incarnation });
+  for (const update of updates) applyMemberUpdate(step, update);
   if (suspectedIncarnation !== null) refuteSuspicion(step, suspectedIncarnation);
   switch (message.type) {
     case 'ping':
@@ -102,39 +110,45 @@ function onDeliver(step: Step, from: NodeId, message: DetectorMessage): void {
   }
 }
 
-function onPing(step: Step, from: NodeId, { sequence, onBehalfOf }: Ping): void {
+function onPing(step: DetectorStepContext, from: NodeId, { sequence, onBehalfOf }: Ping): void {
   send(step, from, { type: 'ack', sequence, onBehalfOf });
 }
 
 /**
- * Handles an ACK. A helper keeps no state for indirect probes, because the ACK names the node that requested
- * the probe.
+ * Handles an ACK. A node that probes on behalf of another needs no state to relay the ACK, because the ACK
+ * names the node that requested the probe.
  */
-function onAck(step: Step, from: NodeId, { sequence, onBehalfOf }: Ack): void {
+function onAck(step: DetectorStepContext, from: NodeId, { sequence, onBehalfOf }: Ack): void {
   if (onBehalfOf === null) return onHeartbeat(step, from, sequence);
   if (!Object.hasOwn(step.state.members, onBehalfOf)) return;
   respond(step, onBehalfOf, sequence, from, true);
 }
 
-function onPingReq(step: Step, from: NodeId, { sequence, target, held }: PingReq): void {
-  applyUpdate(step, { node: target, ...held });
+function onPingReq(step: DetectorStepContext, from: NodeId, { sequence, target, held }: PingReq): void {
+  applyMemberUpdate(step, { node: target, ...held });
   if (Object.hasOwn(step.state.linked, target))
     send(step, target, { type: 'ping', sequence, onBehalfOf: from });
   else respond(step, from, sequence, target, false);
 }
 
-function respond(step: Step, to: NodeId, sequence: number, target: NodeId, reached: boolean): void {
-  const held = statusReportFor(step.state, target);
+function respond(
+  step: DetectorStepContext,
+  to: NodeId,
+  sequence: number,
+  target: NodeId,
+  reached: boolean,
+): void {
+  const held = getMemberStatusReport(step.state, target);
   send(step, to, { type: 'pingReqResponse', sequence, target, reached, held });
 }
 
-function onPingReqResponse(step: Step, from: NodeId, message: PingReqResponse): void {
+function onPingReqResponse(step: DetectorStepContext, from: NodeId, message: PingReqResponse): void {
   const { sequence, target, reached, held } = message;
-  applyUpdate(step, { node: target, ...held });
-  const probe = findProbe(step.state, target, sequence);
+  applyMemberUpdate(step, { node: target, ...held });
+  const probe = findProbeForResponse(step.state, target, sequence);
   if (probe === null) return;
   if (reached) onSignOfLife(step, target);
-  else onHelperUnreachable(probe, from);
+  else onHelperCannotReachTarget(probe, from);
 }
 
 function observe(state: DetectorState): Observation {

@@ -1,42 +1,49 @@
 import type { NodeId } from '../core/index.js';
-import { eligibleHelpers, sendPingReq } from './indirect-probes.js';
+import { findIndirectProbeHelpers, sendPingReq } from './indirect-probes.js';
 import { addInterval, computeIntervalStats } from './phi.js';
-import { heartbeatTimer, type Step, send } from './step.js';
-import { rotateIfDue, sampleItems } from './watching.js';
+import { type DetectorStepContext, heartbeatTimerName, send } from './step.js';
+import { rotateMonitoredNodeIfDue, sampleItems } from './watching.js';
 
 /** Number of heartbeat ticks between attempts to reach a node that is confirmed as failed. */
 const retryEveryTicks = 4;
 
 /** Pings all watched nodes, and periodically retries those that are confirmed as failed. */
-export function onHeartbeatTimeout(step: Step): void {
+export function onHeartbeatTimeout(step: DetectorStepContext): void {
   const { state, now, effects } = step;
-  rotateIfDue(step);
+  rotateMonitoredNodeIfDue(step);
   state.ticks += 1;
   state.sequence += 1;
-  for (const node of Object.keys(state.watches)) ping(step, node, state.sequence);
+  for (const node of Object.keys(state.watches)) sendPing(step, node, state.sequence);
   if (state.ticks % retryEveryTicks === 0) for (const node of state.retried) retry(step, node);
   state.awake.tickDueAt = now + state.options.heartbeatMs;
-  effects.push({ type: 'setTimer', timer: heartbeatTimer, afterMs: state.options.heartbeatMs });
+  effects.push({ type: 'setTimer', timer: heartbeatTimerName, afterMs: state.options.heartbeatMs });
 }
 
 /**
- * Pings a node that is confirmed as failed, directly and through one helper. The node may be alive but
- * unreachable from here, and the helper may know that it has refuted the suspicion.
+ * Pings a node that is confirmed as failed, both directly and through one other node. The failed node may be
+ * alive but unreachable from here, and the other node may know that it has refuted the suspicion.
  */
-function retry(step: Step, node: NodeId): void {
+function retry(step: DetectorStepContext, node: NodeId): void {
   const { random, options } = step.state;
-  ping(step, node, 0);
-  const helpers = sampleItems(random, eligibleHelpers(step.state, node), Math.min(1, options.helpers));
+  sendPing(step, node, 0);
+  const helpers = sampleItems(
+    random,
+    findIndirectProbeHelpers(step.state, node),
+    Math.min(1, options.helpers),
+  );
   for (const helper of helpers) sendPingReq(step, helper, node);
 }
 
 /** Sends a PING. Sequence number 0 marks a liveness check that is not a regular heartbeat. */
-export function ping(step: Step, node: NodeId, sequence: number): void {
+export function sendPing(step: DetectorStepContext, node: NodeId, sequence: number): void {
   send(step, node, { type: 'ping', sequence, onBehalfOf: null });
 }
 
-/** Resets a node's silence timer and ends any probe, after it has responded directly or through a helper. */
-export function onSignOfLife({ state, now }: Step, node: NodeId): void {
+/**
+ * Restarts a node's timeout and ends any indirect probe of it, after it has responded directly or through
+ * another node.
+ */
+export function onSignOfLife({ state, now }: DetectorStepContext, node: NodeId): void {
   const watch = state.watches[node];
   if (watch === undefined) return;
   watch.lastSeenAt = now;
@@ -47,7 +54,7 @@ export function onSignOfLife({ state, now }: Step, node: NodeId): void {
  * Adds the interval since the previous heartbeat to the sampling window (Hayashibara et al., section 5.1).
  * Late and duplicate ACKs are ignored.
  */
-export function onHeartbeat({ state, now }: Step, node: NodeId, sequence: number): void {
+export function onHeartbeat({ state, now }: DetectorStepContext, node: NodeId, sequence: number): void {
   const watch = state.watches[node];
   if (watch === undefined || sequence <= watch.sequence || sequence > state.sequence) return;
   watch.sequence = sequence;

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { maxCounter, maxJump } from '../core/counter.js';
-import { incarnationBlockSize, incarnationKey } from './incarnation.js';
+import { maxCounter, maxCounterJump } from '../core/counter.js';
+import { incarnationBlockSize, incarnationDiskKey } from './incarnation.js';
 import { makePing, TestDetector } from './testing/index.js';
 
 describe('incarnation numbers', () => {
-  it('sends nothing until the incarnation number is reserved on disk', () => {
+  it('a node sends nothing until its incarnation number is reserved on disk', () => {
     const node = new TestDetector(['b']);
     node.receive('b', makePing(1));
     expect(node.sent('ping')).toEqual([]);
@@ -13,13 +13,13 @@ describe('incarnation numbers', () => {
     expect(node.sent('ping')[0]?.message.incarnation).toBe(1);
   });
 
-  it('starts above the reserved limit after a restart', () => {
+  it('a restarted node uses a number above all those that it had reserved on disk', () => {
     const node = new TestDetector(['b'], {}, 130);
     node.persisted();
     expect(node.sent('ping')[0]?.message.incarnation).toBe(131);
   });
 
-  it('raises the number when suspected at the current or a later number, but not an earlier one', () => {
+  it('a node raises its number when it is suspected at its current or a later number, but not at an earlier one', () => {
     const node = TestDetector.createStarted(['b']);
     const { incarnation } = node.state;
     node.receive('b', makePing(1, { suspectedIncarnation: 1 }));
@@ -30,7 +30,7 @@ describe('incarnation numbers', () => {
     expect(incarnation.current).toBe(8);
   });
 
-  it('waits for a disk write before using a number beyond the reserved block', () => {
+  it('a node that has used up its reserved numbers waits for a disk write before it uses another', () => {
     const node = TestDetector.createStarted(['b']);
     const claimed = 10 * incarnationBlockSize;
     node.receive('b', makePing(1, { suspectedIncarnation: claimed }));
@@ -39,13 +39,13 @@ describe('incarnation numbers', () => {
     expect(node.state.incarnation.current).toBe(claimed + 1);
   });
 
-  it('writes to disk once per block of refutations and emits a note for a refutation', () => {
+  it('a node that refutes many suspicions writes to disk only once per block of reserved numbers', () => {
     const node = TestDetector.createStarted(['b']);
     const persists = () => node.effects.filter(({ type }) => type === 'persist');
     const write = (id: number, value: number) => ({
       type: 'persist',
       write: id,
-      ops: [{ kind: 'set', key: incarnationKey, value }],
+      ops: [{ kind: 'set', key: incarnationDiskKey, value }],
     });
     expect(persists()).toEqual([write(1, incarnationBlockSize + 1)]);
     expect(node.notes()).toEqual([]);
@@ -64,7 +64,7 @@ describe('incarnation numbers', () => {
     expect(node.sent('ping')).toEqual([]);
   });
 
-  it('ignores an alive report about itself and a suspicion at the maximum number', () => {
+  it('a node keeps its number when it is reported as alive, or as suspect at the maximum number', () => {
     const node = TestDetector.createStarted(['b']);
     node.receive('b', makePing(0, { updates: [{ node: 'a', status: 'alive', incarnation: 9 }] }));
     expect(node.state.incarnation.current).toBe(1);
@@ -73,15 +73,16 @@ describe('incarnation numbers', () => {
     expect(node.state.incarnation.current).toBe(1);
   });
 
-  it('ignores a suspicion of another node at a number too high for that node to refute', () => {
+  it('a node ignores a suspicion of a peer at a number too high for that peer to refute', () => {
     const node = TestDetector.createStarted(['b', 'c']);
     node.receive('b', makePing(0, { updates: [{ node: 'c', status: 'suspect', incarnation: maxCounter }] }));
     expect(node.state.members['c']?.status).toBe('alive');
   });
 
-  it('accepts a much higher number once it has been repeated', () => {
+  it('a node accepts an implausibly high number from a peer once the peer has sent it several times', () => {
     const node = TestDetector.createStarted(['b']);
-    for (let times = 0; times < 3; times++) node.receive('b', makePing(0, { incarnation: 3 * maxJump }));
-    expect(node.state.members['b']?.incarnation).toBe(3 * maxJump);
+    for (let times = 0; times < 3; times++)
+      node.receive('b', makePing(0, { incarnation: 3 * maxCounterJump }));
+    expect(node.state.members['b']?.incarnation).toBe(3 * maxCounterJump);
   });
 });

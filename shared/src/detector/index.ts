@@ -1,5 +1,5 @@
-export { detector } from './detector.js';
-export { detectorInstance } from './instance.js';
+export { failureDetector } from './detector.js';
+export { createDetectorInstance } from './instance.js';
 export { DetectorChecker } from './invariants.js';
 export {
   type DetectorMessage,
@@ -7,6 +7,6 @@ export {
   isDetectorMessage,
   parseDetectorMessage,
 } from './messages.js';
-export { type DetectorOptions, detectorName, parseDetectorOptions } from './options.js';
+export { type DetectorOptions, detectorInstanceName, parseDetectorOptions } from './options.js';
 export { sampleDetectorOptions } from './sample-options.js';
 export { type DetectorState, maxDetectionTimeMs } from './state.js';

@@ -1,5 +1,5 @@
 import type { Process, ProtocolInstance } from '../core/index.js';
-import { detector } from './detector.js';
+import { failureDetector } from './detector.js';
 import type { DetectorMessage } from './messages.js';
 import type { DetectorOptions } from './options.js';
 import type { DetectorState } from './state.js';
@@ -12,13 +12,13 @@ import type { DetectorState } from './state.js';
  * instance's messages to `parseDetectorMessage`. `read` extracts the detector's options from the protocol's
  * options.
  */
-export function detectorInstance<Message extends { readonly type: string }, Options>(
+export function createDetectorInstance<Message extends { readonly type: string }, Options>(
   read: (options: Options) => DetectorOptions,
   runsAt: 'servers' | 'all' = 'servers',
 ): ProtocolInstance<DetectorState, Message | DetectorMessage, Options> {
   const process: Process<DetectorState, DetectorMessage, Options> = {
-    ...detector,
-    create: (init) => detector.create({ ...init, options: read(init.options) }),
+    ...failureDetector,
+    create: (init) => failureDetector.create({ ...init, options: read(init.options) }),
   };
   return { process, runsAt };
 }

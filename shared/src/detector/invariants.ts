@@ -5,14 +5,14 @@ import {
   ln,
   type NodeId,
   type ProcessEvent,
-  type Suspicion,
+  type SuspicionChange,
   type Violation,
 } from '../core/index.js';
-import { incarnationKey } from './incarnation.js';
+import { incarnationDiskKey } from './incarnation.js';
 import type { DetectorMessage } from './messages.js';
-import { phi } from './phi.js';
+import { computePhi } from './phi.js';
 import { ProbeTracker } from './probe-tracker.js';
-import { createWatch, type DetectorState, type MemberState, maxMembers } from './state.js';
+import { createMonitoredPeer, type DetectorState, type MemberState, maxMembers } from './state.js';
 
 const descriptions = {
   'incarnation-rises': 'A node’s incarnation number never decreases and is never reused after a restart.',
@@ -161,7 +161,10 @@ export class DetectorChecker implements InvariantChecker<DetectorState, Detector
   }
 }
 
-/** Checks a confirmation, or a suspicion that the node raised itself instead of learning it from others. */
+/**
+ * Checks that a node waited long enough before it confirmed a peer as failed, or before it suspected the peer
+ * on its own evidence. Returns the violation, or null.
+ */
 function checkSuspicion(
   { probing }: NodeHistory,
   state: DetectorState,
@@ -187,7 +190,7 @@ function checkSuspicion(
   const silenceMs = probing.silenceMs(of);
   const { acceptablePauseMs, suspectPhiTenths } = state.options;
   // Allow one extra millisecond, because timers are rounded.
-  const reached = phi(silenceMs - acceptablePauseMs + 1, watch.intervalStats);
+  const reached = computePhi(silenceMs - acceptablePauseMs + 1, watch.intervalStats);
   if (10 * reached >= suspectPhiTenths - 0.01) return null;
   const reason = `${of} is suspected after at most ${silenceMs} ms, when phi is ${reached.toFixed(2)}`;
   return ['silence-before-suspicion', reason];
@@ -226,7 +229,8 @@ function followDisk(
   for (const effect of effects) {
     if (effect.type !== 'persist') continue;
     for (const op of effect.ops) {
-      if (op.kind === 'set' && op.key === incarnationKey) memory.writing.set(effect.write, Number(op.value));
+      if (op.kind === 'set' && op.key === incarnationDiskKey)
+        memory.writing.set(effect.write, Number(op.value));
     }
   }
 }
@@ -278,7 +282,7 @@ function checkIndications(
 ): InvariantFinding | null {
   for (const effect of effects) {
     if (effect.type !== 'indicate') continue;
-    const { type, node } = effect.output as Suspicion;
+    const { type, node } = effect.output as SuspicionChange;
     const isSuspected = type === 'suspect';
     if ((indicated.get(node) ?? false) === isSuspected)
       return ['indications-alternate', `${type} was indicated twice in a row for ${node}`];
@@ -302,7 +306,7 @@ function checkSecondHandSuspicion(
 ): InvariantFinding | null {
   for (const effect of effects) {
     if (effect.type !== 'indicate') continue;
-    const { type, node } = effect.output as Suspicion;
+    const { type, node } = effect.output as SuspicionChange;
     const member = state.members[node];
     if (type === 'trust' || member?.status !== 'suspect' || member.isOwnSuspicion || probing.isCutOff(node))
       continue;
@@ -310,7 +314,10 @@ function checkSecondHandSuspicion(
     const silenceMs =
       watch === undefined ? now - (verdicts.get(node)?.since ?? now) : probing.silenceMs(node);
     // Allow one extra millisecond, because timers are rounded.
-    const reached = phi(silenceMs + 1, (watch ?? createWatch(now, state.options)).intervalStats);
+    const reached = computePhi(
+      silenceMs + 1,
+      (watch ?? createMonitoredPeer(now, state.options)).intervalStats,
+    );
     if (10 * reached >= state.options.probePhiTenths - 0.01) continue;
     return [
       'reported-suspicion-needs-silence',
@@ -325,10 +332,13 @@ function checkCaps({ watches, retried, members, options }: DetectorState): Invar
   const watched = Object.values(watches);
   if (watched.length > watchedMax) return ['within-limits', `${watched.length} are watched`];
   if (retried.length > watchedMax) return ['within-limits', `${retried.length} are being retried`];
-  if (Object.keys(members).length > maxMembers) return ['within-limits', `${Object.keys(members).length} members`];
+  if (Object.keys(members).length > maxMembers)
+    return ['within-limits', `${Object.keys(members).length} members`];
   for (const { intervals, probe } of watched) {
-    if (intervals.length > windowSize) return ['within-limits', `a sampling window has ${intervals.length} intervals`];
-    if (probe !== null && probe.asked.length > helpers) return ['within-limits', `${probe.asked.length} helpers`];
+    if (intervals.length > windowSize)
+      return ['within-limits', `a sampling window has ${intervals.length} intervals`];
+    if (probe !== null && probe.asked.length > helpers)
+      return ['within-limits', `${probe.asked.length} helpers`];
   }
   return null;
 }

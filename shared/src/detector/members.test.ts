@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { maxDetailLength } from '../core/index.js';
-import { detector } from './detector.js';
+import { failureDetector } from './detector.js';
 import { overridesStatus } from './members.js';
 import { type MemberUpdate, memberStatuses } from './messages.js';
 import { makePing, TestDetector } from './testing/index.js';
@@ -35,13 +35,16 @@ describe('status updates (SWIM section 4.2)', () => {
     // Unlike in the paper, a node that is confirmed as failed can return.
     ['alive 4', 'confirmed 3', true],
     ['alive 3', 'confirmed 3', false],
-  ])('%s overrides %s: %s', (incoming, known, expected) => {
-    const read = (text: string) => {
-      const [status, incarnation] = text.split(' ');
-      return { status: status as 'alive' | 'suspect', incarnation: Number(incarnation) };
-    };
-    expect(overridesStatus(read(incoming), read(known))).toBe(expected);
-  });
+  ])(
+    'whether the received status "%s" overrides the recorded status "%s" is %s',
+    (incoming, known, expected) => {
+      const read = (text: string) => {
+        const [status, incarnation] = text.split(' ');
+        return { status: status as 'alive' | 'suspect', incarnation: Number(incarnation) };
+      };
+      expect(overridesStatus(read(incoming), read(known))).toBe(expected);
+    },
+  );
 
   it('orders statuses totally: of two different ones, exactly one overrides the other', () => {
     fc.assert(
@@ -85,7 +88,7 @@ describe('membership', () => {
     expect(node.statusOf('d')).toBe('unknown');
   });
 
-  it('limits the members and watches when a peer reports many invented nodes', () => {
+  it('stays bounded in size when a peer reports many invented nodes', () => {
     const node = TestDetector.createStarted(['b']);
     for (let i = 0; i < 400; i++) {
       node.receive('b', makePing(0, { updates: [{ node: `x${i}`, status: 'alive', incarnation: 1 }] }));
@@ -102,7 +105,7 @@ describe('membership', () => {
         node.receive('b', makePing(0, { updates: [{ ...invented, status }] }));
     }
     node.advanceTime(3_000);
-    const shown = String(detector.observe(node.state).detail['suspected']);
+    const shown = String(failureDetector.observe(node.state).detail['suspected']);
     expect(shown.length).toBeLessThanOrEqual(maxDetailLength);
     expect(shown).toMatch(/^x+\d+( x+\d+){60,}$/);
   });
@@ -113,11 +116,11 @@ describe('membership', () => {
     node.advanceTime(8_000);
     node.answering.delete('n1');
     node.advanceTime(3_000);
-    const { detail } = detector.observe(node.state);
+    const { detail } = failureDetector.observe(node.state);
     expect(detail).toMatchObject({ suspected: 'n1 n10 n2', confirmed: 'n10 n2', members: 4, watched: 2 });
   });
 
-  it('evicts the longest-failed disconnected member when the table is full, never a connected one', () => {
+  it('evicts the disconnected member that has been failed longest when the member table is full', () => {
     const others = Array.from({ length: 255 }, (_, i) => `n${i + 1}`);
     const node = TestDetector.createStarted(others, { watchedMax: 1, confirmAfterMs: 100 });
     for (const gone of ['n7', 'n5', 'n3']) {

@@ -1,18 +1,18 @@
-import { admitJump, type NodeId, note } from '../core/index.js';
-import { ping } from './heartbeat.js';
+import { addTraceNote, admitCounterJump, type NodeId } from '../core/index.js';
+import { sendPing } from './heartbeat.js';
 import { refuteSuspicion } from './incarnation.js';
-import type { MemberUpdate, StatusReport } from './messages.js';
+import type { MemberStatusReport, MemberUpdate } from './messages.js';
 import {
+  computeProbeTimeoutMs,
   createMember,
-  createWatch,
+  createMonitoredPeer,
   type DetectorState,
   type MemberState,
   maxMembers,
-  probeAfterMs,
-  resetSilence,
+  resetSilenceTimer,
 } from './state.js';
-import { retransmitLimit, type Step } from './step.js';
-import { chooseWatched, releaseLink } from './watching.js';
+import { type DetectorStepContext, getPiggybackLimit } from './step.js';
+import { chooseNodesToMonitor, releaseLink } from './watching.js';
 
 /**
  * Returns whether an update overrides a member's recorded status (SWIM section 4.2). Unlike in the paper, a
@@ -20,7 +20,7 @@ import { chooseWatched, releaseLink } from './watching.js';
  * node. Statuses are thus totally ordered, and a node keeps the highest that it has received.
  */
 export function overridesStatus(
-  update: StatusReport,
+  update: MemberStatusReport,
   known: Pick<MemberState, 'status' | 'incarnation'>,
 ): boolean {
   if (update.incarnation !== known.incarnation) return update.incarnation > known.incarnation;
@@ -31,59 +31,59 @@ export function overridesStatus(
  * Applies a status update for a node. It may come from that node, from another node, or from this node's own
  * detection (`isOwn`).
  */
-export function applyUpdate(step: Step, update: MemberUpdate, isOwn = false): void {
+export function applyMemberUpdate(step: DetectorStepContext, update: MemberUpdate, isOwn = false): void {
   const { state, now } = step;
   const { node, status, incarnation } = update;
   if (node === state.self) {
     if (status === 'suspect') refuteSuspicion(step, incarnation);
     return;
   }
-  if (!admitJump(state, incarnation, state.members[node]?.incarnation ?? 0)) return;
+  if (!admitCounterJump(state, incarnation, state.members[node]?.incarnation ?? 0)) return;
   const member = state.members[node] ?? addMember(step, update);
   if (member === null || !overridesStatus(update, member)) return;
   const was = member.status;
   member.status = status;
   member.incarnation = incarnation;
-  member.toSend = retransmitLimit(state);
+  member.toSend = getPiggybackLimit(state);
   state.pendingUpdates = [...state.pendingUpdates.filter((other) => other !== node), node];
   member.isOwnSuspicion = status === 'suspect' && (isOwn || member.isOwnSuspicion);
   member.since = now;
   const watch = state.watches[node];
-  if (status === 'alive' && watch !== undefined) resetSilence(watch, now);
-  if (was === 'confirmed') chooseWatched(step);
-  indicateIfChanged(step, node, member);
+  if (status === 'alive' && watch !== undefined) resetSilenceTimer(watch, now);
+  if (was === 'confirmed') chooseNodesToMonitor(step);
+  emitSuspicionIfChanged(step, node, member);
   // Ping the suspect immediately, so that it learns of the suspicion and can refute it.
-  if (status === 'suspect' && !isOwn) ping(step, node, 0);
+  if (status === 'suspect' && !isOwn) sendPing(step, node, 0);
 }
 
 /** Confirms a member as failed because it did not refute the suspicion in time (SWIM section 4.2). */
-export function confirmFailure(step: Step, node: NodeId, member: MemberState): void {
+export function confirmFailure(step: DetectorStepContext, node: NodeId, member: MemberState): void {
   member.status = 'confirmed';
-  note(step, 'node-confirmed', { node, incarnation: member.incarnation });
-  chooseWatched(step);
-  indicateIfChanged(step, node, member);
+  addTraceNote(step, 'node-confirmed', { node, incarnation: member.incarnation });
+  chooseNodesToMonitor(step);
+  emitSuspicionIfChanged(step, node, member);
 }
 
 /**
  * Adds a node that is reported as alive to the members. Returns null if the node is reported as suspect or
  * the member table is full.
  */
-function addMember(step: Step, { node, status }: MemberUpdate): MemberState | null {
+function addMember(step: DetectorStepContext, { node, status }: MemberUpdate): MemberState | null {
   const { members } = step.state;
   if (status !== 'alive') return null;
   if (Object.keys(members).length >= maxMembers && !evictFailedMember(step)) return null;
   const member = createMember();
   members[node] = member;
-  chooseWatched(step);
+  chooseNodesToMonitor(step);
   return member;
 }
 
 /**
  * Evicts the member that has been failed and disconnected for longest, and returns whether there was one. It
- * indicates `trust` for that member to clear the suspicion, since upper layers know that it has no link. A
- * connected member, such as a frozen tab, is never evicted.
+ * emits `trust` for that member so that upper layers drop the suspicion. They already know that it has no
+ * link. A connected member, such as a frozen tab, is never evicted.
  */
-function evictFailedMember(step: Step): boolean {
+function evictFailedMember(step: DetectorStepContext): boolean {
   const { state, effects } = step;
   const { members, linked } = state;
   const [gone] = Object.entries(members)
@@ -99,11 +99,11 @@ function evictFailedMember(step: Step): boolean {
 }
 
 /** Emits a `suspect` or `trust` indication if the member's suspicion state has changed. */
-export function indicateIfChanged(step: Step, node: NodeId, member: MemberState): void {
+export function emitSuspicionIfChanged(step: DetectorStepContext, node: NodeId, member: MemberState): void {
   const isSuspected = shouldIndicateSuspect(step, node, member);
   if (isSuspected === member.isSuspected) return;
   member.isSuspected = isSuspected;
-  note(step, isSuspected ? 'node-suspected' : 'node-trusted', {
+  addTraceNote(step, isSuspected ? 'node-suspected' : 'node-trusted', {
     node,
     incarnation: member.incarnation,
     ...(isSuspected ? { isReported: !member.isOwnSuspicion } : {}),
@@ -117,19 +117,20 @@ export function indicateIfChanged(step: Step, node: NodeId, member: MemberState)
  * or disconnected here, or has not refuted it in time.
  */
 function shouldIndicateSuspect(
-  { state, now }: Step,
+  { state, now }: DetectorStepContext,
   node: NodeId,
   { status, isOwnSuspicion }: MemberState,
 ): boolean {
   if (status !== 'suspect' || isOwnSuspicion) return status !== 'alive';
-  return state.watches[node]?.probe?.isUrgent === true || now >= reportedSuspicionDeadline(state, node);
+  return state.watches[node]?.probe?.isUrgent === true || now >= getReportedSuspicionDeadline(state, node);
 }
 
 /**
- * Returns the time at which another node's suspicion of a member is accepted, which is after the same silence
- * that starts an indirect probe. For an unwatched member, the silence is measured from the report.
+ * Returns the time at which this node adopts another node's suspicion of a member: when the member has been
+ * silent for as long as would trigger an indirect probe. If this node does not monitor the member, the
+ * silence is measured from when the suspicion was reported.
  */
-export function reportedSuspicionDeadline(state: DetectorState, node: NodeId): number {
-  const watch = state.watches[node] ?? createWatch(state.members[node]?.since ?? 0, state.options);
-  return watch.lastSeenAt + probeAfterMs(state, watch);
+export function getReportedSuspicionDeadline(state: DetectorState, node: NodeId): number {
+  const watch = state.watches[node] ?? createMonitoredPeer(state.members[node]?.since ?? 0, state.options);
+  return watch.lastSeenAt + computeProbeTimeoutMs(state, watch);
 }

@@ -41,7 +41,9 @@ describe('failure detector messages', () => {
   });
 
   it('names the first invalid field in the error', () => {
-    expect(() => parseDetectorMessage({ ...makePing(-1), suspectedIncarnation: -1 })).toThrow(/^ping.sequence: /);
+    expect(() => parseDetectorMessage({ ...makePing(-1), suspectedIncarnation: -1 })).toThrow(
+      /^ping.sequence: /,
+    );
   });
 
   it('describes each message type, including its piggybacked updates', () => {

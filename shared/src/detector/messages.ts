@@ -1,23 +1,23 @@
 import * as v from 'valibot';
-import { CounterSchema, type MessageInfo, type NodeId } from '../core/index.js';
+import { CounterSchema, type MessageDisplayInfo, type NodeId } from '../core/index.js';
 
 /**
  * The statuses that nodes gossip about each other. At equal incarnation numbers `suspect` overrides `alive`
- * (SWIM section 4.2). Confirmations are never gossiped, because a partitioned node confirms all others
- * without giving them a chance to refute.
+ * (SWIM section 4.2). Confirmed failures are never gossiped, because a partitioned node would declare all
+ * others failed without giving them a chance to refute it.
  */
 export const memberStatuses = ['alive', 'suspect'] as const;
 export type MemberStatus = (typeof memberStatuses)[number];
 
 /** A member's status at an incarnation number. Only the member itself can raise that number. */
-export type StatusReport = { readonly status: MemberStatus; readonly incarnation: number };
+export type MemberStatusReport = { readonly status: MemberStatus; readonly incarnation: number };
 /** A status report about a named node, as piggybacked on messages. */
-export type MemberUpdate = StatusReport & { readonly node: NodeId };
+export type MemberUpdate = MemberStatusReport & { readonly node: NodeId };
 
 /**
- * The fields that every detector message carries. `incarnation` is the sender's own number. `suspectedIncarnation` is the
- * incarnation number at which the sender suspects the receiver, or null if it does not. `updates` are
- * piggybacked reports about other nodes (SWIM section 4.1).
+ * The fields that every detector message carries. `incarnation` is the sender's own number.
+ * `suspectedIncarnation` is the incarnation number at which the sender suspects the receiver, or null if it
+ * does not. `updates` are piggybacked reports about other nodes (SWIM section 4.1).
  */
 type PiggybackedFields = {
   readonly incarnation: number;
@@ -48,7 +48,7 @@ export type PingReq = PiggybackedFields & {
   readonly type: 'pingReq';
   readonly sequence: number;
   readonly target: NodeId;
-  readonly held: StatusReport;
+  readonly held: MemberStatusReport;
 };
 /**
  * A helper's answer to a PING-REQ. `reached` is true if the target answered and false if the helper has no
@@ -59,7 +59,7 @@ export type PingReqResponse = PiggybackedFields & {
   readonly sequence: number;
   readonly target: NodeId;
   readonly reached: boolean;
-  readonly held: StatusReport;
+  readonly held: MemberStatusReport;
 };
 
 export type DetectorMessage = Ping | Ack | PingReq | PingReqResponse;
@@ -138,7 +138,7 @@ export function isDetectorMessage(message: { readonly type: string }): message i
 }
 
 /** Summarises a detector message for display in the UI. */
-export function describeDetectorMessage(message: DetectorMessage): MessageInfo {
+export function describeDetectorMessage(message: DetectorMessage): MessageDisplayInfo {
   const { type, sequence, incarnation, suspectedIncarnation, updates } = message;
   const summary = {
     sequence,

@@ -30,7 +30,7 @@ describe('failure detector options', () => {
       expect(parseDetectorOptions(nothing, own)).toEqual({ ...defaults, ...own });
   });
 
-  it('lists each option in the README with its default and range', () => {
+  it('the README lists each option with its default and range', () => {
     const readme = readFileSync(new URL('README.md', import.meta.url), 'utf8');
     for (const [name, value] of Object.entries(defaults)) {
       const row = readme.split('\n').find((line) => line.startsWith(`| \`${name}\` | ${value} |`));
@@ -42,7 +42,7 @@ describe('failure detector options', () => {
     }
   });
 
-  it('samples each option over its full range, including both ends', () => {
+  it('the random generator for simulations covers each option’s full range, including both ends', () => {
     const sampled = Array.from({ length: 2_000 }, (_, seed) => sampleDetectorOptions(seedRandom(seed)));
     for (const [name, [, min, max]] of Object.entries(detectorOptionRanges)) {
       const values = sampled.map((options) => options[name as keyof typeof detectorOptionRanges]);

@@ -1,7 +1,7 @@
 import { type InstanceName, OptionsError } from '../core/index.js';
 
 /** The conventional instance name for the failure detector. The detector itself does not depend on it. */
-export const detectorName: InstanceName = 'detector';
+export const detectorInstanceName: InstanceName = 'detector';
 
 /**
  * Options of the failure detector. Durations are in milliseconds of cluster time, and each field's name
@@ -31,7 +31,10 @@ export type DetectorOptions = {
    * collection.
    */
   readonly acceptablePauseMs: number;
-  /** Number of helpers in each round of indirect probes (k in SWIM section 3.1). */
+  /**
+   * Number of other nodes that are asked to ping a silent node in each round of indirect probes (k in SWIM
+   * section 3.1).
+   */
   readonly helpers: number;
   /** How long to wait for indirect probes before a silent node may be suspected. */
   readonly indirectTimeoutMs: number;

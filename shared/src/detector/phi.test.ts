@@ -4,10 +4,10 @@ import { parseDetectorOptions } from './options.js';
 import {
   addInterval,
   computeIntervalStats,
+  computePhi,
+  createInitialIntervals,
   deviationsForPhi,
-  initialIntervals,
   logNormalTail,
-  phi,
 } from './phi.js';
 
 const options = parseDetectorOptions({ heartbeatMs: 500, windowSize: 10, intervalMaxMs: 2_000 });
@@ -25,26 +25,29 @@ describe('the suspicion level φ', () => {
     [5.6120012, 8],
     [-2, 0.00999],
     [-30, 0],
-  ])('at %d standard deviations above the mean is %d, matching normal distribution tables', (z, expected) => {
-    expect(phi(1_000 + 100 * z, { meanMs: 1_000, deviationMs: 100 })).toBeCloseTo(expected, 4);
-  });
+  ])(
+    'for a silence of %d standard deviations above the mean is %d, as in normal distribution tables',
+    (z, expected) => {
+      expect(computePhi(1_000 + 100 * z, { meanMs: 1_000, deviationMs: 100 })).toBeCloseTo(expected, 4);
+    },
+  );
 
   it('never decreases as the silence gets longer', () => {
     fc.assert(
       fc.property(rhythm, silence, silence, (of, one, other) => {
         const [shorter, longer] = [Math.min(one, other), Math.max(one, other)];
-        expect(phi(longer, of)).toBeGreaterThanOrEqual(phi(shorter, of) - 1e-9);
+        expect(computePhi(longer, of)).toBeGreaterThanOrEqual(computePhi(shorter, of) - 1e-9);
       }),
     );
   });
 
   it('is higher for a regular node than for a jittery one after the same silence', () => {
-    const steady = phi(900, { meanMs: 500, deviationMs: 50 });
-    const jittery = phi(900, { meanMs: 500, deviationMs: 200 });
+    const steady = computePhi(900, { meanMs: 500, deviationMs: 50 });
+    const jittery = computePhi(900, { meanMs: 500, deviationMs: 200 });
     expect(steady).toBeGreaterThan(jittery);
   });
 
-  it('is inverted by deviationsForPhi', () => {
+  it('is converted back to a number of standard deviations by `deviationsForPhi`', () => {
     fc.assert(
       fc.property(fc.integer({ min: 4, max: 300 }), (tenths) => {
         expect(-logNormalTail(deviationsForPhi(tenths)) / Math.LN10).toBeCloseTo(tenths / 10, 3);
@@ -57,7 +60,7 @@ describe('the sampling window of heartbeat intervals', () => {
   it('keeps only the newest intervals and caps each at the maximum', () => {
     fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: 100_000 }), { maxLength: 50 }), (given) => {
-        const intervals = initialIntervals(options);
+        const intervals = createInitialIntervals(options);
         for (const interval of given) addInterval(intervals, interval, options);
         const expected = [250, 750, ...given.map((interval) => Math.min(2_000, interval))].slice(-10);
         expect(intervals).toEqual(expected);
@@ -65,7 +68,7 @@ describe('the sampling window of heartbeat intervals', () => {
     );
   });
 
-  it('applies the minimum standard deviation', () => {
+  it('never reports a standard deviation below the configured minimum', () => {
     expect(computeIntervalStats([500, 500, 500], options)).toEqual({ meanMs: 500, deviationMs: 100 });
     expect(computeIntervalStats([0, 1_000], options)).toEqual({ meanMs: 500, deviationMs: 500 });
   });

@@ -5,8 +5,9 @@ import type { DetectorOptions } from './options.js';
 export type IntervalStats = { readonly meanMs: number; readonly deviationMs: number };
 
 /**
- * Number of terms of the continued fraction, which replaces the series from `seriesUpTo` on. Both are
- * accurate to 1e-12 at that point.
+ * Number of terms in the continued fraction that approximates the tail of the normal distribution. It is used
+ * from `seriesUpTo` standard deviations on, and a power series below that. Both are accurate to 1e-12 at that
+ * point.
  */
 const fractionTerms = 80;
 const seriesUpTo = 2.5;
@@ -40,7 +41,7 @@ export function logNormalTail(z: number): number {
  * still arrives after this long a silence. Suspecting at φ = 1 is wrong one time in ten, and at φ = 2 one
  * time in a hundred.
  */
-export function phi(silenceMs: number, { meanMs, deviationMs }: IntervalStats): number {
+export function computePhi(silenceMs: number, { meanMs, deviationMs }: IntervalStats): number {
   return Math.min(maxPhi, -logNormalTail((silenceMs - meanMs) / deviationMs) / Math.LN10);
 }
 
@@ -64,7 +65,7 @@ export function deviationsForPhi(phiTenths: number): number {
  * Returns the initial sampling window. Its deviation is large, because the node's real intervals are not
  * known yet.
  */
-export function initialIntervals({ heartbeatMs }: DetectorOptions): number[] {
+export function createInitialIntervals({ heartbeatMs }: DetectorOptions): number[] {
   return [heartbeatMs / 2, (heartbeatMs * 3) / 2];
 }
 

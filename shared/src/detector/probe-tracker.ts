@@ -3,13 +3,20 @@ import type { DetectorMessage } from './messages.js';
 import type { DetectorState } from './state.js';
 
 type ProbeHistory = {
-  /** The detector's awake time when the last message from the peer arrived. */
+  /**
+   * The time at which the last message from the peer arrived, on a clock that excludes the detector's pauses.
+   */
   lastSeenAtMs: number;
-  /** The local time of the first probe round since that message, or null if there has been none. */
+  /**
+   * The local time of the first indirect probe since the peer's last message, or null if there has been none.
+   */
   askedAt: number | null;
-  /** The sequence number of the first probe round since that message. */
+  /**
+   * The sequence number of the first indirect probe since the peer's last message, or null if there has been
+   * none.
+   */
   sequence: number | null;
-  /** The helpers of the latest round. `refused` holds those from any round that could not reach the peer. */
+  /** The nodes that were asked to probe the peer in the latest round of indirect probes. */
   readonly helpers: Set<NodeId>;
   readonly refused: Set<NodeId>;
   isCutOff: boolean;
@@ -18,8 +25,8 @@ type ProbeHistory = {
 type Sent = { readonly to: NodeId; readonly message: DetectorMessage };
 
 /**
- * Tracks one node's silences and indirect probes since its last start, for the invariant checker. It uses
- * only the node's events and effects, not its state.
+ * Tracks, for the invariant checker, how long each peer of one detector has been silent and which indirect
+ * probes were sent. It uses only the detector's events and effects since it last started, not its state.
  */
 export class ProbeTracker {
   readonly #histories = new Map<NodeId, ProbeHistory>();
@@ -56,8 +63,8 @@ export class ProbeTracker {
   }
 
   /**
-   * Returns whether an indirect probe has finished: it has timed out, all helpers have failed, or there were
-   * no helpers.
+   * Returns whether an indirect probe of `node` has finished: it has timed out, every node that was asked to
+   * probe has failed, or there was no node to ask.
    */
   haveHelpersFinished({ options }: DetectorState, node: NodeId, now: number): boolean {
     const { askedAt, helpers, refused } = this.#historyOf(node);

@@ -2,20 +2,25 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { parseDetectorOptions } from './options.js';
 import { computeIntervalStats } from './phi.js';
-import { createState, createWatch, maxDetectionTimeMs, suspectAfterMs } from './state.js';
+import {
+  computeSuspectTimeoutMs,
+  createDetectorState,
+  createMonitoredPeer,
+  maxDetectionTimeMs,
+} from './state.js';
 
 const options = parseDetectorOptions({});
 const { intervalMaxMs } = options;
-const state = createState({ self: 'a', run: 'run', voters: ['a'], seed: 1, options });
+const state = createDetectorState({ self: 'a', run: 'run', voters: ['a'], seed: 1, options });
 
 function suspectAfter(intervals: readonly number[]): number {
-  return suspectAfterMs(state, {
-    ...createWatch(0, options),
+  return computeSuspectTimeoutMs(state, {
+    ...createMonitoredPeer(0, options),
     intervalStats: computeIntervalStats(intervals, options),
   });
 }
 
-it('suspects a silent node within the maximum detection time for any heartbeat history', () => {
+it('the detector suspects a silent node within the maximum detection time, whatever its earlier heartbeat intervals', () => {
   const interval = fc.integer({ min: 0, max: intervalMaxMs });
   fc.assert(
     fc.property(fc.array(interval, { minLength: 1, maxLength: 20 }), (intervals) => {

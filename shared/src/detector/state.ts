@@ -1,14 +1,14 @@
 import {
-  type JumpGuard,
+  type CounterJumpGuard,
   type NodeId,
   type ProcessInit,
   type RandomState,
   seedRandom,
   type WriteId,
 } from '../core/index.js';
-import type { MemberStatus, StatusReport } from './messages.js';
+import type { MemberStatus, MemberStatusReport } from './messages.js';
 import type { DetectorOptions } from './options.js';
-import { computeIntervalStats, deviationsForPhi, type IntervalStats, initialIntervals } from './phi.js';
+import { computeIntervalStats, createInitialIntervals, deviationsForPhi, type IntervalStats } from './phi.js';
 
 /**
  * This node's view of one member. All times in the detector's state are awake time: the local clock minus the
@@ -28,8 +28,8 @@ export type MemberState = {
   /** True if the last indication to upper layers was `suspect`. */
   isSuspected: boolean;
   /**
-   * The turn number at which the member was last chosen to be watched or retried (SWIM section 4.3), or 0 if
-   * never.
+   * When the member was last chosen to be monitored or pinged again, as a position in the round-robin order
+   * (SWIM section 4.3), or 0 if it never was.
    */
   turn: number;
 };
@@ -37,21 +37,26 @@ export type MemberState = {
 /** An indirect probe of one node (SWIM section 3.1). It repeats in rounds until the node responds. */
 export type IndirectProbe = {
   readonly startedAt: number;
-  /** True if the node's link has closed, so that no period of silence is required. */
+  /**
+   * True if the link to the probed node has closed, so that the node can be suspected without first being
+   * silent for a timeout.
+   */
   isUrgent: boolean;
   nextRoundAt: number;
   /**
    * The last sequence number used before this probe started. Only responses with higher numbers belong to it.
    */
   readonly after: number;
-  /** The helpers asked in the latest round. */
+  /** The nodes that were asked to ping the target in the latest round of this indirect probe. */
   asked: readonly NodeId[];
-  /** The helpers from any round that reported having no link to the node. */
+  /**
+   * The nodes that were asked to ping the target, in any round, and reported that they have no link to it.
+   */
   readonly refused: NodeId[];
 };
 
 /** The heartbeat history of a node that this node pings. */
-export type WatchState = {
+export type MonitoredPeerState = {
   /** The time of the last message from the node, or of the last report from a helper that reached it. */
   lastSeenAt: number;
   /** The time of the last heartbeat ACK, or null if the next interval should not be sampled. */
@@ -68,22 +73,25 @@ export type IncarnationState = {
   current: number;
   /** The highest incarnation number reserved on disk. After a restart the node uses only higher ones. */
   durableLimit: number;
-  /** The reservation being written, and the incarnation number to adopt once it is durable. */
+  /**
+   * The disk write in progress that reserves incarnation numbers up to `limit`, or null. The node adopts the
+   * number `wanted` once the write completes.
+   */
   writing: { readonly limit: number; readonly wanted: number } | null;
   lastWrite: WriteId;
 };
 
-export type AwakeTimeState = {
+export type PauseTrackingState = {
   /** The total time for which this node was paused, by its local clock. */
   sleptMs: number;
   /** The time at which the heartbeat timer is due, or null before it is first set. */
   tickDueAt: number | null;
-  /** The earliest time at which another grace period may start. */
+  /** The earliest time at which the detector may again restart its peers' timeouts because it was paused. */
   graceFrom: number;
 };
 
 /** The state of a failure detector, as plain serializable data. */
-export type DetectorState = JumpGuard & {
+export type DetectorState = CounterJumpGuard & {
   readonly self: NodeId;
   readonly options: DetectorOptions;
   /**
@@ -93,9 +101,9 @@ export type DetectorState = JumpGuard & {
   readonly suspectDeviations: number;
   readonly random: RandomState;
   readonly incarnation: IncarnationState;
-  readonly awake: AwakeTimeState;
+  readonly awake: PauseTrackingState;
   readonly members: { [node: NodeId]: MemberState };
-  readonly watches: { [node: NodeId]: WatchState };
+  readonly watches: { [node: NodeId]: MonitoredPeerState };
   /** The confirmed-failed nodes that are pinged periodically in case they return. */
   retried: NodeId[];
   /** The members whose status is still to be piggybacked, in the order in which it was learnt. */
@@ -108,7 +116,12 @@ export type DetectorState = JumpGuard & {
   rotateAt: number;
 };
 
-export function createState({ self, voters, options, seed }: ProcessInit<DetectorOptions>): DetectorState {
+export function createDetectorState({
+  self,
+  voters,
+  options,
+  seed,
+}: ProcessInit<DetectorOptions>): DetectorState {
   const others = voters.filter((node) => node !== self);
   return {
     self,
@@ -144,14 +157,17 @@ export function createMember(): MemberState {
   };
 }
 
-export function createWatch(at: number, options: DetectorOptions): WatchState {
-  const intervals = initialIntervals(options);
+export function createMonitoredPeer(at: number, options: DetectorOptions): MonitoredPeerState {
+  const intervals = createInitialIntervals(options);
   const intervalStats = computeIntervalStats(intervals, options);
   return { lastSeenAt: at, lastHeartbeatAt: null, sequence: 0, intervals, intervalStats, probe: null };
 }
 
-/** Restarts a watch's silence timer. The interval until the next heartbeat is not sampled. */
-export function resetSilence(watch: WatchState, at: number): void {
+/**
+ * Restarts the measurement of how long a monitored peer has been silent. The interval until its next
+ * heartbeat is left out of the statistics.
+ */
+export function resetSilenceTimer(watch: MonitoredPeerState, at: number): void {
   watch.lastSeenAt = at;
   watch.lastHeartbeatAt = null;
   watch.probe = null;
@@ -164,13 +180,16 @@ export const maxMembers = 256;
  * Returns the status of a member as it is reported to other nodes. A confirmed failure is reported as
  * `suspect`.
  */
-export function statusReportFor({ members }: DetectorState, node: NodeId): StatusReport {
+export function getMemberStatusReport({ members }: DetectorState, node: NodeId): MemberStatusReport {
   const { status, incarnation } = members[node] ?? createMember();
   return { status: status === 'alive' ? 'alive' : 'suspect', incarnation };
 }
 
 /** Returns the length of silence after which a watched node is probed indirectly. */
-export function probeAfterMs({ probeDeviations }: DetectorState, { intervalStats }: WatchState): number {
+export function computeProbeTimeoutMs(
+  { probeDeviations }: DetectorState,
+  { intervalStats }: MonitoredPeerState,
+): number {
   return intervalStats.meanMs + probeDeviations * intervalStats.deviationMs;
 }
 
@@ -185,9 +204,9 @@ export function maxDetectionTimeMs(options: DetectorOptions): number {
 }
 
 /** Returns the length of silence after which a watched node is suspected, unless a helper reaches it. */
-export function suspectAfterMs(
+export function computeSuspectTimeoutMs(
   { options, suspectDeviations }: DetectorState,
-  { intervalStats }: WatchState,
+  { intervalStats }: MonitoredPeerState,
 ): number {
   return intervalStats.meanMs + suspectDeviations * intervalStats.deviationMs + options.acceptablePauseMs;
 }

@@ -1,13 +1,16 @@
 import { ln, type NodeId, type StepContext } from '../core/index.js';
 import type { DetectorMessage, MemberUpdate } from './messages.js';
-import { type DetectorState, type MemberState, statusReportFor } from './state.js';
+import { type DetectorState, getMemberStatusReport, type MemberState } from './state.js';
 
-/** The context of one detector step. Its `now` is awake time, which excludes pauses. */
-export type Step = StepContext<DetectorState, DetectorMessage>;
+/**
+ * The context in which the detector handles one event. Its `now` excludes the time for which the node was
+ * paused.
+ */
+export type DetectorStepContext = StepContext<DetectorState, DetectorMessage>;
 
-export const heartbeatTimer = 'heartbeat';
+export const heartbeatTimerName = 'heartbeat';
 /** Name of the timer that fires when a silence or suspicion must next be evaluated. */
-export const evaluationTimer = 'evaluate';
+export const suspicionCheckTimerName = 'evaluate';
 
 type PiggybackedKey = 'incarnation' | 'suspectedIncarnation' | 'updates';
 type Body = DetectorMessage extends infer Message
@@ -20,7 +23,7 @@ type Body = DetectorMessage extends infer Message
  * Sends a message, adding this node's incarnation number, any suspicion of the receiver, and piggybacked
  * updates.
  */
-export function send(step: Step, to: NodeId, body: Body): void {
+export function send(step: DetectorStepContext, to: NodeId, body: Body): void {
   const { state } = step;
   const message = {
     ...body,
@@ -48,7 +51,7 @@ function takeUpdates(state: DetectorState, to: NodeId): MemberUpdate[] {
     const member = members[node];
     if (member === undefined) return [];
     member.toSend -= 1;
-    return [{ node, ...statusReportFor(state, node) }];
+    return [{ node, ...getMemberStatusReport(state, node) }];
   });
   state.pendingUpdates = state.pendingUpdates.filter((node) => left(node) > 0);
   return updates;
@@ -57,6 +60,6 @@ function takeUpdates(state: DetectorState, to: NodeId): MemberUpdate[] {
 /**
  * Returns the number of messages on which an update is piggybacked: λ ln(n + 1), where n includes this node.
  */
-export function retransmitLimit({ members, options }: DetectorState): number {
+export function getPiggybackLimit({ members, options }: DetectorState): number {
   return Math.ceil(options.lambda * ln(Object.keys(members).length + 2));
 }

@@ -2,7 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { makePing, makePingReqResponse, TestDetector } from './testing/index.js';
 
 const { createSettled } = TestDetector;
-/** φ reaches 1 after 628.2 ms of silence. It reaches 8 after 1561.2 ms, including the acceptable pause. */
+/**
+ * The silence after which a peer is probed indirectly, in ms: φ reaches 1 after 628.2 ms. The peer is
+ * suspected at φ = 8, which takes 1561.2 ms including the acceptable pause.
+ */
 const probeMs = 629;
 const suspectMs = 1_562;
 
@@ -14,7 +17,7 @@ function askedForB(node: TestDetector): string[] {
 }
 
 describe('a silent node', () => {
-  it('is probed, suspected and confirmed at the expected times', () => {
+  it('is probed indirectly, then suspected, then confirmed as failed, each at the expected time', () => {
     const node = createSettled(['b', 'c']);
     node.answering.delete('b');
     expect(node.timeline(suspectMs + 5_100)).toEqual([
@@ -48,7 +51,7 @@ describe('a silent node', () => {
   });
 });
 
-it('keeps a suspicion when another node reports the suspect at a higher incarnation number', () => {
+it('the detector keeps suspecting a node that a peer reports as suspect at a higher incarnation number', () => {
   const node = createSettled(['b', 'c']);
   node.answering.delete('b');
   node.advanceTime(suspectMs);
@@ -57,7 +60,7 @@ it('keeps a suspicion when another node reports the suspect at a higher incarnat
   expect(node.indicated()).toEqual(['suspect b']);
 });
 
-it('sets only the heartbeat timer when there are no other members', () => {
+it('the detector sets only the heartbeat timer when there are no other members', () => {
   const node = TestDetector.createStarted([]);
   node.advanceTime(2_000);
   const timers = node.effects.flatMap((effect) => (effect.type === 'setTimer' ? [effect.timer] : []));
@@ -65,7 +68,7 @@ it('sets only the heartbeat timer when there are no other members', () => {
 });
 
 describe('a closed link', () => {
-  it('triggers repeated probes through the same helpers, and a suspicion when they time out', () => {
+  it('triggers repeated indirect probes through the same nodes, and a suspicion when the probes time out', () => {
     const node = createSettled(['b', 'c', 'd', 'e', 'f'], { helpers: 1 });
     node.answering.delete('b');
     node.event({ type: 'peerDown', peer: 'b' });
@@ -77,7 +80,7 @@ describe('a closed link', () => {
     ]);
   });
 
-  it('is handled like a failed connection attempt, and repeated failures do not delay the suspicion', () => {
+  it('causes a suspicion on schedule, even if attempts to reconnect keep failing', () => {
     const node = createSettled(['b', 'c']);
     node.answering.delete('b');
     for (let ms = 0; ms < 300; ms += 50) {
@@ -88,7 +91,7 @@ describe('a closed link', () => {
     expect(node.indicated()).toEqual(['suspect b']);
   });
 
-  it('is recorded even before the detector has started', () => {
+  it('is remembered even if it closes before the detector has started', () => {
     const node = new TestDetector(['b', 'c', 'd'], { helpers: 16 });
     node.event({ type: 'peerDown', peer: 'c' });
     node.persisted();
@@ -97,8 +100,8 @@ describe('a closed link', () => {
   });
 });
 
-describe('helpers for indirect probes', () => {
-  it('chooses only connected, alive members other than the target', () => {
+describe('the nodes that are asked to probe a target indirectly (helpers)', () => {
+  it('are chosen only among connected, alive members other than the target', () => {
     const node = createSettled(['b', 'c', 'd', 'e', 'f'], { helpers: 16 });
     node.event({ type: 'peerUp', peer: 'stranger' });
     node.receive('f', makePing(1, { updates: [{ node: 'c', status: 'suspect', incarnation: 1 }] }));
@@ -108,7 +111,7 @@ describe('helpers for indirect probes', () => {
     expect(askedForB(node)).toEqual(['e', 'f']);
   });
 
-  it('does not ask a failed helper again, and picks new helpers only once the old ones disconnect', () => {
+  it('are not asked again after they fail to reach the target, and are replaced only when they disconnect', () => {
     const node = createSettled(['b', 'c', 'd', 'e', 'f'], { helpers: 2 });
     node.answering.delete('b');
     node.event({ type: 'peerDown', peer: 'b' });
@@ -123,7 +126,7 @@ describe('helpers for indirect probes', () => {
     expect(askedForB(node)).toEqual(['c', 'd', 'e', 'f'].filter((one) => ![first, second].includes(one)));
   });
 
-  it('counts a failure only once, only from a helper that was asked, and only for the current probe', () => {
+  it('have their failure counted only once, only if they were asked, and only for the current probe', () => {
     const node = createSettled(['b', 'c', 'd', 'e'], { helpers: 2 });
     node.answering.delete('b');
     node.event({ type: 'peerDown', peer: 'b' });

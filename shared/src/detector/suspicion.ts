@@ -1,41 +1,46 @@
 import type { NodeId } from '../core/index.js';
-import { ping } from './heartbeat.js';
-import { eligibleHelpers, sendPingReq } from './indirect-probes.js';
-import { applyUpdate, confirmFailure, indicateIfChanged, reportedSuspicionDeadline } from './members.js';
+import { sendPing } from './heartbeat.js';
+import { findIndirectProbeHelpers, sendPingReq } from './indirect-probes.js';
 import {
+  applyMemberUpdate,
+  confirmFailure,
+  emitSuspicionIfChanged,
+  getReportedSuspicionDeadline,
+} from './members.js';
+import {
+  computeProbeTimeoutMs,
+  computeSuspectTimeoutMs,
   type DetectorState,
   type IndirectProbe,
   type MemberState,
-  probeAfterMs,
-  suspectAfterMs,
-  type WatchState,
+  type MonitoredPeerState,
 } from './state.js';
-import { evaluationTimer, type Step } from './step.js';
+import { type DetectorStepContext, suspicionCheckTimerName } from './step.js';
 import { sampleItems } from './watching.js';
 
 /**
- * Number of probe rounds within the indirect timeout after a link closes. Helpers notice the failure at
- * different times.
+ * Number of rounds of indirect probes within `indirectTimeoutMs` after a link closes. Several are needed,
+ * because the probing nodes notice the failure at different times.
  */
 const urgentRounds = 4;
 
 /** Re-evaluates all watched and suspected nodes, and sets the timer for the next deadline. */
-export function evaluateSuspicions(step: Step): void {
+export function evaluateSuspicions(step: DetectorStepContext): void {
   const { state } = step;
   for (const [node, member, watch] of nodesToEvaluate(state)) evaluateSilence(step, node, member, watch);
   for (const [node, member] of suspects(state)) {
     const isOver = step.now >= confirmAt(state, member);
     if (isOver) confirmFailure(step, node, member);
-    else indicateIfChanged(step, node, member);
+    else emitSuspicionIfChanged(step, node, member);
   }
   setEvaluationTimer(step);
 }
 
 /**
- * Returns the watched nodes that this node does not yet suspect on its own evidence. It keeps evaluating
- * those that only other nodes suspect.
+ * Returns the monitored nodes that this node does not yet suspect on its own evidence. This includes nodes
+ * that only other nodes have reported as suspect.
  */
-function nodesToEvaluate({ watches, members }: DetectorState): [NodeId, MemberState, WatchState][] {
+function nodesToEvaluate({ watches, members }: DetectorState): [NodeId, MemberState, MonitoredPeerState][] {
   return Object.entries(watches).flatMap(([node, watch]) => {
     const member = members[node];
     return member === undefined || member.isOwnSuspicion ? [] : [[node, member, watch]];
@@ -47,7 +52,7 @@ function suspects({ members }: DetectorState): [NodeId, MemberState][] {
 }
 
 /** Starts an urgent indirect probe when a watched node's link closes, without waiting for silence. */
-export function onLinkLost({ state, now }: Step, node: NodeId): void {
+export function onLinkLost({ state, now }: DetectorStepContext, node: NodeId): void {
   const watch = state.watches[node];
   if (watch === undefined) return;
   watch.probe ??= startProbe(state, now);
@@ -58,27 +63,36 @@ export function onLinkLost({ state, now }: Step, node: NodeId): void {
 /**
  * Returns the probe to which a helper's response belongs, or null if the response is for an earlier probe.
  */
-export function findProbe({ watches }: DetectorState, node: NodeId, sequence: number): IndirectProbe | null {
+export function findProbeForResponse(
+  { watches }: DetectorState,
+  node: NodeId,
+  sequence: number,
+): IndirectProbe | null {
   const probe = watches[node]?.probe ?? null;
   return probe !== null && sequence > probe.after ? probe : null;
 }
 
 /** Records that a helper has no link to the probed node either. */
-export function onHelperUnreachable({ asked, refused }: IndirectProbe, helper: NodeId): void {
+export function onHelperCannotReachTarget({ asked, refused }: IndirectProbe, helper: NodeId): void {
   if (asked.includes(helper) && !refused.includes(helper)) refused.push(helper);
 }
 
-function evaluateSilence(step: Step, node: NodeId, member: MemberState, watch: WatchState): void {
+function evaluateSilence(
+  step: DetectorStepContext,
+  node: NodeId,
+  member: MemberState,
+  watch: MonitoredPeerState,
+): void {
   const { state, now } = step;
-  const isSilent = now >= watch.lastSeenAt + probeAfterMs(state, watch);
+  const isSilent = now >= watch.lastSeenAt + computeProbeTimeoutMs(state, watch);
   if (isSilent) watch.probe ??= startProbe(state, now);
   const { probe } = watch;
   if (probe === null) return;
   if (now >= probe.nextRoundAt) askHelpers(step, node, probe);
   if (!shouldSuspect(state, watch, probe, now)) return;
   const { incarnation } = member;
-  applyUpdate(step, { node, status: 'suspect', incarnation }, true);
-  // If other nodes already suspect it, `applyUpdate` changes nothing, so mark the suspicion as this node's
+  applyMemberUpdate(step, { node, status: 'suspect', incarnation }, true);
+  // If other nodes already suspect it, `applyMemberUpdate` changes nothing, so mark the suspicion as this node's
   // own here.
   member.isOwnSuspicion = true;
 }
@@ -87,8 +101,13 @@ function evaluateSilence(step: Step, node: NodeId, member: MemberState, watch: W
  * Returns whether to suspect a node: it has been silent too long or its link has closed, and the helpers have
  * either timed out or all failed to reach it.
  */
-function shouldSuspect(state: DetectorState, watch: WatchState, probe: IndirectProbe, now: number): boolean {
-  if (!probe.isUrgent && now < watch.lastSeenAt + suspectAfterMs(state, watch)) return false;
+function shouldSuspect(
+  state: DetectorState,
+  watch: MonitoredPeerState,
+  probe: IndirectProbe,
+  now: number,
+): boolean {
+  if (!probe.isUrgent && now < watch.lastSeenAt + computeSuspectTimeoutMs(state, watch)) return false;
   const isRefused = probe.asked.every((helper) => probe.refused.includes(helper));
   return isRefused || now >= probe.startedAt + state.options.indirectTimeoutMs;
 }
@@ -101,22 +120,22 @@ function startProbe({ sequence }: DetectorState, now: number): IndirectProbe {
  * Runs one probe round: pings the node and asks k random helpers to ping it too (SWIM section 3.1). After a
  * link closes, the same helpers are asked again, because they may notice the failure later.
  */
-function askHelpers(step: Step, node: NodeId, probe: IndirectProbe): void {
+function askHelpers(step: DetectorStepContext, node: NodeId, probe: IndirectProbe): void {
   const { state, now } = step;
   const { indirectTimeoutMs, heartbeatMs, helpers } = state.options;
-  const able = eligibleHelpers(state, node);
+  const able = findIndirectProbeHelpers(state, node);
   const asked = probe.isUrgent ? probe.asked.filter((helper) => able.includes(helper)) : [];
   state.sequence += 1;
   probe.nextRoundAt = now + (probe.isUrgent ? indirectTimeoutMs / urgentRounds : heartbeatMs);
   probe.asked = asked.length > 0 ? asked : sampleItems(state.random, able, helpers);
   for (const helper of probe.asked) if (!probe.refused.includes(helper)) sendPingReq(step, helper, node);
-  ping(step, node, 0);
+  sendPing(step, node, 0);
 }
 
-function setEvaluationTimer({ state, now, effects }: Step): void {
+function setEvaluationTimer({ state, now, effects }: DetectorStepContext): void {
   const next = Math.min(...pendingDeadlines(state).filter((at) => at > now));
   if (next === Number.POSITIVE_INFINITY) return;
-  effects.push({ type: 'setTimer', timer: evaluationTimer, afterMs: Math.ceil(next - now) });
+  effects.push({ type: 'setTimer', timer: suspicionCheckTimerName, afterMs: Math.ceil(next - now) });
 }
 
 /**
@@ -125,17 +144,17 @@ function setEvaluationTimer({ state, now, effects }: Step): void {
 function pendingDeadlines(state: DetectorState): number[] {
   const ofSilences = nodesToEvaluate(state).flatMap(([, , watch]) => {
     const { lastSeenAt, probe } = watch;
-    if (probe === null) return [lastSeenAt + probeAfterMs(state, watch)];
+    if (probe === null) return [lastSeenAt + computeProbeTimeoutMs(state, watch)];
     const { nextRoundAt, startedAt } = probe;
     return [
       nextRoundAt,
       startedAt + state.options.indirectTimeoutMs,
-      lastSeenAt + suspectAfterMs(state, watch),
+      lastSeenAt + computeSuspectTimeoutMs(state, watch),
     ];
   });
   const ofSuspicions = suspects(state).flatMap(([node, member]) => [
     confirmAt(state, member),
-    reportedSuspicionDeadline(state, node),
+    getReportedSuspicionDeadline(state, node),
   ]);
   return [...ofSilences, ...ofSuspicions];
 }

@@ -17,8 +17,8 @@ function watchedOrRetried({ state }: TestDetector): string[] {
   return [...Object.keys(state.watches), ...state.retried].sort();
 }
 
-describe('watching a subset of the nodes', () => {
-  it('requests links only to the watched and retried nodes', () => {
+describe('a detector that monitors only a subset of the nodes', () => {
+  it('requests links only to the nodes that it monitors and the failed nodes that it tries to reach again', () => {
     const node = TestDetector.createStarted(others, { watchedMax: 2, rotateMs: 1_000, confirmAfterMs: 500 });
     for (const gone of [['b'], ['b', 'c', 'd'], ['b', 'c', 'd', 'e', 'f', 'g'], ['g'], []]) {
       for (const other of others) {
@@ -36,7 +36,7 @@ describe('watching a subset of the nodes', () => {
     expect(Object.keys(node.state.watches)).toHaveLength(2);
   });
 
-  it('retries every failed node in turn', () => {
+  it('tries to reach every failed node again, one after another', () => {
     const node = TestDetector.createStarted(others, { watchedMax: 2, rotateMs: 1_000, confirmAfterMs: 500 });
     node.answering.clear();
     node.advanceTime(30_000);
@@ -46,7 +46,7 @@ describe('watching a subset of the nodes', () => {
     expect(new Set(node.sent('ping').map(({ to }) => to))).toEqual(new Set(others));
   });
 
-  it('does not rotate when there are no other nodes to watch or retry', () => {
+  it('keeps monitoring the same nodes when there are no others to switch to', () => {
     const node = TestDetector.createStarted(['b', 'c'], {
       watchedMax: 2,
       rotateMs: 100,
@@ -65,7 +65,7 @@ describe('watching a subset of the nodes', () => {
     expect(node.effects.filter(({ type }) => type === 'connect' || type === 'disconnect')).toEqual([]);
   });
 
-  it('replaces one node per rotation and watches every node before repeating any', () => {
+  it('replaces one monitored node at a time, and monitors every node once before it repeats any', () => {
     const many = Array.from({ length: 40 }, (_, i) => `n${i + 1}`);
     const node = TestDetector.createStarted(many, { watchedMax: 1, rotateMs: 1_000 });
     const seen = Array.from({ length: 80 }, () => {
@@ -78,7 +78,7 @@ describe('watching a subset of the nodes', () => {
     expect(seen.filter((one, i) => one === seen[i - 1])).toHaveLength(40);
   });
 
-  it('does not rotate out a node that is suspected, disconnected or has not answered yet', () => {
+  it('keeps monitoring a node that is suspected, is disconnected or has not answered yet', () => {
     for (const what of ['accused', 'cut off', 'new']) {
       const node = TestDetector.createStarted(others, { watchedMax: 1, rotateMs: 1_000 });
       if (what === 'new') {
@@ -101,7 +101,7 @@ describe('watching a subset of the nodes', () => {
     }
   });
 
-  it('stops retrying a member once it is evicted', () => {
+  it('stops pinging a failed member once it is evicted from the member table', () => {
     const many = Array.from({ length: 255 }, (_, i) => `n${i + 1}`);
     const node = TestDetector.createStarted(many, { watchedMax: 2, confirmAfterMs: 100 });
     for (const gone of ['n7', 'n5']) {

@@ -1,12 +1,17 @@
 import { type NodeId, nextInt, type RandomState } from '../core/index.js';
-import { createWatch, type DetectorState, type MemberState, type WatchState } from './state.js';
-import type { Step } from './step.js';
+import {
+  createMonitoredPeer,
+  type DetectorState,
+  type MemberState,
+  type MonitoredPeerState,
+} from './state.js';
+import type { DetectorStepContext } from './step.js';
 
 /**
  * Fills the set of watched nodes, and the set of failed nodes to retry, up to `watchedMax` each. In a larger
  * cluster only a random subset is watched, which keeps each node's traffic constant.
  */
-export function chooseWatched(step: Step): void {
+export function chooseNodesToMonitor(step: DetectorStepContext): void {
   const { state, now } = step;
   const { members, watches, options } = state;
   for (const node of Object.keys(watches)) {
@@ -19,7 +24,7 @@ export function chooseWatched(step: Step): void {
   state.retried = state.retried.filter((node) => !back.includes(node));
   for (const node of back) {
     if (Object.keys(watches).length >= options.watchedMax) releaseLink(step, node);
-    else watches[node] = createWatch(now, options);
+    else watches[node] = createMonitoredPeer(now, options);
   }
   while (Object.keys(watches).length < options.watchedMax) {
     const node = pickNextInTurn(
@@ -27,7 +32,7 @@ export function chooseWatched(step: Step): void {
       ({ status }, one) => status !== 'confirmed' && !Object.hasOwn(watches, one),
     );
     if (node === null) break;
-    watches[node] = createWatch(now, options);
+    watches[node] = createMonitoredPeer(now, options);
     requestLink(step, node);
   }
   while (state.retried.length < options.watchedMax) {
@@ -45,7 +50,7 @@ export function chooseWatched(step: Step): void {
  * Periodically replaces one watched node, so that every member is watched within bounded time (SWIM section
  * 4.3).
  */
-export function rotateIfDue(step: Step): void {
+export function rotateMonitoredNodeIfDue(step: DetectorStepContext): void {
   const { state, now } = step;
   if (now < state.rotateAt) return;
   state.rotateAt = now + state.options.rotateMs;
@@ -64,20 +69,20 @@ export function rotateIfDue(step: Step): void {
     const [retried] = state.retried.splice(0, 1);
     if (retried !== undefined) releaseLink(step, retried);
   }
-  chooseWatched(step);
+  chooseNodesToMonitor(step);
 }
 
 /**
- * Returns whether the node has answered and is not being probed. Other nodes are not rotated out until their
- * status is settled.
+ * Returns whether a monitored node has answered a ping and is not being probed indirectly. Only such a node
+ * may be replaced in the monitored set.
  */
-function isResponsive(watch: WatchState): boolean {
+function isResponsive(watch: MonitoredPeerState): boolean {
   return watch.sequence > 0 && watch.probe === null;
 }
 
 /**
- * Picks the eligible member whose last turn was longest ago, at random among those that have had none (SWIM
- * section 4.3).
+ * Picks the next member to monitor in round-robin order (SWIM section 4.3): a random one that has never been
+ * picked, or else the one that was picked longest ago.
  */
 function pickNextInTurn(
   state: DetectorState,
@@ -106,10 +111,10 @@ export function sampleItems<Item>(random: RandomState, items: readonly Item[], c
   return sampled;
 }
 
-function requestLink({ effects }: Step, peer: NodeId): void {
+function requestLink({ effects }: DetectorStepContext, peer: NodeId): void {
   effects.push({ type: 'connect', peer });
 }
 
-export function releaseLink({ effects }: Step, peer: NodeId): void {
+export function releaseLink({ effects }: DetectorStepContext, peer: NodeId): void {
   effects.push({ type: 'disconnect', peer });
 }

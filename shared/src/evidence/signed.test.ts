@@ -32,7 +32,7 @@ const event = (first: Part, second: Part) =>
   }) as const;
 
 describe('parseEvidence', () => {
-  it('decodes two conflicting statements and the data needed to verify them', () => {
+  it('decodes two conflicting signed statements and the data needed to verify their signatures', () => {
     const read = parseEvidence(event(part(prePrepare('0')), part(prePrepare('1'))), scope);
     expect(read).toMatchObject({ signer: 'a', publicKey: Uint8Array.of(1, 2), slot: 'pre-prepare 0/1' });
     expect(read?.statements.map(({ decoded }) => decoded)).toEqual([prePrepare('0'), prePrepare('1')]);

@@ -1,11 +1,11 @@
 import { hexToBytes } from '@noble/hashes/utils.js';
-import type { AnyManifest, NodeId, RunId, Signed } from '../core/index.js';
-import type { SignedBytes, TraceBody } from '../trace/index.js';
+import type { AnyProtocolManifest, NodeId, RunId, Signed } from '../core/index.js';
+import type { SignedBytes, TraceEventBody } from '../trace/index.js';
 import { decodeStatement } from './statement.js';
 
 /**
- * One of the two statements in a piece of evidence: its signed bytes, its signature, the node that delivered
- * it, and its decoded contents.
+ * One of two conflicting signed statements that prove equivocation: its signed bytes, its signature, the node
+ * that delivered it, and its decoded contents.
  */
 export type DecodedStatement = {
   readonly bytes: Uint8Array;
@@ -29,7 +29,7 @@ export type UnverifiedEvidence = {
 export type EvidenceScope = {
   readonly room: string;
   readonly run: RunId;
-  readonly protocol: AnyManifest;
+  readonly protocol: AnyProtocolManifest;
   readonly voters: readonly NodeId[];
 };
 
@@ -38,7 +38,7 @@ export type EvidenceScope = {
  * verify signatures.
  */
 export function parseEvidence(
-  event: Extract<TraceBody, { type: 'evidence' }>,
+  event: Extract<TraceEventBody, { type: 'evidence' }>,
   scope: EvidenceScope,
 ): UnverifiedEvidence | null {
   const { signer, slot, publicKey } = event;

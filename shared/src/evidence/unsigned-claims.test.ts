@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { TraceEvent } from '../trace/index.js';
-import { UnsignedClaims } from './index.js';
+import { UnsignedEquivocationDetector } from './index.js';
 
 function claimEvent(node: string, from: string, ...claims: [string, string][]): TraceEvent {
   const envelope = {
@@ -16,9 +16,9 @@ function claimEvent(node: string, from: string, ...claims: [string, string][]): 
   return { type: 'claims', node, from, claims, run: 'r', ...envelope };
 }
 
-describe('UnsignedClaims', () => {
-  it('reports one conflict when two nodes received different values from a sender for the same slot', () => {
-    const detector = new UnsignedClaims();
+describe('detecting equivocation from the unsigned values that nodes report having received', () => {
+  it('finds one conflict when a sender gave two nodes different values for the same slot', () => {
+    const detector = new UnsignedEquivocationDetector();
     expect(detector.addEvents([claimEvent('b', 'a', ['vote 3', 'b'], ['vote 4', 'b'])])).toEqual([]);
     expect(
       detector.addEvents([claimEvent('c', 'd', ['vote 3', 'c']), claimEvent('c', 'a', ['vote 4', 'b'])]),
@@ -37,28 +37,28 @@ describe('UnsignedClaims', () => {
     expect(detector.addEvents([claimEvent('d', 'a', ['vote 3', 'd'])])).toEqual([]);
   });
 
-  it('reports no conflict between claims from the same node', () => {
-    const detector = new UnsignedClaims();
+  it('finds no conflict between two values that the same node reports', () => {
+    const detector = new UnsignedEquivocationDetector();
     const both = claimEvent('b', 'a', ['vote 3', 'b'], ['vote 3', 'c']);
     expect(detector.addEvents([both, claimEvent('b', 'a', ['vote 3', 'd'])])).toEqual([]);
     expect(detector.addEvents([claimEvent('c', 'a', ['vote 3', 'c'])])).toHaveLength(1);
   });
 
-  it('does not compare claims from different runs', () => {
-    const detector = new UnsignedClaims();
+  it('does not compare values from different protocol runs', () => {
+    const detector = new UnsignedEquivocationDetector();
     detector.addEvents([claimEvent('b', 'a', ['vote 3', 'b'])]);
     expect(detector.addEvents([{ ...claimEvent('c', 'a', ['vote 3', 'c']), run: 'other' }])).toEqual([]);
   });
 
-  it('keeps one node’s claims when another node floods the table', () => {
-    const detector = new UnsignedClaims(100);
+  it('keeps the values that one node reported when another node reports too many', () => {
+    const detector = new UnsignedEquivocationDetector(100);
     detector.addEvents([claimEvent('b', 'a', ['vote 3', 'b'])]);
     for (let i = 0; i < 1_000; i++) detector.addEvents([claimEvent('a', 'x', [`vote ${i}`, 'a'])]);
     expect(detector.addEvents([claimEvent('c', 'a', ['vote 3', 'c'])])).toHaveLength(1);
   });
 
   it('limits the number of stored slots and the conflicts reported per sender', () => {
-    const detector = new UnsignedClaims(100);
+    const detector = new UnsignedEquivocationDetector(100);
     const many = (by: string, count: number) =>
       Array.from({ length: count }, (_, i) => claimEvent(by, 'a', [`entry 1/${i}`, by]));
     detector.addEvents(many('b', 101));

@@ -5,8 +5,8 @@ import type { TraceEvent } from '../trace/index.js';
 export type ReceivedClaim = { readonly reportedBy: NodeId; readonly value: string };
 
 /**
- * Two nodes' reports that `sender` sent them different values for the same slot. The messages are unsigned,
- * so this proves nothing to a third party.
+ * Two nodes' reports that `sender` sent them different values for the same subject (slot), such as its vote
+ * in one term. The messages are unsigned, so this proves nothing to a third party.
  */
 export type ClaimConflict = {
   readonly run: RunId;
@@ -16,8 +16,8 @@ export type ClaimConflict = {
 };
 
 /**
- * Maximum number of slots remembered. At 32 per batch and receiver, this covers about the last minute of a
- * busy cluster.
+ * Default number of reported values that are remembered for comparison. A receiver reports up to 32 per trace
+ * batch, so this covers about the last minute of a busy cluster.
  */
 const defaultMaxSlots = 16_384;
 /** Maximum number of conflicts reported per sender and run. More would add no information. */
@@ -31,11 +31,15 @@ const maxSenders = 1_024;
 type StoredClaim = { readonly claim: ReceivedClaim; isContradicted: boolean };
 
 /**
- * Detects equivocation from unsigned claims in the trace, by comparing the first claim for each slot with all
- * later ones.
+ * Detects equivocation in protocols without signatures. Each node reports in its trace the value that a
+ * sender gave it for a subject (slot), such as a vote in one term. This class compares the first value
+ * reported for each slot with all later ones.
  */
-export class UnsignedClaims {
-  /** The first claim for each slot, keyed by the reporting node and then by run, sender and slot. */
+export class UnsignedEquivocationDetector {
+  /**
+   * The first value that each node reported receiving for each slot, keyed by the reporting node and then by
+   * run, sender and slot.
+   */
   readonly #claims = new Map<NodeId, Map<string, StoredClaim>>();
   #slots = 0;
   /** The number of conflicts reported, keyed by run and sender. */
@@ -46,7 +50,10 @@ export class UnsignedClaims {
     this.#maxSlots = most;
   }
 
-  /** Records the claims in these trace events and returns the new conflicts, at most one per slot. */
+  /**
+   * Records the values that nodes report having received in these trace events. Returns the newly found cases
+   * in which a sender gave two nodes different values, at most one per slot.
+   */
   addEvents(events: readonly TraceEvent[]): ClaimConflict[] {
     return events.flatMap((event) => {
       if (event.type !== 'claims') return [];
@@ -87,8 +94,8 @@ export class UnsignedClaims {
   }
 
   /**
-   * Stores a claim. When the table is full, the node with the most claims loses its oldest, so that a
-   * flooding node cannot evict the claims of others.
+   * Stores a value that a node reported receiving. When the table is full, the node with the most stored
+   * values loses its oldest, so that one node cannot evict the others' values by flooding.
    */
   #remember(key: string, claim: ReceivedClaim): void {
     const own = this.#claims.get(claim.reportedBy) ?? new Map<string, StoredClaim>();

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { MessageClass, MessageMutator } from '../core/index.js';
+import type { MessageClassification, MessageMutator } from '../core/index.js';
 import {
   ByzantineAdversary,
   type ByzantineSpec,
@@ -8,7 +8,11 @@ import {
 } from './index.js';
 
 /** A toy message whose `text` records the mutation that was applied to it. */
-type Toy = { readonly kind: MessageClass['kind']; readonly leader: string | null; readonly text: string };
+type Toy = {
+  readonly kind: MessageClassification['kind'];
+  readonly leader: string | null;
+  readonly text: string;
+};
 const voters = ['a', 'b', 'c', 'd', 'e'];
 const mutator: MessageMutator<Toy> = {
   classify: ({ kind, leader }) => ({ kind, leader }),
@@ -32,7 +36,7 @@ function createAdversary(
   return new ByzantineAdversary({ self, voters, spec, mutator: mutator as MessageMutator<unknown>, seed });
 }
 
-const toy = (kind: MessageClass['kind'], leader: string | null = 'a'): Toy => ({
+const toy = (kind: MessageClassification['kind'], leader: string | null = 'a'): Toy => ({
   kind,
   leader,
   text: 'original',
@@ -41,11 +45,11 @@ const texts = (of: ByzantineAdversary, to: string, message: Toy): readonly strin
   of.interceptSend(to, 'server', message).map((each) => (each.message as Toy).text);
 
 describe('ByzantineAdversary', () => {
-  it('drops every message with the silent strategy', () => {
+  it('the `silent` strategy drops every message', () => {
     expect(texts(createAdversary('silent'), 'b', toy('vote'))).toEqual([]);
   });
 
-  it('delays every message by up to two seconds with the delaying strategy', () => {
+  it('the `delaying` strategy delays every message by up to two seconds', () => {
     const delays = voters
       .slice(1)
       .map((to) => createAdversary('delaying').interceptSend(to, 'server', toy('vote'))[0]?.afterMs ?? 0);
@@ -60,7 +64,7 @@ describe('ByzantineAdversary', () => {
     expect(voters.slice(1).map((to) => texts(of, to, toy('vote')))).toEqual(sent);
   });
 
-  it('sends a vote for any proposal to all other nodes with the vote-for-all strategy', () => {
+  it('the `vote-for-all` strategy sends all other nodes a vote for any proposal', () => {
     const injected = createAdversary('vote-for-all').onReceive(toy('proposal', 'c'));
     expect(injected.map(({ to, message }) => [to, (message as Toy).text])).toEqual(
       ['b', 'c', 'd', 'e'].map((to) => [to, 'yes to original']),
@@ -68,14 +72,14 @@ describe('ByzantineAdversary', () => {
     expect(createAdversary('silent').onReceive(toy('proposal', 'c'))).toEqual([]);
   });
 
-  it('injects each vote only once with the vote-for-all strategy', () => {
+  it('the `vote-for-all` strategy sends each extra vote only once', () => {
     const of = createAdversary('vote-for-all');
     expect(of.onReceive(toy('proposal', 'c'))).toHaveLength(4);
     expect(of.onReceive(toy('proposal', 'c'))).toEqual([]);
     expect(of.onReceive({ ...toy('proposal', 'c'), text: 'another' })).toHaveLength(4);
   });
 
-  it('adds votes in the names of all other nodes with the forge-votes strategy', () => {
+  it('the `forge-votes` strategy adds votes in the names of all other nodes', () => {
     expect(texts(createAdversary('forge-votes'), 'b', toy('vote'))).toEqual([
       'original',
       'b: original',
@@ -86,7 +90,7 @@ describe('ByzantineAdversary', () => {
     expect(texts(createAdversary('forge-votes'), 'b', toy('proposal'))).toEqual(['original']);
   });
 
-  it('replays only messages that were sent to the same instance', () => {
+  it('replays an old message only to the process that it was originally addressed to', () => {
     const of = createAdversary('replay');
     of.interceptSend('b', 'client', { ...toy('reply'), text: 'for clients' });
     const said = Array.from({ length: 50 }, (_, i) => texts(of, 'b', { ...toy('vote'), text: `${i}` }));
@@ -103,11 +107,14 @@ describe('ByzantineAdversary', () => {
     ['corrupt-checkpoint', 'checkpoint', /^alter-state$/],
     ['corrupt-checkpoint', 'vote', /^original$/],
     ['corrupt-replies', 'reply', /^alter-result$/],
-  ] as const)('with strategy %s, the text of a %s message matches %s', (strategy, kind, expected) => {
-    expect(texts(createAdversary(strategy), 'b', toy(kind))[0]).toMatch(expected);
-  });
+  ] as const)(
+    'the `%s` strategy alters a %s message so that its text matches %s',
+    (strategy, kind, expected) => {
+      expect(texts(createAdversary(strategy), 'b', toy(kind))[0]).toMatch(expected);
+    },
+  );
 
-  it('behaves correctly towards half of the nodes with the targeted strategy', () => {
+  it('the `targeted` strategy behaves correctly towards half of the nodes', () => {
     const of = createAdversary('targeted');
     const correctTo = voters
       .slice(1)
@@ -117,7 +124,7 @@ describe('ByzantineAdversary', () => {
     expect(correctTo).toHaveLength(2);
   });
 
-  it('withholds votes from leaders that are not colluders, and equivocates consistently with the other colluders', () => {
+  it('a colluding node withholds votes from a correct leader, and equivocates in the same way as the other colluders', () => {
     const colluders = ['a', 'c'];
     const of = colluders.map((self) => createAdversary('colluding', { colluders }, self, self.length));
     expect(of.map((each) => texts(each, 'b', toy('vote', 'e')))).toEqual([[], []]);
@@ -146,7 +153,7 @@ describe('ByzantineAdversary', () => {
     expect(texts(createAdversary(['silent', 'forge-votes']), 'b', toy('vote'))).toEqual([]);
   });
 
-  it('passes injected votes only through the strategies after the one that injected them', () => {
+  it('applies to an injected vote only the strategies listed after the one that injected it', () => {
     const injectedDelays = (...how: readonly ByzantineStrategy[]): readonly number[] =>
       createAdversary(how)
         .onReceive(toy('proposal', 'c'))

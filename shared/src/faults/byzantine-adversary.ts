@@ -5,15 +5,15 @@ import {
   type MutationContext,
   type MutationKind,
   type NodeId,
-  nextChance,
+  nextBoolean,
   nextFloat,
   nextInt,
-  pick,
+  pickRandom,
   type RandomState,
   seedRandom,
-  serverInstance,
+  serverInstanceName,
 } from '../core/index.js';
-import { type ByzantineSpec, type ByzantineStrategy, supportedStrategies } from './strategies.js';
+import { type ByzantineSpec, type ByzantineStrategy, getSupportedStrategies } from './strategies.js';
 
 /**
  * A message that a Byzantine node sends in place of the original, with an extra delay in milliseconds of
@@ -32,7 +32,10 @@ export type ByzantineAdversaryOptions = {
    * altered.
    */
   readonly mutator: MessageMutator<unknown> | null;
-  /** Random seed of this node. Decisions that colluders share are derived from the plan instead. */
+  /**
+   * This node's random seed. Choices on which colluding nodes must agree are derived from their shared `plan`
+   * number instead.
+   */
   readonly seed: number;
 };
 
@@ -72,7 +75,7 @@ export class ByzantineAdversary {
     const { self, voters, spec, seed } = options;
     this.#options = { ...options, mutator: options.mutator ?? noopMutator };
     this.#random = seedRandom(seed, 'liar');
-    this.#randomChoices = supportedStrategies(options.mutator ?? undefined).filter(
+    this.#randomChoices = getSupportedStrategies(options.mutator ?? undefined).filter(
       (strategy) => strategy !== 'random' && strategy !== 'colluding',
     );
     const isColluding = spec.strategies.includes('colluding');
@@ -111,14 +114,14 @@ export class ByzantineAdversary {
     mutator.recordProposal(message, this.#context);
     return spec.strategies.flatMap((strategy, i) => {
       const injectsVotes =
-        strategy === 'vote-for-all' || (strategy === 'random' && nextChance(this.#random, 0.1));
+        strategy === 'vote-for-all' || (strategy === 'random' && nextBoolean(this.#random, 0.1));
       if (!injectsVotes) return [];
       const laterStrategies = spec.strategies.slice(i + 1);
       const votes = mutator.voteFor(message, this.#context).filter((vote) => this.#isNew(vote));
       const others = voters.filter((to) => to !== self);
       return votes.flatMap((vote) =>
         others.flatMap((to) =>
-          this.#applyStrategies(laterStrategies, to, serverInstance, vote).map((delayed) => ({
+          this.#applyStrategies(laterStrategies, to, serverInstanceName, vote).map((delayed) => ({
             to,
             ...delayed,
           })),
@@ -137,7 +140,7 @@ export class ByzantineAdversary {
     let outgoing = immediately(message);
     for (const each of among) {
       outgoing = outgoing.flatMap((before) => {
-        const strategy = each === 'random' ? pick(this.#random, this.#randomChoices) : each;
+        const strategy = each === 'random' ? pickRandom(this.#random, this.#randomChoices) : each;
         const after = this.#applyStrategy(strategy, to, target, before.message);
         return after.map((delayed) => ({ ...delayed, afterMs: before.afterMs + delayed.afterMs }));
       });
@@ -170,7 +173,7 @@ export class ByzantineAdversary {
       case 'corrupt-digest':
         return this.#mutate(
           message,
-          pick(this.#random, ['alter-digest', 'alter-digest', 'alter-sequence'] as const),
+          pickRandom(this.#random, ['alter-digest', 'alter-digest', 'alter-sequence'] as const),
         );
       case 'vote-for-all':
         return immediately(message);
@@ -202,10 +205,10 @@ export class ByzantineAdversary {
 
   /** Drops or corrupts a message to a targeted node. */
   #sabotage(message: unknown): readonly DelayedMessage[] {
-    if (nextChance(this.#random, 0.5)) return [];
+    if (nextBoolean(this.#random, 0.5)) return [];
     return this.#mutate(
       message,
-      pick(this.#random, ['alter-digest', 'reorder', 'alter-result', 'alter-state'] as const),
+      pickRandom(this.#random, ['alter-digest', 'reorder', 'alter-result', 'alter-state'] as const),
     );
   }
 
@@ -221,7 +224,8 @@ export class ByzantineAdversary {
   #replay(target: InstanceName, message: unknown): readonly DelayedMessage[] {
     const past = this.#sentHistory.get(target) ?? [];
     this.#sentHistory.set(target, past);
-    const again = past.length > 0 && nextChance(this.#random, replayChance) ? [pick(this.#random, past)] : [];
+    const again =
+      past.length > 0 && nextBoolean(this.#random, replayChance) ? [pickRandom(this.#random, past)] : [];
     past.push(message);
     if (past.length > maxReplayHistory) past.shift();
     return [message, ...again].map((each) => ({ message: each, afterMs: 0 }));

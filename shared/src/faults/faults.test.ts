@@ -66,7 +66,7 @@ describe('FaultTable', () => {
     expect(table.faultsOnLink('a', 'b')).toEqual([]);
   });
 
-  it('counts the messages that each fault affected, and keeps the counts of faults that remain after a replace', () => {
+  it('keeps a fault’s count of affected messages when the list of faults is replaced by one that still contains it', () => {
     const table = new FaultTable();
     table.replace([drop, cut]);
     table.recordHit(drop);

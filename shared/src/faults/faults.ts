@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import type { NodeId } from '../core/index.js';
 
 /** Wildcard that matches every node in a fault's `from` or `to`. */
-export const anyNode = '*';
+export const anyNodeWildcard = '*';
 
 const node = v.pipe(v.string(), v.minLength(1), v.maxLength(64));
 const rate = v.pipe(v.number(), v.minValue(0), v.maxValue(1));
@@ -22,7 +22,10 @@ const linkFaults = [
   }),
 ] as const;
 
-/** Range of a clock's rate, for one fault and for all faults on a node combined. A slower clock would appear stopped. */
+/**
+ * Range of a clock's rate, for one fault and for all faults on a node combined. A slower clock would appear
+ * stopped.
+ */
 export const clockRateRange = { min: 0.001, max: 10 } as const;
 const clockRate = v.pipe(v.number(), v.minValue(clockRateRange.min), v.maxValue(clockRateRange.max));
 
@@ -50,7 +53,7 @@ export type ClockFault = Extract<Fault, { readonly kind: 'clock' }>;
 export type LinkFault = Exclude<Fault, ClockFault>;
 export type FaultInput = v.InferInput<typeof faultSchema>;
 /** A fault together with the id that is used to remove it. */
-export type FaultEntry<Of = Fault> = { readonly id: string; readonly fault: Of };
+export type FaultWithId<Of = Fault> = { readonly id: string; readonly fault: Of };
 
 /** Thrown for an invalid fault. The message names the invalid field and describes the expected form. */
 export class FaultError extends Error {
@@ -71,5 +74,8 @@ export function parseFault(given: unknown): Fault {
 /** Returns whether the fault applies to messages from `from` to `to`. */
 export function affectsLink(fault: Fault, from: NodeId, to: NodeId): fault is LinkFault {
   if (fault.kind === 'clock') return false;
-  return (fault.from === anyNode || fault.from === from) && (fault.to === anyNode || fault.to === to);
+  return (
+    (fault.from === anyNodeWildcard || fault.from === from) &&
+    (fault.to === anyNodeWildcard || fault.to === to)
+  );
 }

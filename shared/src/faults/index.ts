@@ -10,6 +10,6 @@ export {
   type ByzantineSpec,
   type ByzantineStrategy,
   byzantineStrategies,
-  supportedStrategies,
+  getSupportedStrategies,
 } from './strategies.js';
 export * from './table.js';

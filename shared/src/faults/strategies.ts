@@ -22,7 +22,7 @@ export type ByzantineStrategy = (typeof byzantineStrategies)[number];
  * Returns the Byzantine strategies that apply to a protocol, given its message mutator. Without a mutator,
  * only the strategies that do not alter messages apply.
  */
-export function supportedStrategies(
+export function getSupportedStrategies(
   mutator: Pick<MessageMutator<never>, 'strategies'> | undefined,
 ): readonly ByzantineStrategy[] {
   const forged: readonly string[] = mutator === undefined ? [] : (mutator.strategies ?? mutationStrategies);
@@ -38,6 +38,6 @@ export type ByzantineSpec = {
   /** At least one strategy, without duplicates. Each is applied to the output of the previous one. */
   readonly strategies: readonly ByzantineStrategy[];
   readonly plan: number;
-  /** All nodes that share the plan, including this one. */
+  /** The ids of all Byzantine nodes that act together, including this one. */
   readonly colluders: readonly string[];
 };

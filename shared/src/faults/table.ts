@@ -1,11 +1,11 @@
 import type { NodeId } from '../core/index.js';
-import { affectsLink, type FaultEntry, type LinkFault } from './faults.js';
+import { affectsLink, type FaultWithId, type LinkFault } from './faults.js';
 
 /**
  * The serialized form of a `FaultTable`: its faults, and how many messages each has affected at this node.
  */
 export type FaultsCheckpoint = {
-  readonly entries: readonly FaultEntry[];
+  readonly entries: readonly FaultWithId[];
   readonly touched: readonly (readonly [fault: string, count: number])[];
 };
 
@@ -14,12 +14,12 @@ export type FaultsCheckpoint = {
  * node.
  */
 export class FaultTable {
-  #entries: readonly FaultEntry[] = [];
-  #byLink = new Map<string, readonly FaultEntry<LinkFault>[]>();
+  #entries: readonly FaultWithId[] = [];
+  #byLink = new Map<string, readonly FaultWithId<LinkFault>[]>();
   readonly #touched = new Map<string, number>();
 
   /** Replaces all faults, keeping the counts of those that remain. */
-  replace(entries: readonly FaultEntry[]): void {
+  replace(entries: readonly FaultWithId[]): void {
     this.#entries = entries;
     this.#byLink.clear();
     const ids = new Set(entries.map((entry) => entry.id));
@@ -36,12 +36,12 @@ export class FaultTable {
   }
 
   /** Returns the faults that apply to messages from `from` to `to`, in the order in which they were set. */
-  faultsOnLink(from: NodeId, to: NodeId): readonly FaultEntry<LinkFault>[] {
+  faultsOnLink(from: NodeId, to: NodeId): readonly FaultWithId<LinkFault>[] {
     if (this.#entries.length === 0) return [];
     const key = `${from}>${to}`;
     let entries = this.#byLink.get(key);
     if (entries === undefined) {
-      entries = this.#entries.filter((entry): entry is FaultEntry<LinkFault> =>
+      entries = this.#entries.filter((entry): entry is FaultWithId<LinkFault> =>
         affectsLink(entry.fault, from, to),
       );
       this.#byLink.set(key, entries);
@@ -50,11 +50,11 @@ export class FaultTable {
   }
 
   /** Returns the first fault of the given kind on a link, if there is one. */
-  find(kind: LinkFault['kind'], from: NodeId, to: NodeId): FaultEntry<LinkFault> | undefined {
+  find(kind: LinkFault['kind'], from: NodeId, to: NodeId): FaultWithId<LinkFault> | undefined {
     return this.faultsOnLink(from, to).find((entry) => entry.fault.kind === kind);
   }
 
-  recordHit(entry: FaultEntry): void {
+  recordHit(entry: FaultWithId): void {
     this.#touched.set(entry.id, (this.#touched.get(entry.id) ?? 0) + 1);
   }
 

@@ -1,4 +1,4 @@
-import { nextInt, nextUint32, pick, type RandomState } from '../core/index.js';
+import { nextInt, nextUint32, pickRandom, type RandomState } from '../core/index.js';
 
 /** Maximum length of a mutation's output. */
 const maxMutatedBytes = 64 * 1024;
@@ -27,8 +27,8 @@ const extend: Mutation = (random, bytes) => concat(bytes, randomBytes(random, 32
 const corruptLength: Mutation = (random, bytes) => {
   const changed = bytes.slice();
   const at = nextInt(random, 0, Math.max(0, changed.length - 1));
-  const value = pick(random, [0, 1, 0x7f, 0x80, 0xff]);
-  changed.fill(value, at, at + pick(random, [1, 2, 4]));
+  const value = pickRandom(random, [0, 1, 0x7f, 0x80, 0xff]);
+  changed.fill(value, at, at + pickRandom(random, [1, 2, 4]));
   return changed;
 };
 
@@ -39,7 +39,7 @@ const typeBytes = [
 
 const replaceTypeByte: Mutation = (random, bytes) => {
   const changed = bytes.slice();
-  if (changed.length > 0) changed[nextInt(random, 0, changed.length - 1)] = pick(random, typeBytes);
+  if (changed.length > 0) changed[nextInt(random, 0, changed.length - 1)] = pickRandom(random, typeBytes);
   return changed;
 };
 
@@ -79,7 +79,7 @@ export function mutateBytes(
 ): Uint8Array<ArrayBuffer> {
   let changed = bytes;
   for (let left = nextInt(random, 1, 3); left > 0; left--)
-    changed = pick(random, changes)(random, changed, other);
+    changed = pickRandom(random, changes)(random, changed, other);
   return new Uint8Array(changed.subarray(0, maxMutatedBytes));
 }
 

@@ -1,4 +1,4 @@
 export { mutateBytes, randomBytes } from './bytes.js';
-export { fuzzBytes } from './inputs.js';
+export { generateMalformedBytes } from './inputs.js';
 export { isValidationError } from './validation-error.js';
-export { countValues, mutateValue } from './values.js';
+export { countNestedValues, mutateValue } from './values.js';

@@ -1,4 +1,4 @@
-import { nextFloat, pick, type RandomState } from '../core/index.js';
+import { nextFloat, pickRandom, type RandomState } from '../core/index.js';
 import { decodeValue, encodeValue } from '../wire/index.js';
 import { mutateBytes, randomBytes } from './bytes.js';
 import { mutateValue } from './values.js';
@@ -8,15 +8,15 @@ import { mutateValue } from './values.js';
  * value. One fifth of the outputs are random bytes, two fifths are byte mutations, and two fifths are
  * re-encoded value mutations.
  */
-export function fuzzBytes(
+export function generateMalformedBytes(
   random: RandomState,
   valid: readonly Uint8Array[],
   headerBytes = 0,
 ): Uint8Array<ArrayBuffer> {
   const kind = nextFloat(random);
   if (kind < 0.2) return randomBytes(random, 200);
-  const base = pick(random, valid);
-  const other = pick(random, valid);
+  const base = pickRandom(random, valid);
+  const other = pickRandom(random, valid);
   if (kind < 0.6) return mutateBytes(random, base, other);
   const value = decodeValue(base.subarray(headerBytes));
   const changed = mutateValue(random, value, decodeValue(other.subarray(headerBytes)));

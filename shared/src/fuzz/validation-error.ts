@@ -1,10 +1,10 @@
 /**
- * Names of the errors that reject invalid input. Any other error indicates a bug, even if a boundary catches
- * it.
+ * Names of the error classes that are thrown to reject invalid input. Any other error during fuzzing
+ * indicates a bug, even if a caller would catch it.
  */
 const validationErrorNames: ReadonlySet<string> = new Set([
   'WireError',
-  'MessageError',
+  'InvalidMessageError',
   'DetectorMessageError',
   'ValiError',
 ]);

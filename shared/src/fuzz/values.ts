@@ -1,8 +1,11 @@
-import { maxCounter, nextFloat, nextInt, pick, type RandomState } from '../core/index.js';
+import { maxCounter, nextFloat, nextInt, pickRandom, type RandomState } from '../core/index.js';
 
 type Fields = { readonly [name: string]: unknown };
 
-/** Length of a list that is filled with one repeated item. Longer lists are left unchanged. */
+/**
+ * Length of the list that one mutation produces by repeating a single item. That mutation leaves longer lists
+ * unchanged.
+ */
 const maxRepeatedItems = 200;
 const longText = 'x'.repeat(5_000);
 
@@ -12,8 +15,11 @@ function isFields(value: unknown): value is Fields {
   );
 }
 
-/** Counts a value and all values nested in it. Strings and binary data count once more per 64 units. */
-export function countValues(value: unknown): number {
+/**
+ * Estimates the size of a value by counting it and every value nested in it. A string or byte array counts as
+ * one extra value for every 64 characters or bytes.
+ */
+export function countNestedValues(value: unknown): number {
   let size = 0;
   const todo: unknown[] = [value];
   while (todo.length > 0) {
@@ -31,7 +37,7 @@ export function countValues(value: unknown): number {
  * Returns a copy in which one value, at any depth, is replaced by something that its reader may not expect.
  */
 export function mutateValue(random: RandomState, value: unknown, other: unknown): unknown {
-  let left = Math.floor(nextFloat(random) * countValues(value));
+  let left = Math.floor(nextFloat(random) * countNestedValues(value));
   const copy = (part: unknown): unknown => {
     if (left-- === 0) return hostile(random, part, other);
     if (Array.isArray(part)) return part.map(copy);
@@ -46,7 +52,7 @@ function hostile(random: RandomState, value: unknown, other: unknown): unknown {
   if (typeof value === 'number') return hostileNumber(random, value);
   if (typeof value === 'boolean') return !value;
   if (typeof value === 'string')
-    return pick(random, ['', '__proto__', 'n1', 'n2', 'n3', 'n4', 'n5', longText]);
+    return pickRandom(random, ['', '__proto__', 'n1', 'n2', 'n3', 'n4', 'n5', longText]);
   if (value instanceof Uint8Array) return value.slice(nextInt(random, 0, Math.min(2, value.length)));
   if (Array.isArray(value)) return hostileList(random, value);
   return isFields(value) ? hostileFields(random, value) : withWrongType(random, value, other);
@@ -66,14 +72,14 @@ function hostileNumber(random: RandomState, value: number): number {
     2 ** 53,
     1e300,
   ];
-  return nextFloat(random) < 0.6 ? pick(random, near) : pick(random, far);
+  return nextFloat(random) < 0.6 ? pickRandom(random, near) : pickRandom(random, far);
 }
 
 function hostileList(random: RandomState, list: readonly unknown[]): readonly unknown[] {
   const at = nextInt(random, 0, Math.max(0, list.length - 1));
   const repeated =
     list.length === 0 || list.length > maxRepeatedItems ? list : Array(maxRepeatedItems).fill(list[at]);
-  return pick(random, [
+  return pickRandom(random, [
     [],
     list.toReversed(),
     list.toSpliced(at, 1),
@@ -85,16 +91,16 @@ function hostileList(random: RandomState, list: readonly unknown[]): readonly un
 function hostileFields(random: RandomState, fields: Fields): Fields {
   const entries = Object.entries(fields);
   const at = nextInt(random, 0, Math.max(0, entries.length - 1));
-  const name = pick(random, ['__proto__', 'constructor', 'more', 'n1', 'toString']);
+  const name = pickRandom(random, ['__proto__', 'constructor', 'more', 'n1', 'toString']);
   // An object literal with a `__proto__` key would set the prototype instead.
   const more = Object.fromEntries([...entries, [name, { polluted: true }]]);
-  return pick(random, [more, Object.fromEntries(entries.toSpliced(at, 1))]);
+  return pickRandom(random, [more, Object.fromEntries(entries.toSpliced(at, 1))]);
 }
 
 function withWrongType(random: RandomState, value: unknown, other: unknown): unknown {
   let deep: unknown = value;
   for (let depth = nextInt(random, 1, 12); depth > 0; depth--) deep = [deep];
-  return pick(random, [null, true, 0, '', [], {}, Uint8Array.of(1), deep, partOf(random, other)]);
+  return pickRandom(random, [null, true, 0, '', [], {}, Uint8Array.of(1), deep, partOf(random, other)]);
 }
 
 function partOf(random: RandomState, value: unknown): unknown {
@@ -102,7 +108,7 @@ function partOf(random: RandomState, value: unknown): unknown {
   while (nextFloat(random) < 0.7) {
     const parts: readonly unknown[] = Array.isArray(part) ? part : isFields(part) ? Object.values(part) : [];
     if (parts.length === 0) return part;
-    part = pick(random, parts);
+    part = pickRandom(random, parts);
   }
   return part;
 }

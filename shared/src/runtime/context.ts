@@ -1,13 +1,13 @@
 import type { ClientNotification, Effect, InstanceName, NodeId, ProcessEvent, RunId } from '../core/index.js';
-import type { TraceBody, TraceRecorder } from '../trace/index.js';
+import type { TraceEventBody, TraceRecorder } from '../trace/index.js';
 import type { Frame } from '../wire/index.js';
 import type { EquivocationProof } from './evidence/statements.js';
 import type { Clock, Crypto, Disk, Network } from './ports.js';
-import type { InputLimits } from './record/input-recording.js';
+import type { InputRecordingLimits } from './record/input-recording.js';
 import type { Membership } from './run-spec.js';
 import type { ClusterClock } from './time/cluster-clock.js';
 
-export type RuntimePorts = {
+export type RuntimePlatformServices = {
   readonly disk: Disk;
   readonly network: Network;
   readonly clock: Clock;
@@ -28,11 +28,11 @@ export type RuntimeContext = {
   readonly room: string;
   readonly incarnation: number;
   readonly seed: number;
-  readonly ports: RuntimePorts;
+  readonly ports: RuntimePlatformServices;
   readonly clock: ClusterClock;
   readonly recorder: TraceRecorder;
   readonly tracing: boolean;
-  readonly trace: (run: RunId, instance: InstanceName, body: TraceBody) => void;
+  readonly trace: (run: RunId, instance: InstanceName, body: TraceEventBody) => void;
   readonly encode: (frame: Frame) => Uint8Array;
   readonly onNotify: (run: RunId, notice: ClientNotification) => void;
   readonly onIndicate: (run: RunId, instance: InstanceName, output: unknown) => void;
@@ -40,14 +40,14 @@ export type RuntimeContext = {
   readonly onStep: StepObserver | null;
   readonly fail: (why: string, cause: Error) => void;
   /**
-   * Runs work triggered by a frame from `from`. An exception is reported as a violation by that peer and does
-   * not stop the node. Needed because a frame may be processed later, after a delay or a signature check,
-   * when no caller can catch the exception.
+   * Runs `work`, which handles a frame from the peer `from`. If it throws, the error is reported as that
+   * peer's protocol violation and does not stop this node. This is needed because a frame may be handled
+   * after a delay or a signature check, when no caller can catch the exception.
    */
   readonly runForPeer: (from: NodeId, work: () => void) => void;
   /** Notifies every `Process` if the machine has slept. Called before any other event is dispatched. */
   readonly detectSleep: () => void;
-  readonly recordInputs: InputLimits | null;
+  readonly recordInputs: InputRecordingLimits | null;
   /** Returns whether a node may request a change of voters or leader. */
   readonly isAdministrator: (node: NodeId) => boolean;
   readonly membershipOf: (run: RunId) => Membership | null;

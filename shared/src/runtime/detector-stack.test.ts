@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { type AnyProtocol, instancesAt, toSuspicion } from '../core/index.js';
+import { type AnyProtocol, getInstanceNamesForNode, toSuspicionEvent } from '../core/index.js';
 import {
-  detectorInstance,
-  detectorName,
+  createDetectorInstance,
+  detectorInstanceName,
   parseDetectorMessage,
   parseDetectorOptions,
 } from '../detector/index.js';
@@ -18,11 +18,13 @@ import {
 const stack: AnyProtocol = {
   ...toyProtocol,
   parseMessage: (body, to) =>
-    to === detectorName ? parseDetectorMessage(body) : toyProtocol.parseMessage(body, to),
+    to === detectorInstanceName ? parseDetectorMessage(body) : toyProtocol.parseMessage(body, to),
   instances: {
     ...toyProtocol.instances,
-    detector: detectorInstance<ToyMessage, ToyOptions>(() => parseDetectorOptions({ heartbeatMs: 100 })),
-    server: { ...toyProtocol.instances.server, uses: { [detectorName]: toSuspicion } },
+    detector: createDetectorInstance<ToyMessage, ToyOptions>(() =>
+      parseDetectorOptions({ heartbeatMs: 100 }),
+    ),
+    server: { ...toyProtocol.instances.server, uses: { [detectorInstanceName]: toSuspicionEvent } },
   },
 };
 
@@ -30,7 +32,7 @@ function startStack(): RuntimeHarness {
   const harness = new RuntimeHarness({ nodes: 3 });
   for (const node of harness.nodes) {
     node.boot();
-    harness.startRun(node, { protocol: stack, instances: instancesAt(stack, true) });
+    harness.startRun(node, { protocol: stack, instances: getInstanceNamesForNode(stack, true) });
   }
   harness.run(1_000);
   return harness;
@@ -49,7 +51,7 @@ function waitUntil(harness: RuntimeHarness, condition: () => boolean): void {
   for (let i = 0; i < 100 && !condition(); i++) harness.run(100);
 }
 
-it('a protocol that uses the failure detector receives suspect after a crash and trust after a restart', () => {
+it('a protocol that uses the failure detector gets a `suspect` event when a peer crashes and `trust` when it restarts', () => {
   const harness = startStack();
   const [watcher, other, victim] = [harness.node(1), harness.node(2), harness.node(3)];
   expect(suspected(watcher)).toEqual([]);
@@ -59,13 +61,13 @@ it('a protocol that uses the failure detector receives suspect after a crash and
   expect(suspected(other)).toEqual(['suspect n3']);
   expect(watcher.indications).toEqual([]);
   victim.boot();
-  harness.startRun(victim, { protocol: stack, instances: instancesAt(stack, true) });
+  harness.startRun(victim, { protocol: stack, instances: getInstanceNamesForNode(stack, true) });
   waitUntil(harness, () => suspected(watcher).length > 1 && suspected(other).length > 1);
   expect(suspected(watcher)).toEqual(['suspect n3', 'trust n3']);
   expect(suspected(other)).toEqual(['suspect n3', 'trust n3']);
 });
 
-it('the failure detector suspects no running node in slow motion', () => {
+it('the failure detector suspects no running node when the cluster runs in slow motion', () => {
   const harness = startStack();
   for (const { runtime } of harness.nodes) runtime.setTimeScale(1 / 40, false);
   harness.run(120_000);

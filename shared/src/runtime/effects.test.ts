@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { harnessRun, RuntimeHarness, type ToyEffect, type ToyMessage } from '../sim/testing/index.js';
+import { harnessRunId, RuntimeHarness, type ToyEffect, type ToyMessage } from '../sim/testing/index.js';
 import { decodeResult, encodeEnvelope, encodeOpenSession, encodeOperation } from '../store/index.js';
 
 const send = (to: string, text: string, after?: number): ToyEffect => {
@@ -28,7 +28,7 @@ describe('performing effects', () => {
     expect(harness.node(1).indications).toEqual(['x', 'y']);
   });
 
-  it('passes a notify effect to onNotify', () => {
+  it('passes a `notify` effect to the `onNotify` callback', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     const notice = { kind: 'fired', watch: 7, index: 9 } as const;
     harness.node(1).performEffects([{ type: 'notify', notice }]);
@@ -46,7 +46,7 @@ describe('performing effects', () => {
     expect(times.at(-1)).toBeGreaterThan(times[0] ?? 0);
   });
 
-  it('delivers a message to self only after all effects of the current step', () => {
+  it('delivers a message that a process sends to itself only after the other effects of the same step', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     harness.node(1).performEffects([send('n1', 'to myself'), { type: 'indicate', output: 'same step' }]);
     const [step, next] = harness.node(1).steps.slice(-2);
@@ -64,7 +64,7 @@ it("a local query reads the store as of the node's applied index", () => {
     encodeEnvelope({ client: 'client', session: 1, sequence: 1, firstUnanswered: 1, operation: put }),
   ];
   const held = () => {
-    const result = harness.node(1).runtime.run(harnessRun)?.instance('server')?.queryLocal(get);
+    const result = harness.node(1).runtime.run(harnessRunId)?.instance('server')?.queryLocal(get);
     return result === undefined ? undefined : decodeResult(result);
   };
   const get = encodeOperation({ op: 'get', path: '/x' });
@@ -93,7 +93,7 @@ describe('a send that depends on a write', () => {
     expect(harness.node(2).texts()).toEqual(['late promise']);
   });
 
-  it('is sent before the messages that the process sends on the persisted event', () => {
+  it('is sent before any message that the process sends in response to the write’s `persisted` event', () => {
     const harness = new RuntimeHarness({
       nodes: 2,
       toy: { on: { persisted: [send('n2', 'second')] } },
@@ -112,7 +112,7 @@ describe('a send that depends on a write', () => {
     expect(harness.node(2).texts()).toEqual([]);
   });
 
-  it('waits only for its own write and is released in write order', () => {
+  it('waits only for its own disk write, and is sent in the order in which the writes complete', () => {
     const harness = new RuntimeHarness({ nodes: 2, flushMs: 10 }).start();
     harness
       .node(1)
@@ -129,7 +129,7 @@ describe('a send that depends on a write', () => {
 });
 
 describe('fatal node failures', () => {
-  it('crashes once when the disk fails and sends none of the held messages', () => {
+  it('the node crashes once when the disk fails, and sends none of the messages that were waiting for a write', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
     harness.node(1).disk.failNext();
     harness.node(1).performEffects([persist(1), persist(2), send('n2', 'promise', 1)]);
@@ -139,7 +139,7 @@ describe('fatal node failures', () => {
     expect(harness.node(1).traced('crashed')).toHaveLength(1);
   });
 
-  it('crashes and takes no more steps when an assertion in the process fails', () => {
+  it('the node crashes and handles no more events when an assertion in the process fails', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
     harness.node(1).injectMessage('n2', { type: 'break', rule: 'toys never break' });
     const steps = harness.node(1).steps.length;
@@ -150,14 +150,14 @@ describe('fatal node failures', () => {
     expect(harness.node(1).steps.length).toBe(steps);
   });
 
-  it('crashes once when observing the process throws', () => {
+  it('the node crashes once when the process’s `observe` method throws', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     harness.node(1).injectMessage('puppeteer', { type: 'say', text: 'be unshowable' });
     harness.run(50);
     expect(harness.node(1).failures).toEqual([expect.stringContaining('a toy can be shown')]);
   });
 
-  it('crashes when a process reuses a write id', () => {
+  it('the node crashes when a process reuses the id of a disk write', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     harness.node(1).performEffects([persist(3)]);
     harness.run(10);
@@ -165,7 +165,7 @@ describe('fatal node failures', () => {
     expect(harness.node(1).failures).toEqual([expect.stringContaining('write ids increase')]);
   });
 
-  it('performs no further effects after a fatal one', () => {
+  it('the node performs no further effects after one that crashes it', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
     const to = 'n2';
     harness
@@ -226,7 +226,7 @@ describe('timers', () => {
   it('fires a timer early on request, and only once', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     harness.node(1).performEffects([set('t', 30), set('u', 40)]);
-    const server = harness.node(1).runtime.run(harnessRun)?.instance('server');
+    const server = harness.node(1).runtime.run(harnessRunId)?.instance('server');
     expect(server?.fireTimer('t')).toBe(true);
     expect(fired(harness)).toEqual(['t']);
     expect(server?.fireTimer('t')).toBe(false);

@@ -1,6 +1,6 @@
 export * from './checkpoint/checkpoint.js';
 export type { RunCheckpoint, RuntimeCheckpoint } from './checkpoint/types.js';
-export type { RuntimePorts, StepObserver } from './context.js';
+export type { RuntimePlatformServices, StepObserver } from './context.js';
 export * from './disk/disk-acceptance.js';
 export * from './disk/disk-area.js';
 export * from './disk/disk-error.js';
@@ -9,7 +9,7 @@ export { recoverRunUnsafely, type UnsafeRecoverySummary } from './disk/unsafe-re
 export type { EquivocationProof, SignedStatement } from './evidence/statements.js';
 export { LinkRequests } from './links/link-requests.js';
 export * from './ports.js';
-export { type InputLimits, type InputRecording, replayInputs } from './record/input-recording.js';
+export { type InputRecording, type InputRecordingLimits, replayInputs } from './record/input-recording.js';
 export { realTimeTraceOptions } from './record/real-time-trace-options.js';
 export { type CreateRun, createRun, type Run } from './run.js';
 export type { Membership, RunSpec } from './run-spec.js';
@@ -17,9 +17,9 @@ export { Runtime, type RuntimeOptions } from './runtime.js';
 export { ClusterClock } from './time/cluster-clock.js';
 export {
   type ManualStep,
-  type Milestone,
-  milestones,
+  type ManualStepError,
   type PauseCondition,
-  type StepError,
+  type PauseMilestone,
+  pauseMilestones,
 } from './time/stepping.js';
 export type { RequestResult } from './user-requests.js';

@@ -10,13 +10,16 @@ import type {
   RequestId,
   WrittenEntry,
 } from '../core/index.js';
-import type { TraceBody } from '../trace/index.js';
+import type { TraceEventBody } from '../trace/index.js';
 import type { Disk } from './ports.js';
-import type { InputLimits } from './record/input-recording.js';
-import type { SessionExpiryContext } from './store/session-expiry.js';
+import type { InputRecordingLimits } from './record/input-recording.js';
+import type { SessionExpiryDependencies } from './store/session-expiry.js';
 import type { ClusterClock } from './time/cluster-clock.js';
 
-/** The latest snapshot of an instance. `serial` distinguishes the snapshots of one incarnation. */
+/**
+ * The latest snapshot of a process's store. `serial` distinguishes the snapshots taken since the node last
+ * started.
+ */
 export type LocalSnapshot = { readonly serial: number; readonly index: Index; readonly data: Uint8Array };
 
 /** The services that an `Instance` needs from its runtime. */
@@ -35,12 +38,12 @@ export type InstanceContext = {
   readonly usesSnapshotDigests: boolean;
   /** False in fast simulator runs, where the trace is not read. */
   readonly tracing: boolean;
-  readonly trace: (body: TraceBody) => void;
+  readonly trace: (body: TraceEventBody) => void;
   /** Called with applied entries while tracing is on. */
   readonly committed: (entries: Extract<Effect<unknown>, { type: 'commit' }>['entries']) => void;
   /**
-   * Extracts the log entry from a disk operation. Null if the protocol does not support this, in which case
-   * each node reports the entries it has executed.
+   * Extracts the log entry from a disk operation, so that its command can be shown before it is committed.
+   * Null if the protocol does not support this, in which case entries are traced only when they are executed.
    */
   readonly entryIn: ((write: DiskOp) => WrittenEntry | null) | null;
   /** Called with the entries whose command text this node must report to the trace. */
@@ -55,7 +58,7 @@ export type InstanceContext = {
   readonly answer: (request: RequestId, result: Uint8Array | RequestError) => void;
   readonly notify: (notice: ClientNotification) => void;
   /** Configures how sessions in the instance's store expire. */
-  readonly expiry: Pick<SessionExpiryContext, 'trustsLeader' | 'claim' | 'reattachClaim'> & {
+  readonly expiry: Pick<SessionExpiryDependencies, 'trustsLeader' | 'claim' | 'reattachClaim'> & {
     readonly claimsNeeded: number;
   };
   /** Whether a node has been removed from the room. */
@@ -71,7 +74,7 @@ export type InstanceContext = {
   readonly fail: (why: string, cause: Error) => void;
   readonly detectSleep: () => void;
   /** Limits for the replayable input recording. Null disables recording. */
-  readonly recordInputs: InputLimits | null;
+  readonly recordInputs: InputRecordingLimits | null;
   /** Decodes the message in a frame that this instance received. */
   readonly decode: (frame: Uint8Array) => unknown;
 };

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import {
   type HarnessNode,
-  harnessRun,
+  harnessRunId,
+  layeredToyProtocol,
   RuntimeHarness,
   type ToyEffect,
-  toyStack,
 } from '../sim/testing/index.js';
 import { encodeChatCommand, encodeEnvelope, encodeOpenSession, encodeOperation } from '../store/index.js';
-import { maxEarlyEvents, maxHeldSends } from './limits.js';
+import { maxEventsBeforeStart, maxMessagesAwaitingDiskWrite } from './limits.js';
 
 const openSession = encodeOpenSession('client', 'a client');
 const commit = (index: number, command: Uint8Array | null = null, isTentative = false): ToyEffect => ({
@@ -16,10 +16,10 @@ const commit = (index: number, command: Uint8Array | null = null, isTentative = 
   ...(isTentative ? { isTentative } : {}),
 });
 const digest = (node: HarnessNode): string | undefined =>
-  node.runtime.run(harnessRun)?.instance('server')?.digest;
+  node.runtime.run(harnessRunId)?.instance('server')?.digest;
 
 describe('executing entries', () => {
-  it('flags tentative execution and leaves the committed store unchanged until the commit', () => {
+  it('leaves the committed store unchanged while an entry is executed only tentatively', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     const node = harness.node(1);
     const before = digest(node);
@@ -38,13 +38,13 @@ describe('executing entries', () => {
     expect(harness.node(1).failures).toEqual([]);
   });
 
-  it('emits no executed event for an empty commit', () => {
+  it('emits no `executed` event for a commit without entries', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     harness.node(1).performEffects([{ type: 'commit', entries: [] }]);
     expect([harness.node(1).eventsOfType('executed'), harness.node(1).failures]).toEqual([[], []]);
   });
 
-  it('traces a committed broadcast command as a delivery', () => {
+  it('records a `delivery` trace event when a broadcast command is committed', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     const operation = encodeChatCommand('client', 'hello');
     const envelope = encodeEnvelope({
@@ -81,7 +81,7 @@ describe('starting an instance', () => {
   it.each<[string, ToyEffect]>([
     ['a log', { type: 'persist', write: 1, ops: [{ kind: 'append', index: 1, value: 'one' }] }],
     ['a snapshot', { type: 'takeSnapshot', index: 0, meta: null, ops: [] }],
-  ])('reports recovery when the disk holds only %s', (_what, effect) => {
+  ])('marks the instance as recovered in the trace when its disk holds only %s', (_what, effect) => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     harness.node(1).performEffects([effect]);
     harness.run(20);
@@ -98,7 +98,7 @@ describe('starting an instance', () => {
     const harness = new RuntimeHarness({ nodes: 2 });
     const node = harness.node(1);
     node.boot();
-    harness.startRun(node, { protocol: toyStack, instances: ['detector', 'server', 'client'] });
+    harness.startRun(node, { protocol: layeredToyProtocol, instances: ['detector', 'server', 'client'] });
     node.runtime.setTimeScale(1, true);
     for (const kind of ['propose', 'read'] as const) node.request(kind, new Uint8Array());
     harness.run(20);
@@ -115,7 +115,7 @@ describe('starting an instance', () => {
     [0, 0],
     [1, 1],
   ])(
-    'queues early events up to the limit, and fails the node only beyond it (%i extra)',
+    'queues events that arrive before the start, and fails the node only if they exceed the limit (%i over)',
     (more, failures) => {
       const hello: ToyEffect = {
         type: 'send',
@@ -123,7 +123,7 @@ describe('starting an instance', () => {
         instance: 'client',
         message: { type: 'say', text: '' },
       };
-      const start = Array.from({ length: maxEarlyEvents + more }, () => hello);
+      const start = Array.from({ length: maxEventsBeforeStart + more }, () => hello);
       const harness = new RuntimeHarness({ nodes: 1 });
       harness.node(1).boot();
       harness.startRun(harness.node(1), { options: { on: { start } }, instances: ['server', 'client'] });
@@ -134,14 +134,14 @@ describe('starting an instance', () => {
   );
 });
 
-it('drops and traces held messages that exceed the limit while the disk is slow', () => {
+it('drops messages that wait for a slow disk write once they exceed the limit, and traces the loss', () => {
   const harness = new RuntimeHarness({ nodes: 2, flushMs: 1_000 });
   const node = harness.node(1);
   node.boot();
   harness.startRun(node);
   harness.run(10);
   const promise: ToyEffect = { type: 'send', to: 'n2', message: { type: 'say', text: '' }, after: 1 };
-  const promises = Array.from({ length: maxHeldSends / 2 + 1 }, () => promise);
+  const promises = Array.from({ length: maxMessagesAwaitingDiskWrite / 2 + 1 }, () => promise);
   node.performEffects([{ type: 'persist', write: 1, ops: [] }, ...promises]);
   harness.run(20);
   expect(node.traced('lost')).toMatchObject([{ to: 'n2', reason: 'overflow' }]);
@@ -149,7 +149,7 @@ it('drops and traces held messages that exceed the limit while the disk is slow'
   expect(node.traced('sent')).toEqual([]);
 });
 
-it('fails on sendSnapshot before any snapshot was taken, and skips the remaining effects', () => {
+it('fails the node on a `sendSnapshot` effect if no snapshot has been taken yet', () => {
   const harness = new RuntimeHarness({ nodes: 1 }).start();
   const message = { type: 'say', text: 's' } as const;
   harness.node(1).performEffects([

@@ -14,20 +14,20 @@ import {
   type WriteId,
   type WrittenEntry,
 } from '../core/index.js';
-import { chatMessageOfEntry, type ValueTally } from '../store/index.js';
-import type { RunningTimer, TraceBody } from '../trace/index.js';
+import { type ChatValueCounts, extractChatMessageFromEntry } from '../store/index.js';
+import type { RunningTimer, TraceEventBody } from '../trace/index.js';
 import { encodeValue } from '../wire/index.js';
-import { decodeDiskContents, encodeOps } from './disk/disk-codec.js';
+import { decodeDiskContents, encodeDiskOps } from './disk/disk-codec.js';
 import type { InstanceContext, LocalSnapshot } from './instance-context.js';
-import { maxEarlyEvents, maxPendingQueries } from './limits.js';
-import { HeldSends } from './messages/held-sends.js';
+import { maxEventsBeforeStart, maxPendingQueries } from './limits.js';
+import { SendAfterWriteQueue } from './messages/held-sends.js';
 import { PausedRequests, type PausedRequestsCheckpoint } from './paused-requests.js';
-import type { StoredOp } from './ports.js';
+import type { EncodedDiskOp } from './ports.js';
 import { toDeliveryEvent } from './record/delivery-event.js';
 import { InputRecorder, type InputRecording } from './record/input-recording.js';
-import { snapshotDigest } from './snapshots/snapshot-digest.js';
+import { computeSnapshotDigest } from './snapshots/snapshot-digest.js';
 import { SessionExpiry, type SessionExpiryCheckpoint } from './store/session-expiry.js';
-import { type StoresCheckpoint, TentativeStores } from './store/stores.js';
+import { TentativeStores, type TentativeStoresCheckpoint } from './store/stores.js';
 import { Timers, type TimersCheckpoint } from './time/timers.js';
 
 type AnyProcess = Process<unknown, unknown, unknown>;
@@ -54,11 +54,11 @@ type QueuedEvent = {
 
 /** The checkpoint of a running, idle instance: one with no write in progress and no queued events. */
 export type InstanceCheckpoint = {
-  /** The state of the `Process`, not copied. */
+  /** The state of the `Process`. It is a reference to the live object, not a copy. */
   readonly state: unknown;
   readonly timers: TimersCheckpoint;
   readonly lastDurable: WriteId;
-  readonly stores: StoresCheckpoint;
+  readonly stores: TentativeStoresCheckpoint;
   readonly sessionExpiry: SessionExpiryCheckpoint;
   readonly queries: readonly Query[];
   readonly snapshot: LocalSnapshot | null;
@@ -81,7 +81,7 @@ export class Instance {
   readonly #earlyEvents: UntimedEvent[] = [];
   readonly #pausedRequests: PausedRequests<RequestBody>;
   readonly #timers: Timers;
-  readonly #heldSends = new HeldSends<Send>();
+  readonly #heldSends = new SendAfterWriteQueue<Send>();
   /** The snapshot that arrived with the current step. The `Process` can install it only during this step. */
   #receivedSnapshot: Uint8Array | null = null;
   #state: unknown;
@@ -124,8 +124,8 @@ export class Instance {
     return this.#stores.committed.digest();
   }
 
-  /** Counts the broadcast values in the part of the log that this node has applied. */
-  tally(): ValueTally {
+  /** Counts how many clients have each value as their latest broadcast, in this node's store. */
+  tally(): ChatValueCounts {
     return this.#stores.committed.tally(this.#context.isRemoved);
   }
 
@@ -163,7 +163,7 @@ export class Instance {
   }
 
   /** Returns a `state` trace event, or null if the state has not changed since the last call. */
-  takeStateChange(): Extract<TraceBody, { type: 'state' }> | null {
+  takeStateChange(): Extract<TraceEventBody, { type: 'state' }> | null {
     const body = { type: 'state', observation: this.observe(), timers: this.timers() } as const;
     const serialised = JSON.stringify(body);
     if (serialised === this.#lastTracedState) return null;
@@ -188,7 +188,7 @@ export class Instance {
         if (this.#isClosed()) return;
         const disk = decodeDiskContents(
           contents,
-          this.#context.usesSnapshotDigests ? snapshotDigest : undefined,
+          this.#context.usesSnapshotDigests ? computeSnapshotDigest : undefined,
         );
         if (contents.snapshot !== null) {
           this.#stores.committed.restore(contents.snapshot.data);
@@ -208,7 +208,7 @@ export class Instance {
     });
   }
 
-  /** Takes a checkpoint. The cluster must be paused, with no port operation pending. */
+  /** Takes a checkpoint. The cluster must be paused, with no disk or crypto operation pending. */
   checkpoint(): InstanceCheckpoint {
     assert(this.running && !this.#draining, 'a checkpoint is taken between the steps of a running instance');
     return {
@@ -274,7 +274,7 @@ export class Instance {
   dispatchLocal(event: UntimedEvent): void {
     if (this.#phase !== 'opening') return this.dispatch(event);
     assert(
-      this.#earlyEvents.length < maxEarlyEvents,
+      this.#earlyEvents.length < maxEventsBeforeStart,
       'the number of events queued before the disk is open stays bounded',
     );
     this.#earlyEvents.push(event);
@@ -330,10 +330,10 @@ export class Instance {
   }
 
   #digestField(data: Uint8Array): { readonly digest?: string } {
-    return this.#context.usesSnapshotDigests ? { digest: snapshotDigest(data) } : {};
+    return this.#context.usesSnapshotDigests ? { digest: computeSnapshotDigest(data) } : {};
   }
 
-  /** A method, so that TypeScript does not narrow `#phase` across calls that may close the instance. */
+  /** Returns whether the instance is closed. Unlike an inline check, TypeScript does not narrow it. */
   #isClosed(): boolean {
     return this.#phase === 'closed';
   }
@@ -388,7 +388,7 @@ export class Instance {
         return this.#send(effect);
       case 'persist':
         this.#traceWritten(effect.ops);
-        return this.#persist(effect.write, encodeOps(effect.ops));
+        return this.#persist(effect.write, encodeDiskOps(effect.ops));
       case 'setTimer':
         return this.#timers.set(effect.timer, effect.afterMs);
       case 'cancelTimer':
@@ -437,7 +437,7 @@ export class Instance {
     return this.#roleState().leader === this.#context.self;
   }
 
-  #persist(write: WriteId, ops: readonly StoredOp[]): void {
+  #persist(write: WriteId, ops: readonly EncodedDiskOp[]): void {
     assert(write > this.#heldSends.lastDurable, 'write ids increase');
     this.#context.disk.write(this.#area, ops, (error) => {
       if (this.#phase === 'closed') return;
@@ -494,7 +494,9 @@ export class Instance {
   #traceBroadcasts(entries: Commit['entries'], outcomes: readonly ApplyResult[]): void {
     entries.forEach(({ index, command }, i) => {
       const broadcast =
-        command === null ? null : chatMessageOfEntry(index, command, outcomes[i]?.result ?? new Uint8Array());
+        command === null
+          ? null
+          : extractChatMessageFromEntry(index, command, outcomes[i]?.result ?? new Uint8Array());
       if (broadcast === null) return;
       const { from: origin, payload } = broadcast;
       const delivery = { type: 'delivery', origin, originIncarnation: 1, sequence: index, payload } as const;
@@ -563,12 +565,12 @@ export class Instance {
     index: Index,
     meta: unknown,
     data: Uint8Array,
-    ops: Parameters<typeof encodeOps>[0],
+    ops: Parameters<typeof encodeDiskOps>[0],
     done: () => void,
   ): void {
-    const stored: StoredOp[] = [
+    const stored: EncodedDiskOp[] = [
       { kind: 'snapshot', index, meta: encodeValue(meta), data },
-      ...encodeOps(ops),
+      ...encodeDiskOps(ops),
     ];
     this.#context.disk.write(this.#area, stored, (error) => {
       if (this.#phase === 'closed') return;

@@ -1,10 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { instancesAt } from '../core/index.js';
-import { type HarnessNode, harnessRun, RuntimeHarness, toyStack } from '../sim/testing/index.js';
+import { getInstanceNamesForNode } from '../core/index.js';
+import { type HarnessNode, harnessRunId, layeredToyProtocol, RuntimeHarness } from '../sim/testing/index.js';
 
-const names = instancesAt(toyStack, true);
+const names = getInstanceNamesForNode(layeredToyProtocol, true);
 
-/** Creates a harness of the given size whose first node runs the protocol stack. */
+/**
+ * Creates a harness of the given size whose first node runs a test protocol made of several layered
+ * processes.
+ */
 function stackedNode(
   nodes: number,
   instances: readonly string[] = names,
@@ -12,7 +15,7 @@ function stackedNode(
   const harness = new RuntimeHarness({ nodes });
   const node = harness.node(1);
   node.boot();
-  harness.startRun(node, { protocol: toyStack, instances });
+  harness.startRun(node, { protocol: layeredToyProtocol, instances });
   harness.run(20);
   return { harness, node };
 }
@@ -25,14 +28,19 @@ const suspected = (node: HarnessNode, instance = 'server'): string[] =>
   );
 
 describe('instance definitions of a protocol', () => {
-  it('selects different instances for voters and non-voters', () => {
-    expect(instancesAt(toyStack, false)).toEqual(['broadcast', 'client']);
-    expect(instancesAt(toyStack, true)).toEqual(['detector', 'broadcast', 'server', 'client']);
+  it('voters and non-voters run different sets of processes', () => {
+    expect(getInstanceNamesForNode(layeredToyProtocol, false)).toEqual(['broadcast', 'client']);
+    expect(getInstanceNamesForNode(layeredToyProtocol, true)).toEqual([
+      'detector',
+      'broadcast',
+      'server',
+      'client',
+    ]);
   });
 
-  it('throws if an instance, or one that it uses, is not defined', () => {
-    const { server } = toyStack.instances;
-    const protocol = { ...toyStack, instances: { server } };
+  it('the runtime throws if the protocol does not define a requested process or one that it depends on', () => {
+    const { server } = layeredToyProtocol.instances;
+    const protocol = { ...layeredToyProtocol, instances: { server } };
     const harness = new RuntimeHarness({ nodes: 1 });
     harness.node(1).boot();
     expect(() => harness.startRun(harness.node(1), { protocol })).toThrow('has the instance detector');
@@ -41,7 +49,7 @@ describe('instance definitions of a protocol', () => {
     );
   });
 
-  it('reports a message that the target instance does not accept as a violation by its sender', () => {
+  it('a message that is invalid for its target process is reported as the sender’s protocol violation', () => {
     const { node } = stackedNode(1);
     node.injectMessage('n2', { type: 'echo', left: 1 }, 'detector');
     expect(node.violations).toEqual(['n2: no message for a detector']);
@@ -49,7 +57,7 @@ describe('instance definitions of a protocol', () => {
 });
 
 describe('failure detector output', () => {
-  it('reaches the instance above as suspect and trust events', () => {
+  it('reaches the process that uses the detector as `suspect` and `trust` events', () => {
     const { node } = stackedNode(2);
     node.steps = [];
     node.runtime.peerDown('n2');
@@ -57,14 +65,14 @@ describe('failure detector output', () => {
     expect(suspected(node)).toEqual(['suspect n2', 'trust n2']);
   });
 
-  it("reaches neither unrelated instances nor the runtime's owner", () => {
+  it('reaches neither unrelated processes nor the runtime’s `onIndicate` callback', () => {
     const { node } = stackedNode(3);
     expect(suspected(node)).not.toEqual([]);
     expect(suspected(node, 'client')).toEqual([]);
     expect(node.indications).toEqual([]);
   });
 
-  it('is queued while the instance above is still opening its disk', () => {
+  it('is queued while the process that uses the detector is still opening its disk', () => {
     const { node } = stackedNode(3);
     const started = node.steps.findIndex(
       ({ instance, event }) => instance === 'server' && event.type === 'start',
@@ -75,7 +83,7 @@ describe('failure detector output', () => {
     expect(suspected(node)).toEqual(['suspect n2', 'suspect n3', 'trust n2', 'trust n3']);
   });
 
-  it('fails the node if it is not a valid suspicion', () => {
+  it('crashes the node if it is not a valid `suspect` or `trust` output', () => {
     const { node } = stackedNode(2);
     node.injectMessage('n2', { type: 'say', text: 'guess' }, 'detector');
     expect(node.failures).toEqual([expect.stringContaining('a failure detector outputs only')]);
@@ -83,7 +91,7 @@ describe('failure detector output', () => {
 });
 
 describe('a delivered broadcast', () => {
-  it("is indicated in order to every instance that uses the broadcast, with the source instance's name", () => {
+  it('is passed in order to every process that uses the broadcast layer, with the name of that layer', () => {
     const { node } = stackedNode(1);
     for (const text of ['a', 'b']) node.injectMessage('n2', { type: 'say', text }, 'broadcast');
     for (const instance of ['server', 'client']) {
@@ -95,14 +103,14 @@ describe('a delivered broadcast', () => {
     expect(node.indications).toEqual([]);
   });
 
-  it("goes to the runtime's owner if no instance uses the broadcast", () => {
+  it('goes to the runtime’s `onIndicate` callback if no process uses the broadcast layer', () => {
     const { node } = stackedNode(1, ['broadcast']);
     node.injectMessage('n2', { type: 'say', text: 'a' }, 'broadcast');
     expect(node.indications).toEqual(['a']);
   });
 });
 
-it('delivers a message to a local instance that has not started yet once it starts', () => {
+it('a message to a local process that has not started yet is delivered once that process starts', () => {
   const hello = {
     type: 'send',
     to: 'n1',
@@ -114,7 +122,7 @@ it('delivers a message to a local instance that has not started yet once it star
   node.boot();
   harness.startRun(node, { instances: ['client', 'server'] });
   harness.run(20);
-  expect(node.runtime.run(harnessRun)?.instance('server')?.running).toBe(true);
+  expect(node.runtime.run(harnessRunId)?.instance('server')?.running).toBe(true);
   expect(node.texts()).toEqual(['hello', 'hello']);
   expect(node.eventsOfType('deliver')).toHaveLength(2);
 });

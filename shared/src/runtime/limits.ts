@@ -17,18 +17,21 @@ export const maxOutboxMessages = 20_000;
 /** Maximum number of signed statements in one message, unless the protocol sets its own limit. */
 export const maxSignaturesPerMessage = 256;
 /** Maximum number of messages held until a write is durable. Further messages are dropped. */
-export const maxHeldSends = 20_000;
+export const maxMessagesAwaitingDiskWrite = 20_000;
 /**
  * Maximum number of events that other local instances may queue for an instance whose disk is not open yet.
  */
-export const maxEarlyEvents = 20_000;
+export const maxEventsBeforeStart = 20_000;
 /** Maximum number of links that one instance may request. A browser tab supports no more. */
 export const maxRequestedLinks = 256;
 /** Maximum number of pending local requests. Further requests fail with `busy`. */
 export const maxPendingRequests = 4_096;
 /** Maximum number of queries waiting for the store to catch up. Exceeding it indicates a protocol bug. */
 export const maxPendingQueries = 20_000;
-/** Size of a snapshot chunk. It fills three data-channel messages and lets other bulk data interleave. */
+/**
+ * Size of a snapshot chunk, in bytes. A chunk fills three WebRTC data channel messages, and is small enough
+ * for other low-priority data to be sent in between.
+ */
 export const snapshotChunkBytes = 48 * 1024;
 /** Size of the largest snapshot that a node accepts, which is the largest that the store produces. */
 export const maxSnapshotBytes = maxStoreSnapshotBytes;
@@ -36,18 +39,18 @@ export const maxSnapshotBytes = maxStoreSnapshotBytes;
  * Minimum number of snapshots that an instance can receive concurrently, including those awaiting delivery.
  * The limit is higher if more nodes may be Byzantine.
  */
-export const minSnapshotSlots = 4;
+export const minConcurrentIncomingSnapshots = 4;
 /**
  * Maximum number of snapshot chunks and acknowledgements waiting for their delivery time. Each transfer has
  * only a few in flight.
  */
-export const maxBulkFrames = 1_024;
+export const maxQueuedSnapshotFrames = 1_024;
 export const maxBulkBytes = 8 * 1024 * 1024;
 /**
- * Maximum number of statement requests and replies waiting for their delivery time. Further frames are
- * dropped and the request is retried.
+ * Maximum number of queued frames that request or return signed statements as evidence of equivocation.
+ * Further frames are dropped, and the request is retried.
  */
-export const maxEvidenceFrames = 64;
+export const maxQueuedEvidenceFrames = 64;
 export const maxEvidenceFrameBytes = 16 * 1024;
 /**
  * Maximum size of one batch of disk operations. Fits the largest snapshot and the values and entries written
@@ -55,7 +58,7 @@ export const maxEvidenceFrameBytes = 16 * 1024;
  */
 export const maxDiskBatchBytes = maxSnapshotBytes + 16 * 1024 * 1024;
 /** Size at which a disk stops adding batches to a group commit, which bounds the records in its files. */
-export const maxDiskGroupBytes = 16 * 1024 * 1024;
+export const maxGroupCommitBytes = 16 * 1024 * 1024;
 /** Time without an acknowledgement after which a snapshot transfer resends its last chunk, in cluster ms. */
 export const snapshotRetryMs = 1_000;
 /** Number of retries without progress after which a snapshot transfer is abandoned. */
@@ -63,7 +66,7 @@ export const maxSnapshotRetries = 8;
 /**
  * Time without a new chunk after which the receiver discards a partial snapshot as abandoned, in cluster ms.
  */
-export const snapshotAbandonedMs = snapshotRetryMs * (maxSnapshotRetries + 2);
+export const snapshotAbandonTimeoutMs = snapshotRetryMs * (maxSnapshotRetries + 2);
 /**
  * How long a partial snapshot is kept after the link to its sender goes down, so that the transfer can
  * resume, in cluster ms.
@@ -83,7 +86,7 @@ export const clockStallThresholdMs = 250;
  * Interval at which the runtime checks whether the machine slept, in real ms. Well below `sleepThresholdMs`
  * at any speed.
  */
-export const watchdogIntervalMs = 250;
+export const sleepCheckIntervalMs = 250;
 /**
  * Transit time of a message in slow motion, in cluster ms. At 1/40 speed this is about one real second: long
  * enough to watch, and well below an election timeout.

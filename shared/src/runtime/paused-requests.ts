@@ -1,14 +1,16 @@
 import type { TimerPosition } from '../core/index.js';
-import type { Cancel, ClusterClock } from './time/cluster-clock.js';
+import type { CancelCallback, ClusterClock } from './time/cluster-clock.js';
 
 /** Each deferred request with the position of its timer in the clock's queue. */
 export type PausedRequestsCheckpoint<Request> = readonly (readonly [request: Request, at: TimerPosition])[];
 
-/** Holds user requests that were submitted while the cluster was paused, and dispatches them when it resumes. */
+/**
+ * Holds user requests that were submitted while the cluster was paused, and dispatches them when it resumes.
+ */
 export class PausedRequests<Request> {
   readonly #clock: ClusterClock;
   readonly #dispatch: (request: Request) => void;
-  readonly #timers = new Map<Request, Cancel>();
+  readonly #timers = new Map<Request, CancelCallback>();
 
   constructor(clock: ClusterClock, dispatch: (request: Request) => void) {
     this.#clock = clock;

@@ -1,4 +1,4 @@
-import type { RuntimePorts } from './context.js';
+import type { RuntimePlatformServices } from './context.js';
 
 /** Counts a run's pending disk and crypto operations. A checkpoint cannot be taken while any are pending. */
 export class PendingIoTracker {
@@ -9,8 +9,8 @@ export class PendingIoTracker {
     return this.#count === 0;
   }
 
-  /** Returns ports that count their pending operations. */
-  wrapPorts({ disk, crypto, ...others }: RuntimePorts): RuntimePorts {
+  /** Wraps the disk and crypto services so that this tracker counts their pending operations. */
+  wrapPorts({ disk, crypto, ...others }: RuntimePlatformServices): RuntimePlatformServices {
     return {
       ...others,
       disk: {

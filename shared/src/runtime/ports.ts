@@ -1,7 +1,7 @@
 import type { DiskOp, Index, NodeId } from '../core/index.js';
 
 /** A disk operation with its value already encoded. Disks store bytes and know nothing about protocols. */
-export type StoredOp =
+export type EncodedDiskOp =
   | { readonly kind: 'set'; readonly key: string; readonly value: Uint8Array }
   | { readonly kind: 'append'; readonly index: Index; readonly value: Uint8Array }
   | Extract<DiskOp, { kind: 'truncateFrom' | 'compactTo' }>
@@ -37,7 +37,7 @@ export type StoredContents = {
  */
 export interface Disk {
   open(area: string, done: (error: Error | null, contents: StoredContents) => void): void;
-  write(area: string, ops: readonly StoredOp[], done: (error: Error | null) => void): void;
+  write(area: string, ops: readonly EncodedDiskOp[], done: (error: Error | null) => void): void;
   /** Deletes an area and its contents. */
   remove(area: string, done: (error: Error | null) => void): void;
   /** Lists the non-empty areas in sorted order. */
@@ -50,7 +50,7 @@ export interface Disk {
  * The priority of a frame. `protocol` frames are sent first, and `bulk` frames are dropped first when buffers
  * are full.
  */
-export type Priority = 'protocol' | 'bulk';
+export type FramePriority = 'protocol' | 'bulk';
 
 /**
  * Sends frames to other nodes. Delivery is unreliable. Frames to a connected peer stay in order, except when
@@ -58,7 +58,7 @@ export type Priority = 'protocol' | 'bulk';
  */
 export interface Network {
   /** Returns false if the frame was dropped because there is no link or the queue is full. */
-  send(to: NodeId, frame: Uint8Array, priority: Priority): boolean;
+  send(to: NodeId, frame: Uint8Array, priority: FramePriority): boolean;
   /**
    * Requests a link on behalf of `owner` and keeps retrying until that owner calls `disconnect`. Calls `done`
    * once, when the link is up or an attempt has failed, unless the owner has disconnected or made a new
@@ -82,8 +82,8 @@ export interface Clock {
 }
 
 /**
- * Signs and verifies asynchronously. Calls for the same peer complete in order. The simulator uses a
- * zero-cost oracle.
+ * Signs and verifies data asynchronously. Calls for the same peer complete in order. The simulator
+ * substitutes an implementation that does no real cryptography.
  */
 export interface Crypto {
   sign(bytes: Uint8Array, done: (signature: Uint8Array) => void): void;

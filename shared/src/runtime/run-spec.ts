@@ -13,11 +13,17 @@ import { decodeFrame } from '../wire/index.js';
  * signed room document.
  */
 export type Membership = {
-  /** The initial voters, and every node that has been given a server since in order to become a voter. */
+  /**
+   * The nodes that run a server process: the initial voters, and every node that has since started one in
+   * order to become a voter.
+   */
   readonly servers: readonly NodeId[];
-  /** Servers that have lost their vote, or never obtained it. They may still redirect clients, but other servers ignore them. */
+  /**
+   * Servers that have lost their vote, or never obtained it. They may still redirect clients, but other
+   * servers ignore them.
+   */
   readonly retired?: readonly NodeId[];
-  /** Whether only the servers take part. Otherwise any node may be a client. */
+  /** True if only the servers take part in the run. If false, any other node in the room may be a client. */
   readonly isGroup: boolean;
   /** Nodes that have been removed from the room, servers included. */
   readonly removed: readonly NodeId[];

@@ -1,34 +1,39 @@
 import {
+  type AdminAction,
   byzantineFaultsTolerated,
-  type ControlAction,
-  clientInstance,
-  type Delivery,
+  clientInstanceName,
+  type DeliveredBroadcast,
   type Effect,
   type InstanceName,
-  isDelivery,
+  isDeliveredBroadcast,
   isRecoveredDeliveries,
   type NodeId,
   nextUint32,
   type RandomState,
   type RequestId,
   seedRandom,
-  serverInstance,
+  serverInstanceName,
 } from '../core/index.js';
-import type { ByzantineSpec, FaultEntry } from '../faults/index.js';
-import type { ValueTally } from '../store/index.js';
-import { type LossReason, maxCommandTextLength, maxTallyEntries, type TraceBody } from '../trace/index.js';
+import type { ByzantineSpec, FaultWithId } from '../faults/index.js';
+import type { ChatValueCounts } from '../store/index.js';
+import {
+  type MessageLossReason,
+  maxChatValueCounts,
+  maxCommandTextLength,
+  type TraceEventBody,
+} from '../trace/index.js';
 import { type Frame, truncateText } from '../wire/index.js';
 import type { RunCheckpoint } from './checkpoint/types.js';
 import type { RuntimeContext } from './context.js';
 import { EquivocationDetector } from './evidence/equivocation-detector.js';
 import { Instance } from './instance.js';
 import type { LocalSnapshot } from './instance-context.js';
-import { maxSignaturesPerMessage, snapshotAbandonedMs } from './limits.js';
+import { maxSignaturesPerMessage, snapshotAbandonTimeoutMs } from './limits.js';
 import { ConnectionRequests } from './links/connection-requests.js';
-import { type FaultHit, FaultyLinks } from './links/faulty-links.js';
-import { Authorisation } from './messages/authorisation.js';
+import { type AppliedFault, FaultyLinks } from './links/faulty-links.js';
+import { SenderAuthorisation } from './messages/authorisation.js';
 import { type InboundItem, InboundPipeline } from './messages/inbound.js';
-import { messageId } from './messages/message-id.js';
+import { formatMessageId } from './messages/message-id.js';
 import { OutboundPipeline } from './messages/outbound.js';
 import { MessageSigner } from './messages/signing.js';
 import { Transmitter } from './messages/transmitter.js';
@@ -41,18 +46,23 @@ import { getInstanceDefinition, parseFrameMessage, type RunSpec } from './run-sp
 import { type OutgoingSnapshot, SnapshotExchange } from './snapshots/snapshot-exchange.js';
 import { ClockFaults } from './time/clock-faults.js';
 import { ClusterClock } from './time/cluster-clock.js';
-import { clockBoundOf, reportSpeed } from './time/speed.js';
-import { type ManualStep, MilestoneDetector, type PauseCondition, type StepError } from './time/stepping.js';
+import { getClockDriftBound, notifyServerOfClockSpeed } from './time/speed.js';
+import {
+  type ManualStep,
+  type ManualStepError,
+  MilestoneDetector,
+  type PauseCondition,
+} from './time/stepping.js';
 import { type RequestResult, UserRequests } from './user-requests.js';
 
-/** One run on one node. Owns the run's instances and handles all traffic between them and the network. */
+/** One execution of a protocol on one node. Owns its processes and connects them to the network. */
 export class Run {
   /** The node's local clock in this run, used by its processes and their timers. Clock faults apply to it. */
   readonly clock: ClusterClock;
   readonly spec: RunSpec;
   readonly #context: RuntimeContext;
   readonly #random: RandomState;
-  readonly #authorisation: Authorisation;
+  readonly #authorisation: SenderAuthorisation;
   readonly #links: FaultyLinks;
   readonly #signing: MessageSigner;
   readonly #transmitter: Transmitter;
@@ -79,7 +89,7 @@ export class Run {
     this.spec = spec;
     this.#context = context;
     this.#random = seedRandom(context.seed, spec.run);
-    this.#authorisation = new Authorisation(spec, context);
+    this.#authorisation = new SenderAuthorisation(spec, context);
     this.#links = new FaultyLinks(context.self, this.#random);
     this.clock = new ClusterClock(context.clock, context.clock.nowMs());
     this.#clockFaults = new ClockFaults(context.self, this.clock);
@@ -133,7 +143,7 @@ export class Run {
       spec,
       links: this.#links,
       colluders: () => this.#outbound.colluders,
-      trace: (body) => this.#trace(serverInstance, body),
+      trace: (body) => this.#trace(serverInstanceName, body),
       transitMs: (fullMs) => this.#transitMs(fullMs),
     });
     for (const name of spec.instances) this.#add(name);
@@ -160,7 +170,7 @@ export class Run {
     let waiting = instances.length;
     for (const instance of instances) {
       instance.start(() => {
-        reportSpeed(this, this.#context.clock);
+        notifyServerOfClockSpeed(this, this.#context.clock);
         for (const peer of this.#peersUp) {
           if (!this.#links.isPartitionedFrom(peer)) instance.dispatch({ type: 'peerUp', peer });
         }
@@ -251,14 +261,11 @@ export class Run {
     return this.#recentCommands.texts();
   }
 
-  /**
-   * The most common values among each sender's latest broadcast, with their counts. Empty if this node has no
-   * store.
-   */
-  get tally(): ValueTally {
-    const counts = this.#instances.get(serverInstance)?.tally() ?? [];
+  /** How many clients have each of the most common values as their latest broadcast. Empty with no store. */
+  get tally(): ChatValueCounts {
+    const counts = this.#instances.get(serverInstanceName)?.tally() ?? [];
     return counts
-      .slice(0, maxTallyEntries)
+      .slice(0, maxChatValueCounts)
       .map(([value, count]) => [truncateText(value, maxCommandTextLength), count]);
   }
 
@@ -280,7 +287,7 @@ export class Run {
   }
 
   /** Submits an administrator's request to the client `Process`. A successful result is empty. */
-  control(action: ControlAction, done: (answer: RequestResult) => void): RequestId | null {
+  control(action: AdminAction, done: (answer: RequestResult) => void): RequestId | null {
     if (!this.spec.protocol.voters.canChange) {
       done({ ok: false, error: 'unsupported' });
       return null;
@@ -296,10 +303,10 @@ export class Run {
   }
 
   #requestTarget(): Instance | undefined {
-    return this.#instances.get(clientInstance) ?? this.#instances.get(serverInstance);
+    return this.#instances.get(clientInstanceName) ?? this.#instances.get(serverInstanceName);
   }
 
-  /** Returns the ids of the messages that `step` can deliver or drop next. */
+  /** Returns the ids of the queued messages that the `step` method can deliver or drop next. */
   waitingMessages(): readonly string[] {
     return this.#inbound.nextMessageIds();
   }
@@ -307,35 +314,32 @@ export class Run {
   /**
    * Delivers or drops one message, or fires one timer, regardless of its due time. Returns null on success.
    */
-  step(step: ManualStep): StepError | null {
+  step(step: ManualStep): ManualStepError | null {
     if (step.kind === 'fire') {
       return this.#instances.get(step.instance)?.fireTimer(step.timer) === true ? null : 'not-pending';
     }
     return this.#inbound.deliverOrDrop(step.message, step.kind === 'lose');
   }
 
-  /** Calls `reached` once when this node's server reaches the milestone. Passing null cancels the watch. */
+  /** Calls `reached` once when this node's server meets the condition `until`. Passing null cancels it. */
   watchFor(until: PauseCondition | null, reached: () => void): void {
-    const server = this.#instances.get(serverInstance);
+    const server = this.#instances.get(serverInstanceName);
     this.#milestone = null;
     if (until === null || server === undefined) return;
     const watch = new MilestoneDetector(until, this.#context.self, server.observe(), this.spec.protocol);
     this.#milestone = { watch, reached };
   }
 
-  /**
-   * Emits the unsigned claims received from other nodes, and the text of new entries and proposals, to the
-   * trace.
-   */
+  /** Writes buffered data to the trace: values from peers' unsigned messages, and the text of commands. */
   flushReports(): void {
     this.#equivocationDetector.flushClaims();
     const written = this.#commandReporter.takeEvent();
-    if (written !== null) this.#trace(serverInstance, written);
-    for (const proposed of this.#proposalReporter.takeEvents()) this.#trace(serverInstance, proposed);
+    if (written !== null) this.#trace(serverInstanceName, written);
+    for (const proposed of this.#proposalReporter.takeEvents()) this.#trace(serverInstanceName, proposed);
   }
 
   #stepped(name: InstanceName, effects: readonly Effect<unknown>[]): void {
-    if (this.#milestone === null || name !== serverInstance) return;
+    if (this.#milestone === null || name !== serverInstanceName) return;
     const [{ watch, reached }, server] = [this.#milestone, this.#instances.get(name)];
     if (server === undefined || !watch.isReached(server.observe(), effects)) return;
     this.#milestone = null;
@@ -346,13 +350,13 @@ export class Run {
     this.#outbound.setByzantine(spec);
   }
 
-  setFaults(entries: readonly FaultEntry[]): void {
+  setFaults(entries: readonly FaultWithId[]): void {
     const before = new Map([...this.#peersUp].map((peer) => [peer, this.#links.isPartitionedFrom(peer)]));
     const cutBefore = this.#cutLinks();
     this.#links.replace(entries);
     const links = this.#cutLinks();
-    if (this.#instances.has(serverInstance) && links.join() !== cutBefore.join())
-      this.#trace(serverInstance, { type: 'cuts', links });
+    if (this.#instances.has(serverInstanceName) && links.join() !== cutBefore.join())
+      this.#trace(serverInstanceName, { type: 'cuts', links });
     this.#clockFaults.replace(entries);
     this.#inbound.dropCutMessages();
     this.#snapshots.dropCutFrames();
@@ -379,11 +383,12 @@ export class Run {
   }
 
   /**
-   * Reports that the node resumed or changed speed, which ends a leader's lease. A clock that an injected fault has slowed beyond the protocol's
-   * drift bound is exempt: its lease is already unsafe, and a class must be able to pause and discuss the stale read before it happens.
+   * Notifies the processes that the node resumed or changed speed, which ends a leader's lease. It is skipped
+   * if an injected fault has slowed the clock beyond the protocol's drift bound, so that students can pause
+   * and discuss the resulting stale read before it happens.
    */
   timeScaleChanged(): void {
-    if (!this.#clockFaults.isSlowerThan(clockBoundOf(this.spec))) this.clockJumped(0);
+    if (!this.#clockFaults.isSlowerThan(getClockDriftBound(this.spec))) this.clockJumped(0);
   }
 
   clockJumped(byMs: number): void {
@@ -397,14 +402,14 @@ export class Run {
   receive(from: NodeId, frame: Frame, bytes: Uint8Array): void {
     if (!this.#authorisation.permitsFrame(from, frame)) {
       if (frame.kind === 'message')
-        this.#lost(frame.to, messageId(from, frame), from, this.#context.self, 'unauthorised');
+        this.#lost(frame.to, formatMessageId(from, frame), from, this.#context.self, 'unauthorised');
       return;
     }
     if (frame.kind === 'snapshotChunk' || frame.kind === 'snapshotAck')
       return this.#snapshots.receive(from, frame, bytes.length);
     if (frame.kind !== 'message') return this.#equivocationDetector.receive(from, frame, bytes.length);
     if (this.#instances.get(frame.to)?.running === true) this.#inbound.receiveMessage(from, frame, bytes);
-    else this.#lost(frame.to, messageId(from, frame), from, this.#context.self, 'no-instance');
+    else this.#lost(frame.to, formatMessageId(from, frame), from, this.#context.self, 'no-instance');
   }
 
   #createConnectionRequests(name: InstanceName): ConnectionRequests {
@@ -438,10 +443,10 @@ export class Run {
       tracing: context.tracing,
       trace: (body) => this.#trace(name, body),
       committed: (entries) => this.#recentCommands.commit(entries),
-      entryIn: name === serverInstance ? (protocol.entryIn ?? null) : null,
+      entryIn: name === serverInstanceName ? (protocol.entryIn ?? null) : null,
       reportEntries: (entries) => this.#commandReporter.add(entries),
       onDiskWrite: (ops) => {
-        if (name === serverInstance) this.#proposalReporter.add(protocol.proposalsIn?.(ops) ?? []);
+        if (name === serverInstanceName) this.#proposalReporter.add(protocol.proposalsIn?.(ops) ?? []);
       },
       send: (to, target, message) => this.#send(name, to, target, message),
       overflow: (to) => this.#transmitter.traceOverflow(name, to),
@@ -475,7 +480,7 @@ export class Run {
     return instance;
   }
 
-  #trace(instance: InstanceName, body: TraceBody): void {
+  #trace(instance: InstanceName, body: TraceEventBody): void {
     const { run, protocol } = this.spec;
     const isReport = body.type === 'note' && protocol.invariants.evidenceNotes?.includes(body.code) === true;
     this.#context.trace(run, instance, isReport ? { ...body, isReport } : body);
@@ -505,11 +510,11 @@ export class Run {
   }
 
   #traceDeliveries(name: InstanceName, output: unknown): void {
-    const traceDelivery = (delivery: Delivery, isRecovered: boolean): void => {
+    const traceDelivery = (delivery: DeliveredBroadcast, isRecovered: boolean): void => {
       this.#trace(name, toDeliveryEvent(delivery, isRecovered));
       this.#recentCommands.deliver(delivery);
     };
-    if (isDelivery(output)) traceDelivery(output, false);
+    if (isDeliveredBroadcast(output)) traceDelivery(output, false);
     else if (isRecoveredDeliveries(output))
       for (const delivery of output.deliveries) traceDelivery(delivery, true);
   }
@@ -526,12 +531,12 @@ export class Run {
    * Sends a snapshot. A Byzantine node may withhold it, in which case its `Process` sees a failed transfer.
    */
   #sendSnapshot(name: InstanceName, to: NodeId, message: unknown, snapshot: LocalSnapshot): void {
-    const isCorrect = this.#outbound.colluders.length === 0 || name !== serverInstance;
+    const isCorrect = this.#outbound.colluders.length === 0 || name !== serverInstanceName;
     if (isCorrect) return this.#snapshots.send(name, to, message, snapshot);
     const outgoing = this.#outbound.mutateAnnouncement(name, to, message);
     const transfer = { name, to, announcement: message, snapshot };
     this.#withheldSnapshots.add(transfer);
-    this.#context.clock.schedule(outgoing?.afterMs ?? snapshotAbandonedMs, () => {
+    this.#context.clock.schedule(outgoing?.afterMs ?? snapshotAbandonTimeoutMs, () => {
       this.#withheldSnapshots.delete(transfer);
       if (this.#closed) return;
       if (outgoing === null) this.#instances.get(name)?.dispatch({ type: 'snapshotSent', to, ok: false });
@@ -539,11 +544,11 @@ export class Run {
     });
   }
 
-  #lost(name: InstanceName, message: string, from: NodeId, to: NodeId, reason: LossReason): void {
+  #lost(name: InstanceName, message: string, from: NodeId, to: NodeId, reason: MessageLossReason): void {
     this.#trace(name, { type: 'lost', message, from, to, reason });
   }
 
-  #traceFaultHits(name: InstanceName, message: string, hits: readonly FaultHit[]): void {
+  #traceFaultHits(name: InstanceName, message: string, hits: readonly AppliedFault[]): void {
     for (const { by, fault } of hits) this.#trace(name, { type: 'faultApplied', message, by, fault });
   }
 
@@ -554,7 +559,7 @@ export class Run {
 
   #deliver(name: InstanceName, from: NodeId, arrived: InboundItem): void {
     const { message } = arrived;
-    if (name === serverInstance) this.#equivocationDetector.observe(from, message);
+    if (name === serverInstanceName) this.#equivocationDetector.observe(from, message);
     if (arrived.snapshot !== null)
       return this.#instances.get(name)?.deliverSnapshot(from, message, arrived.snapshot);
     if (this.#context.tracing) {
@@ -565,7 +570,7 @@ export class Run {
         info: this.spec.protocol.describe(message),
       });
     }
-    if (name === serverInstance) this.#outbound.observe(message);
+    if (name === serverInstanceName) this.#outbound.observe(message);
     this.#instances.get(name)?.dispatch({ type: 'deliver', from, message }, arrived.frame);
   }
 }

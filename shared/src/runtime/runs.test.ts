@@ -1,5 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { harnessRun, messageFrame, RuntimeHarness, type ToyEffect } from '../sim/testing/index.js';
+import {
+  encodeTestMessageFrame,
+  harnessRunId,
+  RuntimeHarness,
+  type ToyEffect,
+} from '../sim/testing/index.js';
 import { decodeResult, encodeEnvelope, encodeOpenSession, encodeOperation } from '../store/index.js';
 import { encodeFrame, maxFrameBytes } from '../wire/index.js';
 import { maxPendingRequests } from './limits.js';
@@ -8,7 +13,7 @@ const say = (text: string): unknown => ({ type: 'say', text });
 const get = (path: string): Uint8Array => encodeOperation({ op: 'get', path });
 
 describe('starting a run', () => {
-  it('waits for the disk and calls ready when all instances have started', () => {
+  it('calls the `ready` callback only after the disk is open and all processes have started', () => {
     const harness = new RuntimeHarness({ nodes: 1 });
     const node = harness.node(1);
     node.boot();
@@ -54,7 +59,7 @@ describe('starting a run', () => {
     expect(harness.node(1).steps[0]?.event.type).toBe('start');
   });
 
-  it('restores the store from the snapshot on disk and traces its digest immediately', () => {
+  it('restores the store from the snapshot on disk and immediately traces the store’s hash', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     const node = harness.node(1);
     node.performEffects([
@@ -63,7 +68,7 @@ describe('starting a run', () => {
     ]);
     harness.run(20);
     expect(node.eventsOfType('snapshotTaken')).toHaveLength(1);
-    const digest = node.runtime.run(harnessRun)?.instance('server')?.digest;
+    const digest = node.runtime.run(harnessRunId)?.instance('server')?.digest;
     node.crash();
     node.trace = [];
     node.boot();
@@ -71,7 +76,7 @@ describe('starting a run', () => {
     harness.run(20);
     expect(node.traced('applied')).toMatchObject([{ first: 1, last: 1, digest }]);
     expect(node.eventsOfType('start')[1]?.disk.snapshot).toEqual({ index: 1, meta: { epoch: 1 } });
-    expect(node.runtime.run(harnessRun)?.instance('server')?.digest).toBe(digest);
+    expect(node.runtime.run(harnessRunId)?.instance('server')?.digest).toBe(digest);
     node.performEffects([{ type: 'query', query: 1, operation: get('/a'), atIndex: 1 }]);
     expect(node.eventsOfType('queried')).toHaveLength(1);
   });
@@ -118,7 +123,7 @@ describe('messages without a recipient', () => {
   it('drops frames of unknown and stopped runs', () => {
     const harness = new RuntimeHarness({ nodes: 2, transitMs: 20 }).start();
     harness.node(2).sendText(harness.node(1), 'of the old run');
-    harness.node(1).runtime.stopRun(harnessRun);
+    harness.node(1).runtime.stopRun(harnessRunId);
     harness.startRun(harness.node(1), { run: 'run2' });
     harness.run(15);
     harness.node(1).injectMessage('n2', say('of no run'), 'server', 'run3');
@@ -142,24 +147,24 @@ describe('messages without a recipient', () => {
     expect(harness.node(1).violations).toEqual([]);
   });
 
-  it("never sends a stopped run's held messages, even when its writes complete", () => {
+  it('never sends a stopped run’s messages that were waiting for a disk write, even when the write completes', () => {
     const harness = new RuntimeHarness({ nodes: 2, flushMs: 50 }).start();
     harness.node(1).performEffects([
       { type: 'persist', write: 1, ops: [] },
       { type: 'send', to: 'n2', message: { type: 'say', text: 'promise' }, after: 1 },
     ]);
-    harness.node(1).runtime.stopRun(harnessRun);
+    harness.node(1).runtime.stopRun(harnessRunId);
     harness.run(200);
     expect(harness.node(2).texts()).toEqual([]);
   });
 });
 
 describe('invalid frames', () => {
-  const wrongVersion = messageFrame(say('x'));
+  const wrongVersion = encodeTestMessageFrame(say('x'));
   wrongVersion[0] = 99;
   const chunk = {
     kind: 'snapshotChunk',
-    run: harnessRun,
+    run: harnessRunId,
     to: 'server',
     transfer: 1,
     offset: 0,
@@ -170,7 +175,7 @@ describe('invalid frames', () => {
     ['is empty', new Uint8Array()],
     ['has another version', wrongVersion],
     ['is oversized', new Uint8Array(maxFrameBytes + 1).fill(1)],
-    ['is not a message of the protocol', messageFrame({ type: 'nonsense' })],
+    ['is not a message of the protocol', encodeTestMessageFrame({ type: 'nonsense' })],
     [
       'has an invalid snapshot announcement',
       encodeFrame({ ...chunk, data: Uint8Array.of(1), announcement: 'nonsense' }),
@@ -197,7 +202,7 @@ describe('user requests', () => {
       operation: encodeOperation({ op: 'put', path: '/a', value: 5 }),
     });
 
-  it('applies a write to the store, answers it once and shows it to a later read', () => {
+  it('a write is applied to the store, answered once and visible to a later read', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     const opened = harness.node(1).request('propose', openSession);
     const written = harness.node(1).request('propose', put(1));
@@ -209,7 +214,7 @@ describe('user requests', () => {
     ]);
   });
 
-  it('uses only the first of two answers', () => {
+  it('only the first answer is used if the process answers a request twice', () => {
     const on = {
       propose: [
         { type: 'refuse', request: 1, error: 'timeout' },
@@ -238,24 +243,24 @@ describe('user requests', () => {
     return node;
   };
 
-  it.each(['stopRun', 'close'] as const)('fails a pending request with stopped on %s', (how) => {
+  it.each(['stopRun', 'close'] as const)('a pending request fails with a `stopped` error on %s', (how) => {
     const node = startClientOnly(new RuntimeHarness({ nodes: 1 }));
     const answers = node.request('propose', openSession);
     expect(answers).toEqual([]);
     if (how === 'close') node.runtime.close();
-    else node.runtime.stopRun(harnessRun);
+    else node.runtime.stopRun(harnessRunId);
     expect(answers).toEqual([{ ok: false, error: 'stopped' }]);
     expect(node.request('read', openSession)).toEqual([{ ok: false, error: 'stopped' }]);
   });
 
-  it('fails a pending request with stopped when the node fails', () => {
+  it('a pending request fails with a `stopped` error when the node crashes', () => {
     const node = startClientOnly(new RuntimeHarness({ nodes: 1 }));
     const answers = node.request('propose', openSession);
     node.injectMessage('n2', { type: 'break', rule: 'x' }, 'client');
     expect(answers).toEqual([{ ok: false, error: 'stopped' }]);
   });
 
-  it('rejects a request over the limit with busy immediately', () => {
+  it('a request fails immediately with a `busy` error if too many are pending', () => {
     const node = startClientOnly(new RuntimeHarness({ nodes: 1 }));
     const open = Array.from({ length: maxPendingRequests }, () => node.request('read', openSession));
     expect(node.request('read', openSession)).toEqual([{ ok: false, error: 'busy' }]);
@@ -269,7 +274,7 @@ describe('the store', () => {
     entries: indexes.map((index) => ({ index, epoch: 1, command: null })),
   });
 
-  it('answers a commit with one outcome per entry and the final digest', () => {
+  it('responds to a `commit` effect with one result per entry and the store’s hash after the last entry', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
     for (const node of harness.nodes) node.performEffects([commit(1, 2), commit(3)]);
     const [first, second] = harness.node(1).eventsOfType('executed');
@@ -279,7 +284,7 @@ describe('the store', () => {
     expect(harness.node(2).eventsOfType('executed')[1]?.digest).toBe(second?.digest);
   });
 
-  it('runs a query only after applying the index that it waits for', () => {
+  it('answers a query only after it has applied the log index that the query specifies', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     harness
       .node(1)

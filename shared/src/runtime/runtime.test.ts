@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import type { AnyProtocol, Delivery } from '../core/index.js';
+import type { AnyProtocol, DeliveredBroadcast } from '../core/index.js';
 import { parseFault } from '../faults/index.js';
 import {
   type HarnessNode,
-  harnessRun,
+  harnessRunId,
   RuntimeHarness,
   type ToyEffect,
   toyProtocol,
-  withProcess,
+  withModifiedProcess,
 } from '../sim/testing/index.js';
-import { type TraceEvent, unlimitedTrace } from '../trace/index.js';
+import { type TraceEvent, unlimitedTraceLimits } from '../trace/index.js';
 import { encodeFrame } from '../wire/index.js';
 
 const send = (to: string, text: string): ToyEffect => ({ type: 'send', to, message: { type: 'say', text } });
@@ -28,14 +28,14 @@ describe('a closed runtime', () => {
     expect(harness.node(1).violations).toEqual([]);
   });
 
-  it('fails a request with stopped, even when it is retried from the callback', () => {
+  it('fails a request with a `stopped` error, even when the request is retried from its callback', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     const { runtime } = harness.node(1);
     harness.startRun(harness.node(1), { instances: ['client'] });
     harness.run(10);
     const answers: unknown[] = [];
     const ask = (): void => {
-      runtime.request(harnessRun, 'read', new Uint8Array(), (answer) => {
+      runtime.request(harnessRunId, 'read', new Uint8Array(), (answer) => {
         answers.push(answer);
         if (answers.length < 3) ask();
       });
@@ -46,7 +46,7 @@ describe('a closed runtime', () => {
   });
 });
 
-describe('runs', () => {
+describe('managing protocol runs', () => {
   it('ignores calls for an unknown run', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     const { runtime } = harness.node(1);
@@ -58,7 +58,7 @@ describe('runs', () => {
     expect([harness.node(1).failures, runtime.run('none')]).toEqual([[], undefined]);
   });
 
-  it('adds instances to a running run and reports connected peers to them without restarting the others', () => {
+  it('adds processes to a run in progress without restarting the existing ones', () => {
     const harness = new RuntimeHarness({ nodes: 3 }).start();
     const node = harness.node(1);
     harness.startRun(node, { run: 'run2', instances: ['client'] });
@@ -73,7 +73,7 @@ describe('runs', () => {
     expect(node.eventsOfType('peerUp').map(({ peer }) => peer)).toEqual(['n2']);
   });
 
-  it('calls ready once, after the last instance has started', () => {
+  it('calls the `ready` callback once, after the last process has started', () => {
     const harness = new RuntimeHarness({ nodes: 1 });
     const node = harness.node(1);
     node.boot();
@@ -83,16 +83,16 @@ describe('runs', () => {
     expect(startedBy).toEqual([[1, 1]]);
   });
 
-  it('rejects requests and steps in a run without a server or client', () => {
+  it('rejects user requests and manual steps if the node runs neither a server nor a client', () => {
     const harness = new RuntimeHarness({ nodes: 1 });
     const node = harness.node(1);
     node.boot();
     harness.startRun(node, { instances: [] });
     expect(node.request('read', new Uint8Array())).toEqual([{ ok: false, error: 'stopped' }]);
-    node.runtime.pauseAt(harnessRun, { milestone: 'commit', committed: 0 }, () => undefined);
+    node.runtime.pauseAt(harnessRunId, { milestone: 'commit', committed: 0 }, () => undefined);
     node.runtime.setTimeScale(1, true);
     const fire = { kind: 'fire', instance: 'server', timer: 't' } as const;
-    expect(node.runtime.step(harnessRun, fire)).toBe('not-pending');
+    expect(node.runtime.step(harnessRunId, fire)).toBe('not-pending');
   });
 
   it("passes an administrator's request to the client if the protocol supports changing voters", () => {
@@ -101,7 +101,7 @@ describe('runs', () => {
     harness.startRun(harness.node(1), { protocol });
     harness.run(10);
     const action = { kind: 'transferLeadership', to: 'n2' } as const;
-    harness.node(1).runtime.control(harnessRun, action, () => undefined);
+    harness.node(1).runtime.control(harnessRunId, action, () => undefined);
     expect(harness.node(1).eventsOfType('control', 'client')).toMatchObject([{ action }]);
   });
 });
@@ -112,7 +112,7 @@ describe('fatal node failures', () => {
       nodes: 1,
       runtime: {
         onIndicate: () => {
-          harness.node(1).runtime.stopRun(harnessRun);
+          harness.node(1).runtime.stopRun(harnessRunId);
           throw new Error('the page has failed');
         },
       },
@@ -122,7 +122,7 @@ describe('fatal node failures', () => {
     expect(harness.node(1).traced('crashed')).toMatchObject([{ run: '' }]);
   });
 
-  it('dispatches no further events after a failure while handling clockJumped', () => {
+  it('the runtime dispatches no further events after a process fails on a `clockJumped` event', () => {
     const broken: ToyEffect = { type: 'takeSnapshot', index: 9, meta: null, ops: [] };
     const harness = new RuntimeHarness({ nodes: 1, toy: { on: { clockJumped: [broken] } } }).start();
     const node = harness.node(1);
@@ -135,7 +135,7 @@ describe('fatal node failures', () => {
     expect(node.steps.map(({ event }) => event.type)).toEqual(['clockJumped']);
   });
 
-  it('does not start a process whose disk was still opening at the failure', () => {
+  it('a process whose disk was still opening when the node failed is never started', () => {
     const broken: ToyEffect = { type: 'takeSnapshot', index: 9, meta: null, ops: [] };
     const harness = new RuntimeHarness({ nodes: 1, toy: { on: { clockJumped: [broken] } } }).start();
     const node = harness.node(1);
@@ -146,7 +146,7 @@ describe('fatal node failures', () => {
     expect(node.steps.map(({ event }) => event.type)).toEqual(['clockJumped']);
   });
 
-  it('fails when the disk cannot be opened or cannot write a snapshot', () => {
+  it('the node fails when the disk cannot be opened or cannot write a snapshot', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
     const [opening, writing] = [harness.node(1), harness.node(2)];
     for (const { disk } of harness.nodes) disk.failNext();
@@ -170,13 +170,13 @@ describe('fatal node failures', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     harness.node(1).disk.failNext();
     harness.node(1).performEffects([effect]);
-    harness.node(1).runtime.stopRun(harnessRun);
+    harness.node(1).runtime.stopRun(harnessRunId);
     harness.run(50);
     expect(harness.node(1).failures).toEqual([]);
   });
 
-  it('fails at the next trace flush when the state cannot be observed', () => {
-    const protocol = withProcess(toyProtocol, 'server', ({ observe }) => ({
+  it('the node fails at the next trace flush if the process’s `observe` method throws', () => {
+    const protocol = withModifiedProcess(toyProtocol, 'server', ({ observe }) => ({
       leadershipStatus: () => ({ role: 'toy', epoch: 1, leader: null }),
       observe,
     }));
@@ -213,7 +213,7 @@ describe('tracing', () => {
     expect(batches).toEqual([]);
     harness.run(200);
     expect(batches).toHaveLength(1);
-    node.runtime.configureTrace(40, unlimitedTrace);
+    node.runtime.configureTrace(40, unlimitedTraceLimits);
     node.performEffects([note]);
     harness.run(39);
     expect(batches).toHaveLength(1);
@@ -223,34 +223,34 @@ describe('tracing', () => {
 
   it('applies changed trace rate limits', () => {
     const { harness, node, traced } = batching();
-    node.runtime.configureTrace(10, { ...unlimitedTrace, eventsBurst: 3, eventsPerSecond: 0 });
+    node.runtime.configureTrace(10, { ...unlimitedTraceLimits, eventsBurst: 3, eventsPerSecond: 0 });
     for (let i = 0; i < 9; i++) node.performEffects([note]);
     harness.run(20);
     expect(traced('note').length).toBeLessThanOrEqual(3);
   });
 
-  it('emits a state event only for instances whose state changed', () => {
+  it('emits a `state` event only for processes whose state has changed', () => {
     const { harness, node, traced } = batching();
     node.performEffects([note], 'client');
     harness.run(50);
     expect(traced('state').map(({ instance }) => instance)).toEqual(['client']);
   });
 
-  it('emits keyframes only for instances that have started', () => {
+  it('emits full-state (keyframe) events only for processes that have started', () => {
     const { harness, node, traced } = batching();
     harness.startRun(node, { run: 'run2' });
     node.runtime.emitKeyframes();
     harness.run(50);
     expect(traced('keyframe').map(({ run, instance }) => `${run} ${instance}`)).toEqual([
-      `${harnessRun} server`,
-      `${harnessRun} client`,
+      `${harnessRunId} server`,
+      `${harnessRunId} client`,
     ]);
   });
 
-  it('traces link changes and messages lost to a drop or a missing link', () => {
+  it('traces link changes, and messages that are lost to an injected fault or a missing link', () => {
     const { harness, node, traced } = batching();
     node.runtime.peerDown('n2');
-    node.runtime.setFaults(harnessRun, [
+    node.runtime.setFaults(harnessRunId, [
       { id: 'f', fault: parseFault({ kind: 'drop', from: 'n1', to: 'n2' }) },
     ]);
     node.performEffects([send('n2', 'dropped'), send('n9', 'no such node')]);
@@ -264,9 +264,9 @@ describe('tracing', () => {
     ]);
   });
 
-  it('traces both new and recovered broadcast deliveries', () => {
+  it('traces both new broadcast deliveries and those recovered from disk after a restart', () => {
     const { harness, node, traced } = batching();
-    const delivery = (sequence: number): Delivery => ({
+    const delivery = (sequence: number): DeliveredBroadcast => ({
       type: 'delivery',
       origin: 'n2',
       originIncarnation: 3,
@@ -286,7 +286,7 @@ describe('tracing', () => {
     ]);
   });
 
-  it('traces the unsigned claims received by the server once', () => {
+  it('traces each value that a peer asserts in an unsigned message only once', () => {
     const invariants = {
       ...toyProtocol.invariants,
       claims: (message: unknown, self: string) => [
@@ -302,7 +302,7 @@ describe('tracing', () => {
     ]);
   });
 
-  it('does not trace a stale non-message frame as a lost message', () => {
+  it('does not trace a snapshot acknowledgement for an unknown run as a lost message', () => {
     const { harness, node, traced } = batching();
     const ack = {
       kind: 'snapshotAck',

@@ -1,35 +1,38 @@
 import type {
+  AdminAction,
   ClientNotification,
-  ControlAction,
   InstanceName,
   NodeId,
   RequestId,
   RunId,
 } from '../core/index.js';
-import type { ByzantineSpec, FaultEntry } from '../faults/index.js';
-import { type TraceBody, type TraceEvent, type TraceLimits, TraceRecorder } from '../trace/index.js';
+import type { ByzantineSpec, FaultWithId } from '../faults/index.js';
+import { type TraceEvent, type TraceEventBody, type TraceLimits, TraceRecorder } from '../trace/index.js';
 import { decodeFrame, encodeFrame, type Frame } from '../wire/index.js';
-import type { RuntimeContext, RuntimePorts, StepObserver } from './context.js';
+import type { RuntimeContext, RuntimePlatformServices, StepObserver } from './context.js';
 import type { EquivocationProof } from './evidence/statements.js';
 import type { Instance } from './instance.js';
-import { clockStallThresholdMs, sleepThresholdMs, watchdogIntervalMs } from './limits.js';
-import { messageId } from './messages/message-id.js';
-import type { InputLimits, InputRecording } from './record/input-recording.js';
+import { clockStallThresholdMs, sleepCheckIntervalMs, sleepThresholdMs } from './limits.js';
+import { formatMessageId } from './messages/message-id.js';
+import type { InputRecording, InputRecordingLimits } from './record/input-recording.js';
 import type { CreateRun, Run } from './run.js';
 import type { Membership, RunSpec } from './run-spec.js';
-import { type Cancel, ClusterClock } from './time/cluster-clock.js';
-import { reportSpeed } from './time/speed.js';
-import type { ManualStep, PauseCondition, StepError } from './time/stepping.js';
+import { type CancelCallback, ClusterClock } from './time/cluster-clock.js';
+import { notifyServerOfClockSpeed } from './time/speed.js';
+import type { ManualStep, ManualStepError, PauseCondition } from './time/stepping.js';
 import type { RequestResult } from './user-requests.js';
 
 export type RuntimeOptions = {
   readonly self: NodeId;
-  /** The room code, which is included in every signed statement. */
+  /**
+   * The code with which tabs join this room. Every signature covers it, so that a signed statement is not
+   * valid in another room.
+   */
   readonly room?: string;
   /** The incarnation number, which increases each time this node's runtime starts. */
   readonly incarnation: number;
   readonly seed: number;
-  readonly ports: RuntimePorts;
+  readonly ports: RuntimePlatformServices;
   /** Creates a `Run`. Injected so that a page can load that code after joining its room. */
   readonly createRun: CreateRun;
   /** Returns Unix time in ms. Used only for trace timestamps. */
@@ -55,10 +58,13 @@ export type RuntimeOptions = {
    * If set, each instance records its latest events, within these limits, together with the state that
    * preceded them.
    */
-  readonly recordInputs?: InputLimits;
+  readonly recordInputs?: InputRecordingLimits;
   /** Returns whether another node may request a change of voters or leader. By default any node may. */
   readonly isAdministrator?: (node: NodeId) => boolean;
-  /** Returns a run's current membership. If there is none, the initial voters are its only servers and any node may be a client. */
+  /**
+   * Returns a run's current membership. If there is none, the initial voters are its only servers and any
+   * node may be a client.
+   */
   readonly membershipOf?: (run: RunId) => Membership | null;
 };
 
@@ -83,8 +89,8 @@ export class Runtime {
   readonly #peersUp = new Set<NodeId>();
   #lastSeenMs: number;
   #lastDateMs: number;
-  #cancelWatchdog: Cancel | null = null;
-  #cancelTrace: Cancel | null = null;
+  #cancelWatchdog: CancelCallback | null = null;
+  #cancelTrace: CancelCallback | null = null;
   #closed = false;
   #traceEveryMs: number;
 
@@ -166,8 +172,8 @@ export class Runtime {
   }
 
   /**
-   * The internal state that `takeCheckpoint` saves and `restoreRuntime` fills. `hasPendingTrace` is true while a trace
-   * flush is scheduled.
+   * The internal state that `takeCheckpoint` saves and `restoreRuntime` fills. `hasPendingTrace` is true
+   * while a trace flush is scheduled.
    */
   get internals(): RuntimeInternals {
     const hasPendingTrace = this.#cancelTrace !== null;
@@ -197,7 +203,7 @@ export class Runtime {
   }
 
   /** Submits an administrator's request to change the voters or the leader. Calls `done` exactly once. */
-  control(id: RunId, action: ControlAction, done: (answer: RequestResult) => void): RequestId | null {
+  control(id: RunId, action: AdminAction, done: (answer: RequestResult) => void): RequestId | null {
     return this.#findRunOrFail(id, done)?.control(action, done) ?? null;
   }
 
@@ -249,7 +255,7 @@ export class Runtime {
     this.#runs.get(id)?.setByzantine(spec);
   }
 
-  setFaults(id: RunId, entries: readonly FaultEntry[]): void {
+  setFaults(id: RunId, entries: readonly FaultWithId[]): void {
     this.#runs.get(id)?.setFaults(entries);
   }
 
@@ -267,26 +273,29 @@ export class Runtime {
     for (const run of this.#runs.values()) run.timeScaleChanged();
   }
 
-  /** The clock is stopped while the servers convert their deadlines, so that no time passes at a speed they have not been given yet. */
+  /**
+   * Applies a new speed and pause state, and notifies the servers. The clock is stopped while they adjust
+   * their deadlines, so that no time passes at a speed that they do not know yet.
+   */
   #changeSpeed(timeScale: number, paused: boolean): void {
     // Sleep is not detected while the clock is stopped.
     this.#detectSleep();
     this.#clock.setPaused(true);
     this.#clock.setTimeScale(timeScale);
-    for (const run of this.#runs.values()) reportSpeed(run, { timeScale, paused });
+    for (const run of this.#runs.values()) notifyServerOfClockSpeed(run, { timeScale, paused });
     this.#clock.setPaused(paused);
   }
 
   /** Performs a single step in a paused run. Returns null on success. */
-  step(id: RunId, step: ManualStep): StepError | null {
+  step(id: RunId, step: ManualStep): ManualStepError | null {
     if (!this.#clock.paused) return 'not-paused';
     const run = this.#runs.get(id);
     return run === undefined ? 'not-pending' : run.step(step);
   }
 
   /**
-   * Pauses this node as soon as its server reaches the milestone, then calls `reached` once. Passing null
-   * cancels the watch. Other nodes keep running until they are paused too.
+   * Pauses this node as soon as its server meets the condition `until`, such as a new commit, then calls
+   * `reached` once. Passing null cancels the condition. Other nodes keep running until they are paused too.
    */
   pauseAt(id: RunId, until: PauseCondition | null, reached: () => void): void {
     this.#runs.get(id)?.watchFor(until, () => {
@@ -347,7 +356,7 @@ export class Runtime {
    */
   #dropStale(from: NodeId, frame: Frame): void {
     if (frame.kind !== 'message') return;
-    const message = messageId(from, frame);
+    const message = formatMessageId(from, frame);
     this.#trace(frame.run, frame.to, {
       type: 'lost',
       message,
@@ -386,7 +395,7 @@ export class Runtime {
   }
 
   #scheduleWatchdog(): void {
-    this.#cancelWatchdog = this.#options.ports.clock.schedule(watchdogIntervalMs, () => {
+    this.#cancelWatchdog = this.#options.ports.clock.schedule(sleepCheckIntervalMs, () => {
       this.#detectSleep();
       if (!this.#closed) this.#scheduleWatchdog();
     });
@@ -397,7 +406,7 @@ export class Runtime {
     this.#trace(run, '', { type: 'pace', timeScale, paused });
   }
 
-  #trace(run: RunId, instance: InstanceName, body: TraceBody): void {
+  #trace(run: RunId, instance: InstanceName, body: TraceEventBody): void {
     if (this.#options.onTrace === null) return;
     this.#recorder.record(run, instance, this.#clock.nowMs(), body);
     this.#scheduleFlush();

@@ -10,7 +10,7 @@ export type RequestResult =
  * The checkpoint of `UserRequests`: the next id and the pending ids in ascending order. Callbacks are not
  * saved.
  */
-export type RequestsCheckpoint = { readonly next: RequestId; readonly open: readonly RequestId[] };
+export type UserRequestsCheckpoint = { readonly next: RequestId; readonly open: readonly RequestId[] };
 
 /** Tracks the pending requests that this node's users have submitted to a run. */
 export class UserRequests {
@@ -19,8 +19,9 @@ export class UserRequests {
   #closed = false;
 
   /**
-   * Assigns a request id and calls `dispatch` to pass the request to `target`, which is undefined if this
-   * node has no suitable instance. Returns the id, or null if the request was rejected immediately.
+   * Assigns a request id and calls `dispatch` to pass the request to the protocol process `target`, which is
+   * undefined if this node runs none that can handle it. Returns the id, or null if the request was rejected
+   * immediately.
    */
   submit(
     target: Instance | undefined,
@@ -40,11 +41,11 @@ export class UserRequests {
     if (this.#pending.has(request)) this.#pending.set(request, done);
   }
 
-  checkpoint(): RequestsCheckpoint {
+  checkpoint(): UserRequestsCheckpoint {
     return { next: this.#next, open: [...this.#pending.keys()] };
   }
 
-  restore({ next, open }: RequestsCheckpoint): void {
+  restore({ next, open }: UserRequestsCheckpoint): void {
     this.#next = next;
     for (const request of open) this.#pending.set(request, () => undefined);
   }
@@ -56,7 +57,7 @@ export class UserRequests {
     done(typeof answer === 'string' ? { ok: false, error: answer } : { ok: true, result: answer });
   }
 
-  /** Fails all pending and future requests with `stopped`. */
+  /** Fails all pending and future requests with a `stopped` error. */
   close(): void {
     this.#closed = true;
     for (const done of [...this.#pending.values()]) done({ ok: false, error: 'stopped' });

@@ -1,14 +1,19 @@
 import { type NodeId, type Observation, unreachable } from '../core/index.js';
 import type { Json } from '../store/index.js';
-import { type DriverAnswer, DriverError, type NodeView, type ScenarioDriver } from './driver.js';
+import {
+  DriverError,
+  type ObservableNodeState,
+  type ScenarioDriver,
+  type ScenarioRequestAnswer,
+} from './driver.js';
 import { type NodeResolver, NoMatchingNodeError } from './node-resolver.js';
-import type { Condition, ExpectedAnswer } from './steps.js';
+import type { ExpectedAnswer, ScenarioCondition } from './steps.js';
 
 /** The state against which conditions are evaluated. A request's answer is null until it arrives. */
-export type ConditionContext = {
+export type ConditionEvaluationContext = {
   readonly driver: ScenarioDriver;
   readonly resolver: NodeResolver;
-  readonly answers: ReadonlyMap<string, DriverAnswer | null>;
+  readonly answers: ReadonlyMap<string, ScenarioRequestAnswer | null>;
 };
 
 /** Whether a condition holds, and a description of the actual state for failure messages. */
@@ -18,7 +23,10 @@ export type ConditionResult = { readonly holds: boolean; readonly found: string 
  * Evaluates a condition against the current cluster. Throws a `DriverError` if the condition is invalid for
  * this cluster.
  */
-export function evaluateCondition(condition: Condition, context: ConditionContext): ConditionResult {
+export function evaluateCondition(
+  condition: ScenarioCondition,
+  context: ConditionEvaluationContext,
+): ConditionResult {
   try {
     return evaluate(condition, context);
   } catch (error) {
@@ -28,7 +36,7 @@ export function evaluateCondition(condition: Condition, context: ConditionContex
   }
 }
 
-function evaluate(condition: Condition, context: ConditionContext): ConditionResult {
+function evaluate(condition: ScenarioCondition, context: ConditionEvaluationContext): ConditionResult {
   switch (condition.type) {
     case 'not': {
       const { holds, found } = evaluateCondition(condition.condition, context);
@@ -92,7 +100,7 @@ function evaluate(condition: Condition, context: ConditionContext): ConditionRes
 }
 
 /** Describes a request's answer for the transcript. */
-export function describeAnswer(answer: DriverAnswer): string {
+export function describeRequestAnswer(answer: ScenarioRequestAnswer): string {
   if (!answer.ok) return `refused: ${answer.error}`;
   const { result } = answer;
   if (result === null) return 'accepted';
@@ -119,8 +127,8 @@ export function describeAnswer(answer: DriverAnswer): string {
 
 function every(
   nodes: readonly NodeId[],
-  { driver }: ConditionContext,
-  evaluateOne: (view: NodeView, id: NodeId) => ConditionResult,
+  { driver }: ConditionEvaluationContext,
+  evaluateOne: (view: ObservableNodeState, id: NodeId) => ConditionResult,
 ): ConditionResult {
   const results = nodes.map((id) => evaluateOne(driver.inspect(id), id));
   const failed = results.filter(({ holds }) => !holds);
@@ -128,7 +136,7 @@ function every(
   return { holds: failed.length === 0, found: reported.map(({ found }) => found).join(', ') };
 }
 
-function evaluateLeads(among: readonly NodeId[], { resolver }: ConditionContext): ConditionResult {
+function evaluateLeads(among: readonly NodeId[], { resolver }: ConditionEvaluationContext): ConditionResult {
   const leaders = resolver.leaders().filter((id) => among.includes(id));
   return {
     holds: leaders.length > 0,
@@ -136,12 +144,12 @@ function evaluateLeads(among: readonly NodeId[], { resolver }: ConditionContext)
   };
 }
 
-function roleOf({ up, observation }: NodeView): string {
+function roleOf({ up, observation }: ObservableNodeState): string {
   if (!up) return 'down';
   return observation?.role ?? 'starting';
 }
 
-function isIn(role: string, view: NodeView): boolean {
+function isIn(role: string, view: ObservableNodeState): boolean {
   return role === 'up' ? view.up : roleOf(view) === role;
 }
 
@@ -156,7 +164,7 @@ function fieldOf(observation: Observation, field: string): string | number | boo
   throw new DriverError(`nodes of this protocol have no ${field}: write ${names}`);
 }
 
-function describeHeld(path: string, held: ReturnType<NodeView['value']>): string {
+function describeHeld(path: string, held: ReturnType<ObservableNodeState['value']>): string {
   if (held === null) return 'is down';
   if (held.version === 0) return `has no ${path}`;
   return `has ${path} = ${JSON.stringify(held.value)} version ${held.version}`;
@@ -170,7 +178,7 @@ function isSame(a: Json, b: Json): boolean {
 function evaluateSame(
   what: 'log' | 'store',
   nodes: readonly NodeId[],
-  { driver }: ConditionContext,
+  { driver }: ConditionEvaluationContext,
 ): ConditionResult {
   const views = nodes.map((id) => ({ id, ...driver.inspect(id) }));
   // Each node compacts its log independently, so compare only the range that all of them still have.
@@ -184,8 +192,8 @@ function evaluateSame(
 }
 
 /**
- * Describes a log by the epoch of each index range. By the Log Matching property, equal descriptions mean
- * equal logs.
+ * Describes a log as ranges of indices, each with the epoch (term) of its entries. By the Log Matching
+ * property, equal descriptions mean equal logs.
  */
 function describeLog({ lastIndex, logEpochs }: Observation, fromIndex: number): string {
   const runs = logEpochs.flatMap(([first, epoch], at) => {
@@ -195,20 +203,22 @@ function describeLog({ lastIndex, logEpochs }: Observation, fromIndex: number): 
   return runs.length === 0 ? `no entries beyond ${lastIndex}` : `entries ${runs.join(', ')}`;
 }
 
-function answerTo(request: string, { answers }: ConditionContext): DriverAnswer | null {
+function answerTo(request: string, { answers }: ConditionEvaluationContext): ScenarioRequestAnswer | null {
   const answer = answers.get(request);
   if (answer !== undefined) return answer;
   throw new DriverError(`no request is called ${request}: write as ${request} after one`);
 }
 
-function describeAnswerTo(request: string, answer: DriverAnswer | null): string {
-  return answer === null ? `${request} is not answered` : `${request} is answered: ${describeAnswer(answer)}`;
+function describeAnswerTo(request: string, answer: ScenarioRequestAnswer | null): string {
+  return answer === null
+    ? `${request} is not answered`
+    : `${request} is answered: ${describeRequestAnswer(answer)}`;
 }
 
 function evaluateAnswered(
   request: string,
   expected: ExpectedAnswer | null,
-  context: ConditionContext,
+  context: ConditionEvaluationContext,
 ): ConditionResult {
   const answer = answerTo(request, context);
   const found = describeAnswerTo(request, answer);

@@ -1,5 +1,5 @@
-import type { MessageInfo, NodeId, Observation, RequestError, Violation } from '../core/index.js';
-import type { BasicCommand, CommandResult, Json } from '../store/index.js';
+import type { MessageDisplayInfo, NodeId, Observation, RequestError, Violation } from '../core/index.js';
+import type { BasicStoreCommand, CommandResult, Json } from '../store/index.js';
 import type { TraceEvent } from '../trace/index.js';
 
 /** Thrown when a scenario step cannot be performed. The message says why and what to do instead. */
@@ -7,14 +7,14 @@ export class DriverError extends Error {
   override readonly name = 'DriverError';
 }
 
-export type ClusterSpec = {
+export type ScenarioClusterSpec = {
   readonly nodes: number;
   readonly protocol: string;
   readonly seed: number;
   readonly options: Json;
 };
 
-export type Link = { readonly from: NodeId; readonly to: NodeId };
+export type ScenarioLink = { readonly from: NodeId; readonly to: NodeId };
 
 /** A message selector with its nodes resolved to ids. Null matches any node. */
 export type MessageFilter = {
@@ -28,7 +28,7 @@ export type DriverAction =
   | { readonly type: 'crash'; readonly node: NodeId; readonly survivingWrites: number }
   | { readonly type: 'restart'; readonly node: NodeId }
   /** Replaces the set of cut links. */
-  | { readonly type: 'setCuts'; readonly cuts: readonly Link[] }
+  | { readonly type: 'setCuts'; readonly cuts: readonly ScenarioLink[] }
   | { readonly type: 'hold' | 'release'; readonly filter: MessageFilter }
   | { readonly type: 'deliver' | 'copy' | 'drop'; readonly first: boolean; readonly filter: MessageFilter }
   | { readonly type: 'fire'; readonly node: NodeId; readonly timer: string }
@@ -37,11 +37,11 @@ export type DriverAction =
   | { readonly type: 'slowClock'; readonly node: NodeId; readonly percent: number }
   | { readonly type: 'failWrite'; readonly node: NodeId };
 
-/** A held message that a step delivered, copied or dropped. */
-export type HeldMessage = Link & { readonly info: MessageInfo };
+/** A message that was held back in the network until a scenario step delivered, duplicated or dropped it. */
+export type HeldMessage = ScenarioLink & { readonly info: MessageDisplayInfo };
 
 /** The currently observable state of one node. */
-export type NodeView = {
+export type ObservableNodeState = {
   readonly up: boolean;
   /** Null while the node is down or its disk is still opening. */
   readonly observation: Observation | null;
@@ -62,20 +62,23 @@ export type ChosenValue = {
 };
 
 /** The answer to a scenario's request. An accepted broadcast has a null result. */
-export type DriverAnswer =
+export type ScenarioRequestAnswer =
   | { readonly ok: true; readonly result: CommandResult | ChosenValue | null }
   | { readonly ok: false; readonly error: RequestError };
 
-/** A trace event with the driver's time, which continues across crashes. */
-export type TimedEvent = { readonly atMs: number; readonly event: TraceEvent };
+/**
+ * A trace event with the time since the scenario's cluster started. Unlike a node's clock, this time is not
+ * reset by a crash.
+ */
+export type TimedTraceEvent = { readonly atMs: number; readonly event: TraceEvent };
 
 /** An invariant violation, with the statement of the invariant and the time. */
 export type ScenarioViolation = Violation & { readonly description: string; readonly atMs: number };
 
 /**
- * The cluster on which a scenario runs: a simulation or a live room. A driver identifies nodes only by id and
- * knows nothing of the scenario language. Its methods reject with a `DriverError` if they cannot perform an
- * action.
+ * The interface through which a scenario controls its cluster, which is either simulated or made of real
+ * tabs. A driver identifies nodes only by id and knows nothing of the scenario language. Its methods reject
+ * with a `DriverError` if they cannot perform an action.
  */
 export interface ScenarioDriver {
   /** Time since the cluster was opened, in ms. */
@@ -83,17 +86,17 @@ export interface ScenarioDriver {
   /** The first invariant violation, after which the cluster stops. */
   readonly violation: ScenarioViolation | null;
   /** Starts the cluster and resolves to its nodes in numeric order. May be called only once. */
-  open(spec: ClusterSpec): Promise<readonly NodeId[]>;
+  open(spec: ScenarioClusterSpec): Promise<readonly NodeId[]>;
   /** Performs an action. Resolves to the messages affected by a `deliver`, `copy` or `drop`, oldest first. */
   act(action: DriverAction): Promise<readonly HeldMessage[]>;
   /** Submits a command through a node's client and calls `done` once with the answer. */
-  request(node: NodeId, command: BasicCommand, done: (answer: DriverAnswer) => void): void;
+  request(node: NodeId, command: BasicStoreCommand, done: (answer: ScenarioRequestAnswer) => void): void;
   /** Submits a value to broadcast or propose, and calls `done` once with the answer. */
   submitValue(
     node: NodeId,
     what: 'broadcast' | 'propose',
     value: Json,
-    done: (answer: DriverAnswer) => void,
+    done: (answer: ScenarioRequestAnswer) => void,
   ): void;
   /**
    * Advances time until `untilMs`, a violation, or `done` returns true. `done` is checked after each event.
@@ -105,9 +108,9 @@ export interface ScenarioDriver {
    * settled.
    */
   settle(untilMs: number): Promise<boolean>;
-  inspect(node: NodeId): NodeView;
+  inspect(node: NodeId): ObservableNodeState;
   /** Returns the kinds of all messages sent so far, as the protocol names them. */
   kindsSent(): ReadonlySet<string>;
   /** Returns the trace events emitted since the last call. */
-  takeEvents(): readonly TimedEvent[];
+  takeEvents(): readonly TimedTraceEvent[];
 }

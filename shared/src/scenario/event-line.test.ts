@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import type { TraceBody, TraceEvent } from '../trace/index.js';
-import { toEventLine } from './event-line.js';
+import type { TraceEvent, TraceEventBody } from '../trace/index.js';
+import { toTranscriptEventLine } from './event-line.js';
 
 const info = { kind: 'AppendEntries', epoch: 2, entries: 0, summary: {} };
 const none: ReadonlySet<string> = new Set();
 
-function lineOf(body: TraceBody, kinds: ReadonlySet<string> = none): string | null {
+function lineOf(body: TraceEventBody, kinds: ReadonlySet<string> = none): string | null {
   const event: TraceEvent = {
     ...body,
     node: 'n1',
@@ -18,11 +18,11 @@ function lineOf(body: TraceBody, kinds: ReadonlySet<string> = none): string | nu
     atMs: 0,
     wallMs: 0,
   };
-  return toEventLine(event, kinds)?.text ?? null;
+  return toTranscriptEventLine(event, kinds)?.text ?? null;
 }
 
 describe('transcript lines for trace events', () => {
-  test.each<[string, TraceBody]>([
+  test.each<[string, TraceEventBody]>([
     ['is follower of n2, epoch 3', { type: 'role', role: 'follower', epoch: 3, leader: 'n2' }],
     ['is leader, epoch 3', { type: 'role', role: 'leader', epoch: 3, leader: 'n1' }],
     ['applies 4', { type: 'applied', first: 4, last: 4, digest: '' }],
@@ -44,19 +44,25 @@ describe('transcript lines for trace events', () => {
   });
 
   test('shows a sent message only if its kind was requested', () => {
-    const sent: TraceBody = { type: 'sent', message: '', to: 'n2', info: { ...info, entries: 2 }, bytes: 9 };
+    const sent: TraceEventBody = {
+      type: 'sent',
+      message: '',
+      to: 'n2',
+      info: { ...info, entries: 2 },
+      bytes: 9,
+    };
     expect(lineOf(sent)).toBeNull();
     expect(lineOf(sent, new Set(['AppendEntries']))).toBe('AppendEntries, epoch 2, 2 entries');
   });
 
-  test.each<TraceBody>([
+  test.each<TraceEventBody>([
     { type: 'started', recovered: false },
     { type: 'delivered', message: '', from: 'n2', info },
     { type: 'lost', message: '', from: 'n1', to: 'n2', reason: 'cut' },
     { type: 'timerFired', timer: 'heartbeat' },
     { type: 'persisted', write: 1, ops: 1 },
     { type: 'peer', peer: 'n2', up: false },
-  ])('omits a routine $type event', (body) => {
+  ])('produces no transcript line for a routine `$type` event', (body) => {
     expect(lineOf(body)).toBeNull();
   });
 });

@@ -1,17 +1,20 @@
-import type { MessageInfo } from '../core/index.js';
+import type { MessageDisplayInfo } from '../core/index.js';
 import type { TraceEvent } from '../trace/index.js';
 
 /**
  * The transcript text for a trace event. `to` is set for a sent message, and lines that differ only in `to`
  * are merged.
  */
-export type EventLine = { readonly text: string; readonly to: string | null };
+export type TranscriptEventLine = { readonly text: string; readonly to: string | null };
 
 /**
  * Returns the transcript line for a server's trace event, or null if it is omitted. Sent messages are
  * included only if their kind is in `kinds`.
  */
-export function toEventLine(event: TraceEvent, kinds: ReadonlySet<string>): EventLine | null {
+export function toTranscriptEventLine(
+  event: TraceEvent,
+  kinds: ReadonlySet<string>,
+): TranscriptEventLine | null {
   switch (event.type) {
     case 'started':
       return event.recovered ? line('recovers from its disk') : null;
@@ -45,7 +48,7 @@ export function toEventLine(event: TraceEvent, kinds: ReadonlySet<string>): Even
 }
 
 /** Formats a message for the transcript: its kind, answer, epoch and number of entries. */
-export function formatMessage({ kind, epoch, entries, answer }: MessageInfo): string {
+export function formatMessage({ kind, epoch, entries, answer }: MessageDisplayInfo): string {
   const parts = [
     kind,
     ...(answer === undefined ? [] : [answer]),
@@ -71,6 +74,6 @@ function formatFields(data: { readonly [name: string]: string | number | boolean
   return fields.length === 0 ? '' : ` (${fields.join(', ')})`;
 }
 
-function line(text: string): EventLine {
+function line(text: string): TranscriptEventLine {
   return { text, to: null };
 }

@@ -3,14 +3,14 @@ import { expect, test } from 'vitest';
 import { formatStep } from './format.js';
 import { parseStep } from './parse-step.js';
 import {
-  type Condition,
   type ExpectedAnswer,
   type MessageSelector,
   type NodeRef,
   type NodeSelector,
-  type PlainStep,
   roleKeywords,
-  type Step,
+  type ScenarioCondition,
+  type ScenarioStep,
+  type UnwrappedScenarioStep,
 } from './steps.js';
 
 const name = fc.constantFrom('old', 'new-one', 'boss');
@@ -41,7 +41,7 @@ const json = fc
   .filter((value) => !JSON.stringify(value).includes('__proto__'));
 const type = <T extends string>(...types: T[]) => fc.constantFrom(...types);
 
-const plainCondition: fc.Arbitrary<Condition> = fc.oneof(
+const plainCondition: fc.Arbitrary<ScenarioCondition> = fc.oneof(
   fc.record({ type: type('leads'), among: somewhere }),
   fc.record({ type: type('is'), nodes, role: fc.constantFrom('leader', 'pre-candidate', 'down') }),
   fc.record({ type: type('follows'), nodes, leader: nodes }),
@@ -85,7 +85,7 @@ const command = fc.oneof(
   }),
 );
 
-const plainStep: fc.Arbitrary<PlainStep> = fc.oneof(
+const plainStep: fc.Arbitrary<UnwrappedScenarioStep> = fc.oneof(
   fc.record({
     type: type('cluster'),
     nodes: fc.integer({ min: 1, max: 9 }),
@@ -113,7 +113,7 @@ const plainStep: fc.Arbitrary<PlainStep> = fc.oneof(
   fc.record({ type: type('broadcast', 'propose'), value: json, at: nodes, name: fc.option(name) }),
   fc.record({ type: type('show'), kinds }),
 );
-const step: fc.Arbitrary<Step> = fc.oneof(
+const step: fc.Arbitrary<ScenarioStep> = fc.oneof(
   plainStep,
   plainStep.map((quiet) => ({ type: 'quietly' as const, step: quiet })),
 );

@@ -1,16 +1,16 @@
 import { unreachable } from '../core/index.js';
-import type { BasicCommand, Json } from '../store/index.js';
+import type { BasicStoreCommand, Json } from '../store/index.js';
 import {
-  type Condition,
-  defaultWithinMs,
+  defaultRunUntilTimeoutMs,
   type MessageSelector,
   type NodeRef,
   type NodeSelector,
-  type Step,
+  type ScenarioCondition,
+  type ScenarioStep,
 } from './steps.js';
 
 /** Formats a step as a scenario command. The inverse of `parseStep`. */
-export function formatStep(step: Step): string {
+export function formatStep(step: ScenarioStep): string {
   switch (step.type) {
     case 'cluster': {
       const options = JSON.stringify(step.options);
@@ -18,13 +18,13 @@ export function formatStep(step: Step): string {
       return `cluster ${step.nodes} ${step.protocol}${seed}${options === '{}' ? '' : ` ${options}`}`;
     }
     case 'call':
-      return `call ${formatNodes(step.node)} as ${step.name}`;
+      return `call ${formatNodeSelector(step.node)} as ${step.name}`;
     case 'run': {
       const condition = step.while === null ? '' : ` while ${formatCondition(step.while)}`;
       return `run ${formatMs(step.forMs)}${condition}`;
     }
     case 'runUntil': {
-      const within = step.withinMs === defaultWithinMs ? '' : ` within ${formatMs(step.withinMs)}`;
+      const within = step.withinMs === defaultRunUntilTimeoutMs ? '' : ` within ${formatMs(step.withinMs)}`;
       return `run until ${formatCondition(step.condition)}${within}`;
     }
     case 'settle':
@@ -35,38 +35,38 @@ export function formatStep(step: Step): string {
     case 'crash': {
       const { survivingWrites: kept } = step;
       const keeping = kept === 0 ? '' : ` keeping ${kept} ${kept === 1 ? 'write' : 'writes'}`;
-      return `crash ${formatNodes(step.nodes)}${keeping}`;
+      return `crash ${formatNodeSelector(step.nodes)}${keeping}`;
     }
     case 'restart':
     case 'isolate':
-      return `${step.type} ${formatNodes(step.nodes)}`;
+      return `${step.type} ${formatNodeSelector(step.nodes)}`;
     case 'cut':
-      return `cut ${formatNodes(step.from)} ${step.bothWays ? '<->' : '->'} ${formatNodes(step.to)}`;
+      return `cut ${formatNodeSelector(step.from)} ${step.bothWays ? '<->' : '->'} ${formatNodeSelector(step.to)}`;
     case 'partition':
-      return `partition ${step.sides.map(formatNodes).join(' | ')}`;
+      return `partition ${step.sides.map(formatNodeSelector).join(' | ')}`;
     case 'hold':
     case 'release':
-      return `${step.type} ${formatSelection(step.messages)}`;
+      return `${step.type} ${formatMessageSelector(step.messages)}`;
     case 'deliver':
     case 'copy':
     case 'drop':
-      return `${step.type}${step.first ? ' first' : ''} ${formatSelection(step.messages)}`;
+      return `${step.type}${step.first ? ' first' : ''} ${formatMessageSelector(step.messages)}`;
     case 'fire':
-      return `fire ${step.timer} at ${formatNodes(step.nodes)}`;
+      return `fire ${step.timer} at ${formatNodeSelector(step.nodes)}`;
     case 'slowClock':
-      return `slow clock at ${formatNodes(step.nodes)} to ${step.percent} percent`;
+      return `slow clock at ${formatNodeSelector(step.nodes)} to ${step.percent} percent`;
     case 'slowDisk':
-      return `slow disk at ${formatNodes(step.nodes)} to ${formatMs(step.writeMs)}`;
+      return `slow disk at ${formatNodeSelector(step.nodes)} to ${formatMs(step.writeMs)}`;
     case 'failWrite':
-      return `fail write at ${formatNodes(step.nodes)}`;
+      return `fail write at ${formatNodeSelector(step.nodes)}`;
     case 'request': {
       const name = step.name === null ? '' : ` as ${step.name}`;
-      return `${formatCommand(step.command)} at ${formatNodes(step.at)}${name}`;
+      return `${formatCommand(step.command)} at ${formatNodeSelector(step.at)}${name}`;
     }
     case 'broadcast':
     case 'propose': {
       const name = step.name === null ? '' : ` as ${step.name}`;
-      return `${formatValueCommand(step.type, step.value)} at ${formatNodes(step.at)}${name}`;
+      return `${formatBroadcastOrPropose(step.type, step.value)} at ${formatNodeSelector(step.at)}${name}`;
     }
     case 'quietly':
       return `quietly ${formatStep(step.step)}`;
@@ -78,7 +78,7 @@ export function formatStep(step: Step): string {
 }
 
 /** Formats a store command in scenario syntax. */
-export function formatCommand(command: BasicCommand): string {
+export function formatCommand(command: BasicStoreCommand): string {
   switch (command.op) {
     case 'put':
       return `put ${command.path} ${JSON.stringify(command.value)}${formatIfVersion(command)}`;
@@ -96,7 +96,7 @@ export function formatCommand(command: BasicCommand): string {
 }
 
 /** Formats a `broadcast` or `propose` command in scenario syntax. */
-export function formatValueCommand(what: 'broadcast' | 'propose', value: Json): string {
+export function formatBroadcastOrPropose(what: 'broadcast' | 'propose', value: Json): string {
   return `${what} ${JSON.stringify(value)}`;
 }
 
@@ -104,33 +104,34 @@ function formatIfVersion({ ifVersion }: { readonly ifVersion?: number }): string
   return ifVersion === undefined ? '' : ` if version ${ifVersion}`;
 }
 
-export function formatNodes({ of, but }: NodeSelector): string {
+export function formatNodeSelector({ of, but }: NodeSelector): string {
   const list = (targets: readonly NodeRef[]): string => targets.map(formatTarget).join(' ');
   return but.length === 0 ? list(of) : `${list(of)} but ${list(but)}`;
 }
 
-export function formatSelection({ kinds, from, to }: MessageSelector): string {
+export function formatMessageSelector({ kinds, from, to }: MessageSelector): string {
   const words = [
     ...(kinds.length === 0 ? ['messages'] : kinds),
-    ...(from === null ? [] : ['from', formatNodes(from)]),
-    ...(to === null ? [] : ['to', formatNodes(to)]),
+    ...(from === null ? [] : ['from', formatNodeSelector(from)]),
+    ...(to === null ? [] : ['to', formatNodeSelector(to)]),
   ];
   return words.join(' ');
 }
 
-export function formatCondition(condition: Condition): string {
-  const at = (nodes: NodeSelector | null): string => (nodes === null ? '' : ` at ${formatNodes(nodes)}`);
+export function formatCondition(condition: ScenarioCondition): string {
+  const at = (nodes: NodeSelector | null): string =>
+    nodes === null ? '' : ` at ${formatNodeSelector(nodes)}`;
   switch (condition.type) {
     case 'not':
       return `not ${formatCondition(condition.condition)}`;
     case 'leads':
-      return condition.among === null ? 'leader' : `leader among ${formatNodes(condition.among)}`;
+      return condition.among === null ? 'leader' : `leader among ${formatNodeSelector(condition.among)}`;
     case 'is':
-      return `${formatNodes(condition.nodes)} is ${condition.role}`;
+      return `${formatNodeSelector(condition.nodes)} is ${condition.role}`;
     case 'follows':
-      return `${formatNodes(condition.nodes)} follows ${formatNodes(condition.leader)}`;
+      return `${formatNodeSelector(condition.nodes)} follows ${formatNodeSelector(condition.leader)}`;
     case 'has':
-      return `${formatNodes(condition.nodes)} has ${condition.field} ${condition.value ?? 'none'}`;
+      return `${formatNodeSelector(condition.nodes)} has ${condition.field} ${condition.value ?? 'none'}`;
     case 'holds': {
       const version = condition.version === null ? '' : ` version ${condition.version}`;
       return `${condition.path} = ${JSON.stringify(condition.value)}${version}${at(condition.nodes)}`;

@@ -1,22 +1,22 @@
 export {
   type ChosenValue,
-  type ClusterSpec,
   type DriverAction,
-  type DriverAnswer,
   DriverError,
   type HeldMessage,
-  type Link,
   type MessageFilter,
-  type NodeView,
+  type ObservableNodeState,
+  type ScenarioClusterSpec,
   type ScenarioDriver,
+  type ScenarioLink,
+  type ScenarioRequestAnswer,
   type ScenarioViolation,
-  type TimedEvent,
+  type TimedTraceEvent,
 } from './driver.js';
 export { formatStep } from './format.js';
 export { parseStep } from './parse-step.js';
 export { runScenario, type ScenarioResult, ScenarioRunner, type StepResult } from './runner.js';
 export {
-  describeDifference,
+  describeTranscriptDifference,
   formatScript,
   parseScript,
   rewriteScript,

@@ -1,6 +1,6 @@
 import { type NodeId, unreachable } from '../core/index.js';
-import { DriverError, type MessageFilter, type NodeView, type ScenarioDriver } from './driver.js';
-import { formatNodes } from './format.js';
+import { DriverError, type MessageFilter, type ObservableNodeState, type ScenarioDriver } from './driver.js';
+import { formatNodeSelector } from './format.js';
 import type { MessageSelector, NodeRef, NodeSelector, RoleKeyword } from './steps.js';
 
 /** Thrown when a valid node selector, such as `leader`, currently matches no node. */
@@ -11,7 +11,7 @@ export class NodeResolver {
   readonly ids: readonly NodeId[];
   readonly #driver: ScenarioDriver;
   readonly #names = new Map<string, NodeId>();
-  /** The sides of the most recent partition. */
+  /** The groups of nodes into which the most recent network partition split the cluster. */
   #sides: readonly (readonly NodeId[])[] = [];
 
   constructor(ids: readonly NodeId[], driver: ScenarioDriver) {
@@ -35,14 +35,15 @@ export class NodeResolver {
     const chosen = new Set(of.flatMap((target) => this.#resolveTarget(target)));
     for (const target of but) for (const id of this.#resolveTarget(target)) chosen.delete(id);
     const ids = this.ids.filter((id) => chosen.has(id));
-    if (ids.length === 0) throw new NoMatchingNodeError(`${formatNodes({ of, but })} matches no node now`);
+    if (ids.length === 0)
+      throw new NoMatchingNodeError(`${formatNodeSelector({ of, but })} matches no node now`);
     return ids;
   }
 
   resolveOne(nodes: NodeSelector): NodeId {
     const [id, ...others] = this.resolve(nodes);
     if (id !== undefined && others.length === 0) return id;
-    throw new DriverError(`${formatNodes(nodes)} is ${[id, ...others].join(', ')}: name one of them`);
+    throw new DriverError(`${formatNodeSelector(nodes)} is ${[id, ...others].join(', ')}: name one of them`);
   }
 
   /**
@@ -134,6 +135,6 @@ export class NodeResolver {
 }
 
 /** Returns whether the node considers itself the leader. */
-export function isLeader(id: NodeId, { observation }: NodeView): boolean {
+export function isLeader(id: NodeId, { observation }: ObservableNodeState): boolean {
   return observation !== null && observation.leader === id;
 }

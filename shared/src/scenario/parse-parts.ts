@@ -1,19 +1,22 @@
 import type { Json } from '../store/index.js';
-import { isUserPath } from '../store/index.js';
+import { isValidUserPath } from '../store/index.js';
 import {
-  type Condition,
   type ExpectedAnswer,
   type MessageSelector,
-  maxDurationMs,
   maxScenarioNodes,
+  maxStepDurationMs,
   type NodeRef,
   type NodeSelector,
   roleKeywords,
+  type ScenarioCondition,
 } from './steps.js';
-import type { Word, WordReader } from './tokenizer.js';
+import type { ScenarioToken, TokenReader } from './tokenizer.js';
 
 const nameShape = /^[a-z][a-z-]{1,19}$/;
-/** Keywords that can follow a node list or start a condition. They would be ambiguous as names. */
+/**
+ * Keywords that can follow a node list or start a condition. A scenario may not use them as names for nodes
+ * or requests, because that would be ambiguous.
+ */
 const keywords = [
   'among',
   'answered',
@@ -43,7 +46,7 @@ const reservedNames: ReadonlySet<string> = new Set([...roleKeywords, ...keywords
 const nodesHelp = `write nodes: numbers from 1 to ${maxScenarioNodes}, ${roleKeywords.join(', ')}, or names given by call`;
 
 /** Parses a name for a node or a request. */
-export function takeName(words: WordReader): string {
+export function parseNameToken(words: TokenReader): string {
   const word = words.take('a name');
   if (reservedNames.has(word.text)) words.fail(`${word.text} is a reserved word: choose another name`, word);
   if (!nameShape.test(word.text)) {
@@ -52,7 +55,7 @@ export function takeName(words: WordReader): string {
   return word.text;
 }
 
-export function takeInteger(words: WordReader, what: string, min: number, max: number): number {
+export function parseIntegerToken(words: TokenReader, what: string, min: number, max: number): number {
   const word = words.take(what);
   const value = Number(word.text);
   if (!/^\d+$/.test(word.text) || value < min || value > max) {
@@ -62,17 +65,17 @@ export function takeInteger(words: WordReader, what: string, min: number, max: n
 }
 
 /** Parses a duration such as `200ms` or `1.5s` and returns it in ms. */
-export function takeDuration(words: WordReader): number {
+export function parseDurationToken(words: TokenReader): number {
   const word = words.take('a time such as 200ms or 1.5s');
   const [, amount, unit] = /^(\d+(?:\.\d+)?)(ms|s)$/.exec(word.text) ?? [];
   const ms = Number(amount) * (unit === 's' ? 1_000 : 1);
-  if (!(ms > 0 && ms <= maxDurationMs)) {
+  if (!(ms > 0 && ms <= maxStepDurationMs)) {
     words.fail(`write a time such as 200ms or 1.5s, up to an hour, instead of ${word.text}`, word);
   }
   return ms;
 }
 
-export function takeJson(words: WordReader, what: string): Json {
+export function parseJsonToken(words: TokenReader, what: string): Json {
   const word = words.take(`${what}, as JSON`);
   try {
     return JSON.parse(word.text) as Json;
@@ -85,14 +88,15 @@ export function takeJson(words: WordReader, what: string): Json {
   }
 }
 
-export function takePath(words: WordReader): string {
+export function parsePathToken(words: TokenReader): string {
   const word = words.take('a path such as /x');
-  if (!isUserPath(word.text)) words.fail(`write a path such as /x or /class/a instead of ${word.text}`, word);
+  if (!isValidUserPath(word.text))
+    words.fail(`write a path such as /x or /class/a instead of ${word.text}`, word);
   return word.text;
 }
 
-export function takePathOrRoot(words: WordReader): string {
-  return words.takeIf('/') ? '/' : takePath(words);
+export function parsePathOrRootToken(words: TokenReader): string {
+  return words.takeIf('/') ? '/' : parsePathToken(words);
 }
 
 function readTarget(text: string): NodeRef | null {
@@ -103,7 +107,7 @@ function readTarget(text: string): NodeRef | null {
   return nameShape.test(text) && !reservedNames.has(text) ? { kind: 'name', name: text } : null;
 }
 
-function takeTargets(words: WordReader): [NodeRef, ...NodeRef[]] {
+function takeTargets(words: TokenReader): [NodeRef, ...NodeRef[]] {
   const word = words.take('nodes');
   const first = readTarget(word.text);
   if (first === null) return words.fail(`${nodesHelp}, instead of ${word.text}`, word);
@@ -117,21 +121,21 @@ function takeTargets(words: WordReader): [NodeRef, ...NodeRef[]] {
 }
 
 /** Parses a node selector such as `leader`, `1 2 3` or `all but leader 3`. */
-export function takeNodes(words: WordReader): NodeSelector {
+export function parseNodeSelector(words: TokenReader): NodeSelector {
   const of = takeTargets(words);
   return { of, but: words.takeIf('but') ? takeTargets(words) : [] };
 }
 
 /** Parses a message selector such as `messages` or `AppendEntries from leader to 3`. */
-export function takeSelection(words: WordReader): MessageSelector {
-  const kinds = words.takeIf('messages') ? [] : takeKinds(words);
-  const from = words.takeIf('from') ? takeNodes(words) : null;
-  const to = words.takeIf('to') ? takeNodes(words) : null;
+export function parseMessageSelector(words: TokenReader): MessageSelector {
+  const kinds = words.takeIf('messages') ? [] : parseMessageKinds(words);
+  const from = words.takeIf('from') ? parseNodeSelector(words) : null;
+  const to = words.takeIf('to') ? parseNodeSelector(words) : null;
   return { kinds, from, to };
 }
 
 /** Parses one or more message kinds, which start with a capital letter as in the papers. */
-export function takeKinds(words: WordReader): readonly string[] {
+export function parseMessageKinds(words: TokenReader): readonly string[] {
   const kinds: string[] = [];
   while (kinds.length === 0 || /^[A-Z]/.test(words.peek())) {
     const word = words.take('messages, or kinds such as AppendEntries');
@@ -143,8 +147,8 @@ export function takeKinds(words: WordReader): readonly string[] {
   return kinds;
 }
 
-export function takeCondition(words: WordReader): Condition {
-  if (words.takeIf('not')) return { type: 'not', condition: takeCondition(words) };
+export function parseScenarioCondition(words: TokenReader): ScenarioCondition {
+  if (words.takeIf('not')) return { type: 'not', condition: parseScenarioCondition(words) };
   if (words.peek().startsWith('/')) return takeStoreCondition(words);
   if (words.takeIf('same')) {
     const what = words.takeWord('log', 'store') === 'log' ? 'log' : 'store';
@@ -152,47 +156,47 @@ export function takeCondition(words: WordReader): Condition {
   }
   if (words.peek() === 'leader' && ['', 'among', 'within'].includes(words.peek(1))) {
     words.take('leader');
-    return { type: 'leads', among: words.takeIf('among') ? takeNodes(words) : null };
+    return { type: 'leads', among: words.takeIf('among') ? parseNodeSelector(words) : null };
   }
   if (words.peek(1) === 'answered' || words.peek(1) === 'refused') return takeAnswerCondition(words);
   return takeNodesCondition(words);
 }
 
-function takeAtClause(words: WordReader): NodeSelector | null {
-  return words.takeIf('at') ? takeNodes(words) : null;
+function takeAtClause(words: TokenReader): NodeSelector | null {
+  return words.takeIf('at') ? parseNodeSelector(words) : null;
 }
 
-function takeStoreCondition(words: WordReader): Condition {
-  const path = takePath(words);
+function takeStoreCondition(words: TokenReader): ScenarioCondition {
+  const path = parsePathToken(words);
   if (words.takeWord('=', 'is') === 'is') {
     words.takeWord('absent');
     return { type: 'lacks', path, nodes: takeAtClause(words) };
   }
-  const value = takeJson(words, 'the value');
+  const value = parseJsonToken(words, 'the value');
   const version = words.takeIf('version') ? takeVersion(words) : null;
   return { type: 'holds', path, value, version, nodes: takeAtClause(words) };
 }
 
-function takeVersion(words: WordReader): number {
-  return takeInteger(words, 'a version', 0, Number.MAX_SAFE_INTEGER);
+function takeVersion(words: TokenReader): number {
+  return parseIntegerToken(words, 'a version', 0, Number.MAX_SAFE_INTEGER);
 }
 
-function takeAnswerCondition(words: WordReader): Condition {
-  const request = takeName(words);
+function takeAnswerCondition(words: TokenReader): ScenarioCondition {
+  const request = parseNameToken(words);
   if (words.takeWord('answered', 'refused') === 'refused') return { type: 'refused', request };
   return { type: 'answered', request, expected: takeExpectedAnswer(words) };
 }
 
-function takeExpectedAnswer(words: WordReader): ExpectedAnswer | null {
+function takeExpectedAnswer(words: TokenReader): ExpectedAnswer | null {
   if (words.done || words.peek() === 'within') return null;
   if (words.takeIf('version')) return { kind: 'version', version: takeVersion(words) };
-  return { kind: 'value', value: takeJson(words, 'the value') };
+  return { kind: 'value', value: parseJsonToken(words, 'the value') };
 }
 
-function takeNodesCondition(words: WordReader): Condition {
-  const nodes = takeNodes(words);
+function takeNodesCondition(words: TokenReader): ScenarioCondition {
+  const nodes = parseNodeSelector(words);
   const verb = words.takeWord('is', 'are', 'follows', 'follow', 'has', 'have');
-  if (verb.startsWith('follow')) return { type: 'follows', nodes, leader: takeNodes(words) };
+  if (verb.startsWith('follow')) return { type: 'follows', nodes, leader: parseNodeSelector(words) };
   if (verb === 'is' || verb === 'are') {
     return { type: 'is', nodes, role: takeLowerWord(words, 'a role such as leader, or up, or down').text };
   }
@@ -203,13 +207,13 @@ function takeNodesCondition(words: WordReader): Condition {
   return { type: 'has', nodes, field: field.text, value: takeFieldValue(words) };
 }
 
-function takeLowerWord(words: WordReader, what: string): Word {
+function takeLowerWord(words: TokenReader, what: string): ScenarioToken {
   const word = words.take(what);
   if (!/^[a-z][a-z-]*$/.test(word.text)) words.fail(`write ${what}, instead of ${word.text}`, word);
   return word;
 }
 
-function takeFieldValue(words: WordReader): string | number | boolean | null {
+function takeFieldValue(words: TokenReader): string | number | boolean | null {
   const { text } = words.take('a value such as 3, n1, true or none');
   if (text === 'none') return null;
   if (text === 'true' || text === 'false') return text === 'true';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { parseStep } from './parse-step.js';
-import { except, messages, nodes } from './steps.js';
+import { excludeNodes, selectMessages, selectNodes } from './steps.js';
 import { ScenarioError } from './tokenizer.js';
 
 function errorOf(source: string): ScenarioError {
@@ -14,7 +14,7 @@ function errorOf(source: string): ScenarioError {
 }
 
 describe('parseStep', () => {
-  test('parses a cluster with an optional seed and options', () => {
+  test('parses a `cluster` command with an optional seed and options', () => {
     expect(parseStep('cluster 3 raft')).toEqual({
       type: 'cluster',
       nodes: 3,
@@ -30,16 +30,18 @@ describe('parseStep', () => {
 
   test('selects nodes by number, role, name and exclusion', () => {
     const crashed = (nodes: unknown) => ({ type: 'crash', nodes, survivingWrites: 0 });
-    expect(parseStep('crash 1 n2')).toEqual(crashed(nodes(1, 2)));
-    expect(parseStep('crash leader')).toEqual(crashed(nodes('leader')));
-    expect(parseStep('crash all but old 3')).toEqual(crashed(except(nodes('all'), nodes('old', 3))));
+    expect(parseStep('crash 1 n2')).toEqual(crashed(selectNodes(1, 2)));
+    expect(parseStep('crash leader')).toEqual(crashed(selectNodes('leader')));
+    expect(parseStep('crash all but old 3')).toEqual(
+      crashed(excludeNodes(selectNodes('all'), selectNodes('old', 3))),
+    );
   });
 
-  test('reads a JSON value with spaces, quotes and brackets as one word', () => {
+  test('reads a JSON value that contains spaces, quotes and brackets as one token', () => {
     expect(parseStep('put /x {"a": ["b ]}\\"", {}]} at 2 as write')).toEqual({
       type: 'request',
       command: { op: 'put', path: '/x', value: { a: ['b ]}"', {}] } },
-      at: nodes(2),
+      at: selectNodes(2),
       name: 'write',
     });
   });
@@ -55,31 +57,31 @@ describe('parseStep', () => {
   });
 
   test('selects messages by kind, sender and receiver', () => {
-    expect(parseStep('hold messages')).toEqual({ type: 'hold', messages: messages() });
+    expect(parseStep('hold messages')).toEqual({ type: 'hold', messages: selectMessages() });
     expect(parseStep('deliver first AppendEntries RequestVote from leader to 2 3')).toEqual({
       type: 'deliver',
       first: true,
-      messages: messages(['AppendEntries', 'RequestVote'], {
-        from: nodes('leader'),
-        to: nodes(2, 3),
+      messages: selectMessages(['AppendEntries', 'RequestVote'], {
+        from: selectNodes('leader'),
+        to: selectNodes(2, 3),
       }),
     });
   });
 
   test.each([
     ['leader', { type: 'leads', among: null }],
-    ['leader among majority', { type: 'leads', among: nodes('majority') }],
+    ['leader among majority', { type: 'leads', among: selectNodes('majority') }],
     ['not leader', { type: 'not', condition: { type: 'leads', among: null } }],
-    ['leader is down', { type: 'is', nodes: nodes('leader'), role: 'down' }],
-    ['2 3 are follower', { type: 'is', nodes: nodes(2, 3), role: 'follower' }],
-    ['old follows leader', { type: 'follows', nodes: nodes('old'), leader: nodes('leader') }],
-    ['1 has votedFor n3', { type: 'has', nodes: nodes(1), field: 'votedFor', value: 'n3' }],
-    ['1 has leader none', { type: 'has', nodes: nodes(1), field: 'leader', value: null }],
-    ['all have epoch 2', { type: 'has', nodes: nodes('all'), field: 'epoch', value: 2 }],
+    ['leader is down', { type: 'is', nodes: selectNodes('leader'), role: 'down' }],
+    ['2 3 are follower', { type: 'is', nodes: selectNodes(2, 3), role: 'follower' }],
+    ['old follows leader', { type: 'follows', nodes: selectNodes('old'), leader: selectNodes('leader') }],
+    ['1 has votedFor n3', { type: 'has', nodes: selectNodes(1), field: 'votedFor', value: 'n3' }],
+    ['1 has leader none', { type: 'has', nodes: selectNodes(1), field: 'leader', value: null }],
+    ['all have epoch 2', { type: 'has', nodes: selectNodes('all'), field: 'epoch', value: 2 }],
     ['/x = "a b"', { type: 'holds', path: '/x', value: 'a b', version: null, nodes: null }],
-    ['/x = 1 version 2 at 3', { type: 'holds', path: '/x', value: 1, version: 2, nodes: nodes(3) }],
-    ['/x is absent at up', { type: 'lacks', path: '/x', nodes: nodes('up') }],
-    ['same log at 1 2', { type: 'same', what: 'log', nodes: nodes(1, 2) }],
+    ['/x = 1 version 2 at 3', { type: 'holds', path: '/x', value: 1, version: 2, nodes: selectNodes(3) }],
+    ['/x is absent at up', { type: 'lacks', path: '/x', nodes: selectNodes('up') }],
+    ['same log at 1 2', { type: 'same', what: 'log', nodes: selectNodes(1, 2) }],
     ['write answered', { type: 'answered', request: 'write', expected: null }],
     [
       'write answered version 3',
@@ -92,7 +94,7 @@ describe('parseStep', () => {
   });
 });
 
-describe('reporting the position of a syntax error and a fix', () => {
+describe('syntax errors, reported with their position and a suggested fix', () => {
   test.each([
     ['explode leader', 1, 'there is no command explode: write cluster, call, run'],
     ['quietly', 8, 'write a command here'],

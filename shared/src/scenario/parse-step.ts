@@ -1,20 +1,26 @@
-import { type BasicCommand, CommandError, parseCommand } from '../store/index.js';
+import { type BasicStoreCommand, CommandError, parseCommand } from '../store/index.js';
 import {
-  takeCondition,
-  takeDuration,
-  takeInteger,
-  takeJson,
-  takeKinds,
-  takeName,
-  takeNodes,
-  takePath,
-  takePathOrRoot,
-  takeSelection,
+  parseDurationToken,
+  parseIntegerToken,
+  parseJsonToken,
+  parseMessageKinds,
+  parseMessageSelector,
+  parseNameToken,
+  parseNodeSelector,
+  parsePathOrRootToken,
+  parsePathToken,
+  parseScenarioCondition,
 } from './parse-parts.js';
-import { defaultWithinMs, maxScenarioNodes, type NodeSelector, type PlainStep, type Step } from './steps.js';
-import { WordReader } from './tokenizer.js';
+import {
+  defaultRunUntilTimeoutMs,
+  maxScenarioNodes,
+  type NodeSelector,
+  type ScenarioStep,
+  type UnwrappedScenarioStep,
+} from './steps.js';
+import { TokenReader } from './tokenizer.js';
 
-type Reader = (words: WordReader) => PlainStep;
+type Reader = (words: TokenReader) => UnwrappedScenarioStep;
 
 /** The parser for each command, by its first word. */
 const readers: ReadonlyMap<string, Reader> = new Map<string, Reader>([
@@ -22,15 +28,15 @@ const readers: ReadonlyMap<string, Reader> = new Map<string, Reader>([
   ['call', takeCall],
   ['run', takeRun],
   ['settle', () => ({ type: 'settle' })],
-  ['expect', (words) => ({ type: 'expect', condition: takeCondition(words) })],
+  ['expect', (words) => ({ type: 'expect', condition: parseScenarioCondition(words) })],
   ['crash', takeCrash],
-  ['restart', (words) => ({ type: 'restart', nodes: takeNodes(words) })],
+  ['restart', (words) => ({ type: 'restart', nodes: parseNodeSelector(words) })],
   ['cut', takeCut],
   ['partition', takePartition],
-  ['isolate', (words) => ({ type: 'isolate', nodes: takeNodes(words) })],
+  ['isolate', (words) => ({ type: 'isolate', nodes: parseNodeSelector(words) })],
   ['heal', () => ({ type: 'heal' })],
-  ['hold', (words) => ({ type: 'hold', messages: takeSelection(words) })],
-  ['release', (words) => ({ type: 'release', messages: takeSelection(words) })],
+  ['hold', (words) => ({ type: 'hold', messages: parseMessageSelector(words) })],
+  ['release', (words) => ({ type: 'release', messages: parseMessageSelector(words) })],
   ['deliver', takeHandling('deliver')],
   ['copy', takeHandling('copy')],
   ['drop', takeHandling('drop')],
@@ -38,19 +44,22 @@ const readers: ReadonlyMap<string, Reader> = new Map<string, Reader>([
   ['slow', takeSlow],
   ['fail', takeFailWrite],
   ['put', takeRequest(takePut)],
-  ['get', takeRequest((words) => ({ op: 'get', path: takePath(words) }))],
-  ['delete', takeRequest((words) => ({ op: 'delete', path: takePath(words), ...takeIfVersion(words) }))],
+  ['get', takeRequest((words) => ({ op: 'get', path: parsePathToken(words) }))],
+  [
+    'delete',
+    takeRequest((words) => ({ op: 'delete', path: parsePathToken(words), ...takeIfVersion(words) })),
+  ],
   ['cas', takeRequest(takeCas)],
-  ['list', takeRequest((words) => ({ op: 'list', path: takePathOrRoot(words) }))],
-  ['sync', takeRequest((words) => ({ op: 'sync', path: takePathOrRoot(words) }))],
+  ['list', takeRequest((words) => ({ op: 'list', path: parsePathOrRootToken(words) }))],
+  ['sync', takeRequest((words) => ({ op: 'sync', path: parsePathOrRootToken(words) }))],
   ['broadcast', takeValueCommand('broadcast')],
   ['propose', takeValueCommand('propose')],
-  ['show', (words) => ({ type: 'show', kinds: words.takeIf('nothing') ? [] : takeKinds(words) })],
+  ['show', (words) => ({ type: 'show', kinds: words.takeIf('nothing') ? [] : parseMessageKinds(words) })],
 ]);
 
 /** Parses one scenario command. Throws a `ScenarioError` that says what to write instead. */
-export function parseStep(source: string, line = 1): Step {
-  const words = new WordReader(source, line);
+export function parseStep(source: string, line = 1): ScenarioStep {
+  const words = new TokenReader(source, line);
   const isQuiet = words.takeIf('quietly');
   const command = words.take('a command');
   const read = readers.get(command.text);
@@ -63,123 +72,134 @@ export function parseStep(source: string, line = 1): Step {
   return isQuiet ? { type: 'quietly', step } : step;
 }
 
-function takeCluster(words: WordReader): PlainStep {
-  const nodes = takeInteger(words, 'the number of nodes', 1, maxScenarioNodes);
+function takeCluster(words: TokenReader): UnwrappedScenarioStep {
+  const nodes = parseIntegerToken(words, 'the number of nodes', 1, maxScenarioNodes);
   const { text: protocol } = words.take('a protocol such as raft');
-  const seed = words.takeIf('seed') ? takeInteger(words, 'a seed', 0, 0xffffffff) : 1;
-  return { type: 'cluster', nodes, protocol, seed, options: words.done ? {} : takeJson(words, 'options') };
+  const seed = words.takeIf('seed') ? parseIntegerToken(words, 'a seed', 0, 0xffffffff) : 1;
+  return {
+    type: 'cluster',
+    nodes,
+    protocol,
+    seed,
+    options: words.done ? {} : parseJsonToken(words, 'options'),
+  };
 }
 
-function takeCall(words: WordReader): PlainStep {
-  const node = takeNodes(words);
+function takeCall(words: TokenReader): UnwrappedScenarioStep {
+  const node = parseNodeSelector(words);
   words.takeWord('as');
-  return { type: 'call', node, name: takeName(words) };
+  return { type: 'call', node, name: parseNameToken(words) };
 }
 
-function takeRun(words: WordReader): PlainStep {
+function takeRun(words: TokenReader): UnwrappedScenarioStep {
   if (words.takeIf('until')) {
-    const condition = takeCondition(words);
+    const condition = parseScenarioCondition(words);
     return {
       type: 'runUntil',
       condition,
-      withinMs: words.takeIf('within') ? takeDuration(words) : defaultWithinMs,
+      withinMs: words.takeIf('within') ? parseDurationToken(words) : defaultRunUntilTimeoutMs,
     };
   }
-  const forMs = takeDuration(words);
-  return { type: 'run', forMs, while: words.takeIf('while') ? takeCondition(words) : null };
+  const forMs = parseDurationToken(words);
+  return { type: 'run', forMs, while: words.takeIf('while') ? parseScenarioCondition(words) : null };
 }
 
-function takeCrash(words: WordReader): PlainStep {
-  const nodes = takeNodes(words);
+function takeCrash(words: TokenReader): UnwrappedScenarioStep {
+  const nodes = parseNodeSelector(words);
   let survivingWrites = 0;
   if (words.takeIf('keeping')) {
-    survivingWrites = takeInteger(words, 'the number of pending writes that survive', 1, 1_000);
+    survivingWrites = parseIntegerToken(words, 'the number of pending writes that survive', 1, 1_000);
     words.takeWord('writes', 'write');
   }
   return { type: 'crash', nodes, survivingWrites };
 }
 
-function takeCut(words: WordReader): PlainStep {
-  const from = takeNodes(words);
+function takeCut(words: TokenReader): UnwrappedScenarioStep {
+  const from = parseNodeSelector(words);
   const bothWays = words.takeWord('->', '<->') === '<->';
-  return { type: 'cut', from, to: takeNodes(words), bothWays };
+  return { type: 'cut', from, to: parseNodeSelector(words), bothWays };
 }
 
-function takePartition(words: WordReader): PlainStep {
-  const sides: [NodeSelector, ...NodeSelector[]] = [takeNodes(words)];
-  while (words.takeIf('|')) sides.push(takeNodes(words));
+function takePartition(words: TokenReader): UnwrappedScenarioStep {
+  const sides: [NodeSelector, ...NodeSelector[]] = [parseNodeSelector(words)];
+  while (words.takeIf('|')) sides.push(parseNodeSelector(words));
   return { type: 'partition', sides };
 }
 
 function takeHandling(type: 'deliver' | 'copy' | 'drop'): Reader {
-  return (words) => ({ type, first: words.takeIf('first'), messages: takeSelection(words) });
+  return (words) => ({ type, first: words.takeIf('first'), messages: parseMessageSelector(words) });
 }
 
-function takeFire(words: WordReader): PlainStep {
+function takeFire(words: TokenReader): UnwrappedScenarioStep {
   const { text: timer } = words.take('a timer such as election');
   words.takeWord('at');
-  return { type: 'fire', timer, nodes: takeNodes(words) };
+  return { type: 'fire', timer, nodes: parseNodeSelector(words) };
 }
 
-function takeSlow(words: WordReader): PlainStep {
+function takeSlow(words: TokenReader): UnwrappedScenarioStep {
   const isDisk = words.takeWord('disk', 'clock') === 'disk';
   words.takeWord('at');
-  const nodes = takeNodes(words);
+  const nodes = parseNodeSelector(words);
   words.takeWord('to');
-  if (isDisk) return { type: 'slowDisk', nodes, writeMs: takeDuration(words) };
-  const percent = takeInteger(words, 'the clock speed', 1, 100);
+  if (isDisk) return { type: 'slowDisk', nodes, writeMs: parseDurationToken(words) };
+  const percent = parseIntegerToken(words, 'the clock speed', 1, 100);
   words.takeWord('percent');
   return { type: 'slowClock', nodes, percent };
 }
 
-function takeFailWrite(words: WordReader): PlainStep {
+function takeFailWrite(words: TokenReader): UnwrappedScenarioStep {
   words.takeWord('write');
   words.takeWord('at');
-  return { type: 'failWrite', nodes: takeNodes(words) };
+  return { type: 'failWrite', nodes: parseNodeSelector(words) };
 }
 
-function takePut(words: WordReader): BasicCommand {
-  const path = takePath(words);
-  return { op: 'put', path, value: takeJson(words, 'the value'), ...takeIfVersion(words) };
+function takePut(words: TokenReader): BasicStoreCommand {
+  const path = parsePathToken(words);
+  return { op: 'put', path, value: parseJsonToken(words, 'the value'), ...takeIfVersion(words) };
 }
 
-function takeIfVersion(words: WordReader): { readonly ifVersion?: number } {
+function takeIfVersion(words: TokenReader): { readonly ifVersion?: number } {
   if (!words.takeIf('if')) return {};
   words.takeWord('version');
-  return { ifVersion: takeInteger(words, 'a version', 0, Number.MAX_SAFE_INTEGER) };
+  return { ifVersion: parseIntegerToken(words, 'a version', 0, Number.MAX_SAFE_INTEGER) };
 }
 
-function takeCas(words: WordReader): BasicCommand {
-  const path = takePath(words);
+function takeCas(words: TokenReader): BasicStoreCommand {
+  const path = parsePathToken(words);
   words.takeWord('from');
-  const from = takeJson(words, 'the value it must have');
+  const from = parseJsonToken(words, 'the value it must have');
   words.takeWord('to');
-  return { op: 'cas', path, from, to: takeJson(words, 'the new value') };
+  return { op: 'cas', path, from, to: parseJsonToken(words, 'the new value') };
 }
 
-function takeRequest(takeCommand: (words: WordReader) => BasicCommand): Reader {
+function takeRequest(takeCommand: (words: TokenReader) => BasicStoreCommand): Reader {
   return (words) => {
     const command = validateCommand(words, takeCommand(words));
     words.takeWord('at');
     return {
       type: 'request',
       command,
-      at: takeNodes(words),
-      name: words.takeIf('as') ? takeName(words) : null,
+      at: parseNodeSelector(words),
+      name: words.takeIf('as') ? parseNameToken(words) : null,
     };
   };
 }
 
 function takeValueCommand(type: 'broadcast' | 'propose'): Reader {
   return (words) => {
-    const value = takeJson(words, `the value to ${type}`);
+    const value = parseJsonToken(words, `the value to ${type}`);
     words.takeWord('at');
-    return { type, value, at: takeNodes(words), name: words.takeIf('as') ? takeName(words) : null };
+    return {
+      type,
+      value,
+      at: parseNodeSelector(words),
+      name: words.takeIf('as') ? parseNameToken(words) : null,
+    };
   };
 }
 
 /** Applies the store's own validation, such as the value size limit. */
-function validateCommand(words: WordReader, command: BasicCommand): BasicCommand {
+function validateCommand(words: TokenReader, command: BasicStoreCommand): BasicStoreCommand {
   try {
     return parseCommand(command);
   } catch (error) {

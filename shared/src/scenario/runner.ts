@@ -1,18 +1,27 @@
-import { type NodeId, serverInstance, unreachable } from '../core/index.js';
+import { type NodeId, serverInstanceName, unreachable } from '../core/index.js';
 import {
-  type ConditionContext,
+  type ConditionEvaluationContext,
   type ConditionResult,
-  describeAnswer,
+  describeRequestAnswer,
   evaluateCondition,
 } from './conditions.js';
-import { type DriverAnswer, DriverError, type Link, type ScenarioDriver } from './driver.js';
-import { formatMessage, toEventLine } from './event-line.js';
-import { formatCommand, formatCondition, formatValueCommand } from './format.js';
+import { DriverError, type ScenarioDriver, type ScenarioLink, type ScenarioRequestAnswer } from './driver.js';
+import { formatMessage, toTranscriptEventLine } from './event-line.js';
+import { formatBroadcastOrPropose, formatCommand, formatCondition } from './format.js';
 import { NodeResolver } from './node-resolver.js';
-import { type Condition, type NodeSelector, type PlainStep, type Step, unwrapStep } from './steps.js';
+import {
+  type NodeSelector,
+  type ScenarioCondition,
+  type ScenarioStep,
+  type UnwrappedScenarioStep,
+  unwrapStep,
+} from './steps.js';
 import { StepTranscript } from './transcript.js';
 
-/** Maximum time that `settle` waits. Far longer than any message is in transit. */
+/**
+ * Maximum time for which a `settle` step waits for pending messages and writes to finish. Far longer than any
+ * message is in transit.
+ */
 const maxSettleMs = 60_000;
 
 /**
@@ -28,7 +37,10 @@ export type ScenarioResult = {
  * Runs steps until the end or the first failure: an unmet expectation, a violated invariant, or a step that
  * cannot be performed.
  */
-export async function runScenario(steps: readonly Step[], driver: ScenarioDriver): Promise<ScenarioResult> {
+export async function runScenario(
+  steps: readonly ScenarioStep[],
+  driver: ScenarioDriver,
+): Promise<ScenarioResult> {
   const runner = new ScenarioRunner(driver);
   const transcripts: (readonly string[])[] = [];
   for (const [at, step] of steps.entries()) {
@@ -47,16 +59,17 @@ export type StepResult = { readonly lines: readonly string[]; readonly why: stri
 /** Runs a scenario one step at a time, so that a lesson can wait between steps. */
 export class ScenarioRunner {
   readonly #driver: ScenarioDriver;
-  readonly #answers = new Map<string, DriverAnswer | null>();
-  readonly #cuts = new Map<string, Link>();
-  /** The message kinds that steps have named, each with the first step that did. */
+  readonly #answers = new Map<string, ScenarioRequestAnswer | null>();
+  readonly #cuts = new Map<string, ScenarioLink>();
+  /** Maps each message kind mentioned in the scenario to the number of the first step that mentions it. */
   readonly #kindsNamed = new Map<string, number>();
   #resolver: NodeResolver | null = null;
   #kindsShown: ReadonlySet<string> = new Set();
   #lostToCuts = 0;
   /**
-   * Answers waiting to be written. They follow node events with the same timestamp, which caused them but are
-   * traced slightly later.
+   * Answers to requests that have not yet been added to the transcript. They are held back so that they
+   * appear after the node events that caused them, which have the same timestamp but are traced slightly
+   * later.
    */
   #pendingAnswers: PendingLine[] = [];
   #transcript = new StepTranscript();
@@ -66,7 +79,7 @@ export class ScenarioRunner {
   }
 
   /** Runs a step, whose zero-based number is `at`. Nothing more happens after an invariant is violated. */
-  async runStep(given: Step, at: number): Promise<StepResult> {
+  async runStep(given: ScenarioStep, at: number): Promise<StepResult> {
     const step = unwrapStep(given);
     this.#transcript = new StepTranscript();
     let why: string | null = null;
@@ -101,7 +114,7 @@ export class ScenarioRunner {
     return null;
   }
 
-  get #conditionContext(): ConditionContext {
+  get #conditionContext(): ConditionEvaluationContext {
     return { driver: this.#driver, resolver: this.#requireCluster(), answers: this.#answers };
   }
 
@@ -112,7 +125,7 @@ export class ScenarioRunner {
   }
 
   /** Executes a step. Resolves to the reason if it failed, or null. */
-  async #executeStep(step: PlainStep): Promise<string | null> {
+  async #executeStep(step: UnwrappedScenarioStep): Promise<string | null> {
     if (step.type !== 'cluster') this.#requireCluster();
     switch (step.type) {
       case 'cluster': {
@@ -149,7 +162,7 @@ export class ScenarioRunner {
       case 'propose': {
         const { type, value, at, name } = step;
         const node = this.#requireCluster().resolveOne(at);
-        this.#submit(node, name, formatValueCommand(type, value), (done) =>
+        this.#submit(node, name, formatBroadcastOrPropose(type, value), (done) =>
           this.#driver.submitValue(node, type, value, done),
         );
         return null;
@@ -208,7 +221,7 @@ export class ScenarioRunner {
     type,
     first,
     messages,
-  }: Extract<PlainStep, { type: 'deliver' | 'copy' | 'drop' }>): Promise<void> {
+  }: Extract<UnwrappedScenarioStep, { type: 'deliver' | 'copy' | 'drop' }>): Promise<void> {
     const filter = this.#requireCluster().filter(messages);
     const done = { deliver: 'delivered', copy: 'copied', drop: 'dropped' }[type];
     for (const { from, to, info } of await this.#driver.act({ type, first, filter })) {
@@ -221,7 +234,7 @@ export class ScenarioRunner {
     for (const node of this.#requireCluster().resolve(nodes)) await act(node);
   }
 
-  async #run(forMs: number, condition: Condition | null): Promise<string | null> {
+  async #run(forMs: number, condition: ScenarioCondition | null): Promise<string | null> {
     const untilMs = this.#driver.nowMs + forMs;
     if (condition === null) {
       await this.#advance(untilMs, () => false);
@@ -234,7 +247,7 @@ export class ScenarioRunner {
     return `expected ${formatCondition(condition)} throughout, but at ${Math.round(this.#driver.nowMs)}ms ${found}`;
   }
 
-  async #runUntil(condition: Condition, withinMs: number): Promise<string | null> {
+  async #runUntil(condition: ScenarioCondition, withinMs: number): Promise<string | null> {
     const untilMs = this.#driver.nowMs + withinMs;
     const came = await this.#advance(
       untilMs,
@@ -256,7 +269,7 @@ export class ScenarioRunner {
     node: NodeId,
     name: string | null,
     written: string,
-    ask: (done: (answer: DriverAnswer) => void) => void,
+    ask: (done: (answer: ScenarioRequestAnswer) => void) => void,
   ): void {
     if (name !== null && this.#answers.has(name)) {
       throw new DriverError(`a request is called ${name} already: choose another name`);
@@ -264,12 +277,12 @@ export class ScenarioRunner {
     if (name !== null) this.#answers.set(name, null);
     ask((answer) => {
       if (name !== null) this.#answers.set(name, answer);
-      const text = `${name ?? written} is answered: ${describeAnswer(answer)}`;
+      const text = `${name ?? written} is answered: ${describeRequestAnswer(answer)}`;
       this.#pendingAnswers.push({ atMs: this.#driver.nowMs, node, text });
     });
   }
 
-  async #cut(links: readonly Link[]): Promise<void> {
+  async #cut(links: readonly ScenarioLink[]): Promise<void> {
     for (const link of links) this.#cuts.set(`${link.from} ${link.to}`, link);
     await this.#driver.act({ type: 'setCuts', cuts: [...this.#cuts.values()] });
   }
@@ -303,7 +316,7 @@ export class ScenarioRunner {
     this.#lostToCuts = 0;
   }
 
-  #noteKinds(step: PlainStep, at: number): void {
+  #noteKinds(step: UnwrappedScenarioStep, at: number): void {
     const kinds = step.type === 'show' ? step.kinds : 'messages' in step ? step.messages.kinds : [];
     for (const kind of kinds) if (!this.#kindsNamed.has(kind)) this.#kindsNamed.set(kind, at);
   }
@@ -313,8 +326,9 @@ export class ScenarioRunner {
     for (const { atMs, event } of this.#driver.takeEvents()) {
       this.#recordAnswers(atMs);
       if (event.type === 'lost' && event.reason === 'cut') this.#lostToCuts += 1;
-      const isServer = event.instance === serverInstance || event.type === 'crashed' || event.type === 'sent';
-      const line = isServer ? toEventLine(event, this.#kindsShown) : null;
+      const isServer =
+        event.instance === serverInstanceName || event.type === 'crashed' || event.type === 'sent';
+      const line = isServer ? toTranscriptEventLine(event, this.#kindsShown) : null;
       if (line !== null) this.#transcript.add(atMs, event.node, line.text, line.to);
     }
   }
@@ -332,7 +346,7 @@ export class ScenarioRunner {
 
 /** The steps that change the cluster and have no result to check. */
 type ActionStep = Exclude<
-  PlainStep,
+  UnwrappedScenarioStep,
   {
     type:
       | 'cluster'
@@ -348,7 +362,7 @@ type ActionStep = Exclude<
   }
 >;
 
-function pairs(from: readonly NodeId[], to: readonly NodeId[], bothWays: boolean): readonly Link[] {
+function pairs(from: readonly NodeId[], to: readonly NodeId[], bothWays: boolean): readonly ScenarioLink[] {
   return from.flatMap((a) =>
     to.flatMap((b) => {
       if (a === b) return [];

@@ -1,6 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { describeDifference, formatScript, maxScriptLines, parseScript, rewriteScript } from './script.js';
-import { nodes } from './steps.js';
+import {
+  describeTranscriptDifference,
+  formatScript,
+  maxScriptLines,
+  parseScript,
+  rewriteScript,
+} from './script.js';
+import { selectNodes } from './steps.js';
 import { ScenarioError } from './tokenizer.js';
 
 const source = `# A story.
@@ -19,7 +25,7 @@ const result = {
 };
 
 describe('scenario files', () => {
-  test('parses each command with the transcript below it', () => {
+  test('parses each command together with the expected output written below it', () => {
     expect(parseScript(source)).toEqual([
       expect.objectContaining({ line: 2, expected: ['0ms n1 n2 n3: is follower, epoch 0'] }),
       expect.objectContaining({
@@ -44,16 +50,16 @@ heal
 `);
   });
 
-  test('matches the run after being rewritten', () => {
+  test("reports no difference from a run after the file has been rewritten with that run's output", () => {
     const rewritten = rewriteScript(source, result);
     expect(rewriteScript(rewritten, result)).toBe(rewritten);
-    expect(describeDifference(parseScript(rewritten), result)).toBeNull();
+    expect(describeTranscriptDifference(parseScript(rewritten), result)).toBeNull();
   });
 
   test('formats steps as a file that parses back to them', () => {
     const steps = [
       { type: 'cluster', nodes: 3, protocol: 'raft', seed: 1, options: {} },
-      { type: 'crash', nodes: nodes('leader'), survivingWrites: 0 },
+      { type: 'crash', nodes: selectNodes('leader'), survivingWrites: 0 },
     ] as const;
     expect(formatScript(steps)).toBe('cluster 3 raft\ncrash leader\n');
     expect(parseScript(formatScript(steps)).map(({ step }) => step)).toEqual(steps);
@@ -77,18 +83,18 @@ heal
   });
 });
 
-describe('describeDifference', () => {
-  test('shows missing, unexpected and context lines below their command', () => {
+describe('describeTranscriptDifference', () => {
+  test('lists missing, unexpected and unchanged output lines below the command that they belong to', () => {
     const script = parseScript('cluster 3 raft\n| one\n| two\n| three');
     const transcripts = [['one', 'zwei', 'three']];
-    expect(describeDifference(script, { transcripts, failure: null })).toBe(
+    expect(describeTranscriptDifference(script, { transcripts, failure: null })).toBe(
       'line 1: cluster 3 raft\n  | one\n- | two\n+ | zwei\n  | three',
     );
   });
 
-  test('reports transcripts that are missing or superfluous', () => {
+  test('reports output that the file does not expect, and expected output that the run did not produce', () => {
     const script = parseScript('cluster 3 raft\nheal\n| gone');
-    expect(describeDifference(script, { transcripts: [['new'], []], failure: null })).toBe(
+    expect(describeTranscriptDifference(script, { transcripts: [['new'], []], failure: null })).toBe(
       'line 1: cluster 3 raft\n+ | new\nline 2: heal\n- | gone',
     );
   });
@@ -96,7 +102,7 @@ describe('describeDifference', () => {
   test('ends with the failure reason and omits steps that did not run', () => {
     const script = parseScript('cluster 3 raft\nexpect leader\nheal\n| not there yet');
     const failure = { step: 1, why: 'expected leader, but no node leads' };
-    expect(describeDifference(script, { transcripts: [[], []], failure })).toBe(
+    expect(describeTranscriptDifference(script, { transcripts: [[], []], failure })).toBe(
       'line 2: expect leader\n  failed: expected leader, but no node leads',
     );
   });

@@ -1,11 +1,15 @@
 import { formatStep } from './format.js';
 import { parseStep } from './parse-step.js';
 import type { ScenarioResult } from './runner.js';
-import { type Step, unwrapStep } from './steps.js';
-import { ScenarioError, splitWords } from './tokenizer.js';
+import { type ScenarioStep, unwrapStep } from './steps.js';
+import { ScenarioError, tokenizeCommand } from './tokenizer.js';
 
 /** A command in a scenario file, with the expected transcript written below it. */
-export type ScriptStep = { readonly line: number; readonly step: Step; readonly expected: readonly string[] };
+export type ScriptStep = {
+  readonly line: number;
+  readonly step: ScenarioStep;
+  readonly expected: readonly string[];
+};
 
 /** Maximum number of lines in a scenario file. */
 export const maxScriptLines = 2_000;
@@ -21,7 +25,7 @@ export function parseScript(source: string): readonly ScriptStep[] {
       `a scenario has at most ${maxScriptLines} lines: split it into two`,
     );
   }
-  const steps: { line: number; step: Step; expected: string[] }[] = [];
+  const steps: { line: number; step: ScenarioStep; expected: string[] }[] = [];
   for (const [at, text] of lines.entries()) {
     const line = at + 1;
     if (text.startsWith(mark)) {
@@ -34,7 +38,7 @@ export function parseScript(source: string): readonly ScriptStep[] {
         );
       }
       last.expected.push(text.slice(mark.length).trim());
-    } else if (splitWords(text, line).length > 0) {
+    } else if (tokenizeCommand(text, line).length > 0) {
       steps.push({ line, step: parseStep(text, line), expected: [] });
     }
   }
@@ -45,7 +49,8 @@ export function parseScript(source: string): readonly ScriptStep[] {
 }
 
 /**
- * Returns the scenario file with its transcripts replaced by those of this run. Everything else is unchanged.
+ * Returns the text of a scenario file with the expected output below each command replaced by this run's
+ * output. Everything else is unchanged.
  */
 export function rewriteScript(source: string, { transcripts }: ScenarioResult): string {
   const linesOf = new Map(parseScript(source).map(({ line }, at) => [line, transcripts[at] ?? []]));
@@ -57,7 +62,7 @@ export function rewriteScript(source: string, { transcripts }: ScenarioResult): 
 }
 
 /** Formats steps built in TypeScript as a scenario file without transcripts. */
-export function formatScript(steps: readonly Step[]): string {
+export function formatScript(steps: readonly ScenarioStep[]): string {
   return steps.map((step) => `${formatStep(step)}\n`).join('');
 }
 
@@ -65,7 +70,7 @@ export function formatScript(steps: readonly Step[]): string {
  * Describes how a run differs from the file's transcripts, and why it failed. Returns null if it passed and
  * matches.
  */
-export function describeDifference(
+export function describeTranscriptDifference(
   script: readonly ScriptStep[],
   { transcripts, failure }: ScenarioResult,
 ): string | null {

@@ -1,4 +1,4 @@
-import type { BasicCommand, Json } from '../store/index.js';
+import type { BasicStoreCommand, Json } from '../store/index.js';
 
 type NonEmpty<T> = readonly [T, ...T[]];
 
@@ -21,7 +21,7 @@ export type RoleKeyword = (typeof roleKeywords)[number];
 export type NodeRef =
   | { readonly kind: 'node'; readonly number: number }
   | { readonly kind: 'role'; readonly role: RoleKeyword }
-  /** A name assigned by an earlier `call`. */
+  /** Refers to a node by the name that an earlier `call` step gave it. */
   | { readonly kind: 'name'; readonly name: string };
 
 /** Selects the nodes in `of`, except those in `but`. */
@@ -37,15 +37,18 @@ export type MessageSelector = {
 };
 
 /** A condition on the cluster's state that can be evaluated at any time. */
-export type Condition =
-  | { readonly type: 'not'; readonly condition: Condition }
+export type ScenarioCondition =
+  | { readonly type: 'not'; readonly condition: ScenarioCondition }
   /** One of the nodes in `among` is the leader. */
   | { readonly type: 'leads'; readonly among: NodeSelector | null }
   /** Each node has this protocol-specific role, or is `up` or `down`. */
   | { readonly type: 'is'; readonly nodes: NodeSelector; readonly role: string }
   /** Each node regards `leader` as the leader. */
   | { readonly type: 'follows'; readonly nodes: NodeSelector; readonly leader: NodeSelector }
-  /** Each node has this value in a field of its observation or of the observation's `detail`. */
+  /**
+   * Holds if each selected node has this value in the named field of its visible state (`Observation`), or of
+   * that state's protocol-specific `detail`.
+   */
   | {
       readonly type: 'has';
       readonly nodes: NodeSelector;
@@ -71,10 +74,12 @@ export type ExpectedAnswer =
   | { readonly kind: 'version'; readonly version: number };
 
 /** One step of a scenario. `quietly` omits the step's events from the transcript. */
-export type Step = PlainStep | { readonly type: 'quietly'; readonly step: PlainStep };
+export type ScenarioStep =
+  | UnwrappedScenarioStep
+  | { readonly type: 'quietly'; readonly step: UnwrappedScenarioStep };
 
 /** A scenario action or assertion. Times are in ms on the driver's clock. */
-export type PlainStep =
+export type UnwrappedScenarioStep =
   | {
       readonly type: 'cluster';
       readonly nodes: number;
@@ -84,12 +89,15 @@ export type PlainStep =
     }
   /** Binds `name` to this node for the rest of the scenario, even if its role changes. */
   | { readonly type: 'call'; readonly node: NodeSelector; readonly name: string }
-  | { readonly type: 'run'; readonly forMs: number; readonly while: Condition | null }
-  | { readonly type: 'runUntil'; readonly condition: Condition; readonly withinMs: number }
+  | { readonly type: 'run'; readonly forMs: number; readonly while: ScenarioCondition | null }
+  | { readonly type: 'runUntil'; readonly condition: ScenarioCondition; readonly withinMs: number }
   /** Runs until no message or write is pending, ignoring held messages. */
   | { readonly type: 'settle' }
-  | { readonly type: 'expect'; readonly condition: Condition }
-  /** `survivingWrites` of the pending writes reach the disk without being acknowledged. */
+  | { readonly type: 'expect'; readonly condition: ScenarioCondition }
+  /**
+   * Crashes the nodes. The first `survivingWrites` of each node's pending disk writes are stored without
+   * being acknowledged, and the rest are lost.
+   */
   | { readonly type: 'crash'; readonly nodes: NodeSelector; readonly survivingWrites: number }
   | { readonly type: 'restart'; readonly nodes: NodeSelector }
   | {
@@ -105,7 +113,10 @@ export type PlainStep =
   /** Holds matching messages sent from now on until they are delivered, dropped or released. */
   | { readonly type: 'hold'; readonly messages: MessageSelector }
   | { readonly type: 'release'; readonly messages: MessageSelector }
-  /** `copy` delivers a duplicate and keeps the original held. `first` selects only the oldest message. */
+  /**
+   * Delivers, duplicates or drops messages that an earlier `hold` step held back. `copy` delivers a duplicate
+   * and keeps the original held. `first` selects only the oldest message.
+   */
   | {
       readonly type: 'deliver' | 'copy' | 'drop';
       readonly first: boolean;
@@ -117,7 +128,7 @@ export type PlainStep =
   | { readonly type: 'failWrite'; readonly nodes: NodeSelector }
   | {
       readonly type: 'request';
-      readonly command: BasicCommand;
+      readonly command: BasicStoreCommand;
       readonly at: NodeSelector;
       readonly name: string | null;
     }
@@ -131,26 +142,26 @@ export type PlainStep =
   /** From now on, the transcript shows sent messages of exactly these kinds. */
   | { readonly type: 'show'; readonly kinds: readonly string[] };
 
-/** The timeout of `run until` if no `within` is given. */
-export const defaultWithinMs = 10_000;
+/** The timeout of a `run until` step that has no `within` clause, in ms. */
+export const defaultRunUntilTimeoutMs = 10_000;
 /** Maximum duration of a step: one hour of virtual time. */
-export const maxDurationMs = 3_600_000;
+export const maxStepDurationMs = 3_600_000;
 
 /** Returns the step without its `quietly` wrapper. */
-export function unwrapStep(step: Step): PlainStep {
+export function unwrapStep(step: ScenarioStep): UnwrappedScenarioStep {
   return step.type === 'quietly' ? step.step : step;
 }
 
 /**
- * Builds a node selector from numbers, roles or names, as in `nodes('leader', 3)`. Throws a `RangeError` for
- * an invalid number.
+ * Builds a node selector from numbers, roles or names, as in `selectNodes('leader', 3)`. Throws a
+ * `RangeError` for an invalid number.
  */
-export function nodes(first: number | string, ...others: readonly (number | string)[]): NodeSelector {
+export function selectNodes(first: number | string, ...others: readonly (number | string)[]): NodeSelector {
   return { of: [target(first), ...others.map(target)], but: [] };
 }
 
 /** Builds a selector for the nodes of `of` that are not in `but`. */
-export function except(of: NodeSelector, but: NodeSelector): NodeSelector {
+export function excludeNodes(of: NodeSelector, but: NodeSelector): NodeSelector {
   return { of: of.of, but: [...of.but, ...but.of] };
 }
 
@@ -158,7 +169,7 @@ export function except(of: NodeSelector, but: NodeSelector): NodeSelector {
  * Builds a selector for messages of the given kinds (by default all), optionally limited by sender and
  * receiver.
  */
-export function messages(
+export function selectMessages(
   kinds: readonly string[] = [],
   route: { readonly from?: NodeSelector; readonly to?: NodeSelector } = {},
 ): MessageSelector {

@@ -11,13 +11,16 @@ export class ScenarioError extends Error {
   }
 }
 
-export type Word = { readonly text: string; readonly column: number };
+export type ScenarioToken = { readonly text: string; readonly column: number };
 
 const closing: { readonly [opening: string]: string } = { '{': '}', '[': ']' };
 
-/** Splits a command into words at whitespace. A JSON value counts as one word, and `#` starts a comment. */
-export function splitWords(source: string, line: number): readonly Word[] {
-  const words: Word[] = [];
+/**
+ * Splits a scenario command into tokens at whitespace. A JSON value counts as one token, and `#` starts a
+ * comment.
+ */
+export function tokenizeCommand(source: string, line: number): readonly ScenarioToken[] {
+  const words: ScenarioToken[] = [];
   let at = 0;
   while (at < source.length) {
     const letter = source.charAt(at);
@@ -42,7 +45,7 @@ function endOfWord(source: string, start: number, line: number): number {
   return at;
 }
 
-/** Returns the position after the closing quote. */
+/** Returns the position just after the closing quote of the string literal that begins at `start`. */
 function endOfText(source: string, start: number, line: number): number {
   for (let at = start + 1; at < source.length; at++) {
     const letter = source.charAt(at);
@@ -65,15 +68,15 @@ function endOfNested(source: string, start: number, line: number): number {
   throw new ScenarioError(line, start + 1, `this JSON does not end: close it with ${open.at(-1)}`);
 }
 
-/** Reads the words of one command from left to right. */
-export class WordReader {
-  readonly #words: readonly Word[];
+/** Reads the tokens of one scenario command from left to right. */
+export class TokenReader {
+  readonly #words: readonly ScenarioToken[];
   readonly #line: number;
   readonly #end: number;
   #at = 0;
 
   constructor(source: string, line: number) {
-    this.#words = splitWords(source, line);
+    this.#words = tokenizeCommand(source, line);
     this.#line = line;
     const last = this.#words.at(-1);
     this.#end = last === undefined ? 1 : last.column + last.text.length;
@@ -83,20 +86,23 @@ export class WordReader {
     return this.#at >= this.#words.length;
   }
 
-  /** Returns the word `ahead` positions after the next one without consuming it, or an empty string. */
+  /**
+   * Returns the next token, or the one `ahead` positions after it, without consuming it. Returns an empty
+   * string if there is none.
+   */
   peek(ahead = 0): string {
     return this.#words[this.#at + ahead]?.text ?? '';
   }
 
-  /** Consumes the next word. If there is none, throws an error that asks for `what`. */
-  take(what: string): Word {
+  /** Consumes the next token. If there is none, throws an error saying that `what` was expected. */
+  take(what: string): ScenarioToken {
     const word = this.#words[this.#at];
     if (word === undefined) this.fail(`write ${what} here`);
     this.#at += 1;
     return word;
   }
 
-  /** Consumes the next word if it equals `text`. */
+  /** Consumes the next token if it equals `text`. */
   takeIf(text: string): boolean {
     if (this.peek() !== text || this.done) return false;
     this.#at += 1;
@@ -118,7 +124,7 @@ export class WordReader {
   }
 
   /** Throws a `ScenarioError` located at `word`, or at the end of the line if there is none. */
-  fail(why: string, word: Word | undefined = this.#words[this.#at]): never {
+  fail(why: string, word: ScenarioToken | undefined = this.#words[this.#at]): never {
     throw new ScenarioError(this.#line, word?.column ?? this.#end, why);
   }
 }

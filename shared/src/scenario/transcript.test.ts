@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { maxLinesPerStep, StepTranscript } from './transcript.js';
 
 describe('StepTranscript', () => {
-  test('merges identical events of several nodes within a few ms, at the time of the first', () => {
+  test('merges identical events that occur on several nodes within a few ms into one line, with the earliest timestamp', () => {
     const transcript = new StepTranscript();
     transcript.add(10, 'n3', 'applies 1');
     transcript.add(11, 'n1', 'applies 1');

@@ -2,7 +2,10 @@ import type { NodeId } from '../core/index.js';
 
 /** Maximum number of transcript lines per step, which keeps transcripts readable. */
 export const maxLinesPerStep = 200;
-/** Identical events on several nodes within this time, about one round trip, share a line. */
+/**
+ * Identical events that occur on several nodes within this many ms (about one round trip) are merged into one
+ * transcript line.
+ */
 const mergeWindowMs = 5;
 
 type Line = { readonly atMs: number; readonly nodes: NodeId[]; readonly to: NodeId[]; readonly text: string };
@@ -31,7 +34,10 @@ export class StepTranscript {
     return this.#more === 0 ? lines : [...lines, `and ${this.#more} more`];
   }
 
-  /** Finds a recent identical line that this node can join without reordering its own events. */
+  /**
+   * Finds a recent transcript line with the same text to which this node can be added without changing the
+   * order of the node's own events.
+   */
   #findMergeableEvent(atMs: number, node: NodeId, text: string): Line | undefined {
     const at = this.#lines.findLastIndex((line) => line.text === text && line.to.length === 0);
     const line = this.#lines[at];

@@ -18,7 +18,10 @@ export type InjectedFault =
   | { readonly type: 'transfer-leadership'; readonly to: NodeId; readonly forMs: number }
   /** The link buffers all messages and then delivers them at once. */
   | { readonly type: 'clog'; readonly from: NodeId; readonly to: NodeId; readonly forMs: number }
-  /** The first `survivingWrites` pending writes survive the crash without having been acknowledged. */
+  /**
+   * Crashes a node. Its first `survivingWrites` pending disk writes survive the crash without having been
+   * acknowledged.
+   */
   | {
       readonly type: 'crash';
       readonly node: NodeId;
@@ -36,7 +39,10 @@ export type InjectedFault =
     }
   /** No write reaches the disk until the stall ends. */
   | { readonly type: 'stall-disk'; readonly node: NodeId; readonly forMs: number }
-  /** The node's clock runs at `rate` (1 is correct), and later incarnations start `offsetMs` ahead. */
+  /**
+   * Makes the node's clock run at `rate` (1 is correct). If the node restarts during the fault, its clock
+   * starts `offsetMs` ahead.
+   */
   | {
       readonly type: 'drift-clock';
       readonly node: NodeId;
@@ -52,8 +58,8 @@ export type InjectedFault =
   /** The node runs nothing while its clock continues, then handles everything that has accumulated. */
   | { readonly type: 'freeze'; readonly node: NodeId; readonly forMs: number }
   /**
-   * Like `freeze`, but the monotonic clock stops and only the date advances. The network returns `offlineMs`
-   * after waking. A null node means the current leader.
+   * Puts a node's machine to sleep: it runs nothing, its monotonic clock stops, and only the date advances.
+   * The network returns `offlineMs` after waking. A null node means the current leader.
    */
   | {
       readonly type: 'sleep';
@@ -61,11 +67,14 @@ export type InjectedFault =
       readonly forMs: number;
       readonly offlineMs: number;
     }
-  /** A command to all nodes, reverted after `forMs`. `seed` decides which nodes receive each of the two late or never; see `ControlFaults`. */
+  /**
+   * Changes the speed of the cluster, pauses it or stops it, and reverts that after `forMs`. `seed` decides
+   * which nodes receive the change or its reversal late or never; see `ControlFaults`.
+   */
   | {
       readonly type: 'control';
       readonly command: 'speed' | 'pause' | 'stop';
-      /** The fraction of real time that a `speed` command sets. */
+      /** For a `speed` command, the new rate of cluster time as a fraction of real time. */
       readonly speed: number;
       readonly forMs: number;
       readonly seed: number;
@@ -75,16 +84,16 @@ export type InjectedFault =
   /** The node crashes and is never restarted. */
   | { readonly type: 'leave-down'; readonly node: NodeId }
   /**
-   * Starts a stable period, in which a quorum runs without faults until it has answered. `seed` selects its
-   * members and the links cut around them.
+   * Starts a stable period, in which a quorum runs without faults until its nodes have answered test
+   * requests. `seed` selects the quorum and which of the other links are cut.
    */
   | { readonly type: 'stable-period'; readonly seed: number };
 
 /** A scheduled fault. Its `id`, such as `crashes-3`, can be used to include it in a run or exclude it. */
-export type FaultAction = { readonly id: string; readonly atMs: number; readonly fault: InjectedFault };
+export type ScheduledFault = { readonly id: string; readonly atMs: number; readonly fault: InjectedFault };
 
 /** Formats a fault action as one human-readable line. */
-export function formatFaultAction({ id, fault }: FaultAction): string {
+export function formatScheduledFault({ id, fault }: ScheduledFault): string {
   return `${id}: ${formatFault(fault)}`;
 }
 

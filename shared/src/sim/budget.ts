@@ -1,14 +1,14 @@
 import {
   type ClockAssumptions,
-  crashesTolerated,
+  maxToleratedCrashes,
   type NodeId,
-  nextChance,
+  nextBoolean,
   nextInt,
-  pick,
+  pickRandom,
   seedRandom,
   shuffled,
 } from '../core/index.js';
-import { type PermanentKind, permanentKinds } from './fault-kinds.js';
+import { type PermanentFaultKind, permanentFaultKinds } from './fault-kinds.js';
 
 /** The permanent node losses and clock errors that a simulation may contain, sampled before it starts. */
 export type FaultBudget = {
@@ -18,7 +18,7 @@ export type FaultBudget = {
    * The nodes that are lost, and how. In a few runs there are more than `tolerated`, and only safety is
    * checked.
    */
-  readonly gone: readonly { readonly node: NodeId; readonly how: PermanentKind }[];
+  readonly gone: readonly { readonly node: NodeId; readonly how: PermanentFaultKind }[];
   /** The protocol's assumption about clocks, or null if it makes none. */
   readonly clockBound: ClockAssumptions | null;
   /**
@@ -29,10 +29,11 @@ export type FaultBudget = {
 };
 
 /**
- * What a run must show after its faults have ended: `progress`, or only safety if too few nodes remain. The
- * latter does not count as passing the liveness check.
+ * What is expected of a simulation after its faults have ended. With `progress`, it must answer requests
+ * again. With `too-few-nodes`, no quorum remains, so only safety is checked and the run does not count as
+ * passing the liveness check.
  */
-export type Expectation = 'progress' | 'too-few-nodes';
+export type LivenessExpectation = 'progress' | 'too-few-nodes';
 
 const permanentFaultChance = 0.4;
 const overBudgetChance = 0.04;
@@ -42,21 +43,21 @@ export function sampleFaultBudget(
   seed: number,
   nodes: readonly NodeId[],
   clockBound: ClockAssumptions | null = null,
-  tolerated: number = crashesTolerated(nodes.length),
+  tolerated: number = maxToleratedCrashes(nodes.length),
 ): FaultBudget {
   const random = seedRandom(seed, 'budget');
-  const isOverBudget = nextChance(random, overBudgetChance);
-  const within = nextChance(random, permanentFaultChance) ? nextInt(random, 0, tolerated) : 0;
+  const isOverBudget = nextBoolean(random, overBudgetChance);
+  const within = nextBoolean(random, permanentFaultChance) ? nextInt(random, 0, tolerated) : 0;
   const count = isOverBudget ? nextInt(random, tolerated + 1, nodes.length) : within;
   const victims = shuffled(random, nodes).slice(0, count);
-  const gone = victims.map((node) => ({ node, how: pick(random, permanentKinds) }));
+  const gone = victims.map((node) => ({ node, how: pickRandom(random, permanentFaultKinds) }));
   // Exceed at most one assumption per run. Exceeding both would test neither.
   const respectsClockBound =
-    isOverBudget || !nextChance(seedRandom(seed, 'clock budget'), overClockBoundChance);
+    isOverBudget || !nextBoolean(seedRandom(seed, 'clock budget'), overClockBoundChance);
   return { tolerated, gone, clockBound, respectsClockBound };
 }
 
 /** Returns what is expected of a run that permanently loses `goneCount` nodes. */
-export function expectationOf({ tolerated }: FaultBudget, goneCount: number): Expectation {
+export function getLivenessExpectation({ tolerated }: FaultBudget, goneCount: number): LivenessExpectation {
   return goneCount > tolerated ? 'too-few-nodes' : 'progress';
 }

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { TraceChecker } from '../check/index.js';
-import { type AnyProtocol, instancesAt } from '../core/index.js';
-import { UnsignedClaims } from '../evidence/index.js';
+import { TraceInvariantChecker } from '../check/index.js';
+import { type AnyProtocol, getInstanceNamesForNode } from '../core/index.js';
+import { UnsignedEquivocationDetector } from '../evidence/index.js';
 import type { ByzantineStrategy } from '../faults/index.js';
-import { runnableProtocols } from '../manifest.js';
+import { listProtocolNames } from '../manifest.js';
 import { findProtocol } from '../registry.js';
 import { encodeValue } from '../wire/index.js';
-import { harnessRun, RuntimeHarness } from './testing/index.js';
+import { harnessRunId, RuntimeHarness } from './testing/index.js';
 
 function known(name: string): AnyProtocol {
   const protocol = findProtocol(name);
@@ -21,11 +21,11 @@ function broadcastFromByzantine(name: string, strategy: ByzantineStrategy) {
   const harness = new RuntimeHarness({ nodes: 4 });
   for (const node of harness.nodes) {
     node.boot();
-    harness.startRun(node, { protocol, options, instances: instancesAt(protocol, true) });
+    harness.startRun(node, { protocol, options, instances: getInstanceNamesForNode(protocol, true) });
   }
   harness.run(2_000);
   const byzantineNode = harness.node(1);
-  byzantineNode.runtime.setByzantine(harnessRun, {
+  byzantineNode.runtime.setByzantine(harnessRunId, {
     strategies: [strategy],
     plan: 1,
     colluders: [byzantineNode.id],
@@ -33,7 +33,7 @@ function broadcastFromByzantine(name: string, strategy: ByzantineStrategy) {
   byzantineNode.request('propose', encodeValue('meet at 5'));
   harness.run(5_000);
   const events = harness.nodes.flatMap(({ trace }) => trace);
-  const checker = new TraceChecker(protocol.invariants.traceInvariants?.(options) ?? []);
+  const checker = new TraceInvariantChecker(protocol.invariants.traceInvariants?.(options) ?? []);
   for (const event of events) checker.add(event);
   return {
     texts: harness.nodes.map((node) => node.traced('delivery').map(({ preview }) => preview)),
@@ -41,12 +41,12 @@ function broadcastFromByzantine(name: string, strategy: ByzantineStrategy) {
     violated: checker
       .verdict(new Set([byzantineNode.id]))
       .invariants.flatMap(({ invariant, verdict }) => (verdict === 'violated' ? [invariant] : [])),
-    evidence: new UnsignedClaims().addEvents(events),
+    evidence: new UnsignedEquivocationDetector().addEvents(events),
   };
 }
 
-describe.each(runnableProtocols('broadcast'))('%s broadcast', (name) => {
-  test('an equivocating origin makes correct nodes deliver different payloads under one id, and is detected', () => {
+describe.each(listProtocolNames('broadcast'))('%s broadcast', (name) => {
+  test('a sender that equivocates makes correct nodes deliver different payloads for one message id, and is detected', () => {
     const { texts, failures, violated, evidence } = broadcastFromByzantine(name, 'equivocating');
     expect(texts[0]).toEqual(['meet at 5']);
     // Each correct node delivers once, but they disagree.
@@ -57,7 +57,7 @@ describe.each(runnableProtocols('broadcast'))('%s broadcast', (name) => {
     expect(failures).toEqual([]);
   });
 
-  test('an origin that only replays messages is not accused', () => {
+  test('a sender that only replays old messages is not accused of equivocation', () => {
     const { texts, violated, evidence } = broadcastFromByzantine(name, 'replay');
     expect(texts).toEqual(Array(4).fill(['meet at 5']));
     expect({ violated, evidence }).toEqual({ violated: [], evidence: [] });

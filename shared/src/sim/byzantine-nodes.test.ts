@@ -2,12 +2,12 @@ import process from 'node:process';
 import { describe, expect, test } from 'vitest';
 import type { AnyProtocol } from '../core/index.js';
 import { byzantineStrategies } from '../faults/index.js';
-import { runnableProtocols } from '../manifest.js';
+import { listProtocolNames } from '../manifest.js';
 import { findProtocol } from '../registry.js';
 import type { ByzantineNodes } from './byzantine-nodes.js';
 import { standaloneDetector } from './detector/standalone.js';
 import { faultKinds } from './fault-kinds.js';
-import { runSeed, type SeedReport } from './run-seed.js';
+import { runSeedSimulation, type SeedSimulationReport } from './run-seed.js';
 import { smallPbftOptions } from './testing/index.js';
 
 function known(name: string): AnyProtocol {
@@ -30,9 +30,14 @@ function byzantineNodesWith(
   return new Map(colluders.map((node) => [node, { strategies: [strategy], plan: 3, colluders }]));
 }
 
-function run(nodes: number, seed: number, byzantineNodes: ByzantineNodes, isFaultFree = true): SeedReport {
+function run(
+  nodes: number,
+  seed: number,
+  byzantineNodes: ByzantineNodes,
+  isFaultFree = true,
+): SeedSimulationReport {
   const harmless = faultKinds.filter((kind) => !['lost-disks', 'left-down', 'byzantine'].includes(kind));
-  return runSeed({
+  return runSeedSimulation({
     protocol,
     nodes,
     seed,
@@ -80,7 +85,7 @@ describe('PBFT with f + 1 colluding nodes', () => {
     expect(['node3', 'node4']).toContain(violation?.node);
   });
 
-  test('is violated in a later view if the first primary is correct', () => {
+  test('violates the `one-prepared` invariant in a later view if the first primary is correct', () => {
     const { invariant, reason } = run(4, 1, byzantineNodesWith('colluding', 'node2', 'node3'));
     expect(invariant).toBe('one-prepared');
     expect(reason).toMatch(/in view [1-9]/);
@@ -105,7 +110,7 @@ describe('PBFT with f + 1 colluding nodes sampled from the seed', () => {
     'makes correct replicas of a %i-node cluster diverge in nine of ten seeds, as expected',
     (nodes, count) => {
       const reports = Array.from({ length: count }, (_, i) =>
-        runSeed({
+        runSeedSimulation({
           protocol: found,
           nodes,
           seed: i + 1,
@@ -122,13 +127,15 @@ describe('PBFT with f + 1 colluding nodes sampled from the seed', () => {
         violated.some((invariant) => invariant === 'agreement' || invariant === 'equal-stores'),
       );
       expect(diverged.length).toBeGreaterThanOrEqual(Math.floor(count * 0.9));
-      expect(diverged.every(({ invariant, violatedInvariants: violated }) => invariant === violated[0])).toBe(true);
+      expect(diverged.every(({ invariant, violatedInvariants: violated }) => invariant === violated[0])).toBe(
+        true,
+      );
     },
   );
 
-  test('throws for a protocol without a message mutator', () => {
+  test('throws for a protocol that does not define how Byzantine nodes alter its messages', () => {
     const options = { protocol: standaloneDetector, nodes: 4, seed: 1, steps, faults: new Set(faultKinds) };
-    expect(() => runSeed({ ...options, byzantineNodes: 'beyond' })).toThrow(
+    expect(() => runSeedSimulation({ ...options, byzantineNodes: 'beyond' })).toThrow(
       'does not support Byzantine nodes',
     );
   });
@@ -156,7 +163,7 @@ describe('a protocol without Byzantine fault tolerance', () => {
     (name, strategy, byzantineNode) => {
       const hasViolation = seeds.some((seed) => {
         const byzantineNodes = byzantineNodesWith(strategy, byzantineNode);
-        const report = runSeed({
+        const report = runSeedSimulation({
           protocol: known(name),
           nodes: 3,
           seed,
@@ -173,7 +180,7 @@ describe('a protocol without Byzantine fault tolerance', () => {
 
   test('a Paxos acceptor that grants every request lets two values be chosen', () => {
     const byzantineNodes = byzantineNodesWith('vote-for-all', 'node2');
-    const report = runSeed({
+    const report = runSeedSimulation({
       protocol: known('paxos'),
       nodes: 3,
       seed: 71,
@@ -184,14 +191,14 @@ describe('a protocol without Byzantine fault tolerance', () => {
     expect(report).toMatchObject({ verdict: 'too-many-byzantine', invariant: 'one-value-chosen' });
   });
 
-  test.each(runnableProtocols().filter((name) => known(name).faultModel.maxByzantineNodes === undefined))(
-    '%s: samples no Byzantine nodes',
+  test.each(listProtocolNames().filter((name) => known(name).faultModel.maxByzantineNodes === undefined))(
+    '%s: random fault selection never makes a node Byzantine',
     (name) => {
       for (const seed of seeds) {
         const faults = new Set(faultKinds);
-        expect(runSeed({ protocol: known(name), nodes: 3, seed, steps: 50, faults }).byzantineNodes).toEqual(
-          {},
-        );
+        expect(
+          runSeedSimulation({ protocol: known(name), nodes: 3, seed, steps: 50, faults }).byzantineNodes,
+        ).toEqual({});
       }
     },
   );

@@ -1,14 +1,14 @@
 import {
   type AnyProtocol,
   type NodeId,
-  nextChance,
+  nextBoolean,
   nextInt,
   nextUint32,
-  pick,
+  pickRandom,
   seedRandom,
   shuffled,
 } from '../core/index.js';
-import { type ByzantineSpec, type ByzantineStrategy, supportedStrategies } from '../faults/index.js';
+import { type ByzantineSpec, type ByzantineStrategy, getSupportedStrategies } from '../faults/index.js';
 import type { FaultBudget } from './budget.js';
 
 /** The Byzantine nodes of a run and their behaviour. */
@@ -17,15 +17,18 @@ export const noByzantineNodes: ByzantineNodes = new Map();
 
 /** Fraction of seeds with one more Byzantine node than the protocol tolerates, all colluding. */
 const overBudgetChance = 0.02;
-/** Fraction of the remaining seeds that have any Byzantine node. */
+/**
+ * Fraction of seeds that have Byzantine nodes, among the seeds that stay within the protocol's fault model.
+ */
 const byzantineChance = 0.5;
 /** Fraction of Byzantine nodes that combine two strategies. */
 const secondStrategyChance = 0.25;
 
 /**
- * Samples the nodes that are Byzantine for the whole run, including after healing. Together with permanently
- * lost nodes they stay within the protocol's fault model, except in a few seeds that have one more and
- * guarantee nothing. They share one plan, which matters when they collude.
+ * Randomly selects the nodes that are Byzantine for the whole run, even after other faults end. Together with
+ * permanently lost nodes, they stay within the number of faults that the protocol tolerates. A few seeds
+ * deliberately have one more, and then no invariant is guaranteed. All selected nodes share one attack plan,
+ * so that they can collude.
  */
 export function sampleByzantineNodes(
   seed: number,
@@ -37,22 +40,22 @@ export function sampleByzantineNodes(
   if (mutator === undefined || faultModel.maxByzantineNodes === undefined) return noByzantineNodes;
   const random = seedRandom(seed, 'liars');
   const tolerated = faultModel.maxByzantineNodes(voters.length, options);
-  const isOverBudget = nextChance(random, overBudgetChance) && gone.length === 0;
+  const isOverBudget = nextBoolean(random, overBudgetChance) && gone.length === 0;
   const most = tolerated - gone.length;
-  if (!isOverBudget && (!nextChance(random, byzantineChance) || most < 1)) return noByzantineNodes;
+  if (!isOverBudget && (!nextBoolean(random, byzantineChance) || most < 1)) return noByzantineNodes;
   const staying = voters.filter((voter) => !gone.some(({ node }) => node === voter));
   const colluders = shuffled(random, staying).slice(
     0,
     isOverBudget ? tolerated + 1 : nextInt(random, 1, most),
   );
   const plan = nextUint32(random);
-  const allCollude = isOverBudget || nextChance(random, 0.25);
-  const strategies = supportedStrategies(mutator);
+  const allCollude = isOverBudget || nextBoolean(random, 0.25);
+  const strategies = getSupportedStrategies(mutator);
   const behaviours = colluders.map((): readonly ByzantineStrategy[] => [
-    allCollude ? 'colluding' : pick(random, strategies),
+    allCollude ? 'colluding' : pickRandom(random, strategies),
   ]);
   const both = behaviours.map((own) =>
-    nextChance(random, secondStrategyChance) ? [...own, pick(random, strategies)] : own,
+    nextBoolean(random, secondStrategyChance) ? [...own, pickRandom(random, strategies)] : own,
   );
   return new Map(
     colluders.map((node, i) => [node, { strategies: [...new Set(both[i])], plan, colluders }] as const),

@@ -1,25 +1,28 @@
 import process from 'node:process';
 import { describe, expect, it } from 'vitest';
-import { runnableProtocols } from '../manifest.js';
+import { listProtocolNames } from '../manifest.js';
 import { findProtocol } from '../registry.js';
 import { faultKinds } from './fault-kinds.js';
-import { runSeed } from './run-seed.js';
+import { runSeedSimulation } from './run-seed.js';
 
-/** For more and longer runs, use `npm run sim -- --checkpoints`. */
+/** Number of seeds to test. For more and longer runs, use `npm run sim -- --checkpoints`. */
 const seeds = process.env['QUORATE_FULL'] === '1' ? 12 : 4;
 const steps = 300;
-/** Stable periods take most of a short run's time and exercise nothing extra in a runtime. */
+/**
+ * All fault kinds except the fault-free periods used for liveness checks, which take most of a short run's
+ * time and add nothing to a checkpoint test.
+ */
 const faults = new Set(faultKinds.filter((kind) => kind !== 'stable-periods'));
 
 describe('runtimes restored from checkpoints mid-run', () => {
-  it.each(runnableProtocols())(
+  it.each(listProtocolNames())(
     'behave and trace exactly like the originals: %s',
     (name) => {
       const protocol = findProtocol(name);
       if (protocol === null) throw new Error(`there is no ${name}`);
       let checkpoints = 0;
       for (let seed = 1; seed <= seeds; seed++) {
-        const report = runSeed({ protocol, nodes: 3, seed, steps, faults, checkpoints: true });
+        const report = runSeedSimulation({ protocol, nodes: 3, seed, steps, faults, checkpoints: true });
         expect([seed, report.invariant, report.reason]).toEqual([seed, null, '']);
         checkpoints += report.checkpoints;
       }

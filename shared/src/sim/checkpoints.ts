@@ -1,15 +1,18 @@
-import { nextInt, pick, type RandomState, seedRandom } from '../core/index.js';
+import { nextInt, pickRandom, type RandomState, seedRandom } from '../core/index.js';
 import { sampleLogUniform } from './sampling.js';
 import type { SimulatedCluster } from './world.js';
 
-/** The range of times at which checkpoints are taken, unless a random step limit is reached first. */
+/**
+ * The earliest simulated time at which checkpoints are scheduled, in ms. They are taken sooner if a random
+ * step limit is reached first.
+ */
 const fromMs = 5;
 const untilMs = 20_000;
 /**
  * Possible lengths of the pause before a checkpoint, in ms. Some disks and links need longer to become idle.
  */
 const pausesMs = [20, 100, 1_500] as const;
-/** Checkpoints are taken this long before the pause ends, in ms. */
+/** All nodes are paused for a checkpoint, which is taken this many ms before the pause ends. */
 const beforeEndMs = 0.5;
 
 /**
@@ -24,7 +27,7 @@ export function takeCheckpoints(
 ): number {
   const random: RandomState = seedRandom(seed, 'images');
   world.run(sampleLogUniform(random, fromMs, untilMs), nextInt(random, 1, maxSteps));
-  const endMs = world.scheduler.nowMs + pick(random, pausesMs);
+  const endMs = world.scheduler.nowMs + pickRandom(random, pausesMs);
   for (const node of world.nodes) node.pause(endMs);
   runTo(world, endMs - beforeEndMs);
   let count = 0;
@@ -41,8 +44,8 @@ export function takeCheckpoints(
 }
 
 /**
- * Runs to exactly this time, so that reopening a disk cannot shift the time relative to a simulation that
- * does not restore.
+ * Advances the simulation to exactly `atMs`, even if no event is due then. This keeps a run that restores
+ * checkpoints at the same time as a run that does not.
  */
 function runTo(world: SimulatedCluster, atMs: number): void {
   world.scheduler.schedule(atMs - world.scheduler.nowMs, () => undefined);

@@ -1,4 +1,4 @@
-import { type ClockAssumptions, nextChance, pick, type RandomState } from '../core/index.js';
+import { type ClockAssumptions, nextBoolean, pickRandom, type RandomState } from '../core/index.js';
 import type { InjectedFault } from './actions.js';
 import { sampleLogUniform, sampleUniform } from './sampling.js';
 
@@ -16,14 +16,14 @@ function ratesWithin({ driftPercent }: ClockAssumptions): readonly [slowest: num
  * extremes.
  */
 export function sampleClockRate(random: RandomState, bound: ClockAssumptions | null): number {
-  const isSlight = nextChance(random, 0.6);
+  const isSlight = nextBoolean(random, 0.6);
   if (bound === null)
     return isSlight ? sampleUniform(random, 0.95, 1.05) : sampleLogUniform(random, 0.4, 2.5);
   const rates = ratesWithin(bound);
-  return isSlight ? sampleUniform(random, ...rates) : pick(random, rates);
+  return isSlight ? sampleUniform(random, ...rates) : pickRandom(random, rates);
 }
 
-/** Returns whether a clock fault exceeds the protocol's bound. */
+/** Returns whether a clock fault causes more clock error than the protocol assumes for its safety. */
 export function exceedsClockBound(fault: InjectedFault, bound: ClockAssumptions): boolean {
   if (fault.type === 'jump-clock') return !bound.jumps;
   if (fault.type !== 'drift-clock') return false;

@@ -1,20 +1,23 @@
 import { describe, expect, test } from 'vitest';
 import { multiPaxos } from '../consensus/multi-paxos/index.js';
 import { raft } from '../consensus/raft/index.js';
-import { type AnyProtocol, assert, serverInstance } from '../core/index.js';
+import { type AnyProtocol, assert, serverInstanceName } from '../core/index.js';
 import { parseFault } from '../faults/index.js';
-import { type BasicCommand, decodeResult, encodeOperation, type Json } from '../store/index.js';
+import { type BasicStoreCommand, decodeResult, encodeOperation, type Json } from '../store/index.js';
 import { ControlFaults } from './controls.js';
 import { perfectNetwork } from './network.js';
 import type { VirtualNode } from './node.js';
-import { nodeIds, SimulatedCluster, simulatedRun } from './world.js';
+import { createSimulatedNodeIds, SimulatedCluster, simulatedRunId } from './world.js';
 
 const slow = 1 / 20;
 const path = '/x';
 
 type Request = { value: Json | undefined; isDone: boolean };
 
-/** Three servers with leases and a client without a vote. The leader holds a lease, and the stored value is "old". */
+/**
+ * A test cluster of three servers with leases and one non-voting client. The leader holds a lease, and the
+ * stored value is "old".
+ */
 class Cluster {
   readonly world: SimulatedCluster;
   readonly leader: VirtualNode;
@@ -22,7 +25,7 @@ class Cluster {
   readonly client: VirtualNode;
 
   constructor(protocol: AnyProtocol, speed = 1) {
-    const nodes = nodeIds(3);
+    const nodes = createSimulatedNodeIds(3);
     this.world = new SimulatedCluster({
       protocol,
       nodes,
@@ -65,12 +68,12 @@ class Cluster {
     }
   }
 
-  submit(node: VirtualNode, command: BasicCommand): Request {
+  submit(node: VirtualNode, command: BasicStoreCommand): Request {
     const request: Request = { value: undefined, isDone: false };
     node.request(
       command.op === 'get' ? 'read' : 'propose',
       encodeOperation(command),
-      simulatedRun,
+      simulatedRunId,
       (answer) => {
         const result = answer.ok ? decodeResult(answer.result) : null;
         request.isDone = answer.ok;
@@ -80,7 +83,10 @@ class Cluster {
     return request;
   }
 
-  /** Returns the real time that the write took. */
+  /**
+   * Writes `value` through `node` and waits for the answer. Returns the simulated real time that this took,
+   * in ms.
+   */
   write(node: VirtualNode, value: string): number {
     const startMs = this.world.scheduler.nowMs;
     const request = this.submit(node, { op: 'put', path, value });
@@ -89,7 +95,10 @@ class Cluster {
     return this.world.scheduler.nowMs - startMs;
   }
 
-  /** Returns what the first leader reads without waiting for any message; undefined if it has to wait. */
+  /**
+   * Reads the value at the original leader without delivering any messages. Returns undefined if the leader
+   * cannot answer from its lease alone.
+   */
   readLocally(): Json | undefined {
     const request = this.submit(this.leader, { op: 'get', path });
     this.run(0);
@@ -106,13 +115,13 @@ class Cluster {
 
 describe.each([multiPaxos, raft])('$name with leases', (protocol) => {
   describe('serves no stale read when', () => {
-    test('the leader misses a speed-up', () => {
+    test("the leader misses a command to speed up the cluster's clocks", () => {
       const cluster = new Cluster(protocol, slow);
       cluster.setSpeed(cluster.followers, 1);
       expect(cluster.readAfterFailover()).toBeUndefined();
     });
 
-    test('the leader misses a speed-up and keeps renewing its lease', () => {
+    test("the leader misses a command to speed up the cluster's clocks and keeps renewing its lease", () => {
       const cluster = new Cluster(protocol, slow);
       cluster.setSpeed(cluster.followers, 1);
       cluster.run(10_000);
@@ -120,7 +129,7 @@ describe.each([multiPaxos, raft])('$name with leases', (protocol) => {
       expect(cluster.readAfterFailover()).toBeUndefined();
     });
 
-    test('the leader misses several changes in a row', () => {
+    test('the leader misses several changes of clock speed in a row', () => {
       const cluster = new Cluster(protocol, slow);
       cluster.isolateLeader();
       for (const speed of [1 / 2, 1 / 1000, 1 / 5, 1]) {
@@ -130,14 +139,14 @@ describe.each([multiPaxos, raft])('$name with leases', (protocol) => {
       expect(cluster.readAfterFailover()).toBeUndefined();
     });
 
-    test('the followers miss a slowdown', () => {
+    test("the followers miss a command to slow down the cluster's clocks", () => {
       const cluster = new Cluster(protocol);
       cluster.setSpeed([cluster.leader], slow);
       cluster.run(5_000);
       expect(cluster.readAfterFailover()).toBeUndefined();
     });
 
-    test('the followers restart at a higher speed with their grants outstanding', () => {
+    test('the followers restart at a higher clock speed while the lease that they granted is still valid', () => {
       const cluster = new Cluster(protocol, slow);
       cluster.isolateLeader();
       for (const node of cluster.followers) cluster.world.crash(node, 0);
@@ -146,7 +155,7 @@ describe.each([multiPaxos, raft])('$name with leases', (protocol) => {
       expect(cluster.readAfterFailover()).toBeUndefined();
     });
 
-    test('only the leader is paused, and a read is delivered to it by hand', () => {
+    test('only the leader is paused, and a read request is delivered to it by a manual step', () => {
       const cluster = new Cluster(protocol);
       cluster.setSpeed([cluster.leader], 1, true);
       cluster.isolateLeader();
@@ -154,8 +163,8 @@ describe.each([multiPaxos, raft])('$name with leases', (protocol) => {
       const request = cluster.submit(cluster.client, { op: 'get', path });
       cluster.run(20);
       const { runtime } = cluster.leader;
-      const waiting = runtime?.run(simulatedRun)?.waitingMessages() ?? [];
-      expect(waiting.map((message) => runtime?.step(simulatedRun, { kind: 'deliver', message }))).toContain(
+      const waiting = runtime?.run(simulatedRunId)?.waitingMessages() ?? [];
+      expect(waiting.map((message) => runtime?.step(simulatedRunId, { kind: 'deliver', message }))).toContain(
         null,
       );
       cluster.run(20);
@@ -165,7 +174,7 @@ describe.each([multiPaxos, raft])('$name with leases', (protocol) => {
     test.each([1, 0.95, 2])('the leader resumes late, with a clock fault of rate %d', (rate) => {
       const cluster = new Cluster(protocol);
       const fault = parseFault({ kind: 'clock', node: cluster.leader.id, rate });
-      cluster.leader.runtime?.setFaults(simulatedRun, [{ id: 'f', fault }]);
+      cluster.leader.runtime?.setFaults(simulatedRunId, [{ id: 'f', fault }]);
       cluster.setSpeed([cluster.leader], 1, true);
       cluster.isolateLeader();
       cluster.write(cluster.followers[0], 'new');
@@ -173,22 +182,25 @@ describe.each([multiPaxos, raft])('$name with leases', (protocol) => {
       expect(cluster.readLocally()).toBeUndefined();
     });
 
-    test('paused followers have their election timers fired by hand', () => {
+    test('the election timers of paused followers are fired by manual steps', () => {
       const cluster = new Cluster(protocol, slow);
       cluster.isolateLeader();
       cluster.setSpeed(cluster.followers, 1, true);
-      const step = { kind: 'fire', instance: serverInstance, timer: 'election' } as const;
-      for (const { runtime } of cluster.followers) expect(runtime?.step(simulatedRun, step)).toBeNull();
+      const step = { kind: 'fire', instance: serverInstanceName, timer: 'election' } as const;
+      for (const { runtime } of cluster.followers) expect(runtime?.step(simulatedRunId, step)).toBeNull();
       cluster.setSpeed(cluster.followers, 1);
       expect(cluster.readAfterFailover()).toBeUndefined();
     });
   });
 
-  test.each([1, slow, 1 / 1000])('serves local reads at speed %d', (speed) => {
-    expect(new Cluster(protocol, speed).readLocally()).toBe('old');
-  });
+  test.each([1, slow, 1 / 1000])(
+    "serves reads from the leader's lease, without messages, at clock speed %d",
+    (speed) => {
+      expect(new Cluster(protocol, speed).readLocally()).toBe('old');
+    },
+  );
 
-  test('fails over at the usual speed once the leader has applied a speed-up', () => {
+  test('replaces the leader within the usual time once the leader has applied a command to speed up its clock', () => {
     const cluster = new Cluster(protocol, 1 / 1000);
     cluster.setSpeed(cluster.world.nodes, 1);
     expect(cluster.write(cluster.followers[0], 'newer')).toBeLessThan(100);
@@ -198,7 +210,7 @@ describe.each([multiPaxos, raft])('$name with leases', (protocol) => {
     expect(cluster.write(cluster.followers[0], 'new')).toBeLessThan(2_000);
   });
 
-  test("waits for a missing leader's lease only once, however often the cluster is paused", () => {
+  test("waits only once for an unreachable leader's lease to expire, however often the cluster is paused", () => {
     const cluster = new Cluster(protocol, slow);
     cluster.isolateLeader();
     for (let i = 0; i < 30; i++) {
@@ -210,7 +222,7 @@ describe.each([multiPaxos, raft])('$name with leases', (protocol) => {
   });
 });
 
-describe('the controls fault', () => {
+describe('speed, pause and stop commands injected as faults', () => {
   const stateOf = ({ runtime }: VirtualNode): string =>
     runtime === null
       ? 'stop'
@@ -221,7 +233,7 @@ describe('the controls fault', () => {
           : 'normal';
 
   test.each(['speed', 'pause', 'stop'] as const)(
-    'sends %s to some nodes only, until the others catch up',
+    'a `%s` command at first reaches only some nodes, and the others catch up later',
     (command) => {
       const cluster = new Cluster(multiPaxos);
       const { world } = cluster;

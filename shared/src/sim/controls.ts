@@ -1,21 +1,29 @@
-import { nextChance, pick, type RandomState, seedRandom, serverInstance } from '../core/index.js';
+import { nextBoolean, pickRandom, type RandomState, seedRandom, serverInstanceName } from '../core/index.js';
 import type { ManualStep } from '../runtime/index.js';
 import type { InjectedFault } from './actions.js';
 import type { VirtualNode } from './node.js';
 import { sampleLogUniform, sampleUniform } from './sampling.js';
-import { type SimulatedCluster, simulatedRun } from './world.js';
+import { type SimulatedCluster, simulatedRunId } from './world.js';
 
-/** The state of a run's controls, as the room document holds it. */
+/**
+ * The playback settings that the host chooses for a cluster: its speed, and whether it is paused or stopped.
+ */
 type Settings = { readonly speed: number; readonly isPaused: boolean; readonly isStopped: boolean };
 
 const normal: Settings = { speed: 1, isPaused: false, isStopped: false };
 
-/** How long a node that misses a command stays behind: long enough for the others to replace a leader. */
+/**
+ * How long a node that misses a speed, pause or stop command keeps its old settings. Long enough for the
+ * others to replace a leader.
+ */
 const missedMs = 4_000;
-/** Manual steps during one pause, over all nodes. */
+/**
+ * Number of manual steps (delivering or dropping a message, or firing a timer) attempted during one pause,
+ * over all nodes.
+ */
 const stepsPerPause = 40;
 
-export type ControlFaultsContext = {
+export type ControlFaultsDependencies = {
   readonly world: SimulatedCluster;
   /** Schedules a callback that is dropped when the faults end. */
   readonly later: (afterMs: number, callback: () => void) => void;
@@ -24,23 +32,25 @@ export type ControlFaultsContext = {
 };
 
 /**
- * Operates the product's own controls as faults: speed changes, pauses with manual steps, and stops. Each node receives a command at once, late
- * or never, and like a real tab it ignores one that is older than what it has. No invariant is relaxed for these faults.
+ * Injects the host's playback commands as faults: speed changes, pauses with manual steps, and stops. Each
+ * node receives a command at once, late or never. Like a real tab, it ignores a command that is older than
+ * its current settings. All invariants must still hold under these faults.
  */
 export class ControlFaults {
-  readonly #context: ControlFaultsContext;
-  /** The newest command that each node has applied. */
+  readonly #context: ControlFaultsDependencies;
+  /** The newest speed, pause and stop settings that each node has applied. */
   readonly #applied = new Map<VirtualNode, Settings & { readonly version: number }>();
   #isBusy = false;
   #latest = { ...normal, version: 0 };
 
-  constructor(context: ControlFaultsContext) {
+  constructor(context: ControlFaultsDependencies) {
     this.#context = context;
   }
 
   /**
-   * Sends a command now, and the command that reverts it after `forMs`. Nodes that miss the second one catch up only after `missedMs`. Does
-   * nothing while an earlier command is in effect: overlapping ones would keep the cluster leaderless, which tests little.
+   * Sends a command now, and the command that reverts it after `forMs`. Nodes that miss the second one catch
+   * up only after `missedMs`. Does nothing while an earlier command is in effect: overlapping ones would keep
+   * the cluster leaderless, which tests little.
    */
   operate({ command, speed, forMs, seed }: Extract<InjectedFault, { readonly type: 'control' }>): void {
     if (this.#isBusy) return;
@@ -53,15 +63,15 @@ export class ControlFaults {
       stop: { isStopped: true },
     }[command];
     const { leader, nodes } = world;
-    this.#broadcast(random, begin, leader !== null && nextChance(random, 0.25) ? [leader] : nodes);
+    this.#broadcast(random, begin, leader !== null && nextBoolean(random, 0.25) ? [leader] : nodes);
     later(forMs, () => this.#revert(random));
     later(forMs + missedMs, () => {
       this.reset();
       this.#isBusy = false;
     });
-    if (nextChance(random, 0.25))
+    if (nextBoolean(random, 0.25))
       later(sampleUniform(random, 0, forMs), () =>
-        this.#broadcast(random, { speed: pick(random, [1, speed]) }, nodes),
+        this.#broadcast(random, { speed: pickRandom(random, [1, speed]) }, nodes),
       );
     if (command !== 'pause') return;
     // Steps continue after the resume, for the nodes that missed it.
@@ -69,7 +79,10 @@ export class ControlFaults {
       later(sampleUniform(random, 0, forMs + missedMs / 2), () => this.#step(random));
   }
 
-  /** Returns every node to real time at once and discards the commands in transit. */
+  /**
+   * Returns every node to normal speed at once, neither paused nor stopped. Commands still in transit will be
+   * ignored.
+   */
   reset(): void {
     this.#latest = { ...normal, version: this.#latest.version + 1 };
     for (const node of this.#applied.keys()) this.#apply(node, this.#latest);
@@ -79,29 +92,35 @@ export class ControlFaults {
     const settings = { ...this.#latest, ...change, version: this.#latest.version + 1 };
     this.#latest = settings;
     for (const node of receivers) {
-      if (nextChance(random, 0.05)) continue;
-      const lagMs = nextChance(random, 0.85) ? 0 : sampleLogUniform(random, 1, 2_000);
+      if (nextBoolean(random, 0.05)) continue;
+      const lagMs = nextBoolean(random, 0.85) ? 0 : sampleLogUniform(random, 1, 2_000);
       this.#context.later(lagMs, () => this.#apply(node, settings));
     }
   }
 
-  /** Leases are most at risk when the leader stays slow or paused while the others return to real time, and it then loses its links. */
+  /**
+   * Sends the command that restores normal speed. Usually skips the leader and then partitions it, because
+   * leases are most at risk when the leader's clock stays slow or paused while the others run normally.
+   */
   #revert(random: RandomState): void {
     const { world, later, isolate } = this.#context;
-    const leader = nextChance(random, 0.75) ? world.leader : null;
+    const leader = nextBoolean(random, 0.75) ? world.leader : null;
     this.#broadcast(
       random,
       normal,
       world.nodes.filter((node) => node !== leader),
     );
     if (leader === null) return;
-    later(pick(random, [0, sampleUniform(random, 0, 1_000)]), () => {
+    later(pickRandom(random, [0, sampleUniform(random, 0, 1_000)]), () => {
       isolate(leader, sampleUniform(random, 500, missedMs));
-      if (nextChance(random, 0.5)) this.#reloadAllBut(leader);
+      if (nextBoolean(random, 0.5)) this.#reloadAllBut(leader);
     });
   }
 
-  /** A reloaded tab restarts with the newest settings, while its lease grant may still be outstanding. */
+  /**
+   * Restarts every running node except the leader, as a page reload would. They get the newest speed
+   * settings, while the lease that they granted may still be valid.
+   */
   #reloadAllBut(leader: VirtualNode): void {
     const { world } = this.#context;
     for (const node of world.nodes) {
@@ -119,7 +138,7 @@ export class ControlFaults {
     node.setSpeed(settings.speed, settings.isPaused);
     if (settings.isStopped && node.up) {
       // A stopped run keeps its disk, as when a tab leaves a group and later returns to it.
-      node.runtime?.stopRun(simulatedRun);
+      node.runtime?.stopRun(simulatedRunId);
       this.#context.world.crash(node, Number.POSITIVE_INFINITY);
     } else if (!settings.isStopped && before?.isStopped === true) node.start();
   }
@@ -128,14 +147,14 @@ export class ControlFaults {
   #step(random: RandomState): void {
     const paused = this.#context.world.nodes.filter((node) => this.#applied.get(node)?.isPaused);
     if (paused.length === 0) return;
-    pick(random, paused).step(simulatedRun, (run): ManualStep | null => {
+    pickRandom(random, paused).step(simulatedRunId, (run): ManualStep | null => {
       const messages = run.waitingMessages();
-      const timers = Object.keys(run.instance(serverInstance)?.timers() ?? {});
-      if (messages.length > 0 && nextChance(random, 0.8))
-        return { kind: nextChance(random, 0.9) ? 'deliver' : 'lose', message: pick(random, messages) };
+      const timers = Object.keys(run.instance(serverInstanceName)?.timers() ?? {});
+      if (messages.length > 0 && nextBoolean(random, 0.8))
+        return { kind: nextBoolean(random, 0.9) ? 'deliver' : 'lose', message: pickRandom(random, messages) };
       return timers.length === 0
         ? null
-        : { kind: 'fire', instance: serverInstance, timer: pick(random, timers) };
+        : { kind: 'fire', instance: serverInstanceName, timer: pickRandom(random, timers) };
     });
   }
 }

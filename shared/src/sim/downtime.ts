@@ -2,10 +2,10 @@ import { majority, nextFloat, seedRandom } from '../core/index.js';
 import { encodeOperation } from '../store/index.js';
 import { perfectNetwork } from './network.js';
 import { findSimulatedProtocol } from './simulated.js';
-import { nodeIds, SimulatedCluster, simulatedRun } from './world.js';
+import { createSimulatedNodeIds, SimulatedCluster, simulatedRunId } from './world.js';
 
-export type DowntimeOptions = {
-  /** The range from which election timeouts are sampled. */
+export type LeaderlessTimeOptions = {
+  /** The lower end of the range from which election timeouts are sampled, in ms. */
   readonly minMs: number;
   readonly maxMs: number;
   /** Mean one-way message delay. A round trip is what the paper calls the broadcast time. */
@@ -13,7 +13,10 @@ export type DowntimeOptions = {
 };
 
 const servers = 5;
-/** Servers start staggered. Otherwise, with equal timeouts, they would rarely elect a first leader. */
+/**
+ * Delay between the starts of consecutive servers. If they started together with equal timeouts, they would
+ * rarely elect a first leader.
+ */
 const startEveryMs = 20;
 const retrySeedOffset = 1_000_000;
 /** Maximum time to wait for a leader. */
@@ -24,7 +27,7 @@ const maxDowntimeMs = 10_000;
  * without a leader in ms. As in the paper, the leader stops at a random point in its heartbeat interval,
  * which is half the minimum timeout, and some servers lack its last entry and cannot be elected.
  */
-export function measureDowntime(downtime: DowntimeOptions, seed: number): number {
+export function measureLeaderlessTime(downtime: LeaderlessTimeOptions, seed: number): number {
   const world = openWorld(downtime, seed);
   const advance = (forMs: number, done?: () => boolean): void => {
     world.run(world.scheduler.nowMs + forMs, Number.POSITIVE_INFINITY, done);
@@ -37,13 +40,13 @@ export function measureDowntime(downtime: DowntimeOptions, seed: number): number
   advance(maxDowntimeMs, () => world.leader !== null);
   const { leader } = world;
   // With equal timeouts, even the first election may never succeed.
-  if (leader === null) return measureDowntime(downtime, seed + retrySeedOffset);
+  if (leader === null) return measureLeaderlessTime(downtime, seed + retrySeedOffset);
   // A server receives only heartbeats until its previous reply has arrived.
   const late = world.nodes.filter((node) => node !== leader).slice(majority(servers) - 1);
   const write = (value: number): void => {
     let isDone = false;
     const command = encodeOperation({ op: 'put', path: '/x', value });
-    leader.request('propose', command, simulatedRun, () => {
+    leader.request('propose', command, simulatedRunId, () => {
       isDone = true;
     });
     advance(maxDowntimeMs, () => isDone);
@@ -60,10 +63,10 @@ export function measureDowntime(downtime: DowntimeOptions, seed: number): number
 }
 
 /** Configures Raft as in the paper, without PreVote or CheckQuorum. */
-function openWorld({ minMs, maxMs, messageMs }: DowntimeOptions, seed: number): SimulatedCluster {
+function openWorld({ minMs, maxMs, messageMs }: LeaderlessTimeOptions, seed: number): SimulatedCluster {
   const protocol = findSimulatedProtocol('raft');
   if (protocol === null) throw new Error('Raft is not registered');
-  const nodes = nodeIds(servers);
+  const nodes = createSimulatedNodeIds(servers);
   const options = protocol.parseOptions({ preVote: false, checkQuorum: false, inflightMessagesMax: 1 });
   // Bypass option parsing, because these timeouts are below the minimum for real disks.
   const timeouts = { electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs, heartbeatMs: minMs / 2 };

@@ -49,7 +49,7 @@ describe('DurabilityChecker', () => {
     expect(verdict(...written, [persisted(2)], [start(contents({ term: 5 }))])).toContain('entries 1 to 2');
   });
 
-  test('rejects a partial write, unwritten data and a changed value', () => {
+  test('reports a recovered disk that holds half of a write, data that was never written, or an altered value', () => {
     expect(verdict(...written, [start(contents({ term: 5 }, 1))])).not.toBeNull();
     expect(verdict(...written, [start(contents({ term: 5 }, 1, 2, 3))])).not.toBeNull();
     expect(verdict(...written, [start(contents({ term: 6 }))])).not.toBeNull();
@@ -70,7 +70,7 @@ describe('DurabilityChecker', () => {
     expect(verdict(...steps, [start(contents({}, 1, 2, 3, 4, 5))])).not.toBeNull();
   });
 
-  test('tracks taken and rejected snapshots through their completion events', () => {
+  test('uses the completion event of a snapshot to track whether the snapshot was stored or rejected', () => {
     const snapshot = { index: 2, meta: { term: 1 } };
     const take: Effect<unknown> = {
       type: 'takeSnapshot',
@@ -92,7 +92,7 @@ describe('DurabilityChecker', () => {
     expect(verdict(...rejected, [start({ ...emptyDisk, snapshot: { index: 9, meta: {} } })])).not.toBeNull();
   });
 
-  test('treats recovered contents as durable and tracks each instance and node separately', () => {
+  test('treats contents recovered after a restart as durable, and tracks the disk of each process on each node separately', () => {
     const restarted: Step[] = [...written, [start(contents({ term: 5 }, 1, 2))]];
     expect(verdict(...restarted, [tick], [start(contents({ term: 5 }))])).not.toBeNull();
     const checker = new DurabilityChecker();

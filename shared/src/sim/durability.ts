@@ -41,18 +41,26 @@ export class DurabilityChecker {
     const reason = event.type === 'start' ? disk.restart(event.disk) : null;
     disk.onEvent(event);
     for (const effect of effects) disk.onEffect(effect);
-    return reason === null ? null : { invariant: 'durability', node, reason: `the disk of its ${instance} ${reason}` };
+    return reason === null
+      ? null
+      : { invariant: 'durability', node, reason: `the disk of its ${instance} ${reason}` };
   }
 }
 
-/** Models what one instance's disk must contain, and what it may contain in addition. */
+/**
+ * Models what one protocol process's disk must contain (acknowledged writes) and what it may contain (pending
+ * writes).
+ */
 class DiskModel {
   #values = new Map<string, unknown>();
   #log: { readonly index: Index; readonly value: unknown }[] = [];
   #snapshot: PendingWrite['snapshot'] = null;
   readonly #pending: PendingWrite[] = [];
 
-  /** Adopts the contents found on restart. Returns the reason why they are impossible, or null. */
+  /**
+   * Checks the disk contents found on restart and makes them the model's new state. Returns why the earlier
+   * writes cannot have produced them, or null if they can.
+   */
   restart(found: DiskContents): string | null {
     const pending = this.#pending.splice(0);
     const promised = this.#text();
@@ -90,7 +98,7 @@ class DiskModel {
     }
   }
 
-  /** Writes complete in order, so acknowledging one makes all earlier ones durable. */
+  /** Marks the write `id` as durable, together with all earlier ones, because writes complete in order. */
   #settle(id: string): void {
     const last = this.#pending.findIndex((write) => write.id === id);
     for (const write of this.#pending.splice(0, last + 1)) this.#apply(write);

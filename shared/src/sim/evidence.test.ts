@@ -4,7 +4,7 @@ import { pbft } from '../consensus/pbft/index.js';
 import type { AnyProtocol, InvariantChecker, NodeId, Signed } from '../core/index.js';
 import type { ByzantineStrategy } from '../faults/index.js';
 import { findProtocol } from '../registry.js';
-import { faultKinds, runSeed, type SeedReport } from './index.js';
+import { faultKinds, runSeedSimulation, type SeedSimulationReport } from './index.js';
 
 function run(
   protocol: AnyProtocol,
@@ -12,14 +12,21 @@ function run(
   nodes: number,
   strategy?: ByzantineStrategy,
   byzantineNode = 'node1',
-): SeedReport {
+): SeedSimulationReport {
   const colluders = [byzantineNode];
   const byzantineNodes = new Map(
     strategy === undefined
       ? []
       : [[byzantineNode, { strategies: [strategy], plan: seed, colluders }] as const],
   );
-  return runSeed({ protocol, nodes, seed, steps: 1_500, faults: new Set(faultKinds), byzantineNodes });
+  return runSeedSimulation({
+    protocol,
+    nodes,
+    seed,
+    steps: 1_500,
+    faults: new Set(faultKinds),
+    byzantineNodes,
+  });
 }
 
 /** Returns `count` seeds, or three times as many in a full run. */
@@ -28,7 +35,7 @@ const seeds = (count: number): number[] =>
 
 describe('an equivocating PBFT replica', () => {
   it.each<ByzantineStrategy>(['equivocating', 'corrupt-digest', 'targeted'])(
-    'is proven Byzantine with the strategy %s',
+    'is exposed by its own conflicting signed messages when it uses the strategy %s',
     (strategy) => {
       const reports = seeds(4).map((seed) => run(pbft, seed, 4, strategy));
       const proven = reports.filter((report) => report.provenByzantine.includes('node1'));
@@ -41,7 +48,7 @@ describe('an equivocating PBFT replica', () => {
 
 describe('a Byzantine PBFT replica that does not equivocate', () => {
   it.each<ByzantineStrategy>(['silent', 'delaying', 'corrupt-replies'])(
-    'yields no evidence with the strategy %s',
+    'leaves no proof of equivocation when it uses the strategy %s',
     (strategy) => {
       expect(seeds(2).flatMap((seed) => run(pbft, seed, 4, strategy).provenByzantine)).toEqual([]);
     },
@@ -49,14 +56,14 @@ describe('a Byzantine PBFT replica that does not equivocate', () => {
 });
 
 describe('a correct replica', () => {
-  it('is never accused, despite its own crashes and Byzantine peers', () => {
+  it('is never accused of equivocation, even if it crashes or has Byzantine peers', () => {
     const reports = seeds(6).map((seed) => run(pbft, seed, seed % 3 === 0 ? 7 : 4, 'random'));
     expect(
       reports.flatMap(({ provenByzantine }) => provenByzantine).filter((node) => node !== 'node1'),
     ).toEqual([]);
   });
 
-  it('causes a false-evidence violation if it is accused', () => {
+  it('makes the simulator report a `false-evidence` violation if it is accused of equivocation', () => {
     const careless: AnyProtocol = {
       ...pbft,
       signed: {
@@ -73,7 +80,8 @@ describe('a correct replica', () => {
 });
 
 /**
- * Replaces the protocol's checker with one that records senders that make conflicting claims for one slot.
+ * Returns the protocol with a checker that only adds to `contradictions` when a sender's unsigned messages
+ * give different values for the same slot, such as a view and sequence number.
  */
 function listeningTo(protocol: AnyProtocol, contradictions: string[]): AnyProtocol {
   const received = new Map<string, string>();
@@ -96,7 +104,7 @@ function listeningTo(protocol: AnyProtocol, contradictions: string[]): AnyProtoc
   return { ...protocol, invariants: { ...protocol.invariants, createChecker } };
 }
 
-describe('unsigned claims', () => {
+describe('unsigned messages from one sender', () => {
   it.each([
     ['raft', 'node1'],
     ['zab', 'node3'],
@@ -104,16 +112,19 @@ describe('unsigned claims', () => {
     ['best-effort', 'node1'],
     ['reliable', 'node1'],
     ['gossip', 'node1'],
-  ])('in %s, conflict only if their sender equivocates, regardless of crashes', (name, byzantineNode) => {
-    const protocol = findProtocol(name);
-    if (protocol === null) throw new Error(`there is no ${name}`);
-    const contradictions: string[] = [];
-    for (const seed of seeds(5)) run(listeningTo(protocol, contradictions), seed, 3);
-    expect(contradictions).toEqual([]);
-    const isDetected = seeds(10).some((seed) => {
-      run(listeningTo(protocol, contradictions), seed, 3, 'equivocating', byzantineNode);
-      return contradictions.length > 0;
-    });
-    expect(isDetected).toBe(true);
-  });
+  ])(
+    'in %s, contradict each other only if the sender equivocates, and never because it crashed',
+    (name, byzantineNode) => {
+      const protocol = findProtocol(name);
+      if (protocol === null) throw new Error(`there is no ${name}`);
+      const contradictions: string[] = [];
+      for (const seed of seeds(5)) run(listeningTo(protocol, contradictions), seed, 3);
+      expect(contradictions).toEqual([]);
+      const isDetected = seeds(10).some((seed) => {
+        run(listeningTo(protocol, contradictions), seed, 3, 'equivocating', byzantineNode);
+        return contradictions.length > 0;
+      });
+      expect(isDetected).toBe(true);
+    },
+  );
 });

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import type { AnyProtocol } from '../core/index.js';
-import { runnableProtocols } from '../manifest.js';
+import { listProtocolNames } from '../manifest.js';
 import { findProtocol } from '../registry.js';
 import { decodeLogCommand } from '../store/index.js';
 import { HostileClient } from './hostile-client.js';
 import { perfectNetwork } from './network.js';
-import { runSeed } from './run-seed.js';
-import { withProcess } from './testing/index.js';
-import { nodeIds, SimulatedCluster } from './world.js';
+import { runSeedSimulation } from './run-seed.js';
+import { withModifiedProcess } from './testing/index.js';
+import { createSimulatedNodeIds, SimulatedCluster } from './world.js';
 
 function known(name: string): AnyProtocol {
   const protocol = findProtocol(name);
@@ -26,7 +26,7 @@ function isOdd(command: Uint8Array | null): boolean {
 
 /** Runs four nodes under attack from a hostile client for a few seconds. */
 function attacked(protocol: AnyProtocol, seed: number): SimulatedCluster {
-  const nodes = nodeIds(4);
+  const nodes = createSimulatedNodeIds(4);
   const world = new SimulatedCluster({
     protocol,
     nodes,
@@ -44,11 +44,11 @@ function attacked(protocol: AnyProtocol, seed: number): SimulatedCluster {
   return world;
 }
 
-test.each(runnableProtocols('log'))(
+test.each(listProtocolNames('log'))(
   '%s: survives a hostile client that gets malformed entries committed',
   (name) => {
     let odd = 0;
-    const watched = withProcess(known(name), 'server', (server) => ({
+    const watched = withModifiedProcess(known(name), 'server', (server) => ({
       step: (state, event) => {
         const effects = server.step(state, event);
         for (const effect of effects)
@@ -62,7 +62,7 @@ test.each(runnableProtocols('log'))(
 );
 
 test('reports a violation if hostile input crashes a node', () => {
-  const fragile = withProcess(known('raft'), 'server', (server) => ({
+  const fragile = withModifiedProcess(known('raft'), 'server', (server) => ({
     step: (state, event) => {
       const effects = server.step(state, event);
       const ends = effects.some(
@@ -82,8 +82,8 @@ test.each(['raft', 'gossip', 'paxos'])('%s: runs the hostile client deterministi
   expect(hash()).toBe(hash());
 });
 
-test('does not forge a request id that the impersonated client also uses', () => {
+test('a hostile client that impersonates another client avoids the request ids which that client uses', () => {
   const seed = { protocol: known('pbft'), nodes: 5, seed: 495, steps: 1_500, untilMs: 1_558 };
   const faults = new Set(['loss', 'hostile-clients'] as const);
-  expect(runSeed({ ...seed, faults, actions: new Set(), checkpoints: true }).verdict).toBe('clean');
+  expect(runSeedSimulation({ ...seed, faults, actions: new Set(), checkpoints: true }).verdict).toBe('clean');
 });

@@ -1,26 +1,32 @@
 import {
   type AnyProtocol,
-  clientInstance,
+  clientInstanceName,
   type NodeId,
-  nextChance,
+  nextBoolean,
   nextInt,
-  pick,
+  pickRandom,
   type RandomState,
   seedRandom,
 } from '../core/index.js';
-import { fuzzBytes, isValidationError, mutateBytes, mutateValue, randomBytes } from '../fuzz/index.js';
+import {
+  generateMalformedBytes,
+  isValidationError,
+  mutateBytes,
+  mutateValue,
+  randomBytes,
+} from '../fuzz/index.js';
 import { decodeLogCommand, encodeEnvelope, encodeExpiryClaim, encodeOpenSession } from '../store/index.js';
 import { decodeFrame, encodeFrame, encodeValue, type Frame } from '../wire/index.js';
-import { Impostor, signedBy } from './impostor.js';
+import { ServerImpostor, signStatementsAs } from './impostor.js';
 import type { VirtualNode } from './node.js';
 import { sampleExponential } from './sampling.js';
-import { type SimulatedCluster, simulatedRun } from './world.js';
+import { type SimulatedCluster, simulatedRunId } from './world.js';
 
 const guestId: NodeId = 'guest';
-/** Number of its own recent frames that it keeps as input for mutation. */
+/** Number of recently sent frames that the hostile client keeps as input for random mutation. */
 const maxCorpusSize = 30;
 const maxCommandBytes = 64 * 1024;
-/** Higher than any request id that a correct client reaches. */
+/** Offset added to forged request ids. It is higher than any request id that a correct client reaches. */
 const unusedRequestOffset = 1_000_000;
 
 type Message = Extract<Frame, { kind: 'message' }>;
@@ -28,13 +34,13 @@ type Message = Extract<Frame, { kind: 'message' }>;
 /**
  * Simulates a malicious non-voting tab. It submits arbitrary operations, mutates and re-signs its client's
  * messages, and sends garbage and unsolicited snapshots, some in a voter's name. Under a consensus protocol
- * it also poses as a server (`Impostor`).
+ * it also poses as a server (`ServerImpostor`).
  */
 export class HostileClient {
   readonly #world: SimulatedCluster;
   readonly #protocol: AnyProtocol;
   readonly #random: RandomState;
-  /** Null if the protocol has no clients, so that every participant is a server. */
+  /** The client-only node through which the attacker sends requests. Null if the protocol has no clients. */
   readonly #guest: VirtualNode | null;
   readonly #corpus: Uint8Array[] = [encodeValue(['no frame yet'])];
   readonly #sentMessages: Message[] = [];
@@ -51,12 +57,12 @@ export class HostileClient {
     // Every participant of a broadcast is a server, and is trusted.
     if (protocol.kind === 'broadcast') return;
     const random = seedRandom(seed, 'impostor');
-    const impostor = new Impostor(world, protocol, guestId, random);
+    const impostor = new ServerImpostor(world, protocol, guestId, random);
     this.#repeat(random, () => impostor.attack());
   }
 
   #repeat(random: RandomState, attack: () => void): void {
-    const meanMs = pick(random, [10, 50, 200]);
+    const meanMs = pickRandom(random, [10, 50, 200]);
     const attackLater = (): void =>
       void this.#world.scheduler.schedule(sampleExponential(random, meanMs), () => {
         if (!this.#active) return;
@@ -71,19 +77,19 @@ export class HostileClient {
   }
 
   #attack(): void {
-    const to = pick(this.#random, this.#world.nodes);
+    const to = pickRandom(this.#random, this.#world.nodes);
     switch (nextInt(this.#random, 0, 3)) {
       case 0:
         return this.#inject(to, this.#garbage());
       case 1:
         return this.#announce(to);
       default: {
-        const target = this.#guest !== null && nextChance(this.#random, 0.7) ? this.#guest : to;
+        const target = this.#guest !== null && nextBoolean(this.#random, 0.7) ? this.#guest : to;
         // A broadcast protocol treats payloads as opaque, so there is nothing to attack.
         if (this.#protocol.kind !== 'log') return;
-        if (this.#protocol.voters.canChange && nextChance(this.#random, 0.2)) return this.#requestTakeover();
-        const kind = nextChance(this.#random, 0.7) ? 'propose' : 'read';
-        return target.request(kind, hostileOperation(this.#random), simulatedRun, () => undefined);
+        if (this.#protocol.voters.canChange && nextBoolean(this.#random, 0.2)) return this.#requestTakeover();
+        const kind = nextBoolean(this.#random, 0.7) ? 'propose' : 'read';
+        return target.request(kind, hostileOperation(this.#random), simulatedRunId, () => undefined);
       }
     }
   }
@@ -93,17 +99,17 @@ export class HostileClient {
    * transfer.
    */
   #requestTakeover(): void {
-    const { id } = pick(this.#random, this.#world.nodes);
-    const action = pick(this.#random, [
+    const { id } = pickRandom(this.#random, this.#world.nodes);
+    const action = pickRandom(this.#random, [
       { kind: 'reconfigure', voters: [id] },
       { kind: 'transferLeadership', to: id },
     ] as const);
-    this.#guest?.control(action, simulatedRun, () => undefined);
+    this.#guest?.control(action, simulatedRunId, () => undefined);
   }
 
   /**
-   * Sends a snapshot under its own id only. The announcement is a valid message, and links authenticate the
-   * senders of those.
+   * Sends a forged snapshot to `node`, always under the attacker's own id. The snapshot carries a valid
+   * protocol message, and real links do not let a node send one under another's id.
    */
   #announce(node: VirtualNode): void {
     const frame = this.#snapshot();
@@ -111,11 +117,11 @@ export class HostileClient {
   }
 
   #inject(node: VirtualNode, frame: Uint8Array | null): void {
-    const from = nextChance(this.#random, 0.5) ? guestId : pick(this.#random, this.#world.nodes).id;
+    const from = nextBoolean(this.#random, 0.5) ? guestId : pickRandom(this.#random, this.#world.nodes).id;
     if (frame !== null) node.receive(from, frame);
   }
 
-  /** Sends its client's frame, or a mutated one instead. */
+  /** Sends a frame that the attacker's protocol client produced, or a randomly mutated version of it. */
   #send(to: NodeId, frame: Uint8Array): void {
     const { network } = this.#world;
     this.#corpus.push(frame);
@@ -124,32 +130,32 @@ export class HostileClient {
     if (message.kind !== 'message') return network.send(guestId, to, frame);
     this.#sentMessages.push(message);
     if (this.#sentMessages.length > maxCorpusSize) this.#sentMessages.shift();
-    const isChanged = this.#active && nextChance(this.#random, 0.5);
+    const isChanged = this.#active && nextBoolean(this.#random, 0.5);
     network.send(guestId, to, isChanged ? encodeFrame(this.#mutate(message)) : frame);
   }
 
   /** Returns a mutated message that still parses, or the original if five attempts find none. */
   #mutate(message: Message): Message {
     for (let tries = 0; tries < 5; tries++) {
-      const as = nextChance(this.#random, 0.2) ? pick(this.#random, this.#world.nodes).id : guestId;
-      const body = nextChance(this.#random, 0.5)
-        ? mutateValue(this.#random, message.body, pick(this.#random, this.#sentMessages).body)
+      const as = nextBoolean(this.#random, 0.2) ? pickRandom(this.#random, this.#world.nodes).id : guestId;
+      const body = nextBoolean(this.#random, 0.5)
+        ? mutateValue(this.#random, message.body, pickRandom(this.#random, this.#sentMessages).body)
         : this.#withOtherCommands(message.body, as);
       const read = this.#read({ ...message, body });
-      if (read !== null) return { ...message, body: signedBy(guestId, this.#protocol, read) };
+      if (read !== null) return { ...message, body: signStatementsAs(guestId, this.#protocol, read) };
     }
     return message;
   }
 
   /**
-   * Replaces every byte array, which in a client's message is always a command. When posing as another node,
-   * it uses a request id that the victim has not reached, because without signatures the victim could mistake
-   * the answer for its own.
+   * Returns a copy of a client message in which every command (any byte array) is replaced with a malicious
+   * one. When posing as the node `as`, it uses a request id that this node has not reached, because without
+   * signatures the node could mistake the answer for its own.
    */
   #withOtherCommands(value: unknown, as: NodeId): unknown {
     if (value instanceof Uint8Array) {
-      const owner = pick(this.#random, this.#world.nodes);
-      const inTheNameOf = nextChance(this.#random, 0.5) ? guestId : owner.id;
+      const owner = pickRandom(this.#random, this.#world.nodes);
+      const inTheNameOf = nextBoolean(this.#random, 0.5) ? guestId : owner.id;
       return otherCommand(this.#random, value, inTheNameOf, sessionOf(owner));
     }
     if (value === guestId) return as;
@@ -167,7 +173,7 @@ export class HostileClient {
 
   /** Returns fuzzed bytes, or null if they happen to be a valid message. */
   #garbage(): Uint8Array | null {
-    const bytes = fuzzBytes(this.#random, this.#corpus, 1);
+    const bytes = generateMalformedBytes(this.#random, this.#corpus, 1);
     try {
       const frame = decodeFrame(bytes);
       return frame.kind === 'message' && this.#read(frame) !== null ? null : bytes;
@@ -177,7 +183,10 @@ export class HostileClient {
     }
   }
 
-  /** Returns a tiny complete snapshot whose announcement is an ordinary client message. */
+  /**
+   * Returns a frame that holds a tiny random snapshot in one chunk, with one of the attacker's earlier client
+   * messages in place of the message that should describe it. Returns null if there is no such message yet.
+   */
   #snapshot(): Uint8Array | null {
     const messages = this.#sentMessages.filter(({ to }) => to === 'server');
     if (messages.length === 0) return null;
@@ -185,13 +194,13 @@ export class HostileClient {
     const data = randomBytes(this.#random, 50);
     return encodeFrame({
       kind: 'snapshotChunk',
-      run: simulatedRun,
+      run: simulatedRunId,
       to: 'server',
       transfer: this.#transfers,
       offset: 0,
       total: data.length,
       data,
-      announcement: pick(this.#random, messages).body,
+      announcement: pickRandom(this.#random, messages).body,
     });
   }
 
@@ -207,13 +216,13 @@ export class HostileClient {
 
 /** Returns a valid or malformed store operation that writes only to paths that other clients do not use. */
 function hostileOperation(random: RandomState): Uint8Array {
-  const path = pick(random, [
+  const path = pickRandom(random, [
     '/chat/guest',
     '/guest',
     '/guest/a',
     `/guest/${'x'.repeat(nextInt(random, 1, 300))}`,
   ]);
-  const value = pick(random, [
+  const value = pickRandom(random, [
     1,
     'text',
     { from: 'guest', messages: 'hi' },
@@ -232,13 +241,13 @@ function hostileOperation(random: RandomState): Uint8Array {
   ];
   const kind = nextInt(random, 0, 9);
   if (kind === 0) return new Uint8Array(nextInt(random, 0, maxCommandBytes));
-  if (kind < 4) return pick(random, operations);
-  return mutateBytes(random, pick(random, operations), pick(random, operations));
+  if (kind < 4) return pickRandom(random, operations);
+  return mutateBytes(random, pickRandom(random, operations), pickRandom(random, operations));
 }
 
 /** Returns the session id of a node's client, which any node could read from the log, or null. */
 function sessionOf({ runtime }: VirtualNode): number | null {
-  const session = runtime?.run(simulatedRun)?.instance(clientInstance)?.observe().detail['session'];
+  const session = runtime?.run(simulatedRunId)?.instance(clientInstanceName)?.observe().detail['session'];
   return typeof session === 'number' ? session : null;
 }
 
@@ -253,9 +262,9 @@ function otherCommand(
   session: number | null,
 ): Uint8Array {
   // Often use another client's session, which must ignore the command.
-  if (nextChance(random, 0.3)) return inAnotherSession(random, command, client, session);
-  return pick(random, [
-    () => encodePlain(pick(random, ['/chat/', '', '/'])),
+  if (nextBoolean(random, 0.3)) return inAnotherSession(random, command, client, session);
+  return pickRandom(random, [
+    () => encodePlain(pickRandom(random, ['/chat/', '', '/'])),
     () => randomBytes(random, 40),
     () => encodeOpenSession(guestId, 'guest'.repeat(nextInt(random, 0, 9))),
     () => mutateBytes(random, command, hostileOperation(random)),
@@ -271,7 +280,7 @@ function inAnotherSession(
   const read = decodeLogCommand(command);
   if (read?.kind !== 'command' || session === null) return command;
   // The last value would use up all of the session's sequence numbers.
-  const sequence = pick(random, [1, 2, 2 ** 50]);
+  const sequence = pickRandom(random, [1, 2, 2 ** 50]);
   return encodeEnvelope({ ...read, client, session, sequence, firstUnanswered: sequence });
 }
 

@@ -1,9 +1,16 @@
-import { type AnyProtocol, type NodeId, nextChance, nextInt, pick, type RandomState } from '../core/index.js';
+import {
+  type AnyProtocol,
+  type NodeId,
+  nextBoolean,
+  nextInt,
+  pickRandom,
+  type RandomState,
+} from '../core/index.js';
 import { encodeStatement } from '../evidence/index.js';
 import { isValidationError, mutateValue } from '../fuzz/index.js';
 import { decodeFrame, decodeValue, encodeFrame, encodeValue, type Frame } from '../wire/index.js';
-import { idealCrypto } from './oracle.js';
-import { type SimulatedCluster, simulatedRun } from './world.js';
+import { createIdealisedCrypto } from './oracle.js';
+import { type SimulatedCluster, simulatedRunId } from './world.js';
 
 /** Number of recent frames kept of each message type, so that heartbeats do not crowd out the rare types. */
 const maxFramesPerType = 4;
@@ -11,10 +18,11 @@ const maxFramesPerType = 4;
 type Captured = { readonly to: NodeId; readonly frame: Frame };
 
 /**
- * A node without a vote that poses as a server. It captures what the real nodes send, and sends well-formed variants under its own identity.
- * It does not consult `Protocol.senderOf`, so it also finds a declaration that permits too much.
+ * Simulates a non-voting node that poses as a server. It captures the messages that real nodes send, and
+ * sends well-formed altered copies under its own identity. It ignores the protocol's declaration of who may
+ * send each message (`Protocol.senderOf`), so it also exposes a declaration that permits too much.
  */
-export class Impostor {
+export class ServerImpostor {
   readonly #world: SimulatedCluster;
   readonly #protocol: AnyProtocol;
   readonly #self: NodeId;
@@ -32,11 +40,11 @@ export class Impostor {
   /** Sends one forged frame, either to the receiver of the original or to every node. */
   attack(): void {
     if (this.#captured.size === 0) return;
-    const { to, frame } = pick(this.#random, pick(this.#random, [...this.#captured.values()]));
+    const { to, frame } = pickRandom(this.#random, pickRandom(this.#random, [...this.#captured.values()]));
     const forged = encodeFrame(
       frame.kind === 'message' ? { ...frame, body: this.#forge(frame.body, frame.to) } : frame,
     );
-    const isForAll = nextChance(this.#random, 0.5);
+    const isForAll = nextBoolean(this.#random, 0.5);
     for (const node of this.#world.nodes) if (isForAll || node.id === to) node.receive(this.#self, forged);
   }
 
@@ -45,39 +53,45 @@ export class Impostor {
     this.#captured.set(type, [...(this.#captured.get(type) ?? []), { to, frame }].slice(-maxFramesPerType));
   }
 
-  /** Returns a variant of the message, or the message itself if the variant is malformed. */
+  /**
+   * Returns a randomly altered copy of the message, signed by this node, or the original if the copy would
+   * not parse.
+   */
   #forge(message: unknown, instance: string): unknown {
-    const variant = nextChance(this.#random, 0.7)
+    const variant = nextBoolean(this.#random, 0.7)
       ? this.#advance(message, nextInt(this.#random, 0, 3))
       : mutateValue(this.#random, message, message);
     try {
-      return signedBy(this.#self, this.#protocol, this.#protocol.parseMessage(variant, instance));
+      return signStatementsAs(this.#self, this.#protocol, this.#protocol.parseMessage(variant, instance));
     } catch (error) {
       if (isValidationError(error)) return message;
       throw error;
     }
   }
 
-  /** Returns a copy that looks newer: some of its numbers are higher by `step`, and some of its signers are this node. */
+  /**
+   * Returns a copy of a message that looks newer: randomly chosen numbers in it are increased by `step`, and
+   * randomly chosen `signer` fields are set to this node.
+   */
   #advance(value: unknown, step: number): unknown {
-    if (typeof value === 'number') return nextChance(this.#random, 0.6) ? value + step : value;
+    if (typeof value === 'number') return nextBoolean(this.#random, 0.6) ? value + step : value;
     if (Array.isArray(value)) return value.map((item) => this.#advance(item, step));
     if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return value;
     return Object.fromEntries(
       Object.entries(value).map(([name, field]) => [
         name,
-        name === 'signer' && nextChance(this.#random, 0.5) ? this.#self : this.#advance(field, step),
+        name === 'signer' && nextBoolean(this.#random, 0.5) ? this.#self : this.#advance(field, step),
       ]),
     );
   }
 }
 
 /** Returns a copy of the message with a valid signature on every statement that names `signer`. */
-export function signedBy(signer: NodeId, protocol: AnyProtocol, message: unknown): unknown {
+export function signStatementsAs(signer: NodeId, protocol: AnyProtocol, message: unknown): unknown {
   const copy = decodeValue(encodeValue(message));
   for (const part of (protocol.signed?.statementsIn(copy) ?? []).toReversed()) {
     if (part.signer !== signer) continue;
-    idealCrypto(signer).sign(encodeStatement('', simulatedRun, part), (signature) => {
+    createIdealisedCrypto(signer).sign(encodeStatement('', simulatedRunId, part), (signature) => {
       Object.assign(part, { signature });
     });
   }

@@ -26,6 +26,8 @@ const builtInDescriptions: { readonly [invariant: string]: string } = {
  */
 export function describeInvariant(invariants: readonly Invariant[], invariantName: string): string {
   return (
-    invariants.find(({ name }) => name === invariantName)?.description ?? builtInDescriptions[invariantName] ?? ''
+    invariants.find(({ name }) => name === invariantName)?.description ??
+    builtInDescriptions[invariantName] ??
+    ''
   );
 }

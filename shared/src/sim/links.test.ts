@@ -3,7 +3,10 @@ import { seedRandom } from '../core/index.js';
 import { VirtualLinks } from './links.js';
 import { Scheduler } from './scheduler.js';
 
-/** Creates three link ends and records their notifications. Cuts are written `from>to`. */
+/**
+ * Creates three simulated nodes and records the link up and down notifications that they receive. A cut link
+ * is written `from>to`.
+ */
 function world() {
   const scheduler = new Scheduler();
   const cuts = new Set<string>();

@@ -2,7 +2,7 @@ import { type NodeId, nextFloat, type RandomState } from '../core/index.js';
 import type { Scheduler } from './scheduler.js';
 
 /** A node as seen by its links: its id, whether it is up, and a callback for link changes. */
-export type LinkEnd = {
+export type LinkEndpoint = {
   readonly id: NodeId;
   readonly up: boolean;
   readonly link: (peer: NodeId, up: boolean) => void;
@@ -18,16 +18,19 @@ const maxNoticeDelayMs = 60;
 export class VirtualLinks {
   readonly #scheduler: Scheduler;
   readonly #random: RandomState;
-  readonly #ends: () => readonly LinkEnd[];
+  readonly #ends: () => readonly LinkEndpoint[];
   readonly #isCut: (from: NodeId, to: NodeId) => boolean;
   readonly #connected = new Set<string>();
-  /** Due time of each end's latest notification, used to keep notifications in order. */
+  /**
+   * For each end of a link, the time at which its latest up or down notification is due. Used to keep
+   * notifications in order.
+   */
   readonly #dueMs = new Map<string, number>();
 
   constructor(
     scheduler: Scheduler,
     random: RandomState,
-    ends: () => readonly LinkEnd[],
+    ends: () => readonly LinkEndpoint[],
     isCut: (from: NodeId, to: NodeId) => boolean,
   ) {
     this.#scheduler = scheduler;
@@ -44,7 +47,7 @@ export class VirtualLinks {
     });
   }
 
-  #updatePair(a: LinkEnd, b: LinkEnd): void {
+  #updatePair(a: LinkEndpoint, b: LinkEndpoint): void {
     const pair = `${a.id} ${b.id}`;
     const isConnected = a.up && b.up && !(this.#isCut(a.id, b.id) && this.#isCut(b.id, a.id));
     if (isConnected === this.#connected.has(pair)) return;
@@ -54,7 +57,7 @@ export class VirtualLinks {
     this.#notice(b, a.id, isConnected);
   }
 
-  #notice(end: LinkEnd, peer: NodeId, up: boolean): void {
+  #notice(end: LinkEndpoint, peer: NodeId, up: boolean): void {
     const key = `${end.id} ${peer}`;
     const { nowMs } = this.#scheduler;
     const dueMs = Math.max(nowMs + nextFloat(this.#random) * maxNoticeDelayMs, this.#dueMs.get(key) ?? 0);

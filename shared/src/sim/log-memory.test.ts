@@ -1,20 +1,20 @@
 import { expect, test } from 'vitest';
-import { runnableProtocols } from '../manifest.js';
+import { listProtocolNames } from '../manifest.js';
 import { findProtocol } from '../registry.js';
 import type { StoredContents } from '../runtime/index.js';
 import { perfectNetwork } from './network.js';
-import { nodeIds, SimulatedCluster, simulatedRun } from './world.js';
+import { createSimulatedNodeIds, SimulatedCluster, simulatedRunId } from './world.js';
 
 const commandBytes = 250 * 1024;
 const commands = 100;
 
 // PBFT bounds its log with watermarks instead.
-test.each(runnableProtocols('log').filter((name) => name !== 'pbft'))(
+test.each(listProtocolNames('log').filter((name) => name !== 'pbft'))(
   '%s: keeps the log below 20 MiB even with large commands',
   (name) => {
     const protocol = findProtocol(name);
     if (protocol === null) throw new Error(`there is no ${name}`);
-    const nodes = nodeIds(3);
+    const nodes = createSimulatedNodeIds(3);
     const world = new SimulatedCluster({
       protocol,
       nodes,
@@ -28,7 +28,7 @@ test.each(runnableProtocols('log').filter((name) => name !== 'pbft'))(
     for (const node of world.nodes) node.start();
     let answered = 0;
     const put = (): void =>
-      world.nodes[0]?.request('propose', new Uint8Array(commandBytes), simulatedRun, (answer) => {
+      world.nodes[0]?.request('propose', new Uint8Array(commandBytes), simulatedRunId, (answer) => {
         // The store rejects these commands, but they still occupy the log.
         expect(answer).toEqual({ ok: false, error: 'bad-command' });
         answered += 1;
@@ -42,7 +42,7 @@ test.each(runnableProtocols('log').filter((name) => name !== 'pbft'))(
     for (const node of world.nodes) {
       const images: StoredContents[] = [];
       node.crash();
-      node.disk.open(`${simulatedRun}/server`, (_error, image) => images.push(image));
+      node.disk.open(`${simulatedRunId}/server`, (_error, image) => images.push(image));
       world.run(61_000, Number.POSITIVE_INFINITY);
       const kept = images[0]?.log.length ?? 0;
       expect(kept).toBeGreaterThan(0);

@@ -1,12 +1,12 @@
 import { checkLinearizability } from '../check/index.js';
 import type { RandomState, Violation } from '../core/index.js';
-import type { FaultAction } from './actions.js';
-import { type Expectation, expectationOf, type FaultBudget } from './budget.js';
+import type { ScheduledFault } from './actions.js';
+import { type FaultBudget, getLivenessExpectation, type LivenessExpectation } from './budget.js';
 import { exceedsClockBound } from './clocks.js';
 import type { VirtualNode } from './node.js';
-import type { SessionClients } from './session-clients.js';
+import type { WatchAndEphemeralClients } from './session-clients.js';
 import { type ClientLoad, StoreClients } from './store-clients.js';
-import { type SeedOutcome, violated, type Workload } from './workload-types.js';
+import { createViolationOutcome, type SeedOutcome, type Workload } from './workload-types.js';
 import type { SimulatedCluster } from './world.js';
 
 /** Time within which a healed cluster must answer a write at every node. Enough for hundreds of elections. */
@@ -21,14 +21,17 @@ const watchingMs = 5_000;
 export class LogWorkload implements Workload {
   readonly #world: SimulatedCluster;
   readonly #clients: StoreClients;
-  readonly #owners: SessionClients | null;
+  readonly #owners: WatchAndEphemeralClients | null;
 
-  /** `owners` adds clients that use watches and ephemeral entries. */
+  /**
+   * Creates the workload. If `owners` is set, it also simulates clients that use watches and ephemeral
+   * entries.
+   */
   constructor(
     world: SimulatedCluster,
     load: ClientLoad,
     random: RandomState,
-    owners: SessionClients | null = null,
+    owners: WatchAndEphemeralClients | null = null,
   ) {
     this.#world = world;
     this.#clients = new StoreClients(world, load, random);
@@ -52,31 +55,37 @@ export class LogWorkload implements Workload {
     this.#owners?.stop();
   }
 
-  /** An invariant violation before or during healing takes precedence over other outcomes. */
-  check(budget: FaultBudget, done: readonly FaultAction[]): SeedOutcome {
+  /**
+   * Checks progress and linearizability after the faults have ended, and returns the outcome. An invariant
+   * violation takes precedence over any other outcome.
+   */
+  check(budget: FaultBudget, done: readonly ScheduledFault[]): SeedOutcome {
     const world = this.#world;
     const goneCount = world.nodes.length - world.remaining.length;
-    const expected = expectationOf(budget, goneCount);
+    const expected = getLivenessExpectation(budget, goneCount);
     const { answered, readBack } = this.#probeAfterHealing(expected);
     const open = expected === 'progress' && readBack ? this.#awaitLiveness() : null;
     if (readBack) this.#owners?.checkSessionsSurvive();
     if (world.violationOutcome !== null) return world.violationOutcome;
     if (expected === 'progress' && !readBack) {
       const who = `${answered} of ${world.remaining.length} nodes`;
-      return violated(
+      return createViolationOutcome(
         'progress',
         `no progress within ${healingMs} ms after all faults had ended: ${who} answered a write, and not all reads were answered, or ephemeral entries outlived their sessions`,
       );
     }
     if (expected === 'too-few-nodes' && answered > 0) {
-      return violated(
+      return createViolationOutcome(
         'no-quorum',
         `a write was answered with ${goneCount} of ${world.nodes.length} nodes gone`,
       );
     }
     if (open !== null) {
       const { invariant, node, reason } = open;
-      return violated(invariant, `${invariant} at ${node}, ${healingMs} ms after clients had their answers: ${reason}`);
+      return createViolationOutcome(
+        invariant,
+        `${invariant} at ${node}, ${healingMs} ms after clients had their answers: ${reason}`,
+      );
     }
     return this.#checkHistory(expected, budget, done);
   }
@@ -96,9 +105,9 @@ export class LogWorkload implements Workload {
   }
 
   #checkHistory(
-    expected: Expectation,
+    expected: LivenessExpectation,
     { clockBound }: FaultBudget,
-    done: readonly FaultAction[],
+    done: readonly ScheduledFault[],
   ): SeedOutcome {
     const exceedsBound =
       clockBound !== null && done.some(({ fault }) => exceedsClockBound(fault, clockBound));
@@ -115,7 +124,7 @@ export class LogWorkload implements Workload {
     if (history.verdict === 'violated') {
       return exceedsBound
         ? { verdict: 'beyond-clock-bound', invariant: 'linearizability', reason }
-        : violated('linearizability', reason);
+        : createViolationOutcome('linearizability', reason);
     }
     return { verdict: 'undecided', invariant: null, reason };
   }
@@ -124,7 +133,10 @@ export class LogWorkload implements Workload {
    * Submits one more write at every remaining node and then reads back the latest changes. Returns how many
    * nodes answered the write, and whether all reads were answered.
    */
-  #probeAfterHealing(expected: Expectation): { readonly answered: number; readonly readBack: boolean } {
+  #probeAfterHealing(expected: LivenessExpectation): {
+    readonly answered: number;
+    readonly readBack: boolean;
+  } {
     const world = this.#world;
     const { remaining } = world;
     let answered = 0;

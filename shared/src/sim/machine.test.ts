@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { VirtualMachine } from './machine.js';
+import { SimulatedMachine } from './machine.js';
 import { Scheduler } from './scheduler.js';
 
-/** Creates a machine, with helpers to schedule turns and record when they ran. */
+/** Creates a simulated machine, with helpers to queue event-loop tasks and record when they ran. */
 function world() {
   const scheduler = new Scheduler();
-  const machine = new VirtualMachine(scheduler);
+  const machine = new SimulatedMachine(scheduler);
   const done: string[] = [];
   const note = (what: string): void => void done.push(`${what} at ${scheduler.nowMs}`);
   const at = (atMs: number, act: () => void): void => void scheduler.schedule(atMs, act);
@@ -23,14 +23,14 @@ function world() {
   return { scheduler, machine, at, turnAt, note, run };
 }
 
-describe('VirtualMachine', () => {
-  test('runs a turn immediately', () => {
+describe('SimulatedMachine', () => {
+  test('runs an event-loop task immediately when it is neither frozen nor throttled', () => {
     const { turnAt, run } = world();
     turnAt(3, 'frame');
     expect(run()).toEqual(['frame at 3']);
   });
 
-  test('batches clamped timers but handles frames immediately', () => {
+  test('delays timers to fixed intervals, as in a hidden tab, but handles network frames immediately', () => {
     const { machine, turnAt, note, run } = world();
     machine.clampTimers(10);
     const clock = machine.clock(() => true);
@@ -41,7 +41,7 @@ describe('VirtualMachine', () => {
     expect(run()).toEqual(['frame at 4', 'a at 10', 'b at 10', 'c at 20']);
   });
 
-  test('runs nothing while frozen and everything in order on thawing', () => {
+  test('runs no tasks while frozen, and runs the queued ones in order when the freeze ends', () => {
     const { machine, at, turnAt, run } = world();
     turnAt(1, 'a');
     at(2, () => machine.freeze(10));
@@ -59,7 +59,7 @@ describe('VirtualMachine', () => {
     expect(run()).toEqual(['a at 20']);
   });
 
-  test('runs turns in bursts while throttled', () => {
+  test('runs tasks in periodic bursts while throttled', () => {
     const { machine, at, turnAt, run } = world();
     at(1, () => machine.throttle(10, 35));
     for (const [atMs, what] of [
@@ -73,7 +73,7 @@ describe('VirtualMachine', () => {
     expect(run()).toEqual(['a at 10', 'b at 10', 'c at 20', 'd at 35', 'e at 36']);
   });
 
-  test('runs turns queued during a burst in the same burst', () => {
+  test('while throttled, runs a task that is queued during a burst in that same burst', () => {
     const { machine, at, note, run } = world();
     at(1, () => machine.throttle(10, 100));
     at(2, () =>
@@ -86,7 +86,7 @@ describe('VirtualMachine', () => {
     expect(run()).toEqual(['a at 10', 'b at 10', 'timer at 10']);
   });
 
-  test('lets a freeze override throttling, which resumes after the thaw', () => {
+  test('runs no bursts while both frozen and throttled, and resumes them when the freeze ends', () => {
     const { machine, at, turnAt, run } = world();
     at(1, () => machine.throttle(10, 100));
     at(2, () => machine.freeze(33));
@@ -95,7 +95,7 @@ describe('VirtualMachine', () => {
     expect(run()).toEqual(['a at 33', 'b at 40']);
   });
 
-  test('stops its clock but not its date during sleep, and delays timers accordingly', () => {
+  test('stops its monotonic clock but not its wall clock during sleep, and delays timers accordingly', () => {
     const { scheduler, machine, at, note, run } = world();
     const clock = machine.clock(() => true);
     const noteTimes = (what: string): void => note(`${what}, clock ${clock.nowMs()}, date ${clock.dateMs()}`);
@@ -122,7 +122,7 @@ describe('VirtualMachine', () => {
     expect(run()).toEqual([]);
   });
 
-  test('drops queued turns on reset and is no longer frozen', () => {
+  test('drops queued tasks and ends a freeze on `reset()`', () => {
     const { machine, at, turnAt, run } = world();
     at(1, () => machine.freeze(50));
     turnAt(2, 'a');
@@ -131,7 +131,7 @@ describe('VirtualMachine', () => {
     expect(run()).toEqual(['a dropped at 3', 'b at 4']);
   });
 
-  test('runs queued turns when released', () => {
+  test('runs queued tasks when `release()` ends a freeze', () => {
     const { machine, at, turnAt, run } = world();
     at(1, () => machine.freeze(50));
     at(1, () => machine.throttle(10, 90));

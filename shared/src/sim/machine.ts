@@ -6,20 +6,22 @@ type Turn = { readonly run: () => void; readonly dropped: () => void };
 const noop = (): void => undefined;
 
 /**
- * Simulates the event loop of one node: frames, timers, disk completions and requests each run as a turn, in
- * order. A frozen machine runs no turns until it thaws. A throttled machine runs them in periodic bursts. A
- * sleeping machine is frozen and its clock is stopped.
+ * Simulates the event loop of one node. Each frame, timer, disk completion and request runs as one task (a
+ * turn), in order. A frozen machine runs no tasks until the freeze ends. A throttled machine runs them in
+ * periodic bursts. A sleeping machine is frozen and its clock is stopped.
  */
-export class VirtualMachine {
+export class SimulatedMachine {
   readonly #scheduler: Scheduler;
   #waiting: Turn[] = [];
-  /** 0 if the machine is not frozen, or (below) not throttled. */
+  /** The simulated time until which the machine runs no tasks, or 0 if it is not frozen. */
   #frozenUntilMs = 0;
   #throttledUntilMs = 0;
   #everyMs = 1;
-  /** 0 if timers are not clamped. */
+  /** The interval to whose multiples timers are delayed, as in a hidden tab. 0 if timers fire on time. */
   #timersEveryMs = 0;
-  /** When a throttled machine last woke. Turns queued at that same instant run immediately. */
+  /**
+   * When a throttled machine last ran a burst of tasks. Tasks queued at that same instant run immediately.
+   */
   #awakeAtMs = -1;
   /** When the machine fell asleep, or null while its clock is running. */
   #asleepAtMs: number | null = null;
@@ -32,7 +34,7 @@ export class VirtualMachine {
     this.#scheduler = scheduler;
   }
 
-  /** Number of queued turns. */
+  /** Number of event-loop tasks that are waiting to run. */
   get waiting(): number {
     return this.#waiting.length;
   }
@@ -42,7 +44,10 @@ export class VirtualMachine {
     return this.#previousSleepMs + (this.#asleepAtMs === null ? 0 : this.#scheduler.nowMs - this.#asleepAtMs);
   }
 
-  /** Runs `run` now, or when the machine next runs. Calls `dropped` instead if the machine is reset first. */
+  /**
+   * Runs `run` as an event-loop task: now, or later if the machine is frozen or throttled. Calls `dropped`
+   * instead if the machine is reset first.
+   */
   turn(run: () => void, dropped: () => void = noop): void {
     const runs =
       this.#frozenUntilMs === 0 &&
@@ -52,7 +57,7 @@ export class VirtualMachine {
     if (!runs) this.#wakeLater();
   }
 
-  /** Runs no turns until `untilMs` of simulated time. */
+  /** Runs no event-loop tasks until `untilMs` of simulated time. */
   freeze(untilMs: number): void {
     if (untilMs <= this.#frozenUntilMs) return;
     this.#frozenUntilMs = untilMs;
@@ -69,7 +74,7 @@ export class VirtualMachine {
     this.freeze(untilMs);
   }
 
-  /** Runs turns only at multiples of `everyMs`, until `untilMs` of simulated time. */
+  /** Runs event-loop tasks only at multiples of `everyMs`, until `untilMs` of simulated time. */
   throttle(everyMs: number, untilMs: number): void {
     this.#everyMs = everyMs;
     if (untilMs <= this.#throttledUntilMs) return;
@@ -89,7 +94,7 @@ export class VirtualMachine {
     this.#timersEveryMs = everyMs;
   }
 
-  /** Ends any freeze or throttling and runs the queued turns. */
+  /** Ends any freeze or throttling and runs the queued tasks. */
   release(): void {
     // A sleep cut short may be too brief to be realistic, so treat it as a freeze during which the clock ran.
     this.#asleepAtMs = null;
@@ -98,7 +103,7 @@ export class VirtualMachine {
     this.#wake();
   }
 
-  /** Simulates switching the machine off: drops queued turns and ends any freeze or throttling. */
+  /** Simulates switching the machine off: drops queued tasks and ends any freeze or throttling. */
   reset(): void {
     const dropped = this.#waiting;
     this.#waiting = [];
@@ -135,7 +140,10 @@ export class VirtualMachine {
     };
   }
 
-  /** Wraps a disk so that completions run as turns. The disk keeps working while the machine is frozen. */
+  /**
+   * Wraps a disk so that its completion callbacks run on this machine's event loop. The disk itself keeps
+   * working while the machine is frozen.
+   */
   disk(disk: Disk): Disk {
     return {
       open: (area, done) => disk.open(area, (error, image) => this.turn(() => done(error, image))),

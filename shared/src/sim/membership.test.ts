@@ -1,20 +1,20 @@
 import { expect, test } from 'vitest';
 import { seedRandom } from '../core/index.js';
 import { findProtocol } from '../registry.js';
-import { MembershipChanges } from './membership.js';
+import { MembershipChangeDriver } from './membership.js';
 import { perfectNetwork } from './network.js';
-import { nodeIds, SimulatedCluster } from './world.js';
+import { createSimulatedNodeIds, SimulatedCluster } from './world.js';
 
-test('removes voters one at a time down to one and then adds them back', () => {
+test('a simulated administrator removes voters one at a time until one is left, and then adds them back', () => {
   const protocol = findProtocol('raft');
   if (protocol === null) throw new Error('there is no raft');
-  const nodes = nodeIds(4);
+  const nodes = createSimulatedNodeIds(4);
   const protocolOptions = protocol.parseOptions({});
   const common = { protocol, protocolOptions, voters: nodes, diskLatencyMaxMs: 1, transcript: null };
   const world = new SimulatedCluster({ ...common, nodes, seed: 1, network: perfectNetwork });
   for (const node of world.nodes) node.start();
   const plan = { voters: nodes, changeEveryMs: 300, transferChance: 0, isStepwise: true };
-  const changes = new MembershipChanges(world, plan, seedRandom(1));
+  const changes = new MembershipChangeDriver(world, plan, seedRandom(1));
   const sizes: number[] = [];
   world.run(20_000, Number.POSITIVE_INFINITY, () => {
     const size = world.leader === null ? undefined : world.observed(world.leader.id)?.voters?.length;

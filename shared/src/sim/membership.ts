@@ -1,18 +1,18 @@
 import {
+  type AdminAction,
   type AnyProtocol,
-  type ControlAction,
   type NodeId,
-  nextChance,
+  nextBoolean,
   nextFloat,
   nextInt,
-  pick,
+  pickRandom,
   type RandomState,
   seedRandom,
 } from '../core/index.js';
 import type { FaultBudget } from './budget.js';
 import type { VirtualNode } from './node.js';
 import { sampleExponential } from './sampling.js';
-import { type SimulatedCluster, simulatedRun } from './world.js';
+import { type SimulatedCluster, simulatedRunId } from './world.js';
 
 /** A seed's plan for membership changes and leadership transfers. */
 export type MembershipPlan = {
@@ -29,8 +29,9 @@ export type MembershipPlan = {
 };
 
 /**
- * Samples the initial voters. Normally all nodes vote. In a third of the seeds some do not, if the protocol
- * has a role for non-voters: in a broadcast, or as observers that answer reads.
+ * Randomly selects the initial voters. Normally all nodes vote. In a third of the seeds some do not, provided
+ * that non-voters have something to do in the protocol: taking part in a broadcast, or answering reads as
+ * observers.
  */
 export function sampleVoters(
   { kind, voters }: AnyProtocol,
@@ -40,7 +41,7 @@ export function sampleVoters(
 ): readonly NodeId[] {
   if (nodes.length <= voters.min || (kind === 'log' && !voters.allowsObservers?.(options))) return nodes;
   const random = seedRandom(seed, 'voters');
-  return nextChance(random, 1 / 3) ? nodes.slice(0, nextInt(random, voters.min, nodes.length - 1)) : nodes;
+  return nextBoolean(random, 1 / 3) ? nodes.slice(0, nextInt(random, voters.min, nodes.length - 1)) : nodes;
 }
 
 /**
@@ -56,7 +57,7 @@ export function sampleMembershipPlan(
 ): MembershipPlan {
   const random = seedRandom(seed, 'membership');
   const changes =
-    protocol.voters.canChange && nodes.length > 1 && gone.length === 0 && nextChance(random, 0.5);
+    protocol.voters.canChange && nodes.length > 1 && gone.length === 0 && nextBoolean(random, 0.5);
   if (!changes) {
     return { voters: nodes, changeEveryMs: 0, transferChance: 0, isStepwise: false };
   }
@@ -65,7 +66,7 @@ export function sampleMembershipPlan(
     voters,
     changeEveryMs: 100 + nextFloat(random) * 2_000,
     transferChance: nextFloat(random) * 0.6,
-    isStepwise: nextChance(random, 0.5),
+    isStepwise: nextBoolean(random, 0.5),
   };
 }
 
@@ -73,7 +74,7 @@ export function sampleMembershipPlan(
  * Simulates an administrator who keeps requesting reconfigurations and leadership transfers, regardless of
  * earlier results.
  */
-export class MembershipChanges {
+export class MembershipChangeDriver {
   readonly #world: SimulatedCluster;
   readonly #plan: MembershipPlan;
   readonly #random: RandomState;
@@ -100,28 +101,28 @@ export class MembershipChanges {
   #scheduleNext(): void {
     this.#world.scheduler.schedule(sampleExponential(this.#random, this.#plan.changeEveryMs), () => {
       if (!this.#active) return;
-      const node: VirtualNode = pick(this.#random, this.#world.nodes);
-      node.control(this.#sampleAction(), simulatedRun, (answer) => {
+      const node: VirtualNode = pickRandom(this.#random, this.#world.nodes);
+      node.control(this.#sampleAction(), simulatedRunId, (answer) => {
         if (answer.ok) this.#done += 1;
       });
       this.#scheduleNext();
     });
   }
 
-  #sampleAction(): ControlAction {
+  #sampleAction(): AdminAction {
     const ids = this.#world.nodes.map(({ id }) => id);
-    if (nextChance(this.#random, this.#plan.transferChance)) {
-      return { kind: 'transferLeadership', to: pick(this.#random, ids) };
+    if (nextBoolean(this.#random, this.#plan.transferChance)) {
+      return { kind: 'transferLeadership', to: pickRandom(this.#random, ids) };
     }
     const voters = this.#plan.isStepwise
       ? this.#sampleStep(ids)
-      : ids.filter(() => nextChance(this.#random, 0.6));
-    return { kind: 'reconfigure', voters: voters.length === 0 ? [pick(this.#random, ids)] : voters };
+      : ids.filter(() => nextBoolean(this.#random, 0.6));
+    return { kind: 'reconfigure', voters: voters.length === 0 ? [pickRandom(this.#random, ids)] : voters };
   }
 
   /**
-   * Returns the current voters with one added or removed. Usually keeps the leader, so that it is the last
-   * one left.
+   * Returns the current voters with one node added or removed. Usually does not remove the leader, so that
+   * the leader ends up as the only voter.
    */
   #sampleStep(ids: readonly NodeId[]): readonly NodeId[] {
     const { leader } = this.#world;
@@ -131,13 +132,16 @@ export class MembershipChanges {
     if (this.#isGrowing)
       return [
         ...now,
-        pick(
+        pickRandom(
           this.#random,
           ids.filter((id) => !now.includes(id)),
         ),
       ];
     const others = now.filter((id) => id !== leader?.id);
-    const leaving = pick(this.#random, nextChance(this.#random, 0.8) && others.length > 0 ? others : now);
+    const leaving = pickRandom(
+      this.#random,
+      nextBoolean(this.#random, 0.8) && others.length > 0 ? others : now,
+    );
     return now.filter((id) => id !== leaving);
   }
 }

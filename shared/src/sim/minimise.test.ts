@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { minimise } from './minimise.js';
+import { minimiseFailingInput } from './minimise.js';
 
-describe('minimise', () => {
+describe('minimiseFailingInput', () => {
   test('returns exactly the items that the failure needs, in order', () => {
     fc.assert(
       fc.property(
@@ -11,7 +11,7 @@ describe('minimise', () => {
         (needed, size) => {
           const items = Array.from({ length: size }, (_, i) => i);
           const fails = (part: readonly number[]): boolean => needed.every((item) => part.includes(item));
-          expect(minimise(items, fails)).toEqual(needed.toSorted((a, b) => a - b));
+          expect(minimiseFailingInput(items, fails)).toEqual(needed.toSorted((a, b) => a - b));
         },
       ),
     );
@@ -26,7 +26,7 @@ describe('minimise', () => {
           const sum = (part: readonly number[]): number => part.reduce((total, item) => total + item, 0);
           const fails = (part: readonly number[]): boolean =>
             part.length > 0 && sum(part) % by === sum(items) % by;
-          const left = minimise(items, fails);
+          const left = minimiseFailingInput(items, fails);
           expect(fails(left)).toBe(true);
           left.forEach((_, at) => {
             expect(fails(left.toSpliced(at, 1))).toBe(false);
@@ -37,10 +37,10 @@ describe('minimise', () => {
   });
 
   test('returns an empty list if the failure needs no item', () => {
-    expect(minimise([1, 2, 3], () => true)).toEqual([]);
+    expect(minimiseFailingInput([1, 2, 3], () => true)).toEqual([]);
   });
 
   test('returns all items if no subset fails', () => {
-    expect(minimise([1, 2, 3], () => false)).toEqual([1, 2, 3]);
+    expect(minimiseFailingInput([1, 2, 3], () => false)).toEqual([1, 2, 3]);
   });
 });

@@ -3,7 +3,7 @@
  * ddmin). The full list must fail. A caller can stop early by making `fails` return false, which gives a
  * larger result.
  */
-export function minimise<Item>(
+export function minimiseFailingInput<Item>(
   items: readonly Item[],
   fails: (items: readonly Item[]) => boolean,
 ): readonly Item[] {
@@ -21,7 +21,8 @@ export function minimise<Item>(
 }
 
 /**
- * Splits `items` into `parts` chunks and returns the first list without one chunk that still fails, or null.
+ * Splits `items` into `parts` chunks and tries leaving out each chunk in turn. Returns the first shortened
+ * list that still fails, or null.
  */
 function withoutAPart<Item>(
   items: readonly Item[],

@@ -5,9 +5,9 @@ import { encodeOperation } from '../store/index.js';
 import type { InjectedFault } from './actions.js';
 import { Nemesis } from './nemesis.js';
 import { perfectNetwork } from './network.js';
-import { withProcess } from './testing/index.js';
+import { withModifiedProcess } from './testing/index.js';
 import { TranscriptLog } from './transcript-log.js';
-import { nodeIds, SimulatedCluster, simulatedRun } from './world.js';
+import { createSimulatedNodeIds, SimulatedCluster, simulatedRunId } from './world.js';
 
 type Seen = { readonly node: string; readonly atMs: number; readonly event: ProcessEvent<unknown> };
 
@@ -18,7 +18,7 @@ function world(faults: readonly (readonly [atMs: number, fault: InjectedFault])[
   const seen: Seen[] = [];
   const transcript = new TranscriptLog();
   let nodeOf = new WeakMap<object, string>();
-  const watched = withProcess(raft, 'server', (server) => ({
+  const watched = withModifiedProcess(raft, 'server', (server) => ({
     create: (init) => {
       const state = server.create(init) as object;
       nodeOf = nodeOf.set(state, init.self);
@@ -31,8 +31,8 @@ function world(faults: readonly (readonly [atMs: number, fault: InjectedFault])[
   }));
   const it: SimulatedCluster = new SimulatedCluster({
     protocol: watched,
-    nodes: nodeIds(3),
-    voters: nodeIds(3),
+    nodes: createSimulatedNodeIds(3),
+    voters: createSimulatedNodeIds(3),
     seed: 1,
     network: perfectNetwork,
     diskLatencyMaxMs: 1,
@@ -101,13 +101,13 @@ describe('Nemesis', () => {
     expect(it.leaders).toEqual([successor]);
   });
 
-  test('fails a write, which crashes and later restarts the node', () => {
+  test('makes a disk write fail, which crashes the node, and restarts the node later', () => {
     const { it, run, types, transcript } = world([
       [500, { type: 'fail-write', node, survivingWrites: 0, downMs: 400 }],
     ]);
     run(600);
     const command = encodeOperation({ op: 'put', path: '/a', value: 1 });
-    it.node('node1').request('propose', command, simulatedRun, () => undefined);
+    it.node('node1').request('propose', command, simulatedRunId, () => undefined);
     run(5_000);
     expect(it.violation).toBeNull();
     expect(types(node, 500, 5_000).filter((type) => type === 'start')).toHaveLength(1);
@@ -135,7 +135,7 @@ describe('Nemesis', () => {
     expect(it.node(node)).toMatchObject({ up: false, gone: true });
   });
 
-  test('freezes a node, whose first event afterwards is clockJumped', () => {
+  test('freezes a node, whose first event afterwards is `clockJumped`', () => {
     const { run, of, types } = world([[2_000, { type: 'freeze', node, forMs: 3_000 }]]);
     run(6_000);
     expect(types(node, 2_000, 5_000)).toEqual([]);
@@ -170,7 +170,7 @@ describe('Nemesis', () => {
     expect(ahead()).toBeCloseTo(1_000, 3);
   });
 
-  test('starts a new incarnation with a clock offset during a drift', () => {
+  test('offsets the clock of a node that restarts during a clock drift fault', () => {
     const { it, run } = world([
       [1_000, { type: 'drift-clock', node, rate: 1, offsetMs: 7_000, forMs: 5_000 }],
       [1_500, { type: 'crash', node, survivingWrites: 0, downMs: 10 }],
@@ -185,7 +185,7 @@ describe('Nemesis', () => {
     expect(types(node, 2_000, 2_001)).toContain('timeout');
   });
 
-  test('puts the leader to sleep, after which it gets clockJumped first and messages later', () => {
+  test("puts the leader's machine to sleep, and on waking the leader gets a `clockJumped` event before any message", () => {
     const { it, run, of, types } = world([
       [2_000, { type: 'sleep', node: null, forMs: 3_000, offlineMs: 200 }],
     ]);
@@ -206,7 +206,7 @@ describe('Nemesis', () => {
     expect(types(node, 2_001, 5_000)).toContain('persisted');
   });
 
-  test('clogs a link and then delivers its messages at once', () => {
+  test('buffers the messages on a link and then delivers them all at once', () => {
     const { run, of } = world(
       ['node1', 'node3'].map((from) => [1_000, { type: 'clog', from, to: node, forMs: 1_000 }]),
     );
@@ -217,7 +217,7 @@ describe('Nemesis', () => {
     expect(delivered(2_000, 2_000.001).length).toBeGreaterThan(10);
   });
 
-  test('cuts links for the given time and heals them all when stopped', () => {
+  test('cuts links for the given time, and heals all links when the nemesis is stopped', () => {
     const links = [
       ['node1', node],
       [node, 'node1'],

@@ -1,55 +1,59 @@
 import type { NodeId } from '../core/index.js';
 import { encodeOperation } from '../store/index.js';
-import type { FaultAction, InjectedFault } from './actions.js';
+import type { InjectedFault, ScheduledFault } from './actions.js';
 import { ControlFaults } from './controls.js';
 import type { VirtualNode } from './node.js';
 import type { DirectedLink } from './partitions.js';
-import { type SimulatedCluster, simulatedRun } from './world.js';
+import { type SimulatedCluster, simulatedRunId } from './world.js';
 
 /**
- * How long, and (below) how often, a leadership transfer is polled, so that the cut happens before the old
- * leader learns of the new epoch.
+ * Maximum time for which the nemesis polls the progress of a leadership transfer. It polls in order to
+ * isolate the old leader before that leader learns of the new epoch.
  */
 const maxHandOverMs = 500;
 const pollIntervalMs = 0.5;
-/** Interval that determines how many writes are submitted to an isolated leader. */
+/** One write is submitted to an isolated leader for every this many ms that the isolation lasts. */
 const isolatedWriteIntervalMs = 100;
 /**
- * The other nodes restart after the isolation time divided by this number, which is at most a few election
- * timeouts.
+ * In the fault that tests leases, the followers are restarted after a delay: the length of the leader's
+ * isolation divided by this number. The delay is at most a few election timeouts.
  */
 const restartDelayDivisor = 8;
 
 /**
- * Starts a stable period, or returns false if none is possible. Calls `ended` asynchronously when it is over.
+ * Starts a period without faults in which liveness is checked, or returns false if none is possible. Calls
+ * `ended` asynchronously when it is over.
  */
-export type BeginStablePeriod = (seed: number, ended: () => void) => boolean;
+export type StablePeriodStarter = (seed: number, ended: () => void) => boolean;
 
 /**
  * Injects a schedule of faults into a simulation until it is stopped. The schedule is suspended during stable
  * periods.
  */
 export class Nemesis {
-  /** The actions performed so far, in order. */
-  readonly done: FaultAction[] = [];
+  /** The scheduled faults that have been injected so far, in order. */
+  readonly done: ScheduledFault[] = [];
   readonly #world: SimulatedCluster;
-  readonly #actions: readonly FaultAction[];
-  readonly #beginStablePeriod: BeginStablePeriod;
+  readonly #actions: readonly ScheduledFault[];
+  readonly #beginStablePeriod: StablePeriodStarter;
   readonly #controls: ControlFaults;
   #next = 0;
   #active = true;
-  /** Start time of the current stable period, or null. */
+  /** Start time of the current fault-free (stable) period, or null if none is in progress. */
   #stableSinceMs: number | null = null;
-  /** Total duration of earlier stable periods. */
+  /** Total duration of the fault-free (stable) periods that have ended. */
   #totalStableMs = 0;
-  /** Callbacks that fell due during the stable period, each with its offset from the period's start. */
+  /**
+   * Callbacks postponed because they fell due during the current fault-free period, each with its offset from
+   * the period's start.
+   */
   readonly #waiting: { readonly afterMs: number; readonly act: () => void }[] = [];
 
-  /** `actions` must be sorted by time. */
+  /** Creates a fault injector for the scheduled faults in `actions`, which must be sorted by time. */
   constructor(
     world: SimulatedCluster,
-    actions: readonly FaultAction[],
-    beginStablePeriod: BeginStablePeriod = () => false,
+    actions: readonly ScheduledFault[],
+    beginStablePeriod: StablePeriodStarter = () => false,
   ) {
     this.#world = world;
     this.#actions = actions;
@@ -152,7 +156,7 @@ export class Nemesis {
     if (!this.#world.hasLog) return;
     for (let value = 0; value < forMs / isolatedWriteIntervalMs; value += 1) {
       const write = encodeOperation({ op: 'put', path: '/pending', value });
-      leader.request('propose', write, simulatedRun, () => {
+      leader.request('propose', write, simulatedRunId, () => {
         // The invariant checkers verify the outcome.
       });
     }
@@ -168,8 +172,8 @@ export class Nemesis {
   }
 
   /**
-   * Starts a leadership transfer, if there is a leader. If the protocol has leases but no transfer, another
-   * node challenges the lease instead.
+   * Starts a leadership transfer, if there is a leader. If the protocol has leases but no transfer, makes
+   * another node try to become leader while the lease is valid instead.
    */
   #transferLeadership({ to, forMs }: Extract<InjectedFault, { readonly type: 'transfer-leadership' }>): void {
     const { leader, nodes, scheduler } = this.#world;
@@ -178,7 +182,7 @@ export class Nemesis {
     if (leader === null || successor === undefined) return;
     const epoch = this.#world.observed(leader.id)?.epoch ?? 0;
     if (this.#world.hasLeasesWithoutTransfer) return this.#challengeLease(leader, successor, epoch, forMs);
-    leader.control({ kind: 'transferLeadership', to: successor.id }, simulatedRun, () => {
+    leader.control({ kind: 'transferLeadership', to: successor.id }, simulatedRunId, () => {
       // The invariant checkers verify the outcome.
     });
     const untilMs = scheduler.nowMs + maxHandOverMs;
@@ -191,9 +195,9 @@ export class Nemesis {
   }
 
   /**
-   * Cuts the successor off from the leader, which keeps its quorum. Some time after the successor has started
-   * an unsuccessful epoch, isolates the leader and restarts the other nodes, which must still honour the
-   * lease that they granted.
+   * Tests that a lease survives restarts. First cuts the link between `successor` and the leader, so that
+   * `successor` starts an election that it cannot win. Then isolates the leader and restarts the other nodes,
+   * which must still honour the lease that they granted.
    */
   #challengeLease(leader: VirtualNode, successor: VirtualNode, epoch: number, forMs: number): void {
     const { nodes, scheduler } = this.#world;

@@ -51,7 +51,7 @@ describe('VirtualNetwork', () => {
     expect(arrived.length).toBeGreaterThan(once.size);
   });
 
-  test('lets later frames overtake stragglers', () => {
+  test('lets later frames overtake a frame that is delayed for unusually long', () => {
     const { send, run } = world({ straggleChance: 0.2 });
     for (let frame = 0; frame < many; frame++) send(frame);
     const arrived = run();
@@ -85,7 +85,7 @@ describe('VirtualNetwork', () => {
     expect(lost).toEqual(['a>b 1: cut']);
   });
 
-  test('restores a link when its last cut is removed', () => {
+  test('restores a link that was cut several times only when every cut has been removed', () => {
     const { network, send, run } = world();
     network.cut('a', 'b');
     network.cut('a', 'b');
@@ -97,7 +97,7 @@ describe('VirtualNetwork', () => {
     expect(run()).toEqual([1]);
   });
 
-  test('buffers frames on a clogged link and then delivers them at once, in order', () => {
+  test('buffers frames on a stalled (clogged) link and then delivers them at once, in order', () => {
     const { network, send, arrived, at, run } = world();
     network.clog('a', 'b');
     at(0, () => send(1));
@@ -109,7 +109,7 @@ describe('VirtualNetwork', () => {
     expect(arrived.filter(({ to }) => to === 'b').map(({ atMs }) => atMs)).toEqual([500, 500, 500]);
   });
 
-  test("drops frames beyond a clogged link's capacity", () => {
+  test('drops frames when the buffer of a stalled (clogged) link is full', () => {
     const { network, send, at, run, lost } = world();
     network.clog('a', 'b');
     for (let i = 0; i < 10_005; i++) send(1);

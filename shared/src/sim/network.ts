@@ -1,4 +1,4 @@
-import { type NodeId, nextChance, nextFloat, type RandomState } from '../core/index.js';
+import { type NodeId, nextBoolean, nextFloat, type RandomState } from '../core/index.js';
 import { isRuntimeFrame } from '../wire/index.js';
 import { sampleUniform } from './sampling.js';
 import type { Scheduler } from './scheduler.js';
@@ -27,20 +27,20 @@ export const perfectNetwork: NetworkConditions = {
  * The reason why a frame was not delivered: random loss, a cut link, a receiver that is down, or a full
  * buffer.
  */
-export type FrameLoss = 'drop' | 'cut' | 'no-link' | 'overflow';
+export type FrameLossReason = 'drop' | 'cut' | 'no-link' | 'overflow';
 
-/** Maximum number of frames that a clogged link buffers. Further frames are dropped. */
+/** Maximum number of frames that a stalled (clogged) link buffers. Further frames are dropped. */
 const maxCloggedFrames = 10_000;
 
 /** A directed link between two nodes. */
 type Link = {
-  /** Number of active cuts and (below) clogs. They are counted because faults can overlap. */
+  /** Number of faults that currently cut this link. It is a count because faults can overlap. */
   cuts: number;
   clogs: number;
   readonly held: Uint8Array[];
   /** Number of frames sent on the link so far. */
   sent: number;
-  /** Arrival time of the latest ordered frame. */
+  /** Arrival time of the latest frame sent on this link, used to keep frames in order. */
   lastAtMs: number;
   /** A factor from 0 to 2 that scales this link's loss probability and delay. */
   readonly quality: number;
@@ -50,15 +50,15 @@ export type NetworkOptions = {
   readonly scheduler: Scheduler;
   readonly random: RandomState;
   /**
-   * A separate generator for runtime-to-runtime frames, so that they do not change what processes experience
-   * in a seed. Defaults to `random`.
+   * A separate random generator for frames that the protocol never sees, so that adding such frames does not
+   * change the protocol's execution for a seed. Defaults to `random`.
    */
   readonly auxiliaryRandom?: RandomState;
   readonly nodes: readonly NodeId[];
-  /** Returns false if the receiver is down or its buffer is full. */
+  /** Passes a frame to its receiver. Returns false if the receiver is down or its buffer is full. */
   readonly deliver: (from: NodeId, to: NodeId, frame: Uint8Array) => boolean;
   readonly onCutsChange: () => void;
-  readonly onLoss: (from: NodeId, to: NodeId, frame: Uint8Array, why: FrameLoss) => void;
+  readonly onLoss: (from: NodeId, to: NodeId, frame: Uint8Array, why: FrameLossReason) => void;
 };
 
 /**
@@ -68,7 +68,7 @@ export type NetworkOptions = {
 export class VirtualNetwork {
   conditions: NetworkConditions = perfectNetwork;
   readonly #options: NetworkOptions;
-  /** If set, decides which links are cut in place of the regular cuts. */
+  /** If set, this predicate alone decides which links are cut, and cuts made with `cut` are ignored. */
   #cutOverride: ((from: NodeId, to: NodeId) => boolean) | null = null;
   readonly #links = new Map<NodeId, Map<NodeId, Link>>();
 
@@ -100,9 +100,9 @@ export class VirtualNetwork {
     const { onLoss } = this.#options;
     const random = this.#randomFor(frame);
     const { lossChance, duplicateChance } = this.conditions;
-    if (nextChance(random, lossChance * link.quality)) return onLoss(from, to, frame, 'drop');
+    if (nextBoolean(random, lossChance * link.quality)) return onLoss(from, to, frame, 'drop');
     this.#scheduleArrival(link, from, to, frame);
-    if (nextChance(random, duplicateChance)) this.#scheduleArrival(link, from, to, frame);
+    if (nextBoolean(random, duplicateChance)) this.#scheduleArrival(link, from, to, frame);
   }
 
   cut(from: NodeId, to: NodeId): void {
@@ -110,7 +110,7 @@ export class VirtualNetwork {
     this.#options.onCutsChange();
   }
 
-  /** Removes one cut from a link. */
+  /** Undoes one call of `cut`. The link works again once all of its cuts are undone. */
   uncut(from: NodeId, to: NodeId): void {
     const link = this.#link(from, to);
     link.cuts = Math.max(0, link.cuts - 1);
@@ -127,7 +127,8 @@ export class VirtualNetwork {
   }
 
   /**
-   * Unclogs all links and lets `isCut` alone decide which are cut. Passing null restores the regular cuts.
+   * Lets `isCut` alone decide which links are cut, and releases the frames buffered on stalled links. Passing
+   * null restores the cuts made with `cut`.
    */
   overrideCuts(isCut: ((from: NodeId, to: NodeId) => boolean) | null): void {
     this.#cutOverride = isCut;
@@ -152,7 +153,7 @@ export class VirtualNetwork {
     for (const frame of link.held.splice(0)) this.#arrive(link, from, to, frame);
   }
 
-  /** Removes all cuts and clogs and makes the network perfect. */
+  /** Ends all network faults: no link is cut or stalled, and no frame is lost or duplicated. */
   heal(): void {
     this.conditions = perfectNetwork;
     this.#cutOverride = null;
@@ -186,7 +187,7 @@ export class VirtualNetwork {
     const random = this.#randomFor(frame);
     const { delayMinMs, delayMaxMs, straggleChance, isOrdered = false } = this.conditions;
     const delayMs = delayMinMs + nextFloat(random) * (delayMaxMs - delayMinMs) * link.quality;
-    const straggles = nextChance(random, straggleChance);
+    const straggles = nextBoolean(random, straggleChance);
     const freeMs = straggles ? delayMs * 10 : delayMs;
     const afterMs = isOrdered ? Math.max(freeMs, link.lastAtMs - scheduler.nowMs) : freeMs;
     if (isOrdered) link.lastAtMs = scheduler.nowMs + afterMs;

@@ -1,9 +1,9 @@
 import {
+  type AdminAction,
   type AnyProtocol,
   type ClientNotification,
-  type ControlAction,
   type Effect,
-  instancesAt,
+  getInstanceNamesForNode,
   type NodeId,
   type ProcessEvent,
   type RequestId,
@@ -27,17 +27,18 @@ import {
   restoreRuntime,
   takeCheckpoint,
 } from '../runtime/index.js';
-import { type TraceEvent, unlimitedTrace } from '../trace/index.js';
+import { type TraceEvent, unlimitedTraceLimits } from '../trace/index.js';
 import { createMemoryDisk, type MemoryDisk } from './disk/memory-disk.js';
-import { VirtualMachine } from './machine.js';
-import { idealCrypto } from './oracle.js';
+import { SimulatedMachine } from './machine.js';
+import { createIdealisedCrypto } from './oracle.js';
 import type { Scheduler } from './scheduler.js';
 
 /** Default time after which a connection attempt fails, in ms. */
 export const connectTimeoutMs = 1_000;
 
 /**
- * Maximum number of turns queued on a frozen machine. Further frames are dropped, as by a full socket buffer.
+ * Maximum number of event-loop tasks queued on a frozen machine. Further frames are dropped, as by a full
+ * socket buffer.
  */
 const maxQueuedTurns = 20_000;
 
@@ -59,7 +60,7 @@ export type VirtualNodeOptions = {
   readonly expectsHostileFrames?: boolean;
   /** Returns whether another node may request a change of voters or leader. */
   readonly isAdministrator?: (node: NodeId) => boolean;
-  /** The nodes that have a server. Defaults to the initial voters. */
+  /** The nodes that run the protocol's server role. Defaults to the initial voters. */
   readonly servers?: readonly NodeId[];
   /** Called when this node holds two conflicting statements from one signer. */
   readonly onEvidence?: (node: NodeId, contradiction: EquivocationProof) => void;
@@ -86,11 +87,14 @@ export type VirtualNodeOptions = {
 export class VirtualNode {
   readonly id: NodeId;
   readonly disk: MemoryDisk;
-  readonly machine: VirtualMachine;
+  readonly machine: SimulatedMachine;
   readonly #options: VirtualNodeOptions;
   readonly #peersUp = new Set<NodeId>();
   readonly #linkRequests = new LinkRequests();
-  /** The callbacks of this incarnation's requests, for reattaching after a checkpoint is restored. */
+  /**
+   * The callbacks of the requests submitted since the node last started, kept so that they can be reattached
+   * after a checkpoint is restored.
+   */
   readonly #pendingRequests = new Map<RequestId, (answer: RequestResult) => void>();
   #runtime: Runtime | null = null;
   #clock: ClusterClock | undefined;
@@ -98,9 +102,12 @@ export class VirtualNode {
   #gone = false;
   #stalledUntilMs = 0;
   #pausedUntilMs = 0;
-  /** Whether `pause` has paused this incarnation. */
+  /** Whether a `pause` fault has paused this node alone, as opposed to the whole cluster being paused. */
   #isPausedAlone = false;
-  /** The latest settings from the run's controls. They survive a crash, as they do in a tab. */
+  /**
+   * The cluster speed and pause setting that the node last received. They survive a crash, as they do in a
+   * real tab.
+   */
   #controls = { speed: 1, isPaused: false };
   #clockRate = 1;
   #clockOffsetMs = 0;
@@ -111,7 +118,7 @@ export class VirtualNode {
     this.#options = options;
     const { id, scheduler, flushMs } = options;
     this.id = id;
-    this.machine = new VirtualMachine(scheduler);
+    this.machine = new SimulatedMachine(scheduler);
     this.disk = createMemoryDisk({
       schedule: (afterMs, callback) => void scheduler.schedule(afterMs, callback),
       flushMs: () => Math.max(flushMs(), this.#stalledUntilMs - scheduler.nowMs),
@@ -127,7 +134,10 @@ export class VirtualNode {
     return this.#gone;
   }
 
-  /** The name of the current incarnation, or null while the node is down. */
+  /**
+   * The name that identifies the node's current incarnation (the period since its last start), or null while
+   * the node is down.
+   */
   get incarnation(): string | null {
     return this.#runtime === null ? null : `${this.id}.${this.#incarnation}`;
   }
@@ -198,13 +208,13 @@ export class VirtualNode {
         disk: this.machine.disk(this.disk),
         network: this.#network(alive),
         clock: this.machine.clock(alive),
-        crypto: idealCrypto(id),
+        crypto: createIdealisedCrypto(id),
       },
       wallMs: () => scheduler.nowMs,
       onTrace,
       // Flush immediately, because a crash discards unflushed events.
       traceEveryMs: 0,
-      traceLimits: unlimitedTrace,
+      traceLimits: unlimitedTraceLimits,
       onFailure: (why, cause) => this.#onFailure(why, cause),
       onViolation: (_from, cause) => {
         if (!(expectsHostileFrames && isValidationError(cause)))
@@ -264,8 +274,11 @@ export class VirtualNode {
     }, stopped);
   }
 
-  /** Submits an administrator's request, which fails with `stopped` if the node is down. */
-  control(action: ControlAction, run: string, done: (answer: RequestResult) => void): void {
+  /**
+   * Submits a request to change the voters or the leader. It fails with a `stopped` error if the node is
+   * down.
+   */
+  control(action: AdminAction, run: string, done: (answer: RequestResult) => void): void {
     const stopped = (): void => done({ ok: false, error: 'stopped' });
     this.machine.turn(() => {
       if (this.#runtime === null) stopped();
@@ -302,13 +315,19 @@ export class VirtualNode {
     });
   }
 
-  /** Applies the run's speed and pause controls, now and after a restart. */
+  /**
+   * Sets the speed of the node's cluster time and whether it is paused. The settings also apply after a
+   * restart.
+   */
   setSpeed(speed: number, isPaused: boolean): void {
     this.#controls = { speed, isPaused };
     this.machine.turn(() => this.#runtime?.setTimeScale(speed, isPaused || this.#isPausedAlone));
   }
 
-  /** Takes the manual step that `choose` returns, if the controls have paused this node. Checkpoints use `pause`, which allows no steps. */
+  /**
+   * Performs the manual step (delivering a message, for example) that `choose` returns, if `setSpeed` has
+   * paused this node. A pause made with `pause` allows no steps.
+   */
   step(id: string, choose: (run: Run) => ManualStep | null): void {
     this.machine.turn(() => {
       const run = this.#isPausedAlone ? undefined : this.#runtime?.run(id);
@@ -318,8 +337,8 @@ export class VirtualNode {
   }
 
   /**
-   * Runs the clock at `rate` until `untilMs` of simulated time. Incarnations that start in the meantime begin
-   * `offsetMs` ahead.
+   * Runs the clock at `rate` until `untilMs` of simulated time. If the node restarts in the meantime, its
+   * clock starts `offsetMs` ahead.
    */
   driftClock(rate: number, offsetMs: number, untilMs: number): void {
     this.#clockRate = rate;
@@ -389,7 +408,9 @@ export class VirtualNode {
     this.#afterDiskFailure?.();
   }
 
-  /** A frozen node applies the change when it thaws. */
+  /**
+   * Pauses or resumes the runtime. If the machine is frozen, the change takes effect when the freeze ends.
+   */
   #setPaused(paused: boolean): void {
     this.machine.turn(() => {
       if (this.#isPausedAlone === paused) return;
@@ -411,13 +432,16 @@ export class VirtualNode {
   }
 }
 
-/** Builds the `RunSpec` of a simulated node. Every node has a client, and all but guests have a server. */
-export function simulatedRunSpec(
+/**
+ * Builds the configuration with which a simulated node runs the protocol. Every node runs the client role,
+ * and all except client-only nodes also run the server role.
+ */
+export function createSimulatedRunSpec(
   run: string,
   protocol: AnyProtocol,
   voters: readonly NodeId[],
   options: unknown,
   hasServer = true,
 ): RunSpec {
-  return { run, protocol, voters, options, instances: instancesAt(protocol, hasServer) };
+  return { run, protocol, voters, options, instances: getInstanceNamesForNode(protocol, hasServer) };
 }

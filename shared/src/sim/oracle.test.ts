@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { idealCrypto } from './oracle.js';
+import { createIdealisedCrypto } from './oracle.js';
 
 const bytes = Uint8Array.of(1, 2, 3);
 
 function signed(node: string, what: Uint8Array): Uint8Array {
   let made = new Uint8Array();
-  idealCrypto(node).sign(what, (signature) => {
+  createIdealisedCrypto(node).sign(what, (signature) => {
     made = new Uint8Array(signature);
   });
   return made;
@@ -13,7 +13,7 @@ function signed(node: string, what: Uint8Array): Uint8Array {
 
 function isValid(signer: string, what: Uint8Array, signature: Uint8Array): boolean {
   let valid = false;
-  idealCrypto('checker').verify(signer, what, signature, (answer) => {
+  createIdealisedCrypto('checker').verify(signer, what, signature, (answer) => {
     valid = answer;
   });
   return valid;

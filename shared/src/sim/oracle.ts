@@ -2,10 +2,11 @@ import { equalBytes, type NodeId } from '../core/index.js';
 import type { Crypto } from '../runtime/index.js';
 
 /**
- * Returns idealised signatures for one node, which only that node's port can produce. Uses a fast keyed hash
- * instead of a secure one, because nothing in a simulation searches for collisions.
+ * Returns a `Crypto` with idealised signatures for one simulated node: no other node's `Crypto` can produce
+ * them. Uses a fast keyed hash instead of a secure one, because nothing in a simulation searches for
+ * collisions.
  */
-export function idealCrypto(self: NodeId): Crypto {
+export function createIdealisedCrypto(self: NodeId): Crypto {
   return {
     sign: (bytes, done) => done(keyedHash(self, bytes)),
     verify: (signer, bytes, signature, done) => done(equalBytes(signature, keyedHash(signer, bytes))),

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { crashesTolerated, type NodeId, seedRandom } from '../core/index.js';
+import { maxToleratedCrashes, type NodeId, seedRandom } from '../core/index.js';
 import { type DirectedLink, type PartitionShape, partitionShapes, samplePartition } from './partitions.js';
 
 const names = (count: number): NodeId[] => Array.from({ length: count }, (_, i) => `n${i + 1}`);
@@ -57,7 +57,7 @@ describe('samplePartition', () => {
 
   test('separates the largest tolerated minority from the rest', () => {
     forAny('minority', 3, (counts, nodes) => {
-      const minority = crashesTolerated(nodes);
+      const minority = maxToleratedCrashes(nodes);
       expect(counts.filter((count) => count === nodes - minority - 1).length).toBeGreaterThanOrEqual(
         nodes - minority,
       );
@@ -65,7 +65,7 @@ describe('samplePartition', () => {
     });
   });
 
-  test('leaves exactly one bridge node between two separated sides', () => {
+  test('leaves exactly one node connected to both sides of a partition', () => {
     forAny('bridge', 3, (counts, nodes, reached) => {
       const bridges = [...reached].filter(([, others]) => others.length === nodes - 1);
       expect(bridges).toHaveLength(1);
@@ -91,17 +91,20 @@ describe('samplePartition', () => {
     expect(left).toBeGreaterThan(100);
   });
 
-  test.each(partitionShapes)('cuts a %s partition in one direction or both, and no link twice', (shape) => {
-    fc.assert(
-      fc.property(anySeed, fc.integer({ min: 1, max: 9 }), fc.boolean(), (seed, count, isOneWay) => {
-        const cuts = samplePartition(seedRandom(seed), names(count), shape, isOneWay);
-        const keys = new Set(cuts.map(([from, to]) => `${from}>${to}`));
-        expect(keys.size).toBe(cuts.length);
-        for (const [from, to] of cuts) {
-          expect(from).not.toBe(to);
-          expect(keys.has(`${to}>${from}`)).toBe(!isOneWay);
-        }
-      }),
-    );
-  });
+  test.each(partitionShapes)(
+    'cuts the links of a `%s` partition in one direction or in both, and lists no link twice',
+    (shape) => {
+      fc.assert(
+        fc.property(anySeed, fc.integer({ min: 1, max: 9 }), fc.boolean(), (seed, count, isOneWay) => {
+          const cuts = samplePartition(seedRandom(seed), names(count), shape, isOneWay);
+          const keys = new Set(cuts.map(([from, to]) => `${from}>${to}`));
+          expect(keys.size).toBe(cuts.length);
+          for (const [from, to] of cuts) {
+            expect(from).not.toBe(to);
+            expect(keys.has(`${to}>${from}`)).toBe(!isOneWay);
+          }
+        }),
+      );
+    },
+  );
 });

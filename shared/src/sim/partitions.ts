@@ -1,9 +1,9 @@
 import {
-  crashesTolerated,
+  maxToleratedCrashes,
   type NodeId,
-  nextChance,
+  nextBoolean,
   nextInt,
-  pick,
+  pickRandom,
   type RandomState,
   shuffled,
 } from '../core/index.js';
@@ -39,13 +39,13 @@ export function samplePartition(
 ): DirectedLink[] {
   const order = shuffled(random, nodes);
   const separates = separation(random, order.length, shape);
-  const towardsSecond = nextChance(random, 0.5);
+  const towardsSecond = nextBoolean(random, 0.5);
   const cuts: DirectedLink[] = [];
   order.forEach((first, i) => {
     order.slice(i + 1).forEach((second, k) => {
       if (!separates(i, i + 1 + k)) return;
       // Sides are cut in the same direction, but single links each get their own.
-      const forward = shape === 'single-links' ? nextChance(random, 0.5) : towardsSecond;
+      const forward = shape === 'single-links' ? nextBoolean(random, 0.5) : towardsSecond;
       if (!isOneWay || forward) cuts.push([first, second]);
       if (!isOneWay || !forward) cuts.push([second, first]);
     });
@@ -65,7 +65,7 @@ function separation(
     case 'isolated-node':
       return apart(1);
     case 'minority':
-      return apart(Math.max(1, crashesTolerated(count)));
+      return apart(Math.max(1, maxToleratedCrashes(count)));
     case 'bridge': {
       const bridge = Math.floor(count / 2);
       return (first, second) => first < bridge && second > bridge;
@@ -73,8 +73,8 @@ function separation(
     case 'ring':
       return (first, second) => second - first > 1 && !(first === 0 && second === count - 1);
     case 'single-links': {
-      const chance = pick(random, [0.1, 0.3, 0.6]);
-      return () => nextChance(random, chance);
+      const chance = pickRandom(random, [0.1, 0.3, 0.6]);
+      return () => nextBoolean(random, chance);
     }
   }
 }

@@ -4,16 +4,16 @@ import {
   type Effect,
   formatBroadcastId,
   type InvariantChecker,
-  isDelivery,
+  isDeliveredBroadcast,
   isRecoveredDeliveries,
   type NodeId,
   type Violation,
 } from '../core/index.js';
 import { findProtocol } from '../registry.js';
 import { type FaultKind, faultKinds } from './fault-kinds.js';
-import { runSeed, type SeedReport } from './run-seed.js';
-import { shrink } from './shrink.js';
-import { withProcess } from './testing/index.js';
+import { runSeedSimulation, type SeedSimulationReport } from './run-seed.js';
+import { shrinkFailingFaults } from './shrink.js';
+import { withModifiedProcess } from './testing/index.js';
 import { TranscriptLog } from './transcript-log.js';
 
 const swarm: ReadonlySet<FaultKind> = new Set(faultKinds);
@@ -27,7 +27,9 @@ function known(name: string): AnyProtocol {
 
 /** Checks only agreement: a message delivered by one remaining node is delivered by all of them. */
 class AgreementChecker implements InvariantChecker<unknown, unknown> {
-  readonly invariants = [{ name: 'agreement', description: 'All remaining nodes deliver the same messages.' }];
+  readonly invariants = [
+    { name: 'agreement', description: 'All remaining nodes deliver the same messages.' },
+  ];
   readonly #delivered = new Map<NodeId, Set<string>>();
 
   afterStep(node: NodeId, _state: unknown, _event: unknown, effects: readonly Effect<unknown>[]): null {
@@ -35,7 +37,7 @@ class AgreementChecker implements InvariantChecker<unknown, unknown> {
     this.#delivered.set(node, delivered);
     for (const effect of effects) {
       if (effect.type !== 'indicate') continue;
-      if (isDelivery(effect.output)) delivered.add(formatBroadcastId(effect.output));
+      if (isDeliveredBroadcast(effect.output)) delivered.add(formatBroadcastId(effect.output));
       if (isRecoveredDeliveries(effect.output))
         for (const each of effect.output.deliveries) delivered.add(formatBroadcastId(each));
     }
@@ -50,15 +52,16 @@ class AgreementChecker implements InvariantChecker<unknown, unknown> {
     const all = new Set(remaining.flatMap((node) => [...(this.#delivered.get(node) ?? [])]));
     for (const node of remaining) {
       const lacked = [...all].find((name) => !this.#delivered.get(node)?.has(name));
-      if (lacked !== undefined) return { invariant: 'agreement', node, reason: `it never delivered ${lacked}` };
+      if (lacked !== undefined)
+        return { invariant: 'agreement', node, reason: `it never delivered ${lacked}` };
     }
     return null;
   }
 }
 
 /**
- * Returns the protocol with default options (retransmission, no eviction), checked only for agreement. All
- * three nodes vote, because a non-voter is not guaranteed messages sent before it was known.
+ * Returns the named broadcast protocol with its default options, checked only for agreement. All three nodes
+ * are voters, because a non-voter may miss messages sent before the others knew of it.
  */
 function withAgreementChecker(name: string): AnyProtocol {
   const protocol = known(name);
@@ -70,9 +73,9 @@ function withAgreementChecker(name: string): AnyProtocol {
   };
 }
 
-function firstViolation(protocol: AnyProtocol, seeds: number, faults = swarm): SeedReport | null {
+function firstViolation(protocol: AnyProtocol, seeds: number, faults = swarm): SeedSimulationReport | null {
   for (let seed = 1; seed <= seeds; seed++) {
-    const report = runSeed({ protocol, nodes: 3, seed, steps, faults });
+    const report = runSeedSimulation({ protocol, nodes: 3, seed, steps, faults });
     if (report.verdict === 'violated') return report;
   }
   return null;
@@ -91,7 +94,7 @@ describe('senders that crash during a broadcast', () => {
     expect(firstViolation(withAgreementChecker('reliable'), 10, crashes)).toBeNull();
   });
 
-  test('are the cause: best-effort broadcast keeps agreement without crashes', () => {
+  test('are necessary for a violation: without crashes, even best-effort broadcast keeps agreement', () => {
     expect(
       firstViolation(withAgreementChecker('best-effort'), 10, new Set(['loss', 'delay', 'duplication'])),
     ).toBeNull();
@@ -104,7 +107,13 @@ describe.each(['best-effort', 'reliable'])('simulating %s broadcast', (name) => 
   test('keeps its invariants under all fault kinds', () => {
     const verdicts = new Set<string>();
     for (let seed = 1; seed <= 6; seed++) {
-      const { verdict, acknowledged, reason } = runSeed({ protocol, nodes: 5, seed, steps, faults: swarm });
+      const { verdict, acknowledged, reason } = runSeedSimulation({
+        protocol,
+        nodes: 5,
+        seed,
+        steps,
+        faults: swarm,
+      });
       expect(reason).toBe('');
       expect(acknowledged).toBeGreaterThan(0);
       verdicts.add(verdict);
@@ -112,30 +121,30 @@ describe.each(['best-effort', 'reliable'])('simulating %s broadcast', (name) => 
     expect(verdicts).toContain('clean');
   });
 
-  test('gives the same run with and without a transcript', () => {
+  test('executes identically whether or not a transcript is recorded', () => {
     const options = { protocol, nodes: 3, seed: 5, steps, faults: swarm };
-    const report = runSeed(options);
+    const report = runSeedSimulation(options);
     const transcript = new TranscriptLog();
-    expect(runSeed({ ...options, transcript })).toEqual(report);
+    expect(runSeedSimulation({ ...options, transcript })).toEqual(report);
     expect(transcript.lines().join('\n')).toMatch(/node\d +delivers node\d\/\d+\/\d+, \d+ bytes: m\d+/);
   });
 
-  test('reports a progress violation if the protocol ignores write completions', () => {
-    const deaf = withProcess(protocol, 'server', (server) => ({
+  test('reports a liveness violation if the protocol ignores the completion of its disk writes', () => {
+    const deaf = withModifiedProcess(protocol, 'server', (server) => ({
       step: (state, event) => (event.type === 'persisted' ? [] : server.step(state, event)),
     }));
-    const report = runSeed({ protocol: deaf, nodes: 3, seed: 1, steps: 200, faults: new Set() });
+    const report = runSeedSimulation({ protocol: deaf, nodes: 3, seed: 1, steps: 200, faults: new Set() });
     expect(report).toMatchObject({ verdict: 'violated', invariant: 'progress' });
   });
 });
 
-test('shrinks a seed that violates agreement to the responsible crash', () => {
+test('reduces the faults of a run that violates agreement to the one crash that causes the violation', () => {
   const protocol = withAgreementChecker('best-effort');
   const faults: ReadonlySet<FaultKind> = new Set(['crashes', 'loss', 'delay', 'clock-jumps', 'pauses']);
   const report = firstViolation(protocol, 10, faults);
   if (report === null) throw new Error('no seed broke agreement');
   const options = { protocol, nodes: 3, seed: report.seed, steps, faults };
-  const shrunk = shrink(options, report);
+  const shrunk = shrinkFailingFaults(options, report);
   expect(shrunk.report.invariant).toBe('agreement');
   expect(shrunk.actions.length).toBeLessThanOrEqual(3);
   expect([...shrunk.faults]).toContain('crashes');
@@ -143,7 +152,7 @@ test('shrinks a seed that violates agreement to the responsible crash', () => {
 
 describe('a liveness property that stops holding after it was met', () => {
   /** Runs a seed whose liveness check returns these answers in turn and then repeats the last. */
-  const verdictOf = (answers: readonly boolean[]): SeedReport['verdict'] => {
+  const verdictOf = (answers: readonly boolean[]): SeedSimulationReport['verdict'] => {
     let asked = 0;
     const checker: InvariantChecker<unknown, unknown> = {
       invariants: [],
@@ -152,12 +161,14 @@ describe('a liveness property that stops holding after it was met', () => {
       atQuiescence: () => {
         const holds = answers[Math.min(asked, answers.length - 1)];
         asked += 1;
-        return holds === true ? null : { invariant: 'agreement', node: 'node1', reason: 'it lacks something' };
+        return holds === true
+          ? null
+          : { invariant: 'agreement', node: 'node1', reason: 'it lacks something' };
       },
     };
     const found = known('best-effort');
     const protocol = { ...found, invariants: { ...found.invariants, createChecker: () => checker } };
-    return runSeed({ protocol, nodes: 3, seed: 1, steps: 100, faults: new Set() }).verdict;
+    return runSeedSimulation({ protocol, nodes: 3, seed: 1, steps: 100, faults: new Set() }).verdict;
   };
 
   test('is accepted if it holds again in time', () => {

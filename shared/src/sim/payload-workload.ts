@@ -1,12 +1,12 @@
-import { nextChance, nextInt, pick, type RandomState, type Violation } from '../core/index.js';
+import { nextBoolean, nextInt, pickRandom, type RandomState, type Violation } from '../core/index.js';
 import { encodeValue } from '../wire/index.js';
-import type { FaultAction } from './actions.js';
-import { expectationOf, type FaultBudget } from './budget.js';
+import type { ScheduledFault } from './actions.js';
+import { type FaultBudget, getLivenessExpectation } from './budget.js';
 import type { VirtualNode } from './node.js';
 import { sampleExponential } from './sampling.js';
 import type { ClientLoad } from './store-clients.js';
-import { type SeedOutcome, violated, type Workload } from './workload-types.js';
-import { type SimulatedCluster, simulatedRun } from './world.js';
+import { createViolationOutcome, type SeedOutcome, type Workload } from './workload-types.js';
+import { type SimulatedCluster, simulatedRunId } from './world.js';
 
 /**
  * Deadline for the liveness properties after all faults have ended. Many times the longest retry interval.
@@ -16,7 +16,10 @@ const quiescenceMs = 300_000;
 const watchingMs = 5_000;
 /** Interval at which the liveness properties are checked. */
 const pollIntervalMs = 200;
-/** Extra time to run once the properties hold, to check that late messages do not break them permanently. */
+/**
+ * Extra time to run once the liveness properties hold, to check that late messages do not break them
+ * permanently.
+ */
 const lateMs = 2_000;
 /** Maximum length of a payload's random padding. */
 const maxPaddingBytes = 200;
@@ -25,21 +28,21 @@ const maxPaddingBytes = 200;
  * The workload for broadcast and single-decree protocols. Users give random nodes unique payloads to
  * broadcast or propose. Proposals stop once any user has learned the chosen value.
  */
-export class PayloadWorkload implements Workload {
+export class BroadcastOrProposeWorkload implements Workload {
   readonly #world: SimulatedCluster;
   readonly #load: Pick<ClientLoad, 'clients' | 'thinkMs' | 'usesHomeNode'>;
   readonly #random: RandomState;
   readonly #isDecision: boolean;
   /**
-   * In half of the single-decree runs each user proposes only once, so that retries cannot hide a proposal
-   * that a crash left unfinished.
+   * Whether each simulated user proposes only once. True in half of the single-decree runs, so that retries
+   * cannot hide a proposal that a crash left unfinished.
    */
   readonly #submitsOnce: boolean;
   #active = true;
   #operations = 0;
   #acknowledged = 0;
 
-  /** The users start at `fromMs`. */
+  /** Creates the workload, whose simulated users start submitting at `fromMs`. */
   constructor(
     world: SimulatedCluster,
     load: ClientLoad,
@@ -50,7 +53,7 @@ export class PayloadWorkload implements Workload {
     this.#load = load;
     this.#random = random;
     this.#isDecision = kind === 'decision';
-    this.#submitsOnce = this.#isDecision && nextChance(random, 0.5);
+    this.#submitsOnce = this.#isDecision && nextBoolean(random, 0.5);
     for (let client = 0; client < load.clients; client++) this.#scheduleNext(client, fromMs);
   }
 
@@ -71,20 +74,21 @@ export class PayloadWorkload implements Workload {
   }
 
   /**
-   * Checks liveness after healing. For a broadcast, every remaining node broadcasts concurrently and then one
-   * node broadcasts alone, and the protocol's guarantees must hold after each round. For a decision, pending
-   * proposals must first finish unprompted, then one node proposes, then all.
+   * Checks liveness after the faults have ended. In a broadcast protocol, all remaining nodes broadcast
+   * concurrently, and then one broadcasts alone; the protocol's guarantees must hold after each round. In
+   * single-decree consensus, pending proposals must first finish without new requests. Then one node
+   * proposes, and then all do.
    */
-  check(budget: FaultBudget, _done: readonly FaultAction[]): SeedOutcome {
+  check(budget: FaultBudget, _done: readonly ScheduledFault[]): SeedOutcome {
     const world = this.#world;
     const { remaining } = world;
-    const expected = expectationOf(budget, world.nodes.length - remaining.length);
+    const expected = getLivenessExpectation(budget, world.nodes.length - remaining.length);
     if (expected !== 'progress') {
       this.#submitAtEach(remaining);
       this.#runFor(watchingMs);
       return world.violationOutcome ?? { verdict: expected, invariant: null, reason: '' };
     }
-    const alone = (): readonly VirtualNode[] => [pick(this.#random, remaining)];
+    const alone = (): readonly VirtualNode[] => [pickRandom(this.#random, remaining)];
     const all = (): readonly VirtualNode[] => remaining;
     for (const selectNodes of this.#isDecision ? [() => [], alone, all] : [all, alone]) {
       const outcome = this.#awaitAnswers(selectNodes());
@@ -102,13 +106,13 @@ export class PayloadWorkload implements Workload {
     const open = this.#awaitLiveness(() => answered() === nodes.length);
     if (this.#world.violationOutcome !== null) return this.#world.violationOutcome;
     if (answered() < nodes.length) {
-      return violated(
+      return createViolationOutcome(
         'progress',
         `${answered()} of ${nodes.length} requests were answered within ${quiescenceMs} ms after all faults had ended`,
       );
     }
     if (open === null) return null;
-    return violated(
+    return createViolationOutcome(
       open.invariant,
       `${open.invariant} at ${open.node}, ${quiescenceMs} ms after all faults had ended: ${open.reason}`,
     );
@@ -165,7 +169,7 @@ export class PayloadWorkload implements Workload {
     const up = nodes.filter((node) => node.up);
     if (up.length === 0) return null;
     const home = nodes[client % nodes.length];
-    return this.#load.usesHomeNode && home?.up === true ? home : pick(this.#random, up);
+    return this.#load.usesHomeNode && home?.up === true ? home : pickRandom(this.#random, up);
   }
 
   #submitUntilAnswered(node: VirtualNode, done: () => void, isWanted = (): boolean => true): void {
@@ -181,7 +185,7 @@ export class PayloadWorkload implements Workload {
     const number = this.#operations;
     const payload = encodeValue(`m${number}${'.'.repeat(nextInt(this.#random, 0, maxPaddingBytes))}`);
     this.#log(node, `asks to ${this.#isDecision ? 'propose' : 'broadcast'} m${number}`);
-    node.request('propose', payload, simulatedRun, (answer) => {
+    node.request('propose', payload, simulatedRunId, (answer) => {
       if (answer.ok) this.#acknowledged += 1;
       this.#log(
         node,

@@ -5,7 +5,7 @@ import {
   type LeadershipStatus,
   type NodeId,
   type ProcessEvent,
-  serverInstance,
+  serverInstanceName,
   type Violation,
 } from '../core/index.js';
 import type { VirtualNode } from './node.js';
@@ -21,12 +21,12 @@ type Requests = {
  * the read arrived, and may hold a lease only while no newer leader exists. Assumes that clocks stay within
  * the protocol's bound.
  */
-export class ReadChecker {
+export class LinearizableReadChecker {
   readonly #holdsLease: AnyProtocol['invariants']['holdsLease'];
   readonly #roleState: (state: unknown) => LeadershipStatus;
   /**
-   * The commit index when each read arrived, keyed by the read's buffer, which a server keeps until it
-   * queries its store.
+   * For each read request, the highest index that was committed when it arrived. The key is the request's
+   * byte array, which the server keeps until it executes the read.
    */
   readonly #committedBefore = new WeakMap<Uint8Array, number>();
   /**
@@ -39,7 +39,7 @@ export class ReadChecker {
   constructor({ invariants, instances, faultModel }: AnyProtocol, options: unknown) {
     // Only leases depend on clocks.
     this.#holdsLease = faultModel.clocks?.(options) ? invariants.holdsLease : undefined;
-    const server = instances[serverInstance]?.process;
+    const server = instances[serverInstanceName]?.process;
     this.#roleState = (state) => {
       assert(server !== undefined, 'a protocol with leases has servers');
       return server.leadershipStatus?.(state) ?? server.observe(state);

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { type SafetyReport, TraceChecker } from '../check/index.js';
+import { type SafetyReport, TraceInvariantChecker } from '../check/index.js';
 import { findProtocol } from '../registry.js';
 import type { TraceEvent } from '../trace/index.js';
 import type { ByzantineNodes } from './byzantine-nodes.js';
 import { faultKinds } from './fault-kinds.js';
-import { runSeed, type SeedReport } from './run-seed.js';
+import { runSeedSimulation, type SeedSimulationReport } from './run-seed.js';
 import { smallPbftOptions } from './testing/index.js';
 
 const steps = 800;
@@ -37,8 +37,16 @@ function run(
   const events: TraceEvent[] = [];
   const faults = new Set(faulty ? faultKinds.filter((kind) => kind !== 'byzantine') : []);
   const onTrace = (batch: readonly TraceEvent[]): void => void events.push(...batch);
-  const report: SeedReport = runSeed({ protocol, nodes, seed, steps, faults, byzantineNodes, onTrace });
-  const checker = new TraceChecker(
+  const report: SeedSimulationReport = runSeedSimulation({
+    protocol,
+    nodes,
+    seed,
+    steps,
+    faults,
+    byzantineNodes,
+    onTrace,
+  });
+  const checker = new TraceInvariantChecker(
     invariants.traceInvariants?.(protocol.faultModel.sampleOptions({} as never)) ?? [],
   );
   for (const event of events) checker.add(event, event.wallMs);
@@ -53,7 +61,7 @@ const violated = ({ invariants }: SafetyReport): string[] =>
   invariants.filter(({ verdict }) => verdict === 'violated').map(({ invariant }) => invariant);
 
 test.each(['raft', 'pbft', 'paxos'])(
-  "%s: correct nodes' trace reports violate no invariant under all faults",
+  '%s: checking the trace events of correct nodes finds no invariant violation, under all kinds of fault',
   (name) => {
     for (const seed of [1, 2]) {
       const { report, safety } = run(name, name === 'pbft' ? 4 : 3, seed, new Map(), true);
@@ -69,16 +77,16 @@ test.each(['raft', 'pbft', 'paxos'])(
   },
 );
 
-test("PBFT with f known Byzantine nodes: the other nodes' reports violate no invariant", () => {
+test("PBFT with f known Byzantine nodes: checking the other nodes' trace events finds no invariant violation", () => {
   const { safety } = run('pbft', 4, 1, colluding('node1'), false);
   expect(violated(safety('node1'))).toEqual([]);
 });
 
-test("PBFT with f + 1 colluders: correct nodes' reports show an agreement violation and prove both Byzantine", () => {
+test("PBFT with f + 1 colluding nodes: the correct nodes' trace events show an agreement violation and prove that the colluders equivocated", () => {
   const runs = [1, 2, 3, 4].map((seed) => run('pbft', 4, seed, 'beyond', false));
   // In some seeds one of the colluders never has to equivocate.
   const minRuns = 3;
-  const byzantineIdsOf = ({ byzantineNodes }: SeedReport): string[] => Object.keys(byzantineNodes);
+  const byzantineIdsOf = ({ byzantineNodes }: SeedSimulationReport): string[] => Object.keys(byzantineNodes);
   const known = runs.filter(({ safety, report }) =>
     violated(safety(...byzantineIdsOf(report))).includes('agreement'),
   );

@@ -6,10 +6,10 @@ import { decodeOperation } from '../store/index.js';
 import { encodeValue } from '../wire/index.js';
 import { sampleFaultBudget } from './budget.js';
 import { type FaultKind, faultKinds } from './fault-kinds.js';
-import { runSeed, type SeedReport } from './run-seed.js';
-import { withProcess } from './testing/index.js';
+import { runSeedSimulation, type SeedSimulationReport } from './run-seed.js';
+import { withModifiedProcess } from './testing/index.js';
 import { TranscriptLog } from './transcript-log.js';
-import { nodeIds } from './world.js';
+import { createSimulatedNodeIds } from './world.js';
 
 const swarm: ReadonlySet<FaultKind> = new Set(faultKinds);
 const none: ReadonlySet<FaultKind> = new Set();
@@ -29,38 +29,38 @@ const pbft = known('pbft');
  * code.
  */
 function broken(change: (effects: readonly Effect<unknown>[]) => Effect<unknown>[]): AnyProtocol {
-  return withProcess(raft, 'server', (server) => ({
+  return withModifiedProcess(raft, 'server', (server) => ({
     step: (state, event) => change(server.step(state, event)),
   }));
 }
 
 /** Runs seeds from 1 upwards and returns the first report with a violation. */
-function firstViolation(protocol: AnyProtocol, maxSeeds: number): SeedReport | null {
+function firstViolation(protocol: AnyProtocol, maxSeeds: number): SeedSimulationReport | null {
   for (let seed = 1; seed <= maxSeeds; seed++) {
-    const report = runSeed({ protocol, nodes: 3, seed, steps, faults: swarm });
+    const report = runSeedSimulation({ protocol, nodes: 3, seed, steps, faults: swarm });
     if (report.verdict === 'violated') return report;
   }
   return null;
 }
 
-describe('runSeed', () => {
+describe('runSeedSimulation', () => {
   test('is deterministic under every kind of fault', () => {
     const kinds = new Set<string>();
     for (let seed = 9; kinds.size < 12; seed++) {
       expect(seed).toBeLessThan(60);
       const options = { protocol: raft, nodes: 5, seed, steps, faults: swarm };
-      const report = runSeed(options);
+      const report = runSeedSimulation(options);
       // Repeat only the seeds that contain a new kind of fault.
       if (report.schedule.every(({ fault }) => kinds.has(fault.type))) continue;
-      expect(runSeed(options)).toEqual(report);
+      expect(runSeedSimulation(options)).toEqual(report);
       for (const { fault } of report.schedule) kinds.add(fault.type);
     }
   });
 
-  test('gives the same run with and without a transcript', () => {
+  test('executes identically whether or not a transcript is recorded', () => {
     const options = { protocol: raft, nodes: 3, seed: 1, steps, faults: swarm };
     const transcript = new TranscriptLog();
-    expect(runSeed({ ...options, transcript })).toEqual(runSeed(options));
+    expect(runSeedSimulation({ ...options, transcript })).toEqual(runSeedSimulation(options));
     const lines = transcript.lines();
     for (const part of [
       'nemesis',
@@ -78,53 +78,55 @@ describe('runSeed', () => {
     expect(times).toEqual(times.toSorted((a, b) => a - b));
   });
 
-  test('gives the same run with and without tracing, also with a hostile client', () => {
+  test('executes identically whether or not tracing is on, even with a hostile client', () => {
     for (const seed of [8, 9]) {
       const options = { protocol: raft, nodes: 3, seed, steps: 400, faults: swarm };
-      expect(runSeed({ ...options, onTrace: () => undefined })).toEqual(runSeed(options));
+      expect(runSeedSimulation({ ...options, onTrace: () => undefined })).toEqual(runSeedSimulation(options));
     }
   });
 
   test('reads back the written paths after all faults have ended', () => {
     const transcript = new TranscriptLog();
-    runSeed({ protocol: raft, nodes: 3, seed: 1, steps, faults: swarm, transcript });
+    runSeedSimulation({ protocol: raft, nodes: 3, seed: 1, steps, faults: swarm, transcript });
     const lines = transcript.lines();
     const after = lines.slice(lines.findIndex((line) => line.includes('all faults end')));
     const readers = new Set(after.flatMap((line) => /(node\d)\/user +ok of get/.exec(line)?.[1] ?? []));
     expect(readers).toEqual(new Set(['node1', 'node2', 'node3']));
   });
 
-  test('ends the faults at the step limit or the time limit', () => {
+  test('stops injecting faults when the step limit or the time limit is reached', () => {
     const options = { protocol: raft, nodes: 3, seed: 1, faults: swarm };
-    const bySteps = runSeed({ ...options, steps });
+    const bySteps = runSeedSimulation({ ...options, steps });
     expect(bySteps.steps).toBeGreaterThanOrEqual(steps);
     expect(bySteps.faultyMs).toBeGreaterThan(700);
-    const byTime = runSeed({ ...options, steps, untilMs: 700 });
+    const byTime = runSeedSimulation({ ...options, steps, untilMs: 700 });
     expect(byTime.faultyMs).toBeLessThanOrEqual(700);
     expect(byTime.schedule.every(({ atMs }) => atMs <= 700)).toBe(true);
   });
 
-  test('performs only the selected fault actions', () => {
+  test('injects only the scheduled faults whose ids are given', () => {
     const options = { protocol: raft, nodes: 3, seed: 1, steps, faults: swarm };
-    const [first, , third] = runSeed(options).schedule;
+    const [first, , third] = runSeedSimulation(options).schedule;
     const actions = new Set([first?.id ?? '', third?.id ?? '']);
-    expect(runSeed({ ...options, actions }).schedule).toEqual([first, third]);
+    expect(runSeedSimulation({ ...options, actions }).schedule).toEqual([first, third]);
   });
 
   test('gives different runs for different seeds', () => {
     const options = { protocol: raft, nodes: 3, steps, faults: swarm };
-    expect(runSeed({ ...options, seed: 1 }).hash).not.toBe(runSeed({ ...options, seed: 2 }).hash);
+    expect(runSeedSimulation({ ...options, seed: 1 }).hash).not.toBe(
+      runSeedSimulation({ ...options, seed: 2 }).hash,
+    );
   });
 
   test('commits writes when there are no faults', () => {
-    const report = runSeed({ protocol: raft, nodes: 5, seed: 3, steps, faults: none });
+    const report = runSeedSimulation({ protocol: raft, nodes: 5, seed: 3, steps, faults: none });
     expect(report).toMatchObject({ verdict: 'clean', violation: null });
     expect(report.acknowledged).toBeGreaterThan(5);
   });
 
   test('notifies leaders and followers when links go down and up', () => {
     const seen = new Set<string>();
-    const watched = withProcess(raft, 'server', (server) => ({
+    const watched = withModifiedProcess(raft, 'server', (server) => ({
       step: (state, event) => {
         if (event.type === 'peerUp' || event.type === 'peerDown')
           seen.add(`${server.observe(state).role} ${event.type}`);
@@ -132,7 +134,7 @@ describe('runSeed', () => {
       },
     }));
     for (let seed = 1; seed <= 6; seed++) {
-      runSeed({ protocol: watched, nodes: 3, seed, steps, faults: swarm });
+      runSeedSimulation({ protocol: watched, nodes: 3, seed, steps, faults: swarm });
     }
     for (const role of ['leader', 'follower']) {
       expect(seen).toContain(`${role} peerDown`);
@@ -141,15 +143,23 @@ describe('runSeed', () => {
   });
 
   test('runs a single-node cluster', () => {
-    expect(runSeed({ protocol: raft, nodes: 1, seed: 1, steps, faults: swarm }).verdict).toBe('clean');
+    expect(runSeedSimulation({ protocol: raft, nodes: 1, seed: 1, steps, faults: swarm }).verdict).toBe(
+      'clean',
+    );
   });
 
-  test('never reports clean if more nodes are lost than the cluster tolerates', () => {
+  test('never gives the verdict `clean` if more nodes are lost than the cluster tolerates', () => {
     const verdicts = new Set<string>();
     // About one seed in 25 loses two or all nodes, and some of those runs end before it happens.
     for (let seed = 95; seed <= 115 || (verdicts.size < 2 && seed <= 400); seed++) {
       const faults = new Set(['lost-disks', 'left-down'] as const);
-      const { verdict, schedule } = runSeed({ protocol: raft, nodes: 3, seed, steps: 2_000, faults });
+      const { verdict, schedule } = runSeedSimulation({
+        protocol: raft,
+        nodes: 3,
+        seed,
+        steps: 2_000,
+        faults,
+      });
       expect(verdict).toBe(schedule.length > 1 ? 'too-few-nodes' : 'clean');
       verdicts.add(verdict);
     }
@@ -158,17 +168,17 @@ describe('runSeed', () => {
 });
 
 /** Reduces a report to what tests compare. `reason` is empty if there was no violation. */
-function summarise({ seed, reason }: SeedReport): { seed: number; reason: string } {
+function summarise({ seed, reason }: SeedSimulationReport): { seed: number; reason: string } {
   return { seed, reason };
 }
 
-/** A full run uses five times as many seeds. */
+/** Multiplier for the number of seeds: 5 in the full test suite, and otherwise 1. */
 const seedFactor = process.env['QUORATE_FULL'] === '1' ? 5 : 1;
 
 describe('Raft under all fault kinds', () => {
   test.each([3, 4, 5, 7])('keeps its invariants on fixed seeds with %i nodes', (nodes) => {
     for (let seed = 1; seed <= 6 * seedFactor; seed++) {
-      expect(summarise(runSeed({ protocol: raft, nodes, seed, steps, faults: swarm }))).toEqual({
+      expect(summarise(runSeedSimulation({ protocol: raft, nodes, seed, steps, faults: swarm }))).toEqual({
         seed,
         reason: '',
       });
@@ -184,7 +194,7 @@ describe('Raft under all fault kinds', () => {
       `raft: seeds 1 to ${6 * seedFactor} with 3, 4, 5 and 7 nodes; with 5, those of day ${day}: ${seeds.join(' ')}`,
     );
     for (const seed of seeds) {
-      expect(summarise(runSeed({ protocol: raft, nodes: 5, seed, steps, faults: swarm }))).toEqual({
+      expect(summarise(runSeedSimulation({ protocol: raft, nodes: 5, seed, steps, faults: swarm }))).toEqual({
         seed,
         reason: '',
       });
@@ -200,7 +210,7 @@ describe('PBFT under all fault kinds, including Byzantine nodes', () => {
     [10, 1],
   ])('keeps its invariants on fixed seeds with %i nodes', (nodes, seeds) => {
     for (let seed = 1; seed <= seeds * seedFactor; seed++) {
-      expect(summarise(runSeed({ protocol: pbft, nodes, seed, steps, faults: swarm }))).toEqual({
+      expect(summarise(runSeedSimulation({ protocol: pbft, nodes, seed, steps, faults: swarm }))).toEqual({
         seed,
         reason: '',
       });
@@ -236,7 +246,7 @@ describe('the invariant checkers', () => {
 
   test("report stale reads as expected only if clock faults exceeded the protocol's bound", () => {
     const nothing = encodeValue({ ok: true, op: 'get', path: '/', value: 'old', version: 1 });
-    const lying = withProcess(raft, 'client', (client) => ({
+    const lying = withModifiedProcess(raft, 'client', (client) => ({
       step: (state, event) => {
         if (event.type !== 'read') return client.step(state, event);
         const { request } = event;
@@ -253,7 +263,13 @@ describe('the invariant checkers', () => {
     // Few seeds include a clock jump, so start near one that does.
     for (let seed = 200; seed <= 1_200 && seen.size < 2; seed++) {
       const faults = new Set(['clock-jumps'] as const);
-      const { verdict, invariant, schedule } = runSeed({ protocol: stale, nodes: 3, seed, steps: 300, faults });
+      const { verdict, invariant, schedule } = runSeedSimulation({
+        protocol: stale,
+        nodes: 3,
+        seed,
+        steps: 300,
+        faults,
+      });
       if (invariant !== 'linearizability') continue;
       expect(verdict).toBe(schedule.length > 0 ? 'beyond-clock-bound' : 'violated');
       seen.add(verdict);
@@ -263,7 +279,7 @@ describe('the invariant checkers', () => {
 
   test('detect a cluster that answers a write without a quorum', () => {
     const result = { ok: false, op: 'put', path: '/', reason: 'full', value: null, version: 0 };
-    const hasty = withProcess(raft, 'client', () => ({
+    const hasty = withModifiedProcess(raft, 'client', () => ({
       step: (_state, event) => {
         if (event.type === 'propose')
           return [{ type: 'reply', request: event.request, result: encodeValue(result) }];
@@ -274,8 +290,8 @@ describe('the invariant checkers', () => {
     let beyond = 0;
     for (let seed = 91; seed <= 120; seed++) {
       // If all three nodes are lost, none can answer.
-      if (sampleFaultBudget(seed, nodeIds(3)).gone.length !== 2) continue;
-      const { invariant, schedule } = runSeed({ protocol: hasty, nodes: 3, seed, steps, faults });
+      if (sampleFaultBudget(seed, createSimulatedNodeIds(3)).gone.length !== 2) continue;
+      const { invariant, schedule } = runSeedSimulation({ protocol: hasty, nodes: 3, seed, steps, faults });
       if (schedule.length < 2) continue;
       expect(invariant).toBe('no-quorum');
       beyond += 1;

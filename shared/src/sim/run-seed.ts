@@ -1,16 +1,16 @@
 import {
   type AnyProtocol,
-  crashesTolerated,
+  maxToleratedCrashes,
   type NodeId,
-  nextChance,
+  nextBoolean,
   nextInt,
   nextUint32,
-  pick,
+  pickRandom,
   seedRandom,
 } from '../core/index.js';
 import type { ByzantineStrategy } from '../faults/index.js';
 import type { TraceEvent } from '../trace/index.js';
-import type { FaultAction } from './actions.js';
+import type { ScheduledFault } from './actions.js';
 import { type FaultBudget, sampleFaultBudget } from './budget.js';
 import {
   type ByzantineNodes,
@@ -20,27 +20,36 @@ import {
   sampleExcessByzantineNodes,
 } from './byzantine-nodes.js';
 import { takeCheckpoints } from './checkpoints.js';
-import { runDetectorSeed } from './detector/run-seed.js';
+import { simulateFailureDetector } from './detector/run-seed.js';
 import { standaloneDetector } from './detector/standalone.js';
 import type { FaultKind } from './fault-kinds.js';
 import { HostileClient } from './hostile-client.js';
 import { LogWorkload } from './log-workload.js';
-import { MembershipChanges, sampleMembershipPlan, sampleVoters } from './membership.js';
+import { MembershipChangeDriver, sampleMembershipPlan, sampleVoters } from './membership.js';
 import { Nemesis } from './nemesis.js';
-import { PayloadWorkload } from './payload-workload.js';
-import { maxFaultyMs, sampleFaultSchedule } from './schedule.js';
-import { SessionClients } from './session-clients.js';
+import { BroadcastOrProposeWorkload } from './payload-workload.js';
+import { maxFaultPhaseMs, sampleFaultSchedule } from './schedule.js';
+import { WatchAndEphemeralClients } from './session-clients.js';
 import { StablePeriod } from './stable-period.js';
-import { sampleSwarmPlan } from './swarm.js';
+import { sampleSwarmTestPlan } from './swarm.js';
 import { TraceHash } from './trace-hash.js';
 import type { TranscriptLog } from './transcript-log.js';
-import { type SeedOutcome, type SeedVerdict, violated, type Workload } from './workload-types.js';
-import { nodeIds, SimulatedCluster, type SimulationViolation } from './world.js';
+import {
+  createViolationOutcome,
+  type SeedOutcome,
+  type SeedVerdict,
+  type Workload,
+} from './workload-types.js';
+import { createSimulatedNodeIds, SimulatedCluster, type SimulationViolation } from './world.js';
 
-/** Time allowed after the faults end for conflicting prepared requests to be executed. */
+/**
+ * Extra time to simulate after an invariant is violated in a run with too many Byzantine nodes, so that
+ * replicas go on to execute the conflicting requests that they prepared.
+ */
 const divergenceWaitMs = 5_000;
 /**
- * Maximum time by which a single-decree workload starts before a fault: a few round trips plus think time.
+ * Maximum time by which the proposals of a single-decree run start before a fault, so that the fault hits
+ * them in progress. It covers a few round trips plus the users' think time.
  */
 const maxLeadTimeMs = 200;
 /** Every nth seed runs with tracing on, as a live runtime does. Nothing else differs. */
@@ -59,11 +68,14 @@ const disagreementInvariants: ReadonlySet<string> = new Set([
  */
 const sessionClientsChance = 0.3;
 
-export type SeedOptions = {
+export type SeedSimulationOptions = {
   readonly protocol: AnyProtocol;
   readonly nodes: number;
   readonly seed: number;
-  /** Number of process steps with faults enabled. The healing phase is additional. */
+  /**
+   * Number of protocol steps to simulate while faults are injected. The fault-free phase that follows is not
+   * counted.
+   */
   readonly steps: number;
   /** Virtual time at which the faults end even if steps remain. The default and maximum is one minute. */
   readonly untilMs?: number | undefined;
@@ -82,13 +94,19 @@ export type SeedOptions = {
   readonly checkpoints?: boolean | undefined;
 };
 
-export type SeedReport = {
+export type SeedSimulationReport = {
   readonly seed: number;
   readonly verdict: SeedVerdict;
-  /** The violated invariant: one of the protocol's, or one of the simulator's own (see `sentenceOf`). */
+  /**
+   * The name of the violated invariant, or null if there is none. It is one of the protocol's or one of the
+   * simulator's own (see `describeInvariant`).
+   */
   readonly invariant: string | null;
   readonly violation: SimulationViolation | null;
-  /** All violated invariants in order. There can be several only if the Byzantine bound was exceeded. */
+  /**
+   * All violated invariants in order. There can be several only if more nodes were Byzantine than the
+   * protocol tolerates.
+   */
   readonly violatedInvariants: readonly string[];
   readonly reason: string;
   readonly steps: number;
@@ -99,27 +117,30 @@ export type SeedReport = {
   /** Number of writes that were answered, or of broadcasts that were accepted. */
   readonly acknowledged: number;
   /** The fault actions that were performed, in order. */
-  readonly schedule: readonly FaultAction[];
+  readonly schedule: readonly ScheduledFault[];
   /** The Byzantine nodes and their strategies. */
   readonly byzantineNodes: { readonly [node: NodeId]: readonly ByzantineStrategy[] };
   /** The nodes against which some node holds proof of equivocation. */
   readonly provenByzantine: readonly NodeId[];
   /** Number of successful reconfigurations and leadership transfers. */
   readonly changes: number;
-  /** Number of runtimes that were checkpointed. */
+  /** Number of nodes whose runtime state was saved to a checkpoint during the run. */
   readonly checkpoints: number;
   readonly hash: string;
 };
 
 /**
- * Runs one seed. With `checkpoints`, runs it twice without Byzantine nodes, restores from the checkpoints the
- * second time, and requires identical executions and traces. Throws the same errors as `runOnce`.
+ * Runs the simulation that one random seed determines. If `checkpoints` is set, runs it twice without
+ * Byzantine nodes, restores the nodes from checkpoints midway through the second run, and requires identical
+ * executions and traces. Throws the same errors as `runOnce`.
  */
-export function runSeed(options: SeedOptions): SeedReport {
+export function runSeedSimulation(options: SeedSimulationOptions): SeedSimulationReport {
   if (options.checkpoints !== true) return runOnce(options, null);
   if (options.protocol === standaloneDetector)
     throw new RangeError('checkpoints need a protocol run: the detector alone has none');
-  const run = (shouldRestore: boolean): { readonly report: SeedReport; readonly traceHash: string } => {
+  const run = (
+    shouldRestore: boolean,
+  ): { readonly report: SeedSimulationReport; readonly traceHash: string } => {
     const traceHash = new TraceHash();
     const onTrace = (events: readonly TraceEvent[]): void => traceHash.add(JSON.stringify(events));
     const isTraced = options.seed % tracedEvery === 0;
@@ -134,7 +155,7 @@ export function runSeed(options: SeedOptions): SeedReport {
   const after = run(true);
   const isSame = before.report.hash === after.report.hash && before.traceHash === after.traceHash;
   const reason = 'runtimes restored from checkpoints behaved or traced differently';
-  return isSame ? after.report : { ...after.report, ...violated('checkpoints', reason) };
+  return isSame ? after.report : { ...after.report, ...createViolationOutcome('checkpoints', reason) };
 }
 
 /**
@@ -142,11 +163,11 @@ export function runSeed(options: SeedOptions): SeedReport {
  * Throws a `RangeError` if an action id is not in the seed's schedule, or if Byzantine nodes are requested
  * for a protocol without a message mutator.
  */
-function runOnce(options: SeedOptions, shouldRestore: boolean | null): SeedReport {
+function runOnce(options: SeedSimulationOptions, shouldRestore: boolean | null): SeedSimulationReport {
   if (options.byzantineNodes === 'beyond' && options.protocol.mutator === undefined) {
     throw new RangeError('this protocol does not support Byzantine nodes: it has no message mutator');
   }
-  if (options.protocol === standaloneDetector) return runDetectorSeed(options);
+  if (options.protocol === standaloneDetector) return simulateFailureDetector(options);
   const run = sampleRun(options);
   const { protocol, seed, steps } = options;
   const { world, budget, byzantineNodes } = run;
@@ -160,9 +181,9 @@ function runOnce(options: SeedOptions, shouldRestore: boolean | null): SeedRepor
     (periodSeed, ended) =>
       StablePeriod.begin({ ...run, protocol, workload, seed: periodSeed, isLast, ended }) !== null,
   );
-  const changes = new MembershipChanges(world, run.membership, seedRandom(seed, 'changes'));
+  const changes = new MembershipChangeDriver(world, run.membership, seedRandom(seed, 'changes'));
   const checkpoints = shouldRestore === null ? 0 : takeCheckpoints(world, seed, steps, shouldRestore);
-  world.run(Math.min(options.untilMs ?? maxFaultyMs, maxFaultyMs), steps);
+  world.run(Math.min(options.untilMs ?? maxFaultPhaseMs, maxFaultPhaseMs), steps);
   const faultyMs = world.scheduler.nowMs;
   for (const activity of [workload, changes, hostile]) activity?.stop();
   awaitStablePeriod(world, nemesis);
@@ -182,7 +203,7 @@ function runOnce(options: SeedOptions, shouldRestore: boolean | null): SeedRepor
     goneCount,
   );
   const outcome: SeedOutcome = exceedsBound ? { ...checked, verdict: 'too-many-byzantine' } : checked;
-  const report: SeedReport = {
+  const report: SeedSimulationReport = {
     seed,
     ...outcome,
     violation: world.violation,
@@ -208,15 +229,15 @@ function runOnce(options: SeedOptions, shouldRestore: boolean | null): SeedRepor
 }
 
 /** Samples a seed's configuration and creates its simulation, with no node started yet. */
-function sampleRun(options: SeedOptions) {
+function sampleRun(options: SeedSimulationOptions) {
   const { protocol, seed, faults, transcript = null, onTrace } = options;
-  const nodes = nodeIds(options.nodes);
-  const { network, diskLatencyMaxMs, ...load } = sampleSwarmPlan(seed, faults);
+  const nodes = createSimulatedNodeIds(options.nodes);
+  const { network, diskLatencyMaxMs, ...load } = sampleSwarmTestPlan(seed, faults);
   const protocolOptions = protocol.faultModel.sampleOptions(seedRandom(seed, 'options'));
   const initialVoters = sampleVoters(protocol, protocolOptions, nodes, seed);
   const tolerated =
     protocol.faultModel.maxCrashes?.(initialVoters.length, protocolOptions) ??
-    crashesTolerated(initialVoters.length);
+    maxToleratedCrashes(initialVoters.length);
   // A log protocol does not depend on its observers, so only voters are lost permanently.
   const needed = protocol.kind === 'log' ? initialVoters : nodes;
   const budget = sampleFaultBudget(
@@ -230,7 +251,7 @@ function sampleRun(options: SeedOptions) {
   const membership = sampleMembershipPlan(protocol, initialVoters, seed, budget);
   const { voters } = membership;
   const isHostile =
-    faults.has('hostile-clients') && nextChance(seedRandom(seed, 'hostile clients'), hostileChance);
+    faults.has('hostile-clients') && nextBoolean(seedRandom(seed, 'hostile clients'), hostileChance);
   const world = new SimulatedCluster({
     protocol,
     nodes,
@@ -259,39 +280,48 @@ function sampleRun(options: SeedOptions) {
   return { ...sampledRun, load, isHostile, diskLatencyMaxMs };
 }
 
-function startWorkload(options: SeedOptions, run: ReturnType<typeof sampleRun>): Workload {
+function startWorkload(options: SeedSimulationOptions, run: ReturnType<typeof sampleRun>): Workload {
   const { world, load, sampled, protocolOptions, membership } = run;
   const { kind, faultModel } = options.protocol;
   const users = seedRandom(options.seed, 'workload');
   if (kind === 'log') {
     const owners = seedRandom(options.seed, 'owners');
-    if (!nextChance(owners, sessionClientsChance)) return new LogWorkload(world, load, users);
+    if (!nextBoolean(owners, sessionClientsChance)) return new LogWorkload(world, load, users);
     // Raft dissertation, section 4.2.3: a removed server that is unaware of its removal may depose one leader
     // after another.
     const expectsExpiry =
       membership.changeEveryMs === 0 ||
       faultModel.links?.(protocolOptions).toleratesPartialConnectivity !== false;
-    return new LogWorkload(world, load, users, new SessionClients(world, owners, expectsExpiry));
+    return new LogWorkload(world, load, users, new WatchAndEphemeralClients(world, owners, expectsExpiry));
   }
-  return new PayloadWorkload(world, load, users, { kind, fromMs: firstRequestMs(options, sampled) });
+  return new BroadcastOrProposeWorkload(world, load, users, {
+    kind,
+    fromMs: firstRequestMs(options, sampled),
+  });
 }
 
 /**
- * Returns when the users start. A single decision takes so few round trips that it would rarely meet a fault,
- * so it starts just before one. Other workloads start immediately.
+ * Returns the time at which the simulated users start submitting. Single-decree consensus finishes so quickly
+ * that it would rarely meet a fault, so its users start just before one. Other workloads start immediately.
  */
-function firstRequestMs({ protocol, seed }: SeedOptions, sampled: readonly FaultAction[]): number {
+function firstRequestMs(
+  { protocol, seed }: SeedSimulationOptions,
+  sampled: readonly ScheduledFault[],
+): number {
   if (protocol.kind !== 'decision' || sampled.length === 0) return 0;
   const random = seedRandom(seed, 'first request');
-  return Math.max(0, pick(random, sampled).atMs - nextInt(random, 0, maxLeadTimeMs));
+  return Math.max(0, pickRandom(random, sampled).atMs - nextInt(random, 0, maxLeadTimeMs));
 }
 
 /**
- * Returns whether the run ends with a stable period. Half of the single-decree runs do not, so that pending
- * proposals must finish without new requests.
+ * Returns whether the run ends with a fault-free period in which test requests check liveness. Half of the
+ * single-decree runs do not, so that pending proposals must finish without new requests.
  */
-function endsWithStablePeriod({ protocol, seed, faults }: SeedOptions): boolean {
-  return faults.has('stable-periods') && (protocol.kind !== 'decision' || nextChance(seedRandom(seed, 'lull'), 0.5));
+function endsWithStablePeriod({ protocol, seed, faults }: SeedSimulationOptions): boolean {
+  return (
+    faults.has('stable-periods') &&
+    (protocol.kind !== 'decision' || nextBoolean(seedRandom(seed, 'lull'), 0.5))
+  );
 }
 
 function awaitStablePeriod(world: SimulatedCluster, nemesis: Nemesis): void {
@@ -299,7 +329,7 @@ function awaitStablePeriod(world: SimulatedCluster, nemesis: Nemesis): void {
 }
 
 function selectByzantineNodes(
-  { protocol, seed, faults, byzantineNodes }: SeedOptions,
+  { protocol, seed, faults, byzantineNodes }: SeedSimulationOptions,
   protocolOptions: unknown,
   voters: readonly NodeId[],
   budget: FaultBudget,
@@ -312,9 +342,9 @@ function selectByzantineNodes(
 }
 
 function selectActions(
-  sampled: readonly FaultAction[],
+  sampled: readonly ScheduledFault[],
   ids: ReadonlySet<string> | undefined,
-): readonly FaultAction[] {
+): readonly ScheduledFault[] {
   if (ids === undefined) return sampled;
   const known = new Set(sampled.map(({ id }) => id));
   for (const id of ids) {

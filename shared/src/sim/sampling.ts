@@ -1,4 +1,4 @@
-import { ln, nextChance, nextFloat, power, type RandomState, seedRandom } from '../core/index.js';
+import { ln, nextBoolean, nextFloat, power, type RandomState, seedRandom } from '../core/index.js';
 
 /** Samples uniformly from [min, max). */
 export function sampleUniform(random: RandomState, min: number, max: number): number {
@@ -20,5 +20,5 @@ export function sampleExponential(random: RandomState, meanMs: number): number {
  * because constant faults allow little progress and so hide bugs that take several steps to trigger.
  */
 export function sampleFaultIntensity(seed: number): number {
-  return nextChance(seedRandom(seed, 'harshness'), 0.5) ? 0.25 : 1;
+  return nextBoolean(seedRandom(seed, 'harshness'), 0.5) ? 0.25 : 1;
 }

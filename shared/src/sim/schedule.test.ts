@@ -1,22 +1,22 @@
 import { describe, expect, test } from 'vitest';
-import { type FaultAction, formatFaultAction } from './actions.js';
-import { expectationOf, sampleFaultBudget } from './budget.js';
+import { formatScheduledFault, type ScheduledFault } from './actions.js';
+import { getLivenessExpectation, sampleFaultBudget } from './budget.js';
 import { exceedsClockBound } from './clocks.js';
-import { actionKinds, type FaultKind, faultKinds } from './fault-kinds.js';
-import { maxFaultyMs, sampleFaultSchedule } from './schedule.js';
-import { sampleSwarmPlan } from './swarm.js';
-import { nodeIds } from './world.js';
+import { type FaultKind, faultKinds, scheduledFaultKinds } from './fault-kinds.js';
+import { maxFaultPhaseMs, sampleFaultSchedule } from './schedule.js';
+import { sampleSwarmTestPlan } from './swarm.js';
+import { createSimulatedNodeIds } from './world.js';
 
-const nodes = nodeIds(5);
+const nodes = createSimulatedNodeIds(5);
 const seeds = Array.from({ length: 400 }, (_, i) => i + 1);
 const all: ReadonlySet<FaultKind> = new Set(faultKinds);
 
-function scheduleOf(seed: number, allowed: ReadonlySet<FaultKind> = all): FaultAction[] {
+function scheduleOf(seed: number, allowed: ReadonlySet<FaultKind> = all): ScheduledFault[] {
   return sampleFaultSchedule(seed, nodes, sampleFaultBudget(seed, nodes), allowed);
 }
 
 describe('a fault schedule', () => {
-  test('is deterministic, sorted by time, and gives each action a unique id', () => {
+  test('is deterministic, sorted by time, and gives each fault a unique id', () => {
     for (const seed of seeds.slice(0, 50)) {
       const actions = scheduleOf(seed);
       expect(scheduleOf(seed)).toEqual(actions);
@@ -24,12 +24,12 @@ describe('a fault schedule', () => {
         actions.map(({ atMs }) => atMs).toSorted((a, b) => a - b),
       );
       expect(new Set(actions.map(({ id }) => id)).size).toBe(actions.length);
-      for (const { atMs } of actions) expect(atMs).toBeLessThan(maxFaultyMs);
+      for (const { atMs } of actions) expect(atMs).toBeLessThan(maxFaultPhaseMs);
     }
   });
 
   test('includes each fault kind in some seeds but not in all', () => {
-    for (const kind of [...actionKinds, 'lost-disks', 'left-down'] as const) {
+    for (const kind of [...scheduledFaultKinds, 'lost-disks', 'left-down'] as const) {
       const having = seeds.filter((seed) =>
         scheduleOf(seed).some(({ id }) => id.startsWith(`${kind}-`)),
       ).length;
@@ -38,17 +38,17 @@ describe('a fault schedule', () => {
     }
   });
 
-  test('keeps each action unchanged when other kinds are disabled', () => {
+  test('keeps each scheduled fault unchanged when other fault kinds are disabled', () => {
     for (const seed of seeds.slice(0, 100)) {
       const actions = scheduleOf(seed);
-      for (const kind of [...actionKinds, 'lost-disks', 'left-down'] as const) {
+      for (const kind of [...scheduledFaultKinds, 'lost-disks', 'left-down'] as const) {
         const alone = scheduleOf(seed, new Set([kind, 'torn'] as const));
         expect(alone).toEqual(actions.filter(({ id }) => id.replace(/-\d+$/, '') === kind));
       }
     }
   });
 
-  test('changes only the surviving writes when torn writes are disabled', () => {
+  test('changes only how many pending writes survive each crash when torn writes are disabled', () => {
     const withoutTorn = new Set(faultKinds.filter((kind) => kind !== 'torn'));
     let torn = 0;
     for (const seed of seeds.slice(0, 50)) {
@@ -63,17 +63,17 @@ describe('a fault schedule', () => {
     expect(torn).toBeGreaterThan(0);
   });
 
-  test('describes each action with its id and target node', () => {
+  test('describes each scheduled fault with its id and target node', () => {
     for (const action of seeds.slice(0, 50).flatMap((seed) => scheduleOf(seed))) {
-      const text = formatFaultAction(action);
+      const text = formatScheduledFault(action);
       expect(text.startsWith(`${action.id}: `)).toBe(true);
       if ('node' in action.fault) expect(text).toContain(action.fault.node ?? 'the leader');
     }
   });
 });
 
-describe('the fault budget', () => {
-  test('stays within the tolerated losses, except in a few seeds that exceed them on purpose', () => {
+describe('the permanent node losses sampled for a seed', () => {
+  test('stay within the number that the protocol tolerates, except in a few seeds that exceed it on purpose', () => {
     const counts = seeds.map((seed) => sampleFaultBudget(seed, nodes).gone.length);
     const beyond = counts.filter((count) => count > 2).length;
     expect(beyond).toBeGreaterThan(0);
@@ -81,7 +81,7 @@ describe('the fault budget', () => {
     expect(new Set(counts)).toEqual(new Set([0, 1, 2, 3, 4, 5]));
   });
 
-  test('loses no node twice and uses both kinds of permanent fault', () => {
+  test('never affect one node twice, and include both lost disks and nodes that never restart', () => {
     const ways = new Set<string>();
     for (const seed of seeds) {
       const { gone } = sampleFaultBudget(seed, nodes);
@@ -91,38 +91,38 @@ describe('the fault budget', () => {
     expect(ways).toEqual(new Set(['lost-disks', 'left-down']));
   });
 
-  test('expects progress up to the tolerated losses and only safety beyond', () => {
+  test('require progress if the protocol tolerates that many, and otherwise only safety', () => {
     for (const [count, tolerated] of [
       [1, 0],
       [3, 1],
       [4, 1],
       [7, 3],
     ] as const) {
-      const budget = sampleFaultBudget(1, nodeIds(count));
-      expect(expectationOf(budget, tolerated)).toBe('progress');
-      expect(expectationOf(budget, tolerated + 1)).toBe('too-few-nodes');
+      const budget = sampleFaultBudget(1, createSimulatedNodeIds(count));
+      expect(getLivenessExpectation(budget, tolerated)).toBe('progress');
+      expect(getLivenessExpectation(budget, tolerated + 1)).toBe('too-few-nodes');
     }
   });
 });
 
-describe("a seed's background faults", () => {
-  test('keep their strength when other kinds are disabled', () => {
+describe("a seed's probabilistic faults, such as message loss", () => {
+  test('keep their intensity when other fault kinds are disabled', () => {
     for (const seed of seeds) {
-      const { network, diskLatencyMaxMs } = sampleSwarmPlan(seed, all);
-      expect(sampleSwarmPlan(seed, new Set(['loss'])).network.lossChance).toBe(network.lossChance);
-      expect(sampleSwarmPlan(seed, new Set(['duplication'])).network.duplicateChance).toBe(
+      const { network, diskLatencyMaxMs } = sampleSwarmTestPlan(seed, all);
+      expect(sampleSwarmTestPlan(seed, new Set(['loss'])).network.lossChance).toBe(network.lossChance);
+      expect(sampleSwarmTestPlan(seed, new Set(['duplication'])).network.duplicateChance).toBe(
         network.duplicateChance,
       );
-      expect(sampleSwarmPlan(seed, new Set(['delay'])).network.delayMaxMs).toBe(network.delayMaxMs);
-      expect(sampleSwarmPlan(seed, new Set(['reordering'])).network.straggleChance).toBe(
+      expect(sampleSwarmTestPlan(seed, new Set(['delay'])).network.delayMaxMs).toBe(network.delayMaxMs);
+      expect(sampleSwarmTestPlan(seed, new Set(['reordering'])).network.straggleChance).toBe(
         network.straggleChance,
       );
-      expect(sampleSwarmPlan(seed, new Set(['slow-disk'])).diskLatencyMaxMs).toBe(diskLatencyMaxMs);
+      expect(sampleSwarmTestPlan(seed, new Set(['slow-disk'])).diskLatencyMaxMs).toBe(diskLatencyMaxMs);
     }
   });
 
   test('are absent if no fault kind is allowed', () => {
-    expect(sampleSwarmPlan(3, new Set()).network).toMatchObject({
+    expect(sampleSwarmTestPlan(3, new Set()).network).toMatchObject({
       lossChance: 0,
       duplicateChance: 0,
       straggleChance: 0,
@@ -131,14 +131,14 @@ describe("a seed's background faults", () => {
   });
 });
 
-describe("clock faults under a protocol's clock bound", () => {
+describe('clock faults for a protocol that assumes a bound on clock drift', () => {
   const bound = { driftPercent: 10, jumps: false };
   const beyond = (seed: number): boolean =>
     sampleFaultSchedule(seed, nodes, sampleFaultBudget(seed, nodes, bound), all).some(({ fault }) =>
       exceedsClockBound(fault, bound),
     );
 
-  test('exceed the bound only in the few seeds whose budget allows it', () => {
+  test('exceed the bound only in the few seeds that are chosen to exceed it', () => {
     for (const seed of seeds) {
       if (sampleFaultBudget(seed, nodes, bound).respectsClockBound)
         expect(beyond(seed), String(seed)).toBe(false);
@@ -148,7 +148,7 @@ describe("clock faults under a protocol's clock bound", () => {
     expect(count).toBeLessThan(seeds.length / 10);
   });
 
-  test('drift up to the limits of the bound', () => {
+  test('include clock rates at the very limits of the bound', () => {
     const rates = seeds
       .filter((seed) => sampleFaultBudget(seed, nodes, bound).respectsClockBound)
       .flatMap((seed) => sampleFaultSchedule(seed, nodes, sampleFaultBudget(seed, nodes, bound), all))
@@ -156,7 +156,7 @@ describe("clock faults under a protocol's clock bound", () => {
     expect(Math.max(...rates) / Math.min(...rates)).toBeCloseTo(1.1);
   });
 
-  test('exceed the bound by rate or by a jump', () => {
+  test('can exceed the bound both by a wrong clock rate and by a clock jump', () => {
     const drift = { type: 'drift-clock', node: 'node1', offsetMs: 0, forMs: 1_000 } as const;
     expect(exceedsClockBound({ ...drift, rate: 1.04 }, bound)).toBe(false);
     expect(exceedsClockBound({ ...drift, rate: 1.06 }, bound)).toBe(true);

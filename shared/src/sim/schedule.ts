@@ -1,29 +1,37 @@
 import {
   type ClockAssumptions,
   type NodeId,
-  nextChance,
+  nextBoolean,
   nextInt,
   nextUint32,
-  pick,
+  pickRandom,
   type RandomState,
   seedRandom,
 } from '../core/index.js';
-import type { FaultAction, InjectedFault } from './actions.js';
+import type { InjectedFault, ScheduledFault } from './actions.js';
 import type { FaultBudget } from './budget.js';
 import { sampleClockRate } from './clocks.js';
-import { type ActionKind, actionKinds, type FaultKind } from './fault-kinds.js';
+import { type FaultKind, type ScheduledFaultKind, scheduledFaultKinds } from './fault-kinds.js';
 import { partitionShapes, samplePartition } from './partitions.js';
 import { sampleExponential, sampleFaultIntensity, sampleLogUniform, sampleUniform } from './sampling.js';
 
-/** Virtual time after which faults end even if steps remain. */
-export const maxFaultyMs = 60_000;
-/** Mean time of a permanent node loss. Early enough that most runs see the consequences. */
+/** Simulated time after which no more faults are injected, even if the step limit has not been reached. */
+export const maxFaultPhaseMs = 60_000;
+/**
+ * Mean simulated time at which a node is lost permanently. Early enough that most runs see the consequences.
+ */
 const goneAfterMs = 4_000;
 /** Maximum number of unacknowledged writes that survive a crash. */
 const maxSurvivingWrites = 4;
-/** Minimum duration of a sleep. Sleep detection relies on it (`clockStallThresholdMs`). */
+/**
+ * Minimum duration of a simulated machine sleep. A node could not detect a much shorter one (see
+ * `clockStallThresholdMs`).
+ */
 const minSleepMs = 300;
-/** The generator label of `stable-periods`. It is the kind's former name, so that existing seeds keep their schedules. */
+/**
+ * The label that seeds the random generator for the `stable-periods` fault kind. It is that kind's former
+ * name, so that existing seeds keep their schedules.
+ */
 const stablePeriodsLabel = 'lulls';
 
 /**
@@ -44,13 +52,13 @@ type SwarmParameters = {
   readonly clockBound: ClockAssumptions | null;
 };
 
-const faultProfiles: { readonly [kind in ActionKind]: FaultProfile } = {
+const faultProfiles: { readonly [kind in ScheduledFaultKind]: FaultProfile } = {
   partitions: {
     chance: 0.6,
     everyMs: [700, 8_000],
     sample: (random, nodes, { oneWayChance }) => {
-      const shape = pick(random, partitionShapes);
-      const isOneWay = nextChance(random, oneWayChance);
+      const shape = pickRandom(random, partitionShapes);
+      const isOneWay = nextBoolean(random, oneWayChance);
       const forMs = sampleLogUniform(random, 100, 6_000);
       return { type: 'cut', shape, links: samplePartition(random, nodes, shape, isOneWay), forMs };
     },
@@ -64,9 +72,9 @@ const faultProfiles: { readonly [kind in ActionKind]: FaultProfile } = {
     chance: 0.4,
     everyMs: [300, 4_000],
     sample: (random, nodes) => {
-      const from = pick(random, nodes);
+      const from = pickRandom(random, nodes);
       const others = nodes.filter((node) => node !== from);
-      const to = others.length === 0 ? from : pick(random, others);
+      const to = others.length === 0 ? from : pickRandom(random, others);
       return { type: 'clog', from, to, forMs: sampleLogUniform(random, 20, 5_000) };
     },
   },
@@ -75,7 +83,7 @@ const faultProfiles: { readonly [kind in ActionKind]: FaultProfile } = {
     everyMs: [300, 6_000],
     sample: (random, nodes, swarm) => ({
       type: 'crash',
-      node: pick(random, nodes),
+      node: pickRandom(random, nodes),
       survivingWrites: sampleSurvivingWrites(random, swarm),
       downMs: sampleExponential(random, swarm.downMs),
     }),
@@ -85,7 +93,7 @@ const faultProfiles: { readonly [kind in ActionKind]: FaultProfile } = {
     everyMs: [500, 8_000],
     sample: (random, nodes, swarm) => ({
       type: 'fail-write',
-      node: pick(random, nodes),
+      node: pickRandom(random, nodes),
       survivingWrites: sampleSurvivingWrites(random, swarm),
       downMs: sampleExponential(random, swarm.downMs),
     }),
@@ -95,7 +103,7 @@ const faultProfiles: { readonly [kind in ActionKind]: FaultProfile } = {
     everyMs: [500, 5_000],
     sample: (random, nodes) => ({
       type: 'stall-disk',
-      node: pick(random, nodes),
+      node: pickRandom(random, nodes),
       forMs: sampleLogUniform(random, 20, 3_000),
     }),
   },
@@ -104,7 +112,7 @@ const faultProfiles: { readonly [kind in ActionKind]: FaultProfile } = {
     everyMs: [500, 5_000],
     sample: (random, nodes, { clockBound }) => ({
       type: 'drift-clock',
-      node: pick(random, nodes),
+      node: pickRandom(random, nodes),
       rate: sampleClockRate(random, clockBound),
       offsetMs: sampleLogUniform(random, 1, 100_000),
       forMs: sampleLogUniform(random, 500, 30_000),
@@ -115,7 +123,7 @@ const faultProfiles: { readonly [kind in ActionKind]: FaultProfile } = {
     everyMs: [500, 8_000],
     sample: (random, nodes) => ({
       type: 'jump-clock',
-      node: pick(random, nodes),
+      node: pickRandom(random, nodes),
       byMs: sampleLogUniform(random, 5, 60_000),
     }),
   },
@@ -124,7 +132,7 @@ const faultProfiles: { readonly [kind in ActionKind]: FaultProfile } = {
     everyMs: [500, 8_000],
     sample: (random, nodes) => ({
       type: 'pause',
-      node: pick(random, nodes),
+      node: pickRandom(random, nodes),
       forMs: sampleLogUniform(random, 20, 6_000),
     }),
   },
@@ -133,7 +141,7 @@ const faultProfiles: { readonly [kind in ActionKind]: FaultProfile } = {
     everyMs: [500, 8_000],
     sample: (random, nodes) => ({
       type: 'throttle',
-      node: pick(random, nodes),
+      node: pickRandom(random, nodes),
       everyMs: sampleLogUniform(random, 10, 2_000),
       forMs: sampleLogUniform(random, 200, 8_000),
     }),
@@ -143,7 +151,7 @@ const faultProfiles: { readonly [kind in ActionKind]: FaultProfile } = {
     everyMs: [500, 8_000],
     sample: (random, nodes) => ({
       type: 'freeze',
-      node: pick(random, nodes),
+      node: pickRandom(random, nodes),
       forMs: sampleLogUniform(random, 20, 10_000),
     }),
   },
@@ -152,7 +160,7 @@ const faultProfiles: { readonly [kind in ActionKind]: FaultProfile } = {
     everyMs: [1_500, 8_000],
     sample: (random, nodes) => ({
       type: 'sleep',
-      node: nextChance(random, 0.5) ? pick(random, nodes) : null,
+      node: nextBoolean(random, 0.5) ? pickRandom(random, nodes) : null,
       forMs: sampleLogUniform(random, minSleepMs, 10_000),
       offlineMs: sampleLogUniform(random, 100, 4_000),
     }),
@@ -162,9 +170,9 @@ const faultProfiles: { readonly [kind in ActionKind]: FaultProfile } = {
     everyMs: [1_000, 5_000],
     sample: (random) => ({
       type: 'control',
-      command: pick(random, ['speed', 'speed', 'speed', 'speed', 'pause', 'pause', 'stop'] as const),
+      command: pickRandom(random, ['speed', 'speed', 'speed', 'speed', 'pause', 'pause', 'stop'] as const),
       // Failover may take an election timeout at the slowest speed, which has to fit into the deadlines for progress.
-      speed: pick(random, [1 / 2, 1 / 4, 1 / 10]),
+      speed: pickRandom(random, [1 / 2, 1 / 4, 1 / 10]),
       forMs: sampleUniform(random, 100, 3_000),
       seed: nextUint32(random),
     }),
@@ -185,11 +193,11 @@ export function sampleFaultSchedule(
   nodes: readonly NodeId[],
   budget: FaultBudget,
   allowed: ReadonlySet<FaultKind>,
-): FaultAction[] {
+): ScheduledFault[] {
   const clockBound = budget.respectsClockBound ? budget.clockBound : null;
   const swarm = { ...sampleSwarmParameters(seed, allowed), clockBound };
   const jumps = clockBound === null || clockBound.jumps;
-  const actions = actionKinds
+  const actions = scheduledFaultKinds
     .filter((kind) => allowed.has(kind) && (jumps || kind !== 'clock-jumps'))
     .flatMap((kind) => sampleActions(seed, kind, nodes, swarm));
   return [...actions, ...sampleLosses(seed, budget, allowed)].sort((a, b) => a.atMs - b.atMs);
@@ -200,28 +208,28 @@ function sampleSwarmParameters(
   allowed: ReadonlySet<FaultKind>,
 ): Omit<SwarmParameters, 'clockBound'> {
   const random = seedRandom(seed, 'nemesis');
-  const tornChance = nextChance(random, 0.5) ? sampleUniform(random, 0, 1) : 0;
-  const oneWayChance = nextChance(random, 0.5) ? sampleUniform(random, 0, 1) : 0;
+  const tornChance = nextBoolean(random, 0.5) ? sampleUniform(random, 0, 1) : 0;
+  const oneWayChance = nextBoolean(random, 0.5) ? sampleUniform(random, 0, 1) : 0;
   const downMs = sampleLogUniform(random, 50, 3_000);
   return { tornChance: allowed.has('torn') ? tornChance : 0, oneWayChance, downMs };
 }
 
 function sampleActions(
   seed: number,
-  kind: ActionKind,
+  kind: ScheduledFaultKind,
   nodes: readonly NodeId[],
   swarm: SwarmParameters,
-): FaultAction[] {
+): ScheduledFault[] {
   const { chance, everyMs, sample } = faultProfiles[kind];
   const random = seedRandom(seed, kind === 'stable-periods' ? stablePeriodsLabel : kind);
   // These kinds keep their full probability in mild seeds, because a run without leader changes tests little.
   const intensity = ['leader-cuts', 'sleeping', 'controls'].includes(kind) ? 1 : sampleFaultIntensity(seed);
-  if (!nextChance(random, chance * intensity)) return [];
+  if (!nextBoolean(random, chance * intensity)) return [];
   const meanMs = sampleLogUniform(random, ...everyMs);
-  const actions: FaultAction[] = [];
+  const actions: ScheduledFault[] = [];
   for (
     let atMs = sampleExponential(random, meanMs);
-    atMs < maxFaultyMs;
+    atMs < maxFaultPhaseMs;
     atMs += sampleExponential(random, meanMs)
   ) {
     actions.push({ id: `${kind}-${actions.length + 1}`, atMs, fault: sample(random, nodes, swarm) });
@@ -230,13 +238,15 @@ function sampleActions(
 }
 
 /**
- * Samples a plain isolation of the leader, or one during a leadership transfer, which tests leases and votes
- * while the old leader is unaware of its successor.
+ * Samples a fault that isolates the leader, either at an arbitrary moment or during a leadership transfer.
+ * The second form tests leases and votes while the old leader is unaware of its successor.
  */
 function sampleLeaderCut(random: RandomState, nodes: readonly NodeId[]): InjectedFault {
   const forMs = sampleLogUniform(random, 100, 4_000);
-  const to = pick(random, nodes);
-  return nextChance(random, 0.5) ? { type: 'transfer-leadership', to, forMs } : { type: 'cut-leader', forMs };
+  const to = pickRandom(random, nodes);
+  return nextBoolean(random, 0.5)
+    ? { type: 'transfer-leadership', to, forMs }
+    : { type: 'cut-leader', forMs };
 }
 
 /**
@@ -245,13 +255,17 @@ function sampleLeaderCut(random: RandomState, nodes: readonly NodeId[]): Injecte
  */
 function sampleSurvivingWrites(random: RandomState, { tornChance }: SwarmParameters): number {
   const count = nextInt(random, 1, maxSurvivingWrites);
-  return nextChance(random, tornChance) ? count : 0;
+  return nextBoolean(random, tornChance) ? count : 0;
 }
 
-function sampleLosses(seed: number, { gone }: FaultBudget, allowed: ReadonlySet<FaultKind>): FaultAction[] {
+function sampleLosses(
+  seed: number,
+  { gone }: FaultBudget,
+  allowed: ReadonlySet<FaultKind>,
+): ScheduledFault[] {
   const random = seedRandom(seed, 'losses');
   return gone
-    .map(({ node, how }, i): FaultAction & { readonly how: FaultKind } => ({
+    .map(({ node, how }, i): ScheduledFault & { readonly how: FaultKind } => ({
       id: `${how}-${i + 1}`,
       atMs: sampleExponential(random, goneAfterMs),
       fault: { type: how === 'lost-disks' ? 'lose-disk' : 'leave-down', node },

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { maxFaultyMs } from './schedule.js';
-import { formatSeedQuery, parseSeedQuery, type SeedTask } from './seed-task.js';
+import { maxFaultPhaseMs } from './schedule.js';
+import { formatSeedQuery, parseSeedQuery, type SimulationTask } from './seed-task.js';
 
-const task: SeedTask = {
+const task: SimulationTask = {
   protocol: 'raft',
   nodes: 3,
   steps: 10_000_000,
@@ -21,10 +21,10 @@ function readBack(query: string) {
 
 test.each([
   ['with selected faults', task],
-  ['with none', { ...task, faults: new Set<never>(), actions: new Set<string>() }],
-  ['with all sampled actions', { ...task, until: maxFaultyMs, actions: null }],
+  ['with no faults', { ...task, faults: new Set<never>(), actions: new Set<string>() }],
+  ['with all sampled actions', { ...task, until: maxFaultPhaseMs, actions: null }],
   ['with too many Byzantine nodes', { ...task, byzantineNodes: 'beyond' as const }],
-])('round-trips a run %s through a query string', (_what, asked) => {
+])('formats the parameters of a simulation %s as a query string and parses them back', (_what, asked) => {
   expect(readBack(formatSeedQuery(asked, ended))).toMatchObject({ task: asked, ...ended });
 });
 

@@ -1,14 +1,14 @@
 import { quorateVersion } from '../core/index.js';
 import { type FaultKind, faultKinds } from './fault-kinds.js';
-import type { SeedOptions, SeedReport } from './run-seed.js';
-import { maxFaultyMs } from './schedule.js';
-import { findSimulatedProtocol, simulatedProtocolNames } from './simulated.js';
+import type { SeedSimulationOptions, SeedSimulationReport } from './run-seed.js';
+import { maxFaultPhaseMs } from './schedule.js';
+import { findSimulatedProtocol, listSimulatedProtocolNames } from './simulated.js';
 
 /**
  * The parameters shared by all seeds of a simulation task, as plain data that can be sent to another thread
  * or put in a URL.
  */
-export type SeedTask = {
+export type SimulationTask = {
   readonly protocol: string;
   readonly nodes: number;
   readonly steps: number;
@@ -21,13 +21,13 @@ export type SeedTask = {
 };
 
 /** Returns the options for one seed of a task. Throws a `RangeError` for an unknown protocol. */
-export function seedOptions(task: SeedTask, seed: number): SeedOptions {
+export function createSeedOptions(task: SimulationTask, seed: number): SeedSimulationOptions {
   const { nodes, steps, until, faults, actions, checkpoints } = task;
   const byzantineNodes = task.byzantineNodes === 'beyond' ? task.byzantineNodes : undefined;
   const protocol = findSimulatedProtocol(task.protocol);
   if (protocol === null)
     throw new RangeError(
-      `there is no protocol ${task.protocol}: write ${simulatedProtocolNames().join(' or ')}`,
+      `there is no protocol ${task.protocol}: write ${listSimulatedProtocolNames().join(' or ')}`,
     );
   return {
     protocol,
@@ -46,14 +46,17 @@ export function seedOptions(task: SeedTask, seed: number): SeedOptions {
  * Formats one seed's run as a URL query string. Includes the run's hash, so that a replay with different code
  * can be detected.
  */
-export function formatSeedQuery(task: SeedTask, { seed, hash }: Pick<SeedReport, 'seed' | 'hash'>): string {
+export function formatSeedQuery(
+  task: SimulationTask,
+  { seed, hash }: Pick<SeedSimulationReport, 'seed' | 'hash'>,
+): string {
   const { protocol, nodes, steps, until, faults, byzantineNodes, actions } = task;
   const fields = [
     ['protocol', protocol],
     ['nodes', nodes],
     ['seed', seed],
     ['steps', steps],
-    ...(until < maxFaultyMs ? [['until', until]] : []),
+    ...(until < maxFaultPhaseMs ? [['until', until]] : []),
     ...(faults.size < faultKinds.length ? [['faults', [...faults].join()]] : []),
     ...(byzantineNodes === 'beyond' ? [['byzantine', byzantineNodes]] : []),
     ...(actions === null ? [] : [['actions', [...actions].join()]]),
@@ -65,7 +68,7 @@ export function formatSeedQuery(task: SeedTask, { seed, hash }: Pick<SeedReport,
 
 /** Parses the output of `formatSeedQuery`. Throws a `RangeError` with a readable message if it is invalid. */
 export function parseSeedQuery(get: (name: string) => string | null): {
-  readonly task: SeedTask;
+  readonly task: SimulationTask;
   readonly seed: number;
   readonly hash: string | null;
 } {
@@ -90,7 +93,7 @@ export function parseSeedQuery(get: (name: string) => string | null): {
       protocol: get('protocol') ?? '',
       nodes: Math.max(1, number('nodes', maxSimulatedNodes)),
       steps: number('steps', maxSimulatedSteps),
-      until: number('until', maxFaultyMs, maxFaultyMs),
+      until: number('until', maxFaultPhaseMs, maxFaultPhaseMs),
       faults: new Set(faults ?? faultKinds),
       byzantineNodes: get('byzantine') === 'beyond' ? 'beyond' : 'sampled',
       actions: actions === null ? null : new Set(actions),

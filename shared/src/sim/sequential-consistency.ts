@@ -41,8 +41,8 @@ export class SequentialConsistencyChecker {
   }
 
   /**
-   * Registers a request and returns the check for its answer. Only answers that the client received before
-   * this request constrain it.
+   * Registers a client's request and returns a function that checks its answer. The answer may not reflect an
+   * older state than the answers that the client received before this request.
    */
   onRequest(client: NodeId, command: Command): AnswerCheck {
     const seen = this.#seenIndex.get(client) ?? 0;
@@ -58,8 +58,8 @@ export class SequentialConsistencyChecker {
   }
 
   /**
-   * Returns the index from which the read gives this result, considering only states still current at or
-   * after `seen`. Returns null if there is none.
+   * Returns the earliest log index at which the read would return `bytes`, ignoring values that were
+   * overwritten at or before index `seen`. Returns null if there is none.
    */
   #earliestMatchingIndex(read: ReadCommand, bytes: Uint8Array, seen: Index, committed: Index): Index | null {
     if (read.op === 'sync') return committed;
@@ -85,7 +85,7 @@ function indexOf(result: CommandResult): Index {
   return result.ok && 'index' in result ? result.index : 0;
 }
 
-/** Returns the path that an entry may have changed. */
+/** Returns the store path that a log entry may have changed, or null if there is none. */
 function pathIn(entry: Uint8Array | null): string | null {
   const command = entry === null ? null : decodeLogCommand(entry);
   return command?.kind === 'command' ? (tryDecodeOperation(command.operation)?.path ?? null) : null;

@@ -1,4 +1,10 @@
-import { type ClientNotification, type NodeId, nextInt, pick, type RandomState } from '../core/index.js';
+import {
+  type ClientNotification,
+  type NodeId,
+  nextInt,
+  pickRandom,
+  type RandomState,
+} from '../core/index.js';
 import {
   type Command,
   CommandError,
@@ -9,9 +15,9 @@ import {
 import { WireError } from '../wire/index.js';
 import type { VirtualNode } from './node.js';
 import { sampleExponential } from './sampling.js';
-import { type SimulatedCluster, simulatedRun } from './world.js';
+import { type SimulatedCluster, simulatedRunId } from './world.js';
 
-/** Maximum number of these users in a run, and (below) their mean think time between commands. */
+/** Maximum number of simulated users of watches and ephemeral entries in a run. */
 const maxUsers = 3;
 const thinkMs = 60;
 /** Maximum session timeout that the users request. */
@@ -31,9 +37,9 @@ const maxOwnedEntries = 4;
 
 type Watch = { readonly path: string; readonly version: number };
 
-/** The results and notifications that the users of one incarnation have received. */
+/** The results and notifications that a node's simulated users have received since the node last started. */
 type IncarnationState = {
-  /** The path prefix of its ephemeral entries. */
+  /** The path prefix of the ephemeral entries that the node has created since it last started. */
   readonly name: string;
   /** The watches that have not fired yet, by the index of the entry that set them. */
   readonly watches: Map<number, Watch>;
@@ -50,7 +56,7 @@ type IncarnationState = {
  * order, and before any result that shows the change. An ephemeral entry exists until its owner is notified
  * that the session expired, and is deleted soon afterwards.
  */
-export class SessionClients {
+export class WatchAndEphemeralClients {
   readonly #world: SimulatedCluster;
   readonly #random: RandomState;
   readonly #incarnations = new Map<string, IncarnationState>();
@@ -59,8 +65,8 @@ export class SessionClients {
   #isFaultFree = false;
 
   /**
-   * `expectsExpiry` is true if leaders stay in office long enough for the sessions of crashed nodes to
-   * expire.
+   * Creates the simulated users. `expectsExpiry` is true if leaders last long enough for the sessions of
+   * crashed nodes to expire.
    */
   constructor(world: SimulatedCluster, random: RandomState, expectsExpiry: boolean) {
     this.#world = world;
@@ -76,7 +82,8 @@ export class SessionClients {
   }
 
   /**
-   * Runs the healed cluster for longer than a session timeout and checks that newly created entries survive.
+   * Runs the cluster without faults for longer than a session timeout, and checks that newly created
+   * ephemeral entries still exist.
    */
   checkSessionsSurvive(): void {
     this.#isFaultFree = true;
@@ -91,8 +98,8 @@ export class SessionClients {
   }
 
   /**
-   * Returns whether all listed ephemeral entries belong to running incarnations, meaning that the other
-   * sessions have expired.
+   * Returns whether every ephemeral entry in `paths` was created by a node that has been running ever since,
+   * which means that the sessions of crashed nodes have expired.
    */
   isSettled(paths: readonly string[]): boolean {
     if (!this.#expectsExpiry) return true;
@@ -107,7 +114,7 @@ export class SessionClients {
       if (!this.#active) return;
       const up = this.#world.nodes.filter((node) => node.up);
       if (up.length === 0) return this.#scheduleNext();
-      const node = pick(this.#random, up);
+      const node = pickRandom(this.#random, up);
       this.#submit(node, this.#sampleCommand(node), () => this.#scheduleNext());
     });
   }
@@ -116,7 +123,7 @@ export class SessionClients {
     const path = `/watched/${nextInt(this.#random, 1, watchedPathCount)}`;
     const state = node.incarnation === null ? null : this.#stateOf(node.incarnation);
     const sessionMs = nextInt(this.#random, 1_000, maxSessionMs);
-    const own = state === null || state.owned.size === 0 ? null : pick(this.#random, [...state.owned]);
+    const own = state === null || state.owned.size === 0 ? null : pickRandom(this.#random, [...state.owned]);
     switch (nextInt(this.#random, 0, 9)) {
       case 0:
       case 1:
@@ -142,7 +149,7 @@ export class SessionClients {
     // Read own entries through the log, because a deposed leader may not have them yet.
     const isOwn = command.path.startsWith('/owned/');
     const kind = command.op === 'get' && !isOwn ? 'read' : 'propose';
-    node.request(kind, encodeOperation(command), simulatedRun, (answer) => {
+    node.request(kind, encodeOperation(command), simulatedRunId, (answer) => {
       const result = answer.ok ? resultIn(answer.result) : null;
       if (incarnationName !== null && node.incarnation === incarnationName && result?.ok)
         this.#checkResult(node.id, this.#stateOf(incarnationName), result, wasFaultFree);

@@ -1,31 +1,38 @@
-import type { FaultAction } from './actions.js';
-import { actionKinds, type FaultKind } from './fault-kinds.js';
-import { minimise } from './minimise.js';
-import { runSeed, type SeedOptions, type SeedReport } from './run-seed.js';
+import type { ScheduledFault } from './actions.js';
+import { type FaultKind, scheduledFaultKinds } from './fault-kinds.js';
+import { minimiseFailingInput } from './minimise.js';
+import { runSeedSimulation, type SeedSimulationOptions, type SeedSimulationReport } from './run-seed.js';
 
 /** A minimal set of faults that still reproduces a seed's violation. */
 export type ShrinkResult = {
   readonly faults: ReadonlySet<FaultKind>;
-  readonly actions: readonly FaultAction[];
-  /** The limits on the faulty phase, as in `SeedOptions`. */
+  readonly actions: readonly ScheduledFault[];
+  /** The number of protocol steps after which no more faults are injected. */
   readonly steps: number;
   readonly untilMs: number | undefined;
   /** The report of the run with only these faults, which violates the same invariant. */
-  readonly report: SeedReport;
+  readonly report: SeedSimulationReport;
   /** Number of runs that shrinking took. */
   readonly runs: number;
 };
 
-/** A few seconds of work for runs of typical length. */
+/**
+ * Default limit on the number of trial simulations while shrinking. It amounts to a few seconds for runs of
+ * typical length.
+ */
 const defaultMaxRuns = 300;
-/** More steps than any run takes within its time limit. */
+/** A step limit so high that every run reaches its time limit first. */
 const unboundedSteps = 10_000_000;
 
 /**
  * Searches for a minimal subset of a failing seed's faults that violates the same invariant, removing whole
  * fault kinds first and then single actions. Returns the best result found within `maxRuns` runs.
  */
-export function shrink(options: SeedOptions, report: SeedReport, maxRuns = defaultMaxRuns): ShrinkResult {
+export function shrinkFailingFaults(
+  options: SeedSimulationOptions,
+  report: SeedSimulationReport,
+  maxRuns = defaultMaxRuns,
+): ShrinkResult {
   const shrinker = new Shrinker({ ...options, transcript: undefined }, report, maxRuns);
   shrinker.boundByTime();
   shrinker.withoutKinds();
@@ -35,19 +42,22 @@ export function shrink(options: SeedOptions, report: SeedReport, maxRuns = defau
 }
 
 class Shrinker {
-  #options: SeedOptions;
+  #options: SeedSimulationOptions;
   readonly #maxRuns: number;
-  #report: SeedReport;
-  /** The fault kinds without scheduled actions, including Byzantine nodes and hostile clients. */
+  #report: SeedSimulationReport;
+  /**
+   * The enabled fault kinds that are not scheduled at specific times, such as message loss, Byzantine nodes
+   * and hostile clients.
+   */
   #background: ReadonlySet<FaultKind>;
-  #actions: readonly FaultAction[];
+  #actions: readonly ScheduledFault[];
   #runs = 0;
 
-  constructor(options: SeedOptions, report: SeedReport, maxRuns: number) {
+  constructor(options: SeedSimulationOptions, report: SeedSimulationReport, maxRuns: number) {
     this.#options = options;
     this.#report = report;
     this.#maxRuns = maxRuns;
-    const withActions: ReadonlySet<FaultKind> = new Set(actionKinds);
+    const withActions: ReadonlySet<FaultKind> = new Set(scheduledFaultKinds);
     this.#background = new Set([...options.faults].filter((kind) => !withActions.has(kind)));
     this.#actions = report.schedule;
   }
@@ -80,7 +90,7 @@ class Shrinker {
   }
 
   withoutActions(): void {
-    this.#actions = minimise(this.#actions, (actions) => this.#fails(this.#background, actions));
+    this.#actions = minimiseFailingInput(this.#actions, (actions) => this.#fails(this.#background, actions));
   }
 
   result(): ShrinkResult {
@@ -89,16 +99,16 @@ class Shrinker {
     return { faults, actions: this.#actions, steps, untilMs, report: this.#report, runs: this.#runs };
   }
 
-  #faults(background: ReadonlySet<FaultKind>, actions: readonly FaultAction[]): ReadonlySet<FaultKind> {
+  #faults(background: ReadonlySet<FaultKind>, actions: readonly ScheduledFault[]): ReadonlySet<FaultKind> {
     const kinds = new Set<string>([...background, ...actions.map(kindOf)]);
     return new Set([...this.#options.faults].filter((kind) => kinds.has(kind)));
   }
 
   /** Returns whether these faults alone violate the same invariant, and saves the report if so. */
-  #fails(background: ReadonlySet<FaultKind>, actions: readonly FaultAction[]): boolean {
+  #fails(background: ReadonlySet<FaultKind>, actions: readonly ScheduledFault[]): boolean {
     if (this.#runs >= this.#maxRuns) return false;
     this.#runs += 1;
-    const report = runSeed({
+    const report = runSeedSimulation({
       ...this.#options,
       faults: this.#faults(background, actions),
       actions: new Set(actions.map(({ id }) => id)),
@@ -110,6 +120,6 @@ class Shrinker {
 }
 
 /** Returns the fault kind, which is the prefix of an action's id. */
-function kindOf({ id }: FaultAction): string {
+function kindOf({ id }: ScheduledFault): string {
   return id.slice(0, id.lastIndexOf('-'));
 }

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { type AnyProtocol, type NodeId, seedRandom } from '../core/index.js';
-import { runnableProtocols } from '../manifest.js';
+import { listProtocolNames } from '../manifest.js';
 import { findProtocol } from '../registry.js';
 import { LogWorkload } from './log-workload.js';
 import { perfectNetwork } from './network.js';
-import { PayloadWorkload } from './payload-workload.js';
+import { BroadcastOrProposeWorkload } from './payload-workload.js';
 import { StablePeriod } from './stable-period.js';
-import { messageFrame, toyProtocol, withProcess } from './testing/index.js';
+import { encodeTestMessageFrame, toyProtocol, withModifiedProcess } from './testing/index.js';
 import type { Workload } from './workload-types.js';
-import { nodeIds, SimulatedCluster, simulatedRun } from './world.js';
+import { createSimulatedNodeIds, SimulatedCluster, simulatedRunId } from './world.js';
 
 const idle = {
   clients: 0,
@@ -44,7 +44,7 @@ function begin(
   isLast = false,
   createWorkload = (world: SimulatedCluster): Workload => new LogWorkload(world, idle, seedRandom(seed)),
 ) {
-  const nodes = nodeIds(5);
+  const nodes = createSimulatedNodeIds(5);
   const protocolOptions = protocol.parseOptions({});
   const diskLatencyMaxMs = 1;
   const common = { protocol, protocolOptions, voters: nodes, diskLatencyMaxMs };
@@ -64,15 +64,17 @@ function begin(
   return { world, stablePeriod, run, cuts, isOver: () => isOver };
 }
 
-describe('a stable period', () => {
+describe('a stable period, in which a quorum runs without faults to check liveness', () => {
   test('keeps a quorum fully connected and cuts other links in one or both directions', () => {
     let oneWay = 0;
     for (const seed of seeds) {
       const { world, cuts } = begin(known('raft'), seed, ['node1', 'node2']);
       const isWhole = (group: readonly NodeId[]): boolean =>
         group.every((a) => world.node(a).up && group.every((b) => world.network.isConnected(a, b)));
-      const trios = nodeIds(5).flatMap((a) =>
-        nodeIds(5).flatMap((b) => nodeIds(5).map((c) => [...new Set([a, b, c])])),
+      const trios = createSimulatedNodeIds(5).flatMap((a) =>
+        createSimulatedNodeIds(5).flatMap((b) =>
+          createSimulatedNodeIds(5).map((c) => [...new Set([a, b, c])]),
+        ),
       );
       expect(trios.some((trio) => trio.length === 3 && isWhole(trio))).toBe(true);
       oneWay += cuts.filter(([from, to]) => !world.network.isCut(to, from)).length;
@@ -80,19 +82,19 @@ describe('a stable period', () => {
     expect(oneWay).toBeGreaterThan(0);
   });
 
-  test.each(runnableProtocols('log'))(
-    '%s: ends once every member is answered, and removes its cuts',
+  test.each(listProtocolNames('log'))(
+    '%s: ends once the requests at every node of the quorum are answered, and restores the links that it cut',
     (name) => {
       const { world, run } = begin(known(name), 3, ['node4'], true);
       expect(run()).toBe(true);
       expect(world.violation).toBeNull();
-      for (const from of nodeIds(5))
-        for (const to of nodeIds(5)) expect(world.network.isCut(from, to)).toBe(false);
+      for (const from of createSimulatedNodeIds(5))
+        for (const to of createSimulatedNodeIds(5)) expect(world.network.isCut(from, to)).toBe(false);
     },
   );
 
   test('reports a progress violation if the quorum never answers', () => {
-    const mute = withProcess(known('raft'), 'server', (server) => ({
+    const mute = withModifiedProcess(known('raft'), 'server', (server) => ({
       step: (state, event) => server.step(state, event).filter(({ type }) => type !== 'commit'),
     }));
     const { world, run, isOver } = begin(mute, 1);
@@ -103,11 +105,11 @@ describe('a stable period', () => {
   });
 
   test('reports a validity violation if a node accepts broadcasts but never sends them', () => {
-    const selfish = withProcess(known('best-effort'), 'server', (server) => ({
+    const selfish = withModifiedProcess(known('best-effort'), 'server', (server) => ({
       step: (state, event) => server.step(state, event).filter(({ type }) => type !== 'send'),
     }));
     const payloads = (world: SimulatedCluster): Workload =>
-      new PayloadWorkload(world, idle, seedRandom(1), { kind: 'broadcast', fromMs: 0 });
+      new BroadcastOrProposeWorkload(world, idle, seedRandom(1), { kind: 'broadcast', fromMs: 0 });
     const { world, run } = begin(selfish, 1, [], true, payloads);
     expect(run()).toBe(false);
     expect(world.violation?.invariant).toBe('validity');
@@ -115,7 +117,7 @@ describe('a stable period', () => {
 
   test('reports a violation if idle nodes exchange messages endlessly', () => {
     const { world, run } = begin(toyProtocol, 1, [], true, () => noOpWorkload);
-    const echo = messageFrame({ type: 'echo', left: 1e6 }, 'server', simulatedRun);
+    const echo = encodeTestMessageFrame({ type: 'echo', left: 1e6 }, 'server', simulatedRunId);
     for (const atMs of [50, 51, 52])
       world.scheduler.schedule(atMs, () => world.node('node1').receive('node2', echo));
     expect(run()).toBe(false);
@@ -126,7 +128,11 @@ describe('a stable period', () => {
     const protocol = known('raft');
     const { world } = begin(protocol, 1);
     for (const id of ['node1', 'node2', 'node3']) world.remove(world.node(id), false);
-    const rest = { protocolOptions: protocol.parseOptions({}), voters: nodeIds(5), diskLatencyMaxMs: 1 };
+    const rest = {
+      protocolOptions: protocol.parseOptions({}),
+      voters: createSimulatedNodeIds(5),
+      diskLatencyMaxMs: 1,
+    };
     const workload = new LogWorkload(world, idle, seedRandom(1));
     expect(
       StablePeriod.begin({

@@ -1,10 +1,10 @@
 import {
   type AnyProtocol,
-  crashesTolerated,
   type LinkAssumptions,
+  maxToleratedCrashes,
   type NodeId,
-  nextChance,
-  pick,
+  nextBoolean,
+  pickRandom,
   type RandomState,
   seedRandom,
   shuffled,
@@ -16,22 +16,34 @@ import { sampleUniform } from './sampling.js';
 import type { Workload } from './workload-types.js';
 import type { SimulatedCluster } from './world.js';
 
-/** Time within which every member must get its answers. Enough for many elections with any options. */
+/**
+ * Time within which the test requests at every node of the connected quorum must be answered. Enough for many
+ * elections with any options.
+ */
 const answerWithinMs = 30_000;
 /**
- * Longer deadline for a cluster that is working off a backlog at more than one entry per second, not counting
- * entries that open an epoch.
+ * The longer deadline for answering test requests that applies while the cluster is working through a
+ * backlog, which means applying more than one entry per second.
  */
 const backlogWithinMs = 150_000;
-/** Deadline for broadcast protocols, some of which retry only after a minute or more. */
+/**
+ * Time within which a broadcast protocol must deliver its messages. It is long because some protocols retry
+ * only after a minute or more.
+ */
 const arriveWithinMs = 300_000;
 const pollIntervalMs = 20;
 /** Time after which leadership is assumed to be stable. */
 const settledMs = 3_000;
-/** Idle traffic is counted in windows of this length until it is low enough. */
+/**
+ * Length of the windows in which the messages of an idle cluster are counted, to check that its traffic dies
+ * down.
+ */
 const countingWindowMs = 300;
 const quietWithinMs = 10_000;
-/** Messages allowed per link and window in addition to four per heartbeat, to cover votes and retries. */
+/**
+ * Number of messages that an idle cluster may send on one link in one counting window, to cover votes and
+ * retries. Four more are allowed for each heartbeat.
+ */
 const maxIdleMessages = 60;
 
 /** The link assumptions used for a protocol that declares none. */
@@ -50,7 +62,10 @@ export type StablePeriodOptions = {
   readonly voters: readonly NodeId[];
   readonly diskLatencyMaxMs: number;
   readonly seed: number;
-  /** Whether the workload has stopped. If so, the period also checks that the nodes become quiescent. */
+  /**
+   * Whether this is the final period, after the workload has stopped. If so, it also checks that the idle
+   * nodes' traffic dies down.
+   */
   readonly isLast: boolean;
   readonly ended: () => void;
 };
@@ -111,7 +126,10 @@ export class StablePeriod {
     return this.#options.world.nodes.filter(({ id }) => this.#members.has(id));
   }
 
-  /** The highest applied index minus the epoch, so that constant leader changes do not count as progress. */
+  /**
+   * A measure of the cluster's progress: the highest value of applied index minus epoch on any node. The
+   * epoch is subtracted so that the entries added by constant leader changes do not count.
+   */
   get #progress(): number {
     const { world } = this.#options;
     const done = this.#nodes().map(({ id }) => {
@@ -152,8 +170,8 @@ export class StablePeriod {
   }
 
   /**
-   * Returns whether the leader has a quorum of its own but cannot reach this member, which then need not be
-   * answered.
+   * Returns whether a leader is connected to a quorum but cannot reach `member`. In that case, requests at
+   * `member` need not be answered.
    */
   #isCutOffFromWorkingLeader(member: NodeId): boolean {
     const { network, nodes, leader } = this.#options.world;
@@ -196,7 +214,11 @@ export class StablePeriod {
         if (scheduler.nowMs < untilMs) return count(sent);
         const [link, frames] = busy;
         const reason = `${frames - (before.get(link) ?? 0)} messages from ${link} in ${countingWindowMs} ms, still after ${quietWithinMs} ms without any request`;
-        this.#options.world.reportViolation({ invariant: 'quiescence', node: link.split(' ')[0] ?? link, reason });
+        this.#options.world.reportViolation({
+          invariant: 'quiescence',
+          node: link.split(' ')[0] ?? link,
+          reason,
+        });
         this.#end();
       });
     };
@@ -242,30 +264,31 @@ function hasQuorums(
     return [seen?.voters ?? voters, seen?.incoming ?? []].every((group) => {
       const { length } = group;
       if (length === 0) return true;
-      const tolerated = protocol.faultModel.maxCrashes?.(length, protocolOptions) ?? crashesTolerated(length);
+      const tolerated =
+        protocol.faultModel.maxCrashes?.(length, protocolOptions) ?? maxToleratedCrashes(length);
       return group.filter((voter) => nodes.has(voter)).length >= length - tolerated;
     });
   });
 }
 
 /**
- * Samples a quorum of correct nodes, sometimes with extra members. Broadcast protocols usually get extras,
- * because their quorum is a single node.
+ * Randomly selects the nodes that stay fully connected: a quorum of correct nodes, and sometimes more.
+ * Broadcast protocols usually get more, because their quorum is a single node.
  */
 function sampleMembers(options: StablePeriodOptions, random: RandomState): ReadonlySet<NodeId> | null {
   const { remaining, correctNodes: correct } = options.world;
   const members = new Set<NodeId>();
   const moreChance = options.protocol.kind === 'broadcast' ? 0.8 : 0.2;
   for (const node of shuffled(random, remaining)) {
-    if (hasQuorums(options, members) && !nextChance(random, moreChance)) break;
+    if (hasQuorums(options, members) && !nextBoolean(random, moreChance)) break;
     if (correct.includes(node)) members.add(node.id);
   }
   return members.size > 0 && hasQuorums(options, members) ? members : null;
 }
 
 /**
- * Samples directed cuts among the links that do not join two members, sometimes only among those of one
- * member.
+ * Randomly selects directed links to cut, never between two nodes of the connected quorum. Sometimes only the
+ * links of one of those nodes are candidates.
  */
 function sampleCuts(
   random: RandomState,
@@ -273,14 +296,15 @@ function sampleCuts(
   members: ReadonlySet<NodeId>,
   { toleratesPartialConnectivity }: LinkAssumptions,
 ): readonly DirectedLink[] {
-  const chance = toleratesPartialConnectivity ? pick(random, [0.2, 0.5, 0.8, 1]) : 1;
+  const chance = toleratesPartialConnectivity ? pickRandom(random, [0.2, 0.5, 0.8, 1]) : 1;
   // Elections tend to go wrong when one node reaches the others but not the leader.
-  const single = toleratesPartialConnectivity && nextChance(random, 0.4) ? pick(random, [...members]) : null;
+  const single =
+    toleratesPartialConnectivity && nextBoolean(random, 0.4) ? pickRandom(random, [...members]) : null;
   return nodes.flatMap(({ id: from }) =>
     nodes.flatMap(({ id: to }): readonly DirectedLink[] => {
       const isOther = single !== null && from !== single && to !== single;
       const isSpared = from === to || isOther || (members.has(from) && members.has(to));
-      return !isSpared && nextChance(random, chance) ? [[from, to]] : [];
+      return !isSpared && nextBoolean(random, chance) ? [[from, to]] : [];
     }),
   );
 }

@@ -1,13 +1,13 @@
 import process from 'node:process';
 import { describe, expect, test } from 'vitest';
-import { checkLinearizability, type OperationLine } from '../check/index.js';
+import { checkLinearizability, type HistoryLine } from '../check/index.js';
 import { multiPaxos } from '../consensus/multi-paxos/index.js';
 import { raft } from '../consensus/raft/index.js';
 import type { AnyProtocol } from '../core/index.js';
-import { type BasicCommand, decodeResult, encodeOperation, type Json } from '../store/index.js';
+import { type BasicStoreCommand, decodeResult, encodeOperation, type Json } from '../store/index.js';
 import { perfectNetwork } from './network.js';
 import type { VirtualNode } from './node.js';
-import { nodeIds, SimulatedCluster, simulatedRun } from './world.js';
+import { createSimulatedNodeIds, SimulatedCluster, simulatedRunId } from './world.js';
 
 const path = '/lunch';
 const seeds = process.env['QUORATE_FULL'] === '1' ? 10 : 3;
@@ -17,7 +17,7 @@ const seeds = process.env['QUORATE_FULL'] === '1' ? 10 : 3;
  * keeps reading at the holder.
  */
 function runScenario(protocol: AnyProtocol, seed: number, rate: number): 'stale' | 'fresh' {
-  const nodes = nodeIds(5);
+  const nodes = createSimulatedNodeIds(5);
   const world = new SimulatedCluster({
     protocol,
     nodes,
@@ -29,10 +29,10 @@ function runScenario(protocol: AnyProtocol, seed: number, rate: number): 'stale'
     transcript: null,
     respectsClockBound: false,
   });
-  const lines: OperationLine[] = [];
+  const lines: HistoryLine[] = [];
   const ask = (
     node: VirtualNode,
-    command: BasicCommand,
+    command: BasicStoreCommand,
     value: Json,
     answered = (): void => undefined,
   ): void => {
@@ -40,7 +40,7 @@ function runScenario(protocol: AnyProtocol, seed: number, rate: number): 'stale'
     const about = { op, process: node.id, f: command.op, key: path } as const;
     lines.push({ ...about, type: 'invoke', value, timeMs: world.scheduler.nowMs });
     const kind = command.op === 'get' ? 'read' : 'propose';
-    node.request(kind, encodeOperation(command), simulatedRun, (answer) => {
+    node.request(kind, encodeOperation(command), simulatedRunId, (answer) => {
       const timeMs = world.scheduler.nowMs;
       if (!answer.ok) return void lines.push({ ...about, type: 'info', value, timeMs });
       const result = decodeResult(answer.result);
@@ -79,11 +79,11 @@ describe.each([multiPaxos, raft])('$name: reads at an isolated lease holder', (p
       (found) => found === 'stale',
     ).length;
 
-  test('are stale, and detected as such, if its clock is ten times too slow', () => {
+  test("are stale, and detected as stale, if the lease holder's clock is ten times too slow", () => {
     expect(stale(0.1)).toBeGreaterThanOrEqual(0.9 * seeds);
   });
 
-  test('are never stale while its clock stays within the bound', () => {
+  test("are never stale while the lease holder's clock stays within the drift bound", () => {
     expect(stale(1 / 2)).toBe(0);
   });
 });

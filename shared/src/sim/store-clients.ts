@@ -1,7 +1,7 @@
-import type { OperationLine } from '../check/index.js';
-import { nextChance, nextInt, pick, type RandomState } from '../core/index.js';
+import type { HistoryLine } from '../check/index.js';
+import { nextBoolean, nextInt, pickRandom, type RandomState } from '../core/index.js';
 import {
-  type BasicCommand,
+  type BasicStoreCommand,
   CommandError,
   type CommandResult,
   decodeResult,
@@ -11,15 +11,18 @@ import {
 import { WireError } from '../wire/index.js';
 import type { VirtualNode } from './node.js';
 import { sampleExponential } from './sampling.js';
-import type { SwarmPlan } from './swarm.js';
-import { type SimulatedCluster, simulatedRun } from './world.js';
+import type { SwarmTestPlan } from './swarm.js';
+import { type SimulatedCluster, simulatedRunId } from './world.js';
 
 /**
  * Clients move to new keys after about this many operations, because checking one key's history can take
  * quadratic time or worse.
  */
 const operationsPerKey = 50;
-/** Lists use their own frequently changing paths, because a list merges all keys below it into one check. */
+/**
+ * Probability that an operation uses the paths reserved for testing `list`. They are separate and change
+ * often, because a `list` forces the linearizability checker to check all keys below it together.
+ */
 const listedChance = 0.1;
 const operationsPerList = 80;
 /** Probability of a `sync`, in runs where reads may be stale. */
@@ -27,14 +30,14 @@ const syncChance = 0.1;
 /** Number of most recently written paths that are read back at the end. */
 const maxReadBackPaths = 40;
 
-export type ClientLoad = Omit<SwarmPlan, 'network' | 'diskLatencyMaxMs'>;
+export type ClientLoad = Omit<SwarmTestPlan, 'network' | 'diskLatencyMaxMs'>;
 
 /**
  * Simulates store clients that submit one command at a time, at their own or a random node, and record the
  * history of requests and results.
  */
 export class StoreClients {
-  readonly lines: OperationLine[] = [];
+  readonly lines: HistoryLine[] = [];
   readonly #world: SimulatedCluster;
   readonly #plan: ClientLoad;
   readonly #random: RandomState;
@@ -100,7 +103,7 @@ export class StoreClients {
     predicate: (paths: readonly string[]) => boolean,
     done: () => void,
   ): void {
-    node.request('propose', encodeOperation({ op: 'list', path }), simulatedRun, (answer) => {
+    node.request('propose', encodeOperation({ op: 'list', path }), simulatedRunId, (answer) => {
       const result = answer.ok ? resultIn(answer.result) : null;
       if (result?.ok && result.op === 'list' && predicate(result.paths)) return done();
       this.#world.scheduler.schedule(200, () => this.listUntil(node, path, predicate, done));
@@ -110,7 +113,7 @@ export class StoreClients {
   /** Retries a command until it has a result or `isWanted` returns false. */
   #submitUntilAnswered(
     node: VirtualNode,
-    command: BasicCommand,
+    command: BasicStoreCommand,
     done: () => void,
     isWanted = (): boolean => true,
   ): void {
@@ -125,7 +128,7 @@ export class StoreClients {
   }
 
   /** Gives a retried write a new value, because the outcome of the earlier attempt is unknown. */
-  #withFreshValue(command: BasicCommand): BasicCommand {
+  #withFreshValue(command: BasicStoreCommand): BasicStoreCommand {
     return command.op === 'put' ? { ...command, value: this.#nextValue++ } : command;
   }
 
@@ -162,15 +165,15 @@ export class StoreClients {
     if (candidates.length === 0) return null;
     const home = nodes[client % nodes.length];
     const isHome = this.#plan.usesHomeNode && home !== undefined && candidates.includes(home);
-    return isHome ? home : pick(this.#random, candidates);
+    return isHome ? home : pickRandom(this.#random, candidates);
   }
 
-  #sampleCommand(): BasicCommand {
+  #sampleCommand(): BasicStoreCommand {
     const path = this.#samplePath();
-    if (this.#world.consistencyChecker !== null && nextChance(this.#random, syncChance))
+    if (this.#world.consistencyChecker !== null && nextBoolean(this.#random, syncChance))
       return { op: 'sync', path: '/' };
-    if (nextChance(this.#random, listedChance)) return this.#sampleListOperation();
-    if (nextChance(this.#random, this.#plan.readChance)) return { op: 'get', path };
+    if (nextBoolean(this.#random, listedChance)) return this.#sampleListOperation();
+    if (nextBoolean(this.#random, this.#plan.readChance)) return { op: 'get', path };
     const value = this.#nextValue++;
     switch (nextInt(this.#random, 0, 5)) {
       case 0:
@@ -185,11 +188,11 @@ export class StoreClients {
   }
 
   /** Returns a read of the most recently written path, which is the most likely to expose a stale read. */
-  #getNewest(): BasicCommand {
+  #getNewest(): BasicStoreCommand {
     return { op: 'get', path: [...this.#changed].at(-1) ?? this.#samplePath() };
   }
 
-  #sampleGet(): BasicCommand {
+  #sampleGet(): BasicStoreCommand {
     return { op: 'get', path: this.#samplePath() };
   }
 
@@ -198,7 +201,7 @@ export class StoreClients {
     return `/e${era}/k${nextInt(this.#random, 1, this.#plan.keys)}`;
   }
 
-  #sampleListOperation(): BasicCommand {
+  #sampleListOperation(): BasicStoreCommand {
     const parent = `/l${Math.floor(this.#nextOp / operationsPerList)}`;
     const path = `${parent}/k${nextInt(this.#random, 1, 3)}`;
     switch (nextInt(this.#random, 0, 3)) {
@@ -211,12 +214,12 @@ export class StoreClients {
     }
   }
 
-  #submit(node: VirtualNode, command: BasicCommand, done: (ok: boolean) => void): void {
+  #submit(node: VirtualNode, command: BasicStoreCommand, done: (ok: boolean) => void): void {
     const op = this.#nextOp++;
     const what = `${command.op} ${command.path} (operation ${op})`;
     const written =
       command.op === 'put' ? command.value : command.op === 'cas' ? [command.from, command.to] : null;
-    const line = (type: OperationLine['type'], value: OperationLine['value']): void => {
+    const line = (type: HistoryLine['type'], value: HistoryLine['value']): void => {
       this.#log(node, `${type} of ${what}: ${JSON.stringify(value)}`);
       this.lines.push({
         op,
@@ -235,7 +238,7 @@ export class StoreClients {
     if (!isReadCommand(command)) this.#noteChanged(command.path);
     const checkAnswer = this.#world.consistencyChecker?.onRequest(node.id, command);
     const kind = isReadCommand(command) ? 'read' : 'propose';
-    node.request(kind, encodeOperation(command), simulatedRun, (answer) => {
+    node.request(kind, encodeOperation(command), simulatedRunId, (answer) => {
       if (!answer.ok) {
         line('info', written);
         return done(false);
@@ -252,7 +255,11 @@ export class StoreClients {
       }
       const reason = checkAnswer?.(result, answer.result) ?? null;
       if (reason !== null)
-        this.#world.reportViolation({ invariant: 'sequential-consistency', node: node.id, reason: `${what} ${reason}` });
+        this.#world.reportViolation({
+          invariant: 'sequential-consistency',
+          node: node.id,
+          reason: `${what} ${reason}`,
+        });
       // A `full` result does not reveal whether the command's condition held.
       if (!result.ok) line(result.reason === 'full' ? 'info' : 'fail', written);
       else if (result.op === 'get') line('ok', result.value);

@@ -1,6 +1,9 @@
 import type { NodeId, ProcessEvent, Violation } from '../core/index.js';
 
-/** Checks the `equal-stores` invariant: nodes that have applied the same log prefix have the same store digest. */
+/**
+ * Checks the `equal-stores` invariant: nodes that have applied the same log prefix have the same store
+ * digest.
+ */
 export class StoreDigestChecker {
   /** The digest that was first reported for each applied index. */
   readonly #digests = new Map<number, string>();

@@ -1,5 +1,5 @@
-import { nextChance, nextFloat, nextInt, type RandomState, seedRandom } from '../core/index.js';
-import type { BackgroundKind, FaultKind } from './fault-kinds.js';
+import { nextBoolean, nextFloat, nextInt, type RandomState, seedRandom } from '../core/index.js';
+import type { BackgroundFaultKind, FaultKind } from './fault-kinds.js';
 import { type NetworkConditions, perfectNetwork } from './network.js';
 import { sampleFaultIntensity, sampleUniform } from './sampling.js';
 
@@ -7,7 +7,7 @@ import { sampleFaultIntensity, sampleUniform } from './sampling.js';
  * A seed's background faults and client load. Each fault kind is randomly on or off and has a random strength
  * (swarm testing), so that seeds vary more than runs of one fixed mixture would.
  */
-export type SwarmPlan = {
+export type SwarmTestPlan = {
   readonly network: NetworkConditions;
   readonly diskLatencyMaxMs: number;
   readonly clients: number;
@@ -20,28 +20,28 @@ export type SwarmPlan = {
    */
   readonly usesHomeNode: boolean;
   /**
-   * Number of read-only clients. They target self-declared leaders, the oldest first, because a deposed
-   * leader's answers would otherwise rarely be seen. The other clients then write elsewhere.
+   * Number of read-only clients. They read from nodes that consider themselves leader, lowest epoch first, so
+   * that a deposed leader's stale answers are observed. The other clients then write at other nodes.
    */
   readonly readers: number;
   readonly readerThinkMs: number;
 };
 
 /**
- * Samples a seed's plan from the allowed fault kinds. Uses the ranges of TigerBeetle's VOPR where it has
- * them.
+ * Randomly selects a seed's probabilistic faults and client load from the allowed fault kinds. Where
+ * possible, the parameter ranges are those of TigerBeetle's simulator (VOPR).
  */
-export function sampleSwarmPlan(seed: number, allowed: ReadonlySet<FaultKind>): SwarmPlan {
+export function sampleSwarmTestPlan(seed: number, allowed: ReadonlySet<FaultKind>): SwarmTestPlan {
   const intensity = sampleFaultIntensity(seed);
   // Each kind has its own generator, so that disabling one does not change the others.
   const strength = (
-    kind: BackgroundKind,
+    kind: BackgroundFaultKind,
     chance: number,
     sample: (random: RandomState) => number,
     none: number,
   ): number => {
     const random = seedRandom(seed, `swarm ${kind}`);
-    return nextChance(random, chance * intensity) && allowed.has(kind) ? sample(random) : none;
+    return nextBoolean(random, chance * intensity) && allowed.has(kind) ? sample(random) : none;
   };
   const random = seedRandom(seed, 'swarm workload');
   return {
@@ -58,17 +58,17 @@ export function sampleSwarmPlan(seed: number, allowed: ReadonlySet<FaultKind>): 
 }
 
 /**
- * Samples the client load. Half of the loads have dedicated readers, other clients that mostly write, and few
- * keys.
+ * Randomly selects the client load. In half of the runs, some clients only read, the others mostly write, and
+ * all share a few keys.
  */
-function sampleLoad(random: RandomState): Omit<SwarmPlan, 'network' | 'diskLatencyMaxMs'> {
-  const hasReaders = nextChance(random, 0.5);
+function sampleLoad(random: RandomState): Omit<SwarmTestPlan, 'network' | 'diskLatencyMaxMs'> {
+  const hasReaders = nextBoolean(random, 0.5);
   return {
     clients: nextInt(random, 1, 4),
     keys: nextInt(random, 1, hasReaders ? 2 : 5),
     thinkMs: nextFloat(random) * (hasReaders ? 40 : 100),
     readChance: hasReaders ? 0.1 : sampleUniform(random, 0.1, 0.7),
-    usesHomeNode: nextChance(random, 0.5),
+    usesHomeNode: nextBoolean(random, 0.5),
     readers: hasReaders ? nextInt(random, 1, 3) : 0,
     readerThinkMs: sampleUniform(random, 5, 80),
   };

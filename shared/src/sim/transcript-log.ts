@@ -1,6 +1,6 @@
 import type { AnyProtocol } from '../core/index.js';
 import { decodeFrame } from '../wire/index.js';
-import { formatTranscriptLine, messageText } from './transcript.js';
+import { formatTranscriptLine, formatTranscriptMessage } from './transcript.js';
 
 /** Number of lines retained per run. Longer transcripts lose their oldest lines. */
 const maxLines = 500_000;
@@ -34,8 +34,8 @@ export class TranscriptLog {
 }
 
 /** Describes a frame: its message, or its kind if it is not a message. */
-export function frameText(protocol: AnyProtocol, bytes: Uint8Array): string {
+export function describeFrameForTranscript(protocol: AnyProtocol, bytes: Uint8Array): string {
   const frame = decodeFrame(bytes);
   if (frame.kind !== 'message') return frame.kind;
-  return messageText(protocol.describe(protocol.parseMessage(frame.body, frame.to)));
+  return formatTranscriptMessage(protocol.describe(protocol.parseMessage(frame.body, frame.to)));
 }

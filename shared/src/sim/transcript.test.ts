@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import type { TraceBody, TraceEvent } from '../trace/index.js';
-import { messageText, transcriptLine, transcriptText } from './transcript.js';
+import type { TraceEvent, TraceEventBody } from '../trace/index.js';
+import { describeTraceEventBody, formatTraceEventLine, formatTranscriptMessage } from './transcript.js';
 
-function traced(body: TraceBody, at: Partial<TraceEvent> = {}): TraceEvent {
+function traced(body: TraceEventBody, at: Partial<TraceEvent> = {}): TraceEvent {
   const stamp = {
     node: 'node1',
     incarnation: 1,
@@ -26,18 +26,20 @@ const info = {
 
 describe('simulator transcripts', () => {
   test('formats an event with its machine time, node and description', () => {
-    const line = transcriptLine(traced({ type: 'sent', message: 'node1:1:7', to: 'node2', info, bytes: 60 }));
+    const line = formatTraceEventLine(
+      traced({ type: 'sent', message: 'node1:1:7', to: 'node2', info, bytes: 60 }),
+    );
     expect(line).toBe(
       '    12.500  node1         sends AppendEntries(epoch=3 entries=2 prevLogIndex=4 leaderCommit=0) to node2',
     );
   });
 
-  test("labels a client's events with the instance name", () => {
-    const line = transcriptLine(traced({ type: 'timerFired', timer: 'retry' }, { instance: 'client' }));
+  test("labels the events of a node's client process with that process's name", () => {
+    const line = formatTraceEventLine(traced({ type: 'timerFired', timer: 'retry' }, { instance: 'client' }));
     expect(line).toBe('    12.500  node1/client  timer retry fires');
   });
 
-  test('omits keyframes', () => {
+  test("omits keyframes, the events that hold a node's full state", () => {
     const observation = null;
     const keyframe = {
       type: 'keyframe',
@@ -47,10 +49,10 @@ describe('simulator transcripts', () => {
       timeScale: 1,
       paused: false,
     } as const;
-    expect(transcriptLine(traced(keyframe))).toBeNull();
+    expect(formatTraceEventLine(traced(keyframe))).toBeNull();
   });
 
-  test.each<[TraceBody, string]>([
+  test.each<[TraceEventBody, string]>([
     [
       { type: 'delivered', message: 'node2:1:1', from: 'node2', info: { ...info, entries: 0, summary: {} } },
       'receives AppendEntries(epoch=3) from node2',
@@ -80,14 +82,20 @@ describe('simulator transcripts', () => {
     [{ type: 'peer', peer: 'node2', up: false }, 'link to node2 is down'],
     [{ type: 'pace', timeScale: 1, paused: true }, 'is paused'],
     [{ type: 'gap', missing: 7, reports: 0 }, '(7 events omitted, 0 of them reports)'],
-  ])('describes %j', (body, text) => {
-    expect(transcriptText(body)).toBe(text);
+  ])('formats the trace event %j as readable text', (body, text) => {
+    expect(describeTraceEventBody(body)).toBe(text);
   });
 
-  test("includes a message's answer and omits empty brackets", () => {
+  test("shows a reply's answer in brackets after the message kind, and no brackets for a message without details", () => {
     expect(
-      messageText({ kind: 'RequestVoteResponse', epoch: 2, entries: 0, answer: 'no', summary: {} }),
+      formatTranscriptMessage({
+        kind: 'RequestVoteResponse',
+        epoch: 2,
+        entries: 0,
+        answer: 'no',
+        summary: {},
+      }),
     ).toBe('RequestVoteResponse(epoch=2 no)');
-    expect(messageText({ kind: 'Hello', epoch: 0, entries: 0, summary: {} })).toBe('Hello');
+    expect(formatTranscriptMessage({ kind: 'Hello', epoch: 0, entries: 0, summary: {} })).toBe('Hello');
   });
 });

@@ -1,12 +1,17 @@
-import { formatBroadcastId, type MessageInfo, type NodeId, serverInstance } from '../core/index.js';
-import type { TraceBody, TraceEvent } from '../trace/index.js';
+import {
+  formatBroadcastId,
+  type MessageDisplayInfo,
+  type NodeId,
+  serverInstanceName,
+} from '../core/index.js';
+import type { TraceEvent, TraceEventBody } from '../trace/index.js';
 
 /**
  * Formats a trace event as a transcript line with its time in ms, node and description. Returns null for
  * state dumps and redundant events.
  */
-export function transcriptLine(event: TraceEvent): string | null {
-  const text = transcriptText(event);
+export function formatTraceEventLine(event: TraceEvent): string | null {
+  const text = describeTraceEventBody(event);
   return text === null ? null : formatTranscriptLine(event.wallMs, nameOf(event.node, event.instance), text);
 }
 
@@ -16,12 +21,12 @@ export function formatTranscriptLine(atMs: number, who: string, text: string): s
 }
 
 /** Describes a trace event without its node and time. Returns null for events that transcripts omit. */
-export function transcriptText(event: TraceBody): string | null {
+export function describeTraceEventBody(event: TraceEventBody): string | null {
   switch (event.type) {
     case 'sent':
-      return `sends ${messageText(event.info)} to ${event.to}`;
+      return `sends ${formatTranscriptMessage(event.info)} to ${event.to}`;
     case 'delivered':
-      return `receives ${messageText(event.info)} from ${event.from}`;
+      return `receives ${formatTranscriptMessage(event.info)} from ${event.from}`;
     case 'lost':
       return `message ${event.message} from ${event.from} to ${event.to} is lost: ${event.reason}`;
     case 'faultApplied':
@@ -51,7 +56,13 @@ export function transcriptText(event: TraceBody): string | null {
  * Formats a message for a transcript: its kind, followed in brackets by its epoch, entry count, answer and
  * summary.
  */
-export function messageText({ kind, epoch, entries, answer, summary }: MessageInfo): string {
+export function formatTranscriptMessage({
+  kind,
+  epoch,
+  entries,
+  answer,
+  summary,
+}: MessageDisplayInfo): string {
   const parts = [
     ...(epoch === 0 ? [] : [`epoch=${epoch}`]),
     ...(entries === 0 ? [] : [`entries=${entries}`]),
@@ -62,26 +73,26 @@ export function messageText({ kind, epoch, entries, answer, summary }: MessageIn
 }
 
 function nameOf(node: NodeId, instance: string): string {
-  if (instance === serverInstance || instance === '') return node;
+  if (instance === serverInstanceName || instance === '') return node;
   return `${node}/${instance}`;
 }
 
-function deliveryText(event: Extract<TraceBody, { type: 'delivery' }>): string {
+function deliveryText(event: Extract<TraceEventBody, { type: 'delivery' }>): string {
   const when = event.isRecovered ? 'delivered in an earlier incarnation' : 'delivers';
   return `${when} ${formatBroadcastId(event)}, ${event.bytes} bytes: ${event.preview}`;
 }
 
-function roleText({ role, epoch, leader }: Extract<TraceBody, { type: 'role' }>): string {
+function roleText({ role, epoch, leader }: Extract<TraceEventBody, { type: 'role' }>): string {
   return `is ${role} in epoch ${epoch}, ${leader === null ? 'knows no leader' : `led by ${leader}`}`;
 }
 
-function snapshotText({ phase, index, peer, bytes }: Extract<TraceBody, { type: 'snapshot' }>): string {
+function snapshotText({ phase, index, peer, bytes }: Extract<TraceEventBody, { type: 'snapshot' }>): string {
   const upTo = index === 0 ? '' : ` up to ${index}`;
   const who = peer === null ? '' : phase === 'receiving' ? ` from ${peer}` : ` to ${peer}`;
   return `snapshot${upTo} ${phase}${who}, ${bytes} bytes`;
 }
 
-function lifecycleText(event: TraceBody): string | null {
+function lifecycleText(event: TraceEventBody): string | null {
   switch (event.type) {
     case 'started':
       return event.recovered ? 'recovers from its disk' : 'starts with an empty disk';

@@ -1,4 +1,4 @@
-import type { FaultAction } from './actions.js';
+import type { ScheduledFault } from './actions.js';
 import type { FaultBudget } from './budget.js';
 import type { VirtualNode } from './node.js';
 
@@ -46,9 +46,9 @@ export interface Workload {
    * Runs the healed simulation until its liveness properties hold or time out, and returns the outcome.
    * `done` lists the faults that were injected.
    */
-  check(budget: FaultBudget, done: readonly FaultAction[]): SeedOutcome;
+  check(budget: FaultBudget, done: readonly ScheduledFault[]): SeedOutcome;
 }
 
-export function violated(invariant: string, reason: string): SeedOutcome {
+export function createViolationOutcome(invariant: string, reason: string): SeedOutcome {
   return { verdict: 'violated', invariant, reason };
 }

@@ -10,26 +10,26 @@ import {
   type ProcessEvent,
   type RandomState,
   seedRandom,
-  serverInstance,
+  serverInstanceName,
   type Violation,
 } from '../core/index.js';
 import type { EquivocationProof } from '../runtime/index.js';
 import type { TraceEvent } from '../trace/index.js';
-import { type FaultAction, formatFaultAction } from './actions.js';
+import { formatScheduledFault, type ScheduledFault } from './actions.js';
 import { type ByzantineNodes, noByzantineNodes } from './byzantine-nodes.js';
-import { SequentialConsistencyChecker } from './sequential-consistency.js';
 import { DurabilityChecker } from './durability.js';
 import { VirtualLinks } from './links.js';
 import { type NetworkConditions, VirtualNetwork } from './network.js';
-import { connectTimeoutMs, simulatedRunSpec, VirtualNode, type VirtualNodeOptions } from './node.js';
+import { connectTimeoutMs, createSimulatedRunSpec, VirtualNode, type VirtualNodeOptions } from './node.js';
 import type { DirectedLink } from './partitions.js';
-import { ReadChecker } from './read-checker.js';
+import { LinearizableReadChecker } from './read-checker.js';
 import { Scheduler } from './scheduler.js';
+import { SequentialConsistencyChecker } from './sequential-consistency.js';
 import { StoreDigestChecker } from './store-digests.js';
 import { TraceHash } from './trace-hash.js';
-import { transcriptLine } from './transcript.js';
-import { frameText, type TranscriptLog } from './transcript-log.js';
-import { type SeedOutcome, violated } from './workload-types.js';
+import { formatTraceEventLine } from './transcript.js';
+import { describeFrameForTranscript, type TranscriptLog } from './transcript-log.js';
+import { createViolationOutcome, type SeedOutcome } from './workload-types.js';
 
 export type SimulatedClusterOptions = {
   readonly protocol: AnyProtocol;
@@ -42,13 +42,15 @@ export type SimulatedClusterOptions = {
   readonly protocolOptions: unknown;
   /** Receives the run's human-readable transcript. Null disables it. */
   readonly transcript: TranscriptLog | null;
-  /** Also receives the runtimes' trace events. */
+  /** An optional listener for the trace events that the nodes emit. */
   readonly onTrace?: ((events: readonly TraceEvent[], world: SimulatedCluster) => void) | undefined;
   /** The Byzantine nodes. By default there are none. */
   readonly byzantineNodes?: ByzantineNodes;
   /** Whether a hostile client sends frames to the nodes. */
   readonly expectsHostileFrames?: boolean;
-  /** False if clock faults may exceed the protocol's bound, in which case reads may be stale. */
+  /**
+   * False if clock faults may exceed the drift that the protocol assumes, in which case reads may be stale.
+   */
   readonly respectsClockBound?: boolean;
   /**
    * If set, the run continues after other violations until one of these invariants is violated. Otherwise it
@@ -57,15 +59,24 @@ export type SimulatedClusterOptions = {
   readonly stopOnInvariants?: ReadonlySet<string> | null;
 };
 
-export const simulatedRun = 'sim';
+export const simulatedRunId = 'sim';
 
-/** One node in this many has connection attempts that fail immediately. */
+/**
+ * On one in this many nodes, connection attempts to an unreachable peer fail immediately instead of timing
+ * out.
+ */
 const failFastOneIn = 4;
 
-/** Larger than any node count, so that a guest's seed differs from every node's. */
+/**
+ * Offset added to the random seed of a client-only node. It is larger than any node count, so that the seed
+ * differs from every other node's.
+ */
 const guestSeedOffset = 100;
 
-/** Limits for `drainTraces`: the number of events and (below) the virtual time. */
+/**
+ * Maximum number of events that `drainTraces` simulates after the end of a run to collect the last trace
+ * events.
+ */
 const maxDrainEvents = 10_000;
 const drainMs = 100;
 
@@ -73,7 +84,7 @@ const drainMs = 100;
 export type SimulationViolation = Violation & { readonly atMs: number; readonly step: number };
 
 /** Returns the ids of a simulation's nodes: node1, node2 and so on. */
-export function nodeIds(count: number): NodeId[] {
+export function createSimulatedNodeIds(count: number): NodeId[] {
   return Array.from({ length: count }, (_, i) => `node${i + 1}`);
 }
 
@@ -88,7 +99,7 @@ export class SimulatedCluster {
   readonly consistencyChecker: SequentialConsistencyChecker | null;
   /** Called with the notifications that clients emit for their users. */
   onNotice: ((node: VirtualNode, notice: ClientNotification) => void) | null = null;
-  /** Called with every frame that a node sends, guests excepted. */
+  /** Called with every frame that a node sends, except for frames from client-only nodes. */
   onSend: ((to: NodeId, frame: Uint8Array) => void) | null = null;
   readonly #options: SimulatedClusterOptions;
   readonly #links: VirtualLinks;
@@ -98,12 +109,14 @@ export class SimulatedCluster {
   readonly #diskRandom: RandomState;
   readonly #checker: InvariantChecker<unknown, unknown>;
   readonly #durability = new DurabilityChecker();
-  readonly #reads: ReadChecker | null;
+  readonly #reads: LinearizableReadChecker | null;
   readonly #byzantineNodes: ByzantineNodes;
   readonly #digests = new StoreDigestChecker();
   /** Each server's state as of its last step. */
   readonly #states = new Map<NodeId, unknown>();
-  /** The signers against which some node holds proof of equivocation. */
+  /**
+   * The nodes that are proven Byzantine, because some node holds two conflicting statements that they signed.
+   */
   readonly #provenByzantine = new Set<NodeId>();
   #steps = 0;
   #violation: SimulationViolation | null = null;
@@ -120,7 +133,7 @@ export class SimulatedCluster {
       : null;
     // Reads may be stale if they are served locally or if clocks exceed their bound.
     const allowsStaleReads = this.consistencyChecker !== null || options.respectsClockBound === false;
-    this.#reads = allowsStaleReads ? null : new ReadChecker(protocol, protocolOptions);
+    this.#reads = allowsStaleReads ? null : new LinearizableReadChecker(protocol, protocolOptions);
     this.#byzantineNodes = options.byzantineNodes ?? noByzantineNodes;
     for (const [byzantineNode, { strategies }] of this.#byzantineNodes) {
       this.#checker.markByzantine?.(byzantineNode);
@@ -141,7 +154,10 @@ export class SimulatedCluster {
       onCutsChange: () => this.#links.update(),
       onLoss: (from, to, frame, reason) => {
         if (transcript === null) return;
-        this.#log('network', `${frameText(protocol, frame)} from ${from} to ${to} is lost: ${reason}`);
+        this.#log(
+          'network',
+          `${describeFrameForTranscript(protocol, frame)} from ${from} to ${to} is lost: ${reason}`,
+        );
       },
     });
     this.network.conditions = network;
@@ -153,7 +169,7 @@ export class SimulatedCluster {
   addGuest(id: NodeId, send: (to: NodeId, frame: Uint8Array) => void): VirtualNode {
     const { protocol, voters, protocolOptions, seed } = this.#options;
     const guest = this.#createNode(id, seed * 31 + guestSeedOffset, {
-      spec: () => simulatedRunSpec(simulatedRun, protocol, voters, protocolOptions, false),
+      spec: () => createSimulatedRunSpec(simulatedRunId, protocol, voters, protocolOptions, false),
       send,
     });
     this.network.join(id);
@@ -185,10 +201,16 @@ export class SimulatedCluster {
   get violationOutcome(): SeedOutcome | null {
     if (this.#violation === null) return null;
     const { invariant, node, atMs, step, reason } = this.#violation;
-    return violated(invariant, `${invariant} at ${node}, ${atMs.toFixed(1)} ms, step ${step}: ${reason}`);
+    return createViolationOutcome(
+      invariant,
+      `${invariant} at ${node}, ${atMs.toFixed(1)} ms, step ${step}: ${reason}`,
+    );
   }
 
-  /** Returns a liveness property that does not hold yet for these fault-free nodes, or null. */
+  /**
+   * Checks the liveness properties for `nodes`, which must be free of faults. Returns a property that does
+   * not hold yet, or null.
+   */
   atQuiescence(nodes = this.remaining): Violation | null {
     return this.#checker.atQuiescence?.(nodes.map(({ id }) => id)) ?? null;
   }
@@ -235,7 +257,9 @@ export class SimulatedCluster {
     return seen.sort((a, b) => a.epoch - b.epoch).map(({ node }) => node);
   }
 
-  /** Returns a server's observation as of its last step, or null before its first. */
+  /**
+   * Returns a server's visible state (role, epoch and so on) after its last step, or null before its first.
+   */
   observed(id: NodeId): Observation | null {
     const state = this.#states.get(id);
     return state === undefined ? null : this.#options.protocol.instances.server.process.observe(state);
@@ -268,9 +292,9 @@ export class SimulatedCluster {
     for (const node of this.nodes) node.heal();
   }
 
-  noteAction(action: FaultAction): void {
+  noteAction(action: ScheduledFault): void {
     this.hash.add(`${action.id} ${this.scheduler.nowMs}`);
-    this.#log('nemesis', formatFaultAction(action));
+    this.#log('nemesis', formatScheduledFault(action));
   }
 
   noteStablePeriod(members: readonly NodeId[], cuts: readonly DirectedLink[]): void {
@@ -297,7 +321,10 @@ export class SimulatedCluster {
     return [...this.#violatedInvariants].some((invariant) => stopOnInvariants.has(invariant));
   }
 
-  /** Runs briefly past the end, so that the last trace events and evidence reach the trace readers. */
+  /**
+   * Simulates a little longer after the run has ended, so that the last trace events, including proofs of
+   * equivocation, reach their listeners.
+   */
   drainTraces(): void {
     const untilMs = this.scheduler.nowMs + drainMs;
     for (let turn = 0; turn < maxDrainEvents; turn++) if (!this.scheduler.runNext(untilMs)) return;
@@ -310,7 +337,7 @@ export class SimulatedCluster {
       id,
       seed,
       scheduler: this.scheduler,
-      spec: () => simulatedRunSpec(simulatedRun, protocol, voters, protocolOptions),
+      spec: () => createSimulatedRunSpec(simulatedRunId, protocol, voters, protocolOptions),
       byzantineSpec: this.#byzantineNodes.get(id) ?? null,
       onStartOrCrash: () => this.#links.update(),
       onNotice: (notice) => this.onNotice?.(this.node(id), notice),
@@ -333,7 +360,7 @@ export class SimulatedCluster {
           : (events) => {
               onTrace?.(events, this);
               for (const event of transcript === null ? [] : events) {
-                const line = transcriptLine(event);
+                const line = formatTraceEventLine(event);
                 if (line !== null) transcript?.addLine(event.wallMs, line);
               }
             },
@@ -341,7 +368,10 @@ export class SimulatedCluster {
     });
   }
 
-  /** Drops replies to forged requests whose supposed sender does not exist. */
+  /**
+   * Sends a frame over the simulated network. Drops it if the receiver does not exist, as happens with a
+   * reply to a forged request.
+   */
   #send(from: NodeId, to: NodeId, frame: Uint8Array): void {
     this.onSend?.(to, frame);
     if (this.#byId.has(to)) this.network.send(from, to, frame);
@@ -359,8 +389,8 @@ export class SimulatedCluster {
   }
 
   /**
-   * Evidence against a correct node is a violation, because such a node never equivocates, even across
-   * crashes.
+   * Handles a proof that `signer` equivocated. Reports a violation if the signer is a correct node, because
+   * such a node never equivocates, even across crashes.
    */
   #onEvidence(node: NodeId, { signer, slot, statements: [first, second] }: EquivocationProof): void {
     this.hash.add(`evidence ${node} ${signer} ${slot}`);
@@ -382,7 +412,7 @@ export class SimulatedCluster {
     this.hash.add(`${node} ${instance} ${event.type} ${event.now} ${effects.length}`);
     const durabilityViolation = this.#durability.afterStep(node, instance, event, effects);
     if (durabilityViolation !== null) this.reportViolation(durabilityViolation);
-    if (instance !== serverInstance) return;
+    if (instance !== serverInstanceName) return;
     this.#states.set(node, state);
     for (const effect of this.consistencyChecker === null ? [] : effects)
       if (effect.type === 'commit') this.consistencyChecker?.committed(effect.entries);

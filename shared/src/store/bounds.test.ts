@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import { maxNodeIdLength } from '../core/index.js';
 import {
-  answerOverheadBytes,
-  maxAnswerBytesPerSession,
-  maxCachedAnswers,
-  maxExpiryClaims,
+  cachedAnswerOverheadBytes,
+  maxCachedAnswerBytesPerSession,
+  maxCachedAnswersPerSession,
+  maxSessionExpiryClaims,
   maxSessions,
   maxStoreSnapshotBytes,
-  maxTotalAnswerBytes,
+  maxTotalCachedAnswerBytes,
 } from './bounds.js';
 import { type Json, storeLimits } from './command.js';
-import { SessionResources, watchKey } from './session-resources.js';
+import { createWatchKey, SessionResources } from './session-resources.js';
 import { SessionTable } from './sessions.js';
-import { decodeSnapshot, digestBytes, encodeSnapshot } from './snapshot.js';
+import { decodeSnapshot, encodeSnapshot, storeDigestLengthBytes } from './snapshot.js';
 import { KeyValueTree } from './tree.js';
 
 const snapshotOf = (
@@ -22,7 +22,7 @@ const snapshotOf = (
 ): Uint8Array =>
   encodeSnapshot({
     appliedIndex: Number.MAX_SAFE_INTEGER,
-    digest: new Uint8Array(digestBytes),
+    digest: new Uint8Array(storeDigestLengthBytes),
     entries: tree.entries(),
     sessions: sessions.state(),
     resources: resources.state(),
@@ -45,11 +45,11 @@ const lookUp = (sessions: SessionTable, session: number, sequence: number) =>
   sessions.lookUp({ client: `client ${session}`, session, sequence, firstUnanswered: 1 });
 
 /** The size allowed for everything in a snapshot except entries and answers. */
-const overheadBytes = maxStoreSnapshotBytes - storeLimits.maxBytes - maxTotalAnswerBytes;
+const overheadBytes = maxStoreSnapshotBytes - storeLimits.maxBytes - maxTotalCachedAnswerBytes;
 
 /**
- * The limits apply to the store's size accounting, so a full store's snapshot fits only if that accounting is
- * an upper bound.
+ * The store enforces its limits on an estimate of its size, so a full store's snapshot fits only if that
+ * estimate is never too low.
  */
 describe('size accounting', () => {
   it.each<[string, string, Json]>([
@@ -66,18 +66,18 @@ describe('size accounting', () => {
     expect([other.size, other.bytes]).toEqual([tree.size, tree.bytes]);
   });
 
-  it('never underestimates the snapshot size of the maximum number of sessions with tiny answers', () => {
+  it('never underestimates the snapshot size when the store holds the maximum number of sessions, each with tiny cached answers', () => {
     const sessions = new SessionTable();
     for (let at = 0; at < maxSessions; at++) answer(sessions, Number.MAX_SAFE_INTEGER - at, 4, 9);
-    expect(sessions.bytes).toBe(maxSessions * 4 * (9 + answerOverheadBytes));
+    expect(sessions.bytes).toBe(maxSessions * 4 * (9 + cachedAnswerOverheadBytes));
     expect(snapshotOf(new KeyValueTree(), sessions).length).toBeLessThanOrEqual(
       sessions.bytes + overheadBytes,
     );
   });
 });
 
-describe('session resources', () => {
-  it('fit within the snapshot overhead even at their limits and with the longest names', () => {
+describe('the watches and ephemeral entries of sessions', () => {
+  it('fit in the snapshot space reserved for them, even at their limits and with the longest names', () => {
     const sessions = new SessionTable();
     const resources = new SessionResources();
     const client = '가'.repeat(maxNodeIdLength);
@@ -85,12 +85,12 @@ describe('session resources', () => {
     for (let at = 0; at < maxSessions; at++) {
       const session = Number.MAX_SAFE_INTEGER - at;
       sessions.open(session, `${client.slice(4)}${1_000 + at}`, client);
-      const place = watchKey('children', `/${at}${'x'.repeat(at % 64 === 0 ? 0 : 1_000)}`);
+      const place = createWatchKey('children', `/${at}${'x'.repeat(at % 64 === 0 ? 0 : 1_000)}`);
       while (resources.watch(place, { client, session, index }, storeLimits.sessionMs.max)) index -= 1;
       if (at % 64 === 0) resources.fire(place, index);
       const [{ lastUse = 0 } = {}] = resources.expirableSessions().slice(-1);
-      for (let server = 0; server < maxExpiryClaims; server++)
-        resources.claim({ session, lastUse }, `${client.slice(1)}${server}`, maxExpiryClaims + 1);
+      for (let server = 0; server < maxSessionExpiryClaims; server++)
+        resources.claim({ session, lastUse }, `${client.slice(1)}${server}`, maxSessionExpiryClaims + 1);
     }
     const { length } = snapshotOf(new KeyValueTree(), sessions, resources);
     expect(length).toBeLessThanOrEqual(overheadBytes);
@@ -104,12 +104,12 @@ describe('a session table, before and after a snapshot', () => {
     SessionTable.from(sessions.state()),
   ];
 
-  it('evicts the largest session when the total answer size is exceeded', () => {
+  it('evicts the largest session when the cached answers of all sessions exceed the size limit', () => {
     const sessions = new SessionTable();
-    const each = Math.floor(maxTotalAnswerBytes / 8) - answerOverheadBytes;
+    const each = Math.floor(maxTotalCachedAnswerBytes / 8) - cachedAnswerOverheadBytes;
     for (const id of [1, 2, 3, 4]) answer(sessions, id, 2, id === 2 ? each + 9 : each - 3);
     for (const one of both(sessions)) {
-      expect(one.bytes).toBe(maxTotalAnswerBytes);
+      expect(one.bytes).toBe(maxTotalCachedAnswerBytes);
       one.cacheAnswer(4, 3, new Uint8Array(0));
       expect(one.state().map(([id]) => id)).toEqual([1, 3, 4]);
     }
@@ -128,7 +128,8 @@ describe('a session table, before and after a snapshot', () => {
 
   it('evicts the less recently used of two equally large sessions', () => {
     const sessions = new SessionTable();
-    for (const id of [1, 2, 3, 4]) answer(sessions, id, 2, maxTotalAnswerBytes / 8 - answerOverheadBytes);
+    for (const id of [1, 2, 3, 4])
+      answer(sessions, id, 2, maxTotalCachedAnswerBytes / 8 - cachedAnswerOverheadBytes);
     for (const one of both(sessions)) {
       lookUp(one, 1, 3);
       one.cacheAnswer(one.open(5, 'client 5', ''), 1, new Uint8Array(0));
@@ -136,27 +137,27 @@ describe('a session table, before and after a snapshot', () => {
     }
   });
 
-  it("frees a session's capacity when its client acknowledges answers", () => {
+  it('frees the space of cached answers once the client acknowledges them', () => {
     const sessions = new SessionTable();
-    answer(sessions, 1, 3, maxAnswerBytesPerSession / 2 - answerOverheadBytes);
+    answer(sessions, 1, 3, maxCachedAnswerBytesPerSession / 2 - cachedAnswerOverheadBytes);
     for (const one of both(sessions)) {
       const next = { client: 'client 1', session: 1, sequence: 4, firstUnanswered: 3 };
       expect(one.lookUp(next)).toEqual({ kind: 'new' });
-      expect(one.bytes).toBe(maxAnswerBytesPerSession / 2);
+      expect(one.bytes).toBe(maxCachedAnswerBytesPerSession / 2);
     }
   });
 
   it('evicts a session with too many unacknowledged answers', () => {
     const sessions = new SessionTable();
-    answer(sessions, 1, 2, maxAnswerBytesPerSession / 2 - answerOverheadBytes);
-    answer(sessions, 2, maxCachedAnswers - 1, 0);
+    answer(sessions, 1, 2, maxCachedAnswerBytesPerSession / 2 - cachedAnswerOverheadBytes);
+    answer(sessions, 2, maxCachedAnswersPerSession - 1, 0);
     for (const one of both(sessions)) {
       expect(lookUp(one, 1, 3)).toEqual({ kind: 'new' });
       one.cacheAnswer(1, 3, new Uint8Array(0));
       expect(lookUp(one, 1, 4)).toEqual({ kind: 'unknown' });
-      expect(lookUp(one, 2, maxCachedAnswers)).toEqual({ kind: 'new' });
-      one.cacheAnswer(2, maxCachedAnswers, new Uint8Array(0));
-      expect(lookUp(one, 2, maxCachedAnswers + 1)).toEqual({ kind: 'unknown' });
+      expect(lookUp(one, 2, maxCachedAnswersPerSession)).toEqual({ kind: 'new' });
+      one.cacheAnswer(2, maxCachedAnswersPerSession, new Uint8Array(0));
+      expect(lookUp(one, 2, maxCachedAnswersPerSession + 1)).toEqual({ kind: 'unknown' });
       expect(one.bytes).toBe(0);
     }
   });

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { decodeValue, encodeValue } from '../wire/index.js';
-import { chatMessageOfEntry, encodeChatCommand } from './chat.js';
-import { encodeRefusal } from './command.js';
+import { encodeChatCommand, extractChatMessageFromEntry } from './chat.js';
+import { encodeCommandRejection } from './command.js';
 import { encodeAnswer, encodeEnvelope, encodeOpenSession } from './envelope.js';
-import { sessionRenewal } from './session-operations.js';
+import { sessionRenewalOperation } from './session-operations.js';
 import { createStore } from './store.js';
 import { encodeOperation } from './submitted.js';
 
@@ -22,12 +22,12 @@ function setUp() {
       firstUnanswered: sequence,
       operation,
     });
-    return chatMessageOfEntry(index, command, store.apply(index, command));
+    return extractChatMessageFromEntry(index, command, store.apply(index, command));
   };
 }
 
-describe('broadcast messages in the log', () => {
-  it('are reported once even if the command is retried', () => {
+describe('extracting chat messages from applied log entries', () => {
+  it('returns a message only once, even if its command is retried', () => {
     const apply = setUp();
     const hello = encodeChatCommand('n1', 'hello');
     const message = apply(2, 1, hello);
@@ -37,7 +37,7 @@ describe('broadcast messages in the log', () => {
     expect(apply(4, 2, hello)).not.toBeNull();
   });
 
-  it('are not reported for any other command', () => {
+  it('returns null for a command that is not a chat message', () => {
     const apply = setUp();
     const others = [
       { op: 'put', path: '/class/a', value: 'see /chat' },
@@ -52,14 +52,14 @@ describe('broadcast messages in the log', () => {
     others.forEach((command, i) => {
       expect(apply(i + 2, i + 1, encodeOperation(command))).toBeNull();
     });
-    expect(chatMessageOfEntry(9, encodeOpenSession('n1', '/chat/n1'), new Uint8Array())).toBeNull();
+    expect(extractChatMessageFromEntry(9, encodeOpenSession('n1', '/chat/n1'), new Uint8Array())).toBeNull();
   });
 
-  it("are not reported for an unparsable entry or a duplicate's cached answer", () => {
+  it('returns null for an unparsable entry, and for a duplicate command that got a cached answer', () => {
     const store = createStore();
     const applyEntry = (entry: Uint8Array) => {
       const index = store.appliedIndex + 1;
-      return chatMessageOfEntry(index, entry, store.apply(index, entry));
+      return extractChatMessageFromEntry(index, entry, store.apply(index, entry));
     };
     const letters = new TextEncoder().encode('/chat/n1');
     const entry = (operation: Uint8Array) =>
@@ -71,16 +71,16 @@ describe('broadcast messages in the log', () => {
     expect(applyEntry(encodeOpenSession('n1', '/chat/n1'))).toBeNull();
   });
 
-  it('are not reported if the store rejected the command', () => {
+  it('returns null if the store rejected the command', () => {
     const operation = encodeChatCommand('n1', 'hello');
     const command = encodeEnvelope({ client: 'n1', session: 1, sequence: 1, firstUnanswered: 1, operation });
-    const answer = encodeAnswer({ kind: 'result', result: encodeRefusal('there is too much') });
-    expect(chatMessageOfEntry(2, command, answer)).toBeNull();
+    const answer = encodeAnswer({ kind: 'result', result: encodeCommandRejection('there is too much') });
+    expect(extractChatMessageFromEntry(2, command, answer)).toBeNull();
     const noResult = encodeAnswer({ kind: 'result', result: encodeValue(7) });
-    expect(chatMessageOfEntry(2, command, noResult)).toBeNull();
+    expect(extractChatMessageFromEntry(2, command, noResult)).toBeNull();
   });
 
-  it('are not reported for a renewal whose sequence number happens to spell /chat/', () => {
-    expect(setUp()(2, 0x2f636861742f, sessionRenewal)).toBeNull();
+  it('returns null for a session renewal whose encoded sequence number happens to contain the bytes of "/chat/"', () => {
+    expect(setUp()(2, 0x2f636861742f, sessionRenewalOperation)).toBeNull();
   });
 });

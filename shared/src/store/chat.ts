@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { type Index, type NodeId, NodeNameSchema } from '../core/index.js';
+import { type Index, type NodeId, ReceivedNodeIdSchema } from '../core/index.js';
 import { encodeValue, WireError } from '../wire/index.js';
 import {
   type Command,
@@ -13,15 +13,17 @@ import {
 import { decodeLogCommand, tryDecodeAnswer } from './envelope.js';
 
 /**
- * The path under which clients broadcast. A `put` directly below it is delivered to all nodes in log order.
- * Each client writes only its own child path.
+ * The store path under which clients send chat messages. A `put` to a direct child of it is delivered to all
+ * nodes as a message, in log order. Each client may write only its own child path.
  */
 export const chatPath = '/chat';
 const chatPrefix = `${chatPath}/`;
 const needle = Uint8Array.from(chatPrefix, (letter) => letter.charCodeAt(0));
 
-/** Broadcast values, each with the number of clients that sent it. */
-export type ValueTally = readonly (readonly [value: string, count: number])[];
+/**
+ * The distinct values that clients have sent as chat messages, each with the number of clients that sent it.
+ */
+export type ChatValueCounts = readonly (readonly [value: string, count: number])[];
 
 /**
  * A message broadcast through the log. `from` is authenticated, because the store lets only that client write
@@ -38,10 +40,10 @@ export function encodeChatCommand(from: NodeId, value: Json): Uint8Array {
 }
 
 /**
- * Returns the broadcast message in an applied entry, given the store's answer to it. Returns null for other
- * entries, and for a retry of a command that an earlier entry executed.
+ * Returns the chat message in an applied log entry, given the store's answer to that entry. Returns null for
+ * any other entry, and for a retry of a command that was already executed.
  */
-export function chatMessageOfEntry(
+export function extractChatMessageFromEntry(
   index: Index,
   command: Uint8Array,
   answer: Uint8Array,
@@ -53,22 +55,23 @@ export function chatMessageOfEntry(
   const result = parseResult(answer);
   if (!result?.ok || result.op !== 'put' || result.index !== index) return null;
   const entry = decodeLogCommand(command);
-  const found = entry?.kind === 'command' ? chatMessageOfCommand(decodeOperation(entry.operation)) : null;
+  const found =
+    entry?.kind === 'command' ? extractChatMessageFromCommand(decodeOperation(entry.operation)) : null;
   return found === null ? null : { from: found.from, payload: encodeValue(found.value) };
 }
 
 /** Returns the sender and value of a broadcast command, or null for any other command. */
-export function chatMessageOfCommand(
+export function extractChatMessageFromCommand(
   command: Command,
 ): { readonly from: NodeId; readonly value: Json } | null {
   if (command.op !== 'put' || !command.path.startsWith(chatPrefix)) return null;
   const from = command.path.slice(chatPrefix.length);
   // Other nodes would reject a trace event with a longer name.
-  return v.is(NodeNameSchema, from) && !from.includes('/') ? { from, value: command.value } : null;
+  return v.is(ReceivedNodeIdSchema, from) && !from.includes('/') ? { from, value: command.value } : null;
 }
 
 /** Counts equal values. The most frequent comes first, and ties are in order of first appearance. */
-export function tallyValues(values: readonly Json[]): ValueTally {
+export function countEqualValues(values: readonly Json[]): ChatValueCounts {
   const counts = new Map<string, number>();
   for (const value of values) {
     const text = typeof value === 'string' ? value : JSON.stringify(value);

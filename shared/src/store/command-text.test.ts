@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
 import {
   type Command,
-  commandText,
   describeEntry,
   encodeEnvelope,
   encodeOpenSession,
   encodeOperation,
-  entryText,
+  formatCommandText,
+  formatLogEntryText,
+  formatValueText,
   type Json,
   parseValueText,
-  sessionRenewal,
-  valueText,
+  sessionRenewalOperation,
 } from './index.js';
 
 const entryOf = (operation: Uint8Array): Uint8Array =>
@@ -24,7 +24,7 @@ test.each<[Json, string]>([
   [null, 'null'],
   [{ a: [true] }, '{"a":[true]}'],
 ])('formats %j as %s and parses it back', (value, text) => {
-  expect([valueText(value), parseValueText(text)]).toEqual([text, value]);
+  expect([formatValueText(value), parseValueText(text)]).toEqual([text, value]);
 });
 
 test.each<[Command, string, boolean]>([
@@ -35,17 +35,20 @@ test.each<[Command, string, boolean]>([
   [{ op: 'create', path: '/a', value: 1, sequential: true }, 'create sequential /a 1', true],
   [{ op: 'create', path: '/a', value: 1, ephemeral: true }, 'create ephemeral /a 1', false],
   [{ op: 'watch', path: '/a', of: 'children' }, 'watch children /a', false],
-])('formats %j, and attributes it to its client if it is a lasting write', (command, text, isLasting) => {
-  const entry = entryOf(encodeOperation(command));
-  expect([commandText(command), entryText(entry)]).toEqual([text, text]);
-  expect(describeEntry(entry)).toEqual(isLasting ? { author: 'ada', text, request: '3/7' } : null);
-});
+])(
+  'formats the command %j, and reports an author unless it is a watch or creates an ephemeral entry',
+  (command, text, isLasting) => {
+    const entry = entryOf(encodeOperation(command));
+    expect([formatCommandText(command), formatLogEntryText(entry)]).toEqual([text, text]);
+    expect(describeEntry(entry)).toEqual(isLasting ? { author: 'ada', text, request: '3/7' } : null);
+  },
+);
 
 test.each([
   ['the opening of a session', encodeOpenSession('ada', 'nonce')],
-  ['a renewal', entryOf(sessionRenewal)],
+  ['a renewal', entryOf(sessionRenewalOperation)],
   ['a malformed operation', entryOf(Uint8Array.of(0xc1))],
   ['a malformed entry', Uint8Array.of(0xc1)],
-])('has no text for %s', (_, entry) => {
-  expect([entryText(entry), describeEntry(entry)]).toEqual([null, null]);
+])('returns no display text for a log entry that holds %s', (_, entry) => {
+  expect([formatLogEntryText(entry), describeEntry(entry)]).toEqual([null, null]);
 });

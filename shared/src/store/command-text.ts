@@ -1,18 +1,18 @@
 import type { NodeId } from '../core/index.js';
-import { chatMessageOfCommand } from './chat.js';
+import { extractChatMessageFromCommand } from './chat.js';
 import { type Command, type Json, tryDecodeOperation } from './command.js';
 import { decodeLogCommand } from './envelope.js';
 
 /** Formats a command as a user would type it. */
-export function commandText(command: Command): string {
+export function formatCommandText(command: Command): string {
   switch (command.op) {
     case 'put':
-      return `put ${command.path} ${valueText(command.value)}`;
+      return `put ${command.path} ${formatValueText(command.value)}`;
     case 'cas':
-      return `cas ${command.path} ${valueText(command.from)} ${valueText(command.to)}`;
+      return `cas ${command.path} ${formatValueText(command.from)} ${formatValueText(command.to)}`;
     case 'create': {
       const kinds = [command.ephemeral && 'ephemeral', command.sequential && 'sequential'].filter(Boolean);
-      return ['create', ...kinds, command.path, valueText(command.value)].join(' ');
+      return ['create', ...kinds, command.path, formatValueText(command.value)].join(' ');
     }
     case 'watch':
       return `watch ${command.of} ${command.path}`;
@@ -22,7 +22,7 @@ export function commandText(command: Command): string {
 }
 
 /** Formats a value as a user would type it. */
-export function valueText(value: Json): string {
+export function formatValueText(value: Json): string {
   return typeof value === 'string' && value !== '' && parseValueText(value) === value
     ? value
     : JSON.stringify(value);
@@ -39,8 +39,8 @@ export function parseValueText(text: string): Json {
 }
 
 /**
- * The author and text of a log entry. `request` identifies the command among the author's, and is the same
- * for retries.
+ * The author and display text of a log entry. `request` distinguishes the command from the author's other
+ * commands, and stays the same when the command is retried.
  */
 export type EntryDescription = { readonly author: NodeId; readonly text: string; readonly request: string };
 
@@ -54,7 +54,7 @@ export function describeEntry(entry: Uint8Array): EntryDescription | null {
   const operation = tryDecodeOperation(command.operation);
   if (operation === null || operation.op === 'watch') return null;
   if (operation.op === 'create' && operation.ephemeral === true) return null;
-  const text = entryText(entry);
+  const text = formatLogEntryText(entry);
   const { client: author, session, sequence } = command;
   return text === null ? null : { author, text, request: `${session}/${sequence}` };
 }
@@ -63,10 +63,10 @@ export function describeEntry(entry: Uint8Array): EntryDescription | null {
  * Formats a log entry as a user would type it, or only the value for a broadcast. Returns null if it holds no
  * user command.
  */
-export function entryText(entry: Uint8Array): string | null {
+export function formatLogEntryText(entry: Uint8Array): string | null {
   const command = decodeLogCommand(entry);
   const operation = command?.kind === 'command' ? tryDecodeOperation(command.operation) : null;
   if (operation === null) return null;
-  const chat = chatMessageOfCommand(operation);
-  return chat === null ? commandText(operation) : valueText(chat.value);
+  const chat = extractChatMessageFromCommand(operation);
+  return chat === null ? formatCommandText(operation) : formatValueText(chat.value);
 }

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { encodeValue, WireError } from '../wire/index.js';
-import { checkCommand, isPath } from './command.js';
+import { checkCommand, isValidStorePath } from './command.js';
 import {
   CommandError,
   type CommandResult,
   decodeOperation,
   decodeResult,
+  encodeCommandRejection,
   encodeOperation,
-  encodeRefusal,
-  isUserPath,
+  isValidUserPath,
   parseCommand,
   storeLimits,
 } from './index.js';
@@ -46,19 +46,19 @@ describe('command validation', () => {
   it('rejects control characters, line separators and direction overrides in a path', () => {
     const taken = [0x20, 0x7e, 0xa0, 0x2027, 0x202f, 0x2065, 0x206a];
     const refused = [0x00, 0x1f, 0x7f, 0x9f, 0x2028, 0x202e, 0x2066, 0x2069];
-    const isTaken = (code: number): boolean => isPath(`/a${String.fromCharCode(code)}`);
+    const isTaken = (code: number): boolean => isValidStorePath(`/a${String.fromCharCode(code)}`);
     expect([taken.filter(isTaken), refused.filter(isTaken)]).toEqual([taken, []]);
   });
 
-  it('accepts paths of 1 to 16 segments on replicas, regardless of Unicode categories', () => {
+  it('replicas accept a path of 1 to 16 segments, whatever the Unicode categories of its characters', () => {
     const taken = ['/a', '/☺ b/e\u0301', pathOf(16), `/${'x'.repeat(4_111)}`];
     const refused = ['', 'a', 'a/b', '/a/', '//a', '/a//b', pathOf(17), '/x\ud800', `/${'x'.repeat(4_112)}`];
-    expect([taken.filter(isPath), refused.filter(isPath)]).toEqual([taken, []]);
+    expect([taken.filter(isValidStorePath), refused.filter(isValidStorePath)]).toEqual([taken, []]);
     for (const path of taken) expect(checkCommand({ op: 'list', path })).toEqual({ op: 'list', path });
     for (const path of refused) expect(() => checkCommand({ op: 'list', path })).toThrow(CommandError);
   });
 
-  it('treats an undefined condition as absent', () => {
+  it('treats `ifVersion: undefined` as if the field were absent', () => {
     expect(decodeOperation(encodeOperation({ op: 'delete', path: '/a', ifVersion: undefined }))).toEqual({
       op: 'delete',
       path: '/a',
@@ -126,7 +126,7 @@ describe('command validation', () => {
   it('normalises a path to NFC and allows combining marks', () => {
     expect(parseCommand({ op: 'get', path: '/e\u0301' })).toEqual({ op: 'get', path: '/\u00e9' });
     expect(parseCommand({ op: 'get', path: '/ห้อง/कक्षा' }).path).toBe('/ห้อง/कक्षा');
-    expect(['/\u00e9', '/e\u0301'].map(isUserPath)).toEqual([true, false]);
+    expect(['/\u00e9', '/e\u0301'].map(isValidUserPath)).toEqual([true, false]);
   });
 
   it('rejects a circular value', () => {
@@ -149,8 +149,8 @@ describe('result decoding', () => {
     expect(decodeResult(encodeValue(result))).toEqual(result);
   });
 
-  it('throws a rejection as a CommandError', () => {
-    expect(() => decodeResult(encodeRefusal('not this'))).toThrow(new CommandError('not this'));
+  it('throws a `CommandError` when the result says that the store rejected the command', () => {
+    expect(() => decodeResult(encodeCommandRejection('not this'))).toThrow(new CommandError('not this'));
   });
 
   it.each<[string, unknown]>([

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { isWellFormed, type NodeId, utf8Length } from '../core/index.js';
-import { decodeValue, encodedLength, encodeValue, WireError } from '../wire/index.js';
+import { computeEncodedLength, decodeValue, encodeValue, WireError } from '../wire/index.js';
 
 /** A JSON value, as stored at a path. */
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
@@ -9,10 +9,10 @@ export type Json = null | boolean | number | string | readonly Json[] | { readon
 export type WatchKind = 'value' | 'children';
 
 /**
- * The store commands that involve no session resources. After a `sync`, a read of any path reflects every
- * write that completed before the `sync` was submitted.
+ * The store commands that do not involve watches or ephemeral entries. After a `sync`, a read of any path
+ * reflects every write that completed before the `sync` was submitted.
  */
-export type BasicCommand =
+export type BasicStoreCommand =
   | { readonly op: 'get'; readonly path: string }
   | { readonly op: 'put'; readonly path: string; readonly value: Json; readonly ifVersion?: number }
   | { readonly op: 'delete'; readonly path: string; readonly ifVersion?: number }
@@ -21,7 +21,7 @@ export type BasicCommand =
   | { readonly op: 'sync'; readonly path: string };
 
 /** The read-only commands, which need no log entry. */
-export type ReadCommand = Extract<BasicCommand, { op: 'get' | 'list' | 'sync' }>;
+export type ReadCommand = Extract<BasicStoreCommand, { op: 'get' | 'list' | 'sync' }>;
 
 export function isReadCommand(command: Command): command is ReadCommand {
   return command.op === 'get' || command.op === 'list' || command.op === 'sync';
@@ -36,7 +36,7 @@ export function isReadCommand(command: Command): command is ReadCommand {
  * `sessionMs` of cluster time.
  */
 export type Command =
-  | BasicCommand
+  | BasicStoreCommand
   | {
       readonly op: 'create';
       readonly path: string;
@@ -71,7 +71,7 @@ export type CommandResult =
       readonly path: string;
       readonly value: Json;
       readonly version: number;
-      /** Present for an ephemeral entry. */
+      /** The session that owns the entry. Present only if the entry is ephemeral. */
       readonly owner?: EphemeralOwner;
     }
   | {
@@ -91,8 +91,8 @@ export type CommandResult =
   | { readonly ok: true; readonly op: 'list'; readonly path: string; readonly paths: readonly string[] }
   | { readonly ok: true; readonly op: 'sync'; readonly path: string }
   /**
-   * A watch is identified by the `index` of the entry that set it. The result includes the current value or
-   * children.
+   * The result of setting a watch, which includes the path's current value or children. `index` is the log
+   * index of the command, and serves as the watch's id.
    */
   | {
       readonly ok: true;
@@ -130,7 +130,7 @@ export const storeLimits = {
   maxValueBytes: 16 * 1024,
   /** Maximum size of a path: 16 segments of 64 characters, at up to four bytes each. */
   maxPathBytes: 16 * (1 + 64 * 4),
-  /** Maximum number of paths with a value. More than a class needs, and manageable on a phone. */
+  /** Maximum number of paths with a value. More than a classroom needs, and manageable on a phone. */
   maxEntries: 100_000,
   /**
    * Maximum snapshot size of all entries. Together with the cached answers it stays within what disks and
@@ -138,19 +138,23 @@ export const storeLimits = {
    */
   maxBytes: 24 * 1024 * 1024,
   /**
-   * Maximum number and total size of the paths in one `list` result. A single message may request hundreds of
-   * lists.
+   * Maximum number of paths in one `list` result. It is limited because a single message may request hundreds
+   * of lists.
    */
   maxListPaths: 1_024,
   maxListBytes: 64 * 1024,
-  /** The range of session timeouts: from about one commit in slow motion up to an hour. */
+  /**
+   * The default, minimum and maximum session timeout, in ms. The minimum is about the time that one commit
+   * takes in slow motion.
+   */
   sessionMs: { defaultValue: 10_000, min: 250, max: 3_600_000 },
 } as const;
 
 /**
- * Number of digits appended to a sequential path. They hold the entry's log index, which only ever increases.
+ * Number of digits appended to the path of a sequential `create`. They hold the command's log index, which
+ * only ever increases.
  */
-export const sequenceDigits = 10;
+export const sequentialPathDigits = 10;
 
 const parts = /^(\/[^/]+){1,16}$/;
 const pathRule = `looks like /class/a: up to 16 parts, ${storeLimits.maxPathBytes} bytes in all, no control characters`;
@@ -159,7 +163,7 @@ const pathRule = `looks like /class/a: up to 16 parts, ${storeLimits.maxPathByte
  * Returns whether a replica accepts the path. The check uses no Unicode tables, which differ between browsers
  * and would make stores diverge. The submitting tab applies the stricter check in `submitted.ts`.
  */
-export function isPath(path: string): boolean {
+export function isValidStorePath(path: string): boolean {
   return (
     parts.test(path) &&
     utf8Length(path) <= storeLimits.maxPathBytes &&
@@ -181,10 +185,10 @@ function hasControl(text: string): boolean {
   return false;
 }
 
-const PathSchema = v.pipe(v.string(`path ${pathRule}`), v.check(isPath, `path ${pathRule}`));
+const PathSchema = v.pipe(v.string(`path ${pathRule}`), v.check(isValidStorePath, `path ${pathRule}`));
 const ListPathSchema = v.pipe(
   v.string(`path ${pathRule}`),
-  v.check((path) => path === '/' || isPath(path), `path ${pathRule}, or / for the top`),
+  v.check((path) => path === '/' || isValidStorePath(path), `path ${pathRule}, or / for the top`),
 );
 const VersionSchema = v.pipe(
   v.number('ifVersion is a number'),
@@ -192,7 +196,10 @@ const VersionSchema = v.pipe(
   v.minValue(0, 'ifVersion is 0 for "must not exist", or the version that must hold'),
 );
 
-/** The codec strips a leading byte-order mark from strings longer than this. Shorter strings keep it. */
+/**
+ * The MessagePack decoder strips a leading byte-order mark from strings longer than this many bytes. Shorter
+ * strings keep it.
+ */
 const maxBomTextBytes = 200;
 
 /**
@@ -225,7 +232,7 @@ const value = (name: string) =>
       `${name} is JSON: null, true, false, a number, text, a list or an object`,
     ),
     v.check(
-      (given) => encodedLength(given) <= storeLimits.maxValueBytes,
+      (given) => computeEncodedLength(given) <= storeLimits.maxValueBytes,
       `${name} is too large: at most ${storeLimits.maxValueBytes} bytes`,
     ),
   );
@@ -309,7 +316,7 @@ const watchPrefix = encodeValue({ op: 'watch' }).subarray(1);
  * Returns whether an operation encoded by this tab sets a watch. Checks only a prefix, because decoding every
  * command would be too costly.
  */
-export function isWatch(operation: Uint8Array): boolean {
+export function isEncodedWatchCommand(operation: Uint8Array): boolean {
   return watchPrefix.every((byte, at) => operation[at + 1] === byte);
 }
 
@@ -321,7 +328,7 @@ export function encodeResult(result: CommandResult): Uint8Array {
  * Encodes the reason why a command was rejected in place of a result. `decodeResult` throws it as a
  * `CommandError`.
  */
-export function encodeRefusal(why: string): Uint8Array {
+export function encodeCommandRejection(why: string): Uint8Array {
   return encodeValue({ refused: why });
 }
 

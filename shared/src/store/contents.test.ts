@@ -9,7 +9,7 @@ const run = (contents: StoreContents, command: Command): CommandResult =>
   decodeResult(contents.execute(command, origin));
 const full = { ok: false, reason: 'full' };
 
-it('rejects writes to a full tree, without firing watches or recording an owner', () => {
+it('rejects a write when the store is full, without firing watches or recording an ephemeral owner', () => {
   class FullTree extends KeyValueTree {
     override put(): null {
       return null;
@@ -22,13 +22,13 @@ it('rejects writes to a full tree, without firing watches or recording an owner'
   expect(contents.resources.expirableSessions()).toMatchObject([{ session: 9 }]);
 });
 
-it('rejects an ephemeral entry beyond the limit of its session', () => {
+it('rejects an ephemeral entry when its session already owns the maximum number', () => {
   const contents = new StoreContents();
   for (let i = 0; i < maxEphemeralEntries; i++) contents.resources.addEphemeral(`/${i}`, origin, undefined);
   expect(run(contents, { op: 'create', path: '/a', value: 0, ephemeral: true })).toMatchObject(full);
 });
 
-it('watches the value, but not the children, of a path with too many children to list', () => {
+it('rejects a watch on the children of a path that has too many to list, but allows a watch on its value', () => {
   const contents = new StoreContents();
   for (let i = 0; i <= storeLimits.maxListPaths; i++) contents.tree.put(`/a/${i}`, 0);
   expect(() => run(contents, { op: 'watch', path: '/a', of: 'children' })).toThrow('list a deeper path');
@@ -36,7 +36,7 @@ it('watches the value, but not the children, of a path with too many children to
   expect(run(contents, { op: 'watch', path: '/a', of: 'value' }).ok).toBe(true);
 });
 
-it('rejects a sequential path that has no space for its number', () => {
+it('rejects a sequential `create` whose path would be too long with the sequence number appended', () => {
   const path = `/${'x'.repeat(storeLimits.maxPathBytes - 1)}`;
   expect(() => run(new StoreContents(), { op: 'create', path, value: 0, sequential: true })).toThrow(
     'too long',

@@ -4,22 +4,25 @@ import {
   type Command,
   CommandError,
   type CommandResult,
-  encodeRefusal,
+  encodeCommandRejection,
   encodeResult,
-  isPath,
   isReadCommand,
+  isValidStorePath,
   type Json,
   type ReadCommand,
-  sequenceDigits,
+  sequentialPathDigits,
 } from './command.js';
-import { checkWritePermission, queueOf } from './reserved-paths.js';
-import { type CommandOrigin, SessionResources, watchKey } from './session-resources.js';
-import { failedResult, KeyValueTree, pathPrefix } from './tree.js';
+import { checkWritePermission, findReservedQueue } from './reserved-paths.js';
+import { type CommandOrigin, createWatchKey, SessionResources } from './session-resources.js';
+import { createFailedCommandResult, getPathPrefix, KeyValueTree } from './tree.js';
 
 type Change = Exclude<Command, ReadCommand | { op: 'watch' }>;
 type Of<Op extends Command['op']> = Extract<Command, { op: Op }>;
 
-/** The data that commands read and change: the key-value tree and the sessions' resources in it. */
+/**
+ * The data that commands read and change: the key-value tree, and the sessions' watches and ephemeral
+ * entries.
+ */
 export class StoreContents {
   readonly tree: KeyValueTree;
   readonly resources: SessionResources;
@@ -60,9 +63,12 @@ export class StoreContents {
     return owner === undefined ? null : this.resources.owner(owner).client;
   }
 
-  /** A client that joins a reserved queue again, for example after a reload, gives up its earlier place. */
+  /**
+   * Deletes the client's existing entry in a built-in queue (attendance or lock). A client that joins again,
+   * for example after a reload, thus gives up its earlier place.
+   */
   #leaveQueue(path: string, { client, index }: CommandOrigin): void {
-    const queue = queueOf(path);
+    const queue = findReservedQueue(path);
     if (queue === undefined) return;
     for (const name of this.tree.childNames(queue))
       if (this.#ownerOf(`${queue}/${name}`) === client) this.#delete(`${queue}/${name}`, index);
@@ -77,8 +83,8 @@ export class StoreContents {
   #watch({ op, path, of, sessionMs }: Of<'watch'>, origin: CommandOrigin): Uint8Array {
     const paths = of === 'children' ? this.tree.list(path) : [];
     if (paths === null) return tooManyChildren(path);
-    if (!this.resources.watch(watchKey(of, path), origin, sessionMs))
-      return encodeRefusal('this client has too many watches: wait until some of them have fired');
+    if (!this.resources.watch(createWatchKey(of, path), origin, sessionMs))
+      return encodeCommandRejection('this client has too many watches: wait until some of them have fired');
     const { index } = origin;
     if (of === 'children') return encodeResult({ ok: true, op, of, path, paths, index });
     const { value, version } = this.tree.get(path);
@@ -91,15 +97,15 @@ export class StoreContents {
     const { index } = origin;
     const current = this.tree.get(path);
     if (op !== 'cas' && command.ifVersion !== undefined && command.ifVersion !== current.version) {
-      return failedResult(op, path, 'version-mismatch', current);
+      return createFailedCommandResult(op, path, 'version-mismatch', current);
     }
     if (op === 'delete') return { ok: true, op, path, existed: this.#delete(path, index), index };
     if (op === 'cas' && !areEqual(current.value, command.from))
-      return failedResult(op, path, 'value-mismatch', current);
+      return createFailedCommandResult(op, path, 'value-mismatch', current);
     const value = op === 'put' ? command.value : command.to;
     const version = this.#changeAndNotify(path, index, () => this.tree.put(path, value));
     return version === null
-      ? failedResult(op, path, 'full', current)
+      ? createFailedCommandResult(op, path, 'full', current)
       : { ok: true, op, path, version, index };
   }
 
@@ -108,15 +114,15 @@ export class StoreContents {
     const { index, session } = origin;
     const path = sequential ? sequentialPath(command.path, index) : command.path;
     const current = this.tree.get(path);
-    if (current.version > 0) return failedResult(op, path, 'exists', current);
+    if (current.version > 0) return createFailedCommandResult(op, path, 'exists', current);
     if (ephemeral && !this.resources.addEphemeral(path, origin, sessionMs))
-      return failedResult(op, path, 'full', current);
+      return createFailedCommandResult(op, path, 'full', current);
     this.#leaveQueue(path, origin);
     const owner = ephemeral ? session : undefined;
     const version = this.#changeAndNotify(path, index, () => this.tree.put(path, value, owner));
     if (version !== null) return { ok: true, op, path, version, index };
     this.resources.removeEphemeral(path, session);
-    return failedResult(op, path, 'full', current);
+    return createFailedCommandResult(op, path, 'full', current);
   }
 
   #delete(path: string, index: Index): boolean {
@@ -134,16 +140,16 @@ export class StoreContents {
     if (!resources.hasWatches) return change();
     const [entry, depth] = [tree.get(path), tree.depth(path)];
     const changed = change();
-    if (tree.get(path) !== entry) resources.fire(watchKey('value', path), index);
+    if (tree.get(path) !== entry) resources.fire(createWatchKey('value', path), index);
     const depthNow = tree.depth(path);
     for (let at = Math.min(depth, depthNow); at < Math.max(depth, depthNow); at += 1)
-      resources.fire(watchKey('children', pathPrefix(path, at)), index);
+      resources.fire(createWatchKey('children', getPathPrefix(path, at)), index);
     return changed;
   }
 }
 
 function tooManyChildren(path: string): Uint8Array {
-  return encodeRefusal(`${path} has too many children to list: list a deeper path`);
+  return encodeCommandRejection(`${path} has too many children to list: list a deeper path`);
 }
 
 /**
@@ -151,8 +157,8 @@ function tooManyChildren(path: string): Uint8Array {
  * so it can serve as a fencing token.
  */
 function sequentialPath(path: string, index: Index): string {
-  const numbered = path + `${index}`.padStart(sequenceDigits, '0');
-  if (!isPath(numbered)) throw new CommandError('path is too long for a number at its end');
+  const numbered = path + `${index}`.padStart(sequentialPathDigits, '0');
+  if (!isValidStorePath(numbered)) throw new CommandError('path is too long for a number at its end');
   return numbered;
 }
 

@@ -7,7 +7,7 @@ import {
   encodeAnswer,
   encodeEnvelope,
   encodeOpenSession,
-  isOwnCommand,
+  mayClientSubmitCommand,
   type StoreAnswer,
   tryDecodeAnswer,
 } from './index.js';
@@ -16,7 +16,7 @@ const operation = Uint8Array.of(7);
 const name = 'x'.repeat(maxNodeIdLength);
 const envelope = { client: name, session: 1, sequence: 1, firstUnanswered: 1, operation };
 
-test('round-trips a command envelope and a session opening', () => {
+test('encodes and decodes both kinds of log entry: a command within a session, and a request to open a session', () => {
   expect(decodeLogCommand(encodeEnvelope(envelope))).toEqual({
     kind: 'command',
     ...envelope,
@@ -51,8 +51,13 @@ test.each<[string, unknown]>([
 
 test('lets a client submit only its own commands, or bytes that are not a command', () => {
   const entries = [encodeEnvelope(envelope), encodeOpenSession(name, ''), operation, Uint8Array.of(0xc1)];
-  expect(entries.map((entry) => isOwnCommand(name, entry, true))).toEqual([true, true, true, true]);
-  expect(entries.map((entry) => isOwnCommand('other', entry, true))).toEqual([false, false, true, true]);
+  expect(entries.map((entry) => mayClientSubmitCommand(name, entry, true))).toEqual([true, true, true, true]);
+  expect(entries.map((entry) => mayClientSubmitCommand('other', entry, true))).toEqual([
+    false,
+    false,
+    true,
+    true,
+  ]);
 });
 
 test.each<StoreAnswer>([

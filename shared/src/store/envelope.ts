@@ -6,8 +6,8 @@ import type { SessionUpdate } from './session-resources.js';
 
 /**
  * A command within a session. `firstUnanswered` is the lowest sequence number for which the client still
- * awaits an answer. The server that appends the command must check with `isOwnCommand` that it came from
- * `client`, because only a session's opener may use it.
+ * awaits an answer. The server that appends the command must check with `mayClientSubmitCommand` that it came
+ * from `client`, because only a session's opener may use it.
  */
 export type CommandEnvelope = {
   readonly client: NodeId;
@@ -31,19 +31,25 @@ export type LogCommand =
 /** The store's answer to a log entry. */
 export type StoreAnswer =
   | { readonly kind: 'opened'; readonly session: number }
-  /** `update` is present if the session has ephemeral entries, watches or unacknowledged watch events. */
+  /**
+   * The result of an executed command. `update` carries the session's timeout and watch events, and is
+   * present if the session has ephemeral entries, watches or unacknowledged events.
+   */
   | { readonly kind: 'result'; readonly result: Uint8Array; readonly update?: SessionUpdate }
   | { readonly kind: 'session-expired' }
   | { readonly kind: 'bad-command'; readonly why: string };
 
-/** The answer to a repeated command whose result has been discarded, because the session's `firstUnanswered` has passed it. */
-export const resultDiscarded = {
+/**
+ * The answer to a duplicate command whose cached result has been discarded, because the client had already
+ * acknowledged it.
+ */
+export const resultDiscardedAnswer = {
   kind: 'bad-command',
   why: 'the client has already acknowledged this answer',
 } as const;
 
 export function isResultDiscarded(answer: StoreAnswer | null): boolean {
-  return answer?.kind === resultDiscarded.kind && answer.why === resultDiscarded.why;
+  return answer?.kind === resultDiscardedAnswer.kind && answer.why === resultDiscardedAnswer.why;
 }
 
 const commandTag = 0;
@@ -77,24 +83,28 @@ export function decodeLogCommand(bytes: Uint8Array): LogCommand | null {
   return { kind: 'command', client, session: second, sequence, firstUnanswered, lastEventSeen, operation };
 }
 
-/** Names are compared throughout a session's lifetime, so they must survive a snapshot unchanged. */
+/**
+ * Returns whether a value is valid as a client id or nonce. These are compared throughout a session's
+ * lifetime, so they must survive a snapshot unchanged.
+ */
 const isName = (value: unknown): value is string =>
   typeof value === 'string' && value.length <= maxNodeIdLength && isEncodableText(value);
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && Number(value) >= 1;
 
 /**
- * Returns whether `client` may submit this command: it must not name another client, and may be an expiry
- * claim only if `mayClaim` is set. Bytes that are not a command are allowed, because they name no client.
+ * Returns whether `client` may submit this command. The command must not name another client, and may ask to
+ * expire a session only if `mayClaim` is set. Bytes that are not a command are allowed, because they name no
+ * client.
  */
-export function isOwnCommand(client: NodeId, bytes: Uint8Array, mayClaim: boolean): boolean {
+export function mayClientSubmitCommand(client: NodeId, bytes: Uint8Array, mayClaim: boolean): boolean {
   const command = decodeLogCommand(bytes);
   if (!mayClaim && command?.kind === 'command' && isExpiryClaim(command.operation)) return false;
   return command === null || command.client === client;
 }
 
 /**
- * Returns whether the bytes encode a list, as envelopes and answers do. User operations and their results are
- * objects.
+ * Returns whether the bytes encode a MessagePack array. This distinguishes session envelopes and store
+ * answers (arrays) from bare operations and their results (objects).
  */
 export function isEncodedList(bytes: Uint8Array): boolean {
   return ((bytes[0] ?? 0) & 0xf0) === 0x90;

@@ -1,24 +1,35 @@
-export { maxCachedAnswers, maxStoreSnapshotBytes } from './bounds.js';
-export { type ChatMessage, chatMessageOfEntry, encodeChatCommand, type ValueTally } from './chat.js';
+export { maxCachedAnswersPerSession, maxStoreSnapshotBytes } from './bounds.js';
 export {
-  type BasicCommand,
+  type ChatMessage,
+  type ChatValueCounts,
+  encodeChatCommand,
+  extractChatMessageFromEntry,
+} from './chat.js';
+export {
+  type BasicStoreCommand,
   type Command,
   CommandError,
   type CommandResult,
   decodeOperation,
   decodeResult,
   type EphemeralOwner,
-  encodeRefusal,
+  encodeCommandRejection,
+  isEncodedWatchCommand,
   isJson,
   isReadCommand,
-  isWatch,
   type Json,
   type ReadCommand,
   storeLimits,
   tryDecodeOperation,
   type WatchKind,
 } from './command.js';
-export { commandText, describeEntry, entryText, parseValueText, valueText } from './command-text.js';
+export {
+  describeEntry,
+  formatCommandText,
+  formatLogEntryText,
+  formatValueText,
+  parseValueText,
+} from './command-text.js';
 export {
   type CommandEnvelope,
   decodeAnswer,
@@ -27,15 +38,20 @@ export {
   encodeEnvelope,
   encodeOpenSession,
   isEncodedList,
-  isOwnCommand,
   isResultDiscarded,
   type LogCommand,
+  mayClientSubmitCommand,
   type StoreAnswer,
   tryDecodeAnswer,
 } from './envelope.js';
-export { queueEntryPrefix, queuePaths } from './reserved-paths.js';
-export { type ExpiryClaim, encodeExpiryClaim, isExpiryClaim, sessionRenewal } from './session-operations.js';
+export { getQueueEntryPrefix, reservedQueuePaths } from './reserved-paths.js';
+export {
+  encodeExpiryClaim,
+  isExpiryClaim,
+  type SessionExpiryClaim,
+  sessionRenewalOperation,
+} from './session-operations.js';
 export type { SessionUpdate, WatchEvent } from './session-resources.js';
 export { SnapshotError } from './snapshot.js';
 export { createStore, type Store } from './store.js';
-export { encodeOperation, isUserPath, parseCommand } from './submitted.js';
+export { encodeOperation, isValidUserPath, parseCommand } from './submitted.js';

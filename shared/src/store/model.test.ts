@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
-  type BasicCommand,
+  type BasicStoreCommand,
   type CommandResult,
   createStore,
   decodeAnswer,
@@ -18,7 +18,7 @@ import {
 class NaiveStore {
   readonly #entries = new Map<string, { readonly value: Json; readonly version: number }>();
 
-  run(command: BasicCommand, index: number): CommandResult {
+  run(command: BasicStoreCommand, index: number): CommandResult {
     const { op, path } = command;
     if (op === 'sync') return { ok: true, op, path };
     const { value, version } = this.#entries.get(path) ?? { value: null, version: 0 };
@@ -65,7 +65,7 @@ const values: fc.Arbitrary<Json> = fc.oneof(
 );
 const versions = fc.option(fc.nat({ max: 3 }), { nil: undefined });
 const condition = (ifVersion: number | undefined): object => (ifVersion === undefined ? {} : { ifVersion });
-const commands: fc.Arbitrary<BasicCommand> = fc.oneof(
+const commands: fc.Arbitrary<BasicStoreCommand> = fc.oneof(
   fc.record({ op: fc.constant('get' as const), path: paths }),
   fc.record({
     op: fc.constantFrom('list' as const, 'sync' as const),
@@ -74,10 +74,10 @@ const commands: fc.Arbitrary<BasicCommand> = fc.oneof(
   fc.record({ op: fc.constant('cas' as const), path: paths, from: values, to: values }),
   fc
     .tuple(paths, values, versions)
-    .map(([path, value, version]): BasicCommand => ({ op: 'put', path, value, ...condition(version) })),
+    .map(([path, value, version]): BasicStoreCommand => ({ op: 'put', path, value, ...condition(version) })),
   fc
     .tuple(paths, versions)
-    .map(([path, version]): BasicCommand => ({ op: 'delete', path, ...condition(version) })),
+    .map(([path, version]): BasicStoreCommand => ({ op: 'delete', path, ...condition(version) })),
 );
 
 const session = 1;
@@ -86,7 +86,7 @@ const opened = (): Store => {
   store.apply(1, encodeOpenSession('client', 'client'));
   return store;
 };
-const entryOf = (command: BasicCommand, sequence: number, firstUnanswered: number): Uint8Array =>
+const entryOf = (command: BasicStoreCommand, sequence: number, firstUnanswered: number): Uint8Array =>
   encodeEnvelope({
     client: 'client',
     session,
@@ -166,7 +166,7 @@ describe('the store under random commands', () => {
     );
   });
 
-  it('answers arbitrary log bytes identically on every node', () => {
+  it('returns the same answer on every node for a log entry of arbitrary bytes', () => {
     fc.assert(
       fc.property(fc.array(fc.uint8Array({ maxLength: 60 })), (entries) => {
         const [one, other] = [opened(), opened()];
@@ -190,7 +190,7 @@ describe('the store under random commands', () => {
 });
 
 describe('a corrupted snapshot', () => {
-  it('either restores or throws SnapshotError and leaves the store unchanged', () => {
+  it('is either restored, or rejected with a `SnapshotError` that leaves the store unchanged', () => {
     fc.assert(
       fc.property(
         fc.array(commands, { maxLength: 10 }),

@@ -45,12 +45,12 @@ describe('replicas in different browsers', () => {
     expect(found).toEqual([]);
   });
 
-  it('leave Unicode-dependent validation to submitted.ts', () => {
+  it('do not run Unicode-dependent validation, which is in submitted.ts and runs only in the submitting tab', () => {
     const submitted = readFileSync(new URL('submitted.ts', import.meta.url), 'utf8');
     expect(localeDependent.filter((pattern) => pattern.test(submitted))).toHaveLength(2);
   });
 
-  it('do not import submitted.ts', () => {
+  it("do not import submitted.ts, whose validation depends on the browser's Unicode tables", () => {
     const users = sources().filter(([, text]) => text.includes("from './submitted.js'"));
     expect(users.map(([file]) => file)).toEqual(['store/index.ts']);
   });
@@ -77,7 +77,7 @@ describe('replicas in different browsers', () => {
     expect(put(path)).toBe('bad-command');
   });
 
-  it('answer a session opening with a malformed nonce identically before and after a snapshot', () => {
+  it('give the same answer before and after a snapshot to a request that opens a session with a malformed nonce', () => {
     // Enough lone surrogates that the codec replaces them when re-encoding.
     const half = Array.from({ length: 60 }, () => [0xed, 0xa0, 0x80]).flat();
     const opening = Uint8Array.of(0x93, 1, 0xa1, 0x61, 0xd9, half.length, ...half);

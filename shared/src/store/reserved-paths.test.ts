@@ -4,7 +4,10 @@ import { decodeAnswer, encodeEnvelope, encodeOpenSession } from './envelope.js';
 import { createStore } from './store.js';
 import { encodeOperation } from './submitted.js';
 
-/** Returns a store, and a function that applies a command in a new session of a client and returns the kind of answer. */
+/**
+ * Returns a store, and a function that applies a command in a new session of a client and returns the kind of
+ * answer.
+ */
 function setUp() {
   const store = createStore();
   const apply = (command: Uint8Array): Uint8Array => store.apply(store.appliedIndex + 1, command);
@@ -22,7 +25,7 @@ function setUp() {
 
 const say = (client: string, value: string): Command => ({ op: 'put', path: `/chat/${client}`, value });
 
-describe('below /chat', () => {
+describe('the reserved paths below /chat', () => {
   test.each<[string, Command]>([
     ["overwrite another client's message", say('ada', 'broccoli')],
     ["swap another client's message", { op: 'cas', path: '/chat/ada', from: 'pizza', to: 'broccoli' }],
@@ -37,7 +40,7 @@ describe('below /chat', () => {
     expect(store.tally()).toEqual([['pizza', 1]]);
   });
 
-  test('the tally counts the latest value of each client that is not excluded', () => {
+  test('`tally()` counts the latest chat value of each client, skipping excluded clients', () => {
     const { store, submit } = setUp();
     submit('ada', say('ada', 'pizza'));
     for (const client of ['ada', 'jun']) submit(client, say(client, 'bulgogi'));
@@ -46,7 +49,7 @@ describe('below /chat', () => {
     expect(store.tally((client) => client === 'eve')).toEqual([['bulgogi', 2]]);
   });
 
-  test('the tally counts more senders than a list can hold', () => {
+  test('`tally()` counts all senders, even if there are more than a `list` command can return', () => {
     const { store, submit } = setUp();
     const senders = storeLimits.maxListPaths + 1;
     for (let i = 0; i < senders; i++) submit(`n${i}`, say(`n${i}`, 'pizza'));

@@ -7,32 +7,33 @@ import { decodeValue, encodeValue, WireError } from '../wire/index.js';
  */
 
 /** The keep-alive operation with which a client renews its session. */
-export const sessionRenewal: Uint8Array = encodeValue(['renew']);
+export const sessionRenewalOperation: Uint8Array = encodeValue(['renew']);
 
-export function isRenewal(operation: Uint8Array): boolean {
-  return equalBytes(operation, sessionRenewal);
+export function isSessionRenewal(operation: Uint8Array): boolean {
+  return equalBytes(operation, sessionRenewalOperation);
 }
 
 /**
  * A server's claim that a session has been idle for its whole timeout since the command at index `lastUse`.
  */
-export type ExpiryClaim = { readonly session: number; readonly lastUse: Index };
+export type SessionExpiryClaim = { readonly session: number; readonly lastUse: Index };
 
-export function encodeExpiryClaim({ session, lastUse }: ExpiryClaim): Uint8Array {
+export function encodeExpiryClaim({ session, lastUse }: SessionExpiryClaim): Uint8Array {
   return encodeValue(['expire', session, lastUse]);
 }
 
 const [claimPrefix] = encodeExpiryClaim({ session: 1, lastUse: 1 });
 
 /**
- * Returns whether an operation is to be treated as an expiry claim. Only servers may append these to the log.
+ * Returns whether an operation is an expiry claim: a statement that a session has timed out. Only servers may
+ * append these to the log.
  */
 export function isExpiryClaim(operation: Uint8Array): boolean {
   return operation[0] === claimPrefix;
 }
 
-/** Decodes an expiry claim, or returns null for any other bytes. */
-export function decodeExpiryClaim(operation: Uint8Array): ExpiryClaim | null {
+/** Decodes a server's statement that a session has timed out, or returns null for any other bytes. */
+export function decodeExpiryClaim(operation: Uint8Array): SessionExpiryClaim | null {
   const fields = tryDecodeValue(operation);
   if (!Array.isArray(fields)) return null;
   const [tag, session, lastUse] = fields as readonly unknown[];

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { encodeValue } from '../wire/index.js';
-import { maxEphemeralEntries, maxWatchBytes, watchOverheadBytes } from './bounds.js';
+import { maxEphemeralEntries, maxWatchBytesPerSession, watchOverheadBytes } from './bounds.js';
 import {
   CommandError,
   type CommandResult,
@@ -12,11 +12,11 @@ import {
   encodeExpiryClaim,
   encodeOpenSession,
   encodeOperation,
-  isOwnCommand,
-  isWatch,
+  isEncodedWatchCommand,
+  mayClientSubmitCommand,
   type Store,
   type StoreAnswer,
-  sessionRenewal,
+  sessionRenewalOperation,
   storeLimits,
 } from './index.js';
 import { SessionResources } from './session-resources.js';
@@ -97,13 +97,13 @@ function claim({ session }: Client, server = bob): void {
   server.do(encodeExpiryClaim({ session, lastUse: expirable?.lastUse ?? 1 }));
 }
 
-describe('create', () => {
+describe('the `create` command', () => {
   it('fails if the path already has a value', () => {
     expect(ann.run(create('/a'))).toMatchObject({ ok: true, path: '/a', version: 1 });
     expect(ann.run(create('/a'))).toMatchObject({ ok: false, reason: 'exists', value: 0, version: 1 });
   });
 
-  it('fails if the existing value is null', () => {
+  it('fails if the path already holds the value `null`', () => {
     ann.run(create('/lock', { value: null }));
     expect(bob.run(create('/lock'))).toMatchObject({ ok: false, reason: 'exists' });
   });
@@ -117,7 +117,7 @@ describe('create', () => {
     expect(names).toEqual(['/queue/n-0000000003', '/queue/n-0000000005']);
   });
 
-  it('rejects a sequential path that leaves no space for the number', () => {
+  it('rejects a sequential path that would be too long with the sequence number appended', () => {
     expect(() => encodeOperation(create(`/${'x'.repeat(54)}`, { sequential: true }))).not.toThrow();
     expect(() => encodeOperation(create(`/${'x'.repeat(55)}`, { sequential: true }))).toThrow(CommandError);
     expect(() => encodeOperation(create(`/${'x'.repeat(64)}`))).not.toThrow();
@@ -130,7 +130,7 @@ describe('create', () => {
     expect(bob.run({ op: 'get', path: '/a' })).toMatchObject({ value: 1, version: 2, owner });
   });
 
-  it('fails with full when a session has the maximum number of ephemeral entries', () => {
+  it('fails with a `full` error when the session already has the maximum number of ephemeral entries', () => {
     for (let at = 0; at < maxEphemeralEntries; at += 1) ann.run(create(`/a/${at}`, { ephemeral: true }));
     expect(ann.run(create('/b', { ephemeral: true }))).toMatchObject({ ok: false, reason: 'full' });
     ann.run(remove('/a/7'));
@@ -152,9 +152,9 @@ describe('a watch', () => {
     expect(set).toMatchObject({ ok: true, of: 'value', value: 1, version: 1 });
     const changed = bob.run(put('/a'));
     bob.run(put('/a'));
-    ann.do(sessionRenewal);
+    ann.do(sessionRenewalOperation);
     expect(ann.events).toEqual([[indexOf(set), indexOf(changed)]]);
-    ann.do(sessionRenewal);
+    ann.do(sessionRenewalOperation);
     expect(ann.events).toHaveLength(1);
   });
 
@@ -170,7 +170,7 @@ describe('a watch', () => {
     bob.run(put('/a/b'));
     ann.run(watch(path, of));
     bob.run(change);
-    ann.do(sessionRenewal);
+    ann.do(sessionRenewalOperation);
     expect(ann.events).toHaveLength(1);
   });
 
@@ -185,11 +185,11 @@ describe('a watch', () => {
     bob.run(put('/a/b'));
     ann.run(watch(path, of));
     bob.run(change);
-    ann.do(sessionRenewal);
+    ann.do(sessionRenewalOperation);
     expect(ann.events).toEqual([]);
   });
 
-  it('is reported, in order, in the next answer to a command or read', () => {
+  it("delivers its event, in firing order, with the client's next answer to a command or read", () => {
     const [first, second] = [ann.run(watch('/a')), ann.run(watch('/b'))];
     bob.run(put('/b'));
     const answer = ann.read(encodeOperation({ op: 'get', path: '/b' }));
@@ -197,10 +197,10 @@ describe('a watch', () => {
     expect(answer).toMatchObject({ update: { sessionMs: storeLimits.sessionMs.defaultValue } });
     ann.run(put('/a'));
     expect(ann.events.map(([set]) => set)).toEqual([indexOf(second), indexOf(first)]);
-    expect(ann.do(sessionRenewal)).toEqual({ kind: 'result', result: new Uint8Array() });
+    expect(ann.do(sessionRenewalOperation)).toEqual({ kind: 'result', result: new Uint8Array() });
   });
 
-  it('lists only the clients that no answer has informed for notification', () => {
+  it('needs a separate notification only if no answer has already carried its event to the client', () => {
     ann.run(watch('/a'));
     bob.run(watch('/a'));
     bob.run(put('/a'));
@@ -211,11 +211,11 @@ describe('a watch', () => {
   it('is rejected when the session has too many watches', () => {
     const path = `/${'x'.repeat(64)}`.repeat(16);
     const set = (): void => void ann.run(watch(path));
-    for (let at = 0; at < Math.floor(maxWatchBytes / (path.length + 46)); at += 1) set();
+    for (let at = 0; at < Math.floor(maxWatchBytesPerSession / (path.length + 46)); at += 1) set();
     expect(set).toThrow('too many watches');
     bob.run(put(path));
-    ann.do(sessionRenewal);
-    ann.do(sessionRenewal);
+    ann.do(sessionRenewalOperation);
+    ann.do(sessionRenewalOperation);
     expect(set).not.toThrow();
   });
 });
@@ -235,7 +235,7 @@ describe('a session', () => {
     ann.run(put('/a'));
     expect(store.expirableSessions()).toEqual([]);
     bob.do(encodeExpiryClaim({ session, lastUse: 4 }));
-    expect(ann.do(sessionRenewal)).toMatchObject({ kind: 'result' });
+    expect(ann.do(sessionRenewalOperation)).toMatchObject({ kind: 'result' });
   });
 
   it('deletes its ephemeral entries on expiry and fires the watches on them', () => {
@@ -245,21 +245,21 @@ describe('a session', () => {
     claim(ann);
     expect(bob.run({ op: 'list', path: '/' })).toMatchObject({ paths: ['/kept'] });
     expect(bob.events).toHaveLength(1);
-    expect([ann.do(sessionRenewal), ann.read(sessionRenewal)]).toEqual([
+    expect([ann.do(sessionRenewalOperation), ann.read(sessionRenewalOperation)]).toEqual([
       { kind: 'session-expired' },
       { kind: 'session-expired' },
     ]);
   });
 
-  it('ignores an expiry claim that predates its last command', () => {
+  it('does not expire if it was used after a server declared it timed out', () => {
     ann.run(create('/a', { ephemeral: true }));
     const [{ lastUse = 0 } = {}] = store.expirableSessions();
-    ann.do(sessionRenewal);
+    ann.do(sessionRenewalOperation);
     bob.do(encodeExpiryClaim({ session: ann.session, lastUse }));
     expect(list('/')).toMatchObject({ paths: ['/a'] });
   });
 
-  it('expires once enough distinct servers have claimed it', () => {
+  it('expires once enough distinct servers have declared it timed out', () => {
     store = createStore(2);
     [ann, bob] = [new Client('ann', () => store), new Client('bob', () => store)];
     const eve = new Client('eve', () => store);
@@ -267,7 +267,7 @@ describe('a session', () => {
     claim(ann);
     claim(ann);
     expect(store.expirableSessions()).toHaveLength(1);
-    ann.do(sessionRenewal);
+    ann.do(sessionRenewalOperation);
     claim(ann, eve);
     expect(store.expirableSessions()).toHaveLength(1);
     claim(ann);
@@ -286,7 +286,7 @@ describe('a session', () => {
 describe('a store with session resources', () => {
   const paths = fc.constantFrom('/a', '/a/b', '/a/b/c', '/d');
   const operations = fc.oneof(
-    fc.constant(sessionRenewal),
+    fc.constant(sessionRenewalOperation),
     paths.map((path) => encodeOperation(put(path))),
     paths.map((path) => encodeOperation(remove(path))),
     fc
@@ -333,14 +333,14 @@ describe('a store with session resources', () => {
   });
 });
 
-describe('ownership', () => {
+describe('the watches and ephemeral entries of a session', () => {
   const origin = (index: number) => ({ client: 'ann', session: 1, index });
   const exists = (path: string): boolean => {
     const found = bob.run({ op: 'get', path });
     return 'version' in found && found.version > 0;
   };
 
-  it('limits the ephemeral entries of a session, and frees a slot on delete', () => {
+  it('a session can own only a limited number of ephemeral entries, and deleting one frees a slot', () => {
     const resources = new SessionResources();
     const own = (path: string): boolean => resources.addEphemeral(path, origin(1), undefined);
     expect(Array.from({ length: maxEphemeralEntries }, (_, i) => own(`/${i}`))).not.toContain(false);
@@ -349,19 +349,19 @@ describe('ownership', () => {
     expect(own('/more')).toBe(true);
   });
 
-  it('counts watches and unacknowledged events against the same limit', () => {
+  it('watches and unacknowledged watch events count towards the same size limit', () => {
     const resources = new SessionResources();
     const keyOfSize = (bytes: number): string => 'x'.repeat(bytes - watchOverheadBytes);
     resources.watch('fired', origin(1), undefined);
     resources.fire('fired', 2);
-    expect(resources.watch(keyOfSize(maxWatchBytes - watchOverheadBytes + 1), origin(3), undefined)).toBe(
-      false,
-    );
+    expect(
+      resources.watch(keyOfSize(maxWatchBytesPerSession - watchOverheadBytes + 1), origin(3), undefined),
+    ).toBe(false);
     resources.renew(1, 4, 1);
-    expect(resources.watch(keyOfSize(maxWatchBytes), origin(4), undefined)).toBe(true);
+    expect(resources.watch(keyOfSize(maxWatchBytesPerSession), origin(4), undefined)).toBe(true);
   });
 
-  it('drops the watches and undelivered events of a released session', () => {
+  it('ending a session drops its watches and undelivered watch events', () => {
     const resources = new SessionResources();
     for (const [i, place] of ['fired', 'pending'].entries()) resources.watch(place, origin(i + 1), undefined);
     resources.fire('fired', 3);
@@ -369,7 +369,7 @@ describe('ownership', () => {
     expect([resources.hasWatches, resources.takeClientsToNotify()]).toEqual([false, []]);
   });
 
-  it('does not delete a recreated entry when its former owner expires', () => {
+  it('an entry that was deleted and created again survives the expiry of its former owner', () => {
     for (const path of ['/a', '/b']) ann.run(create(path, { ephemeral: true }));
     bob.run(remove('/a'));
     bob.run(create('/a'));
@@ -377,13 +377,13 @@ describe('ownership', () => {
     expect(['/a', '/b'].map(exists)).toEqual([true, false]);
   });
 
-  it('does not take over an entry whose creation failed', () => {
+  it('a session does not become the owner of an existing entry that it failed to create', () => {
     bob.run(create('/a'));
     ann.run(create('/a', { ephemeral: true }));
     expect(store.expirableSessions()).toEqual([]);
   });
 
-  it('removes the watches of an expired session, and keeps those of others', () => {
+  it('expiring a session removes its watches and keeps those of other sessions', () => {
     for (const client of [ann, bob]) client.run(watch('/a'));
     ann.run(create('/b', { ephemeral: true }));
     claim(ann);
@@ -392,42 +392,42 @@ describe('ownership', () => {
     expect([bob.events.length, store.takeClientsToNotify()]).toEqual([1, []]);
   });
 
-  it('deletes the entries of an expired session in path order, however they were created', () => {
+  it('expiring a session deletes its entries in path order, not in creation order', () => {
     for (const path of ['/b', '/a']) ann.run(create(path, { ephemeral: true }));
     const [b, a] = ['/b', '/a'].map((path) => indexOf(bob.run(watch(path))));
     claim(ann);
-    bob.do(sessionRenewal);
+    bob.do(sessionRenewalOperation);
     expect(bob.events.map(([set]) => set)).toEqual([a, b]);
   });
 
-  it('repeats an event until it is acknowledged, and not afterwards', () => {
+  it('a watch event is sent again until the client acknowledges it', () => {
     ann.run(watch('/a'));
     bob.run(put('/a'));
     const withEvent = { update: { events: [[1, 3, 4]] } };
-    for (const answerTo of [() => ann.read(sessionRenewal), () => ann.do(sessionRenewal)]) {
+    for (const answerTo of [() => ann.read(sessionRenewalOperation), () => ann.do(sessionRenewalOperation)]) {
       ann.lastEventSeen = 0;
       expect(answerTo()).toMatchObject(withEvent);
     }
-    expect(ann.read(sessionRenewal)).not.toHaveProperty('update');
+    expect(ann.read(sessionRenewalOperation)).not.toHaveProperty('update');
   });
 
-  it('is renewed neither by a read nor by another client that names the session', () => {
+  it('a session is not kept alive by a read, or by another client that uses its id', () => {
     ann.run(watch('/a'));
     const before = store.expirableSessions();
-    ann.read(sessionRenewal);
+    ann.read(sessionRenewalOperation);
     const forged = encodeEnvelope({
       client: 'bob',
       session: ann.session,
       sequence: 9,
       firstUnanswered: 9,
-      operation: sessionRenewal,
+      operation: sessionRenewalOperation,
     });
     store.apply(store.appliedIndex + 1, forged);
     expect(store.expirableSessions()).toEqual(before);
     expect(decodeAnswer(store.query(forged))).toEqual({ kind: 'session-expired' });
   });
 
-  it('survives a snapshot with its claims, events and the order of its watches', () => {
+  it("a snapshot preserves a session's expiry state, its watch events and the order of its watches", () => {
     store = createStore(2);
     [ann, bob] = [new Client('ann', () => store), new Client('bob', () => store)];
     const eve = new Client('eve', () => store);
@@ -444,18 +444,18 @@ describe('ownership', () => {
     expect(store.takeClientsToNotify()).toEqual(['eve', 'bob']);
   });
 
-  it('returns the current children when a watch is set on them', () => {
+  it("setting a watch on a path's children returns the current children", () => {
     ann.run(put('/a/b'));
     expect(ann.run(watch('/a', 'children'))).toMatchObject({ paths: ['/a/b'] });
   });
 });
 
-describe('an expiry claim', () => {
+describe("a server's claim that a session has timed out", () => {
   it.each([
     ['another operation', ['retire', 1, 3]],
     ['a session that is not a number', ['expire', '1', 3]],
     ['an index that is not a number', ['expire', 1, '3']],
-  ])('with %s ends no session', (_, fields) => {
+  ])('ends no session if it has %s', (_, fields) => {
     ann.run(watch('/a'));
     expect(bob.do(encodeValue(fields))).toMatchObject({ kind: 'result' });
     expect(store.expirableSessions()).toMatchObject([{ session: 1, lastUse: 3 }]);
@@ -476,37 +476,44 @@ describe('an expiry claim', () => {
     expect(store.expirableSessions()).toHaveLength(1);
   });
 
-  it('is outdated by a retransmitted command, which shows that the client is alive', () => {
+  it('is ignored after the client retransmits a command, which shows that the client is alive', () => {
     ann.run(watch('/a'));
     const { name: client, session } = ann;
     store.apply(
       4,
-      encodeEnvelope({ client, session, sequence: 1, firstUnanswered: 1, operation: sessionRenewal }),
+      encodeEnvelope({
+        client,
+        session,
+        sequence: 1,
+        firstUnanswered: 1,
+        operation: sessionRenewalOperation,
+      }),
     );
     bob.do(encodeExpiryClaim({ session, lastUse: 3 }));
     expect(store.expirableSessions()).toMatchObject([{ lastUse: 4 }]);
   });
 
-  it('that is truncated ends no session', () => {
+  it('ends no session if its bytes are truncated', () => {
     ann.run(watch('/a'));
     bob.do(encodeExpiryClaim({ session: 1, lastUse: 3 }).subarray(0, -1));
     expect(store.expirableSessions()).toHaveLength(1);
   });
 
-  it('is accepted only from a client that may make one', () => {
+  it('is accepted only from a sender that is authorised to expire sessions', () => {
     const entry = (operation: Uint8Array) =>
       encodeEnvelope({ client: 'ann', session: 1, sequence: 1, firstUnanswered: 1, operation });
     const claimed = entry(encodeExpiryClaim({ session: 2, lastUse: 3 }));
-    expect([true, false].map((mayClaim) => isOwnCommand('ann', claimed, mayClaim))).toEqual([true, false]);
-    for (const other of [entry(sessionRenewal), encodeOpenSession('ann', 'n'), Uint8Array.of(0xc1)])
-      expect(isOwnCommand('ann', other, false)).toBe(true);
+    expect([true, false].map((mayClaim) => mayClientSubmitCommand('ann', claimed, mayClaim))).toEqual([
+      true,
+      false,
+    ]);
+    for (const other of [entry(sessionRenewalOperation), encodeOpenSession('ann', 'n'), Uint8Array.of(0xc1)])
+      expect(mayClientSubmitCommand('ann', other, false)).toBe(true);
   });
 });
 
-it('recognises a watch without decoding it', () => {
-  expect([watch('/a'), put('/a'), create('/a')].map((command) => isWatch(encodeOperation(command)))).toEqual([
-    true,
-    false,
-    false,
-  ]);
+it('recognises an encoded `watch` command without decoding it', () => {
+  expect(
+    [watch('/a'), put('/a'), create('/a')].map((command) => isEncodedWatchCommand(encodeOperation(command))),
+  ).toEqual([true, false, false]);
 });

@@ -1,7 +1,12 @@
 import { assert, type Index, type NodeId, utf8Length } from '../core/index.js';
-import { maxEphemeralEntries, maxExpiryClaims, maxWatchBytes, watchOverheadBytes } from './bounds.js';
-import { type EphemeralOwner, isPath, storeLimits, type WatchKind } from './command.js';
-import type { ExpiryClaim } from './session-operations.js';
+import {
+  maxEphemeralEntries,
+  maxSessionExpiryClaims,
+  maxWatchBytesPerSession,
+  watchOverheadBytes,
+} from './bounds.js';
+import { type EphemeralOwner, isValidStorePath, storeLimits, type WatchKind } from './command.js';
+import type { SessionExpiryClaim } from './session-operations.js';
 
 /** The client, session and log index of the command being executed. */
 export type CommandOrigin = { readonly client: NodeId; readonly session: number; readonly index: Index };
@@ -25,12 +30,12 @@ type ResourceSet = {
   sessionMs: number;
   /** The log index of the session's last command. */
   lastUse: Index;
-  /** Servers that have claimed since that command that the session has timed out. */
+  /** The servers that have declared this session timed out since its last command. */
   claims: readonly NodeId[];
   /** Number of watches that have fired so far. */
   fired: number;
   events: readonly WatchEvent[];
-  /** The key of each watch, by the index of the entry that set it. */
+  /** Maps the log index at which each watch was set to what it observes (its kind and path). */
   readonly watches: Map<Index, string>;
   readonly ephemerals: Set<string>;
 };
@@ -47,15 +52,15 @@ export type SessionResourcesState = readonly [
 ];
 
 /** Returns the key that identifies a watch target: its kind and path. */
-export function watchKey(of: WatchKind, path: string): string {
+export function createWatchKey(of: WatchKind, path: string): string {
   return `${of} ${path}`;
 }
 
-/** Returns whether the text is a valid result of `watchKey`. */
+/** Returns whether the text is a valid result of `createWatchKey`. */
 export function isWatchKey(text: string): boolean {
   const [of, ...rest] = text.split(' ');
   const path = rest.join(' ');
-  return (of === 'value' || of === 'children') && (path === '/' || isPath(path));
+  return (of === 'value' || of === 'children') && (path === '/' || isValidStorePath(path));
 }
 
 const noClients: readonly NodeId[] = [];
@@ -72,9 +77,12 @@ function bytesOf({ watches, events }: ResourceSet): number {
  */
 export class SessionResources {
   readonly #owned = new Map<number, ResourceSet>();
-  /** By watch key: each watch and its session. */
+  /**
+   * All watches, grouped by what they observe (kind and path). Each group maps a watch's id, which is a log
+   * index, to its session.
+   */
   readonly #watches = new Map<string, Map<Index, number>>();
-  /** Sessions with a watch event that no answer has carried yet. */
+  /** Sessions with a watch event that has not yet been sent to the client as part of an answer. */
   readonly #sessionsToNotify = new Set<number>();
 
   get hasWatches(): boolean {
@@ -98,7 +106,7 @@ export class SessionResources {
     const owned = this.#getOrCreate(origin, sessionMs);
     const { index, session } = origin;
     owned.watches.set(index, key);
-    if (bytesOf(owned) > maxWatchBytes) {
+    if (bytesOf(owned) > maxWatchBytesPerSession) {
       owned.watches.delete(index);
       return false;
     }
@@ -141,8 +149,8 @@ export class SessionResources {
   }
 
   /**
-   * Returns the update for a client that has seen the events up to `lastEventSeen`, or null if there is
-   * nothing to send.
+   * Returns the session's timeout and the watch events after `lastEventSeen`, for sending to its client.
+   * Returns null if there is nothing to send.
    */
   pendingUpdate(session: number, lastEventSeen: number): SessionUpdate | null {
     const owned = this.#owned.get(session);
@@ -154,8 +162,8 @@ export class SessionResources {
   }
 
   /**
-   * Returns the update for the answer to a logged command. That answer reaches the client, so no separate
-   * notification is needed.
+   * Returns the session's timeout and watch events, to attach to the answer to a command. Marks the session
+   * as needing no separate notification, because that answer reaches the client.
    */
   takeUpdate(session: number): SessionUpdate | null {
     this.#sessionsToNotify.delete(session);
@@ -171,7 +179,7 @@ export class SessionResources {
   }
 
   /** Returns the sessions that expire when idle: those with ephemeral entries or watches. */
-  expirableSessions(): readonly (ExpiryClaim & EphemeralOwner)[] {
+  expirableSessions(): readonly (SessionExpiryClaim & EphemeralOwner)[] {
     if (this.#owned.size === 0) return [];
     return [...this.#owned]
       .filter(([, { ephemerals, watches }]) => ephemerals.size + watches.size > 0)
@@ -182,12 +190,12 @@ export class SessionResources {
    * Records a server's claim that a session has timed out. Returns true if the session has not been used
    * since and enough servers have made the same claim.
    */
-  claim({ session, lastUse }: ExpiryClaim, server: NodeId, claimsNeeded: number): boolean {
+  claim({ session, lastUse }: SessionExpiryClaim, server: NodeId, claimsNeeded: number): boolean {
     const owned = this.#owned.get(session);
     if (owned === undefined || owned.lastUse !== lastUse) return false;
     if (owned.ephemerals.size + owned.watches.size === 0) return false;
     if (!owned.claims.includes(server)) owned.claims = [...owned.claims, server];
-    assert(claimsNeeded <= maxExpiryClaims + 1, 'no run needs this many expiry claims');
+    assert(claimsNeeded <= maxSessionExpiryClaims + 1, 'no run needs this many expiry claims');
     return owned.claims.length >= claimsNeeded;
   }
 

@@ -1,5 +1,10 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { maxAnswerBytesPerSession, maxCachedAnswers, maxSessions, maxTotalAnswerBytes } from './bounds.js';
+import {
+  maxCachedAnswerBytesPerSession,
+  maxCachedAnswersPerSession,
+  maxSessions,
+  maxTotalCachedAnswerBytes,
+} from './bounds.js';
 import {
   createStore,
   decodeAnswer,
@@ -50,7 +55,7 @@ beforeEach(() => {
 });
 
 describe('a session', () => {
-  it('has the index of the entry that opened it as its id', () => {
+  it('is identified by the log index of the entry that opened it', () => {
     expect([open(), open()]).toEqual([1, 2]);
   });
 
@@ -85,14 +90,14 @@ describe('a session', () => {
     expect(version()).toBe(4);
   });
 
-  it('does not execute a late command below firstUnanswered', () => {
+  it('does not execute a late command whose sequence number the client has already acknowledged', () => {
     const session = open();
     apply(entry(session, 9, 9));
     expect(apply(entry(session, 8))).toMatchObject({ kind: 'bad-command' });
     expect(version()).toBe(1);
   });
 
-  it('copes with a huge jump in firstUnanswered', () => {
+  it('handles a client that acknowledges a huge range of sequence numbers at once', () => {
     const session = open();
     const far = Number.MAX_SAFE_INTEGER;
     apply(entry(session, far));
@@ -116,12 +121,13 @@ describe('a session', () => {
 
   it('is evicted when it has too many unacknowledged answers, so that no duplicate runs later', () => {
     const session = open();
-    for (let sequence = 1; sequence <= maxCachedAnswers; sequence++) apply(entry(session, sequence));
-    expect(apply(entry(session, maxCachedAnswers + 1))).toEqual({ kind: 'session-expired' });
-    expect(apply(entry(session, maxCachedAnswers + 1, maxCachedAnswers))).toEqual({
+    for (let sequence = 1; sequence <= maxCachedAnswersPerSession; sequence++)
+      apply(entry(session, sequence));
+    expect(apply(entry(session, maxCachedAnswersPerSession + 1))).toEqual({ kind: 'session-expired' });
+    expect(apply(entry(session, maxCachedAnswersPerSession + 1, maxCachedAnswersPerSession))).toEqual({
       kind: 'session-expired',
     });
-    expect(version()).toBe(maxCachedAnswers);
+    expect(version()).toBe(maxCachedAnswersPerSession);
   });
 
   it('is evicted when its unacknowledged answers exceed the size limit', () => {
@@ -129,7 +135,7 @@ describe('a session', () => {
     const other = open();
     apply(entry(other, 1, 1, 'x'.repeat(16_000)));
     const operation = encodeOperation({ op: 'get', path: '/count' });
-    const looks = Math.ceil(maxAnswerBytesPerSession / 16_000) + 1;
+    const looks = Math.ceil(maxCachedAnswerBytesPerSession / 16_000) + 1;
     const kinds = Array.from({ length: looks }, (_, at) =>
       apply(
         encodeEnvelope({ client: `${session}`, session, sequence: at + 1, firstUnanswered: 1, operation }),
@@ -140,7 +146,7 @@ describe('a session', () => {
     expect(apply(entry(other, 2))).toMatchObject({ kind: 'result' });
   });
 
-  it('is opened only once for a repeated nonce', () => {
+  it('is opened only once if the request to open it is repeated with the same nonce', () => {
     expect([opened('a', '1'), opened('a', '2'), opened('b', '1'), opened('a', '1')]).toEqual([1, 2, 3, 1]);
     expect(apply(entry(1, 1, 1, 0, 'a'))).toMatchObject({ kind: 'result' });
   });
@@ -167,8 +173,12 @@ describe('a session', () => {
     apply(entry(quiet, 1));
     const operation = encodeOperation({ op: 'get', path: '/count' });
     apply(entry(quiet, 2, 1, 'x'.repeat(16_000)));
-    const each = Math.floor(maxAnswerBytesPerSession / 16_100);
-    for (let loud = 0; loud < Math.ceil(maxTotalAnswerBytes / maxAnswerBytesPerSession) + 1; loud++) {
+    const each = Math.floor(maxCachedAnswerBytesPerSession / 16_100);
+    for (
+      let loud = 0;
+      loud < Math.ceil(maxTotalCachedAnswerBytes / maxCachedAnswerBytesPerSession) + 1;
+      loud++
+    ) {
       const session = open();
       for (let sequence = 1; sequence <= each; sequence++)
         apply(encodeEnvelope({ client: `${session}`, session, sequence, firstUnanswered: 1, operation }));

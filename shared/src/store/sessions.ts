@@ -1,11 +1,11 @@
 import type { NodeId } from '../core/index.js';
 import {
-  answerOverheadBytes,
-  maxAnswerBytesPerSession,
-  maxCachedAnswers,
+  cachedAnswerOverheadBytes,
+  maxCachedAnswerBytesPerSession,
+  maxCachedAnswersPerSession,
   maxSessions,
   maxSessionsPerClient,
-  maxTotalAnswerBytes,
+  maxTotalCachedAnswerBytes,
 } from './bounds.js';
 import type { CommandEnvelope } from './envelope.js';
 
@@ -18,7 +18,7 @@ type Session = {
 };
 
 function bytesOf(answer: Uint8Array): number {
-  return answer.length + answerOverheadBytes;
+  return answer.length + cachedAnswerOverheadBytes;
 }
 
 export type SessionState = readonly [
@@ -42,7 +42,7 @@ export type SessionLookup =
  * table is derived from the log, so it is identical on all nodes.
  */
 export class SessionTable {
-  /** Ordered from least to most recently used in the log. */
+  /** The sessions by id, ordered from least to most recently used in the log. */
   readonly #sessions = new Map<number, Session>();
   #bytes = 0;
   #ended: number[] = [];
@@ -78,7 +78,7 @@ export class SessionTable {
     if (sequence < session.firstUnanswered) return { kind: 'duplicate', answer: null };
     const answer = session.answers.get(sequence);
     if (answer !== undefined) return { kind: 'duplicate', answer };
-    if (session.answers.size < maxCachedAnswers && session.bytes <= maxAnswerBytesPerSession)
+    if (session.answers.size < maxCachedAnswersPerSession && session.bytes <= maxCachedAnswerBytesPerSession)
       return { kind: 'new' };
     this.#evict(id);
     return { kind: 'unknown' };
@@ -91,7 +91,7 @@ export class SessionTable {
     session.answers.set(sequence, answer);
     session.bytes += bytesOf(answer);
     this.#bytes += bytesOf(answer);
-    while (this.#bytes > maxTotalAnswerBytes) this.#evictLargest();
+    while (this.#bytes > maxTotalCachedAnswerBytes) this.#evictLargest();
   }
 
   /** Returns the client that owns a session, or undefined if the session does not exist. */

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { decodeValue, encodeValue } from '../wire/index.js';
-import { maxCachedAnswers, maxSessions } from './bounds.js';
+import { maxCachedAnswersPerSession, maxSessions } from './bounds.js';
 import { SessionTable } from './sessions.js';
-import { decodeSnapshot, digestBytes, encodeSnapshot, SnapshotError } from './snapshot.js';
+import { decodeSnapshot, encodeSnapshot, SnapshotError, storeDigestLengthBytes } from './snapshot.js';
 
-const digest = new Uint8Array(digestBytes);
+const digest = new Uint8Array(storeDigestLengthBytes);
 const entry = (path: string, version = 1) => [path, { value: 0, version }] as const;
 const session = (id: number, ...sequences: readonly number[]) =>
   [id, 1, sequences.map((sequence) => [sequence, new Uint8Array(1)]), 'client', `${id}`] as const;
@@ -21,7 +21,7 @@ const owner = (id: number, ...places: readonly string[]): readonly unknown[] => 
 const numbers = (length: number) => Array.from({ length }, (_, i) => i + 1);
 
 describe('a store snapshot', () => {
-  it('decodes grouped entries and sessions with their answers', () => {
+  it('decodes to the stored entries, and to the sessions with their cached answers', () => {
     const bytes = encodeValue([
       3,
       9,
@@ -39,7 +39,7 @@ describe('a store snapshot', () => {
     });
   });
 
-  it("splits entries into groups within the codec's list limit and reads them all back", () => {
+  it("splits its entries into groups that fit the decoder's limit on array length, and reads them all back", () => {
     const entries = numbers(10_001).map((at) => entry(`/${at}`));
     const bytes = encodeSnapshot({ appliedIndex: 9, digest, entries, sessions: [], resources: [] });
     const [, , , groups] = decodeValue(bytes) as readonly (readonly (readonly unknown[])[])[];
@@ -48,10 +48,10 @@ describe('a store snapshot', () => {
     expect([read.length, read.at(-1)]).toEqual([entries.length, entries.at(-1)]);
   });
 
-  it('has no groups when empty, and decodes to copies that do not retain its buffer', () => {
+  it('contains no entry groups when the store is empty, and decodes to data that shares no memory with the snapshot', () => {
     const bytes = encodeSnapshot({ appliedIndex: 9, digest, entries: [], sessions: [], resources: [] });
     expect(decodeValue(bytes)).toEqual([3, 9, digest, [], [], []]);
-    expect(decodeSnapshot(bytes).digest.buffer.byteLength).toBe(digestBytes);
+    expect(decodeSnapshot(bytes).digest.buffer.byteLength).toBe(storeDigestLengthBytes);
   });
 
   it('is rejected if truncated', () => {
@@ -70,7 +70,7 @@ describe('a store snapshot', () => {
     ['without a version', ['3', 9, digest, [], [], []], 'invalid store snapshot: 0'],
     [
       'with a digest that is not binary',
-      [3, 9, 'x'.repeat(digestBytes), [], [], []],
+      [3, 9, 'x'.repeat(storeDigestLengthBytes), [], [], []],
       'invalid store snapshot: 2',
     ],
     [
@@ -104,8 +104,16 @@ describe('a store snapshot', () => {
       [3, 9, digest, [], [session(3), session(4)], [owner(3, 'value /a'), owner(4, 'value /b')]],
       'one watch twice',
     ],
-    ['with a watch of an unknown kind', [3, 9, digest, [], [session(3)], [owner(3, 'size /a')]], 'a watch key'],
-    ['with a watch on an invalid path', [3, 9, digest, [], [session(3)], [owner(3, 'value a')]], 'a watch key'],
+    [
+      'with a watch of an unknown kind',
+      [3, 9, digest, [], [session(3)], [owner(3, 'size /a')]],
+      'a watch key',
+    ],
+    [
+      'with a watch on an invalid path',
+      [3, 9, digest, [], [session(3)], [owner(3, 'value a')]],
+      'a watch key',
+    ],
     [
       'with too many watches',
       [3, 9, digest, [], [session(3)], [owner(3, ...numbers(410).map(() => 'value /a'))]],
@@ -121,7 +129,7 @@ describe('a store snapshot', () => {
     ],
     [
       'with too many answers in a session',
-      [3, 9, digest, [], [session(3, ...numbers(maxCachedAnswers + 1))], []],
+      [3, 9, digest, [], [session(3, ...numbers(maxCachedAnswersPerSession + 1))], []],
       'invalid store snapshot',
     ],
   ])('rejects a snapshot %s', (_what, content, why) => {
@@ -142,7 +150,7 @@ describe('cached answers', () => {
   const cached = (sessions: SessionTable) =>
     sessions.state().map(([id, first, answers]) => [id, first, answers.map(([sequence]) => sequence)]);
 
-  it('are discarded once acknowledged, whether firstUnanswered advances a little or a lot', () => {
+  it('are discarded once the client acknowledges them, whether it acknowledges few or many at once', () => {
     const [each] = [withAnswers(1).bytes];
     const near = withAnswers(1, 2, 3, 4);
     expect(lookUp(near, 5, 3)).toEqual({ kind: 'new' });
@@ -156,7 +164,7 @@ describe('cached answers', () => {
     expect(cached(far)).toEqual([[1, 900, [900]]]);
   });
 
-  it('are discarded with an evicted session and never stored for an unknown one', () => {
+  it('are discarded when their session is evicted, and are never stored for an unknown session', () => {
     const sessions = withAnswers(1, 2);
     sessions.cacheAnswer(7, 1, new Uint8Array(10));
     expect(cached(sessions)).toEqual([[1, 1, [1, 2]]]);

@@ -2,22 +2,22 @@ import * as v from 'valibot';
 import { maxNodeIdLength } from '../core/index.js';
 import { decodeValue, encodeValue, WireError } from '../wire/index.js';
 import {
-  maxCachedAnswers,
-  maxExpiryClaims,
+  maxCachedAnswersPerSession,
+  maxSessionExpiryClaims,
   maxSessions,
-  maxWatchBytes,
+  maxWatchBytesPerSession,
   watchOverheadBytes,
 } from './bounds.js';
-import { isJson, isPath, storeLimits } from './command.js';
+import { isJson, isValidStorePath, storeLimits } from './command.js';
 import { isWatchKey, type SessionResourcesState } from './session-resources.js';
 import type { SessionState } from './sessions.js';
-import type { Entry } from './tree.js';
+import type { KeyValueEntry } from './tree.js';
 
 /** The snapshot format version. Version 3 added session resources. */
 const format = 3;
 /** Entries are stored in groups of this size, because the codec limits the length of a list. */
 const maxGroupSize = 10_000;
-export const digestBytes = 16;
+export const storeDigestLengthBytes = 16;
 
 /** Thrown when bytes are not a valid store snapshot of this version. */
 export class SnapshotError extends Error {
@@ -27,36 +27,36 @@ export class SnapshotError extends Error {
 export type SnapshotContent = {
   readonly appliedIndex: number;
   readonly digest: Uint8Array;
-  readonly entries: readonly (readonly [path: string, entry: Entry])[];
+  readonly entries: readonly (readonly [path: string, entry: KeyValueEntry])[];
   readonly sessions: readonly SessionState[];
   readonly resources: readonly SessionResourcesState[];
 };
 
 const whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const positive = v.pipe(whole, v.minValue(1));
-/** Copies the bytes, because a view would keep the whole snapshot in memory. */
+/** Schema for a byte array. It copies the bytes, because a view would keep the whole snapshot in memory. */
 const bytes = v.pipe(
   v.instance(Uint8Array),
   v.transform((view) => view.slice()),
 );
 const name = v.pipe(v.string(), v.maxLength(maxNodeIdLength));
-const PathSchema = v.pipe(v.string(), v.check(isPath, 'a path'));
+const PathSchema = v.pipe(v.string(), v.check(isValidStorePath, 'a path'));
 const EntrySchema = v.tuple([
   PathSchema,
   v.strictObject({
-    value: v.custom<Entry['value']>((value) => isJson(value)),
+    value: v.custom<KeyValueEntry['value']>((value) => isJson(value)),
     version: positive,
     owner: v.exactOptional(positive),
   }),
 ]);
-const AnswersSchema = v.pipe(v.array(v.tuple([positive, bytes])), v.maxLength(maxCachedAnswers));
-const maxWatches = maxWatchBytes / watchOverheadBytes;
+const AnswersSchema = v.pipe(v.array(v.tuple([positive, bytes])), v.maxLength(maxCachedAnswersPerSession));
+const maxWatches = maxWatchBytesPerSession / watchOverheadBytes;
 const SessionResourcesSchema = v.tuple([
   positive,
   name,
   positive,
   positive,
-  v.pipe(v.array(name), v.maxLength(maxExpiryClaims)),
+  v.pipe(v.array(name), v.maxLength(maxSessionExpiryClaims)),
   whole,
   v.pipe(v.array(v.tuple([positive, positive, positive])), v.maxLength(maxWatches)),
   v.pipe(
@@ -69,7 +69,7 @@ const SnapshotSchema = v.tuple([
   whole,
   v.pipe(
     bytes,
-    v.check((digest) => digest.length === digestBytes, 'a digest'),
+    v.check((digest) => digest.length === storeDigestLengthBytes, 'a digest'),
   ),
   v.pipe(
     v.array(v.pipe(v.array(EntrySchema), v.maxLength(maxGroupSize))),
@@ -116,7 +116,10 @@ export function decodeSnapshot(snapshot: Uint8Array): SnapshotContent {
   return { appliedIndex, digest, entries, sessions, resources };
 }
 
-/** Checks that every resource belongs to an existing session and that no watch appears twice. */
+/**
+ * Checks that every watch and ephemeral entry belongs to an existing session, and that no watch appears
+ * twice.
+ */
 function checkOwners(
   entries: SnapshotContent['entries'],
   sessions: readonly SessionState[],

@@ -86,7 +86,7 @@ describe('a path', () => {
     expect(list('/')).toEqual(['/a']);
   });
 
-  it('has no value after a delete and restarts at version 1', () => {
+  it('has no value after a delete, and gets version 1 on the next write', () => {
     put('/a', 1);
     put('/a', 2);
     expect(remove('/a')).toEqual({ ok: true, op: 'delete', path: '/a', existed: true, index: 4 });
@@ -137,7 +137,7 @@ describe('a path', () => {
     });
   });
 
-  it('compares as null in a compare-and-set if it has no value', () => {
+  it('without a value matches an expected value of `null` in a compare-and-set', () => {
     expect(run({ op: 'cas', path: '/a', from: null, to: 1 })).toMatchObject({ ok: true, version: 1 });
   });
 });
@@ -189,7 +189,7 @@ describe('a log entry', () => {
     expect(store.digest()).not.toBe(before);
   });
 
-  it('must have the next index', () => {
+  it('is rejected if its index does not directly follow the last applied index', () => {
     expect(() => store.apply(5, null)).toThrow('one after the other');
   });
 
@@ -199,7 +199,7 @@ describe('a log entry', () => {
     ['a value that is not a command', encodeValue({ op: 'put' })],
     ['an unknown tag', encodeValue([7])],
     ['a session that is text', encodeValue([0, 'x', 1, 1, new Uint8Array(0)])],
-  ])('is answered with bad-command if it is malformed: %s', (_, bytes) => {
+  ])('is answered with a `bad-command` error if it is malformed: %s', (_, bytes) => {
     expect(apply(bytes)).toMatchObject({ kind: 'bad-command' });
   });
 
@@ -212,15 +212,18 @@ describe('a log entry', () => {
       encodeValue({ op: 'put', path: '/a', value: 'x'.repeat(storeLimits.maxValueBytes) }),
     ],
     ['binary data', encodeValue({ op: 'put', path: '/a', value: new Uint8Array(3) })],
-  ])('is answered with bad-command on every node if its operation is invalid: %s', (_, operation) => {
-    const other = createStore();
-    apply(encodeOpenSession('client', 'client 0'), other);
-    const entry = encodeEnvelope({ client: 'client', session, sequence: 1, firstUnanswered: 1, operation });
-    expect(apply(entry)).toMatchObject({ kind: 'bad-command' });
-    apply(entry, other);
-    expect(other.digest()).toBe(store.digest());
-    expect(list('/')).toEqual([]);
-  });
+  ])(
+    'is answered with a `bad-command` error on every node if its operation is invalid: %s',
+    (_, operation) => {
+      const other = createStore();
+      apply(encodeOpenSession('client', 'client 0'), other);
+      const entry = encodeEnvelope({ client: 'client', session, sequence: 1, firstUnanswered: 1, operation });
+      expect(apply(entry)).toMatchObject({ kind: 'bad-command' });
+      apply(entry, other);
+      expect(other.digest()).toBe(store.digest());
+      expect(list('/')).toEqual([]);
+    },
+  );
 
   it('can hold a read, which sees the state at its position in the log', () => {
     put('/a', 1);
@@ -243,7 +246,7 @@ describe('a query', () => {
   });
 });
 
-describe('list', () => {
+describe('the `list` command', () => {
   const tooMuch = '/class has too many children to list: list a deeper path';
 
   it('fails for a path with too many children but works on deeper paths', () => {
@@ -276,8 +279,8 @@ describe('list', () => {
   });
 });
 
-describe('the digest', () => {
-  it('is equal exactly when the same entries were applied in the same order', () => {
+describe("the store's digest", () => {
+  it('is equal on two stores exactly when they applied the same entries in the same order', () => {
     const commands = [1, 2, 3].map((value) =>
       encodeEnvelope({
         client: 'client',

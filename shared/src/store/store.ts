@@ -2,12 +2,12 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { assert, type Index, type NodeId } from '../core/index.js';
 import { WireError } from '../wire/index.js';
-import { chatPath, tallyValues, type ValueTally } from './chat.js';
+import { type ChatValueCounts, chatPath, countEqualValues } from './chat.js';
 import {
   CommandError,
   decodeOperation,
   type EphemeralOwner,
-  encodeRefusal,
+  encodeCommandRejection,
   isReadCommand,
 } from './command.js';
 import { StoreContents } from './contents.js';
@@ -16,13 +16,18 @@ import {
   decodeLogCommand,
   encodeAnswer,
   isEncodedList,
-  resultDiscarded,
+  resultDiscardedAnswer,
   type StoreAnswer,
 } from './envelope.js';
-import { decodeExpiryClaim, type ExpiryClaim, isExpiryClaim, isRenewal } from './session-operations.js';
+import {
+  decodeExpiryClaim,
+  isExpiryClaim,
+  isSessionRenewal,
+  type SessionExpiryClaim,
+} from './session-operations.js';
 import { type CommandOrigin, SessionResources, type SessionUpdate } from './session-resources.js';
 import { SessionTable } from './sessions.js';
-import { decodeSnapshot, digestBytes, encodeSnapshot } from './snapshot.js';
+import { decodeSnapshot, encodeSnapshot, storeDigestLengthBytes } from './snapshot.js';
 import { KeyValueTree } from './tree.js';
 
 /**
@@ -36,18 +41,24 @@ export interface Store {
    * `decodeAnswer`) for any input bytes. A null command is a no-op with an empty answer.
    */
   apply(index: Index, command: Uint8Array | null): Uint8Array;
-  /** Returns the clients whose watches have fired since the last call and that no answer has informed yet. */
+  /**
+   * Returns the clients that need a notification: their watches have fired since the last call, and no answer
+   * has carried the events to them yet.
+   */
   takeClientsToNotify(): readonly NodeId[];
   /**
    * Runs a read-only command and returns its encoded result or rejection (see `decodeResult`). If the command
-   * is wrapped in a session's envelope, returns an answer with that session's update instead (see
-   * `decodeAnswer`).
+   * is wrapped with a session id, returns a full answer that also carries the session's pending watch events
+   * (see `decodeAnswer`).
    */
   query(operation: Uint8Array): Uint8Array;
   /** Returns the sessions that expire when idle, each with the index of its last command. */
-  expirableSessions(): readonly (ExpiryClaim & EphemeralOwner)[];
-  /** Counts each client's latest broadcast value, except for clients for which `isExcluded` returns true. */
-  tally(isExcluded?: (client: NodeId) => boolean): ValueTally;
+  expirableSessions(): readonly (SessionExpiryClaim & EphemeralOwner)[];
+  /**
+   * Takes the latest chat message of each client and counts how many clients sent each value. Skips clients
+   * for which `isExcluded` returns true.
+   */
+  tally(isExcluded?: (client: NodeId) => boolean): ChatValueCounts;
   /**
    * Returns a hash of all applied commands and their answers, as 32 hex digits. Equal histories give equal
    * digests.
@@ -76,7 +87,7 @@ class TreeStore implements Store {
   #contents = new StoreContents();
   #sessions = new SessionTable();
   #appliedIndex: Index = 0;
-  #digest: Uint8Array = new Uint8Array(digestBytes);
+  #digest: Uint8Array = new Uint8Array(storeDigestLengthBytes);
 
   constructor(claimsToExpire: number) {
     this.#claimsToExpire = claimsToExpire;
@@ -112,10 +123,10 @@ class TreeStore implements Store {
     return this.#contents.resources.expirableSessions();
   }
 
-  tally(isExcluded: (client: NodeId) => boolean = () => false): ValueTally {
+  tally(isExcluded: (client: NodeId) => boolean = () => false): ChatValueCounts {
     const { tree } = this.#contents;
     const senders = tree.childNames(chatPath).filter((client) => !isExcluded(client));
-    return tallyValues(senders.map((client) => tree.get(`${chatPath}/${client}`).value));
+    return countEqualValues(senders.map((client) => tree.get(`${chatPath}/${client}`).value));
   }
 
   digest(): string {
@@ -147,10 +158,13 @@ class TreeStore implements Store {
     this.#digest = digest;
   }
 
-  /** Includes the answer in the digest, so that a node that answers differently is detected too. */
+  /**
+   * Adds a command and its answer to the store's running hash. The answer is included so that comparing
+   * hashes also reveals a node that answered differently.
+   */
   #updateDigest(command: Uint8Array, answer: Uint8Array): void {
     const hash = sha256.create().update(this.#digest).update(command).update(answer);
-    this.#digest = hash.digest().subarray(0, digestBytes);
+    this.#digest = hash.digest().subarray(0, storeDigestLengthBytes);
   }
 
   #answer(index: Index, bytes: Uint8Array): Uint8Array {
@@ -171,7 +185,7 @@ class TreeStore implements Store {
       case 'unknown':
         return encodeAnswer({ kind: 'session-expired' });
       case 'duplicate':
-        return known.answer ?? encodeAnswer(resultDiscarded);
+        return known.answer ?? encodeAnswer(resultDiscardedAnswer);
       case 'new': {
         const answer = encodeAnswer(this.#execute(index, envelope));
         this.#sessions.cacheAnswer(session, sequence, answer);
@@ -190,7 +204,7 @@ class TreeStore implements Store {
   }
 
   #resultOf(operation: Uint8Array, origin: CommandOrigin): Uint8Array {
-    if (isRenewal(operation)) return noAnswer;
+    if (isSessionRenewal(operation)) return noAnswer;
     if (!isExpiryClaim(operation)) return this.#contents.execute(decodeOperation(operation), origin);
     const claim = decodeExpiryClaim(operation);
     const { resources } = this.#contents;
@@ -199,10 +213,13 @@ class TreeStore implements Store {
     return noAnswer;
   }
 
-  /** Runs a read within a session and attaches the session's update. */
+  /**
+   * Runs a read for a session's client, and attaches the session's timeout and pending watch events to the
+   * answer.
+   */
   #lookUpFor({ client, session, lastEventSeen = 0, operation }: CommandEnvelope): Uint8Array {
     if (this.#sessions.clientOf(session) !== client) return encodeAnswer({ kind: 'session-expired' });
-    const result = isRenewal(operation) ? noAnswer : this.#lookUp(operation);
+    const result = isSessionRenewal(operation) ? noAnswer : this.#lookUp(operation);
     return encodeAnswer(withUpdate(result, this.#contents.resources.pendingUpdate(session, lastEventSeen)));
   }
 
@@ -213,7 +230,7 @@ class TreeStore implements Store {
         throw new CommandError(`${command.op} changes the store: it goes through the log`);
       return this.#contents.read(command);
     } catch (error) {
-      return encodeRefusal(rejectionMessage(error));
+      return encodeCommandRejection(rejectionMessage(error));
     }
   }
 }

@@ -1,5 +1,11 @@
 import { encodeValue } from '../wire/index.js';
-import { type BasicCommand, type Command, CommandError, checkCommand, sequenceDigits } from './command.js';
+import {
+  type BasicStoreCommand,
+  type Command,
+  CommandError,
+  checkCommand,
+  sequentialPathDigits,
+} from './command.js';
 
 /*
  * Validation that only the submitting tab performs. Replicas cannot, because it depends on each browser's
@@ -10,12 +16,12 @@ const parts = /^(\/[\p{L}\p{M}\p{N}_.-]{1,64}){1,16}$/u;
 const rule = 'looks like /class/a: up to 16 parts of 1 to 64 letters, digits, _ . or -';
 
 /** Returns whether a path is easy to type and read, and is normalised to NFC. */
-export function isUserPath(path: string): boolean {
+export function isValidUserPath(path: string): boolean {
   return parts.test(path) && path === path.normalize('NFC');
 }
 
 /** Validates a user's command and normalises its path to NFC. Throws a `CommandError` if it is invalid. */
-export function parseCommand(given: BasicCommand): BasicCommand;
+export function parseCommand(given: BasicStoreCommand): BasicStoreCommand;
 export function parseCommand(given: unknown): Command;
 export function parseCommand(given: unknown): Command {
   // Treat `{ifVersion: undefined}` like `{}`.
@@ -27,9 +33,9 @@ export function parseCommand(given: unknown): Command {
   // The sequence number extends the last segment, which must still be valid afterwards.
   const path =
     command.op === 'create' && command.sequential
-      ? `${command.path}${'0'.repeat(sequenceDigits)}`
+      ? `${command.path}${'0'.repeat(sequentialPathDigits)}`
       : command.path;
-  if (path !== '/' && !isUserPath(path)) throw new CommandError(`path ${rule}`);
+  if (path !== '/' && !isValidUserPath(path)) throw new CommandError(`path ${rule}`);
   return command;
 }
 

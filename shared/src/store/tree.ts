@@ -1,13 +1,13 @@
 import { utf8Length } from '../core/index.js';
-import { encodedLength } from '../wire/index.js';
+import { computeEncodedLength } from '../wire/index.js';
 import { type CommandResult, type Json, storeLimits } from './command.js';
 
 /** A value with its version. `owner` is the session that owns an ephemeral entry. */
-export type Entry = { readonly value: Json; readonly version: number; readonly owner?: number };
-/** `bytes` is the entry's contribution to the tree's size limit. */
-type TreeNode = { entry: Entry | null; bytes: number; readonly children: Map<string, TreeNode> };
+export type KeyValueEntry = { readonly value: Json; readonly version: number; readonly owner?: number };
+/** A node of the key-value tree. `bytes` is how much its entry counts towards the tree's size limit. */
+type TreeNode = { entry: KeyValueEntry | null; bytes: number; readonly children: Map<string, TreeNode> };
 
-const emptyEntry: Entry = { value: null, version: 0 };
+const emptyEntry: KeyValueEntry = { value: null, version: 0 };
 
 function createNode(): TreeNode {
   return { entry: null, bytes: 0, children: new Map() };
@@ -18,8 +18,8 @@ function segmentsOf(path: string): string[] {
 }
 
 /** Returns the entry's size in a snapshot, assuming the largest possible version. */
-function bytesOf(path: string, { value, owner }: Omit<Entry, 'version'>): number {
-  return encodedLength([path, { value, version: Number.MAX_SAFE_INTEGER, owner }]);
+function bytesOf(path: string, { value, owner }: Omit<KeyValueEntry, 'version'>): number {
+  return computeEncodedLength([path, { value, version: Number.MAX_SAFE_INTEGER, owner }]);
 }
 
 /**
@@ -42,7 +42,7 @@ export class KeyValueTree {
   }
 
   /** Returns the value and version at `path`, or null and 0 if it has no value. */
-  get(path: string): Entry {
+  get(path: string): KeyValueEntry {
     return this.#find(path)?.entry ?? emptyEntry;
   }
 
@@ -80,7 +80,7 @@ export class KeyValueTree {
     const at = this.#find(path);
     const version = (at?.entry ?? emptyEntry).version + 1;
     const owner = at?.entry?.owner ?? newOwner;
-    const entry: Entry = owner === undefined ? { value, version } : { value, version, owner };
+    const entry: KeyValueEntry = owner === undefined ? { value, version } : { value, version, owner };
     const bytes = bytesOf(path, entry);
     const size = this.#size + (version === 1 ? 1 : 0);
     const allBytes = this.#bytes - (at?.bytes ?? 0) + bytes;
@@ -89,12 +89,12 @@ export class KeyValueTree {
     return version;
   }
 
-  /** Inserts an entry from a snapshot unchanged. */
-  restore(path: string, entry: Entry): void {
+  /** Inserts an entry from a snapshot, keeping its version and owner. */
+  restore(path: string, entry: KeyValueEntry): void {
     this.#set(path, entry, bytesOf(path, entry));
   }
 
-  #set(path: string, entry: Entry, bytes: number): void {
+  #set(path: string, entry: KeyValueEntry, bytes: number): void {
     let at = this.#root;
     for (const segment of segmentsOf(path)) {
       let child = at.children.get(segment);
@@ -133,8 +133,8 @@ export class KeyValueTree {
   }
 
   /** Returns all entries in a canonical order: parents before children, and siblings sorted. */
-  entries(): (readonly [path: string, entry: Entry])[] {
-    const found: (readonly [string, Entry])[] = [];
+  entries(): (readonly [path: string, entry: KeyValueEntry])[] {
+    const found: (readonly [string, KeyValueEntry])[] = [];
     const visit = (at: TreeNode, path: string): void => {
       if (at.entry !== null) found.push([path, at.entry]);
       for (const segment of [...at.children.keys()].sort()) {
@@ -154,16 +154,16 @@ export class KeyValueTree {
 }
 
 /** Returns the path made of the first `depth` segments of `path`. */
-export function pathPrefix(path: string, depth: number): string {
+export function getPathPrefix(path: string, depth: number): string {
   return `/${segmentsOf(path).slice(0, depth).join('/')}`;
 }
 
 /** Builds the result of a command whose condition failed. */
-export function failedResult(
+export function createFailedCommandResult(
   op: Extract<CommandResult, { ok: false }>['op'],
   path: string,
   reason: Extract<CommandResult, { ok: false }>['reason'],
-  { value, version }: Entry,
+  { value, version }: KeyValueEntry,
 ): CommandResult {
   return { ok: false, op, path, reason, value, version };
 }

@@ -1,7 +1,7 @@
 /**
  * Returns copies of a message that a parser must reject, each with an extra, missing or wrongly typed field.
  */
-export function malformedVariants(message: object): readonly object[] {
+export function createMalformedMessages(message: object): readonly object[] {
   const fields = Object.keys(message).filter((field) => field !== 'type');
   return [
     { ...message, more: 1 },

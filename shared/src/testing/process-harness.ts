@@ -3,7 +3,7 @@ import {
   type DiskOp,
   type Effect,
   emptyDisk,
-  isDelivery,
+  isDeliveredBroadcast,
   type Process,
   type ProcessEvent,
 } from '../core/index.js';
@@ -77,7 +77,7 @@ export class ProcessHarness<State, Message> {
   }
 
   propose(request: number, text: string): Effect<Message>[] {
-    return this.step({ type: 'propose', request, operation: bytes(text) });
+    return this.step({ type: 'propose', request, operation: encodeTestPayload(text) });
   }
 
   /** Advances the clock by `afterMs` and then fires the timer. */
@@ -87,21 +87,21 @@ export class ProcessHarness<State, Message> {
   }
 }
 
-export function bytes(text: string): Uint8Array {
+export function encodeTestPayload(text: string): Uint8Array {
   return Uint8Array.from(text, (letter) => letter.charCodeAt(0));
 }
 
 /** Returns the messages in the effects as `[to, message]` pairs. */
-export function sentMessages<Message>(
+export function extractSentMessages<Message>(
   effects: readonly Effect<Message>[],
 ): (readonly [to: string, message: Message])[] {
   return effects.flatMap((effect) => (effect.type === 'send' ? [[effect.to, effect.message] as const] : []));
 }
 
 /** Returns the broadcasts delivered in the effects, formatted as `origin/sequence payload`. */
-export function deliveredBroadcasts(effects: readonly Effect<unknown>[]): string[] {
+export function extractDeliveredBroadcasts(effects: readonly Effect<unknown>[]): string[] {
   return effects.flatMap((effect) => {
-    if (effect.type !== 'indicate' || !isDelivery(effect.output)) return [];
+    if (effect.type !== 'indicate' || !isDeliveredBroadcast(effect.output)) return [];
     const { origin, sequence, payload } = effect.output;
     return [`${origin}/${sequence} ${String.fromCharCode(...payload)}`];
   });

@@ -1,7 +1,15 @@
-import type { Epoch, Index, InstanceName, MessageInfo, NodeId, Observation, RunId } from '../core/index.js';
+import type {
+  Epoch,
+  Index,
+  InstanceName,
+  MessageDisplayInfo,
+  NodeId,
+  Observation,
+  RunId,
+} from '../core/index.js';
 
 /** The reason why a sent message will not be delivered. */
-export type LossReason =
+export type MessageLossReason =
   | 'cut'
   | 'drop'
   | 'no-link'
@@ -26,31 +34,35 @@ export type MessageFaultKind = 'cut' | 'drop' | 'delay' | 'duplicate';
 export type RunningTimer = { readonly setAtMs: number; readonly dueAtMs: number };
 
 /** Maximum number of commit batches merged into one `applied` event. */
-export const maxMergedBatches = 64;
+export const maxMergedCommitBatches = 64;
 
 /** Maximum number of characters in the preview of a delivered payload. */
-export const maxPreviewLength = 64;
+export const maxPayloadPreviewLength = 64;
 
-/**
- * Maximum number of recently committed commands in a node's summary, and (below) the maximum length of each.
- */
+/** Maximum number of recently committed commands that a node includes in the summary of its state. */
 export const maxRecentCommands = 3;
 export const maxCommandTextLength = 48;
-/** Maximum number of values in a summary's tally of the most frequently broadcast values. */
-export const maxTallyEntries = 6;
+/**
+ * Maximum number of distinct chat values, the most frequent ones, whose counts a node includes in the summary
+ * of its state.
+ */
+export const maxChatValueCounts = 6;
 
 /** Maximum number of log entries in one `entryText` event. If there are more, the newest are reported. */
-export const maxWrittenEntries = 16;
+export const maxLogEntriesPerEvent = 16;
 
 /** Maximum number of commands in one `proposed` event. */
-export const maxProposedEntries = 4;
+export const maxProposedCommandsPerEvent = 4;
 
-/** Maximum size of a signed statement in an `evidence` event, and (below) of its signature. */
+/** Maximum size of each signed statement in an `evidence` event, which proves that a node equivocated. */
 export const maxEvidenceBytes = 2_048;
 export const maxEvidenceSignatureBytes = 128;
 
-/** Maximum number of unsigned claims from one sender in one trace event. */
-export const maxClaimsPerEvent = 32;
+/**
+ * Maximum number of claims in one trace event. A claim is an unsigned statement from one sender, recorded so
+ * that what different receivers got can be compared.
+ */
+export const maxUnsignedClaimsPerEvent = 32;
 
 /**
  * A signed statement and its signature, both in hexadecimal, and the node from which the reporting node
@@ -62,8 +74,8 @@ export type SignedBytes = { readonly bytes: string; readonly signature: string; 
  * The payload of a trace event, without the envelope that gives node and time. A union of plain data,
  * discriminated by `type`.
  */
-export type TraceBody =
-  /** A node's complete visible state. A reader that has missed events resynchronises from it. */
+export type TraceEventBody =
+  /** A keyframe: a node's complete visible state. A reader that has missed events resynchronises from it. */
   | {
       readonly type: 'keyframe';
       readonly observation: Observation | null;
@@ -79,7 +91,7 @@ export type TraceBody =
       readonly type: 'sent';
       readonly message: MessageId;
       readonly to: NodeId;
-      readonly info: MessageInfo;
+      readonly info: MessageDisplayInfo;
       readonly bytes: number;
     }
   /**
@@ -89,21 +101,21 @@ export type TraceBody =
       readonly type: 'arrived';
       readonly message: MessageId;
       readonly from: NodeId;
-      readonly info: MessageInfo;
+      readonly info: MessageDisplayInfo;
       readonly dueAtMs: number;
     }
   | {
       readonly type: 'delivered';
       readonly message: MessageId;
       readonly from: NodeId;
-      readonly info: MessageInfo;
+      readonly info: MessageDisplayInfo;
     }
   | {
       readonly type: 'lost';
       readonly message: MessageId;
       readonly from: NodeId;
       readonly to: NodeId;
-      readonly reason: LossReason;
+      readonly reason: MessageLossReason;
     }
   | {
       readonly type: 'faultApplied';
@@ -114,11 +126,11 @@ export type TraceBody =
   | { readonly type: 'timerFired'; readonly timer: string }
   | { readonly type: 'persisted'; readonly write: number; readonly ops: number }
   /**
-   * The observation changed, or one of the instance's timers was set or cancelled.
+   * A process's visible state changed, or one of its timers was set or cancelled.
    *
-   * The optional fields appear only in summaries, which are for readers that do not follow the trace:
-   * `applied` is the last applied index with the store's digest after it, `decided` lists the latest
-   * committed commands (newest last), and `tally` counts the broadcast values.
+   * The optional fields appear only in state summaries, which are sent to readers that do not receive the
+   * full trace. `applied` is the last applied index with the store's digest after it, `decided` lists the
+   * latest committed commands (newest last), and `tally` counts how many clients sent each chat value.
    */
   | {
       readonly type: 'state';
@@ -201,7 +213,10 @@ export type TraceBody =
       readonly type: 'note';
       readonly code: string;
       readonly data: { readonly [key: string]: string | number | boolean | null };
-      /** Set by the protocol if the note can prove an invariant violation, as a vote can. */
+      /**
+       * Set by the protocol if this event is needed to check invariants, as a vote is. Such events are exempt
+       * from the usual rate limit.
+       */
       readonly isReport?: true;
     }
   /**
@@ -217,8 +232,8 @@ export type TraceBody =
       readonly statements: readonly [SignedBytes, SignedBytes];
     }
   /**
-   * Claims that `from` sent to this node and that must be the same for every receiver. They are unsigned, so
-   * other nodes cannot verify them.
+   * Unsigned statements that this node received from `from`, and that a correct sender makes identically to
+   * every receiver. Comparing them across nodes suggests equivocation but cannot prove it.
    */
   | {
       readonly type: 'claims';
@@ -226,13 +241,14 @@ export type TraceBody =
       readonly claims: readonly (readonly [slot: string, value: string])[];
     }
   /**
-   * The rate limit dropped `missing` events since this run's previous gap. `reports` of them could have
-   * proved an invariant violation. If that number is above 0, invariant checks of this run are incomplete.
+   * Records that the rate limit dropped `missing` events of this run since the previous `gap` event.
+   * `reports` is how many of them were needed to check invariants. If it is above 0, the invariant checks of
+   * this run are incomplete.
    */
   | { readonly type: 'gap'; readonly missing: number; readonly reports: number };
 
 /**
- * A trace event of one node: a `TraceBody` with an envelope.
+ * A trace event of one node: a `TraceEventBody` with an envelope.
  *
  * - `seq` increases by one with each event emitted in an incarnation (one start of the runtime).
  * - `count` is the number of events of this run so far in this incarnation, including dropped events but not
@@ -241,7 +257,7 @@ export type TraceBody =
  * - `report` numbers, from 1, the events of a run and incarnation that can prove an invariant violation.
  * - `clock` is a Lamport clock, `atMs` is the node's cluster time, and `wallMs` is Unix time in ms.
  */
-export type TraceEvent = TraceBody & {
+export type TraceEvent = TraceEventBody & {
   readonly node: NodeId;
   readonly incarnation: number;
   readonly seq: number;

@@ -1,5 +1,5 @@
 export * from './events.js';
 export * from './kinds.js';
-export { type TraceLimits, unlimitedTrace } from './rate-limiter.js';
+export { type TraceLimits, unlimitedTraceLimits } from './rate-limiter.js';
 export * from './recorder.js';
 export * from './schema.js';

@@ -1,4 +1,4 @@
-import type { TraceBody } from './events.js';
+import type { TraceEventBody } from './events.js';
 
 /**
  * The priority class of a trace event.
@@ -8,10 +8,10 @@ import type { TraceBody } from './events.js';
  * - `noise`: may be dropped by the rate limit.
  * - `display`: needed to draw the screen and never dropped. Each batch holds a bounded number.
  */
-export type EventKind = 'report' | 'display' | 'noise';
+export type TraceEventPriority = 'report' | 'display' | 'noise';
 
 /** Returns an event's priority class, which determines whether the event may be dropped. */
-export function classifyEvent(body: TraceBody): EventKind {
+export function getTraceEventPriority(body: TraceEventBody): TraceEventPriority {
   switch (body.type) {
     // Checks that each epoch has at most one leader.
     case 'role':
@@ -57,9 +57,9 @@ export function classifyEvent(body: TraceBody): EventKind {
 }
 
 /**
- * Returns whether an event increases `count`. Keyframes only repeat known state and gaps only describe other
- * events, so neither does.
+ * Returns whether an event increases its run's event counter, from which readers detect missing events.
+ * `keyframe` events only repeat known state and `gap` events only describe dropped events, so neither does.
  */
-export function isCountedEvent(body: TraceBody): boolean {
+export function countsTowardsEventTotal(body: TraceEventBody): boolean {
   return body.type !== 'keyframe' && body.type !== 'gap';
 }

@@ -14,7 +14,7 @@ export type TraceLimits = {
 /**
  * Trace limits that never drop an event. For readers in the same process, where bandwidth does not matter.
  */
-export const unlimitedTrace: TraceLimits = {
+export const unlimitedTraceLimits: TraceLimits = {
   eventsPerSecond: Number.POSITIVE_INFINITY,
   eventsBurst: Number.POSITIVE_INFINITY,
   bytesPerSecond: Number.POSITIVE_INFINITY,
@@ -72,7 +72,7 @@ export class TraceRateLimiter {
   }
 }
 
-/** Approximate size of an event's envelope. */
+/** Approximate size of the fields that every trace event has, such as its node, sequence number and time. */
 const envelopeBytes = 120;
 
 /**

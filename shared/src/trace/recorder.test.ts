@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { maxCounter, maxJump } from '../core/index.js';
+import { maxCounter, maxCounterJump } from '../core/index.js';
 import {
-  classifyEvent,
-  type TraceBody,
+  getTraceEventPriority,
   type TraceEvent,
+  type TraceEventBody,
   TraceRecorder,
   type TraceRecorderOptions,
-  unlimitedTrace,
+  unlimitedTraceLimits,
 } from './index.js';
 
 const clock = { nowMs: 0 };
@@ -18,7 +18,7 @@ function makeRecorder(options: Partial<TraceRecorderOptions> = {}): TraceRecorde
     incarnation: 3,
     wallMs: () => 1_000,
     nowMs: () => clock.nowMs,
-    limits: unlimitedTrace,
+    limits: unlimitedTraceLimits,
     ...options,
   });
   recorder.openRun('r');
@@ -33,10 +33,10 @@ function batches(recorder: TraceRecorder): (readonly TraceEvent[])[] {
   return all;
 }
 
-const atMost = (events: number) => ({ ...unlimitedTrace, eventsBurst: events, eventsPerSecond: 0 });
+const atMost = (events: number) => ({ ...unlimitedTraceLimits, eventsBurst: events, eventsPerSecond: 0 });
 
-const note: TraceBody = { type: 'note', code: 'a-note', data: {} };
-const role: TraceBody = { type: 'role', role: 'leader', epoch: 1, leader: 'n1' };
+const note: TraceEventBody = { type: 'note', code: 'a-note', data: {} };
+const role: TraceEventBody = { type: 'role', role: 'leader', epoch: 1, leader: 'n1' };
 
 describe('TraceRecorder', () => {
   it('numbers events consecutively from 1 across flushes', () => {
@@ -50,10 +50,10 @@ describe('TraceRecorder', () => {
     expect(recorder.flush(3)).toEqual([]);
   });
 
-  it('does not merge applied events across a keyframe', () => {
-    const recorder = makeRecorder({ limits: { ...unlimitedTrace, maxMergedBatches: 64 } });
+  it('does not merge two `applied` events if a `keyframe` event lies between them', () => {
+    const recorder = makeRecorder({ limits: { ...unlimitedTraceLimits, maxMergedBatches: 64 } });
     recorder.record('r', 'server', 0, { type: 'applied', first: 1, last: 1, digest: 'd1' });
-    const keyframe: TraceBody = {
+    const keyframe: TraceEventBody = {
       type: 'keyframe',
       observation: null,
       timers: {},
@@ -71,9 +71,9 @@ describe('TraceRecorder', () => {
     ]);
   });
 
-  it('rate-limits notes separately from other droppable events', () => {
+  it('rate-limits `note` events separately from other droppable events', () => {
     const recorder = makeRecorder({ limits: atMost(2) });
-    const fired: TraceBody = { type: 'timerFired', timer: 'heartbeat' };
+    const fired: TraceEventBody = { type: 'timerFired', timer: 'heartbeat' };
     for (let i = 0; i < 5; i++) recorder.record('r', 'detector', i, fired);
     for (let i = 0; i < 3; i++) recorder.record('r', 'detector', i, note);
     const kept = recorder.flush(9);
@@ -110,8 +110,8 @@ describe('TraceRecorder', () => {
 
   it('limits how far one message can advance the Lamport clock', () => {
     const recorder = makeRecorder();
-    expect(recorder.merge(maxCounter)).toBe(maxJump + 1);
-    expect(recorder.tick()).toBe(maxJump + 2);
+    expect(recorder.merge(maxCounter)).toBe(maxCounterJump + 1);
+    expect(recorder.tick()).toBe(maxCounterJump + 2);
   });
 
   it('gives a receive event a higher Lamport clock than the send event', () => {
@@ -124,7 +124,7 @@ describe('TraceRecorder', () => {
     expect(clockOf(receiver)).toBeGreaterThan(clockOf(sender));
   });
 
-  it('drops noise over the rate limit and emits one gap per run at the end of the batch', () => {
+  it('drops low-priority events over the rate limit, and ends the batch with one `gap` event per affected run', () => {
     const recorder = makeRecorder({ limits: atMost(3) });
     recorder.openRun('s');
     for (let i = 0; i < 5; i++) recorder.record('r', 'server', i, note);
@@ -141,7 +141,9 @@ describe('TraceRecorder', () => {
   });
 
   it('refills the rate limit in real time, up to the burst size', () => {
-    const recorder = makeRecorder({ limits: { ...unlimitedTrace, eventsPerSecond: 10, eventsBurst: 20 } });
+    const recorder = makeRecorder({
+      limits: { ...unlimitedTraceLimits, eventsPerSecond: 10, eventsBurst: 20 },
+    });
     const emitted = (): number => {
       for (let i = 0; i < 100; i++) recorder.record('r', 'server', i, note);
       return recorder.flush(9).filter(({ type }) => type === 'note').length;
@@ -151,15 +153,15 @@ describe('TraceRecorder', () => {
     expect(emitted()).toBe(5);
     clock.nowMs = 1_000_000;
     expect(emitted()).toBe(20);
-    recorder.setLimits({ ...unlimitedTrace, eventsPerSecond: 1, eventsBurst: 2 });
+    recorder.setLimits({ ...unlimitedTraceLimits, eventsPerSecond: 1, eventsBurst: 2 });
     clock.nowMs = 2_000_000;
     expect(emitted()).toBe(2);
   });
 
-  it('also limits bytes per second', () => {
-    const long: TraceBody = { type: 'note', code: 'a-note', data: { text: 'x'.repeat(1_000) } };
+  it('limits the bytes per second as well as the events per second', () => {
+    const long: TraceEventBody = { type: 'note', code: 'a-note', data: { text: 'x'.repeat(1_000) } };
     const recorder = makeRecorder({
-      limits: { ...unlimitedTrace, bytesPerSecond: 2_500, bytesBurst: 5_000 },
+      limits: { ...unlimitedTraceLimits, bytesPerSecond: 2_500, bytesBurst: 5_000 },
     });
     for (let i = 0; i < 100; i++) recorder.record('r', 'server', i, long);
     expect(recorder.flush(9).filter(({ type }) => type === 'note')).toHaveLength(4);
@@ -168,8 +170,10 @@ describe('TraceRecorder', () => {
     expect(recorder.flush(9).filter(({ type }) => type === 'note')).toHaveLength(2);
   });
 
-  it('emits every report, numbered and in order, amid 100,000 noise events in one second', () => {
-    const recorder = makeRecorder({ limits: { ...unlimitedTrace, eventsPerSecond: 240, eventsBurst: 240 } });
+  it('emits every event needed for invariant checks, numbered and in order, amid 100,000 low-priority events in one second', () => {
+    const recorder = makeRecorder({
+      limits: { ...unlimitedTraceLimits, eventsPerSecond: 240, eventsBurst: 240 },
+    });
     const emitted: TraceEvent[] = [];
     for (let i = 1; i <= 100_000; i++) {
       clock.nowMs = i / 100;
@@ -193,7 +197,7 @@ describe('TraceRecorder', () => {
     expect(emitted.map(({ seq }) => seq)).toEqual(emitted.map((_, i) => i + 1));
   });
 
-  it('limits the reports per batch and defers the rest to later batches', () => {
+  it('limits the number of invariant-relevant events per batch, and defers the rest to later batches', () => {
     const recorder = makeRecorder({ maxReportsPerFlush: 4 });
     for (let i = 0; i < 10; i++) {
       recorder.record('r', 'server', i, role);
@@ -204,14 +208,14 @@ describe('TraceRecorder', () => {
     expect(recorder.flush(9)).toEqual([]);
   });
 
-  it('merges consecutive applied events into one and keeps every digest', () => {
-    const applied = (first: number, last: number): TraceBody => ({
+  it('merges consecutive `applied` events into one that keeps every store digest', () => {
+    const applied = (first: number, last: number): TraceEventBody => ({
       type: 'applied',
       first,
       last,
       digest: `d${last}`,
     });
-    const recorder = makeRecorder({ limits: { ...unlimitedTrace, maxMergedBatches: 3 } });
+    const recorder = makeRecorder({ limits: { ...unlimitedTraceLimits, maxMergedBatches: 3 } });
     for (const body of [
       applied(1, 1),
       note,
@@ -249,7 +253,7 @@ describe('TraceRecorder', () => {
     ]);
   });
 
-  it('emits a gap where reports were dropped because the buffer was full', () => {
+  it('emits a `gap` event when invariant-relevant events were dropped because the buffer was full', () => {
     const recorder = makeRecorder({ maxReportsPerFlush: 2, maxPendingReports: 3 });
     for (let i = 0; i < 5; i++) recorder.record('r', 'server', i, role);
     const first = recorder.flush(9);
@@ -263,7 +267,7 @@ describe('TraceRecorder', () => {
     ]);
   });
 
-  it('counts each run separately and keeps the count when a run is reopened', () => {
+  it('counts the events of each run separately, and keeps the count when a run is reopened', () => {
     const recorder = makeRecorder();
     recorder.record('r', 'server', 0, role);
     recorder.openRun('s');
@@ -277,7 +281,7 @@ describe('TraceRecorder', () => {
     ]);
   });
 
-  it('emits a pending gap before a keyframe and counts neither as an event', () => {
+  it('emits a pending `gap` event before a `keyframe` event, and includes neither in the event count', () => {
     const recorder = makeRecorder({ limits: atMost(0) });
     recorder.record('r', 'server', 0, note);
     const nothing = { observation: null, digest: null, timers: {}, timeScale: 1, paused: false } as const;
@@ -288,22 +292,34 @@ describe('TraceRecorder', () => {
     ]);
   });
 
-  it('classifies each event type as report, picture or noise', () => {
-    const kinds = (...types: TraceBody['type'][]): string[] =>
-      types.map((type) => classifyEvent({ type, reports: 0 } as TraceBody));
+  it('assigns each event type the priority `report`, `display` or `noise`', () => {
+    const kinds = (...types: TraceEventBody['type'][]): string[] =>
+      types.map((type) => getTraceEventPriority({ type, reports: 0 } as TraceEventBody));
     expect(
       new Set(kinds('role', 'applied', 'delivery', 'started', 'stopped', 'crashed', 'evidence', 'claims')),
     ).toEqual(new Set(['report']));
     expect(new Set(kinds('keyframe', 'state', 'pace', 'snapshot', 'gap'))).toEqual(new Set(['display']));
     expect(
       new Set(
-        kinds('sent', 'arrived', 'delivered', 'faultApplied', 'lost', 'timerFired', 'persisted', 'note', 'peer'),
+        kinds(
+          'sent',
+          'arrived',
+          'delivered',
+          'faultApplied',
+          'lost',
+          'timerFired',
+          'persisted',
+          'note',
+          'peer',
+        ),
       ),
     ).toEqual(new Set(['noise']));
-    expect(classifyEvent({ type: 'gap', missing: 1, reports: 1 })).toBe('report');
-    expect(classifyEvent({ type: 'note', code: 'vote-granted', data: {}, isReport: true })).toBe('report');
-    expect(classifyEvent({ type: 'snapshot', phase: 'installed', index: 1, peer: null, bytes: 1 })).toBe(
+    expect(getTraceEventPriority({ type: 'gap', missing: 1, reports: 1 })).toBe('report');
+    expect(getTraceEventPriority({ type: 'note', code: 'vote-granted', data: {}, isReport: true })).toBe(
       'report',
     );
+    expect(
+      getTraceEventPriority({ type: 'snapshot', phase: 'installed', index: 1, peer: null, bytes: 1 }),
+    ).toBe('report');
   });
 });

@@ -1,26 +1,29 @@
 import {
   evictOldest,
   type InstanceName,
-  maxJump,
+  maxCounterJump,
   type NodeId,
-  nextCounter,
+  nextCounterValue,
   type RunId,
 } from '../core/index.js';
-import { maxMergedBatches, type TraceBody, type TraceEvent } from './events.js';
-import { classifyEvent, isCountedEvent } from './kinds.js';
+import { maxMergedCommitBatches, type TraceEvent, type TraceEventBody } from './events.js';
+import { countsTowardsEventTotal, getTraceEventPriority } from './kinds.js';
 import { estimateEventBytes, type TraceLimits, TraceRateLimiter } from './rate-limiter.js';
 
 /**
- * Maximum number of reports in one batch. Further reports wait for later batches. At normal speed this allows
- * 5,000 per second, more than an otherwise idle browser commits.
+ * Maximum number of reports (events needed to check invariants) in one batch. Further reports wait for later
+ * batches. At normal speed this allows 5,000 per second, more than an otherwise idle browser commits.
  */
 const maxReportsPerFlush = 1_024;
 /**
- * Maximum number of buffered reports, a few seconds' worth. Further reports are dropped and counted in a
- * `gap` event.
+ * Maximum number of buffered reports (events needed to check invariants), a few seconds' worth. Further
+ * reports are dropped and counted in a `gap` event.
  */
 const maxPendingReports = 16_384;
-/** Number of most recent runs that have their own counters. Events of all other runs share one set. */
+/**
+ * Number of most recent protocol runs that have their own event counters. All older runs share one set of
+ * counters.
+ */
 const maxRuns = 64;
 const noRun: RunId = '';
 
@@ -37,7 +40,7 @@ export type TraceRecorderOptions = {
 };
 
 /** Event counters for one run in the current incarnation. */
-export type RunCounters = { count: number; reports: number; missing: number; reportsMissing: number };
+export type RunEventCounters = { count: number; reports: number; missing: number; reportsMissing: number };
 
 /**
  * Numbers and buffers a node's trace events, maintains its Lamport clock, and rate-limits the events of a
@@ -45,15 +48,16 @@ export type RunCounters = { count: number; reports: number; missing: number; rep
  */
 export class TraceRecorder {
   /**
-   * The sequence counters. Once the buffer is flushed, these and `countersByRun` are all that a checkpoint
-   * must save.
+   * The last event sequence number, the Lamport clock and the last message number. Once the buffer is
+   * flushed, a checkpoint needs to save only these and `countersByRun`.
    */
   readonly counters = { seq: 0, clock: 0, messages: 0 };
-  readonly countersByRun = new Map<RunId, RunCounters>();
+  readonly countersByRun = new Map<RunId, RunEventCounters>();
   readonly #options: TraceRecorderOptions;
   readonly #rateLimiter: TraceRateLimiter;
   /**
-   * Notes have their own rate limiter, so that message events, especially heartbeats, cannot crowd them out.
+   * A separate rate limiter for the protocol's `note` events, so that message events, especially heartbeats,
+   * cannot crowd them out.
    */
   readonly #noteRateLimiter: TraceRateLimiter;
   readonly #unknownRunCounters = emptyCounters();
@@ -61,7 +65,7 @@ export class TraceRecorder {
   readonly #maxPendingReports: number;
   #limits: TraceLimits;
   #pendingReports = 0;
-  /** Index of the last report in the buffer, or -1 if there is none. */
+  /** Buffer index of the last report (an event needed to check invariants), or -1 if there is none. */
   #lastReportAt = -1;
   #buffer: TraceEvent[] = [];
 
@@ -85,16 +89,19 @@ export class TraceRecorder {
 
   /** Increments the Lamport clock for a local event or a send, and returns the new value. */
   tick(): number {
-    this.counters.clock = nextCounter(this.counters.clock);
+    this.counters.clock = nextCounterValue(this.counters.clock);
     return this.counters.clock;
   }
 
   /**
    * Advances the Lamport clock past both its own value and a received message's. One message advances it by
-   * at most `maxJump`.
+   * at most `maxCounterJump`.
    */
   merge(remote: number): number {
-    this.counters.clock = nextCounter(this.counters.clock, Math.min(remote, this.counters.clock + maxJump));
+    this.counters.clock = nextCounterValue(
+      this.counters.clock,
+      Math.min(remote, this.counters.clock + maxCounterJump),
+    );
     return this.counters.clock;
   }
 
@@ -117,11 +124,11 @@ export class TraceRecorder {
     evictOldest(this.countersByRun, maxRuns);
   }
 
-  record(run: RunId, instance: InstanceName, atMs: number, body: TraceBody): void {
+  record(run: RunId, instance: InstanceName, atMs: number, body: TraceEventBody): void {
     if (body.type === 'applied' && this.#tryMergeApplied(run, instance, body)) return;
     const counters = this.#countersFor(run);
-    if (isCountedEvent(body)) counters.count += 1;
-    switch (classifyEvent(body)) {
+    if (countsTowardsEventTotal(body)) counters.count += 1;
+    switch (getTraceEventPriority(body)) {
       case 'noise':
         if (this.#tryConsume(body)) break;
         counters.missing += 1;
@@ -145,14 +152,14 @@ export class TraceRecorder {
     this.#append(run, instance, atMs, body);
   }
 
-  #tryConsume(body: TraceBody): boolean {
+  #tryConsume(body: TraceEventBody): boolean {
     const rateLimiter = body.type === 'note' ? this.#noteRateLimiter : this.#rateLimiter;
     return rateLimiter.tryConsume(() => estimateEventBytes(body), this.#options.nowMs());
   }
 
   /**
-   * Removes and returns the oldest buffered events, followed by gaps for dropped events. Events beyond the
-   * batch limit stay buffered.
+   * Removes and returns the oldest buffered events, followed by `gap` events that count any dropped ones.
+   * Events beyond the batch limit stay buffered.
    */
   flush(atMs: number): readonly TraceEvent[] {
     this.#emitGap(noRun, this.#unknownRunCounters, atMs);
@@ -165,29 +172,30 @@ export class TraceRecorder {
     return events;
   }
 
-  #countersFor(run: RunId): RunCounters {
+  #countersFor(run: RunId): RunEventCounters {
     return this.countersByRun.get(run) ?? this.#unknownRunCounters;
   }
 
   /**
-   * Merges an `applied` event into the last report if that report applied the immediately preceding entries.
-   * Returns whether it did.
+   * Merges an `applied` event into the last buffered invariant-relevant event, if that is an `applied` event
+   * for the immediately preceding log entries. Returns whether it did.
    */
   #tryMergeApplied(
     run: RunId,
     instance: InstanceName,
-    body: TraceBody & { readonly type: 'applied' },
+    body: TraceEventBody & { readonly type: 'applied' },
   ): boolean {
     const before = this.#buffer[this.#lastReportAt];
     if (before?.type !== 'applied' || before.run !== run || before.instance !== instance) return false;
     const earlier = [...(before.earlier ?? []), [before.last, before.digest] as const];
     const follows = body.first === before.last + 1;
-    if (!follows || earlier.length >= Math.min(maxMergedBatches, this.#limits.maxMergedBatches)) return false;
+    if (!follows || earlier.length >= Math.min(maxMergedCommitBatches, this.#limits.maxMergedBatches))
+      return false;
     this.#buffer[this.#lastReportAt] = { ...before, last: body.last, digest: body.digest, earlier };
     return true;
   }
 
-  #emitGap(run: RunId, counters: RunCounters, atMs: number): void {
+  #emitGap(run: RunId, counters: RunEventCounters, atMs: number): void {
     if (counters.missing === 0) return;
     const { missing, reportsMissing: reports } = counters;
     counters.missing = 0;
@@ -195,7 +203,10 @@ export class TraceRecorder {
     this.#append(run, '', atMs, { type: 'gap', missing, reports });
   }
 
-  /** Returns the buffer index of the first report that does not fit into one batch. */
+  /**
+   * Returns the buffer index at which the next batch must end so that it holds at most `maxReportsPerFlush`
+   * invariant-relevant events.
+   */
   #endOfBatch(): number {
     if (this.#pendingReports <= this.#maxReportsPerFlush) return this.#buffer.length;
     let reports = 0;
@@ -205,9 +216,9 @@ export class TraceRecorder {
     });
   }
 
-  #append(run: RunId, instance: InstanceName, atMs: number, body: TraceBody): void {
+  #append(run: RunId, instance: InstanceName, atMs: number, body: TraceEventBody): void {
     const counters = this.#countersFor(run);
-    const isReport = classifyEvent(body) === 'report';
+    const isReport = getTraceEventPriority(body) === 'report';
     this.counters.seq += 1;
     if (isReport) {
       this.#lastReportAt = this.#buffer.length;
@@ -230,6 +241,6 @@ export class TraceRecorder {
   }
 }
 
-function emptyCounters(): RunCounters {
+function emptyCounters(): RunEventCounters {
   return { count: 0, reports: 0, missing: 0, reportsMissing: 0 };
 }

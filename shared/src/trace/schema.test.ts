@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { type MessageInfo, maxCounter, type Observation, type ObservedSlots } from '../core/index.js';
-import { parseTraceEvent, type TraceBody, type TraceEvent } from './index.js';
+import { type MessageDisplayInfo, maxCounter, type Observation, type ObservedSlots } from '../core/index.js';
+import { parseTraceEvent, type TraceEvent, type TraceEventBody } from './index.js';
 
 const envelope = {
   node: 'n1',
@@ -14,7 +14,7 @@ const envelope = {
   atMs: 1.5,
   wallMs: 2.5,
 };
-const info: MessageInfo = {
+const info: MessageDisplayInfo = {
   kind: 'AppendEntries',
   epoch: 1,
   entries: 1,
@@ -53,7 +53,9 @@ const timers = { election: { setAtMs: 1, dueAtMs: 300 } };
 const message = { message: 'n1:1:1', from: 'n1', info };
 
 /** One event of each type. A missing type is a compile error. */
-const bodies: { readonly [Type in TraceBody['type']]: Extract<TraceBody, { readonly type: Type }> } = {
+const bodies: {
+  readonly [Type in TraceEventBody['type']]: Extract<TraceEventBody, { readonly type: Type }>;
+} = {
   keyframe: { type: 'keyframe', observation, digest: 'd', timers, timeScale: 1, paused: false },
   started: { type: 'started', recovered: true },
   stopped: { type: 'stopped' },
@@ -122,7 +124,7 @@ describe('parseTraceEvent', () => {
     expect(parseTraceEvent({ ...event, more: 'x' })).toEqual({ kind: 'event', event });
   });
 
-  it('accepts an epoch that a Byzantine node has raised above the counter limit', () => {
+  it('accepts an epoch that a Byzantine node has raised above the maximum allowed for other counters', () => {
     const event = { type: 'role', role: 'follower', epoch: maxCounter + 1, leader: 'n4', ...envelope };
     expect(parseTraceEvent(event)).toEqual({ kind: 'event', event });
   });

@@ -8,31 +8,34 @@ import {
   slotPhases,
 } from '../core/index.js';
 import {
-  maxClaimsPerEvent,
+  maxChatValueCounts,
   maxCommandTextLength,
   maxEvidenceBytes,
   maxEvidenceSignatureBytes,
-  maxMergedBatches,
-  maxPreviewLength,
-  maxProposedEntries,
+  maxLogEntriesPerEvent,
+  maxMergedCommitBatches,
+  maxPayloadPreviewLength,
+  maxProposedCommandsPerEvent,
   maxRecentCommands,
-  maxTallyEntries,
-  maxWrittenEntries,
-  type TraceBody,
+  maxUnsignedClaimsPerEvent,
   type TraceEvent,
+  type TraceEventBody,
 } from './events.js';
 
 /** Maximum length of ids, names, codes and digests. */
 const maxNameLength = 128;
 /** Maximum length of human-readable text, and of notes that list indices or nodes. */
 const maxTextLength = maxDetailLength;
-/** Maximum number of fields in a note or summary, and of timers or nodes in an event. */
+/**
+ * Maximum number of fields in a protocol's `note` event or in a message summary, and of timers or nodes in
+ * any event.
+ */
 const maxFields = 256;
 /** Maximum number of epoch changes in one log. Snapshots keep the log short. */
 const maxLogEpochs = 4_096;
 /**
- * The largest number of voters that any protocol allows. Bounded because the screen draws one segment per
- * vote of a quorum.
+ * Maximum quorum size in a trace event: the largest number of voters that any protocol allows. Bounded
+ * because the screen draws one segment per vote of a quorum.
  */
 const maxQuorum = 16;
 const maxPublicKeyBytes = 64;
@@ -48,9 +51,9 @@ const commandText = v.pipe(v.string(), v.maxLength(maxCommandTextLength));
 const ms = v.pipe(v.number(), v.minValue(-maxCounter), v.maxValue(maxCounter));
 const timeScale = v.pipe(v.number(), v.gtValue(0), v.maxValue(1));
 /**
- * Epochs are not bounded like other counters. In a protocol without Byzantine fault tolerance, one node can
- * raise every node's epoch past that bound, and the correct nodes' events must still parse. Epochs are never
- * summed.
+ * Schema for an epoch, which unlike other counters has no upper bound. In a protocol without Byzantine fault
+ * tolerance, one faulty node can raise every node's epoch arbitrarily, and the correct nodes' events must
+ * still parse. Epochs are never summed, so they cannot overflow.
  */
 const epoch = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const names = v.pipe(v.array(name), v.maxLength(maxFields));
@@ -140,7 +143,7 @@ function event<const Type extends string, Entries extends v.ObjectEntries>(type:
   return v.object({ type: v.literal(type), ...envelope, ...entries });
 }
 
-type Of<Type extends TraceBody['type']> = Extract<TraceEvent, { readonly type: Type }>;
+type Of<Type extends TraceEventBody['type']> = Extract<TraceEvent, { readonly type: Type }>;
 
 const schemas = {
   keyframe: event('keyframe', {
@@ -186,26 +189,28 @@ const schemas = {
     applied: v.exactOptional(v.tuple([CounterSchema, name])),
     decided: v.exactOptional(v.pipe(v.array(commandText), v.maxLength(maxRecentCommands))),
     tally: v.exactOptional(
-      v.pipe(v.array(v.tuple([commandText, CounterSchema])), v.maxLength(maxTallyEntries)),
+      v.pipe(v.array(v.tuple([commandText, CounterSchema])), v.maxLength(maxChatValueCounts)),
     ),
   }),
   applied: event('applied', {
     first: CounterSchema,
     last: CounterSchema,
     digest: name,
-    earlier: v.exactOptional(v.pipe(v.array(v.tuple([CounterSchema, name])), v.maxLength(maxMergedBatches))),
+    earlier: v.exactOptional(
+      v.pipe(v.array(v.tuple([CounterSchema, name])), v.maxLength(maxMergedCommitBatches)),
+    ),
   }),
   entryText: event('entryText', {
     entries: v.pipe(
       v.array(v.tuple([CounterSchema, epoch, name, commandText, name])),
-      v.maxLength(maxWrittenEntries),
+      v.maxLength(maxLogEntriesPerEvent),
     ),
   }),
   proposed: event('proposed', {
     sequence: CounterSchema,
     epoch,
     digest: name,
-    entries: v.pipe(v.array(v.tuple([name, commandText, name])), v.maxLength(maxProposedEntries)),
+    entries: v.pipe(v.array(v.tuple([name, commandText, name])), v.maxLength(maxProposedCommandsPerEvent)),
   }),
   delivery: event('delivery', {
     origin: name,
@@ -213,7 +218,7 @@ const schemas = {
     sequence: CounterSchema,
     bytes: CounterSchema,
     digest: name,
-    preview: v.pipe(v.string(), v.maxLength(maxPreviewLength)),
+    preview: v.pipe(v.string(), v.maxLength(maxPayloadPreviewLength)),
     isRecovered: v.boolean(),
   }),
   role: event('role', { role: name, epoch, leader: v.nullable(name) }),
@@ -235,17 +240,14 @@ const schemas = {
   }),
   claims: event('claims', {
     from: name,
-    claims: v.pipe(v.array(v.tuple([claim, claim])), v.maxLength(maxClaimsPerEvent)),
+    claims: v.pipe(v.array(v.tuple([claim, claim])), v.maxLength(maxUnsignedClaimsPerEvent)),
   }),
   gap: event('gap', { missing: CounterSchema, reports: CounterSchema }),
-} satisfies { readonly [Type in TraceBody['type']]: v.GenericSchema<unknown, Of<Type>> };
+} satisfies { readonly [Type in TraceEventBody['type']]: v.GenericSchema<unknown, Of<Type>> };
 
 type DeepReadonly<T> = T extends object ? { readonly [Key in keyof T]: DeepReadonly<T[Key]> } : T;
-type Checked = DeepReadonly<v.InferOutput<(typeof schemas)[TraceBody['type']]>>;
-/**
- * Compile-time check that is `never` if a schema rejects part of `TraceEvent`. The `satisfies` above checks
- * the opposite direction.
- */
+type Checked = DeepReadonly<v.InferOutput<(typeof schemas)[TraceEventBody['type']]>>;
+/** Compile-time check that the schemas accept every `TraceEvent`: this type is `never` if they do not. */
 type Known = [Exclude<TraceEvent, Checked>] extends [never] ? TraceEvent : never;
 
 const EnvelopeSchema = v.object({ type: name, ...envelope });
@@ -273,7 +275,7 @@ export function parseTraceEvent(value: unknown): ParsedTraceEvent {
   return { kind: 'event', event: known };
 }
 
-function isKnown(type: string): type is TraceBody['type'] {
+function isKnown(type: string): type is TraceEventBody['type'] {
   return Object.hasOwn(schemas, type);
 }
 

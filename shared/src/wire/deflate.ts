@@ -4,17 +4,22 @@ import { WireError } from './wire-error.js';
 /** Inputs up to this size are not compressed, because the saving is not worth the time. */
 export const compressionThresholdBytes = 256;
 /**
- * Compressed bytes inflated per step. One step can expand a thousandfold before the size limit is checked.
+ * Number of compressed bytes inflated at a time. It is small because a chunk can expand a thousandfold before
+ * the size limit is checked.
  */
 const chunkBytes = 4 * 1024;
 /**
- * Size of the header that holds the uncompressed length. Allocating the output once cuts the cost to a third.
+ * Size of the header that holds the uncompressed length. The length lets `inflate` allocate its output once,
+ * which makes it three times as fast.
  */
 const lengthBytes = 4;
-/** The fastest level, with small tables. Traces are so repetitive that they still shrink to an eighth. */
+/**
+ * Options for the fastest compression level, with small tables. Traces are so repetitive that they still
+ * shrink to an eighth.
+ */
 const fastOptions = { level: 1, mem: 4 } as const;
 
-/** Values of the first byte, which gives the format of the rest. */
+/** The value of the first byte that marks the remaining bytes as uncompressed. */
 const plain = 0;
 const deflated = 1;
 const emptyDictionary = new Uint8Array();

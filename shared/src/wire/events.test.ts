@@ -20,7 +20,7 @@ const events: readonly TraceEvent[] = Array.from({ length: 20 }, (_, i) => ({
   wallMs: i / 3,
 }));
 
-test('round-trips trace events and compresses them better with the dictionary', () => {
+test('round-trips trace events, and compresses them better with the preset dictionary than without', () => {
   const encoded = encodeEvents(events);
   expect(decodeEvents(encoded, 1_000_000)).toEqual(events);
   expect(encoded.length).toBeLessThan(0.85 * deflate(encodeValue(events)).length);

@@ -1,4 +1,4 @@
-import type { TraceBody, TraceEvent } from '../trace/index.js';
+import type { TraceEvent, TraceEventBody } from '../trace/index.js';
 import { deflate, inflate, wrapUncompressed } from './deflate.js';
 import { decodeValue, encodeValue } from './value.js';
 import { WireError } from './wire-error.js';
@@ -38,7 +38,7 @@ const typicalEvents = [
   { type: 'sent', message: '', to: '', info, bytes: 1 },
   { type: 'arrived', message: '', from: '', info, dueAtMs: 0 },
   { type: 'delivered', message: '', from: '', info: { ...info, kind: 'appendEntriesResponse' } },
-] as const satisfies readonly TraceBody[];
+] as const satisfies readonly TraceEventBody[];
 
 const envelope = {
   node: '',
@@ -52,16 +52,18 @@ const envelope = {
   wallMs: 0,
 };
 /** The `deflate` dictionary for any data that contains trace events. */
-export const traceDictionary = encodeValue(typicalEvents.map((body) => ({ ...body, ...envelope })));
+export const traceCompressionDictionary = encodeValue(
+  typicalEvents.map((body) => ({ ...body, ...envelope })),
+);
 
 /** Encodes and compresses a node's trace events. */
 export function encodeEvents(events: readonly TraceEvent[]): Uint8Array<ArrayBuffer> {
-  return deflate(encodeValue(events), traceDictionary);
+  return deflate(encodeValue(events), traceCompressionDictionary);
 }
 
 /**
- * Encodes trace events without compression, for readers in the same process, where size costs less than
- * compressing.
+ * Encodes trace events without compression. Meant for readers in the same process, for which compressing
+ * would cost more than it saves.
  */
 export function encodeEventsUncompressed(events: readonly TraceEvent[]): Uint8Array<ArrayBuffer> {
   return wrapUncompressed(encodeValue(events));
@@ -72,7 +74,7 @@ export function encodeEventsUncompressed(events: readonly TraceEvent[]): Uint8Ar
  * list or exceeds `maxBytes`.
  */
 export function decodeEvents(bytes: Uint8Array, maxBytes: number): readonly unknown[] {
-  const events = decodeValue(inflate(bytes, maxBytes, traceDictionary));
+  const events = decodeValue(inflate(bytes, maxBytes, traceCompressionDictionary));
   if (Array.isArray(events)) return events;
   throw new WireError('malformed', 'the trace events are not a list');
 }

@@ -92,7 +92,7 @@ describe('frame encoding', () => {
     );
   });
 
-  it('identifies runtime-to-runtime frames without decoding them', () => {
+  it('recognises the frames that the runtime handles itself, instead of the protocol, without decoding them', () => {
     fc.assert(
       fc.property(frames, (frame) => {
         const isForRuntime = frame.kind === 'statementRequest' || frame.kind === 'statements';
@@ -121,14 +121,17 @@ describe('decoding invalid frames', () => {
     );
   });
 
-  it.each([6, frameVersion + 1])('reports frame version %i as wrong-version and suggests a reload', (version) => {
-    const bytes = encodeFrame(message);
-    bytes[0] = version;
-    expect(errorOf(bytes)).toMatchObject({
-      code: 'wrong-version',
-      message: expect.stringContaining('reload the tab'),
-    });
-  });
+  it.each([6, frameVersion + 1])(
+    'rejects a frame of version %i with a `wrong-version` error that suggests reloading the page',
+    (version) => {
+      const bytes = encodeFrame(message);
+      bytes[0] = version;
+      expect(errorOf(bytes)).toMatchObject({
+        code: 'wrong-version',
+        message: expect.stringContaining('reload the tab'),
+      });
+    },
+  );
 
   it('rejects an oversized frame before decoding it', () => {
     expect(errorOf(new Uint8Array(maxFrameBytes + 1))).toMatchObject({ code: 'oversized' });

@@ -23,8 +23,8 @@ export const maxFrameBytes = 2 * 1024 * 1024;
 const maxNameLength = 64;
 
 /**
- * A data-plane frame exchanged by the nodes of a run. Every frame carries its run id. `to` and `from` are
- * instance names.
+ * The unit in which nodes exchange protocol traffic. Every frame carries the id of its run. `to` and `from`
+ * name processes within a node, such as `server` or `client`.
  */
 export type Frame =
   | {
@@ -47,7 +47,10 @@ export type Frame =
       readonly offset: number;
       readonly total: number;
       readonly data: Uint8Array;
-      /** The protocol's message in the first chunk, and null in the others. */
+      /**
+       * The protocol message that accompanies the snapshot. It is set in the snapshot's first chunk and null
+       * in the others.
+       */
       readonly announcement: unknown;
     }
   | {
@@ -58,7 +61,10 @@ export type Frame =
       readonly received: number;
       readonly ok: boolean;
     }
-  /** Between runtimes: requests the signed statements that the receiver holds for these signers and slots. */
+  /**
+   * Asks another node for the signed statements that it holds from these signers for these slots, in order to
+   * detect equivocation. The runtime handles it without involving the protocol.
+   */
   | {
       readonly kind: 'statementRequest';
       readonly run: RunId;
@@ -81,8 +87,11 @@ export function isRuntimeFrame(frame: Uint8Array): boolean {
   return (frame[2] ?? 0) >= kinds.statementRequest;
 }
 
-/** Maximum number of slots requested, or statements returned, in one frame. */
-export const maxStatementsPerFrame = 4;
+/**
+ * Maximum number of signed statements that one frame may request or return when nodes compare statements to
+ * detect equivocation.
+ */
+export const maxSignedStatementsPerFrame = 4;
 
 /**
  * Encodes a frame as the version byte followed by an array of its fields, which is smaller and faster than a
@@ -192,7 +201,7 @@ function binary(value: unknown): Uint8Array {
 }
 
 function pairs<Item>(value: unknown, read: (value: unknown) => Item): (readonly [Item, Item])[] {
-  if (!Array.isArray(value) || value.length > maxStatementsPerFrame) throw malformed('list');
+  if (!Array.isArray(value) || value.length > maxSignedStatementsPerFrame) throw malformed('list');
   return value.map((pair: unknown) => {
     if (!Array.isArray(pair) || pair.length !== 2) throw malformed('pair');
     return [read(pair[0]), read(pair[1])];

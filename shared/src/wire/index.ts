@@ -1,5 +1,10 @@
 export { deflate, inflate } from './deflate.js';
-export { decodeEvents, encodeEvents, encodeEventsUncompressed, traceDictionary } from './events.js';
+export {
+  decodeEvents,
+  encodeEvents,
+  encodeEventsUncompressed,
+  traceCompressionDictionary,
+} from './events.js';
 export {
   decodeFrame,
   encodeFrame,
@@ -7,11 +12,17 @@ export {
   frameVersion,
   isRuntimeFrame,
   maxFrameBytes,
-  maxStatementsPerFrame,
+  maxSignedStatementsPerFrame,
 } from './frames.js';
-export { base32, nodeIdOf } from './node-id.js';
-export { previewPayload, readPayload, truncateText } from './preview.js';
-export { valueLimits } from './shape.js';
+export { deriveNodeId, encodeBase32 } from './node-id.js';
+export { decodePayloadForDisplay, formatPayloadPreview, truncateText } from './preview.js';
+export { encodedValueLimits } from './shape.js';
 export * from './signaling.js';
-export { decodeTrustedValue, decodeValue, encodeCanonical, encodedLength, encodeValue } from './value.js';
+export {
+  computeEncodedLength,
+  decodeTrustedValue,
+  decodeValue,
+  encodeCanonical,
+  encodeValue,
+} from './value.js';
 export { WireError, type WireErrorCode } from './wire-error.js';

@@ -8,12 +8,12 @@ const hashBytes = 16;
  * Derives a node id from a public key: the first 128 bits of its SHA-256 hash in lower-case base32 (26
  * characters).
  */
-export function nodeIdOf(publicKey: Uint8Array): NodeId {
-  return base32(sha256(publicKey).subarray(0, hashBytes));
+export function deriveNodeId(publicKey: Uint8Array): NodeId {
+  return encodeBase32(sha256(publicKey).subarray(0, hashBytes));
 }
 
 /** Encodes bytes as lower-case RFC 4648 base32 without padding. */
-export function base32(bytes: Uint8Array): string {
+export function encodeBase32(bytes: Uint8Array): string {
   let text = '';
   let bits = 0;
   let value = 0;

@@ -3,8 +3,8 @@ import { decodeValue } from './value.js';
 import { WireError } from './wire-error.js';
 
 /** Renders a user's payload, normally one encoded value, as text of at most `maxLength` characters. */
-export function previewPayload(payload: Uint8Array, maxLength: number): string {
-  const value = readPayload(payload, maxLength);
+export function formatPayloadPreview(payload: Uint8Array, maxLength: number): string {
+  const value = decodePayloadForDisplay(payload, maxLength);
   return truncateText(
     (typeof value === 'string' ? value : JSON.stringify(value, summariseBinary)) ?? '',
     maxLength,
@@ -29,7 +29,7 @@ function summariseBinary(_key: string, field: unknown): unknown {
  * Decodes a payload. If it is not a valid value, which only a Byzantine node sends, returns its first
  * `maxDigits` hex digits.
  */
-export function readPayload(payload: Uint8Array, maxDigits: number): unknown {
+export function decodePayloadForDisplay(payload: Uint8Array, maxDigits: number): unknown {
   try {
     return decodeValue(payload);
   } catch (error) {

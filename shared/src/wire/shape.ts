@@ -2,22 +2,24 @@ import { WireError } from './wire-error.js';
 
 /**
  * Size limits for one encoded value, which no correct sender exceeds. A reader's allocations are bounded by
- * the input size anyway, because `checkShape` verifies that every declared item is present before decoding.
+ * the input size anyway, because `validateMessagePackStructure` verifies that every declared item is present
+ * before decoding.
  */
-export const valueLimits = {
+export const encodedValueLimits = {
   /**
-   * Several times the size of a command's value, and far more than an explanation or a path in a snapshot.
+   * Maximum size of one string. It is several times the largest value in a store command, and far more than
+   * any other text needs.
    */
   maxStringBytes: 256 * 1024,
-  /** Fits a batch of log entries or one part of a snapshot. */
+  /** Maximum size of one byte array. It fits a batch of log entries or one part of a snapshot. */
   maxBinaryBytes: 4 * 1024 * 1024,
   /**
    * Maximum number of items in an array or map. More than any message, or any group in a snapshot, contains.
    */
   maxItems: 65_536,
   /**
-   * Fits a user's value (depth 32) nested in a command, entry, message and frame, and is far below the
-   * recursion limit.
+   * Maximum nesting depth. It fits a user's value (depth 32) inside a command, entry, message and frame, and
+   * is far below the recursion limit.
    */
   maxDepth: 64,
 } as const;
@@ -29,8 +31,8 @@ export type SizeLimits = { readonly [Limit in 'maxStringBytes' | 'maxBinaryBytes
  * For each open nesting level: the number of items still expected, and whether it is a map, where every other
  * item is a key.
  */
-const remainingItems = new Int32Array(valueLimits.maxDepth + 1);
-const isMap = new Uint8Array(valueLimits.maxDepth + 1);
+const remainingItems = new Int32Array(encodedValueLimits.maxDepth + 1);
+const isMap = new Uint8Array(encodedValueLimits.maxDepth + 1);
 
 const wide = { u8: 1, u16: 2, u32: 4 } as const;
 
@@ -43,7 +45,10 @@ const wide = { u8: 1, u16: 2, u32: 4 } as const;
  * also reads past a truncated character and caches the resulting key, so two nodes could decode the same
  * bytes differently.
  */
-export function checkShape(bytes: Uint8Array, limits: SizeLimits = valueLimits): void {
+export function validateMessagePackStructure(
+  bytes: Uint8Array,
+  limits: SizeLimits = encodedValueLimits,
+): void {
   const scanner = new Scanner(bytes, limits);
   let depth = 0;
   remainingItems[0] = 1;
@@ -60,7 +65,8 @@ export function checkShape(bytes: Uint8Array, limits: SizeLimits = valueLimits):
     if (isMap[depth] === 1 && left % 2 === 0 && !isString(tag)) throw malformed('a key that is not a string');
     const items = scanner.skipValue(tag);
     if (items === scalar) continue;
-    if (depth === valueLimits.maxDepth) throw tooLarge('nesting', depth + 1, valueLimits.maxDepth);
+    if (depth === encodedValueLimits.maxDepth)
+      throw tooLarge('nesting', depth + 1, encodedValueLimits.maxDepth);
     depth += 1;
     isMap[depth] = isMapTag(tag) ? 1 : 0;
     remainingItems[depth] = isMapTag(tag) ? 2 * items : items;

@@ -2,7 +2,7 @@ import { utf8ToBytes } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
 import { maxCounter } from '../core/index.js';
 
-/**
+/*
  * The protocol between a tab and the signaling server. Both sides derive their types from these schemas and
  * validate incoming messages with them. Every event from a tab except `relay` is answered through its
  * acknowledgement callback.
@@ -27,7 +27,8 @@ export const signalingLimits = {
    */
   maxSignalBytes: 48 * 1024,
   /**
-   * SDP and ICE candidates are flat, so deeper nesting can only be an attack on code that traverses the data.
+   * Maximum nesting depth of a signal's data. SDP and ICE candidates are flat, so deeper nesting can only be
+   * an attack on code that traverses the data.
    */
   maxSignalDepth: 16,
   /** Maximum size of a relayed packet: 16 KiB of frames plus encryption overhead. */
@@ -72,7 +73,7 @@ const invisible = /[\p{Cc}\p{Cs}\u2028\u2029\u202A-\u202E\u2066-\u2069]/u;
 const leadingBlanks = /^(?:[\p{Z}\p{Cf}\p{M}\p{Default_Ignorable_Code_Point}]|\u2800|\uFFFC|\u{1D159})+/u;
 
 /** A display name typed by a user. Parsing trims it and normalises it to NFC. */
-export const NameSchema = v.pipe(
+export const DisplayNameSchema = v.pipe(
   text(),
   v.maxLength(16 * signalingLimits.maxNameCodePoints, 'is too long: use at most 32 characters'),
   v.normalize('NFC'),
@@ -101,7 +102,7 @@ export function normaliseRoomCode(typed: string): string {
     .replace(/[\s_\-\u2010-\u2015]+/g, '-');
 }
 
-export const MemberSchema = fields({ nodeId: NodeIdSchema, name: NameSchema, watch: flag() });
+export const MemberSchema = fields({ nodeId: NodeIdSchema, name: DisplayNameSchema, watch: flag() });
 
 const iceUrl = v.pipe(
   text(),
@@ -173,7 +174,7 @@ const refused = v.object({ ok: v.literal(false), error: RefusalSchema });
 export const MembershipProofSchema = fields({
   /** The Ed25519 public key in hexadecimal, from which the node id is derived. */
   publicKey: v.pipe(text(), v.regex(/^[0-9a-f]{64}$/, 'must be 32 bytes in hexadecimal')),
-  /** The signature over `membershipStatement`. */
+  /** The signature over `encodeMembershipStatement`. */
   signature: v.pipe(text(), v.regex(/^[0-9a-f]{128}$/, 'must be 64 bytes in hexadecimal')),
 });
 export type MembershipProof = v.InferOutput<typeof MembershipProofSchema>;
@@ -182,13 +183,13 @@ export type MembershipProof = v.InferOutput<typeof MembershipProofSchema>;
  * Returns the bytes that a membership proof signs. `connection` is the unique id that the server assigned to
  * the connection.
  */
-export function membershipStatement(connection: string): Uint8Array {
+export function encodeMembershipStatement(connection: string): Uint8Array {
   return utf8ToBytes(`quorate seat ${connection}`);
 }
 
 /** The `open` request, which creates a room with the sender as its first member. */
 export const OpenRequestSchema = fields({
-  name: NameSchema,
+  name: DisplayNameSchema,
   nodeId: NodeIdSchema,
   proof: v.exactOptional(MembershipProofSchema),
 });
@@ -200,7 +201,7 @@ export const OpenRequestSchema = fields({
  */
 export const JoinRequestSchema = fields({
   code: RoomCodeSchema,
-  name: NameSchema,
+  name: DisplayNameSchema,
   nodeId: NodeIdSchema,
   watch: v.exactOptional(flag()),
   known: v.exactOptional(flag()),
@@ -264,7 +265,7 @@ export const MemberLeftSchema = fields({
 });
 
 /** Sent by the server before it closes a connection whose node id a newer connection has taken over. */
-export const ReplacedSchema = v.object({});
+export const ConnectionReplacedSchema = v.object({});
 
 /** Sent by the server when it refuses an event that has no acknowledgement callback. */
 export const RefusedEventSchema = RefusalSchema;
@@ -285,7 +286,7 @@ export type IceServer = v.InferOutput<typeof IceServerSchema>;
 export type Member = v.InferOutput<typeof MemberSchema>;
 export type RefusalCode = (typeof refusalCodes)[number];
 export type Refusal = v.InferOutput<typeof RefusalSchema>;
-export type Refused = v.InferOutput<typeof refused>;
+export type RefusedResponse = v.InferOutput<typeof refused>;
 export type OpenRequest = v.InferOutput<typeof OpenRequestSchema>;
 export type JoinRequest = v.InferOutput<typeof JoinRequestSchema>;
 export type SignalRequest = v.InferOutput<typeof SignalRequestSchema>;
@@ -293,7 +294,7 @@ export type LeaveRequest = v.InferOutput<typeof LeaveRequestSchema>;
 export type RoomResponse = v.InferOutput<typeof RoomResponseSchema>;
 export type AckResponse = v.InferOutput<typeof AckResponseSchema>;
 export type SignalEvent = v.InferOutput<typeof SignalEventSchema>;
-export type MemberLeft = v.InferOutput<typeof MemberLeftSchema>;
+export type MemberLeftEvent = v.InferOutput<typeof MemberLeftSchema>;
 export type ServerConfig = v.InferOutput<typeof ServerConfigSchema>;
 
 /** The socket.io event map for events that a tab sends to the signaling server. */
@@ -320,7 +321,7 @@ export type ServerToClientEvents = {
    */
   relay: (from: string, packet: Uint8Array | ArrayBuffer) => void;
   memberJoined: (member: Member) => void;
-  memberLeft: (event: MemberLeft) => void;
+  memberLeft: (event: MemberLeftEvent) => void;
   /** Replaces the ICE servers received on joining, before their TURN credentials expire. */
   iceServers: (servers: IceServer[]) => void;
   replaced: (event: Record<string, never>) => void;
@@ -331,7 +332,7 @@ export type ServerToClientEvents = {
  * Describes the first validation issue, without a full stop and without quoting the input. `subject` names
  * the validated value.
  */
-export function describeIssues(issues: readonly v.BaseIssue<unknown>[], subject = 'it'): string {
+export function describeValidationIssues(issues: readonly v.BaseIssue<unknown>[], subject = 'it'): string {
   const [issue] = issues;
   if (issue === undefined) return `${subject} is malformed`;
   const where = v.getDotPath(issue) ?? subject;
@@ -339,11 +340,11 @@ export function describeIssues(issues: readonly v.BaseIssue<unknown>[], subject 
 }
 
 /** Builds the refusal that is returned to the sender of an event that failed schema validation. */
-export function refusalForIssues(event: string, issues: readonly v.BaseIssue<unknown>[]): Refusal {
+export function createValidationRefusal(event: string, issues: readonly v.BaseIssue<unknown>[]): Refusal {
   const [issue] = issues;
   const field = issue?.path?.[0]?.key;
   if (issue && field === 'name') return { code: 'bad-name', message: `The name ${issue.message}.` };
   if (issue && field === 'code') return { code: 'bad-code', message: `A room code ${issue.message}.` };
-  const message = `The message "${event}" can't be read: ${describeIssues(issues)}. Reload the page, it may be out of date.`;
+  const message = `The message "${event}" can't be read: ${describeValidationIssues(issues)}. Reload the page, it may be out of date.`;
   return { code: 'bad-message', message };
 }

@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import {
   decodeValue,
   encodeCanonical,
+  encodedValueLimits,
   encodeValue,
-  valueLimits,
   WireError,
   type WireErrorCode,
 } from './index.js';
@@ -126,8 +126,8 @@ describe('decoding hostile input', () => {
 
   it('rejects nesting beyond the depth limit', () => {
     const nested = (depth: number): Uint8Array => new Uint8Array([...new Array(depth).fill(0x91), 0xc0]);
-    expect(errorOf(nested(valueLimits.maxDepth))).toBe(null);
-    expect(errorOf(nested(valueLimits.maxDepth + 1))).toBe('oversized');
+    expect(errorOf(nested(encodedValueLimits.maxDepth))).toBe(null);
+    expect(errorOf(nested(encodedValueLimits.maxDepth + 1))).toBe('oversized');
   });
 
   it.each<[string, number[], WireErrorCode]>([

@@ -1,8 +1,8 @@
 import { Decoder, Encoder } from '@msgpack/msgpack';
-import { checkShape, type SizeLimits, valueLimits } from './shape.js';
+import { encodedValueLimits, type SizeLimits, validateMessagePackStructure } from './shape.js';
 import { WireError } from './wire-error.js';
 
-const encoderOptions = { ignoreUndefined: true, maxDepth: valueLimits.maxDepth } as const;
+const encoderOptions = { ignoreUndefined: true, maxDepth: encodedValueLimits.maxDepth } as const;
 /**
  * An encoder whose buffer grows beyond this size is replaced, so that one large snapshot does not hold memory
  * permanently.
@@ -25,7 +25,7 @@ export function encodeValue(value: unknown): Uint8Array<ArrayBuffer> {
 }
 
 /** Returns the number of bytes that `encodeValue` would produce. */
-export function encodedLength(value: unknown): number {
+export function computeEncodedLength(value: unknown): number {
   const { length } = encoder.encodeSharedRef(value);
   if (length > maxRetainedBufferBytes) encoder = new Encoder(encoderOptions);
   return length;
@@ -65,7 +65,7 @@ export function decodeTrustedValue(bytes: Uint8Array): unknown {
  * not copies.
  */
 export function decodeValue(bytes: Uint8Array, limits?: SizeLimits): unknown {
-  checkShape(bytes, limits);
+  validateMessagePackStructure(bytes, limits);
   try {
     return decoder.decode(bytes);
   } catch {

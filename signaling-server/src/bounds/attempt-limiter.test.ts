@@ -1,11 +1,17 @@
 import type { IncomingMessage } from 'node:http';
 import { describe, expect, it } from 'vitest';
 import { createCallerResolver } from '../proxy.js';
-import { eventually, openRoom, openTab, readMetric, startServer, type TestTab } from '../testing/tabs.js';
+import {
+  openRoom,
+  openTab,
+  readMetric,
+  retryUntilPasses,
+  startServer,
+  type TestTab,
+} from '../testing/tabs.js';
 
 const refusal = (code: string) => ({ error: { code } });
-const join = ({ request, nodeId }: TestTab, code: string) =>
-  request('join', { code, name: 'guest', nodeId });
+const join = ({ request, nodeId }: TestTab, code: string) => request('join', { code, name: 'guest', nodeId });
 const delayed = 'quorate_attempts_delayed_total';
 const forwardedFor = (address: string) => ({ extraHeaders: { 'x-forwarded-for': address } });
 
@@ -35,11 +41,11 @@ describe('guessing room codes', () => {
     expect(await readMetric(server, delayed)).toBe(4);
   });
 
-  it('disconnects a client that queues many messages behind a delayed attempt', async () => {
+  it('disconnects a client that queues many messages while its join attempt is being delayed', async () => {
     const server = await startServer({ limits: { maxAttemptsPerAddress: 1, attemptDelayMs: 3_600_000 } });
     const eve = await openTab(server, 'eve');
     await Promise.allSettled(Array.from({ length: 100 }, () => join(eve, 'wrong-guess-11')));
-    await eventually(() => expect(eve.socket.connected).toBe(false));
+    await retryUntilPasses(() => expect(eve.socket.connected).toBe(false));
   });
 });
 

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Refused } from '@quorate/shared/wire';
+import type { RefusedResponse } from '@quorate/shared/wire';
 import type { ConnectedClient } from '../connected-client.js';
 import type { ServerLimits } from '../limits.js';
 import { createRateLimitRefusal } from '../refuse.js';
@@ -28,7 +28,10 @@ export class JoinAttemptLimiter {
    * Resolves to undefined when the attempt may proceed, or to a refusal. Correct and wrong codes are refused
    * and delayed alike, so that the response does not reveal a correct guess.
    */
-  async admit({ socket, address }: ConnectedClient, roomExists: boolean): Promise<Refused | undefined> {
+  async admit(
+    { socket, address }: ConnectedClient,
+    roomExists: boolean,
+  ): Promise<RefusedResponse | undefined> {
     const cost = roomExists ? 0 : 1;
     const exceeded = await this.#perConnection.consume(socket.id, cost);
     if (exceeded) return createRateLimitRefusal(exceeded.retryAfterMs);

@@ -4,7 +4,10 @@ import type { ServerLimits } from '../limits.js';
 /** Estimated memory overhead of a queued packet, in addition to its data. */
 const packetOverheadBytes = 256;
 
-/** Bytes that may be queued for a connection even when the total is over its limit: enough for the longest member list. */
+/**
+ * Number of bytes that may always be queued for one connection, even when the server's total send backlog is
+ * over its limit. Enough for the longest member list.
+ */
 const guaranteedBytes = 64 * 1024;
 
 /** The outgoing queue of one connection, with usage tracked per sender. */

@@ -3,10 +3,10 @@ import type { Logger } from 'pino';
 const intervalMs = 10_000;
 
 /**
- * Returns a function that logs errors that clients can cause at will, such as a full file table or a forged UDP source
- * address. It writes at most one line every ten seconds, with the total number of errors so far.
+ * Returns a function that logs errors that clients can cause at will, such as a full file table or a forged
+ * UDP source address. It writes at most one line every ten seconds, with the total number of errors so far.
  */
-export function throttledErrorLog(log: Logger, message: string): (error: unknown) => void {
+export function createThrottledErrorLog(log: Logger, message: string): (error: unknown) => void {
   let total = 0;
   let nextLineAtMs = 0;
   return (error) => {

@@ -2,12 +2,12 @@ import { signalingLimits } from '@quorate/shared/wire';
 import { describe, expect, it } from 'vitest';
 import { defaultServerLimits } from '../limits.js';
 import {
-  eventually,
   flushServerEvents,
   openRoom,
   openTab,
   pauseReading,
   readMetric,
+  retryUntilPasses,
   startServer,
   testNodeId,
 } from '../testing/tabs.js';
@@ -17,13 +17,13 @@ const largest = Buffer.alloc(signalingLimits.maxRelayPacketBytes, 7);
 const unbounded = { maxRelayRatePerTab: 1e12, maxRelayRatePerRoom: 1e12, maxRelayRate: 1e12 };
 
 describe('packet relay', () => {
-  it('forwards packets in order to their recipient only, without charging the message rate limit', async () => {
+  it('forwards packets in order to their recipient only, without counting them towards the signaling message rate limit', async () => {
     const server = await startServer({ limits: { maxMessagePoints: 20 } });
     const [ann, ben, eve] = (await openRoom(server, 'ann', 'ben', 'eve')).tabs;
     const packets = [largest, ...Array.from({ length: 200 }, (_, i) => Buffer.from([i]))];
     for (const packet of packets) ann?.socket.emit('relay', testNodeId('ben'), packet);
     expect(await ann?.request('ping', {})).toEqual({ ok: true });
-    await eventually(() => expect(ben?.packets).toHaveLength(packets.length));
+    await retryUntilPasses(() => expect(ben?.packets).toHaveLength(packets.length));
     expect(ben?.packets).toEqual(packets.map((packet) => ({ from: ann?.nodeId, packet })));
     if (eve) await flushServerEvents(eve);
     expect(eve?.packets).toEqual([]);
@@ -57,7 +57,7 @@ describe('packet relay', () => {
     expect(ben?.packets).toEqual([]);
   });
 
-  it('rejects malformed relay packets with bad-message', async () => {
+  it('rejects malformed relay packets with a `bad-message` error', async () => {
     const [ann, ben] = (await openRoom(await startServer(), 'ann', 'ben')).tabs;
     const to = testNodeId('ben');
     for (const args of [
@@ -76,7 +76,9 @@ describe('packet relay', () => {
     const server = await startServer({ limits: { maxRelayRatePerTab: 40_000 } });
     const [ann, ben] = (await openRoom(server, 'ann', 'ben')).tabs;
     for (let i = 0; i < 100; i++) ann?.socket.emit('relay', testNodeId('ben'), largest);
-    await eventually(() => expect(ben?.left).toEqual([{ nodeId: ann?.nodeId, reason: 'disconnected' }]));
+    await retryUntilPasses(() =>
+      expect(ben?.left).toEqual([{ nodeId: ann?.nodeId, reason: 'disconnected' }]),
+    );
     expect(await readMetric(server, 'quorate_relay_dropped_total{reason="over-rate"}')).toBeGreaterThan(0);
     expect(await readMetric(server, 'quorate_refusals_total{reason="flood"}')).toBe(1);
   });
@@ -99,9 +101,9 @@ describe('a member that stops reading', () => {
       }
       expect(await readMetric(server, 'quorate_queued_bytes')).toBeLessThan(200_000 + 2 * largest.length);
       ann?.socket.emit('relay', testNodeId('eve'), largest);
-      await eventually(() => expect(eve?.packets).toHaveLength(1));
+      await retryUntilPasses(() => expect(eve?.packets).toHaveLength(1));
       resume();
-      await eventually(async () => expect(await readMetric(server, 'quorate_queued_bytes')).toBe(0));
+      await retryUntilPasses(async () => expect(await readMetric(server, 'quorate_queued_bytes')).toBe(0));
       expect(await ann?.request('signal', { to: ben?.nodeId, generation: 1, data: 1 })).toEqual({ ok: true });
     },
   );
@@ -119,7 +121,7 @@ describe('a member that stops reading', () => {
       }
       await ann.request('ping', {});
     }
-    await eventually(async () => expect(await readMetric(server, 'quorate_queued_bytes')).toBe(0));
+    await retryUntilPasses(async () => expect(await readMetric(server, 'quorate_queued_bytes')).toBe(0));
   });
 });
 

@@ -4,8 +4,8 @@ import type { Socket } from 'socket.io';
 import { type ServerOptions, type WebSocket, WebSocketServer } from 'ws';
 
 /**
- * A WebSocket server that answers a ping only when nothing is waiting to be sent. By default, ws queues a pong for
- * every ping, without limit, even if the peer never reads.
+ * A WebSocket server that answers a ping only when nothing is waiting to be sent. By default, ws queues a
+ * pong for every ping, without limit, even if the peer never reads.
  */
 export class BoundedWebSocketServer extends WebSocketServer {
   constructor(options: ServerOptions) {
@@ -27,13 +27,22 @@ export class BoundedWebSocketServer extends WebSocketServer {
   }
 }
 
-/** EVENT, ACK and DISCONNECT packets of the main namespace (socket.io protocol, version 5). */
+/**
+ * Matches the packets that socket.io does not keep in memory after handling them: EVENT, ACK and DISCONNECT
+ * in the main namespace (socket.io protocol, version 5).
+ */
 const transientPacket = /^(?:[23]\d*\[|1$)/;
 
-/** CONNECT, which socket.io keeps for the whole session, and BINARY_EVENT, which it keeps until the one attachment arrives. */
+/**
+ * Matches the packets that socket.io keeps in memory: CONNECT for the whole session, and BINARY_EVENT until
+ * its single attachment arrives.
+ */
 const retainedPacket = /^(?:0(?:\{|$)|51-\d*\[)/;
 
-/** Maximum length of a retained packet. Parsed JSON can take twenty times the memory of its text. */
+/**
+ * Maximum length of a packet that socket.io keeps in memory. Parsed JSON can take twenty times the memory of
+ * its text.
+ */
 const maxRetainedPacketLength = 1024;
 
 function isSupported(data: unknown): boolean {
@@ -46,7 +55,7 @@ function isSupported(data: unknown): boolean {
  * uses and that the libraries do not limit: other namespaces, multiple attachments or repeated upgrade
  * probes.
  */
-export function restrictPackets(connection: Socket['conn'], onViolation: () => void): void {
+export function rejectUnsupportedPackets(connection: Socket['conn'], onViolation: () => void): void {
   const reject = () => {
     onViolation();
     connection.close(true);

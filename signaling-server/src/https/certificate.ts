@@ -48,7 +48,7 @@ export function readCertificate(certFile: string | undefined, keyFile: string | 
 /**
  * Returns the DNS names in a certificate. Wildcard names are omitted, because they cannot be shown as a URL.
  */
-export function certificateDnsNames({ cert }: Certificate): string[] {
+export function getCertificateDnsNames({ cert }: Certificate): string[] {
   const { subjectAltName = '' } = new X509Certificate(cert);
   return [...subjectAltName.matchAll(/DNS:([\w.-]+)(?=,|$)/g)].map(([, name = '']) => name);
 }

@@ -7,7 +7,7 @@ import { signalingVersion } from '@quorate/shared/wire';
 import { io } from 'socket.io-client';
 import { expect, it, onTestFinished } from 'vitest';
 import { startServer } from '../testing/tabs.js';
-import { certificateDnsNames, readCertificate } from './certificate.js';
+import { getCertificateDnsNames, readCertificate } from './certificate.js';
 import { createSelfSignedCertificate } from './self-signed.js';
 import { loadOrCreateCertificate } from './stored-certificate.js';
 
@@ -63,7 +63,7 @@ it('reads a certificate and its key, and rejects invalid files with an actionabl
   await writeFile(key, made.key);
   await writeFile(otherKey, createSelfSignedCertificate().key);
   expect(readCertificate(cert, key)).toEqual(made);
-  expect(certificateDnsNames(made)).toEqual(['localhost']);
+  expect(getCertificateDnsNames(made)).toEqual(['localhost']);
   expect(() => readCertificate(cert, undefined)).toThrow('Add --key.');
   expect(() => readCertificate(undefined, key)).toThrow('Add --cert.');
   expect(() => readCertificate(nowhere, key)).toThrow(`--cert ${nowhere} cannot be read.`);

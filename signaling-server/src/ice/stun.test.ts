@@ -2,7 +2,7 @@ import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { pino } from 'pino';
 import { expect, it, onTestFinished } from 'vitest';
-import { type CliOptions, createCommand } from '../options.js';
+import { type CliOptions, createCommandLineParser } from '../options.js';
 import { fetchIceServers, startServer } from '../testing/tabs.js';
 import { createBindingResponse } from './stun.js';
 
@@ -62,7 +62,7 @@ it('advertises a STUN server on its LAN address that answers binding requests', 
 });
 
 it('advertises no STUN server with --stun off', async () => {
-  const { stun } = createCommand('').parse(['--stun', 'off'], { from: 'user' }).opts<CliOptions>();
+  const { stun } = createCommandLineParser('').parse(['--stun', 'off'], { from: 'user' }).opts<CliOptions>();
   expect(await stunUrls((await startServer({ host: '0.0.0.0', stunPort: stun })).url)).toEqual([]);
 });
 

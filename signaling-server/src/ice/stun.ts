@@ -1,7 +1,10 @@
 import { createSocket, type RemoteInfo, type Socket } from 'node:dgram';
 import { once } from 'node:events';
 
-/** STUN protocol constants (RFC 8489, sections 5, 14.2 and 18.2). */
+/**
+ * Size of a STUN message header. This and the following constants are from RFC 8489, sections 5, 14.2 and
+ * 18.2.
+ */
 const headerBytes = 20;
 const bindingRequest = 0x0001;
 const bindingResponse = 0x0101;

@@ -1,11 +1,11 @@
 import type { IceServer } from '@quorate/shared/wire';
 import { expect, it } from 'vitest';
 import {
-  eventually,
   fetchIceServers,
   flushServerEvents,
   openRoom,
   openTab,
+  retryUntilPasses,
   startServer,
   type TestTab,
 } from '../testing/tabs.js';
@@ -29,7 +29,7 @@ it('creates the same TURN credentials as openssl does from the same secret', () 
   });
 });
 
-it('expands a bare hostname to UDP on 3478 and TCP and TLS on 443', () => {
+it('expands a bare hostname to TURN URLs for UDP on port 3478 and for TCP and TLS on port 443', () => {
   expect(parseTurnUrls('turn.school.example')).toEqual([
     'turn:turn.school.example:3478?transport=udp',
     'turn:turn.school.example:443?transport=tcp',
@@ -77,7 +77,7 @@ it('renews TURN credentials only for current room members', async () => {
   if (!ann || !ben) throw new Error('expected two members');
   await ben.request('leave', {});
   const [ofAnn, ofBen, ofStranger] = [renewalsOf(ann), renewalsOf(ben), renewalsOf(stranger)];
-  await eventually(() => expect(ofAnn.length).toBeGreaterThan(3));
+  await retryUntilPasses(() => expect(ofAnn.length).toBeGreaterThan(3));
   await Promise.all([flushServerEvents(ben), flushServerEvents(stranger)]);
   expect([ofBen, ofStranger]).toEqual([[], []]);
 });

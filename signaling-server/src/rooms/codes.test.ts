@@ -1,8 +1,8 @@
 import { normaliseRoomCode, RoomCodeSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { describe, expect, it } from 'vitest';
-import { randomRoomCode, unusedRoomCode } from './codes.js';
-import { firstCodeWords, secondCodeWords } from './words.js';
+import { generateRoomCode, generateUnusedRoomCode } from './codes.js';
+import { roomCodeFirstWords, roomCodeSecondWords } from './words.js';
 
 /** Whether two words differ by at most one changed, added or removed letter. */
 function areNeighbours(a: string, b: string): boolean {
@@ -15,7 +15,7 @@ function areNeighbours(a: string, b: string): boolean {
 
 describe('room codes', () => {
   it('generates codes that match the schema and rarely repeat', () => {
-    const codes = Array.from({ length: 200 }, randomRoomCode);
+    const codes = Array.from({ length: 200 }, generateRoomCode);
     for (const code of codes) expect(v.is(RoomCodeSchema, code)).toBe(true);
     expect(new Set(codes).size).toBeGreaterThan(195);
   });
@@ -23,12 +23,12 @@ describe('room codes', () => {
   it('never returns a code that is in use', () => {
     const generated = ['maple-otter-42', 'maple-otter-42', 'cedar-panda-10'];
     const generate = () => generated.shift() ?? 'none-left-99';
-    expect(unusedRoomCode((code) => code === 'maple-otter-42', generate)).toBe('cedar-panda-10');
+    expect(generateUnusedRoomCode((code) => code === 'maple-otter-42', generate)).toBe('cedar-panda-10');
   });
 
   it.each([
-    ['first', firstCodeWords],
-    ['second', secondCodeWords],
+    ['first', roomCodeFirstWords],
+    ['second', roomCodeSecondWords],
   ])('the %s word list has at least 256 words, and no two differ by only one letter', (_name, words) => {
     expect(words.length).toBeGreaterThanOrEqual(256);
     expect(new Set(words).size).toBe(words.length);
@@ -38,7 +38,7 @@ describe('room codes', () => {
   });
 
   it('the two word lists have no word in common', () => {
-    expect(firstCodeWords.filter((word) => secondCodeWords.includes(word))).toEqual([]);
+    expect(roomCodeFirstWords.filter((word) => roomCodeSecondWords.includes(word))).toEqual([]);
   });
 
   it('normalises case, whitespace and separators in a typed room code', () => {

@@ -1,5 +1,5 @@
 import { randomInt } from 'node:crypto';
-import { firstCodeWords, secondCodeWords } from './words.js';
+import { roomCodeFirstWords, roomCodeSecondWords } from './words.js';
 
 function pick(words: readonly string[]): string {
   const word = words[randomInt(words.length)];
@@ -10,17 +10,17 @@ function pick(words: readonly string[]): string {
 /**
  * Returns one of about eight million room codes, such as `maple-otter-42`, using cryptographic randomness.
  */
-export function randomRoomCode(): string {
-  return `${pick(firstCodeWords)}-${pick(secondCodeWords)}-${randomInt(10, 100)}`;
+export function generateRoomCode(): string {
+  return `${pick(roomCodeFirstWords)}-${pick(roomCodeSecondWords)}-${randomInt(10, 100)}`;
 }
 
 /**
  * Generates room codes until `isTaken` returns false. This terminates quickly, because the room limit is far
  * below the number of codes.
  */
-export function unusedRoomCode(
+export function generateUnusedRoomCode(
   isTaken: (code: string) => boolean,
-  generate: () => string = randomRoomCode,
+  generate: () => string = generateRoomCode,
 ): string {
   let code = generate();
   while (isTaken(code)) code = generate();

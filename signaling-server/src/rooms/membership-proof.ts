@@ -1,5 +1,5 @@
 import { createPublicKey, verify } from 'node:crypto';
-import { type MembershipProof, membershipStatement, nodeIdOf } from '@quorate/shared/wire';
+import { deriveNodeId, encodeMembershipStatement, type MembershipProof } from '@quorate/shared/wire';
 
 /**
  * Whether `proof` is a valid signature of this connection's id, made with the key from which `nodeId` is
@@ -12,8 +12,8 @@ export function verifyMembershipProof(
 ): boolean {
   if (proof === undefined) return false;
   const publicKey = Buffer.from(proof.publicKey, 'hex');
-  if (nodeIdOf(publicKey) !== nodeId) return false;
+  if (deriveNodeId(publicKey) !== nodeId) return false;
   const jwk = { kty: 'OKP', crv: 'Ed25519', x: publicKey.toString('base64url') };
   const key = createPublicKey({ key: jwk, format: 'jwk' });
-  return verify(null, membershipStatement(connection), key, Buffer.from(proof.signature, 'hex'));
+  return verify(null, encodeMembershipStatement(connection), key, Buffer.from(proof.signature, 'hex'));
 }

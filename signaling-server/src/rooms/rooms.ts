@@ -1,20 +1,20 @@
-import type { Member, MemberLeft } from '@quorate/shared/wire';
+import type { Member, MemberLeftEvent } from '@quorate/shared/wire';
 import { RateMeter } from '../bounds/relay.js';
 import type { ConnectedClient } from '../connected-client.js';
 import type { ServerLimits } from '../limits.js';
-import { unusedRoomCode } from './codes.js';
+import { generateUnusedRoomCode } from './codes.js';
 
 /** A record that a member has joined a room, in the form that servers replicate to each other. */
-export type MembershipClaim = {
+export type ReplicatedJoinRecord = {
   readonly code: string;
   readonly member: Member;
   /**
-   * Whether the client proved that it holds the node's private key. An unproven claim never replaces a proven
-   * one.
+   * Whether the client proved that it holds the node's private key. A join without this proof never replaces
+   * one with it.
    */
   readonly isProven: boolean;
   /**
-   * When this connection joined, as a hybrid timestamp: wall-clock time, but later than every claim that its
+   * When this connection joined, as a hybrid timestamp: wall-clock time, but later than every join that its
    * server had seen for the room.
    */
   readonly takenAt: number;
@@ -26,23 +26,28 @@ export type MembershipClaim = {
 };
 
 /**
- * A member's current claim and its location, which is either a local connection or the id of another server.
+ * A member's current join record, and where the member is connected: either a local connection or the id of
+ * another server.
  */
-export type Membership = { readonly claim: MembershipClaim; readonly location: ConnectedClient | string };
+export type Membership = {
+  readonly claim: ReplicatedJoinRecord;
+  readonly location: ConnectedClient | string;
+};
 
 export type Room = {
   readonly code: string;
   readonly memberships: Map<string, Membership>;
   readonly relayRate: RateMeter;
-  /** The highest `takenAt` of any claim seen for this room. */
+  /** The latest timestamp of any join that this server has seen for this room. */
   latestClaimTime: number;
 };
 
 /**
- * Whether `claim` replaces the existing claim: a proven claim beats an unproven one, and otherwise the newer
- * claim wins. All servers reach the same result regardless of arrival order.
+ * Whether the join record `claim` replaces the existing record for the same member. A join with proof of the
+ * node's key beats one without, and otherwise the newer join wins. All servers reach the same result
+ * regardless of arrival order.
  */
-function outranks(claim: MembershipClaim, existing: MembershipClaim): boolean {
+function outranks(claim: ReplicatedJoinRecord, existing: ReplicatedJoinRecord): boolean {
   return claim.isProven === existing.isProven ? claim.takenAt > existing.takenAt : claim.isProven;
 }
 
@@ -75,21 +80,21 @@ export class RoomRegistry {
   }
 
   unusedCode(): string {
-    return unusedRoomCode((code) => this.#rooms.has(code));
+    return generateUnusedRoomCode((code) => this.#rooms.has(code));
   }
 
-  /** Returns the claims of the clients connected to this server. */
-  localClaims(): MembershipClaim[] {
+  /** Returns the join records of the clients connected to this server. */
+  localClaims(): ReplicatedJoinRecord[] {
     return this.#allMemberships().flatMap(({ claim, location }) =>
       typeof location === 'string' ? [] : [claim],
     );
   }
 
   /**
-   * Creates a claim that is newer than all known claims for the room. A random fraction in the timestamp
-   * breaks ties between servers.
+   * Creates a join record whose timestamp is later than that of every known join in the room. A random
+   * fraction in the timestamp breaks ties between servers.
    */
-  createClaim(code: string, member: Member, isProven: boolean): MembershipClaim {
+  createClaim(code: string, member: Member, isProven: boolean): ReplicatedJoinRecord {
     const room = this.#rooms.get(code);
     const takenAt = Math.max(Date.now(), Math.floor(room?.latestClaimTime ?? 0) + 1) + Math.random();
     const firstTakenAt = room?.memberships.get(member.nodeId)?.claim.firstTakenAt ?? takenAt;
@@ -97,10 +102,10 @@ export class RoomRegistry {
   }
 
   /**
-   * Records a membership unless an existing claim outranks it, and disconnects any local client that it
-   * replaces. Creates the room if necessary.
+   * Records that a member joined, unless an existing record for that member takes precedence. Disconnects any
+   * local client that the join replaces, and creates the room if necessary.
    */
-  applyClaim(claim: MembershipClaim, location: Membership['location']): Room {
+  applyClaim(claim: ReplicatedJoinRecord, location: Membership['location']): Room {
     const room = this.#rooms.get(claim.code) ?? this.#create(claim.code);
     const { nodeId } = claim.member;
     const existing = room.memberships.get(nodeId);
@@ -129,10 +134,10 @@ export class RoomRegistry {
   }
 
   /**
-   * Removes a member unless it has since reconnected at another location. Returns whether the member was
-   * removed.
+   * Removes a member unless it has since reconnected through another connection or server. Returns whether
+   * the member was removed.
    */
-  removeMember(code: string, left: MemberLeft, location: Membership['location']): boolean {
+  removeMember(code: string, left: MemberLeftEvent, location: Membership['location']): boolean {
     const room = this.#rooms.get(code);
     if (room?.memberships.get(left.nodeId)?.location !== location) return false;
     room.memberships.delete(left.nodeId);
@@ -143,17 +148,15 @@ export class RoomRegistry {
     return true;
   }
 
-  /** Replaces all memberships on another server with `claims`. */
-  replaceServerMemberships(server: string, claims: readonly MembershipClaim[]): void {
-    const keyOf = ({ code, member }: MembershipClaim) => `${code} ${member.nodeId}`;
+  /**
+   * Replaces the list of members known to be connected to another server with the join records in `claims`.
+   */
+  replaceServerMemberships(server: string, claims: readonly ReplicatedJoinRecord[]): void {
+    const keyOf = ({ code, member }: ReplicatedJoinRecord) => `${code} ${member.nodeId}`;
     const current = new Set(claims.map(keyOf));
     for (const { claim, location } of this.#allMemberships()) {
       if (location === server && !current.has(keyOf(claim)))
-        this.removeMember(
-          claim.code,
-          { nodeId: claim.member.nodeId, reason: 'disconnected' },
-          server,
-        );
+        this.removeMember(claim.code, { nodeId: claim.member.nodeId, reason: 'disconnected' }, server);
     }
     for (const claim of claims) this.applyClaim(claim, server);
   }

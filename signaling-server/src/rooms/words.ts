@@ -5,7 +5,7 @@
  */
 
 /** Choices for the first word of a room code: plants, food, weather, minerals and moods. */
-export const firstCodeWords: readonly string[] = `
+export const roomCodeFirstWords: readonly string[] = `
   acorn almond alpine amber apricot aqua arctic aspen atomic autumn azure bagel bamboo banana basil birch
   biscuit bluebell breeze bright broccoli bronze brook bubble burrito butter cabbage cactus candy canyon
   caramel cashew cedar cheerful cherry chestnut cinnamon citrus cloud clover coastal cobalt cobble cocoa
@@ -32,7 +32,7 @@ export const firstCodeWords: readonly string[] = `
   .split(/\s+/);
 
 /** Choices for the second word of a room code: animals and objects. */
-export const secondCodeWords: readonly string[] = `
+export const roomCodeSecondWords: readonly string[] = `
   abacus airship album almanac alpaca anchor anteater antelope apron armchair atlas backpack badger bagpipe
   ballad balloon banjo barrel basket bathtub beacon beanbag bellows bicycle bison blanket bobbin bobcat
   bonnet bookcase bottle bracelet bridge bucket buffalo bugle bungalow button cabin camel camera canary

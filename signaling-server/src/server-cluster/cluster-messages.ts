@@ -1,5 +1,5 @@
-import type { MemberLeft } from '@quorate/shared/wire';
-import type { MembershipClaim } from '../rooms/rooms.js';
+import type { MemberLeftEvent } from '@quorate/shared/wire';
+import type { ReplicatedJoinRecord } from '../rooms/rooms.js';
 
 type Route = { readonly code: string; readonly from: string; readonly to: string };
 
@@ -17,10 +17,10 @@ export type RoutedMessage =
  */
 export type ClusterMessage =
   | { readonly kind: 'routed'; readonly server: string; readonly routed: RoutedMessage }
-  | { readonly kind: 'joined'; readonly claim: MembershipClaim }
-  | ({ readonly kind: 'left'; readonly code: string } & MemberLeft)
+  | { readonly kind: 'joined'; readonly claim: ReplicatedJoinRecord }
+  | ({ readonly kind: 'left'; readonly code: string } & MemberLeftEvent)
   /** The full list of memberships on the sending server. */
-  | { readonly kind: 'memberships'; readonly claims: readonly MembershipClaim[] };
+  | { readonly kind: 'memberships'; readonly claims: readonly ReplicatedJoinRecord[] };
 
 /** This server's interface to the other signaling servers that share its rooms. */
 export type ServerCluster = {

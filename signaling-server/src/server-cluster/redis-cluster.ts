@@ -10,8 +10,8 @@ export type InterServerEvents = {
   /** A batch of messages from one server, with its sequence number. An empty batch serves as a heartbeat. */
   batch: (server: string, sequence: number, messages: readonly ClusterMessage[]) => void;
   /**
-   * A synchronisation request. Each server flushes its pending messages before it replies, and includes its
-   * full membership list unless the caller lists it as already synchronised.
+   * Asks the other servers to bring the sender up to date. Each one sends its pending messages before it
+   * replies. It also sends its full membership list, unless its id is in `synced`.
    */
   syncRequest: (synced: readonly string[], answer: (isAlive: true) => void) => void;
 };
@@ -127,7 +127,8 @@ export class RedisServerCluster implements ServerCluster {
     // After reconnecting, the Redis client resends unacknowledged commands, so batches can be duplicated.
     if (sequence <= peer.sequence) return;
     peer.isSynced =
-      (peer.isSynced && sequence === peer.sequence + 1) || messages.some(({ kind }) => kind === 'memberships');
+      (peer.isSynced && sequence === peer.sequence + 1) ||
+      messages.some(({ kind }) => kind === 'memberships');
     peer.sequence = sequence;
     peer.missedHeartbeats = 0;
     for (const message of messages) this.#apply(server, message);

@@ -2,7 +2,7 @@ import {
   type ClientToServerEvents,
   type IceServer,
   type Member,
-  type MemberLeft,
+  type MemberLeftEvent,
   type Refusal,
   type ServerToClientEvents,
   type SignalEvent,
@@ -23,7 +23,7 @@ export type TestTab = {
   readonly signals: SignalEvent[];
   readonly packets: { readonly from: string; readonly packet: Uint8Array | ArrayBuffer }[];
   readonly joined: Member[];
-  readonly left: MemberLeft[];
+  readonly left: MemberLeftEvent[];
   readonly refused: Refusal[];
   /** Sends an arbitrary event without validation and resolves to the server's acknowledgement. */
   readonly request: (event: string, ...payload: unknown[]) => Promise<unknown>;
@@ -143,6 +143,6 @@ export async function readMetric({ url }: Pick<SignalingServer, 'url'>, name: st
 /**
  * Retries `expectation` until it stops throwing. The timeout is long so that tests pass on a busy machine.
  */
-export function eventually(expectation: () => void | Promise<void>): Promise<void> {
+export function retryUntilPasses(expectation: () => void | Promise<void>): Promise<void> {
   return vi.waitFor(expectation, { timeout: 15_000, interval: 10 });
 }

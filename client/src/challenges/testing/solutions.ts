@@ -6,7 +6,10 @@ import {
   createChallengeSetup,
 } from '../index.js';
 
-/** One solution for each challenge, as move names. It works for every student's variant. */
+/**
+ * One solution for each challenge, as a list of move names. It works however the challenge is randomised for
+ * a student.
+ */
 export const referenceSolutions: { readonly [Name in ChallengeName]: readonly string[] } = {
   partialBroadcast: ['cutHalf', 'broadcast', 'crash'],
   underdogElection: ['timeOut', 'slowRival', 'resume'],
@@ -92,10 +95,13 @@ export const failingAttempts: {
   ],
 };
 
-/** Explanation keys that describe a state rather than an event, so their verdicts have no decisive event. */
-export const reasonsWithoutEvent: ReadonlySet<string> = new Set(['isDown', 'twoByzantine']);
+/**
+ * Keys of the verdict explanations that describe a state, such as a node being down. Verdicts with these keys
+ * point to no trace event.
+ */
+export const verdictReasonsWithoutTraceEvent: ReadonlySet<string> = new Set(['isDown', 'twoByzantine']);
 
-/** Plays the named moves in a student's variant of a challenge and returns the verdict. */
+/** Plays the named moves in a challenge, as randomised for one student, and returns the verdict. */
 export async function playChallenge(
   name: ChallengeName,
   moves: readonly string[],

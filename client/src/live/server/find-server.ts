@@ -26,7 +26,10 @@ function parseBaseUrl(text: string): string | null {
   }
 }
 
-/** Resolves to null if the request fails. `json` is null if the body is not JSON. */
+/**
+ * Fetches a URL and parses the response as JSON. Resolves to null if the request fails. The result's `json`
+ * is null if the body is not JSON.
+ */
 async function fetchJson(
   url: URL,
   timeoutMs = defaultTimeoutMs,
@@ -48,7 +51,7 @@ function parseConfig(json: unknown): ServerConfig | null {
 }
 
 /** Fetches the configuration of the server at this base URL. Resolves to null if there is none. */
-export async function fetchConfig(url: string): Promise<ServerConfig | null> {
+export async function fetchServerConfig(url: string): Promise<ServerConfig | null> {
   return parseConfig((await fetchJson(new URL('config.json', url)))?.json);
 }
 
@@ -73,7 +76,7 @@ async function checkRemoteServer(url: string): Promise<SignalingServerInfo> {
  * this file itself, while a statically hosted client has one that names a remote server. Rejects if that file
  * is misconfigured, but not if the server is offline.
  */
-export async function findServer(
+export async function findSignalingServer(
   folder = new URL('.', location.href),
   timeoutMs = defaultTimeoutMs,
 ): Promise<SignalingServerInfo> {

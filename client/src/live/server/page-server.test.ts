@@ -46,7 +46,7 @@ afterEach(() => {
 
 const localhost = 'http://localhost:3000/';
 
-it('follows a change of Wi-Fi, and keeps the last address while the server is offline', async () => {
+it('updates the invitation address when the server moves to another Wi-Fi network, and keeps the last address while the server is offline', async () => {
   serve(localhost, wifi);
   const { pages } = await open(localhost);
   files.clear();
@@ -64,7 +64,7 @@ it('obtains a LAN address once a server that was offline responds', async () => 
   expect(pages.value).toEqual([wifi]);
 });
 
-it('shares the chosen address with other tabs, and drops it when the server loses it', async () => {
+it('shares the LAN address that the user chose with other tabs, and forgets it once the server no longer has that address', async () => {
   serve(localhost, wifi, cable);
   const [lobby, projector] = [await open(localhost), await open(localhost)];
   lobby.choose(cable);
@@ -76,7 +76,7 @@ it('shares the chosen address with other tabs, and drops it when the server lose
   expect(projector.pages.value).toEqual([hotspot]);
 });
 
-it('follows the server’s ranking again after the user chooses its top-ranked address', async () => {
+it('uses the server’s preferred LAN address again, even as it changes, once the user has selected that address', async () => {
   serve(localhost, wifi, cable);
   const lobby = await open(localhost);
   lobby.choose(cable);
@@ -95,7 +95,7 @@ it.each(['http://classroom.test:4813/', 'https://school.example/quorate/', 'http
   },
 );
 
-it('keeps the path of the server that a static copy names', async () => {
+it('preserves the path in the signaling server URL that a statically hosted client is configured with', async () => {
   const copy = 'https://school.example/copy/';
   files.set(`${copy}config.json`, { server: 'https://signal.example/quorate' });
   serve('https://signal.example/quorate/');
@@ -103,7 +103,7 @@ it('keeps the path of the server that a static copy names', async () => {
   expect(setUrl).toHaveBeenLastCalledWith('https://signal.example/quorate/');
 });
 
-it('finds the server of a static copy whose configuration failed to load at first', async () => {
+it('finds the signaling server of a statically hosted client whose config.json failed to load at first', async () => {
   const [copy, remote] = ['https://pages.example/', 'https://quorate.example/'];
   setUrl.mockClear();
   await open(copy);

@@ -3,7 +3,7 @@ import type { ServerConfig } from '@quorate/shared/wire';
 import type { SignalingClient } from '../../mesh/index.js';
 import { isLoopback } from '../../network-check/index.js';
 import { loadPreference, savePreference } from '../../preferences.js';
-import { fetchConfig, findServer } from './find-server.js';
+import { fetchServerConfig, findSignalingServer } from './find-server.js';
 
 const choiceKey = 'quorate.invitation-address';
 const pollMs = 2_000;
@@ -22,7 +22,8 @@ export class ServerLocator {
   readonly #chosen = signal(loadPreference(choiceKey));
 
   /**
-   * Resolves to the server's base URL once it has been passed to `signaling`. Rejects if `findServer` does.
+   * Resolves to the signaling server's base URL once the signaling client has been configured with it.
+   * Rejects if `config.json` is misconfigured.
    */
   readonly found: Promise<string>;
   /**
@@ -41,7 +42,7 @@ export class ServerLocator {
   /** `folder` is the URL of the built client's root. */
   constructor(signaling: Pick<SignalingClient, 'setUrl'>, folder = new URL('.', location.href)) {
     this.#folder = folder;
-    this.found = findServer(folder).then(({ url, config }) => {
+    this.found = findSignalingServer(folder).then(({ url, config }) => {
       signaling.setUrl(url);
       if (url === folder.href && isLoopback(folder)) this.#track(config);
       if (url === folder.href && config === null)
@@ -68,7 +69,7 @@ export class ServerLocator {
   async #retry(signaling: Pick<SignalingClient, 'setUrl'>): Promise<void> {
     for (;;) {
       await new Promise((resolve) => setTimeout(resolve, pollMs));
-      const { url, config } = await findServer(this.#folder, retryTimeoutMs);
+      const { url, config } = await findSignalingServer(this.#folder, retryTimeoutMs);
       if (url !== this.#folder.href) return signaling.setUrl(url);
       if (config !== null) return;
     }
@@ -80,7 +81,7 @@ export class ServerLocator {
     // The choice may have been made in another tab.
     this.#chosen.value = loadPreference(choiceKey);
     setTimeout(
-      async () => this.#track(document.hidden ? null : await fetchConfig(this.#folder.href)),
+      async () => this.#track(document.hidden ? null : await fetchServerConfig(this.#folder.href)),
       pollMs,
     );
   }

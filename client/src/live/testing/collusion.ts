@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import { createSimulatedRoom, type SimulatedRoom } from '../../simulated-room/simulated-room.js';
 import {
-  tabAt,
+  getTabByIndex,
   tabsExcept,
   waitForAgreement,
   waitForLeader,
@@ -16,11 +16,17 @@ export type CollusionScenario = {
   /** Index of the colluding backup among the three backups. */
   readonly backup: number;
   readonly first: 'primary' | 'backup';
-  /** What happens before the first replica colludes, between the two, and after the second. */
+  /**
+   * What the test does before the first replica starts colluding, such as a commit or a view change.
+   * `between` applies before the second replica starts, and `after` once both collude.
+   */
   readonly before: Interlude;
   readonly between: Interlude;
   readonly after: Interlude;
-  /** The replica that the host makes Byzantine. Any other colluder enables the behaviour from its own tab. */
+  /**
+   * Which colluding replica is made Byzantine from the host's tab. The other colluders enable the behaviour
+   * from their own tabs.
+   */
   readonly byHost: 'neither' | 'primary' | 'backup';
   /**
    * Index of the tab that submits the first command. The following tabs submit the remaining commands
@@ -31,7 +37,10 @@ export type CollusionScenario = {
   readonly pace: number;
 };
 
-/** Starts PBFT on four of five tabs. The host is a replica under odd seeds, and only a client under even seeds. */
+/**
+ * Starts PBFT on four of five tabs. The host is a replica under odd seeds, and only a client under even
+ * seeds.
+ */
 export async function startPbftRoom(seed: number) {
   const sim = createSimulatedRoom(5, seed, { isFast: true });
   const replicas = seed % 2 === 1 ? sim.tabs.slice(0, 4) : sim.tabs.slice(1);
@@ -45,7 +54,9 @@ export function submitPut({ quorate }: VirtualTab, value: string): Promise<unkno
 }
 
 export function isAgreementViolated({ quorate }: VirtualTab): boolean {
-  return quorate.safety()?.invariants.find(({ invariant }) => invariant === 'agreement')?.verdict === 'violated';
+  return (
+    quorate.safety()?.invariants.find(({ invariant }) => invariant === 'agreement')?.verdict === 'violated'
+  );
 }
 
 /**
@@ -57,7 +68,7 @@ export async function runCollusionScenario(scenario: CollusionScenario): Promise
   const { host, tabs } = sim;
   await runInterlude(sim, replicas, [], scenario.before);
   const primary = waitForLeader(sim, replicas);
-  const roles = { primary, backup: tabAt(tabsExcept(replicas, primary), scenario.backup) };
+  const roles = { primary, backup: getTabByIndex(tabsExcept(replicas, primary), scenario.backup) };
   const colluders = Object.values(roles);
   const collude = (role: keyof typeof roles): Promise<void> =>
     sim.waitFor(
@@ -76,10 +87,14 @@ export async function runCollusionScenario(scenario: CollusionScenario): Promise
   sim.advance(100);
   for (let i = 0; i < scenario.commands; i += 1)
     // After a violation a client may never get enough matching replies, so the outcome does not matter here.
-    void Promise.allSettled([submitPut(tabAt(tabs, (scenario.submitter + i) % tabs.length), `dish ${i}`)]);
+    void Promise.allSettled([
+      submitPut(getTabByIndex(tabs, (scenario.submitter + i) % tabs.length), `dish ${i}`),
+    ]);
   const correct = tabsExcept(replicas, ...colluders).map(({ id }) => id);
   const haveCorrectDiverged = (): boolean =>
-    (host.quorate.safety()?.invariants.find(({ invariant }) => invariant === 'agreement')?.violations ?? []).some(
+    (
+      host.quorate.safety()?.invariants.find(({ invariant }) => invariant === 'agreement')?.violations ?? []
+    ).some(
       ({ sides }) => sides.filter(({ nodes }) => nodes.some((node) => correct.includes(node))).length === 2,
     );
   // Pending promises make progress only during `waitFor`.
@@ -112,7 +127,7 @@ async function runInterlude(
     case 'view-change': {
       const old = waitForLeader(sim, replicas);
       await sim.waitFor(host.quorate.crash(old.id));
-      await sim.waitFor(submitPut(tabAt(tabsExcept(replicas, old), 0), 'tea'));
+      await sim.waitFor(submitPut(getTabByIndex(tabsExcept(replicas, old), 0), 'tea'));
       await sim.waitFor(host.quorate.restart(old.id));
       sim.advance(3_000);
       return waitForAgreement(sim, replicas);

@@ -22,7 +22,7 @@ export function stubBrowser(hash = ''): () => void {
 }
 
 /** Advances fake time until `look` returns a value, and returns it. Throws after one virtual minute. */
-export async function advanceUntilFound<Found>(
+export async function advanceTimeUntilFound<Found>(
   what: string,
   look: () => Found | null | undefined | false,
 ): Promise<Found> {

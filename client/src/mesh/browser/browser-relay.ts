@@ -4,8 +4,11 @@ import type { SinglePathMesh } from '../types.js';
 
 const SECRET_BITS = 256;
 
-/** Creates the relay mesh, using the browser's cryptography for key agreement. */
-export function createBrowserRelay(options: Omit<RelayMeshOptions, 'newKeyShare'>): SinglePathMesh {
+/**
+ * Creates a mesh whose links are relayed through the signaling server, using the browser's cryptography for
+ * key agreement.
+ */
+export function createBrowserRelayMesh(options: Omit<RelayMeshOptions, 'newKeyShare'>): SinglePathMesh {
   return createRelayMesh({ ...options, newKeyShare: browserKeyShares() });
 }
 

@@ -1,5 +1,5 @@
-import type { IdentityPort } from '../identity.js';
-import { createMesh, type MeshPorts } from '../mesh.js';
+import type { MeshIdentityProvider } from '../identity.js';
+import { createMesh, type MeshDependencies } from '../mesh.js';
 import { MultipathMesh } from '../paths/multipath-mesh.js';
 import type { Mesh } from '../types.js';
 import type { SignalingClient } from './signaling.js';
@@ -8,7 +8,11 @@ import type { SignalingClient } from './signaling.js';
  * Creates the mesh for a real page. It uses WebRTC if the browser supports it and falls back to the signaling
  * server's relay.
  */
-export function createPageMesh(signaling: SignalingClient, identity: IdentityPort, ports: MeshPorts): Mesh {
+export function createPageMesh(
+  signaling: SignalingClient,
+  identity: MeshIdentityProvider,
+  ports: MeshDependencies,
+): Mesh {
   const self = identity.nodeIdOf(identity.publicKey);
   const shared = { ...ports, identity };
   const hasWebRtc = typeof RTCPeerConnection !== 'undefined';
@@ -19,8 +23,8 @@ export function createPageMesh(signaling: SignalingClient, identity: IdentityPor
   });
   // The relay code loads during WebRTC's head start.
   import('./browser-relay.js').then(
-    ({ createBrowserRelay }) =>
-      paths.addRelay(createBrowserRelay({ ...shared, packets: signaling.packets(self) })),
+    ({ createBrowserRelayMesh }) =>
+      paths.addRelay(createBrowserRelayMesh({ ...shared, packets: signaling.packets(self) })),
     (error: unknown) =>
       console.warn('mesh: the relay code failed to load; reload this tab to use the relay', error),
   );

@@ -1,14 +1,14 @@
-import type { MeshPorts } from '../mesh.js';
+import type { MeshDependencies } from '../mesh.js';
 import { browserScheduler } from './scheduler.js';
-import { simplePeerConnections } from './simple-peer-connection.js';
+import { createSimplePeerConnectionFactory } from './simple-peer-connection.js';
 
 /**
- * Returns the browser implementation of `MeshPorts`. `iceServers` is called for each new link, because TURN
- * credentials expire.
+ * Returns the browser implementation of `MeshDependencies`. `iceServers` is called for each new link, because
+ * TURN credentials expire.
  */
-export function browserPorts(iceServers: () => readonly RTCIceServer[]): MeshPorts {
+export function createBrowserMeshDependencies(iceServers: () => readonly RTCIceServer[]): MeshDependencies {
   return {
-    connect: simplePeerConnections(iceServers),
+    connect: createSimplePeerConnectionFactory(iceServers),
     scheduler: browserScheduler,
     random: Math.random,
     page: window,

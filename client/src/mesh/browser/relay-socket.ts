@@ -4,7 +4,8 @@ import { Listeners } from '../listeners.js';
 import type { SignalingSocket } from './signaling-socket.js';
 
 /**
- * A sender that has received nothing for this long pings the server, and waits `pingTimeoutMs` for the reply.
+ * How long a tab that is sending packets may receive nothing before it pings the server. It then waits
+ * `pingTimeoutMs` for the reply.
  */
 const pingAfterIdleMs = 2_000;
 const pingTimeoutMs = 4_000;

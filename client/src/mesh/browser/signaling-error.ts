@@ -36,8 +36,11 @@ export const transientErrorCodes: ReadonlySet<SignalingErrorCode> = new Set<Sign
   'bad-answer',
 ]);
 
-/** Errors after which a signal may still reach its peer through other tabs. */
-export const undeliveredErrorCodes: ReadonlySet<SignalingErrorCode> = new Set<SignalingErrorCode>([
+/**
+ * Error codes which mean that the server did not deliver a signaling message. It may still reach the peer
+ * through other tabs.
+ */
+export const undeliveredSignalErrorCodes: ReadonlySet<SignalingErrorCode> = new Set<SignalingErrorCode>([
   'unreachable',
   'closed',
   'not-in-room',
@@ -50,22 +53,22 @@ export function toSignalingError({ code, message, retryAfterMs }: Refusal): Sign
   return new SignalingError(code, message, retryAfterMs);
 }
 
-export function unreachableError(): SignalingError {
+export function createServerUnreachableError(): SignalingError {
   return new SignalingError(
     'unreachable',
     'The server is not responding. Check that it is running and try again.',
   );
 }
 
-export function closedError(): SignalingError {
+export function createConnectionClosedError(): SignalingError {
   return new SignalingError('closed', 'This connection has been closed. Create a new one.');
 }
 
-export function badResponseError(what: string): SignalingError {
+export function createBadResponseError(what: string): SignalingError {
   return new SignalingError('bad-answer', `The server sent a malformed "${what}". Reload the page.`);
 }
 
-export function packetTooLargeError(): SignalingError {
+export function createPacketTooLargeError(): SignalingError {
   return new SignalingError(
     'packet-too-large',
     'This tab sent a packet that was too large, and the server closed the connection.',
@@ -80,7 +83,7 @@ const httpTooLarge = 413;
  * Returns true if socket.io's disconnect details show that the server closed the connection because of an
  * oversized packet.
  */
-export function isOversize(details: unknown): boolean {
+export function isOversizedPacketDisconnect(details: unknown): boolean {
   const context: unknown =
     typeof details === 'object' && details !== null && 'context' in details ? details.context : null;
   if (typeof context !== 'object' || context === null) return false;

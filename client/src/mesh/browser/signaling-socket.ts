@@ -7,7 +7,10 @@ export type SignalingSocket = Socket<ServerToClientEvents, ClientToServerEvents>
 const reconnectDelayMs = 300;
 export const maxReconnectDelayMs = 3000;
 
-/** Creates an unconnected socket. `url` is the server's base URL, which may have a path; the default is the page's origin. */
+/**
+ * Creates an unconnected socket. `url` is the server's base URL, which may have a path; the default is the
+ * page's origin.
+ */
 export function createSocket(url: string | undefined): SignalingSocket {
   const options = {
     // WebSocket saves a round trip. Long polling is the fallback for school proxies that do not support

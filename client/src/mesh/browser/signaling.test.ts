@@ -65,7 +65,7 @@ it('opens a room and gives every member the same member list', async () => {
   expect(ann.lists).toEqual([['ann'], ['ann', 'ben']]);
 });
 
-it("delivers signals with their sender's id", async () => {
+it("delivers each signaling message together with its sender's id", async () => {
   const { url } = await startServer();
   const { tabs } = await openRoom(url, 'ann', 'ben');
   const [ann, ben] = tabs;
@@ -74,7 +74,7 @@ it("delivers signals with their sender's id", async () => {
   await eventually(() => expect(ben?.signals).toEqual([{ from: idOf('ann'), generation: 3, data }]));
 });
 
-it("acts as the mesh's signal port and reports undelivered signals", async () => {
+it("carries the mesh's signaling messages and hands back those that cannot be delivered", async () => {
   const { url } = await startServer();
   const { tabs } = await openRoom(url, 'ann', 'ben');
   const [ann, ben] = tabs;
@@ -92,7 +92,7 @@ it("acts as the mesh's signal port and reports undelivered signals", async () =>
   await eventually(() => expect(ann?.errors).toEqual([refusal('bad-message')]));
 });
 
-it('disconnects on pause, makes no requests while paused, and rejoins on resume', async () => {
+it('disconnects on `pause`, makes no requests while paused, and rejoins the room on `resume`', async () => {
   const { url } = await startServer();
   const { tabs } = await openRoom(url, 'ann', 'ben');
   const [ann, ben] = tabs;
@@ -113,7 +113,7 @@ it('disconnects on pause, makes no requests while paused, and rejoins on resume'
   await eventually(() => expect(ann?.signals).toHaveLength(1));
 });
 
-it('removes members that leave or disconnect from the list', async () => {
+it('removes members from the member list when they leave or disconnect', async () => {
   const { url } = await startServer();
   const { tabs } = await openRoom(url, 'ann', 'ben', 'eve');
   const [ann, ben, eve] = tabs;
@@ -144,7 +144,7 @@ it('recreates the room on a restarted server so that a new tab can join with the
   await eventually(() => expect(eve.signals).toEqual([{ from: idOf('ann'), generation: 2, data: 'again' }]));
 });
 
-it('rejoins a known room as soon as the server becomes available', async () => {
+it('rejoins a room that the tab was in before as soon as the server becomes available', async () => {
   const server = await startServer();
   await server.close();
   const ann = createTab(server.url, 200);
@@ -155,7 +155,7 @@ it('rejoins a known room as soon as the server becomes available', async () => {
   expect(ann.lists).toEqual([['ann']]);
 });
 
-it('keeps trying to rejoin a known room after a temporary refusal', async () => {
+it('keeps trying to rejoin a room that the tab was in before when the server refuses temporarily', async () => {
   const { url } = await startServer({ limits: { maxMembers: 1 } });
   const { code, tabs } = await openRoom(url, 'ann');
   const ben = createTab(url);
@@ -179,7 +179,7 @@ it.each([
   expect(names(await signaling.open('ann', idOf('ann')))).toEqual(['ann']);
 });
 
-it('rejects an oversized signal locally without losing the connection', async () => {
+it('rejects an oversized signaling message before sending it, without losing the connection', async () => {
   const { url } = await startServer();
   const { tabs } = await openRoom(url, 'ann', 'ben');
   const [ann] = tabs;
@@ -190,7 +190,7 @@ it('rejects an oversized signal locally without losing the connection', async ()
 });
 
 it.each(['websocket', 'polling'] as const)(
-  "reports a packet above the server's size limit over %s and rejoins the room",
+  "reports an error and rejoins the room after a packet exceeds the server's size limit (transport: %s)",
   async (transport) => {
     const io = new Server(0, { maxHttpBufferSize: 1_000, transports: [transport] });
     onTestFinished(() => io.close());
@@ -212,7 +212,7 @@ it.each(['websocket', 'polling'] as const)(
   },
 );
 
-it('notifies the older of two connections with the same node id, which does not reconnect', async () => {
+it('when two connections use the same node id, the older one receives an error and does not reconnect', async () => {
   const { url } = await startServer();
   const { code, tabs } = await openRoom(url, 'ann', 'ben');
   const [old, ben] = tabs;
@@ -225,7 +225,7 @@ it('notifies the older of two connections with the same node id, which does not 
   expect(newer.errors).toEqual([]);
 });
 
-it('rejects with version-mismatch when the server has another version', async () => {
+it('rejects with a `version-mismatch` error when the server has another protocol version', async () => {
   const io = new Server(0);
   onTestFinished(() => io.close());
   io.use((_socket, next) => {
@@ -238,7 +238,7 @@ it('rejects with version-mismatch when the server has another version', async ()
   await expect(signaling.open('ann', idOf('ann'))).rejects.toEqual(refusal('version-mismatch'));
 });
 
-it('rejects a malformed server response with bad-answer and ignores malformed signals', async () => {
+it("rejects with a `bad-answer` error when the server's response is malformed, and ignores malformed signaling messages", async () => {
   const io = new Server(0);
   onTestFinished(() => io.close());
   io.on('connection', (socket) => {
@@ -255,7 +255,7 @@ it('rejects a malformed server response with bad-answer and ignores malformed si
   expect(errors).toEqual([refusal('bad-answer')]);
 });
 
-it('rejects with unreachable when the server accepts the connection but never responds', async () => {
+it('rejects with an `unreachable` error when the server accepts the connection but never responds', async () => {
   const silent = createServer();
   await new Promise<void>((resolve) => silent.listen(0, '127.0.0.1', resolve));
   onTestFinished(() => void silent.close());
@@ -266,7 +266,7 @@ it('rejects with unreachable when the server accepts the connection but never re
   expect(signaling.state).toBe('offline');
 });
 
-it('rejects pending and new requests after close', async () => {
+it('rejects pending and new requests after `close` is called', async () => {
   const { url } = await startServer();
   const { signaling, states } = createTab(url);
   const opening = signaling.open('ann', idOf('ann'));

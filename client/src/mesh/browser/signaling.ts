@@ -1,6 +1,7 @@
 import {
   type AckResponse,
   AckResponseSchema,
+  createValidationRefusal,
   type IceServer,
   IceServersSchema,
   type JoinRequest,
@@ -13,27 +14,26 @@ import {
   OpenRequestSchema,
   type RoomResponse,
   RoomResponseSchema,
-  refusalForIssues,
   SignalEventSchema,
   SignalRequestSchema,
 } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { Listeners } from '../listeners.js';
-import type { PacketPort } from '../relay/ports.js';
-import type { SignalPort } from '../types.js';
+import type { RelayPacketTransport } from '../relay/ports.js';
+import type { SignalingTransport } from '../types.js';
 import { RelaySocket } from './relay-socket.js';
 import {
-  badResponseError,
-  closedError,
-  isOversize,
-  packetTooLargeError,
+  createBadResponseError,
+  createConnectionClosedError,
+  createPacketTooLargeError,
+  createServerUnreachableError,
+  isOversizedPacketDisconnect,
   parseHandshakeRefusal,
   SignalingError,
   type SignalingErrorCode,
   toSignalingError,
   transientErrorCodes,
-  undeliveredErrorCodes,
-  unreachableError,
+  undeliveredSignalErrorCodes,
 } from './signaling-error.js';
 import { createSocket, maxReconnectDelayMs, type SignalingSocket } from './signaling-socket.js';
 
@@ -47,7 +47,7 @@ import { createSocket, maxReconnectDelayMs, type SignalingSocket } from './signa
 export type SignalingState = 'connecting' | 'online' | 'offline';
 
 /** The server's view of a room. `members` is in join order and includes this tab. */
-export type SignaledRoom = {
+export type SignalingRoomInfo = {
   readonly code: string;
   readonly members: readonly Member[];
   readonly iceServers: readonly IceServer[];
@@ -76,13 +76,13 @@ function check<Schema extends v.GenericSchema>(
   request: v.InferInput<Schema>,
 ): v.InferOutput<Schema> {
   const parsed = v.safeParse(schema, request, { abortEarly: true });
-  if (!parsed.success) throw toSignalingError(refusalForIssues(event, parsed.issues));
+  if (!parsed.success) throw toSignalingError(createValidationRefusal(event, parsed.issues));
   return parsed.output;
 }
 
 /**
- * A tab's connection to the signaling server. After joining a room it reconnects indefinitely. It rejoins
- * with `known` set, so that a restarted server can recreate the room from its members.
+ * A tab's connection to the signaling server. After joining a room it reconnects indefinitely. When it
+ * rejoins, it states that the room already exists, so that a restarted server can recreate the room.
  */
 export class SignalingClient {
   #socket: SignalingSocket;
@@ -111,7 +111,7 @@ export class SignalingClient {
    * offline.
    */
   readonly onMembers = this.#memberListeners.add;
-  /** Subscribes to signals from other members. The server sets the sender's id. */
+  /** Subscribes to signaling messages from other members. The server sets the sender's id. */
   readonly onSignal = this.#signalListeners.add;
   /**
    * Subscribes to background errors. An error is reported once, until it changes or clears. `replaced` means
@@ -147,7 +147,10 @@ export class SignalingClient {
     return this.#iceServers;
   }
 
-  /** Doubles the timeouts for connecting and for requests, up to a limit, so that a retry succeeds on a slow device or network. */
+  /**
+   * Doubles the timeouts for connecting and for requests, up to a limit, so that a retry succeeds on a slow
+   * device or network.
+   */
   extendTimeouts(): void {
     this.#timeoutMs = Math.min(2 * this.#timeoutMs, maxTimeoutMs);
     this.#socket.io.timeout(this.#timeoutMs);
@@ -166,7 +169,7 @@ export class SignalingClient {
    *
    * @throws SignalingError `unreachable`, `bad-name`, `too-many-rooms`, `rate-limited`, ...
    */
-  async open(name: string, nodeId: string): Promise<SignaledRoom> {
+  async open(name: string, nodeId: string): Promise<SignalingRoomInfo> {
     const checked = check('open', OpenRequestSchema, { name, nodeId });
     await this.#connect();
     const request = { ...checked, ...(await this.#proof()) };
@@ -182,7 +185,7 @@ export class SignalingClient {
    * @throws SignalingError `unreachable`, `unknown-room`, `room-full`, `bad-name`, `bad-code`,
    * `rate-limited`, ...
    */
-  async join(request: JoinRequest): Promise<SignaledRoom> {
+  async join(request: JoinRequest): Promise<SignalingRoomInfo> {
     const checked = check('join', JoinRequestSchema, request);
     const { code, name, nodeId, watch = false } = checked;
     const membership: RoomMembership = { code, name, nodeId, watch };
@@ -213,23 +216,23 @@ export class SignalingClient {
    */
   async signal(to: string, generation: number, data: Json): Promise<void> {
     const request = check('signal', SignalRequestSchema, { to, generation, data });
-    if (!this.#socket.connected) throw unreachableError();
+    if (!this.#socket.connected) throw createServerUnreachableError();
     await this.#requestAck((socket) => socket.emitWithAck('signal', request));
   }
 
   /**
-   * Adapts this connection to the mesh's `SignalPort`. If the server is unreachable or does not know the
-   * peer, the signal is returned through `onUndelivered`. Other failures go to `onError`, and the mesh
+   * Adapts this connection to the mesh's `SignalingTransport`. If the server is unreachable or does not know
+   * the peer, the signal is returned through `onUndelivered`. Other failures go to `onError`, and the mesh
    * retries.
    */
-  port(self: string): SignalPort {
+  port(self: string): SignalingTransport {
     const returned = new Listeners<[to: string, generation: number, data: unknown]>();
     return {
       self,
       send: (to, generation, data) => {
         // signal() validates that the data is JSON.
         this.signal(to, generation, data as Json).catch((error: unknown) => {
-          if (error instanceof SignalingError && undeliveredErrorCodes.has(error.code))
+          if (error instanceof SignalingError && undeliveredSignalErrorCodes.has(error.code))
             returned.emit(to, generation, data);
           else this.#report(error);
         });
@@ -253,9 +256,10 @@ export class SignalingClient {
   }
 
   /**
-   * Returns the port for relayed packets. Packets are dropped while this tab is not connected to its room.
+   * Returns an interface for exchanging packets with other tabs through the server's relay. Packets are
+   * dropped while this tab is not connected to its room.
    */
-  packets(self: string): PacketPort {
+  packets(self: string): RelayPacketTransport {
     return {
       self,
       send: (to, packet) => {
@@ -315,7 +319,7 @@ export class SignalingClient {
     });
     socket.on('disconnect', (_reason, details) => {
       this.#setState('offline');
-      if (isOversize(details)) this.#report(packetTooLargeError());
+      if (isOversizedPacketDisconnect(details)) this.#report(createPacketTooLargeError());
       // socket.io does not reconnect by itself after the server closes the connection.
       if (this.#membership && !socket.active) this.#retryLater(0);
     });
@@ -323,7 +327,7 @@ export class SignalingClient {
       this.#setState('offline');
       const refusal = parseHandshakeRefusal(error);
       if (!this.#membership) return;
-      this.#report(refusal ?? unreachableError());
+      this.#report(refusal ?? createServerUnreachableError());
       if (!socket.active) this.#retryLater(refusal?.retryAfterMs ?? 0);
     });
   }
@@ -332,24 +336,24 @@ export class SignalingClient {
     this.#relay.listenTo(this.#socket);
     this.#socket.on('signal', (event) => {
       const parsed = v.safeParse(SignalEventSchema, event, { abortEarly: true });
-      if (!parsed.success) return this.#report(badResponseError('signal'));
+      if (!parsed.success) return this.#report(createBadResponseError('signal'));
       this.#signalListeners.emit(parsed.output.from, parsed.output.generation, parsed.output.data);
     });
     this.#socket.on('memberJoined', (event) => {
       const parsed = v.safeParse(MemberJoinedSchema, event, { abortEarly: true });
-      if (!parsed.success) return this.#report(badResponseError('memberJoined'));
+      if (!parsed.success) return this.#report(createBadResponseError('memberJoined'));
       this.#members.set(parsed.output.nodeId, parsed.output);
       this.#memberListeners.emit(this.members);
     });
     this.#socket.on('memberLeft', (event) => {
       const parsed = v.safeParse(MemberLeftSchema, event, { abortEarly: true });
-      if (!parsed.success) return this.#report(badResponseError('memberLeft'));
+      if (!parsed.success) return this.#report(createBadResponseError('memberLeft'));
       this.#members.delete(parsed.output.nodeId);
       this.#memberListeners.emit(this.members);
     });
     this.#socket.on('iceServers', (event) => {
       const parsed = v.safeParse(IceServersSchema, event, { abortEarly: true });
-      if (!parsed.success) return this.#report(badResponseError('iceServers'));
+      if (!parsed.success) return this.#report(createBadResponseError('iceServers'));
       this.#iceServers = parsed.output;
     });
     this.#socket.on('replaced', () => {
@@ -384,7 +388,7 @@ export class SignalingClient {
     return this.#prover === null || id === undefined ? {} : { proof: await this.#prover(id) };
   }
 
-  #onJoined(membership: RoomMembership, room: SignaledRoom): SignaledRoom {
+  #onJoined(membership: RoomMembership, room: SignalingRoomInfo): SignalingRoomInfo {
     this.#membership = membership;
     this.hasRelay = room.relay;
     this.#lastErrorCode = undefined;
@@ -400,7 +404,7 @@ export class SignalingClient {
   #connect(): Promise<void> {
     const socket = this.#socket;
     const { signal: closed } = this.#closing;
-    if (closed.aborted) return Promise.reject(closedError());
+    if (closed.aborted) return Promise.reject(createConnectionClosedError());
     if (socket.connected) return Promise.resolve();
     return new Promise((resolve, reject) => {
       const finish = (error?: SignalingError) => {
@@ -411,7 +415,7 @@ export class SignalingClient {
         else resolve();
       };
       const onConnect = () => finish();
-      const onClosed = () => finish(closedError());
+      const onClosed = () => finish(createConnectionClosedError());
       const onConnectError = (error: Error) => {
         // Any error other than a refusal is a network error, and the network may recover before the timeout.
         const refusal = parseHandshakeRefusal(error);
@@ -419,7 +423,7 @@ export class SignalingClient {
       };
       const timer = setTimeout(() => {
         this.#disconnectIfIdle();
-        finish(unreachableError());
+        finish(createServerUnreachableError());
       }, this.#timeoutMs);
       socket.on('connect', onConnect).on('connect_error', onConnectError);
       closed.addEventListener('abort', onClosed);
@@ -428,10 +432,10 @@ export class SignalingClient {
     });
   }
 
-  async #requestRoom(send: (socket: TimedSocket) => Promise<RoomResponse>): Promise<SignaledRoom> {
+  async #requestRoom(send: (socket: TimedSocket) => Promise<RoomResponse>): Promise<SignalingRoomInfo> {
     const answer = await this.#request(send);
     const parsed = v.safeParse(RoomResponseSchema, answer, { abortEarly: true });
-    if (!parsed.success) throw badResponseError('room');
+    if (!parsed.success) throw createBadResponseError('room');
     if (!parsed.output.ok) throw toSignalingError(parsed.output.error);
     return parsed.output;
   }
@@ -439,7 +443,7 @@ export class SignalingClient {
   async #requestAck(send: (socket: TimedSocket) => Promise<AckResponse>): Promise<void> {
     const answer = await this.#request(send);
     const parsed = v.safeParse(AckResponseSchema, answer, { abortEarly: true });
-    if (!parsed.success) throw badResponseError('done');
+    if (!parsed.success) throw createBadResponseError('done');
     if (!parsed.output.ok) throw toSignalingError(parsed.output.error);
   }
 
@@ -450,7 +454,7 @@ export class SignalingClient {
       // socket.io rejects on a timeout or a lost connection, which are the same to callers. If there is no
       // room to rejoin, disconnect to release any membership that the server granted in the meantime.
       this.#disconnectIfIdle();
-      throw this.#closing.signal.aborted ? closedError() : unreachableError();
+      throw this.#closing.signal.aborted ? createConnectionClosedError() : createServerUnreachableError();
     }
   }
 

@@ -1,12 +1,12 @@
 import SimplePeer, { type PeerError } from 'simple-peer';
 import type { ChannelName } from '../../framing/index.js';
-import type { Connection, ConnectionEnd, ConnectionEvents, ConnectionFactory } from '../connection.js';
-import { type Fingerprints, parseFingerprint } from '../fingerprint.js';
+import type { Connection, ConnectionEndReason, ConnectionEvents, ConnectionFactory } from '../connection.js';
+import { type CertificateFingerprints, parseFingerprint } from '../fingerprint.js';
 import { type ConnectionSignal, parseConnectionSignal } from '../signals.js';
 
 /**
- * The ids under which both sides create the negotiated channels. The browser numbers simple-peer's own
- * channel from 0.
+ * The fixed ids with which both peers create the two pre-negotiated data channels. They are high to avoid
+ * simple-peer's own channel, which the browser numbers from 0.
  */
 const CHANNEL_IDS: Readonly<Record<ChannelName, number>> = { main: 63, bulk: 64 };
 
@@ -16,7 +16,7 @@ type LowWater = Parameters<ConnectionFactory>[0]['lowWaterBytes'];
  * Returns a factory for WebRTC connections based on simple-peer. An empty list of ICE servers is enough on a
  * LAN.
  */
-export function simplePeerConnections(
+export function createSimplePeerConnectionFactory(
   iceServers: () => readonly RTCIceServer[],
   iceTransportPolicy: RTCIceTransportPolicy = 'all',
 ): ConnectionFactory {
@@ -41,7 +41,10 @@ class SimplePeerConnection implements Connection {
   #connected = false;
   #ready = false;
   #hasRemoteDescription = false;
-  /** Once `#ended` is set, only the end event may still be emitted. `#destroyed` suppresses that too. */
+  /**
+   * Whether the connection has ended. From then on it emits no event except `onEnd`, and not even that once
+   * it is destroyed.
+   */
   #ended = false;
   #destroyed = false;
 
@@ -89,7 +92,7 @@ class SimplePeerConnection implements Connection {
     return this.#channels[channel]?.bufferedAmount ?? 0;
   }
 
-  fingerprints(): Fingerprints | null {
+  fingerprints(): CertificateFingerprints | null {
     const connection = this.#peer._pc;
     const local = parseFingerprint(connection?.localDescription?.sdp ?? '');
     const remote = parseFingerprint(connection?.remoteDescription?.sdp ?? '');
@@ -170,7 +173,7 @@ class SimplePeerConnection implements Connection {
     this.#events.onReady();
   }
 
-  #end(end: ConnectionEnd): void {
+  #end(end: ConnectionEndReason): void {
     if (this.#ended) return;
     this.#ended = true;
     this.#peer.destroy();
@@ -181,7 +184,7 @@ class SimplePeerConnection implements Connection {
   }
 }
 
-function toConnectionEnd({ code }: PeerError): ConnectionEnd {
+function toConnectionEnd({ code }: PeerError): ConnectionEndReason {
   switch (code) {
     case 'ERR_PC_CONSTRUCTOR':
       return { by: 'failure', problem: 'too-many-connections' };

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { VirtualClock } from '../virtual-network.js';
 import { MultipathLink } from './handover.js';
 
-test('retries an acknowledgement that a full path rejected, so that the sender is not blocked', () => {
+test('resends an acknowledgement that was dropped because the send queue was full, so that the peer can continue sending', () => {
   const clock = new VirtualClock();
   let isFull = false;
   const create = (name: string, peer: () => MultipathLink): MultipathLink =>

@@ -1,42 +1,55 @@
-import { type Lane, MAX_FRAME_BYTES, MeshViolation } from '../../framing/index.js';
-import type { DownReason, Scheduler, SendOutcome } from '../types.js';
-import { decodeMarker, encodeMarker, isMarker, type PathMarker } from './markers.js';
+import { type FrameLane, MAX_FRAME_BYTES, MeshViolation } from '../../framing/index.js';
+import type { LinkDownReason, Scheduler, SendOutcome } from '../types.js';
+import {
+  decodePathControlMessage,
+  encodePathControlMessage,
+  isPathControlFrame,
+  type PathControlMessage,
+} from './markers.js';
 import { ResendBuffer } from './resend-buffer.js';
 
 /** The available paths, in order of preference. */
 const pathNames = ['webrtc', 'relay'] as const;
-export type PathName = (typeof pathNames)[number];
+export type TransportPathName = (typeof pathNames)[number];
 
-const LANES: readonly Lane[] = ['control', 'protocol', 'bulk'];
+const LANES: readonly FrameLane[] = ['control', 'protocol', 'bulk'];
 /**
- * An acknowledgement is sent after receiving this much. Up to this much may be resent needlessly when the
- * path changes.
+ * Number of frames or bytes received after which an acknowledgement is sent. Up to this much may be resent
+ * needlessly when a link switches between WebRTC and the relay.
  */
 const ACKNOWLEDGE_AFTER = { frames: 128, bytes: 32 * 1024 } as const;
 /**
- * After its last path fails, a link waits for a new one until it has been silent for this long. That lets a
- * laptop switch Wi-Fi networks without appearing to crash.
+ * How long a link may go without receiving anything, after losing all its transports (WebRTC and the relay),
+ * before it goes down. This lets a laptop switch Wi-Fi networks without appearing to crash.
  */
 export const PATH_LOSS_GRACE_MS = 10_000;
 
-export type MultipathLinkContext = {
+export type MultipathLinkDependencies = {
   readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
-  /** Returns whether another path may replace this one, which has just gone down. */
-  mayBeReplaced(path: PathName): boolean;
-  send(path: PathName, lane: Lane, frame: Uint8Array): SendOutcome;
-  /** Closes the link on that path and sends the reason to the peer. */
-  drop(path: PathName, reason: DownReason): void;
-  isSilent(path: PathName): boolean;
+  /**
+   * Returns whether the link should wait for another transport (WebRTC or the relay) after this one has gone
+   * down.
+   */
+  mayBeReplaced(path: TransportPathName): boolean;
+  send(path: TransportPathName, lane: FrameLane, frame: Uint8Array): SendOutcome;
+  /**
+   * Closes the link's connection over one transport (WebRTC or the relay) and sends the reason to the peer.
+   */
+  drop(path: TransportPathName, reason: LinkDownReason): void;
+  isSilent(path: TransportPathName): boolean;
   newEpoch(): string;
   onUp(): void;
-  onDown(reason: DownReason): void;
-  onPath(path: PathName): void;
-  onFrame(lane: Lane, frame: Uint8Array<ArrayBuffer>): void;
+  onDown(reason: LinkDownReason): void;
+  onPath(path: TransportPathName): void;
+  onFrame(lane: FrameLane, frame: Uint8Array<ArrayBuffer>): void;
   onViolation(violation: MeshViolation): void;
 };
 
-type Counts = Record<Lane, number>;
-/** A path that is up. `next` is the sequence number of the next frame expected on each lane. */
+type Counts = Record<FrameLane, number>;
+/**
+ * The state of a transport (WebRTC or the relay) that is connected. `next` is the sequence number of the next
+ * frame expected on each priority lane.
+ */
 type OpenPath = { peerEpoch: string | null; readonly next: Counts };
 
 const zeros = (): Counts => ({ control: 0, protocol: 0, bulk: 0 });
@@ -52,31 +65,31 @@ class Exchange {
   sinceAcknowledged = { frames: 0, bytes: 0 };
   readonly peerEpoch: string;
   /**
-   * The path that this end sends on, or null while it waits for one. The peer chooses its own path
-   * independently.
+   * The transport (WebRTC or the relay) that this end sends on, or null while it waits for one. The peer
+   * chooses its own independently.
    */
-  path: PathName | null;
+  path: TransportPathName | null;
   silentSinceMs: number | null = null;
   cancelWait: (() => void) | null = null;
 
-  constructor(peerEpoch: string, path: PathName) {
+  constructor(peerEpoch: string, path: TransportPathName) {
     this.peerEpoch = peerEpoch;
     this.path = path;
   }
 }
 
 /**
- * A link to one peer that survives changes of path. It stays up while any path is up and sends on the best
- * one. Unacknowledged frames are resent on a new path and duplicates are dropped, so each lane's frames
- * arrive exactly once and in order.
+ * A link to one peer that can switch between two paths, WebRTC and the server relay. It stays up while either
+ * is up and sends on the best one. Unacknowledged frames are resent after a switch and duplicates are
+ * dropped, so each priority lane's frames arrive exactly once and in order.
  */
 export class MultipathLink {
-  readonly #context: MultipathLinkContext;
-  readonly #open = new Map<PathName, OpenPath>();
+  readonly #context: MultipathLinkDependencies;
+  readonly #open = new Map<TransportPathName, OpenPath>();
   #epoch: string;
   #exchange: Exchange | null = null;
 
-  constructor(context: MultipathLinkContext) {
+  constructor(context: MultipathLinkDependencies) {
     this.#context = context;
     this.#epoch = context.newEpoch();
   }
@@ -90,11 +103,11 @@ export class MultipathLink {
   }
 
   /** The path that frames are currently sent on, or null if there is none. */
-  get path(): PathName | null {
+  get path(): TransportPathName | null {
     return this.#exchange?.path ?? null;
   }
 
-  send(lane: Lane, frame: Uint8Array): SendOutcome {
+  send(lane: FrameLane, frame: Uint8Array): SendOutcome {
     if (this.#exchange === null) return 'no-link';
     if (frame.length > MAX_FRAME_BYTES) return 'too-large';
     const { sent, path } = this.#exchange;
@@ -104,12 +117,12 @@ export class MultipathLink {
     return outcome;
   }
 
-  pathUp(path: PathName): void {
+  pathUp(path: TransportPathName): void {
     this.#open.set(path, { peerEpoch: null, next: zeros() });
     this.#acknowledge(path);
   }
 
-  pathDown(path: PathName, reason: DownReason): void {
+  pathDown(path: TransportPathName, reason: LinkDownReason): void {
     const exchange = this.#isUsable(path) ? this.#exchange : null;
     this.#open.delete(path);
     if (exchange === null) return;
@@ -125,7 +138,7 @@ export class MultipathLink {
   }
 
   /** Ends the link if it is up. */
-  end(reason: DownReason): void {
+  end(reason: LinkDownReason): void {
     if (this.#exchange === null) return;
     this.#epoch = this.#context.newEpoch();
     // The open paths belong to the epoch that has just ended.
@@ -149,10 +162,10 @@ export class MultipathLink {
     this.#context.drop(best, 'lost');
   }
 
-  receive(path: PathName, lane: Lane, frame: Uint8Array<ArrayBuffer>): void {
+  receive(path: TransportPathName, lane: FrameLane, frame: Uint8Array<ArrayBuffer>): void {
     const open = this.#open.get(path);
     if (open === undefined) return;
-    if (isMarker(frame)) return this.#onMarker(path, open, lane, decodeMarker(frame));
+    if (isPathControlFrame(frame)) return this.#onMarker(path, open, lane, decodePathControlMessage(frame));
     const exchange = this.#exchange;
     if (exchange === null || !this.#isUsable(path))
       return this.#context.onViolation(
@@ -172,7 +185,12 @@ export class MultipathLink {
     this.#context.onFrame(lane, frame);
   }
 
-  #onMarker(path: PathName, open: OpenPath, lane: Lane, mark: PathMarker | MeshViolation): void {
+  #onMarker(
+    path: TransportPathName,
+    open: OpenPath,
+    lane: FrameLane,
+    mark: PathControlMessage | MeshViolation,
+  ): void {
     if (mark instanceof MeshViolation) return this.#context.onViolation(mark);
     if (open.peerEpoch !== null && open.peerEpoch !== mark.epoch)
       return this.#context.onViolation(
@@ -185,10 +203,11 @@ export class MultipathLink {
   }
 
   /**
-   * Handles the first marker on a path. Its epoch shows whether the peer is continuing this link or starting
-   * a new one.
+   * Handles the peer's first control message on a newly connected path. `peerEpoch` changes whenever the
+   * peer's end of the link restarts, so it shows whether the peer is continuing this link or starting a new
+   * one.
    */
-  #onFirstMarker(path: PathName, open: OpenPath, peerEpoch: string): void {
+  #onFirstMarker(path: TransportPathName, open: OpenPath, peerEpoch: string): void {
     if (this.#exchange !== null && this.#exchange.peerEpoch !== peerEpoch) {
       // Keep the local epoch: the peer has only just learned it and has received no frames under it.
       this.#endExchange(
@@ -203,11 +222,11 @@ export class MultipathLink {
     this.#context.onUp();
   }
 
-  #isUsable(path: PathName): boolean {
+  #isUsable(path: TransportPathName): boolean {
     return this.#exchange !== null && this.#open.get(path)?.peerEpoch === this.#exchange.peerEpoch;
   }
 
-  #endExchange(paths: readonly PathName[], reason: DownReason): void {
+  #endExchange(paths: readonly TransportPathName[], reason: LinkDownReason): void {
     this.#exchange?.cancelWait?.();
     this.#exchange = null;
     for (const path of paths) {
@@ -217,17 +236,22 @@ export class MultipathLink {
     this.#context.onDown(reason);
   }
 
-  #acknowledge(path: PathName): SendOutcome {
+  #acknowledge(path: TransportPathName): SendOutcome {
     const { peerEpoch = null, received = zeros() } = this.#exchange ?? {};
-    const mark = encodeMarker({ kind: 'received', epoch: this.#epoch, yours: peerEpoch, counts: received });
+    const mark = encodePathControlMessage({
+      kind: 'received',
+      epoch: this.#epoch,
+      yours: peerEpoch,
+      counts: received,
+    });
     return this.#context.send(path, 'control', mark);
   }
 
   /** Resends all unacknowledged frames on `path`. Returns false if the path's queue overflowed. */
-  #resend({ sent }: Exchange, path: PathName): boolean {
+  #resend({ sent }: Exchange, path: TransportPathName): boolean {
     return LANES.every((lane) => {
       const { firstSequence, frames } = sent[lane];
-      const mark = encodeMarker({ kind: 'next', epoch: this.#epoch, number: firstSequence });
+      const mark = encodePathControlMessage({ kind: 'next', epoch: this.#epoch, number: firstSequence });
       return [mark, ...frames].every((frame) => this.#context.send(path, lane, frame) !== 'overflow');
     });
   }

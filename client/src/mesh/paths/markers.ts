@@ -5,7 +5,7 @@ import { MeshViolation } from '../../framing/index.js';
 import { MESH_FRAME_TAG } from '../forwarding-messages.js';
 
 /*
- * Markers are control messages placed between the frames of a lane. Frames carry no sequence numbers: each
+ * These control messages (markers) go between the frames of a lane. Frames carry no sequence numbers: each
  * path preserves order, so both ends count them. An epoch identifies one end of a link from when it comes up
  * until it goes down, across all the paths that it uses.
  */
@@ -14,8 +14,9 @@ const epoch = v.pipe(v.string(), v.maxLength(32));
 
 const schema = v.variant('kind', [
   /**
-   * An acknowledgement of how many frames have arrived from the receiver's epoch `yours`. It is sent on the
-   * control lane, first on each new path and then periodically.
+   * An acknowledgement of how many frames have arrived on each priority lane. `epoch` and `yours` identify
+   * the sender's and the receiver's ends of the link, and change when the link restarts. It is sent first on
+   * each new path (WebRTC or the relay), and then periodically.
    */
   v.object({
     kind: v.literal('received'),
@@ -24,23 +25,27 @@ const schema = v.variant('kind', [
     counts: v.object({ control: CounterSchema, protocol: CounterSchema, bulk: CounterSchema }),
   }),
   /**
-   * Sent on each lane when the sender switches to this path. It gives the sequence number of the next frame.
+   * Announces the sequence number of the next frame. It is sent on each priority lane when the sender
+   * switches between WebRTC and the relay.
    */
   v.object({ kind: v.literal('next'), epoch, number: CounterSchema }),
 ]);
 
-export type PathMarker = v.InferOutput<typeof schema>;
+export type PathControlMessage = v.InferOutput<typeof schema>;
 
-export function isMarker(frame: Uint8Array): boolean {
+export function isPathControlFrame(frame: Uint8Array): boolean {
   return frame[0] === MESH_FRAME_TAG && frame[1] === MESH_FRAME_TAG;
 }
 
-export function encodeMarker(mark: PathMarker): Uint8Array {
+export function encodePathControlMessage(mark: PathControlMessage): Uint8Array {
   return Uint8Array.of(MESH_FRAME_TAG, MESH_FRAME_TAG, ...encodeValue(mark));
 }
 
-/** Decodes and validates a frame for which `isMarker` is true. */
-export function decodeMarker(frame: Uint8Array): PathMarker | MeshViolation {
+/**
+ * Decodes and validates a control message for switching between WebRTC and the relay. The caller must first
+ * check the frame with `isPathControlFrame`.
+ */
+export function decodePathControlMessage(frame: Uint8Array): PathControlMessage | MeshViolation {
   if (frame.length > MAX_MARKER_BYTES)
     return new MeshViolation('oversized', `a marker of ${frame.length} bytes is too large`);
   try {

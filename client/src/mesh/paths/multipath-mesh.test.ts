@@ -1,20 +1,20 @@
-import { nextInt, pick, seedRandom } from '@quorate/shared/core';
+import { nextInt, pickRandom, seedRandom } from '@quorate/shared/core';
 import { describe, expect, it } from 'vitest';
-import { type Lane, QUEUE_LIMITS } from '../../framing/index.js';
+import { type FrameLane, QUEUE_LIMITS } from '../../framing/index.js';
 import { PATH_LOSS_GRACE_MS } from './handover.js';
 import { RELAY_LINGER_MS } from './multipath-mesh.js';
 import { createMultipathHarness, createMultipathPair, range } from './virtual-paths.js';
 
-const lanes: readonly Lane[] = ['control', 'protocol', 'bulk'];
+const lanes: readonly FrameLane[] = ['control', 'protocol', 'bulk'];
 
 describe('path selection', () => {
-  it('uses WebRTC when it works and relays nothing', () => {
+  it('uses WebRTC when it works, and sends nothing through the server relay', () => {
     const { clock, packets, a, b } = createMultipathPair(false);
     clock.advance(60_000);
     expect([a.stateOf('b'), a.log, b.log, packets.sent]).toEqual(['direct', ['up b'], ['up a'], []]);
   });
 
-  it('falls back to the relay within a second and stays up while WebRTC keeps retrying', () => {
+  it('falls back to the server relay within a second when WebRTC fails, and keeps the link up while WebRTC retries', () => {
     const { clock, a, b } = createMultipathPair(true);
     expect([a.stateOf('b'), b.stateOf('a')]).toEqual(['relayed', 'relayed']);
     clock.advance(600_000);
@@ -69,7 +69,7 @@ describe('path selection', () => {
   });
 });
 
-describe('a link over two paths', () => {
+describe('a link that can use both WebRTC and the server relay', () => {
   it('stays up when WebRTC and the server both fail for a few seconds, as on a Wi-Fi change', () => {
     const { clock, network, packets, a, b } = createMultipathPair(false);
     packets.forward = () => [];
@@ -82,7 +82,7 @@ describe('a link over two paths', () => {
     expect([a.log, b.log, b.received.protocol]).toEqual([['up b', 'relay b'], ['up a', 'relay a'], [0]]);
   });
 
-  it('goes down if no other path comes up, with no extra delay for a peer that was already silent', () => {
+  it('goes down if neither path recovers, without an extra grace period if the peer was already unresponsive', () => {
     const failed = createMultipathPair(false);
     failed.network.failAll('ice-failed');
     failed.b.mesh.close();
@@ -125,7 +125,7 @@ describe('a link over two paths', () => {
     ]);
   });
 
-  it("starts a new link with a killed peer's next page and does not send it old frames", () => {
+  it("starts a new link when a killed peer's page is reopened, and does not resend frames meant for the old page", () => {
     const { clock, network, signals, open, a, b } = createMultipathPair(false);
     a.send('b', 'control', 1);
     clock.advance(10);
@@ -141,7 +141,7 @@ describe('a link over two paths', () => {
     expect([a.log, again.received.control]).toEqual([['up b', 'down b replaced', 'up b'], [2]]);
   });
 
-  it("buffers at most one lane's capacity for an unresponsive peer and accepts more after an acknowledgement", () => {
+  it("buffers at most one send queue's worth of frames for an unresponsive peer, and accepts more after an acknowledgement", () => {
     const { clock, packets, a, b } = createMultipathPair(true);
     packets.forward = () => [];
     const outcomes = range(2 * QUEUE_LIMITS.control.maxFrames).map((number) =>
@@ -156,7 +156,7 @@ describe('a link over two paths', () => {
     expect(b.received.control).toEqual(range(taken + 1));
   });
 
-  it('reports a violation for a malformed marker', () => {
+  it('reports a protocol violation for a malformed path control message', () => {
     const { clock, a, b } = createMultipathPair(false);
     a.mesh.send('b', 'protocol', Uint8Array.of(0xc1, 0xc1, 7));
     clock.advance(10);
@@ -176,7 +176,7 @@ describe('a link over two paths', () => {
         () => network.release(),
         () => network.failAll('ice-failed'),
         () => Object.assign(network, { stuck: !network.stuck }),
-        () => (lossPercent = pick(random, [0, 0, 20, 100])),
+        () => (lossPercent = pickRandom(random, [0, 0, 20, 100])),
       ];
       const directions = [[a, 'b', b, 'a'] as const, [b, 'a', a, 'b'] as const].map(([from, to, at]) => {
         const next = { control: 0, protocol: 0, bulk: 0 };
@@ -184,15 +184,18 @@ describe('a link over two paths', () => {
         const firsts = new Set<string>();
         from.mesh.on({ onUp: () => lanes.map((lane) => firsts.add(`${lane} ${next[lane]}`)) });
         at.mesh.on({ onUp: () => lanes.map((lane) => firsts.add(`${lane} at ${at.received[lane].length}`)) });
-        const send = (lane: Lane, bytes: number): void => {
+        const send = (lane: FrameLane, bytes: number): void => {
           if (['sent', 'queued'].includes(from.send(to, lane, next[lane], bytes))) next[lane] += 1;
         };
         return { at, next, firsts, send };
       });
       for (let step = 0; step < 600; step += 1) {
-        if (nextInt(random, 0, 25) === 0) pick(random, faults)();
-        pick(random, directions).send(pick(random, lanes), pick(random, [8, 8, 8, 500, 20_000]));
-        clock.advance(pick(random, [0, 1, 30, 700]));
+        if (nextInt(random, 0, 25) === 0) pickRandom(random, faults)();
+        pickRandom(random, directions).send(
+          pickRandom(random, lanes),
+          pickRandom(random, [8, 8, 8, 500, 20_000]),
+        );
+        clock.advance(pickRandom(random, [0, 1, 30, 700]));
       }
       [lossPercent, network.stuck] = [0, false];
       network.release();

@@ -1,6 +1,6 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
-import type { Lane, MeshViolation } from '../../framing/index.js';
-import type { IdentityPort } from '../identity.js';
+import type { FrameLane, MeshViolation } from '../../framing/index.js';
+import type { MeshIdentityProvider } from '../identity.js';
 import { combineListeners } from '../mesh-listeners.js';
 import type {
   LinkInfo,
@@ -11,14 +11,17 @@ import type {
   SendOutcome,
   SinglePathMesh,
 } from '../types.js';
-import { MultipathLink, type PathName } from './handover.js';
+import { MultipathLink, type TransportPathName } from './handover.js';
 
 /**
- * WebRTC starts this much earlier than the relay, like the preferred address family in RFC 8305. On a good
- * network the server therefore relays nothing.
+ * How long WebRTC is tried alone before the server relay is tried too, as in Happy Eyeballs (RFC 8305). On a
+ * good network the server therefore relays nothing.
  */
-export const HEAD_START_MS = 400;
-/** The relay stays open until WebRTC has worked for this long, by which time the peer has switched too. */
+export const WEBRTC_HEAD_START_MS = 400;
+/**
+ * How long the relay connection stays open after WebRTC starts working. By then the peer has switched to
+ * WebRTC too.
+ */
 export const RELAY_LINGER_MS = 5_000;
 const EPOCH_BYTES = 8;
 const OWNER = 'paths';
@@ -30,7 +33,7 @@ export type MultipathMeshOptions = {
   /** Returns whether the server offers a relay. */
   readonly hasRelay: () => boolean;
   readonly scheduler: Scheduler;
-  readonly identity: Pick<IdentityPort, 'randomBytes'>;
+  readonly identity: Pick<MeshIdentityProvider, 'randomBytes'>;
 };
 
 type Peer = {
@@ -47,7 +50,7 @@ type Peer = {
  */
 export class MultipathMesh implements Mesh {
   readonly #options: MultipathMeshOptions;
-  readonly #meshes = new Map<PathName, SinglePathMesh>();
+  readonly #meshes = new Map<TransportPathName, SinglePathMesh>();
   readonly #peers = new Map<string, Peer>();
   readonly #listeners = new Set<MeshListener>();
   readonly #events: Required<MeshListener>;
@@ -80,7 +83,7 @@ export class MultipathMesh implements Mesh {
     this.#options.webrtc?.release(id, OWNER);
   }
 
-  send(id: string, lane: Lane, frame: Uint8Array): SendOutcome {
+  send(id: string, lane: FrameLane, frame: Uint8Array): SendOutcome {
     return this.#peers.get(id)?.handover.send(lane, frame) ?? 'no-link';
   }
 
@@ -125,7 +128,7 @@ export class MultipathMesh implements Mesh {
     this.#forgetPeers();
   }
 
-  #add(path: PathName, mesh: SinglePathMesh): void {
+  #add(path: TransportPathName, mesh: SinglePathMesh): void {
     this.#meshes.set(path, mesh);
     mesh.on({
       ...this.#events,
@@ -201,7 +204,7 @@ export class MultipathMesh implements Mesh {
     const isUrgent = !isOwned || (isNeeded && (webrtc === null || handover.isUp));
     if (isNeeded === peer.wantsRelay || isUrgent) this.#wantRelay(id, peer, isNeeded);
     else
-      peer.cancelRelayTimer ??= scheduler.after(isNeeded ? HEAD_START_MS : RELAY_LINGER_MS, () =>
+      peer.cancelRelayTimer ??= scheduler.after(isNeeded ? WEBRTC_HEAD_START_MS : RELAY_LINGER_MS, () =>
         this.#wantRelay(id, peer, isNeeded),
       );
     if (!isOwned && handover.isIdle) this.#peers.delete(id);
@@ -222,7 +225,7 @@ function works(state: LinkState | undefined): boolean {
 }
 
 /** Converts the `state` reported by a single-path mesh into the state of the combined link. */
-function stateOn(path: PathName | null, state: LinkState): LinkState {
+function stateOn(path: TransportPathName | null, state: LinkState): LinkState {
   if (path === null) return works(state) || state === 'silent' ? 'connecting' : state;
   return path === 'relay' && works(state) ? 'relayed' : state;
 }

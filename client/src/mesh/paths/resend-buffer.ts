@@ -1,20 +1,23 @@
-import { type Lane, QUEUE_LIMITS } from '../../framing/index.js';
+import { type FrameLane, QUEUE_LIMITS } from '../../framing/index.js';
 
-/** Holds one lane's unacknowledged frames so that they can be resent on a new path. */
+/**
+ * Holds the unacknowledged frames of one priority lane, so that they can be resent when a link switches
+ * between WebRTC and the relay.
+ */
 export class ResendBuffer {
-  readonly #lane: Lane;
+  readonly #lane: FrameLane;
   readonly frames: Uint8Array[] = [];
   /** The sequence number of the first buffered frame. */
   firstSequence = 0;
   #bytes = 0;
 
-  constructor(lane: Lane) {
+  constructor(lane: FrameLane) {
     this.#lane = lane;
   }
 
   /**
-   * Returns true if the frame fits. The buffer never holds more than a new path can queue at once, allowing
-   * for the markers that are sent first.
+   * Returns true if the frame fits in the buffer. The limit ensures that the whole buffer, plus a few control
+   * messages, fits in a new connection's send queue when it is resent.
    */
   hasCapacityFor(frame: Uint8Array): boolean {
     const { maxFrames, maxBytes } = QUEUE_LIMITS[this.#lane];

@@ -1,35 +1,35 @@
 import { x25519 } from '@noble/curves/ed25519.js';
-import type { Lane } from '../../framing/index.js';
+import type { FrameLane } from '../../framing/index.js';
 import { createMesh } from '../mesh.js';
-import type { KeyShare, KeyShareFactory, PacketPort } from '../relay/ports.js';
+import type { KeyShare, KeyShareFactory, RelayPacketTransport } from '../relay/ports.js';
 import { createRelayMesh } from '../relay/relay-mesh.js';
 import type { Mesh } from '../types.js';
-import { virtualIdentity } from '../virtual-identity.js';
+import { createFakeIdentityProvider } from '../virtual-identity.js';
 import { VirtualClock, VirtualNetwork, VirtualSignalingServer } from '../virtual-network.js';
 import { MultipathMesh } from './multipath-mesh.js';
 
 /* Test pages with both WebRTC and the relay, in virtual time. The relay uses real keys and ciphers. */
 
-export type Packet = { readonly from: string; readonly to: string; readonly bytes: Uint8Array };
+export type RelayedPacket = { readonly from: string; readonly to: string; readonly bytes: Uint8Array };
 
 /** A fake of the signaling server's packet relay. */
 export class VirtualRelayServer {
   readonly #clock: VirtualClock;
   readonly #handlers = new Map<string, (from: string, packet: Uint8Array) => void>();
   readonly #onBack: (() => void)[] = [];
-  readonly sent: Packet[] = [];
+  readonly sent: RelayedPacket[] = [];
   latencyMs = 2;
   /**
    * Maps each incoming packet to the packets that the server delivers. Tests override it to drop, duplicate
    * or modify packets.
    */
-  forward: (packet: Packet) => readonly Packet[] = (packet) => [packet];
+  forward: (packet: RelayedPacket) => readonly RelayedPacket[] = (packet) => [packet];
 
   constructor(clock: VirtualClock) {
     this.#clock = clock;
   }
 
-  join(self: string): PacketPort {
+  join(self: string): RelayPacketTransport {
     return {
       self,
       send: (to, bytes) => {
@@ -47,26 +47,26 @@ export class VirtualRelayServer {
     for (const handler of this.#onBack) handler();
   }
 
-  deliver({ from, to, bytes }: Packet): void {
+  deliver({ from, to, bytes }: RelayedPacket): void {
     this.#clock.after(this.latencyMs, () => this.#handlers.get(to)?.(from, bytes));
   }
 }
 
-export function keyShareOf(secretKey: Uint8Array): KeyShare {
+export function createKeyShareFromSecret(secretKey: Uint8Array): KeyShare {
   return {
     publicKey: x25519.getPublicKey(secretKey),
     agree: (otherKey, done) => done(x25519.getSharedSecret(secretKey, otherKey)),
   };
 }
 
-export type MultipathPage = {
+export type VirtualMultipathPage = {
   readonly mesh: Mesh;
   readonly events: EventTarget;
   readonly log: string[];
   /** The numbers of the frames received on each lane, from any peer. */
-  readonly received: Record<Lane, number[]>;
+  readonly received: Record<FrameLane, number[]>;
   /** Sends a frame of the given size that starts with `number`. */
-  send(peer: string, lane: Lane, number: number, bytes?: number): ReturnType<Mesh['send']>;
+  send(peer: string, lane: FrameLane, number: number, bytes?: number): ReturnType<Mesh['send']>;
   stateOf(peer: string): string;
 };
 
@@ -75,9 +75,9 @@ export function createMultipathHarness() {
   const signals = new VirtualSignalingServer(clock);
   const network = new VirtualNetwork(clock);
   const packets = new VirtualRelayServer(clock);
-  const open = (id: string, { hasWebRtc = true, hasRelay = true } = {}): MultipathPage => {
+  const open = (id: string, { hasWebRtc = true, hasRelay = true } = {}): VirtualMultipathPage => {
     const events = new EventTarget();
-    const identity = virtualIdentity(id, (run) => clock.soon(run));
+    const identity = createFakeIdentityProvider(id, (run) => clock.soon(run));
     const ports = { identity, scheduler: clock, random: () => 0.5, page: events };
     const mesh = new MultipathMesh({
       ...ports,
@@ -85,16 +85,16 @@ export function createMultipathHarness() {
       hasRelay: () => hasRelay,
     });
     const newKeyShare: KeyShareFactory = (done) =>
-      clock.soon(() => done(keyShareOf(identity.randomBytes(32))));
+      clock.soon(() => done(createKeyShareFromSecret(identity.randomBytes(32))));
     clock.soon(() => mesh.addRelay(createRelayMesh({ ...ports, packets: packets.join(id), newKeyShare })));
     return watch(mesh, events);
   };
   return { clock, signals, network, packets, open };
 }
 
-function watch(mesh: Mesh, events: EventTarget): MultipathPage {
+function watch(mesh: Mesh, events: EventTarget): VirtualMultipathPage {
   const log: string[] = [];
-  const received: MultipathPage['received'] = { control: [], protocol: [], bulk: [] };
+  const received: VirtualMultipathPage['received'] = { control: [], protocol: [], bulk: [] };
   mesh.on({
     onUp: (peer) => log.push(`up ${peer}`),
     onDown: (peer, reason) => log.push(`down ${peer} ${reason}`),

@@ -3,7 +3,7 @@ import { hkdf } from '@noble/hashes/hkdf.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { concatBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import { equalBytes } from '@quorate/shared/core';
-import type { Tampering } from '../types.js';
+import type { PacketTamperingKind } from '../types.js';
 
 /*
  * The format of packets relayed by the server:
@@ -16,8 +16,8 @@ import type { Tampering } from '../types.js';
  * its own ChaCha20-Poly1305 key (RFC 8439), which also authenticates the header. `number` is the nonce and
  * counts from 1.
  */
-export const SIGNAL_PACKET = 0;
-export const SEALED_PACKET = 1;
+export const SIGNALING_PACKET_TYPE = 0;
+export const ENCRYPTED_PACKET_TYPE = 1;
 const ROUTE_OFFSET = 1;
 const CONNECTION_OFFSET = 5;
 const NUMBER_OFFSET = 13;
@@ -45,7 +45,7 @@ export class PacketCipher {
     const route = utf8ToBytes(`quorate relay 1 ${from.id} ${to.id}`);
     this.#key = hkdf(sha256, secret, concatBytes(from.key, to.key), route, KEY_BYTES);
     this.#prefix = concatBytes(
-      Uint8Array.of(SEALED_PACKET),
+      Uint8Array.of(ENCRYPTED_PACKET_TYPE),
       sha256(route).subarray(0, CONNECTION_OFFSET - ROUTE_OFFSET),
       to.key.subarray(0, NUMBER_OFFSET - CONNECTION_OFFSET),
     );
@@ -64,7 +64,7 @@ export class PacketCipher {
    * Decrypts a packet. Returns the plaintext, or the reason why the packet was rejected. Returns null for a
    * harmless leftover from an earlier connection between the same two tabs.
    */
-  open(packet: Uint8Array): Uint8Array | Tampering | null {
+  open(packet: Uint8Array): Uint8Array | PacketTamperingKind | null {
     const isSame = (from: number, to: number): boolean =>
       equalBytes(packet.subarray(from, to), this.#prefix.subarray(from, to));
     if (packet.length < HEADER_BYTES + TAG_BYTES || !isSame(0, ROUTE_OFFSET)) return 'changed';

@@ -1,5 +1,5 @@
 /** Sends packets to other tabs through the signaling server and receives theirs. Any packet may be lost. */
-export type PacketPort = {
+export type RelayPacketTransport = {
   readonly self: string;
   send(to: string, packet: Uint8Array<ArrayBuffer>): void;
   /** Registers the packet handler. `from` is set by the server and is not authenticated. */

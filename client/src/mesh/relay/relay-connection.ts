@@ -1,11 +1,11 @@
 import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js';
 import type { ChannelName } from '../../framing/index.js';
-import type { Connection, ConnectionEnd, ConnectionEvents } from '../connection.js';
-import type { Fingerprints } from '../fingerprint.js';
+import type { Connection, ConnectionEndReason, ConnectionEvents } from '../connection.js';
+import type { CertificateFingerprints } from '../fingerprint.js';
 import type { ConnectionSignal } from '../signals.js';
 import type { Scheduler } from '../types.js';
 import { PacketCipher } from './packets.js';
-import type { KeyShare, KeyShareFactory, PacketPort } from './ports.js';
+import type { KeyShare, KeyShareFactory, RelayPacketTransport } from './ports.js';
 import { ReliableStream } from './stream.js';
 
 const KEY = /^[0-9a-f]{64}$/;
@@ -13,14 +13,14 @@ const KEY = /^[0-9a-f]{64}$/;
 export type RelayConnectionOptions = {
   readonly peer: string;
   readonly initiator: boolean;
-  readonly packets: Pick<PacketPort, 'self' | 'send'>;
+  readonly packets: Pick<RelayPacketTransport, 'self' | 'send'>;
   readonly newKeyShare: KeyShareFactory;
   readonly scheduler: Scheduler;
   readonly onDestroy: () => void;
 };
 
 type SecureSession = {
-  readonly keys: Fingerprints;
+  readonly keys: CertificateFingerprints;
   readonly inbound: PacketCipher;
   readonly stream: ReliableStream;
 };
@@ -77,7 +77,7 @@ export class RelayConnection implements Connection {
     return this.#session?.stream.bufferedBytes(channel) ?? 0;
   }
 
-  fingerprints(): Fingerprints | null {
+  fingerprints(): CertificateFingerprints | null {
     return this.#session?.keys ?? null;
   }
 
@@ -107,7 +107,7 @@ export class RelayConnection implements Connection {
     });
   }
 
-  #createSession(secret: Uint8Array, keys: Fingerprints): SecureSession {
+  #createSession(secret: Uint8Array, keys: CertificateFingerprints): SecureSession {
     const { peer, packets, scheduler } = this.#options;
     const localEnd = { id: packets.self, key: keys.local };
     const remoteEnd = { id: peer, key: keys.remote };
@@ -132,7 +132,7 @@ export class RelayConnection implements Connection {
     this.#end({ by: 'failure', problem: 'connection-error' });
   }
 
-  #end(end: ConnectionEnd): void {
+  #end(end: ConnectionEndReason): void {
     if (this.#isDestroyed) return;
     // Stop without sending `close`. The peer would take it to mean that this page has gone, and drop a link
     // that has another path.

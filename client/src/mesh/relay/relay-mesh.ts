@@ -4,26 +4,27 @@ import { decodeValue, encodeValue, signalingLimits, WireError } from '@quorate/s
 import * as v from 'valibot';
 import type { ConnectionFactory } from '../connection.js';
 import { createMesh, type MeshOptions } from '../mesh.js';
-import type { SignalPort, SinglePathMesh } from '../types.js';
-import { SIGNAL_PACKET } from './packets.js';
-import type { KeyShareFactory, PacketPort } from './ports.js';
+import type { SignalingTransport, SinglePathMesh } from '../types.js';
+import { SIGNALING_PACKET_TYPE } from './packets.js';
+import type { KeyShareFactory, RelayPacketTransport } from './ports.js';
 import { RelayConnection } from './relay-connection.js';
 
 const SignalSchema = v.strictTuple([v.number(), v.unknown()]);
 
 export type RelayMeshOptions = Omit<MeshOptions, 'signal' | 'connect'> & {
-  readonly packets: PacketPort;
+  readonly packets: RelayPacketTransport;
   readonly newKeyShare: KeyShareFactory;
 };
 
 /**
- * Creates a mesh whose signals and connections are packets relayed by the server. It retries and
+ * Creates a mesh in which both signaling and data travel as packets relayed by the server. It retries and
  * authenticates in the same way as the WebRTC mesh.
  */
 export function createRelayMesh(options: RelayMeshOptions): SinglePathMesh {
   const { packets } = options;
   /**
-   * The newest connection to each peer. An older one that lingers after its goodbye needs no more packets.
+   * The newest connection to each peer. Incoming packets go only to it, because an older connection that is
+   * still closing needs none.
    */
   const connections = new Map<string, RelayConnection>();
   const connect: ConnectionFactory = ({ peer, initiator }, events) => {
@@ -35,24 +36,24 @@ export function createRelayMesh(options: RelayMeshOptions): SinglePathMesh {
     return connection;
   };
   /**
-   * The last signal sent to each peer that has not sent an encrypted packet since. It is resent on
-   * reconnection, because the mesh's next retry may be many seconds away.
+   * For each peer that has not yet responded with an encrypted packet, the last signaling packet sent to it.
+   * It is resent when the server connection returns, because the next regular retry may be many seconds away.
    */
   const unanswered = new Map<string, Uint8Array<ArrayBuffer>>();
   packets.onReconnect(() => {
     for (const [to, packet] of unanswered) packets.send(to, packet);
   });
-  const signal: SignalPort = {
+  const signal: SignalingTransport = {
     self: packets.self,
     send: (to, generation, data) => {
-      const packet = concatBytes(Uint8Array.of(SIGNAL_PACKET), encodeValue([generation, data]));
+      const packet = concatBytes(Uint8Array.of(SIGNALING_PACKET_TYPE), encodeValue([generation, data]));
       unanswered.set(to, packet);
       evictOldest(unanswered, signalingLimits.maxMembers);
       packets.send(to, packet);
     },
     onSignal: (handler) =>
       packets.onPacket((from, packet) => {
-        if (packet[0] === SIGNAL_PACKET) return handler(from, ...readSignal(packet));
+        if (packet[0] === SIGNALING_PACKET_TYPE) return handler(from, ...readSignal(packet));
         unanswered.delete(from);
         connections.get(from)?.receive(packet);
       }),

@@ -3,20 +3,25 @@ import { nextInt, seedRandom } from '@quorate/shared/core';
 import { decodeValue, encodeValue, signalingLimits } from '@quorate/shared/wire';
 import { describe, expect, it } from 'vitest';
 import { encodeLinkMessage } from '../link-messages.js';
-import { createMultipathPair, keyShareOf, type Packet, range } from '../paths/virtual-paths.js';
-import { SEALED_PACKET } from './packets.js';
+import {
+  createKeyShareFromSecret,
+  createMultipathPair,
+  type RelayedPacket,
+  range,
+} from '../paths/virtual-paths.js';
+import { ENCRYPTED_PACKET_TYPE } from './packets.js';
 import { RelayConnection } from './relay-connection.js';
-import { WINDOW_BYTES } from './send-window.js';
-import { MAX_PROBES, PROBE_INTERVAL_MS } from './stream.js';
+import { MAX_SEND_WINDOW_BYTES } from './send-window.js';
+import { ACK_PROBE_INTERVAL_MS, MAX_UNANSWERED_PROBES } from './stream.js';
 
-const bytesIn = (packets: readonly Packet[]): number =>
+const bytesIn = (packets: readonly RelayedPacket[]): number =>
   packets.reduce((sum, { bytes }) => sum + bytes.length, 0);
 
 /**
  * Sends 100 frames from `a` over a relayed link while the server applies the given function to each of `a`'s
  * packets.
  */
-function sendThroughServer(passOn: (packet: Packet, count: number) => readonly Packet[]) {
+function sendThroughServer(passOn: (packet: RelayedPacket, count: number) => readonly RelayedPacket[]) {
   const pair = createMultipathPair(true);
   const { clock, packets, a } = pair;
   let count = 0;
@@ -41,18 +46,18 @@ describe('an untrusted relay server', () => {
     );
   });
 
-  it('can drop packets, which are retransmitted without a tampering report', () => {
+  it('can drop packets, which are then retransmitted and not reported as tampering', () => {
     const random = seedRandom(1, 'loss');
     const { b, events } = sendThroughServer((packet) => (nextInt(random, 1, 4) === 1 ? [] : [packet]));
     expect([b.received.protocol, events]).toEqual([range(100), ['up a']]);
   });
 
-  it('cannot end a direct link by dropping the goodbye of a relay connection that is no longer needed', () => {
+  it('cannot end a direct WebRTC link by dropping the `goodbye` message that closes the unused relay connection', () => {
     const { clock, network, packets, a, b } = createMultipathPair(true);
     network.stuck = false;
     while (a.stateOf('b') !== 'direct') clock.advance(100);
     // Recognise the goodbye by its length: 46 bytes of packet overhead plus 4 bytes of framing.
-    const isGoodbye = ({ bytes }: Packet): boolean => bytes.length === 46 + 4 + goodbye.length;
+    const isGoodbye = ({ bytes }: RelayedPacket): boolean => bytes.length === 46 + 4 + goodbye.length;
     const goodbye = encodeLinkMessage({ type: 'goodbye', reason: 'released' });
     packets.forward = (packet) => (isGoodbye(packet) ? [] : [packet]);
     clock.advance(60_000);
@@ -68,7 +73,7 @@ describe('an untrusted relay server', () => {
     ['content', 20],
     ['tag', -1],
   ])("is detected when it modifies a packet's %s", (_, at) => {
-    const flip = ({ bytes, ...route }: Packet): Packet => ({
+    const flip = ({ bytes, ...route }: RelayedPacket): RelayedPacket => ({
       ...route,
       bytes: bytes.with(at, (bytes.at(at) ?? 0) ^ 1),
     });
@@ -89,7 +94,7 @@ describe('an untrusted relay server', () => {
   });
 
   it('is detected when it reorders two packets', () => {
-    const held: Packet[] = [];
+    const held: RelayedPacket[] = [];
     const { b, events } = sendThroughServer((packet, count) => {
       if (count % 10 !== 0) return [packet, ...held.splice(0)];
       held.push(packet);
@@ -121,7 +126,9 @@ describe('an untrusted relay server', () => {
 
   it('cannot replay packets from an earlier link between the same two tabs', () => {
     const { clock, packets, open, a, b } = sendThroughServer((packet) => [packet]);
-    const recorded = packets.sent.filter(({ from, bytes }) => from === 'a' && bytes[0] === SEALED_PACKET);
+    const recorded = packets.sent.filter(
+      ({ from, bytes }) => from === 'a' && bytes[0] === ENCRYPTED_PACKET_TYPE,
+    );
     b.events.dispatchEvent(new Event('pagehide'));
     const again = open('b');
     again.mesh.want('a', 'test');
@@ -142,8 +149,8 @@ describe('an untrusted relay server', () => {
       const endTo = (peer: 'a' | 'b', other: 'a' | 'b'): RelayConnection => {
         const ignore = (): void => undefined;
         const send = (to: string, bytes: Uint8Array): void => packets.deliver({ from: other, to, bytes });
-        const newKeyShare = (done: (share: ReturnType<typeof keyShareOf>) => void): void =>
-          clock.soon(() => done(keyShareOf(keys[peer])));
+        const newKeyShare = (done: (share: ReturnType<typeof createKeyShareFromSecret>) => void): void =>
+          clock.soon(() => done(createKeyShareFromSecret(keys[peer])));
         return new RelayConnection(
           {
             peer,
@@ -164,14 +171,14 @@ describe('an untrusted relay server', () => {
       ends.set('a', endTo('a', 'b')).set('b', endTo('b', 'a'));
       packets.forward = (packet) => {
         const end = ends.get(packet.from);
-        if (packet.bytes[0] === SEALED_PACKET) {
+        if (packet.bytes[0] === ENCRYPTED_PACKET_TYPE) {
           end?.receive(packet.bytes);
           return [];
         }
         const [generation, signal] = decodeValue(packet.bytes.subarray(1)) as [number, { sdp?: string }];
         if (signal.sdp === undefined) return [packet];
         end?.signal({ type: 'offer', sdp: signal.sdp });
-        const sdp = bytesToHex(keyShareOf(keys[packet.to === 'a' ? 'a' : 'b']).publicKey);
+        const sdp = bytesToHex(createKeyShareFromSecret(keys[packet.to === 'a' ? 'a' : 'b']).publicKey);
         return [{ ...packet, bytes: Uint8Array.of(0, ...encodeValue([generation, { ...signal, sdp }])) }];
       };
     });
@@ -191,27 +198,27 @@ describe('a relayed link', () => {
       clock.advance(100);
     }
     packets.forward = (packet) => [packet];
-    clock.advance(2 * PROBE_INTERVAL_MS);
+    clock.advance(2 * ACK_PROBE_INTERVAL_MS);
     expect([b.received.protocol, a.log, a.stateOf('b')]).toEqual([range(100), ['up b'], 'relayed']);
   });
 
   it('goes down during a long server outage and recovers when the server returns', () => {
     const { clock, packets, a } = createMultipathPair(true);
     packets.forward = () => [];
-    clock.advance((MAX_PROBES + 4) * PROBE_INTERVAL_MS);
+    clock.advance((MAX_UNANSWERED_PROBES + 4) * ACK_PROBE_INTERVAL_MS);
     expect(a.log).toEqual(['up b', 'down b lost']);
     packets.forward = (packet) => [packet];
     clock.advance(20_000);
     expect(a.stateOf('b')).toBe('relayed');
   });
 
-  it('keeps no more bytes in flight than the window allows', () => {
+  it('keeps no more bytes in flight than the send window allows', () => {
     const { clock, packets, a } = createMultipathPair(true);
     packets.forward = () => [];
     packets.sent.length = 0;
     a.send('b', 'protocol', 1, 2_000_000);
     clock.advance(10_000);
-    expect(bytesIn(packets.sent)).toBeLessThan(WINDOW_BYTES + signalingLimits.maxRelayPacketBytes);
+    expect(bytesIn(packets.sent)).toBeLessThan(MAX_SEND_WINDOW_BYTES + signalingLimits.maxRelayPacketBytes);
   });
 
   it('limits retransmissions when the server is congested', () => {

@@ -4,7 +4,7 @@ import type { ChannelName } from '../../framing/index.js';
  * Maximum number of bytes in flight to one peer. The server has to buffer them while that peer's network is
  * slow.
  */
-export const WINDOW_BYTES = 64 * 1024;
+export const MAX_SEND_WINDOW_BYTES = 64 * 1024;
 const MAX_WINDOW_MESSAGES = 64;
 
 export type OutgoingMessage = {
@@ -47,7 +47,7 @@ export class SendWindow {
   /** Sends as many messages as the window allows. `send` returns the packet number. */
   flush(send: (message: OutgoingMessage) => number): void {
     for (const message of this.#messages.slice(this.#inFlight)) {
-      if (this.#inFlight >= this.#windowSize || this.#bytesInFlight >= WINDOW_BYTES) return;
+      if (this.#inFlight >= this.#windowSize || this.#bytesInFlight >= MAX_SEND_WINDOW_BYTES) return;
       this.#inFlight += 1;
       this.#bytesInFlight += message.bytes.length;
       message.packet = send(message);

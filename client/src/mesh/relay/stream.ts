@@ -27,14 +27,14 @@ const ACKNOWLEDGE_AFTER = { bytes: 16 * 1024, messages: 8 } as const;
  * The interval between probes for unacknowledged messages. It exceeds a hidden tab's timer interval, which
  * delays that tab's acknowledgements.
  */
-export const PROBE_INTERVAL_MS = 1_500;
+export const ACK_PROBE_INTERVAL_MS = 1_500;
 /**
- * The connection fails after this many unanswered probes, which takes about as long as a WebRTC timeout.
+ * Number of unanswered probes after which the connection fails. That takes about as long as a WebRTC timeout.
  * Counting probes rather than time means that a suspended page does not drop its peers.
  */
-export const MAX_PROBES = 12;
+export const MAX_UNANSWERED_PROBES = 12;
 
-export type ReliableStreamContext = Pick<ConnectionEvents, 'onMessage' | 'onWritable' | 'onEnd'> & {
+export type ReliableStreamDependencies = Pick<ConnectionEvents, 'onMessage' | 'onWritable' | 'onEnd'> & {
   readonly scheduler: Pick<Scheduler, 'after' | 'soon'>;
   readonly outbound: PacketCipher;
   readonly send: (packet: Uint8Array<ArrayBuffer>) => void;
@@ -45,7 +45,7 @@ export type ReliableStreamContext = Pick<ConnectionEvents, 'onMessage' | 'onWrit
  * congestion and reconnects.
  */
 export class ReliableStream {
-  readonly #context: ReliableStreamContext;
+  readonly #context: ReliableStreamDependencies;
   readonly #window = new SendWindow();
   #expected = 0;
   #seen = 0;
@@ -56,7 +56,7 @@ export class ReliableStream {
   #probes = 0;
   #isClosed = false;
 
-  constructor(context: ReliableStreamContext) {
+  constructor(context: ReliableStreamDependencies) {
     this.#context = context;
   }
 
@@ -66,8 +66,8 @@ export class ReliableStream {
   }
 
   /**
-   * Reports the buffer as full while the window is blocked. Frames then wait in the link, which batches and
-   * prioritises them.
+   * Returns the number of bytes buffered on a channel. While the send window is full, it reports a full
+   * buffer, so that frames wait in the `Link`, which batches and prioritises them.
    */
   bufferedBytes(channel: ChannelName): number {
     return this.#window.isBlocked ? Number.POSITIVE_INFINITY : this.#window.bytes[channel];
@@ -99,7 +99,10 @@ export class ReliableStream {
     if (hasProgressed && !this.#isClosed) this.#context.onWritable('main');
   }
 
-  /** Retransmits all unacknowledged messages, in particular a goodbye, then sends `close` and stops. */
+  /**
+   * Closes the stream. It first retransmits all unacknowledged messages, so that a final `goodbye` reaches
+   * the peer, and then sends `close`.
+   */
   close(): void {
     if (this.#isClosed) return;
     for (const { channel, sequence, bytes } of this.#window.unacknowledged)
@@ -119,10 +122,10 @@ export class ReliableStream {
     if (this.#isClosed) return;
     this.#window.flush(({ channel, sequence, bytes }) => this.#emit(channel, sequence, bytes));
     if (this.#window.unacknowledged.length === 0) return;
-    this.#cancelProbe ??= this.#context.scheduler.after(PROBE_INTERVAL_MS, () => {
+    this.#cancelProbe ??= this.#context.scheduler.after(ACK_PROBE_INTERVAL_MS, () => {
       this.#cancelProbe = null;
       this.#probes += 1;
-      if (this.#probes > MAX_PROBES) return this.#fail();
+      if (this.#probes > MAX_UNANSWERED_PROBES) return this.#fail();
       this.#emit('probe');
       this.#flush();
     });

@@ -1,5 +1,5 @@
-import { hasNoRelaying } from '../broadcast.js';
-import { choiceIndex, type PollTemplates } from './poll-template.js';
+import { isNonRelayingProtocol } from '../broadcast.js';
+import { findChoiceIndex, type PollTemplates } from './poll-template.js';
 
 /**
  * How long to wait after a sender restarts before concluding that it will not resend its broadcast, in ms.
@@ -9,10 +9,10 @@ const restartWaitMs = 4_000;
 const senderGoneWaitMs = 30_000;
 
 /** Poll templates for broadcast protocols. */
-export const broadcastPolls = {
+export const broadcastPollTemplates = {
   /**
-   * Offered when the sender has crashed, none of its messages is in flight, and some node has not delivered
-   * the broadcast.
+   * Asks the class whether a node will deliver a broadcast. Offered when the sender has crashed, none of its
+   * messages is in flight, and some node has not delivered the broadcast.
    */
   'will-deliver': {
     offer: ({ narration, quorum, sendersInFlight }) => {
@@ -32,9 +32,9 @@ export const broadcastPolls = {
       const sender = narration.members.get(origin);
       if (broadcast === undefined || sender === undefined) return null;
       const isBack = sender.isUp && sender.incarnation > broadcast.incarnation;
-      if (broadcast.deliveredBy.has(node)) return choiceIndex(choices, isBack ? 'if-restarted' : 'yes');
-      if (!hasNoRelaying(protocol)) return null;
-      return watchedMs >= (isBack ? restartWaitMs : senderGoneWaitMs) ? choiceIndex(choices, 'no') : null;
+      if (broadcast.deliveredBy.has(node)) return findChoiceIndex(choices, isBack ? 'if-restarted' : 'yes');
+      if (!isNonRelayingProtocol(protocol)) return null;
+      return watchedMs >= (isBack ? restartWaitMs : senderGoneWaitMs) ? findChoiceIndex(choices, 'no') : null;
     },
   },
 } satisfies PollTemplates;

@@ -3,16 +3,16 @@ import { expect, test } from 'vitest';
 import { emptyNarration } from '../empty-narration.js';
 import type { Narration } from '../narration.js';
 import {
-  type ByzantineKnowledge,
-  minColludersToBreakSafety,
+  countColludersNeededToBreakSafety,
+  findCorrectPollChoice,
+  type KnownByzantineNodes,
   type PollTopic,
-  resolvePoll,
   suggestPolls,
 } from './index.js';
 
 const nodes = ['ada', 'jun', 'lea', 'oto'];
 const quorum = { voters: nodes, needed: 3 };
-const noByzantineNodes: ByzantineKnowledge = {
+const noByzantineNodes: KnownByzantineNodes = {
   secret: new Map(),
   revealed: new Set(),
   proved: new Set(),
@@ -39,7 +39,7 @@ function narrationWith(commandCount: number, up: readonly string[] = nodes): Nar
   };
 }
 
-function ask(topic: PollTopic, byzantine: ByzantineKnowledge) {
+function ask(topic: PollTopic, byzantine: KnownByzantineNodes) {
   const scene = {
     protocol: 'pbft',
     narration: narrationWith(1),
@@ -52,7 +52,7 @@ function ask(topic: PollTopic, byzantine: ByzantineKnowledge) {
   return question === undefined
     ? undefined
     : (narration: Narration, watchedMs: number, now = byzantine) => {
-        const right = resolvePoll(question, {
+        const right = findCorrectPollChoice(question, {
           protocol: 'pbft',
           narration,
           quorum,
@@ -63,7 +63,7 @@ function ask(topic: PollTopic, byzantine: ByzantineKnowledge) {
       };
 }
 
-test('resolves the poll on two colluders among four nodes as divergence, agreement or no progress', () => {
+test('the poll on whether agreement survives two colluders among four nodes resolves to `no` if logs diverge, `yes` if commands commit, and `neither` if nothing happens', () => {
   const colluders = new Map([['ada', ['colluding']]]);
   expect(ask('agreement-holds', { ...noByzantineNodes, secret: colluders })).toBeUndefined();
   const byzantine = { ...noByzantineNodes, secret: new Map([...colluders, ['jun', ['colluding']]]) };
@@ -75,16 +75,16 @@ test('resolves the poll on two colluders among four nodes as divergence, agreeme
   expect(answer?.(narrationWith(1), 90_000)).toBe('neither');
 });
 
-test('computes how many colluders form a quorum with each half of the correct nodes', () => {
+test('computes how many colluding nodes are needed to form a quorum with each half of the correct nodes', () => {
   const sizes = [4, 5, 6, 7].map((size) => {
     const voters = Array.from({ length: size }, (_, i) => `${i}`);
     const tolerated = Math.floor((size - 1) / 3);
-    return minColludersToBreakSafety({ voters, needed: Math.ceil((size + tolerated + 1) / 2) });
+    return countColludersNeededToBreakSafety({ voters, needed: Math.ceil((size + tolerated + 1) / 2) });
   });
   expect(sizes).toEqual([2, 3, 2, 3]);
 });
 
-test('resolves the poll on a silent node as committed, unless another node has also crashed', () => {
+test('the poll on whether a command commits despite a silent Byzantine node resolves to `yes`, or to `no` if another node has crashed too', () => {
   expect(ask('next-commits', noByzantineNodes)).toBeUndefined();
   const answer = ask('next-commits', { ...noByzantineNodes, secret: new Map([['jun', ['silent']]]) });
   expect(answer?.(narrationWith(1), 20_000)).toBeNull();
@@ -93,7 +93,7 @@ test('resolves the poll on a silent node as committed, unless another node has a
   expect(answer?.(narrationWith(1, ['ada', 'jun', 'lea']), 20_000)).toBe('no');
 });
 
-test('does not name an accused node as Byzantine without signed proof', () => {
+test('the poll on which node is Byzantine does not name an accused node without signed proof', () => {
   const unsignedClaims = [['ada', 'jun', 'lea']] as const;
   const answer = ask('who-is-byzantine', { ...noByzantineNodes, unsignedClaims });
   expect(answer?.(narrationWith(1), 1_000)).toBe('cannot-know');

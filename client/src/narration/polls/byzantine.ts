@@ -1,29 +1,32 @@
 import type { NodeId } from '@quorate/shared/core';
-import { leadersOf, type QuorumConfig } from '../headline.js';
+import { findLeaders, type QuorumConfig } from '../headline.js';
 import type { Narration } from '../narration.js';
-import { prepareProgressOf } from '../prepare-progress.js';
+import { computePbftPrepareProgress } from '../prepare-progress.js';
 import { countRunningVoters, lastCommittedIndex } from './lookups.js';
 import {
-  type ByzantineKnowledge,
-  choiceIndex,
-  giveUpMs,
-  noProgressMs,
+  findChoiceIndex,
+  type KnownByzantineNodes,
   type PollTemplates,
+  pollCommitTimeoutMs,
+  pollNoProgressTimeoutMs,
 } from './poll-template.js';
 
 /**
  * Returns the number of colluding Byzantine nodes that suffices to form a quorum with each half of the
  * correct nodes.
  */
-export function minColludersToBreakSafety({ voters, needed }: QuorumConfig): number {
+export function countColludersNeededToBreakSafety({ voters, needed }: QuorumConfig): number {
   return 2 * needed - voters.length;
 }
 
 /**
  * Poll templates about Byzantine behaviour. They never name a Byzantine node that only the host knows about.
  */
-export const byzantinePolls = {
-  /** Offered when two nodes claim that a third sent them conflicting messages. */
+export const byzantinePollTemplates = {
+  /**
+   * Asks the class which node is Byzantine. Offered when two nodes report that a third sent them conflicting
+   * messages.
+   */
   'who-is-byzantine': {
     offer: ({ narration, byzantine }) => {
       const accused = latestAccusation(narration, byzantine);
@@ -33,21 +36,26 @@ export const byzantinePolls = {
       return { about: accused, choices: [accused[0], 'one-of-them', 'cannot-know'] };
     },
     answer: ({ about: [node = ''], choices }, { byzantine, watchedMs }) => {
-      if (byzantine?.proved.has(node)) return choiceIndex(choices, node);
+      if (byzantine?.proved.has(node)) return findChoiceIndex(choices, node);
       // With signed messages, proof arrives quickly. Without proof, the two accusers could be the Byzantine
       // ones.
       const isUnsignedClaim = byzantine?.unsignedClaims.some(([accused]) => accused === node) === true;
-      return isUnsignedClaim || watchedMs >= giveUpMs ? choiceIndex(choices, 'cannot-know') : null;
+      return isUnsignedClaim || watchedMs >= pollCommitTimeoutMs
+        ? findChoiceIndex(choices, 'cannot-know')
+        : null;
     },
   },
-  /** Offered when more nodes collude than the protocol tolerates. */
+  /**
+   * Asks the class whether the correct nodes will still agree. Offered when more nodes collude than the
+   * protocol tolerates.
+   */
   'agreement-holds': {
     offer: ({ narration, quorum, byzantine }) => {
       const colluders = secretNodesWith(byzantine, 'colluding');
       if (
-        colluders.length < minColludersToBreakSafety(quorum) ||
+        colluders.length < countColludersNeededToBreakSafety(quorum) ||
         byzantine?.hasDiverged === true ||
-        leadersOf(narration).length === 0
+        findLeaders(narration).length === 0
       )
         return null;
       return {
@@ -56,27 +64,33 @@ export const byzantinePolls = {
       };
     },
     answer: ({ about: [, before], choices }, { narration, quorum, byzantine, watchedMs }) => {
-      if (byzantine?.hasDiverged === true) return choiceIndex(choices, 'no');
-      if (watchedMs < noProgressMs) return null;
+      if (byzantine?.hasDiverged === true) return findChoiceIndex(choices, 'no');
+      if (watchedMs < pollNoProgressTimeoutMs) return null;
       const newCommits = [...narration.committed.keys()]
         .filter((index) => index > Number(before))
         .sort((a, b) => a - b);
-      if (newCommits.length === 0) return watchedMs < giveUpMs ? null : choiceIndex(choices, 'neither');
+      if (newCommits.length === 0)
+        return watchedMs < pollCommitTimeoutMs ? null : findChoiceIndex(choices, 'neither');
       // At least two new commands are needed to compare their order.
       const second = newCommits[1] ?? Number.POSITIVE_INFINITY;
       const states = quorum.voters.flatMap((node) => narration.members.get(node)?.observation ?? []);
-      return states.every(({ appliedIndex }) => appliedIndex >= second) ? choiceIndex(choices, 'yes') : null;
+      return states.every(({ appliedIndex }) => appliedIndex >= second)
+        ? findChoiceIndex(choices, 'yes')
+        : null;
     },
   },
-  /** Offered when a node is secretly silent. */
+  /**
+   * Asks the class whether the next command will commit. Offered when a Byzantine node is withholding its
+   * messages without the class knowing.
+   */
   'next-commits': {
     offer: ({ narration, byzantine }) => {
-      const [leader] = leadersOf(narration);
+      const [leader] = findLeaders(narration);
       const epoch = narration.members.get(leader ?? '')?.epoch;
       if (
         secretNodesWith(byzantine, 'silent').length === 0 ||
         epoch === undefined ||
-        prepareProgressOf(narration).length > 0
+        computePbftPrepareProgress(narration).length > 0
       )
         return null;
       return {
@@ -86,11 +100,13 @@ export const byzantinePolls = {
     },
     answer: ({ about: [epoch, before], choices }, { narration, quorum, byzantine, watchedMs }) => {
       const next = [...narration.committed.values()].find(({ index }) => index > Number(before));
-      if (next !== undefined) return choiceIndex(choices, next.epoch > Number(epoch) ? 'new-leader' : 'yes');
+      if (next !== undefined)
+        return findChoiceIndex(choices, next.epoch > Number(epoch) ? 'new-leader' : 'yes');
       const silent = secretNodesWith(byzantine, 'silent').filter((node) => narration.members.get(node)?.isUp);
       const isStuck =
-        countRunningVoters(narration, quorum) - silent.length < quorum.needed && watchedMs >= noProgressMs;
-      return isStuck ? choiceIndex(choices, 'no') : null;
+        countRunningVoters(narration, quorum) - silent.length < quorum.needed &&
+        watchedMs >= pollNoProgressTimeoutMs;
+      return isStuck ? findChoiceIndex(choices, 'no') : null;
     },
   },
 } satisfies PollTemplates;
@@ -98,14 +114,14 @@ export const byzantinePolls = {
 /** Returns the most recently accused node followed by its two accusers, or null if there is no accusation. */
 function latestAccusation(
   { events }: Narration,
-  byzantine: ByzantineKnowledge | undefined,
+  byzantine: KnownByzantineNodes | undefined,
 ): readonly [NodeId, NodeId, NodeId] | null {
   const last = events.findLast(({ kind }) => kind === 'equivocation');
   if (last?.kind === 'equivocation') return [last.node, last.proposals[0].to, last.proposals[1].to];
   return byzantine?.unsignedClaims.at(-1) ?? null;
 }
 
-function secretNodesWith(byzantine: ByzantineKnowledge | undefined, strategy: string): readonly NodeId[] {
+function secretNodesWith(byzantine: KnownByzantineNodes | undefined, strategy: string): readonly NodeId[] {
   return [...(byzantine?.secret ?? [])].flatMap(([node, strategies]) =>
     strategies.includes(strategy) ? [node] : [],
   );

@@ -1,15 +1,15 @@
 import type { PollInput, PollNodeState } from '../../api/types.js';
-import { broadcastPolls } from './broadcasts.js';
-import { byzantinePolls } from './byzantine.js';
-import { electionPolls } from './elections.js';
-import { logPolls } from './logs.js';
-import { lastMissingCommand, undeliveredBroadcast } from './lookups.js';
-import { paxosPolls } from './paxos.js';
-import type { PollContext, PollOutcome, PollOutcomeContext, PollTemplate } from './poll-template.js';
-import { readPolls } from './reads.js';
+import { broadcastPollTemplates } from './broadcasts.js';
+import { byzantinePollTemplates } from './byzantine.js';
+import { electionPollTemplates } from './elections.js';
+import { logPollTemplates } from './logs.js';
+import { findLastCommandMissingFromNode, findUndeliveredBroadcast } from './lookups.js';
+import { paxosPollTemplates } from './paxos.js';
+import type { PollOutcome, PollResolutionInput, PollSuggestionInput, PollTemplate } from './poll-template.js';
+import { staleReadPollTemplates } from './reads.js';
 
-export { minColludersToBreakSafety } from './byzantine.js';
-export type { ByzantineKnowledge, PollContext } from './poll-template.js';
+export { countColludersNeededToBreakSafety } from './byzantine.js';
+export type { KnownByzantineNodes, PollSuggestionInput } from './poll-template.js';
 
 /** The topics of the built-in polls, in order of preference. */
 export const pollTopics = [
@@ -30,24 +30,29 @@ export const pollTopics = [
 export type PollTopic = (typeof pollTopics)[number];
 
 const templates: { readonly [topic in PollTopic]: PollTemplate } = {
-  ...electionPolls,
-  ...byzantinePolls,
-  ...logPolls,
-  ...paxosPolls,
-  ...broadcastPolls,
-  ...readPolls,
+  ...electionPollTemplates,
+  ...byzantinePollTemplates,
+  ...logPollTemplates,
+  ...paxosPollTemplates,
+  ...broadcastPollTemplates,
+  ...staleReadPollTemplates,
 };
 
 /** A built-in poll that applies to the current state of a run. */
 export type SuggestedPoll = Required<PollInput> & { readonly topic: PollTopic };
 
 /**
- * These polls concern one specific entry, so it would not help to show which other entries a node is missing.
+ * Topics of the polls that concern one specific log entry. These polls do not show which other entries a node
+ * is missing.
  */
-const singleEntryTopics: ReadonlySet<PollTopic> = new Set(['which-entry-commits', 'is-overwritten', 'retry-outcome'] as const);
+const singleEntryTopics: ReadonlySet<PollTopic> = new Set([
+  'which-entry-commits',
+  'is-overwritten',
+  'retry-outcome',
+] as const);
 
 /** Returns the built-in polls that apply to the current state of a run, best first. */
-export function suggestPolls(scene: PollContext): readonly SuggestedPoll[] {
+export function suggestPolls(scene: PollSuggestionInput): readonly SuggestedPoll[] {
   return pollTopics.flatMap((topic) => {
     const offered = templates[topic].offer(scene);
     return offered === null
@@ -60,16 +65,16 @@ export function suggestPolls(scene: PollContext): readonly SuggestedPoll[] {
  * Returns the index of the choice that the run has shown to be correct since the poll closed. Returns
  * `'none'` if no choice matches the outcome, and null if there is no outcome yet.
  */
-export function resolvePoll(
+export function findCorrectPollChoice(
   question: Pick<SuggestedPoll, 'about' | 'choices'> & { readonly topic: string },
-  since: PollOutcomeContext,
+  since: PollResolutionInput,
 ): PollOutcome {
   const topic = pollTopics.find((each) => each === question.topic);
   return topic === undefined ? null : templates[topic].answer(question, since);
 }
 
 function nodeFactsOf(
-  { narration, quorum, electionTimeouts }: PollContext,
+  { narration, quorum, electionTimeouts }: PollSuggestionInput,
   includesMissingEntry: boolean,
 ): readonly PollNodeState[] {
   const longest = Math.max(1, ...electionTimeouts.values());
@@ -82,7 +87,8 @@ function nodeFactsOf(
       timeoutRemaining: isUp && left !== undefined ? Math.max(0, left / longest) : null,
       missingCommand:
         isUp && includesMissingEntry
-          ? (lastMissingCommand(narration, quorum, node) ?? undeliveredBroadcast(narration, node))
+          ? (findLastCommandMissingFromNode(narration, quorum, node) ??
+            findUndeliveredBroadcast(narration, node))
           : null,
     };
   });

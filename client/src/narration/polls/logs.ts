@@ -1,38 +1,44 @@
-import { hasEntry } from '../command-entry.js';
-import { leadersOf } from '../headline.js';
+import { hasLogEntry } from '../command-entry.js';
+import { findLeaders } from '../headline.js';
 import { isEntryRetried } from '../narration.js';
 import {
   countRunningVoters,
   filterMembers,
   findCommittedRequest,
+  findLastCommandMissingFromNode,
+  findNewestUncommittedEntry,
+  getRequestKey,
+  isEntrySuperseded,
   isRequestCommitted,
-  isSuperseded,
-  lastMissingCommand,
-  newestUncommittedEntry,
-  requestKeyOf,
 } from './lookups.js';
-import { giveUpMs, type PollTemplates } from './poll-template.js';
+import { type PollTemplates, pollCommitTimeoutMs } from './poll-template.js';
 
 /** Poll templates about the fate of entries in a replicated log. */
-export const logPolls = {
-  /** Offered when two nodes act as leader and each has an entry that the other lacks. */
+export const logPollTemplates = {
+  /**
+   * Asks the class which of two competing entries will commit. Offered when two nodes act as leader and each
+   * has an entry that the other lacks.
+   */
   'which-entry-commits': {
     offer: ({ narration }) => {
-      const [leader, stale] = leadersOf(narration);
+      const [leader, stale] = findLeaders(narration);
       if (leader === undefined || stale === undefined) return null;
       const [newer, older] = [
-        newestUncommittedEntry(narration, leader, stale),
-        newestUncommittedEntry(narration, stale, leader),
+        findNewestUncommittedEntry(narration, leader, stale),
+        findNewestUncommittedEntry(narration, stale, leader),
       ];
       if (newer === undefined || older === undefined || newer.text === older.text) return null;
-      return { about: [requestKeyOf(newer), requestKeyOf(older)], choices: [newer.text, older.text] };
+      return { about: [getRequestKey(newer), getRequestKey(older)], choices: [newer.text, older.text] };
     },
     answer: ({ about }, { narration }) => {
       const first = about.findIndex((name) => findCommittedRequest(narration, name) !== undefined);
       return first < 0 ? null : first;
     },
   },
-  /** Offered when an entry was overwritten and its client is still running, so that it will retry. */
+  /**
+   * Asks the class what will happen to a command whose entry was overwritten. Offered when its client is
+   * still running and will therefore retry.
+   */
   'retry-outcome': {
     offer: ({ narration }) => {
       const last = narration.events.at(-1);
@@ -42,7 +48,7 @@ export const logPolls = {
       const { author, text, index } = last.entry;
       if (narration.members.get(author)?.isUp === false) return null;
       return {
-        about: [author, text, String(index), requestKeyOf(last.entry)],
+        about: [author, text, String(index), getRequestKey(last.entry)],
         choices: ['lost', 'behind', 'original-index'],
       };
     },
@@ -50,18 +56,23 @@ export const logPolls = {
       const found = findCommittedRequest(narration, name);
       // If the client's tab has reloaded in the meantime, it never retries.
       if (found === undefined)
-        return countRunningVoters(narration, quorum) >= quorum.needed && watchedMs >= giveUpMs ? 0 : null;
+        return countRunningVoters(narration, quorum) >= quorum.needed && watchedMs >= pollCommitTimeoutMs
+          ? 0
+          : null;
       return found.index === Number(index) ? 2 : 1;
     },
   },
-  /** Offered when a node holds an entry at an index where the others have committed a different one. */
+  /**
+   * Asks the class whether a node's entry will be overwritten. Offered when the other nodes have committed a
+   * different entry at the same index.
+   */
   'is-overwritten': {
     offer: ({ narration }) => {
       for (const entry of narration.uncommitted.values()) {
-        if (!isSuperseded(narration, entry) || isRequestCommitted(narration, entry)) continue;
+        if (!isEntrySuperseded(narration, entry) || isRequestCommitted(narration, entry)) continue;
         const [holder] = filterMembers(
           narration,
-          ({ isUp, observation }) => isUp && observation !== null && hasEntry(observation, entry) === true,
+          ({ isUp, observation }) => isUp && observation !== null && hasLogEntry(observation, entry) === true,
         );
         if (holder !== undefined)
           return {
@@ -75,20 +86,28 @@ export const logPolls = {
       const observation = narration.members.get(node)?.observation ?? null;
       const place = { index: Number(index), epoch: Number(epoch), author: '', text: '', seenMs: 0 };
       // A snapshot that covers the index holds the committed entry, so this entry was overwritten.
-      return observation !== null && hasEntry(observation, place) !== true ? 1 : null;
+      return observation !== null && hasLogEntry(observation, place) !== true ? 1 : null;
     },
   },
-  /** Offered when an entry is uncommitted and fewer than a quorum of voters are running. */
+  /**
+   * Asks the class when an entry will commit. Offered when an entry is uncommitted and fewer than a quorum of
+   * voters are running.
+   */
   'when-committed': {
     offer: ({ narration, quorum }) => {
       if (countRunningVoters(narration, quorum) >= quorum.needed) return null;
       const up = quorum.voters.filter((node) => narration.members.get(node)?.isUp);
       const entry = up
-        .map((node) => newestUncommittedEntry(narration, node, null))
+        .map((node) => findNewestUncommittedEntry(narration, node, null))
         .find((found) => found !== undefined);
       if (entry === undefined) return null;
       return {
-        about: [entry.author, entry.text, String(countRunningVoters(narration, quorum)), requestKeyOf(entry)],
+        about: [
+          entry.author,
+          entry.text,
+          String(countRunningVoters(narration, quorum)),
+          getRequestKey(entry),
+        ],
         choices: ['now', 'after-restart', 'never'],
       };
     },
@@ -96,16 +115,21 @@ export const logPolls = {
       if (findCommittedRequest(narration, name) !== undefined)
         return countRunningVoters(narration, quorum) > Number(up) ? 1 : 0;
       // A quorum is running again, but none of its nodes stores the entry.
-      return countRunningVoters(narration, quorum) >= quorum.needed && watchedMs >= giveUpMs ? 2 : null;
+      return countRunningVoters(narration, quorum) >= quorum.needed && watchedMs >= pollCommitTimeoutMs
+        ? 2
+        : null;
     },
   },
-  /** Offered when a crashed node has missed some entries. */
+  /**
+   * Asks the class what state a crashed node will have after it restarts. Offered when the node has missed
+   * some entries.
+   */
   'state-after-restart': {
     offer: ({ narration, quorum }) => {
       const [node] = quorum.voters.filter(
         (voter) =>
           narration.members.get(voter)?.isUp === false &&
-          lastMissingCommand(narration, quorum, voter) !== null,
+          findLastCommandMissingFromNode(narration, quorum, voter) !== null,
       );
       return node === undefined ? null : { about: [node], choices: ['nothing', 'until-crash', 'everything'] };
     },

@@ -1,13 +1,13 @@
 import type { NodeId } from '@quorate/shared/core';
-import { type CommandEntry, hasEntry, isSameRequest } from '../command-entry.js';
+import { type CommandLogEntry, hasLogEntry, isSameRequest } from '../command-entry.js';
 import type { QuorumConfig } from '../headline.js';
-import type { MemberState, Narration } from '../narration.js';
+import type { NarratedNodeState, Narration } from '../narration.js';
 
 /**
  * Returns the text of the latest command that another voter stores and this node lacks, or null if there is
  * none.
  */
-export function lastMissingCommand(
+export function findLastCommandMissingFromNode(
   { members, uncommitted, committed }: Narration,
   { voters }: QuorumConfig,
   node: NodeId,
@@ -17,24 +17,27 @@ export function lastMissingCommand(
   const entries = [...committed.values(), ...uncommitted.values()].sort((a, b) => a.index - b.index);
   const missed = entries.findLast(
     (entry) =>
-      hasEntry(observation, entry) === false &&
+      hasLogEntry(observation, entry) === false &&
       voters.some((other) => {
         const theirs = members.get(other)?.observation ?? null;
-        return other !== node && theirs !== null && hasEntry(theirs, entry) === true;
+        return other !== node && theirs !== null && hasLogEntry(theirs, entry) === true;
       }),
   );
   return missed?.text ?? null;
 }
 
-/** Returns the newest uncommitted entry that `node` stores and the node `without` does not. */
-export function newestUncommittedEntry(
+/**
+ * Returns the newest uncommitted entry that one node (`node`) stores and another (the `without` parameter)
+ * lacks.
+ */
+export function findNewestUncommittedEntry(
   { members, uncommitted, committed }: Narration,
   node: NodeId,
   without: NodeId | null,
-): CommandEntry | undefined {
-  const has = (who: NodeId, entry: CommandEntry): boolean => {
+): CommandLogEntry | undefined {
+  const has = (who: NodeId, entry: CommandLogEntry): boolean => {
     const observation = members.get(who)?.observation ?? null;
-    return observation !== null && hasEntry(observation, entry) === true;
+    return observation !== null && hasLogEntry(observation, entry) === true;
   };
   return [...uncommitted.values()].findLast(
     (entry) => !committed.has(entry.index) && has(node, entry) && (without === null || !has(without, entry)),
@@ -42,12 +45,12 @@ export function newestUncommittedEntry(
 }
 
 /** Returns whether a different entry has been committed at this entry's index. */
-export function isSuperseded({ members }: Narration, entry: CommandEntry): boolean {
+export function isEntrySuperseded({ members }: Narration, entry: CommandLogEntry): boolean {
   return [...members.values()].some(
     ({ observation }) =>
       observation !== null &&
       observation.commitIndex >= entry.index &&
-      hasEntry(observation, entry) === false,
+      hasLogEntry(observation, entry) === false,
   );
 }
 
@@ -55,7 +58,7 @@ export function isSuperseded({ members }: Narration, entry: CommandEntry): boole
  * Returns whether the entry's request is committed at any index. A retried request can appear at several
  * indexes but executes once.
  */
-export function isRequestCommitted({ committed }: Narration, entry: CommandEntry): boolean {
+export function isRequestCommitted({ committed }: Narration, entry: CommandLogEntry): boolean {
   return [...committed.values()].some((other) => isSameRequest(other, entry));
 }
 
@@ -63,7 +66,7 @@ export function isRequestCommitted({ committed }: Narration, entry: CommandEntry
  * Returns a key that identifies the entry's client request. The text is not unique, because the same command
  * can be submitted twice.
  */
-export function requestKeyOf({ author, request }: CommandEntry): string {
+export function getRequestKey({ author, request }: CommandLogEntry): string {
   return `${author} ${request}`;
 }
 
@@ -71,8 +74,8 @@ export function requestKeyOf({ author, request }: CommandEntry): string {
 export function findCommittedRequest(
   { committed }: Narration,
   name: string | undefined,
-): CommandEntry | undefined {
-  return [...committed.values()].find((entry) => requestKeyOf(entry) === name);
+): CommandLogEntry | undefined {
+  return [...committed.values()].find((entry) => getRequestKey(entry) === name);
 }
 
 /** Returns the number of running voters. */
@@ -82,8 +85,8 @@ export function countRunningVoters({ members }: Narration, { voters }: QuorumCon
 
 export function filterMembers(
   { members }: Narration,
-  predicate: (member: MemberState) => boolean,
-): readonly [NodeId, MemberState][] {
+  predicate: (member: NarratedNodeState) => boolean,
+): readonly [NodeId, NarratedNodeState][] {
   return [...members].filter(([, member]) => predicate(member));
 }
 
@@ -93,7 +96,7 @@ export function lastCommittedIndex({ committed }: Narration): number {
 }
 
 /** Returns the text of the latest broadcast if this node has not delivered it, or null otherwise. */
-export function undeliveredBroadcast({ broadcasts }: Narration, node: NodeId): string | null {
+export function findUndeliveredBroadcast({ broadcasts }: Narration, node: NodeId): string | null {
   const last = [...broadcasts.values()].at(-1);
   return last === undefined || last.deliveredBy.has(node) ? null : last.text;
 }

@@ -1,16 +1,17 @@
-import { findChosenValue, runningAcceptors } from '../paxos-headline.js';
+import { findChosenValue, findRunningAcceptors } from '../paxos-headline.js';
 import { countRunningVoters } from './lookups.js';
-import { choiceIndex, noProgressMs, type PollTemplates } from './poll-template.js';
+import { findChoiceIndex, type PollTemplates, pollNoProgressTimeoutMs } from './poll-template.js';
 
 /** Poll templates for single-decree Paxos. */
-export const paxosPolls = {
+export const paxosPollTemplates = {
   /**
-   * Offered when a value's proposer has crashed, exactly a quorum of acceptors is running, one of them has
-   * accepted the value, and another node wants to propose a different value.
+   * Asks the class which of two values Paxos will choose. Offered when a value's proposer has crashed,
+   * exactly a quorum of acceptors is running, one of them has accepted the value, and another node wants to
+   * propose a different value.
    */
   'which-value': {
     offer: ({ narration, quorum }) => {
-      const running = runningAcceptors(narration, quorum);
+      const running = findRunningAcceptors(narration, quorum);
       const [held] = running
         .flatMap(({ node, ballots: { accepted, quorum: needed } }) =>
           accepted !== null && needed === running.length ? [{ node, ...accepted }] : [],
@@ -34,9 +35,9 @@ export const paxosPolls = {
     },
     answer: ({ choices }, { narration, quorum, watchedMs }) => {
       const chosen = findChosenValue(narration);
-      if (chosen !== null) return choiceIndex(choices, chosen.text);
-      return countRunningVoters(narration, quorum) < quorum.needed && watchedMs >= noProgressMs
-        ? choiceIndex(choices, 'nothing')
+      if (chosen !== null) return findChoiceIndex(choices, chosen.text);
+      return countRunningVoters(narration, quorum) < quorum.needed && watchedMs >= pollNoProgressTimeoutMs
+        ? findChoiceIndex(choices, 'nothing')
         : null;
     },
   },

@@ -4,8 +4,11 @@ import type { QuorumConfig } from '../headline.js';
 import type { Narration } from '../narration.js';
 
 /** This tab's knowledge of the Byzantine nodes in a run, beyond what their traces show. */
-export type ByzantineKnowledge = {
-  /** The strategies of each secret Byzantine node, which are known only to that node's tab and this one. */
+export type KnownByzantineNodes = {
+  /**
+   * The strategies of each Byzantine node that has not been made public. Only that node's tab and this tab
+   * know them.
+   */
   readonly secret: ReadonlyMap<NodeId, readonly string[]>;
   /** The Byzantine nodes that have been revealed to the whole room. */
   readonly revealed: ReadonlySet<NodeId>;
@@ -18,7 +21,7 @@ export type ByzantineKnowledge = {
 };
 
 /** The state of a run from which polls are suggested. */
-export type PollContext = {
+export type PollSuggestionInput = {
   readonly narration: Narration;
   /** The name of the running protocol. */
   readonly protocol: string | null;
@@ -32,19 +35,22 @@ export type PollContext = {
   /** True if the network is partitioned and no partition has a quorum. */
   readonly isStuck?: boolean;
   /** Absent if the run cannot have Byzantine nodes. */
-  readonly byzantine?: ByzantineKnowledge;
+  readonly byzantine?: KnownByzantineNodes;
 };
 
 /** The state of a run after a poll has closed. `watchedMs` is how long the class has watched since then. */
-export type PollOutcomeContext = Pick<PollContext, 'narration' | 'protocol' | 'quorum' | 'byzantine'> & {
+export type PollResolutionInput = Pick<
+  PollSuggestionInput,
+  'narration' | 'protocol' | 'quorum' | 'byzantine'
+> & {
   readonly watchedMs: number;
 };
 
 /** How long the class must watch without progress before "nothing happens" becomes a poll's answer, in ms. */
-export const noProgressMs = 10_000;
+export const pollNoProgressTimeoutMs = 10_000;
 
 /** How long a command may stay uncommitted before a poll concludes that it will never commit, in ms. */
-export const giveUpMs = 6 * noProgressMs;
+export const pollCommitTimeoutMs = 6 * pollNoProgressTimeoutMs;
 
 /**
  * The index of the correct choice, `'none'` if the outcome matches no choice, or null if there is no outcome
@@ -60,14 +66,14 @@ export type PollTemplate = {
    * Returns the poll for this state, or null if the run cannot produce an answer or the answer is already
    * visible.
    */
-  readonly offer: (scene: PollContext) => PollContent | null;
-  readonly answer: (question: PollContent, since: PollOutcomeContext) => PollOutcome;
+  readonly offer: (scene: PollSuggestionInput) => PollContent | null;
+  readonly answer: (question: PollContent, since: PollResolutionInput) => PollOutcome;
 };
 
 /** Poll templates, keyed by topic. */
 export type PollTemplates = { readonly [topic: string]: PollTemplate };
 
-export function choiceIndex(choices: readonly string[], choice: string): number | 'none' {
+export function findChoiceIndex(choices: readonly string[], choice: string): number | 'none' {
   const place = choices.indexOf(choice);
   return place < 0 ? 'none' : place;
 }

@@ -1,15 +1,18 @@
-import { majority, type NodeId, type Observation, serverInstance } from '@quorate/shared/core';
-import { faultKinds, findSimulatedProtocol, runSeed, simulatedRun } from '@quorate/shared/sim';
+import { majority, type NodeId, type Observation, serverInstanceName } from '@quorate/shared/core';
+import { faultKinds, findSimulatedProtocol, runSeedSimulation, simulatedRunId } from '@quorate/shared/sim';
 import { expect, test } from 'vitest';
 import { emptyNarration } from '../empty-narration.js';
-import { leadersOf } from '../headline.js';
+import { findLeaders } from '../headline.js';
 import { applyNodeDown, applyTraceEvent, type Narration } from '../narration.js';
-import { type PollTopic, resolvePoll, type SuggestedPoll, suggestPolls } from './index.js';
+import { findCorrectPollChoice, type PollTopic, type SuggestedPoll, suggestPolls } from './index.js';
 
 const isFull = process.env['QUORATE_FULL'] === '1';
 /** A poll asked within this many ms of cluster time before the end of a run may remain unresolved. */
 const soonMs = 5_000;
-/** Faults that are excluded because an affected node cannot report its state promptly and accurately. */
+/**
+ * Fault types that the test does not inject, because an affected node cannot report its state promptly and
+ * accurately.
+ */
 const excludedFaults = new Set(['throttling', 'freezing', 'sleeping', 'pauses', 'byzantine']);
 const faults = new Set(faultKinds.filter((kind) => !excludedFaults.has(kind)));
 
@@ -18,7 +21,7 @@ const slower = 20;
 
 type Asked = { readonly question: SuggestedPoll; readonly atMs: number };
 
-/** In each of these seeds a node crashes, so that a poll is suggested. */
+/** Each row gives a protocol, simulation seeds in which a node crashes, and a poll that must be suggested. */
 test.each([
   ['raft', [1, 2, 3, 4], 'next-leader'],
   ['multi-paxos', [1], 'next-leader'],
@@ -37,7 +40,7 @@ test.each([
       let narration: Narration = emptyNarration;
       const open = new Map<PollTopic, Asked>();
       let endMs = 0;
-      runSeed({
+      runSeedSimulation({
         protocol,
         nodes: voters.length,
         seed,
@@ -54,12 +57,13 @@ test.each([
           const electionTimeouts = new Map(name === 'pbft' ? [] : voters.map((node) => [node, 1] as const));
           for (const [topic, { question, atMs: askedAtMs }] of open) {
             const watchedMs = slower * (atMs - askedAtMs);
-            const right = resolvePoll(question, { narration, protocol: name, quorum, watchedMs });
+            const right = findCorrectPollChoice(question, { narration, protocol: name, quorum, watchedMs });
             if (right === null) continue;
             open.delete(topic);
             const nodes = new Map(
               world.nodes.map(({ id, runtime }) => {
-                const isRunning = runtime?.run(simulatedRun)?.instance(serverInstance)?.running === true;
+                const isRunning =
+                  runtime?.run(simulatedRunId)?.instance(serverInstanceName)?.running === true;
                 return [id, isRunning ? world.observed(id) : null];
               }),
             );
@@ -81,13 +85,14 @@ test.each([
       });
       // A poll may stay open while there is no quorum or no leader.
       const up = voters.filter((id) => narration.members.get(id)?.isUp);
-      const isStuck = up.length < quorum.needed || leadersOf(narration).length === 0;
+      const isStuck = up.length < quorum.needed || findLeaders(narration).length === 0;
       for (const [topic, { atMs, question }] of open) {
         const isGone =
           topic === 'state-after-restart' && narration.members.get(question.about[0] ?? '')?.isUp === false;
         const watchedMs = slower * (endMs - atMs);
         // No trace event reports that nothing happened, so only elapsed time resolves such a poll.
-        const isResolved = resolvePoll(question, { narration, protocol: name, quorum, watchedMs }) !== null;
+        const isResolved =
+          findCorrectPollChoice(question, { narration, protocol: name, quorum, watchedMs }) !== null;
         if (!isGone && !isResolved && !isStuck && endMs - atMs > soonMs)
           expect({ seed, topic, atMs }).toBe('answered');
       }
@@ -118,7 +123,7 @@ function isRight(
   }
 }
 
-test('does not resolve a poll from another request that has the same command text', () => {
+test('a poll about one client request is not resolved by a different request with the same command text', () => {
   const committedEntry = (index: number, author: string, request: string) =>
     [index, { index, epoch: 1, author, text: 'pizza', request, seenMs: 0 }] as const;
   const question = {
@@ -128,7 +133,7 @@ test('does not resolve a poll from another request that has the same command tex
   };
   const quorum = { voters: [], needed: 1 };
   const answer = (...decided: ReturnType<typeof committedEntry>[]) =>
-    resolvePoll(question, {
+    findCorrectPollChoice(question, {
       narration: { ...emptyNarration, committed: new Map(decided) },
       protocol: 'raft',
       quorum,
@@ -138,7 +143,7 @@ test('does not resolve a poll from another request that has the same command tex
   expect(answer(committedEntry(1, 'minji', '2'), committedEntry(2, 'ada', '2'))).toBe(0);
 });
 
-test('resolves the stale-read poll as unanswered after a timeout, and as void if the reader has crashed', () => {
+test('the poll on a stale read resolves to `no-answer` if the read times out, and has no correct choice if the reading node has crashed', () => {
   const question = {
     topic: 'stale-read',
     about: ['ada', 'lunch', 'tea', '5'],
@@ -151,7 +156,7 @@ test('resolves the stale-read poll as unanswered after a timeout, and as void if
       members: new Map([['ada', ada]]),
       leaseReads: new Map([['ada', readAt]]),
     };
-    return resolvePoll(question, {
+    return findCorrectPollChoice(question, {
       narration,
       protocol: 'multi-paxos',
       quorum: { voters: [], needed: 1 },

@@ -1,23 +1,23 @@
-import { hasEntry } from '../command-entry.js';
-import { leadersOf } from '../headline.js';
-import { choiceIndex, noProgressMs, type PollTemplates } from './poll-template.js';
+import { hasLogEntry } from '../command-entry.js';
+import { findLeaders } from '../headline.js';
+import { findChoiceIndex, type PollTemplates, pollNoProgressTimeoutMs } from './poll-template.js';
 
 /** Poll templates about the result of a read. */
-export const readPolls = {
+export const staleReadPollTemplates = {
   /**
-   * Offered when a deposed leader with a slow clock still considers its lease valid, and the value that it
-   * would read has since changed.
+   * Asks the class what a read at the old leader will return. Offered when a deposed leader with a slow clock
+   * still considers its lease valid, and the value that it would read has since changed.
    */
   'stale-read': {
     offer: ({ narration, slow }) => {
-      const [, ...stale] = leadersOf(narration);
+      const [, ...stale] = findLeaders(narration);
       const reader = stale.find((node) => slow?.has(node));
       const observation = narration.members.get(reader ?? '')?.observation ?? null;
       if (reader === undefined || observation?.lease === undefined) return null;
       const written = [...narration.committed.values()].sort((a, b) => a.index - b.index);
       const newer = written.findLast((entry) => entry.path !== undefined);
       const older = written.findLast(
-        (entry) => entry.path === newer?.path && hasEntry(observation, entry) !== false,
+        (entry) => entry.path === newer?.path && hasLogEntry(observation, entry) !== false,
       );
       // If the node has served a read since the change, the screen already shows the answer.
       const hasRead = (narration.leaseReads.get(reader) ?? 0) >= (newer?.index ?? 0);
@@ -34,7 +34,7 @@ export const readPolls = {
       const member = narration.members.get(reader);
       // The poll no longer applies if the node has caught up or crashed.
       if (member?.isUp !== true || (member.observation?.commitIndex ?? 0) >= Number(index)) return 'none';
-      return watchedMs >= noProgressMs ? choiceIndex(choices, 'no-answer') : null;
+      return watchedMs >= pollNoProgressTimeoutMs ? findChoiceIndex(choices, 'no-answer') : null;
     },
   },
 } satisfies PollTemplates;

@@ -1,10 +1,10 @@
-import { type NodeId, type Observation, serverInstance } from '@quorate/shared/core';
+import { type NodeId, type Observation, serverInstanceName } from '@quorate/shared/core';
 import {
   faultKinds,
   findSimulatedProtocol,
-  runSeed,
-  type SeedOptions,
-  simulatedRun,
+  runSeedSimulation,
+  type SeedSimulationOptions,
+  simulatedRunId,
 } from '@quorate/shared/sim';
 import type { MessageId, TraceEvent } from '@quorate/shared/trace';
 import { emptyNarration } from '../empty-narration.js';
@@ -19,7 +19,8 @@ export type ActualNodeStates = {
 };
 
 /**
- * The narration at one step of a simulation. `recent` holds the actual node states now and shortly before.
+ * What a test receives at one step of a simulation: the run's summary as the UI would show it (the
+ * narration), and in `recent` the actual node states now and shortly before.
  */
 export type NarrationSample = {
   readonly seed: number;
@@ -31,14 +32,17 @@ export type NarrationSample = {
   readonly inFlight: ReadonlyMap<MessageId, number>;
 };
 
-type World = Parameters<NonNullable<SeedOptions['onTrace']>>[1];
+type World = Parameters<NonNullable<SeedSimulationOptions['onTrace']>>[1];
 
 /**
  * Tolerance for late reports, in ms. A node reports its state after its step ends, and other nodes may step
  * in between.
  */
 const lagMs = 1;
-/** A class watches twenty times slower than real time, which produces more headlines per simulated second. */
+/**
+ * The slow-motion factor used in class, twenty times slower than real time. It produces more on-screen
+ * headlines per simulated second.
+ */
 const timeScale = 1 / 20;
 /**
  * Trace events about the network. They do not change the narration, because nodes report state changes
@@ -56,7 +60,10 @@ const networkEventTypes: ReadonlySet<TraceEvent['type']> = new Set([
  * A message in flight for longer than this many ms of cluster time counts as lost, even on congested links.
  */
 const maxFlightMs = 5_000;
-/** Faults that are excluded because an affected node cannot report its state promptly and accurately. */
+/**
+ * Fault types that are not injected, because an affected node cannot report its state promptly and
+ * accurately.
+ */
 const excludedFaults = new Set(['throttling', 'freezing', 'sleeping', 'pauses', 'byzantine']);
 const faults = new Set(faultKinds.filter((kind) => !excludedFaults.has(kind)));
 
@@ -64,7 +71,7 @@ const faults = new Set(faultKinds.filter((kind) => !excludedFaults.has(kind)));
  * Simulates seeds 1 to `seeds` with faults, and after each step calls `check` with the narration and the
  * actual node states.
  */
-export function narrateSeeds(
+export function checkNarrationInSimulations(
   name: string,
   seeds: number,
   check: (sample: NarrationSample) => void,
@@ -94,7 +101,7 @@ export function narrateSeeds(
       }
       check({ seed, narration, when, voters: world.nodes.map(({ id }) => id), recent, inFlight: sentAtMs });
     };
-    runSeed({ protocol, nodes: 5, seed, steps, faults, onTrace });
+    runSeedSimulation({ protocol, nodes: 5, seed, steps, faults, onTrace });
   }
 }
 
@@ -102,7 +109,7 @@ export function narrateSeeds(
 function statesOf(world: World): ActualNodeStates['nodes'] {
   return new Map(
     world.nodes.map(({ id, runtime }) => {
-      const isRunning = runtime?.run(simulatedRun)?.instance(serverInstance)?.running === true;
+      const isRunning = runtime?.run(simulatedRunId)?.instance(serverInstanceName)?.running === true;
       return [id, isRunning ? world.observed(id) : null];
     }),
   );

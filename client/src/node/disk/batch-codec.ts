@@ -2,10 +2,10 @@ import { type DiskBatch, DiskError } from '@quorate/shared/runtime';
 import { decodeTrustedValue } from '@quorate/shared/wire';
 
 /**
- * Decodes a group of batches written by `encodeValue`. Throws a `corrupt` `DiskError` if the bytes are
- * invalid.
+ * Decodes a stored record into the batches of disk writes that it holds. Throws a `DiskError` with the code
+ * `corrupt` if the bytes are invalid.
  */
-export function decodeBatches(bytes: Uint8Array): readonly DiskBatch[] {
+export function decodeDiskBatches(bytes: Uint8Array): readonly DiskBatch[] {
   try {
     // No validation is needed: only this node writes here, and the log's checksums or the database guarantee
     // integrity.

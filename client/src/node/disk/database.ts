@@ -4,9 +4,9 @@ import { retryOnce } from '../../browser/index.js';
 
 /* The schema of a node's IndexedDB disk, and the operations that do not write records. */
 
-export type DiskHolder = {
+export type DiskOwnerRecord = {
   readonly owner: string;
-  /** The generation of the identity's lease. It never decreases. */
+  /** A fencing token: it increases when another tab takes over this node's identity, and never decreases. */
   readonly generation: number;
   /**
    * Incremented each time the disk is opened, so that a worker presumed dead cannot write alongside its
@@ -17,7 +17,7 @@ export type DiskHolder = {
 
 export interface DiskSchema extends DBSchema {
   groups: { key: number; value: Uint8Array<ArrayBuffer> };
-  holder: { key: 'holder'; value: DiskHolder };
+  holder: { key: 'holder'; value: DiskOwnerRecord };
 }
 
 const prefix = 'quorate-disk-';
@@ -46,8 +46,8 @@ export async function hasIndexedDbDisk(nodeId: string): Promise<boolean> {
 const closingMs = 1_000;
 
 /**
- * Deletes a node's disk; a worker that has it open gets `lost`. Throws a `held` `DiskError` if that worker
- * does not close it.
+ * Deletes a node's IndexedDB disk. A worker that has it open gets a `DiskError` with the code `lost`. Throws
+ * a `DiskError` with the code `held` if that worker does not close it.
  */
 export function removeIndexedDbDisk(nodeId: string): Promise<void> {
   return new Promise((resolve, reject) => {

@@ -2,4 +2,4 @@ export { openIndexedDbDisk } from './indexeddb.js';
 export { openDisk } from './open.js';
 export type { DiskFence, OpenDiskOptions, OpenedDisk } from './opened-disk.js';
 export { openOpfsDisk } from './opfs.js';
-export { hasDisk, removeDisk } from './stored-disks.js';
+export { hasStoredDisk, removeStoredDisk } from './stored-disks.js';

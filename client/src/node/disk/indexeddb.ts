@@ -3,17 +3,17 @@ import {
   type DiskBatch,
   type DiskDevice,
   DiskError,
-  type DiskState,
+  type FullDiskContents,
   GroupCommitDisk,
-  replayBatch,
+  replayStoredBatch,
 } from '@quorate/shared/runtime';
 import { encodeValue } from '@quorate/shared/wire';
 import { type IDBPDatabase, unwrap } from 'idb';
-import { decodeBatches } from './batch-codec.js';
-import { type DiskHolder, type DiskSchema, openDatabase } from './database.js';
+import { decodeDiskBatches } from './batch-codec.js';
+import { type DiskOwnerRecord, type DiskSchema, openDatabase } from './database.js';
 import { defer } from './defer.js';
 import type { OpenDiskOptions, OpenedDisk } from './opened-disk.js';
-import { isWorthRewriting } from './wal.js';
+import { shouldCompactWal } from './wal.js';
 
 /*
  * Stores the same log as the OPFS disk in IndexedDB, with one record per group of batches and one strict
@@ -21,9 +21,9 @@ import { isWorthRewriting } from './wal.js';
  * may write.
  */
 /**
- * Opens a node's log in IndexedDB; works on any thread. Throws a `DiskError`: `superseded` if a higher
- * generation than the fence's has opened it, or `lost`, `corrupt` or `io`. If the disk is opened again later,
- * this instance's writes fail with `superseded`.
+ * Opens a node's log in IndexedDB; works on any thread. Throws a `DiskError` with the code `superseded` if
+ * the disk was already opened with a higher fencing token, or with `lost`, `corrupt` or `io`. If the disk is
+ * opened again later, this instance's writes fail with `superseded`.
  */
 export async function openIndexedDbDisk(nodeId: string, options: OpenDiskOptions = {}): Promise<OpenedDisk> {
   const database = await openDatabase(nodeId);
@@ -33,7 +33,7 @@ export async function openIndexedDbDisk(nodeId: string, options: OpenDiskOptions
     let bytes = 0;
     for (const [at, group] of groups.entries()) {
       if (keys[at] !== (keys[0] ?? 0) + at) throw new DiskError('corrupt', 'a disk record is missing');
-      for (const batch of decodeBatches(group)) replayBatch(areas, batch);
+      for (const batch of decodeDiskBatches(group)) replayStoredBatch(areas, batch);
       bytes += group.length;
     }
     const device = new IndexedDbDevice(database, holder, (keys.at(-1) ?? 0) + 1, bytes);
@@ -48,7 +48,7 @@ export async function openIndexedDbDisk(nodeId: string, options: OpenDiskOptions
   }
 }
 
-/** Makes this opening the only writer and reads all records, in one transaction. */
+/** Registers the caller as the disk's only writer and reads all records, in one transaction. */
 async function takeOver(database: IDBPDatabase<DiskSchema>, owner: string, options: OpenDiskOptions) {
   const transaction = database.transaction(['groups', 'holder'], 'readwrite', { durability: 'strict' });
   const found = await transaction.objectStore('holder').get('holder');
@@ -57,7 +57,7 @@ async function takeOver(database: IDBPDatabase<DiskSchema>, owner: string, optio
   }
   const generation = options.fence?.generation ?? found?.generation ?? 0;
   if (found !== undefined && found.generation > generation) throw supersededError();
-  const holder: DiskHolder = { owner, generation, session: (found?.session ?? 0) + 1 };
+  const holder: DiskOwnerRecord = { owner, generation, session: (found?.session ?? 0) + 1 };
   const groups = transaction.objectStore('groups');
   const [values, keys] = await Promise.all([
     groups.getAll(),
@@ -69,17 +69,18 @@ async function takeOver(database: IDBPDatabase<DiskSchema>, owner: string, optio
 }
 
 /**
- * Commits groups using the raw IndexedDB API, because a promise per step would cost an event loop turn each.
+ * Writes groups of batched disk writes to IndexedDB. It uses the raw IndexedDB API, because a promise per
+ * step would cost an event loop turn each.
  */
 class IndexedDbDevice implements DiskDevice {
-  readonly #holder: DiskHolder;
+  readonly #holder: DiskOwnerRecord;
   /** The connection, or null if the browser has closed it. */
   #database: IDBDatabase | null = null;
   #next: number;
   #bytes: number;
   #isLost = false;
 
-  constructor(database: IDBPDatabase<DiskSchema>, holder: DiskHolder, next: number, bytes: number) {
+  constructor(database: IDBPDatabase<DiskSchema>, holder: DiskOwnerRecord, next: number, bytes: number) {
     this.#holder = holder;
     this.#next = next;
     this.#bytes = bytes;
@@ -87,8 +88,8 @@ class IndexedDbDevice implements DiskDevice {
   }
 
   /**
-   * A phone that wakes up aborts pending transactions and may close the database, so a failed write is
-   * retried once on a new connection.
+   * Writes the batches, and retries once on a new connection if that fails. A phone that wakes up aborts
+   * pending transactions and may close the database.
    */
   readonly commit: DiskDevice['commit'] = (batches, state, done) => {
     const database = this.#database;
@@ -130,7 +131,7 @@ class IndexedDbDevice implements DiskDevice {
   #write(
     database: IDBDatabase,
     batches: readonly DiskBatch[],
-    state: DiskState,
+    state: FullDiskContents,
     done: (error: DiskError | null, bytes: number) => void,
   ): void {
     const before = { next: this.#next, bytes: this.#bytes };
@@ -151,7 +152,7 @@ class IndexedDbDevice implements DiskDevice {
     transaction.onabort = () => fail(transaction.error);
     try {
       const groups = transaction.objectStore('groups');
-      if (isWorthRewriting(this.#bytes, state)) {
+      if (shouldCompactWal(this.#bytes, state)) {
         groups.clear();
         this.#bytes = 0;
         for (const batch of state.batches()) written += this.#put(groups, [batch]);

@@ -1,7 +1,7 @@
 import { DiskError } from '@quorate/shared/runtime';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { openDisk } from './open.js';
-import { hasDisk } from './stored-disks.js';
+import { hasStoredDisk } from './stored-disks.js';
 
 const indexedDb = vi.hoisted(() => ({ hasDisk: false }));
 vi.mock('./database.js', () => ({ hasIndexedDbDisk: async () => indexedDb.hasDisk }));
@@ -39,20 +39,20 @@ async function settle(promise: Promise<unknown>): Promise<unknown> {
 }
 
 test.each(['UnknownError', 'SecurityError'])(
-  'uses IndexedDB but never replaces an OPFS disk while OPFS rejects with %s',
+  'while OPFS rejects with %s, creates new disks in IndexedDB but does not replace a disk that may exist in OPFS',
   async (name) => {
     stubOpfs(() => Promise.reject(new DOMException('no', name)));
     expect(await settle(openDisk('new'))).toEqual({ kind: 'indexeddb' });
     // A disk that may be in OPFS is unavailable. It is neither lost nor replaced by an empty one.
-    await expect(hasDisk('node')).rejects.toMatchObject({ name });
+    await expect(hasStoredDisk('node')).rejects.toMatchObject({ name });
     expect(await settle(openDisk('node', { mustExist: true }))).toMatchObject({ code: 'io' });
     indexedDb.hasDisk = true;
-    expect(await hasDisk('node')).toBe(true);
+    expect(await hasStoredDisk('node')).toBe(true);
     expect(await settle(openDisk('node', { mustExist: true }))).toEqual({ kind: 'indexeddb' });
   },
 );
 
-test('waits for a slow OPFS and for a slowly exiting previous worker when a node restarts', async () => {
+test('when a node restarts, opening its disk waits for slow OPFS calls and for the previous worker to release the files', async () => {
   const start = Date.now();
   const reached = new DiskError('corrupt', 'the files were opened');
   const directory = directoryOf(new Uint8Array(), async () => {
@@ -69,8 +69,8 @@ test('waits for a slow OPFS and for a slowly exiting previous worker when a node
   expect(await settle(openDisk('node', { mustExist: true, heldTimeoutMs: 30_000 }))).toBe(reached);
 });
 
-test('treats a log with a damaged header as an existing disk, not a lost one', async () => {
+test('treats a log file with a damaged header as an existing disk rather than a missing one', async () => {
   vi.useRealTimers();
   stubOpfs(async () => directoryOf(new Uint8Array(500), vi.fn()));
-  expect(await hasDisk('node')).toBe(true);
+  expect(await hasStoredDisk('node')).toBe(true);
 });

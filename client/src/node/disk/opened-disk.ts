@@ -9,15 +9,15 @@ export type OpenedDisk = {
 };
 
 /**
- * A fencing token: the generation of the identity's lease. Once a higher generation has opened a disk, writes
- * from lower ones are rejected.
+ * A fencing token for a node's disk. `generation` increases each time a tab takes over the node. Once the
+ * disk has been opened with a higher generation, writes made with a lower one are rejected.
  */
 export type DiskFence = { readonly generation: number };
 
 export type OpenDiskOptions = {
   /** The fencing token. Only IndexedDB checks it, since an OPFS file cannot be opened twice. */
   readonly fence?: DiskFence | null;
-  /** If true, fail with `lost` instead of creating a new disk. */
+  /** If true, opening a missing disk throws a `DiskError` with code `lost` instead of creating the disk. */
   readonly mustExist?: boolean;
   /** How long to wait for another worker to release the OPFS files. Default: 2 s. */
   readonly heldTimeoutMs?: number;

@@ -1,12 +1,15 @@
 import { DiskError } from '@quorate/shared/runtime';
-import { readHeader, walHeaderBytes } from './wal-header.js';
+import { readWalHeader, walHeaderBytes } from './wal-header.js';
 
 /* The location of this origin's OPFS disks, and the operations that do not open them. */
 
 export const opfsRootName = 'quorate-disks';
 export const logFileNames = ['log-0', 'log-1'] as const;
 
-/** Returns whether this node has a disk, even a damaged one. Rejects if OPFS is unavailable. Works on any thread. */
+/**
+ * Returns whether this node has a disk, even a damaged one. Rejects if OPFS is unavailable. Works on any
+ * thread.
+ */
 export async function hasOpfsDisk(nodeId: string): Promise<boolean> {
   const directory = await findDirectory(nodeId);
   if (directory === null) return false;
@@ -15,13 +18,16 @@ export async function hasOpfsDisk(nodeId: string): Promise<boolean> {
     if (handle === null) continue;
     const file = await handle.getFile();
     if (file.size > walHeaderBytes) return true;
-    const header = readHeader(new Uint8Array(await file.slice(0, walHeaderBytes).arrayBuffer()));
+    const header = readWalHeader(new Uint8Array(await file.slice(0, walHeaderBytes).arrayBuffer()));
     if (header?.owner === nodeId) return true;
   }
   return false;
 }
 
-/** Deletes a node's OPFS disk. Throws a `held` `DiskError` if the disk is open. */
+/**
+ * Deletes a node's disk from the origin private file system (OPFS). Throws a `DiskError` with code `held` if
+ * a worker has the disk open.
+ */
 export async function removeOpfsDisk(nodeId: string): Promise<void> {
   const root = await findRoot().catch((cause: unknown) => {
     console.warn('OPFS is unavailable, so nothing is removed from it:', cause);

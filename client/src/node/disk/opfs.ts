@@ -11,7 +11,10 @@ import { openWal, type WalFile, type WalFiles } from './wal.js';
  */
 const heldRetryMs = 10;
 const defaultHeldTimeoutMs = 2_000;
-/** A new node uses IndexedDB if OPFS takes longer than this. An existing disk has no alternative, and so no timeout. */
+/**
+ * How long to wait for OPFS when creating a node's disk before falling back to IndexedDB. A disk that already
+ * exists in OPFS is opened without a timeout, because there is nothing to fall back to.
+ */
 const opfsTimeoutMs = 5_000;
 
 /** Returns whether this worker has the API for synchronous file access, which needs a secure context. */

@@ -1,7 +1,7 @@
 import { bytesToHex, randomBytes } from '@noble/hashes/utils.js';
 import type { StoredContents } from '@quorate/shared/runtime';
 import { openDisk } from './open.js';
-import { removeDisk } from './stored-disks.js';
+import { removeStoredDisk } from './stored-disks.js';
 
 /*
  * The worker that tests storage for the network check. It posts null if the disk works, and the error message
@@ -40,7 +40,7 @@ async function tryDisk(): Promise<void> {
     if (read === undefined || bytesToHex(read) !== bytesToHex(value))
       throw new Error('the disk lost a write');
   } finally {
-    await removeDisk(nodeId);
+    await removeStoredDisk(nodeId);
   }
 }
 

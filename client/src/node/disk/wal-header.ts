@@ -1,8 +1,8 @@
 import { crc32c } from './crc32c.js';
 
 /**
- * The header at the start of each write-ahead log file. Of the two files, the one with a valid header and the
- * higher generation is current.
+ * The header at the start of a write-ahead log file. The log alternates between two files, and the current
+ * one is the file whose header is valid and has the higher generation number.
  */
 export type WalHeader = {
   readonly generation: number;
@@ -22,7 +22,7 @@ const ownerOffset = 21;
 const checksumOffset = walHeaderBytes - 4;
 const maxOwnerBytes = checksumOffset - ownerOffset;
 
-export function encodeHeader({ generation, salt, owner }: WalHeader): Uint8Array<ArrayBuffer> {
+export function encodeWalHeader({ generation, salt, owner }: WalHeader): Uint8Array<ArrayBuffer> {
   const name = new TextEncoder().encode(owner);
   if (name.length > maxOwnerBytes)
     throw new RangeError(`a disk's owner id must be at most ${maxOwnerBytes} bytes`);
@@ -39,7 +39,7 @@ export function encodeHeader({ generation, salt, owner }: WalHeader): Uint8Array
 }
 
 /** Parses a log file header. Returns null unless the bytes are a complete, valid header of this version. */
-export function readHeader(bytes: Uint8Array): WalHeader | null {
+export function readWalHeader(bytes: Uint8Array): WalHeader | null {
   if (bytes.length < walHeaderBytes) return null;
   const view = new DataView(bytes.buffer, bytes.byteOffset, walHeaderBytes);
   if (view.getUint32(0, true) !== magic || view.getUint32(4, true) !== version) return null;

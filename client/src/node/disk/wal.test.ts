@@ -1,7 +1,13 @@
-import { DiskArea, type DiskBatch, DiskError, type DiskState, type StoredOp } from '@quorate/shared/runtime';
-import { encodeValue, valueLimits } from '@quorate/shared/wire';
+import {
+  DiskArea,
+  type DiskBatch,
+  DiskError,
+  type EncodedDiskOp,
+  type FullDiskContents,
+} from '@quorate/shared/runtime';
+import { encodedValueLimits, encodeValue } from '@quorate/shared/wire';
 import { describe, expect, it } from 'vitest';
-import { decodeBatches } from './batch-codec.js';
+import { decodeDiskBatches } from './batch-codec.js';
 import { crc32c } from './crc32c.js';
 import { openWal, type Wal, type WalFile, type WalFiles } from './wal.js';
 import { walHeaderBytes } from './wal-header.js';
@@ -90,13 +96,17 @@ const newSalt = (): number => {
   return salt;
 };
 const open = (machine: Machine) => openWal(machine.files, { owner, mustExist: false, newSalt });
-const append = (index: number): StoredOp => ({ kind: 'append', index, value: Uint8Array.of(index, 1, 2) });
+const append = (index: number): EncodedDiskOp => ({
+  kind: 'append',
+  index,
+  value: Uint8Array.of(index, 1, 2),
+});
 const batch = (index: number, area = 'run/server'): DiskBatch => ({
   area,
   ops: [append(index), { kind: 'set', key: 'last', value: Uint8Array.of(index) }],
 });
 
-function stateOf(areas: ReadonlyMap<string, DiskArea>): DiskState {
+function stateOf(areas: ReadonlyMap<string, DiskArea>): FullDiskContents {
   return {
     bytes: 0,
     batches: () => [...areas].map(([area, content]) => ({ area, ops: [...content.ops()] })),
@@ -144,20 +154,20 @@ describe('the write-ahead log', () => {
         ],
       },
     ];
-    expect(decodeBatches(encodeValue(batches))).toEqual(batches);
-    const data = new Uint8Array(2 * valueLimits.maxBinaryBytes);
+    expect(decodeDiskBatches(encodeValue(batches))).toEqual(batches);
+    const data = new Uint8Array(2 * encodedValueLimits.maxBinaryBytes);
     const snapshot = { kind: 'snapshot', index: 1, meta: Uint8Array.of(), data } as const;
-    const [large] = decodeBatches(encodeValue([{ area: 'a', ops: [snapshot] }]));
+    const [large] = decodeDiskBatches(encodeValue([{ area: 'a', ops: [snapshot] }]));
     expect(large?.ops?.[0]).toMatchObject({ data: { length: data.length } });
-    const many = Array.from({ length: 2 * valueLimits.maxItems }, (_, i) => append(i + 1));
-    expect(decodeBatches(encodeValue([{ area: 'a', ops: many }]))[0]?.ops).toHaveLength(many.length);
+    const many = Array.from({ length: 2 * encodedValueLimits.maxItems }, (_, i) => append(i + 1));
+    expect(decodeDiskBatches(encodeValue([{ area: 'a', ops: many }]))[0]?.ops).toHaveLength(many.length);
   });
 
-  it('rejects a group that is truncated or has trailing bytes', () => {
+  it('fails to decode a list of write batches that is truncated or has trailing bytes', () => {
     const bytes = encodeValue([batch(1)]);
     for (let length = 0; length < bytes.length; length += 1)
-      expect(() => decodeBatches(bytes.subarray(0, length))).toThrow(DiskError);
-    expect(() => decodeBatches(Uint8Array.of(...bytes, 1))).toThrow(DiskError);
+      expect(() => decodeDiskBatches(bytes.subarray(0, length))).toThrow(DiskError);
+    expect(() => decodeDiskBatches(Uint8Array.of(...bytes, 1))).toThrow(DiskError);
   });
 
   it('creates an empty log and reopens it for the same owner', () => {
@@ -168,13 +178,13 @@ describe('the write-ahead log', () => {
     expect(again.areas.size).toBe(0);
   });
 
-  it('fails with lost and creates nothing when a log that must exist is missing', () => {
+  it('throws a `lost` error and creates nothing when `mustExist` is set and the log is missing', () => {
     const machine = new Machine();
     expect(() => openWal(machine.files, { owner, mustExist: true, newSalt })).toThrow('is empty');
     expect(machine.after('everything')[0]).toHaveLength(0);
   });
 
-  it("rejects another node's disk", () => {
+  it('refuses to open a log that belongs to another node', () => {
     const machine = new Machine();
     open(machine);
     expect(() => openWal(machine.files, { owner: 'someone-else', mustExist: true, newSalt })).toThrow(
@@ -205,7 +215,7 @@ describe('the write-ahead log', () => {
     }
   });
 
-  it('reports corruption for a bit flip before the last frame and truncates the last frame for a flip inside it', () => {
+  it('treats a flipped bit as corruption, unless it is in the last frame, which is then discarded as a torn write', () => {
     const { contents, boundaries } = writeFiveFrames();
     const lastAt = boundaries[4] ?? 0;
     for (let bit = 0; bit < contents[0].length * 8; bit += 1) {
@@ -265,7 +275,7 @@ function runWorkload(machine: Machine, note: (last: number) => void): void {
 
 describe('the write-ahead log after a power failure', () => {
   it.each(['everything', 'flushed', 'newest'] as const)(
-    'keeps every completed group and no partial group, whichever call fails (surviving writes: %s)',
+    'recovers every completed commit and no partial one, whichever file operation the power fails in (surviving writes: %s)',
     (surviving) => {
       for (let calls = 0; ; calls += 1) {
         const machine = new Machine();

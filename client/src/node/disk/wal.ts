@@ -2,13 +2,13 @@ import {
   type DiskArea,
   type DiskBatch,
   DiskError,
-  type DiskState,
-  replayBatch,
+  type FullDiskContents,
+  replayStoredBatch,
 } from '@quorate/shared/runtime';
 import { encodeValue } from '@quorate/shared/wire';
-import { decodeBatches } from './batch-codec.js';
+import { decodeDiskBatches } from './batch-codec.js';
 import { crc32c } from './crc32c.js';
-import { encodeHeader, readHeader, type WalHeader, walHeaderBytes } from './wal-header.js';
+import { encodeWalHeader, readWalHeader, type WalHeader, walHeaderBytes } from './wal-header.js';
 
 /*
  * A write-ahead log stored in two files, one of which is current. Each file is a header followed by frames:
@@ -45,7 +45,7 @@ const minRewriteBytes = 4 * 1024 * 1024;
 /** A log is compacted when it is this many times larger than its live state. */
 const rewriteFactor = 3;
 
-export function isWorthRewriting(logBytes: number, state: DiskState): boolean {
+export function shouldCompactWal(logBytes: number, state: FullDiskContents): boolean {
   return logBytes > minRewriteBytes && logBytes > rewriteFactor * state.bytes;
 }
 
@@ -59,7 +59,7 @@ export type OpenedWal = {
 export type WalOptions = {
   /** The owning node's id. It is written into a new log and must match that of an existing one. */
   readonly owner: string;
-  /** If true, fail with `lost` instead of creating a new log. */
+  /** If true, opening a missing log throws a `DiskError` with code `lost` instead of creating the log. */
   readonly mustExist: boolean;
   /** Returns 32 random bits. */
   readonly newSalt: () => number;
@@ -70,7 +70,7 @@ export type WalOptions = {
  * `DiskError`, or any error from the files.
  */
 export function openWal(files: WalFiles, { owner, mustExist, newSalt }: WalOptions): OpenedWal {
-  const headers = files.map((file) => readHeader(file.read(0, walHeaderBytes)));
+  const headers = files.map((file) => readWalHeader(file.read(0, walHeaderBytes)));
   const [first, second] = headers;
   const current = (second?.generation ?? 0) > (first?.generation ?? 0) ? 1 : 0;
   const header = headers[current];
@@ -113,7 +113,7 @@ export class Wal {
   create(): void {
     const file = this.#files[this.#current];
     file.truncate(0);
-    file.write(0, encodeHeader(this.#header));
+    file.write(0, encodeWalHeader(this.#header));
     file.flush();
   }
 
@@ -130,7 +130,7 @@ export class Wal {
         file.flush();
         break;
       }
-      for (const batch of decodeBatches(payload)) replayBatch(areas, batch);
+      for (const batch of decodeDiskBatches(payload)) replayStoredBatch(areas, batch);
       this.#bytes += frameHeaderBytes + payload.length;
       this.#sequence += 1;
     }
@@ -141,8 +141,8 @@ export class Wal {
    * Durably appends a group of batches and returns the number of bytes written. Compacts the log instead if
    * most of it is obsolete.
    */
-  commit(batches: readonly DiskBatch[], state: DiskState): number {
-    if (isWorthRewriting(this.#bytes, state)) return this.rewrite(state);
+  commit(batches: readonly DiskBatch[], state: FullDiskContents): number {
+    if (shouldCompactWal(this.#bytes, state)) return this.rewrite(state);
     const file = this.#files[this.#current];
     const written = this.#writeFrame(file, batches);
     file.flush();
@@ -150,10 +150,10 @@ export class Wal {
   }
 
   /**
-   * Compacts the log by writing `state`, which includes the group being committed, to the other file and
-   * making that file current.
+   * Compacts the log. The log alternates between two files: this writes all of `state`, including the batches
+   * being committed, to the inactive file and makes that file current.
    */
-  rewrite(state: DiskState): number {
+  rewrite(state: FullDiskContents): number {
     const old = this.#files[this.#current];
     const other = this.#current === 0 ? 1 : 0;
     const file = this.#files[other];
@@ -163,7 +163,7 @@ export class Wal {
     file.truncate(0);
     for (const batch of state.batches()) this.#writeFrame(file, [batch]);
     file.flush();
-    file.write(0, encodeHeader(this.#header));
+    file.write(0, encodeWalHeader(this.#header));
     file.flush();
     this.#current = other;
     old.truncate(0);
@@ -194,8 +194,8 @@ export class Wal {
   }
 
   /**
-   * Throws if a valid frame follows the invalid one. Otherwise the tail is just the remainder of a torn
-   * write.
+   * Checks the bytes that follow the log's last valid frame. Throws if they contain another valid frame,
+   * which means corruption rather than an interrupted write.
    */
   #assertTornTail(tail: Uint8Array): void {
     for (let at = 1; at + frameHeaderBytes <= tail.length; at += 1) {

@@ -1,10 +1,16 @@
 import type { NodeId } from '@quorate/shared/core';
 import { retryOnce } from '../../browser/index.js';
-import { hasDisk, removeDisk } from '../disk/index.js';
-import { generateKeys, generateSeedKeys, nodeIdOf, type StoredKeys, signWith } from '../keys/index.js';
+import { hasStoredDisk, removeStoredDisk } from '../disk/index.js';
+import {
+  deriveNodeId,
+  generateKeys,
+  generateKeysWithRawSeed,
+  type StoredKeys,
+  signWithKeys,
+} from '../keys/index.js';
 import { acquireIdentityLock, type IdentityLock } from './identity-lock.js';
-import { nextName } from './names.js';
-import { canStoreKeys, identities } from './store.js';
+import { getNextNumberedName } from './names.js';
+import { canStoreKeys, identityDatabase } from './store.js';
 
 /** A node's id and key pair, not yet associated with any room. */
 export type UnclaimedIdentity = {
@@ -19,18 +25,24 @@ export type UnclaimedIdentity = {
  * An identity that this tab holds exclusively until it calls `release` or closes. `keys` are passed to the
  * node worker, which signs protocol messages.
  */
-export type Identity = UnclaimedIdentity & {
+export type ClaimedIdentity = UnclaimedIdentity & {
   readonly room: string;
-  /** The requested name or, if a live tab of this browser holds it, the first free numbered variant. */
+  /**
+   * The node's display name. If another tab of this browser is using the requested name, a number is
+   * appended, as in "tiger 2".
+   */
   readonly name: string;
-  /** Increases each time a tab claims this node. It is the fencing token for the node's disk. */
+  /**
+   * A counter that increases each time a tab takes over this identity. It is the fencing token for the node's
+   * disk.
+   */
   readonly generation: number;
   /** Releases the identity. The node's disk must be closed first. */
   release(): void;
 };
 
 export type IdentityClaim = {
-  readonly identity: Identity;
+  readonly identity: ClaimedIdentity;
   /**
    * Whether the node existed before. `disk-lost` means that it did but its disk is gone, so a new node was
    * created in its place.
@@ -38,27 +50,27 @@ export type IdentityClaim = {
   readonly origin: 'new' | 'returning' | 'disk-lost';
 };
 
-export type ClaimOptions = {
+export type ClaimIdentityOptions = {
   readonly room: string;
   readonly name: string;
   /**
-   * The identity to use, if the room was already opened under its id. It replaces any identity stored for
-   * this room and name.
+   * A newly created identity to use instead of the one stored for this room and name. It is given when the
+   * room has already been created with this identity as its host.
    */
   readonly fresh?: UnclaimedIdentity;
   /**
-   * Called while waiting for a previous holder that may be dead. Its lock must be released or, over plain
-   * HTTP, its lease must expire.
+   * Called while waiting for an unresponsive tab that holds the identity, until that tab's Web Lock is
+   * released or, where Web Locks are unavailable, its lease expires.
    */
   readonly onWaiting?: (waiting: { readonly name: string; readonly remainingMs: number }) => void;
   /**
-   * Called over plain HTTP if another tab took over the node while this tab was suspended. This tab must then
-   * stop.
+   * Called if another tab took over the node while this tab was suspended, in which case this tab must stop.
+   * This happens only without Web Locks, for example over plain HTTP.
    */
   readonly onSuperseded?: () => void;
 };
 
-/** Maximum number of numbered names to try. No real classroom needs more. */
+/** Maximum number of alternative names ("tiger 2", "tiger 3", …) to try when a name is already in use. */
 const maxNameAttempts = 200;
 
 export class TooManyTabsError extends Error {
@@ -77,18 +89,20 @@ export async function createObserverIdentity(): Promise<UnclaimedIdentity> {
 
 async function newKeys(): Promise<StoredKeys> {
   const keys = await generateKeys();
-  return keys.privateKey instanceof Uint8Array || (await canStoreKeys(keys)) ? keys : generateSeedKeys();
+  return keys.privateKey instanceof Uint8Array || (await canStoreKeys(keys))
+    ? keys
+    : generateKeysWithRawSeed();
 }
 
 /**
- * Claims the identity that this browser stores for the room and name, or creates one if there is none or its
- * disk is gone. If a live tab holds the name, the next number is tried ("tiger 2"). Takes up to 6 s if a
- * holder does not respond because it is frozen or, over plain HTTP, was killed. Throws `TooManyTabsError` or
+ * Takes exclusive use of the identity that this browser stores for the room and name. Creates a new identity
+ * if none is stored or its disk is gone. If another tab is using the name, a number is appended ("tiger 2").
+ * Takes up to 6 s if the tab that holds the identity does not respond. Throws `TooManyTabsError` or
  * `BrowserError`.
  */
-export async function claimIdentity(options: ClaimOptions): Promise<IdentityClaim> {
+export async function claimIdentity(options: ClaimIdentityOptions): Promise<IdentityClaim> {
   let name = options.name;
-  for (let tries = 0; tries < maxNameAttempts; tries += 1, name = nextName(name)) {
+  for (let tries = 0; tries < maxNameAttempts; tries += 1, name = getNextNumberedName(name)) {
     const asked = name;
     const lock = await acquireIdentityLock({
       room: options.room,
@@ -110,19 +124,19 @@ export async function claimIdentity(options: ClaimOptions): Promise<IdentityClai
 async function loadOrCreateIdentity(
   name: string,
   lock: IdentityLock,
-  options: ClaimOptions,
+  options: ClaimIdentityOptions,
 ): Promise<IdentityClaim> {
   const { room, fresh } = options;
-  const stored = await identities.use((database) => database.get('identities', [room, name]));
+  const stored = await identityDatabase.use((database) => database.get('identities', [room, name]));
   if (stored !== undefined && fresh !== undefined && stored.nodeId !== fresh.nodeId)
-    await removeDisk(stored.nodeId);
+    await removeStoredDisk(stored.nodeId);
   const isReturning = stored !== undefined && fresh === undefined && (await mayHaveDisk(stored.nodeId));
   // Fail if the stored key is temporarily unusable, rather than replacing the node with a new one.
-  if (isReturning) await retryOnce(() => signWith(stored, new Uint8Array(1)));
+  if (isReturning) await retryOnce(() => signWithKeys(stored, new Uint8Array(1)));
   const { publicKey, privateKey } = isReturning ? stored : (fresh?.keys ?? (await newKeys()));
   const node = withKeys({ publicKey, privateKey });
   const record = { ...node.keys, room, name, nodeId: node.nodeId, lastUsedMs: Date.now() };
-  await identities.use(async (database) => {
+  await identityDatabase.use(async (database) => {
     const transaction = database.transaction('identities', 'readwrite', { durability: 'strict' });
     await Promise.all([transaction.store.put(record), transaction.done]);
   });
@@ -137,7 +151,7 @@ async function loadOrCreateIdentity(
  * worker reports the disk error.
  */
 function mayHaveDisk(nodeId: NodeId): Promise<boolean> {
-  return retryOnce(() => hasDisk(nodeId)).catch((cause: unknown) => {
+  return retryOnce(() => hasStoredDisk(nodeId)).catch((cause: unknown) => {
     console.warn('The node’s disk could not be checked:', cause);
     return true;
   });
@@ -145,5 +159,5 @@ function mayHaveDisk(nodeId: NodeId): Promise<boolean> {
 
 function withKeys(keys: StoredKeys): UnclaimedIdentity {
   const { publicKey } = keys;
-  return { nodeId: nodeIdOf(publicKey), publicKey, sign: (bytes) => signWith(keys, bytes), keys };
+  return { nodeId: deriveNodeId(publicKey), publicKey, sign: (bytes) => signWithKeys(keys, bytes), keys };
 }

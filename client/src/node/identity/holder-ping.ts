@@ -17,7 +17,10 @@ function openChannel(): BroadcastChannel | null {
   }
 }
 
-/** Replies to pings for `key` until the returned function is called. */
+/**
+ * Replies to other tabs' pings for the lock `key`, to show that this tab holds it and is alive. Returns a
+ * function that stops replying.
+ */
 export function respondToPings(key: string): () => void {
   const channel = openChannel();
   if (channel === null) return () => undefined;
@@ -29,9 +32,10 @@ export function respondToPings(key: string): () => void {
 }
 
 /**
- * Sends one ping and calls `onHeld` if a live holder of `key` replies. Returns a function that stops waiting.
+ * Pings the tab that holds the lock `key`, and calls `onHeld` if it replies. Returns a function that stops
+ * waiting.
  */
-export function pingHolder(key: string, onHeld: () => void): () => void {
+export function pingLockHolder(key: string, onHeld: () => void): () => void {
   const channel = openChannel();
   if (channel === null) return () => undefined;
   const question = crypto.getRandomValues(new Uint32Array(4)).join();
@@ -42,8 +46,8 @@ export function pingHolder(key: string, onHeld: () => void): () => void {
   return () => channel.close();
 }
 
-/** Resolves to true if a live holder of `key` replies within `timeoutMs`. */
-export function isHolderAlive(key: string, timeoutMs: number): Promise<boolean> {
+/** Resolves to true if the tab that holds the lock `key` replies to a ping within `timeoutMs`. */
+export function isLockHolderAlive(key: string, timeoutMs: number): Promise<boolean> {
   return new Promise((resolve) => {
     const end = (answered: boolean): void => {
       clearTimeout(timer);
@@ -51,6 +55,6 @@ export function isHolderAlive(key: string, timeoutMs: number): Promise<boolean> 
       resolve(answered);
     };
     const timer = setTimeout(() => end(false), timeoutMs);
-    const stop = pingHolder(key, () => end(true));
+    const stop = pingLockHolder(key, () => end(true));
   });
 }

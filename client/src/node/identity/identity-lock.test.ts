@@ -15,7 +15,7 @@ beforeEach(() => {
   };
 });
 
-/** Stubs a lock manager that takes `delayMs` to process each request for the name. */
+/** Stubs the Web Locks API so that each request for the identity lock takes `delayMs` to process. */
 function stubLocks(delayMs: number, { isFree }: { readonly isFree: boolean }): void {
   const delay = () => new Promise((resolve) => setTimeout(resolve, delayMs));
   const request = async (name: string, _options: unknown, granted: () => Promise<void>) => {
@@ -33,7 +33,7 @@ test('a reloaded tab keeps its name when a slow browser takes long to grant the 
   expect(await hold).toMatchObject({ generation: 2 });
 });
 
-test('the name counts as taken while a frozen tab holds its lock', async () => {
+test('a display name cannot be acquired while a frozen tab holds its lock', async () => {
   stubLocks(1, { isFree: false });
   const hold = acquireIdentityLock({ room: 'room', name: 'kim' });
   await vi.advanceTimersByTimeAsync(60_000);

@@ -1,10 +1,10 @@
 import { retryOnce, withTimeout } from '../../browser/index.js';
-import { pingHolder, respondToPings } from './holder-ping.js';
-import { LeaseLock, nextGeneration } from './lease.js';
+import { pingLockHolder, respondToPings } from './holder-ping.js';
+import { incrementLeaseGeneration, LeaseLock } from './lease.js';
 
 /** An exclusive lock that makes this the only tab in the browser acting as the node for a room and name. */
 export type IdentityLock = {
-  /** A number higher than that of every earlier holder. */
+  /** The fencing token: a number higher than that of every tab that held this lock before. */
   readonly generation: number;
   /** Releases the lock immediately. Further calls do nothing. */
   release(): void;
@@ -33,7 +33,7 @@ export async function acquireIdentityLock(options: IdentityLockOptions): Promise
   if (!(await hasLocks())) return LeaseLock.acquire(key, options);
   const unlock = await lock(key, options);
   if (unlock === null) return null;
-  const generation = await nextGeneration(room, name);
+  const generation = await incrementLeaseGeneration(room, name);
   const stopAnswering = respondToPings(key);
   const release = (): void => {
     stopAnswering();
@@ -92,7 +92,7 @@ function lock(key: string, { onWaiting }: IdentityLockOptions): Promise<(() => v
       if (abort.signal.aborted) return Promise.resolve();
       return new Promise((release) => resolve(release));
     };
-    const stopAsking = pingHolder(key, giveUp);
+    const stopAsking = pingLockHolder(key, giveUp);
     // The browser processes lock requests in order, so a free lock is granted before this query returns, however slow the device is.
     const timer = setTimeout(() => navigator.locks.query().then(giveUp, giveUp), lockWaitMs);
     const untilMs = performance.now() + lockWaitMs;

@@ -1,7 +1,7 @@
 import { loadPreference, savePreference } from '../../preferences.js';
-import { isHolderAlive, respondToPings } from './holder-ping.js';
+import { isLockHolderAlive, respondToPings } from './holder-ping.js';
 import type { IdentityLock, IdentityLockOptions } from './identity-lock.js';
-import { identities, type Lease } from './store.js';
+import { type IdentityLease, identityDatabase } from './store.js';
 
 /**
  * The lease duration. A hidden tab's timers still run once a second, so a live holder always renews in time.
@@ -12,16 +12,16 @@ const pingTimeoutMs = 300;
 const pingIntervalMs = 500;
 
 /**
- * Rewrites a name's lease in one transaction. `next` maps the current lease to the generation to write, or to
- * null to leave it unchanged.
+ * Updates the stored lease on a display name in one IndexedDB transaction. `next` receives the current lease
+ * and returns the generation number to write, or null to leave the lease unchanged.
  */
 function writeLease<Generation extends number | null>(
   room: string,
   name: string,
-  next: (lease: Lease | undefined) => Generation,
+  next: (lease: IdentityLease | undefined) => Generation,
   durability: IDBTransactionDurability = 'strict',
 ): Promise<Generation> {
-  return identities.use(async (database) => {
+  return identityDatabase.use(async (database) => {
     const transaction = database.transaction('leases', 'readwrite', { durability });
     const write = async (): Promise<Generation> => {
       const generation = next(await transaction.store.get([room, name]));
@@ -34,10 +34,13 @@ function writeLease<Generation extends number | null>(
   });
 }
 
-const generationAfter = (lease: Lease | undefined): number => (lease?.generation ?? 0) + 1;
+const generationAfter = (lease: IdentityLease | undefined): number => (lease?.generation ?? 0) + 1;
 
-/** Increments and returns the generation of a name whose previous holder is known to be gone. */
-export function nextGeneration(room: string, name: string): Promise<number> {
+/**
+ * Increments and returns the generation number (the fencing token) of the lease on a room and display name.
+ * Call it only when the tab that held the lease is known to be gone.
+ */
+export function incrementLeaseGeneration(room: string, name: string): Promise<number> {
   return writeLease(room, name, generationAfter);
 }
 
@@ -70,13 +73,13 @@ export class LeaseLock implements IdentityLock {
 
   static async acquire(key: string, options: IdentityLockOptions): Promise<LeaseLock | null> {
     const { room, name, onWaiting } = options;
-    let seen: Lease | undefined;
+    let seen: IdentityLease | undefined;
     for (;;) {
-      const lease = await identities.use((database) => database.get('leases', [room, name]));
+      const lease = await identityDatabase.use((database) => database.get('leases', [room, name]));
       if (lease !== undefined && !wasReleased(key, lease.generation)) {
         // If the lease was renewed while waiting, its holder is alive even though it did not reply.
         const isAlive = seen?.generation === lease.generation && seen.renewedAtMs !== lease.renewedAtMs;
-        if (isAlive || (await isHolderAlive(key, pingTimeoutMs))) return null;
+        if (isAlive || (await isLockHolderAlive(key, pingTimeoutMs))) return null;
         seen = lease;
         const remainingMs = lease.renewedAtMs + leaseMs - Date.now();
         // If the clock was set back, do not wait longer than one lease.
@@ -118,8 +121,8 @@ export class LeaseLock implements IdentityLock {
   }
 
   /**
-   * Stops replying to pings. Chromium delivers messages to a frozen page, which must not appear alive while
-   * its timers and workers are stopped.
+   * Handles the page's `freeze` event by no longer replying to other tabs' pings. Chromium still delivers
+   * messages to a frozen page, which must not appear alive while its timers and workers are stopped.
    */
   readonly #onFreeze = (): void => {
     clearInterval(this.#timer);
@@ -155,7 +158,7 @@ export class LeaseLock implements IdentityLock {
       this.#options.onSuperseded?.();
     };
     // A missing lease means that site data was cleared, so no other tab holds it.
-    const renewed = (lease: Lease | undefined) =>
+    const renewed = (lease: IdentityLease | undefined) =>
       (lease?.generation ?? this.generation) === this.generation ? this.generation : null;
     writeLease(room, name, renewed, 'default').then(
       (stored) => (stored === null ? stop() : undefined),

@@ -12,8 +12,11 @@ export type IdentityRecord = StoredKeys & {
   readonly lastUsedMs: number;
 };
 
-/** The lease on a name in a room. Its generation increases with each new holder and never decreases. */
-export type Lease = {
+/**
+ * A tab's time-limited lock on a display name in a room. `generation` increases each time another tab takes
+ * the lock.
+ */
+export type IdentityLease = {
   readonly room: string;
   readonly name: string;
   readonly generation: number;
@@ -23,11 +26,11 @@ export type Lease = {
 
 interface Schema extends DBSchema {
   identities: { key: [string, string]; value: IdentityRecord };
-  leases: { key: [string, string]; value: Lease };
+  leases: { key: [string, string]; value: IdentityLease };
 }
 
 /** The IndexedDB database that stores this browser's identities and leases. */
-export const identities = new Database<Schema>('quorate', (database) => {
+export const identityDatabase = new Database<Schema>('quorate', (database) => {
   database.createObjectStore('identities', { keyPath: ['room', 'name'] });
   database.createObjectStore('leases', { keyPath: ['room', 'name'] });
 });
@@ -37,7 +40,7 @@ export const identities = new Database<Schema>('quorate', (database) => {
  * test write is rolled back.
  */
 export function canStoreKeys(keys: StoredKeys): Promise<boolean> {
-  return identities.use(async (database) => {
+  return identityDatabase.use(async (database) => {
     const transaction = database.transaction('identities', 'readwrite');
     const undone = transaction.done.catch(() => undefined);
     try {

@@ -1,11 +1,11 @@
-import { removeDisk } from '../disk/index.js';
+import { removeStoredDisk } from '../disk/index.js';
 import type { StoredKeys } from '../keys/index.js';
 import { acquireIdentityLock, queryHeldIdentities } from './identity-lock.js';
-import { type IdentityRecord, identities } from './store.js';
+import { type IdentityRecord, identityDatabase } from './store.js';
 
 /**
- * An identity that this browser can rejoin a room with. `held` is true if a tab is using it now, as far as
- * that is known without pinging.
+ * A stored node identity with which this browser can rejoin a room. `held` is true if a tab is known to be
+ * using it now.
  */
 export type StoredIdentity = Omit<IdentityRecord, keyof StoredKeys> & { readonly held: boolean };
 
@@ -17,7 +17,7 @@ export class IdentityInUseError extends Error {
 /** Returns the identities stored in this browser, most recently used first. */
 export async function listStoredIdentities(): Promise<readonly StoredIdentity[]> {
   const [records, isHeld] = await Promise.all([
-    identities.use((database) => database.getAll('identities')),
+    identityDatabase.use((database) => database.getAll('identities')),
     queryHeldIdentities(),
   ]);
   return records
@@ -40,13 +40,13 @@ export async function forgetIdentity(room: string, name: string): Promise<void> 
   if (lock === null)
     throw new IdentityInUseError(`a tab of this browser is ${name} in ${room}: close it first`);
   try {
-    const stored = await identities.use((database) => database.get('identities', [room, name]));
+    const stored = await identityDatabase.use((database) => database.get('identities', [room, name]));
     // A disk that cannot be read or removed must not keep its name in use. No other node will open it.
     if (stored !== undefined)
-      await removeDisk(stored.nodeId).catch((cause: unknown) =>
+      await removeStoredDisk(stored.nodeId).catch((cause: unknown) =>
         console.warn('The disk was not removed:', cause),
       );
-    await identities.use(async (database) => {
+    await identityDatabase.use(async (database) => {
       const transaction = database.transaction(['identities', 'leases'], 'readwrite');
       await Promise.all([
         transaction.objectStore('identities').delete([room, name]),

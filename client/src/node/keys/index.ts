@@ -1,2 +1,8 @@
-export { base32, nodeIdOf } from '@quorate/shared/wire';
-export { generateKeys, generateSeedKeys, type StoredKeys, signWith, verify } from './keys.js';
+export { deriveNodeId, encodeBase32 } from '@quorate/shared/wire';
+export {
+  generateKeys,
+  generateKeysWithRawSeed,
+  type StoredKeys,
+  signWithKeys,
+  verifySignature,
+} from './keys.js';

@@ -2,8 +2,8 @@ import * as ed25519 from '@noble/ed25519';
 import { sha512 } from '@noble/hashes/sha2.js';
 import { evictOldest } from '@quorate/shared/core';
 import { withTimeout } from '../../browser/index.js';
-import { runYielding } from './run-yielding.js';
-import { isUnsafePoint, verifyStrictly } from './strict.js';
+import { queueCpuHeavyTask } from './run-yielding.js';
+import { isUnsafeCurvePoint, verifySignatureStrictly } from './strict.js';
 
 ed25519.hashes.sha512 = sha512;
 
@@ -16,9 +16,11 @@ export type StoredKeys = {
   readonly privateKey: CryptoKey | Uint8Array<ArrayBuffer>;
 };
 
-/** Generates an Ed25519 key pair, using WebCrypto if it supports the curve and noble otherwise. */
+/**
+ * Generates an Ed25519 key pair, using WebCrypto if it supports the curve and the noble library otherwise.
+ */
 export async function generateKeys(): Promise<StoredKeys> {
-  if (!(await hasWebCryptoEd25519())) return generateSeedKeys();
+  if (!(await hasWebCryptoEd25519())) return generateKeysWithRawSeed();
   const pair = await crypto.subtle.generateKey('Ed25519', false, ['sign', 'verify']);
   if (!('privateKey' in pair)) throw new TypeError('expected an Ed25519 key pair');
   const publicKey = new Uint8Array(await crypto.subtle.exportKey('raw', pair.publicKey));
@@ -26,16 +28,16 @@ export async function generateKeys(): Promise<StoredKeys> {
 }
 
 /**
- * Generates an Ed25519 key pair with noble. Its seed can be stored even in browsers that cannot store a
- * `CryptoKey`.
+ * Generates an Ed25519 key pair with the noble library. The private key is a raw seed, which can be stored
+ * even in browsers that cannot store a `CryptoKey`.
  */
-export function generateSeedKeys(): StoredKeys {
+export function generateKeysWithRawSeed(): StoredKeys {
   const privateKey = crypto.getRandomValues(new Uint8Array(32));
   return { privateKey, publicKey: ed25519.getPublicKey(privateKey).slice() };
 }
 
-export async function signWith({ privateKey }: StoredKeys, bytes: Uint8Array): Promise<Uint8Array> {
-  if (privateKey instanceof Uint8Array) return runYielding(() => ed25519.sign(bytes, privateKey));
+export async function signWithKeys({ privateKey }: StoredKeys, bytes: Uint8Array): Promise<Uint8Array> {
+  if (privateKey instanceof Uint8Array) return queueCpuHeavyTask(() => ed25519.sign(bytes, privateKey));
   return new Uint8Array(await crypto.subtle.sign('Ed25519', privateKey, bytes.slice()));
 }
 
@@ -43,15 +45,16 @@ export async function signWith({ privateKey }: StoredKeys, bytes: Uint8Array): P
  * Resolves to whether `signature` is a valid signature of `bytes` under `publicKey`. The result is the same
  * with and without WebCrypto. Never throws; a malformed key or signature gives false.
  */
-export async function verify(
+export async function verifySignature(
   publicKey: Uint8Array,
   bytes: Uint8Array,
   signature: Uint8Array,
 ): Promise<boolean> {
   if (publicKey.length !== 32 || signature.length !== 64) return false;
   // This runs on the caller's thread, which may also be running the protocol.
-  if (!(await hasWebCryptoEd25519())) return runYielding(() => verifyStrictly(publicKey, bytes, signature));
-  if (isUnsafePoint(publicKey) || isUnsafePoint(signature)) return false;
+  if (!(await hasWebCryptoEd25519()))
+    return queueCpuHeavyTask(() => verifySignatureStrictly(publicKey, bytes, signature));
+  if (isUnsafeCurvePoint(publicKey) || isUnsafeCurvePoint(signature)) return false;
   const key = await importedKey(publicKey);
   return key !== null && crypto.subtle.verify('Ed25519', key, signature.slice(), bytes.slice());
 }

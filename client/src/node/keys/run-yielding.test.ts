@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { runYielding } from './run-yielding.js';
+import { queueCpuHeavyTask } from './run-yielding.js';
 
-test('handles an incoming message between two queued tasks', async () => {
+test('the task queue yields to the event loop, so that an incoming message is handled between two tasks', async () => {
   const order: string[] = [];
   const { port1, port2 } = new MessageChannel();
   const received = new Promise<void>((resolve) => {
@@ -11,7 +11,7 @@ test('handles an incoming message between two queued tasks', async () => {
     };
   });
   const pieces = ['first', 'second', 'third'].map((name) =>
-    runYielding(() => {
+    queueCpuHeavyTask(() => {
       order.push(name);
       if (name === 'first') port2.postMessage(null);
     }),
@@ -22,11 +22,11 @@ test('handles an incoming message between two queued tasks', async () => {
   expect(order.indexOf('message')).toBeLessThan(order.indexOf('third'));
 });
 
-test("rejects with a failed task's error and still runs the next task", async () => {
-  const failed = runYielding(() => {
+test('a task that throws rejects its own promise and does not stop the next task', async () => {
+  const failed = queueCpuHeavyTask(() => {
     throw new Error('no');
   });
-  const next = runYielding(() => 'yes');
+  const next = queueCpuHeavyTask(() => 'yes');
   await expect(failed).rejects.toThrow('no');
   expect(await next).toBe('yes');
 });

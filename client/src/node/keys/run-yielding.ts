@@ -4,7 +4,7 @@ let last: Promise<unknown> = Promise.resolve();
  * Queues a CPU-heavy task. Tasks run one at a time and yield to the event loop in between, so a backlog does
  * not delay messages and timers.
  */
-export function runYielding<T>(work: () => T): Promise<T> {
+export function queueCpuHeavyTask<T>(work: () => T): Promise<T> {
   const done = last.then(nextTurn).then(work);
   last = done.catch(() => undefined);
   return done;

@@ -1,8 +1,8 @@
 import * as ed25519 from '@noble/ed25519';
 import { sha512 } from '@noble/hashes/sha2.js';
 import { expect, test } from 'vitest';
-import { verify } from './keys.js';
-import { isUnsafePoint, verifyStrictly } from './strict.js';
+import { verifySignature } from './keys.js';
+import { isUnsafeCurvePoint, verifySignatureStrictly } from './strict.js';
 
 const { Point, etc } = ed25519;
 const order = Point.CURVE().n;
@@ -26,16 +26,16 @@ function signed(extra = Point.ZERO, extraKey = Point.ZERO, r = 12_345n, a = 6_78
   return { key, signature: etc.concatBytes(point, bytesOf(s)), s, point };
 }
 
-test('flags the eight small-order points and non-canonical encodings as unsafe, but not other points', () => {
+test('the eight small-order Ed25519 points and non-canonical encodings are flagged as unsafe, and other points are not', () => {
   const multiples = Array.from({ length: 8 }, (_, i) => torsion.multiply(BigInt(i + 1), false));
   expect(new Set(multiples.map((point) => point.toHex())).size).toBe(8);
-  expect(multiples.every((point) => point.isSmallOrder() && isUnsafePoint(point.toBytes()))).toBe(true);
-  expect(isUnsafePoint(Point.BASE.toBytes())).toBe(false);
-  expect(isUnsafePoint(bytesOf(2n ** 255n - 19n + 3n))).toBe(true);
-  expect(isUnsafePoint(bytesOf(2n ** 255n - 19n - 2n))).toBe(false);
+  expect(multiples.every((point) => point.isSmallOrder() && isUnsafeCurvePoint(point.toBytes()))).toBe(true);
+  expect(isUnsafeCurvePoint(Point.BASE.toBytes())).toBe(false);
+  expect(isUnsafeCurvePoint(bytesOf(2n ** 255n - 19n + 3n))).toBe(true);
+  expect(isUnsafeCurvePoint(bytesOf(2n ** 255n - 19n - 2n))).toBe(false);
 });
 
-test('gives the same result with noble and WebCrypto for signatures crafted to make them disagree', async () => {
+test('the noble library and WebCrypto agree on signatures that were crafted to make Ed25519 verifiers disagree', async () => {
   const valid = signed();
   const offByTorsion = signed(torsion);
   const cases = {
@@ -48,7 +48,10 @@ test('gives the same result with noble and WebCrypto for signatures crafted to m
   expect(ed25519.verify(offByTorsion.signature, message, offByTorsion.key, { zip215: false })).toBe(true);
   const verdicts: { [name: string]: readonly boolean[] } = {};
   for (const [name, { key, signature }] of Object.entries(cases))
-    verdicts[name] = [await verify(key, message, signature), verifyStrictly(key, message, signature)];
+    verdicts[name] = [
+      await verifySignature(key, message, signature),
+      verifySignatureStrictly(key, message, signature),
+    ];
   expect(verdicts).toEqual({
     valid: [true, true],
     offByTorsion: [false, false],
@@ -57,30 +60,30 @@ test('gives the same result with noble and WebCrypto for signatures crafted to m
   });
 });
 
-test('gives the same result with noble and WebCrypto for a mixed-order key whose signatures are only sometimes valid', async () => {
+test('the noble library and WebCrypto agree on signatures from a public key that has a small-order component', async () => {
   const verdicts: boolean[] = [];
   for (let r = 1n; r <= 32n; r += 1n) {
     const { key, signature } = signed(Point.ZERO, torsion, r);
-    const isValid = await verify(key, message, signature);
-    expect(verifyStrictly(key, message, signature)).toBe(isValid);
+    const isValid = await verifySignature(key, message, signature);
+    expect(verifySignatureStrictly(key, message, signature)).toBe(isValid);
     verdicts.push(isValid);
   }
   expect(new Set(verdicts)).toEqual(new Set([true, false]));
 });
 
-test('accepts ordinary signatures and rejects corrupted ones with both implementations', async () => {
+test('the noble library and WebCrypto both accept ordinary signatures and reject corrupted ones', async () => {
   for (let i = 0; i < 20; i += 1) {
     const seed = crypto.getRandomValues(new Uint8Array(32));
     const key = ed25519.getPublicKey(seed);
     const signature = ed25519.sign(message, seed);
-    expect([await verify(key, message, signature), verifyStrictly(key, message, signature)]).toEqual([
-      true,
-      true,
-    ]);
+    expect([
+      await verifySignature(key, message, signature),
+      verifySignatureStrictly(key, message, signature),
+    ]).toEqual([true, true]);
     signature[i] = (signature[i] ?? 0) ^ 1;
-    expect([await verify(key, message, signature), verifyStrictly(key, message, signature)]).toEqual([
-      false,
-      false,
-    ]);
+    expect([
+      await verifySignature(key, message, signature),
+      verifySignatureStrictly(key, message, signature),
+    ]).toEqual([false, false]);
   }
 });

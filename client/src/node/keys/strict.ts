@@ -19,7 +19,7 @@ const smallOrder = [
  * Returns true if 32 bytes encode a point that browsers may treat differently, and that must therefore be
  * rejected. Such a point has small order or a non-canonical encoding (RFC 8032 requires y < 2^255 - 19).
  */
-export function isUnsafePoint(point: Uint8Array): boolean {
+export function isUnsafeCurvePoint(point: Uint8Array): boolean {
   const y = point.slice(0, 32);
   y[31] = (y[31] ?? 0) & 0x7f;
   const isNonCanonical =
@@ -32,10 +32,14 @@ export function isUnsafePoint(point: Uint8Array): boolean {
  * [k]A exactly. noble's own `verify` also accepts an R that differs by a small-order point. A Byzantine node
  * could exploit that to make a signature that only some tabs accept, which would stall the cluster.
  */
-export function verifyStrictly(publicKey: Uint8Array, bytes: Uint8Array, signature: Uint8Array): boolean {
+export function verifySignatureStrictly(
+  publicKey: Uint8Array,
+  bytes: Uint8Array,
+  signature: Uint8Array,
+): boolean {
   const r = signature.subarray(0, 32);
   const s = decodeScalar(signature.subarray(32));
-  if (s >= order || isUnsafePoint(publicKey) || isUnsafePoint(r)) return false;
+  if (s >= order || isUnsafeCurvePoint(publicKey) || isUnsafeCurvePoint(r)) return false;
   const key = decodePoint(publicKey);
   if (key === null) return false;
   const k = etc.mod(decodeScalar(sha512(etc.concatBytes(r, publicKey, bytes))), order);

@@ -1,8 +1,10 @@
 import type { Scheduler } from '../../mesh/index.js';
-import type { ChannelPort } from '../worker/worker-channels.js';
+import type { DataChannelLike } from '../worker/worker-channels.js';
 
-/** One end of a data channel in virtual time. Messages that arrive before it is open are lost, as in browsers. */
-export class VirtualChannel extends EventTarget implements ChannelPort {
+/**
+ * One end of a data channel in virtual time. Messages that arrive before it is open are lost, as in browsers.
+ */
+export class VirtualChannel extends EventTarget implements DataChannelLike {
   binaryType = '';
   bufferedAmountLowThreshold = 0;
   bufferedAmount = 0;

@@ -1,15 +1,15 @@
-import { nodeIdOf } from '@quorate/shared/wire';
+import { deriveNodeId } from '@quorate/shared/wire';
 import { expect, test } from 'vitest';
 import { VirtualClock } from '../../mesh/virtual-network.js';
-import { virtualKeys, virtualSignatures, virtualWorkerClock } from '../virtual-ports.js';
+import { createFakeKeyPair, createFakeSignatureScheme, createVirtualWorkerClock } from '../virtual-ports.js';
 import { NodeCrypto } from './crypto.js';
 
-test("verifies a signature only while the signer's key is known and ignores a key that does not match the id", () => {
+test("a signature verifies only while the public key from which the signer's node id is derived is registered", () => {
   const time = new VirtualClock();
-  const ports = { clock: virtualWorkerClock(time), signatures: virtualSignatures(time) };
-  const [theirs, ours] = [virtualKeys('theirs'), virtualKeys('ours')];
+  const ports = { clock: createVirtualWorkerClock(time), signatures: createFakeSignatureScheme(time) };
+  const [theirs, ours] = [createFakeKeyPair('theirs'), createFakeKeyPair('ours')];
   const [signer, checker] = [new NodeCrypto(theirs, ports), new NodeCrypto(ours, ports)];
-  const [name, bytes] = [nodeIdOf(theirs.publicKey), Uint8Array.of(1, 2, 3)];
+  const [name, bytes] = [deriveNodeId(theirs.publicKey), Uint8Array.of(1, 2, 3)];
   const answers: (Uint8Array | boolean)[] = [];
   const next = (): Uint8Array | boolean | undefined => {
     expect(answers).toEqual([]);

@@ -1,8 +1,8 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { Crypto } from '@quorate/shared/runtime';
-import { nodeIdOf } from '@quorate/shared/wire';
+import { deriveNodeId } from '@quorate/shared/wire';
 import type { StoredKeys } from '../keys/index.js';
-import type { NodeWorkerPorts } from './ports.js';
+import type { NodeWorkerEnvironment } from './ports.js';
 
 /**
  * Signs with this node's key, and verifies other nodes' signatures with the public keys that their ids are
@@ -10,14 +10,14 @@ import type { NodeWorkerPorts } from './ports.js';
  */
 export class NodeCrypto implements Crypto {
   readonly #keys: StoredKeys;
-  readonly #ports: Pick<NodeWorkerPorts, 'clock' | 'signatures'>;
+  readonly #ports: Pick<NodeWorkerEnvironment, 'clock' | 'signatures'>;
   readonly #publicKeys = new Map<NodeId, Uint8Array>();
 
-  constructor(keys: StoredKeys, ports: Pick<NodeWorkerPorts, 'clock' | 'signatures'>) {
+  constructor(keys: StoredKeys, ports: Pick<NodeWorkerEnvironment, 'clock' | 'signatures'>) {
     this.#keys = keys;
     this.#ports = ports;
     // Other nodes forward statements that this node has signed, so it must be able to verify its own.
-    this.addKey(nodeIdOf(keys.publicKey), keys.publicKey);
+    this.addKey(deriveNodeId(keys.publicKey), keys.publicKey);
   }
 
   /**
@@ -25,7 +25,7 @@ export class NodeCrypto implements Crypto {
    * id is derived from it. The page limits the number of keys, since it knows which are needed.
    */
   addKey(node: NodeId, publicKey: Uint8Array): void {
-    if (nodeIdOf(publicKey) === node) this.#publicKeys.set(node, publicKey);
+    if (deriveNodeId(publicKey) === node) this.#publicKeys.set(node, publicKey);
   }
 
   removeKey(node: NodeId): void {

@@ -1,7 +1,10 @@
 import { evictOldest, type RunId } from '@quorate/shared/core';
 import type { Disk } from '@quorate/shared/runtime';
 
-/** The disk area for this list. It cannot collide with a run's areas, whose names contain a slash. */
+/**
+ * The name of the disk area (a storage namespace) that holds the list of ended runs. It cannot collide with a
+ * run's areas, whose names contain a slash.
+ */
 const area = 'ended';
 const key = 'runs';
 /** Maximum number of ended runs to remember. A room does not have more than this in a day. */

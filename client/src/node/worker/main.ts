@@ -1,6 +1,6 @@
 import { encodeEvents } from '@quorate/shared/wire';
 import { openDisk } from '../disk/index.js';
-import { signWith, verify } from '../keys/index.js';
+import { signWithKeys, verifySignature } from '../keys/index.js';
 import type { ToWorkerMessage } from './messages.js';
 import { NodeWorker } from './node-worker.js';
 
@@ -10,7 +10,10 @@ const scope = globalThis as unknown as DedicatedWorkerGlobalScope;
 // When a chunk fails to load, Vite dispatches an event on `window` before it throws the error.
 Object.assign(scope, { window: scope });
 
-/** The page holds the node's identity, so any worker that still has the files is exiting. That can take long on a busy device. */
+/**
+ * How long to wait for a previous worker to release the node's disk files. This page holds the node's
+ * identity lock, so that worker must be exiting, but that can take long on a busy device.
+ */
 const heldTimeoutMs = 30_000;
 
 const registry = () => import('./registry.js');
@@ -36,8 +39,9 @@ const worker = new NodeWorker({
   wallMs: () => performance.timeOrigin + performance.now(),
   encodeEvents,
   signatures: {
-    sign: (keys, bytes, done) => toCallback(signWith(keys, bytes), done),
-    verify: (publicKey, bytes, signature, done) => toCallback(verify(publicKey, bytes, signature), done),
+    sign: (keys, bytes, done) => toCallback(signWithKeys(keys, bytes), done),
+    verify: (publicKey, bytes, signature, done) =>
+      toCallback(verifySignature(publicKey, bytes, signature), done),
   },
 });
 

@@ -1,20 +1,20 @@
-import type { ClientNotification, ControlAction, InstanceName, NodeId, RunId } from '@quorate/shared/core';
-import type { ByzantineSpec, FaultEntry } from '@quorate/shared/faults';
+import type { AdminAction, ClientNotification, InstanceName, NodeId, RunId } from '@quorate/shared/core';
+import type { ByzantineSpec, FaultWithId } from '@quorate/shared/faults';
 import type {
+  FramePriority,
   InputRecording,
   ManualStep,
+  ManualStepError,
   Membership,
   PauseCondition,
-  Priority,
   RequestResult,
-  StepError,
 } from '@quorate/shared/runtime';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { WireErrorCode } from '@quorate/shared/wire';
 import type { DiskFence } from '../disk/index.js';
 import type { StoredKeys } from '../keys/index.js';
 import type { TraceChunk } from './trace-writer.js';
-import type { ChannelPort } from './worker-channels.js';
+import type { DataChannelLike } from './worker-channels.js';
 
 /**
  * The configuration of a run as sent to the node worker. The protocol is given by name, because functions
@@ -26,10 +26,10 @@ export type RunConfig = {
   readonly voters: readonly NodeId[];
   readonly options: unknown;
   readonly instances: readonly InstanceName[];
-  readonly faults: readonly FaultEntry[];
+  readonly faults: readonly FaultWithId[];
   /**
-   * For an unsafe recovery, the earlier run whose data on this node seeds the new run. Null for a run that
-   * starts empty.
+   * The id of an earlier run that lost its quorum, whose data on this node becomes the new run's initial
+   * state. Null for a run that starts empty.
    */
   readonly recoverFrom: RunId | null;
 };
@@ -55,7 +55,7 @@ export type ToWorkerMessage =
   | { readonly type: 'stop' | 'end'; readonly run: RunId }
   /** Adds protocol instances to this node's part in a run. */
   | { readonly type: 'extend'; readonly run: RunId; readonly instances: readonly InstanceName[] }
-  | { readonly type: 'faults'; readonly run: RunId; readonly faults: readonly FaultEntry[] }
+  | { readonly type: 'faults'; readonly run: RunId; readonly faults: readonly FaultWithId[] }
   /**
    * Sets this node's Byzantine behaviour in a run, which may not have started yet. Null makes the node
    * correct.
@@ -67,9 +67,12 @@ export type ToWorkerMessage =
    * arrives, none may.
    */
   | { readonly type: 'administrators'; readonly nodes: readonly NodeId[] | null }
-  /** Who takes part in a run, which may not have started yet. Replaces the membership of any earlier run. */
+  /**
+   * Sets which nodes take part in a run, which may not have started yet. Replaces the membership of any
+   * earlier run.
+   */
   | { readonly type: 'membership'; readonly run: RunId; readonly membership: Membership }
-  /** Makes the node pause itself at this milestone. Null cancels that. */
+  /** Makes the node pause itself when the protocol event `until` occurs. Null cancels the request. */
   | { readonly type: 'pauseAt'; readonly run: RunId; readonly until: PauseCondition | null }
   | { readonly type: 'step'; readonly id: number; readonly run: RunId; readonly step: ManualStep }
   | { readonly type: 'peer'; readonly peer: NodeId; readonly up: boolean }
@@ -81,12 +84,12 @@ export type ToWorkerMessage =
    * Hands over a data channel for frames to that peer's worker. Null switches back to sending through the
    * page.
    */
-  | { readonly type: 'channel'; readonly peer: NodeId; readonly channel: ChannelPort | null }
+  | { readonly type: 'channel'; readonly peer: NodeId; readonly channel: DataChannelLike | null }
   | { readonly type: 'frame'; readonly from: NodeId; readonly frame: Uint8Array; readonly isBulk: boolean }
   | { readonly type: 'requests'; readonly requests: readonly WorkerRequest[] }
-  | { readonly type: 'control'; readonly id: number; readonly run: RunId; readonly action: ControlAction }
+  | { readonly type: 'control'; readonly id: number; readonly run: RunId; readonly action: AdminAction }
   | { readonly type: 'keyframe' }
-  /** Sets whether the trace has a live reader. */
+  /** Sets whether any tab is displaying this node's trace. If none is, the worker sends it less often. */
   | { readonly type: 'traceLive'; readonly isLive: boolean }
   | {
       readonly type: 'inputs';
@@ -109,7 +112,11 @@ export type WorkerRequest = {
 export type WorkerResponse = { readonly id: number; readonly answer: RequestResult };
 
 /** An outgoing frame addressed to another node. */
-export type OutgoingFrame = { readonly to: NodeId; readonly priority: Priority; readonly frame: Uint8Array };
+export type OutgoingFrame = {
+  readonly to: NodeId;
+  readonly priority: FramePriority;
+  readonly frame: Uint8Array;
+};
 
 /** Why a worker stopped by itself. */
 export type NodeFailure = {
@@ -130,17 +137,26 @@ export type FromWorkerMessage =
       readonly wanted: boolean;
     }
   | { readonly type: 'answers'; readonly answers: readonly WorkerResponse[] }
-  /** A watch or session notice. It is sent before any reply that reflects the same change. */
+  /**
+   * Notifies the page that a watch on the store has fired or that the client's session has changed. It is
+   * sent before any reply that reflects the same change.
+   */
   | { readonly type: 'notice'; readonly run: RunId; readonly notice: ClientNotification }
   /** The result of a `step`. `error` is null on success. */
-  | { readonly type: 'stepped'; readonly id: number; readonly error: StepError | null }
-  /** Reports that the node has paused at the requested milestone. */
+  | { readonly type: 'stepped'; readonly id: number; readonly error: ManualStepError | null }
+  /** Reports that the node has paused itself at the protocol event that a `pauseAt` message requested. */
   | { readonly type: 'reached'; readonly run: RunId }
-  /** The reply to `inputs`. `recording` is null if the instance does not run on this node. */
+  /**
+   * The reply to an `inputs` message, with a protocol instance's recorded input events. `recording` is null
+   * if the instance does not run on this node.
+   */
   | { readonly type: 'inputs'; readonly id: number; readonly recording: InputRecording | null }
   | {
       readonly type: 'summary';
-      /** The node's latest state event, or evidence of equivocation. */
+      /**
+       * The trace events to send to all tabs: the node's latest state, or evidence that a node has
+       * equivocated.
+       */
       readonly events: readonly TraceEvent[];
       /** The number of messages that each fault has affected at this node, by fault id. */
       readonly faultCounts: { readonly [fault: string]: number };

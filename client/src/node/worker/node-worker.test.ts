@@ -1,11 +1,11 @@
-import { instancesAt } from '@quorate/shared/core';
+import { getInstanceNamesForNode } from '@quorate/shared/core';
 import { DiskError } from '@quorate/shared/runtime';
-import { encodeEvents, encodeValue, nodeIdOf } from '@quorate/shared/wire';
+import { deriveNodeId, encodeEvents, encodeValue } from '@quorate/shared/wire';
 import { expect, test } from 'vitest';
 import { VirtualClock } from '../../mesh/virtual-network.js';
 import { createChannelPair } from '../testing/virtual-channel.js';
 import { VirtualDisks } from '../virtual-disks.js';
-import { virtualKeys, virtualSignatures, virtualWorkerClock } from '../virtual-ports.js';
+import { createFakeKeyPair, createFakeSignatureScheme, createVirtualWorkerClock } from '../virtual-ports.js';
 import { NodeWorker } from './node-worker.js';
 import * as registry from './registry.js';
 
@@ -17,8 +17,8 @@ function startPair({ hasChannel }: { readonly hasChannel: boolean }) {
   const disks = new VirtualDisks();
   const workers = new Map<string, NodeWorker>();
   const create = (name: string, loadMs: number) => {
-    const keys = virtualKeys(name);
-    const self = nodeIdOf(keys.publicKey);
+    const keys = createFakeKeyPair(name);
+    const self = deriveNodeId(keys.publicKey);
     const delivered: string[] = [];
     const worker = new NodeWorker({
       post: (message) => {
@@ -33,9 +33,9 @@ function startPair({ hasChannel }: { readonly hasChannel: boolean }) {
         clock.after(1, () => done(opened));
       },
       loadRegistry: (done) => clock.after(loadMs, () => done(registry)),
-      clock: virtualWorkerClock(clock),
+      clock: createVirtualWorkerClock(clock),
       wallMs: () => clock.now(),
-      signatures: virtualSignatures(clock),
+      signatures: createFakeSignatureScheme(clock),
       encodeEvents: (events) => {
         for (const event of events)
           if (event.type === 'delivery' && event.origin !== self) delivered.push(event.preview);
@@ -63,13 +63,13 @@ function startPair({ hasChannel }: { readonly hasChannel: boolean }) {
     if (hasChannel) worker.receive({ type: 'channel', peer, channel });
     channel.open();
     const run = { run: 'run1', protocol: protocol.name, voters: [slow.self, fast.self], options: {} };
-    const instances = instancesAt(protocol, true);
+    const instances = getInstanceNamesForNode(protocol, true);
     worker.receive({ type: 'run', run: { ...run, instances, faults: [], recoverFrom: null } });
   }
   return { clock, slow, fast };
 }
 
-test('a worker completes the channel handover while it loads the protocols', () => {
+test('a worker switches to a direct data channel even while it is still loading the protocol code', () => {
   const { clock, slow, fast } = startPair({ hasChannel: true });
   clock.advance(4_000);
   fast.broadcast('pizza');
@@ -80,7 +80,7 @@ test('a worker completes the channel handover while it loads the protocols', () 
 });
 
 test.each([true, false])(
-  'messages sent while the protocols load are delivered in order afterwards (channel: %s)',
+  'messages that arrive while a worker is loading the protocol code are delivered in order afterwards (direct data channel: %s)',
   (hasChannel) => {
     const { clock, slow, fast } = startPair({ hasChannel });
     for (const text of ['pizza', 'bulgogi']) {

@@ -1,4 +1,4 @@
-import { assert, type NodeId, serverInstance } from '@quorate/shared/core';
+import { assert, type NodeId, serverInstanceName } from '@quorate/shared/core';
 import type { ByzantineSpec } from '@quorate/shared/faults';
 import {
   type CreateRun,
@@ -15,15 +15,15 @@ import { NodeCrypto } from './crypto.js';
 import { EndedRuns } from './ended-runs.js';
 import type { RunConfig, ToWorkerMessage, WorkerRequest, WorkerResponse } from './messages.js';
 import { WorkerNetwork } from './page-network.js';
-import type { NodeWorkerPorts } from './ports.js';
+import type { NodeWorkerEnvironment } from './ports.js';
 import { TraceReporter } from './trace-reporter.js';
 import { WorkerChannels } from './worker-channels.js';
 
 /** The trace flush interval in slow motion: about one batch per frame at 30 Hz, which looks smooth. */
 const slowTraceEveryMs = 33;
 /**
- * Trace limits in slow motion, where every message should be visible. An hour of it costs less than a minute
- * at full speed.
+ * Limits on trace recording while the cluster runs in slow motion. They are high enough to record every
+ * message, which is affordable because few messages are sent at that speed.
  */
 const slowTraceLimits = {
   eventsPerSecond: 1_000,
@@ -55,7 +55,7 @@ type NodeState = {
 
 /** Runs one node's runtime inside a Web Worker and executes the commands that its page sends. */
 export class NodeWorker {
-  readonly #ports: NodeWorkerPorts;
+  readonly #ports: NodeWorkerEnvironment;
   readonly #channels: WorkerChannels;
   readonly #network: WorkerNetwork;
   /**
@@ -72,7 +72,7 @@ export class NodeWorker {
   #membership: Extract<ToWorkerMessage, { type: 'membership' }> | null = null;
   #answers: WorkerResponse[] = [];
 
-  constructor(ports: NodeWorkerPorts) {
+  constructor(ports: NodeWorkerEnvironment) {
     this.#ports = ports;
     this.#channels = new WorkerChannels({
       soon: (run) => ports.clock.soon(run),
@@ -105,8 +105,10 @@ export class NodeWorker {
   }
 
   /**
-   * Frames are never queued, so that a busy cluster cannot fill the memory of a slow node. The runtime drops those of a run that has not
-   * started, and protocols retransmit them. The channels must see every frame even then, because one of them is the handover marker.
+   * Handles a network frame that the page has forwarded. Frames are never queued, so that a busy cluster
+   * cannot fill the memory of a slow node. The runtime drops those of a run that has not started, and
+   * protocols retransmit them. Every frame still passes through `WorkerChannels`, because it may signal the
+   * peer's switch to a direct data channel.
    */
   #receiveFrame({ from, frame, isBulk }: Frame): void {
     if (isBulk) this.#node?.runtime.receive(from, frame);
@@ -118,7 +120,10 @@ export class NodeWorker {
     else this.#queuedCommands.push(command);
   }
 
-  /** Runs the queued commands, until one of them makes the rest wait again. */
+  /**
+   * Runs the page's queued commands in order. Stops early if one of them, such as starting a run, must finish
+   * asynchronously first.
+   */
   #drainQueue(): void {
     const waiting = this.#queuedCommands ?? [];
     this.#queuedCommands = null;
@@ -190,7 +195,7 @@ export class NodeWorker {
     };
   }
 
-  /** Returns the newest run's fault counts. The faults of older runs ended with those runs. */
+  /** Returns how many messages each injected fault has affected in the newest run, by fault id. */
   #faultCounts(): { readonly [fault: string]: number } {
     return (
       (this.#newestRun === null ? undefined : this.#node?.runtime.run(this.#newestRun)?.faultCounts()) ?? {}
@@ -262,7 +267,7 @@ export class NodeWorker {
         return;
       case 'membership':
         this.#membership = message;
-        runtime.run(message.run)?.instance(serverInstance)?.membershipChanged();
+        runtime.run(message.run)?.instance(serverInstanceName)?.membershipChanged();
         return trace.refreshSummary();
       case 'pauseAt': {
         const { run, until } = message;

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { VirtualClock } from '../../mesh/virtual-network.js';
-import { virtualWorkerClock } from '../virtual-ports.js';
+import { createVirtualWorkerClock } from '../virtual-ports.js';
 import type { FromWorkerMessage } from './messages.js';
 import { WorkerNetwork } from './page-network.js';
 import { WorkerChannels } from './worker-channels.js';
@@ -10,7 +10,7 @@ function pageNetwork() {
   const posted: FromWorkerMessage[] = [];
   const answers: string[] = [];
   const time = new VirtualClock();
-  const clock = virtualWorkerClock(time);
+  const clock = createVirtualWorkerClock(time);
   const channels = new WorkerChannels({
     soon: (run) => clock.soon(run),
     schedule: () => undefined,
@@ -25,7 +25,7 @@ function pageNetwork() {
 }
 
 describe("the worker's link requests", () => {
-  test('posts each request and release to the page with its owner', () => {
+  test('posts each link request and release to the page, naming the protocol instance that made it', () => {
     const { network, posted, connect } = pageNetwork();
     connect('p', 'run1/server');
     network.disconnect('p', 'run1/server');
@@ -56,7 +56,7 @@ describe("the worker's link requests", () => {
     expect(answers).toEqual(['run1/server p up']);
   });
 
-  test('yields to the event loop even if each answer triggers another request', () => {
+  test('yields to the event loop even if each link result makes the protocol request the link again', () => {
     const { time, network } = pageNetwork();
     network.peer('p', true);
     let asked = 0;

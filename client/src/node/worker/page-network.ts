@@ -1,7 +1,7 @@
 import type { NodeId } from '@quorate/shared/core';
 import { LinkRequests, type Network } from '@quorate/shared/runtime';
 import type { OutgoingFrame } from './messages.js';
-import type { NodeWorkerPorts } from './ports.js';
+import type { NodeWorkerEnvironment } from './ports.js';
 import type { WorkerChannels } from './worker-channels.js';
 
 /**
@@ -15,13 +15,13 @@ const maxOutboxFrames = 8_192;
  * possible, and otherwise posts them to the page in one batch per event loop turn.
  */
 export class WorkerNetwork implements Network {
-  readonly #ports: Pick<NodeWorkerPorts, 'post' | 'clock'>;
+  readonly #ports: Pick<NodeWorkerEnvironment, 'post' | 'clock'>;
   readonly #channels: WorkerChannels;
   readonly #peers = new Set<NodeId>();
   readonly #requests = new LinkRequests();
   #outbox: OutgoingFrame[] = [];
 
-  constructor(ports: Pick<NodeWorkerPorts, 'post' | 'clock'>, channels: WorkerChannels) {
+  constructor(ports: Pick<NodeWorkerEnvironment, 'post' | 'clock'>, channels: WorkerChannels) {
     this.#ports = ports;
     this.#channels = channels;
   }

@@ -15,7 +15,7 @@ export type WorkerClock = Clock & {
 export type ProtocolRegistry = typeof import('./registry.js');
 
 /** Asynchronous signing and signature verification. */
-export type Signatures = {
+export type AsyncSignatureScheme = {
   sign(keys: StoredKeys, bytes: Uint8Array, done: (signature: Uint8Array) => void): void;
   verify(
     publicKey: Uint8Array,
@@ -26,10 +26,10 @@ export type Signatures = {
 };
 
 /**
- * The environment that a `NodeWorker` needs from its thread. If an operation fails, the port calls the
- * worker's `fail` instead of the callback.
+ * The platform services that a `NodeWorker` depends on, such as messaging, disk and clock. If an operation
+ * fails, it calls the worker's `fail` method instead of its callback.
  */
-export type NodeWorkerPorts = {
+export type NodeWorkerEnvironment = {
   /** Posts a message to the page. */
   readonly post: (message: FromWorkerMessage) => void;
   /** Opens or creates the node's disk and calls `done` asynchronously. */
@@ -39,7 +39,7 @@ export type NodeWorkerPorts = {
   readonly clock: WorkerClock;
   /** Returns ms since the Unix epoch from a clock that cannot be adjusted. Used only for the trace. */
   readonly wallMs: () => number;
-  readonly signatures: Signatures;
+  readonly signatures: AsyncSignatureScheme;
   /** Encodes trace events in the format that is sent to other tabs. */
   readonly encodeEvents: (events: readonly TraceEvent[]) => Uint8Array;
 };

@@ -1,4 +1,4 @@
-import type { TraceBody, TraceEvent } from '@quorate/shared/trace';
+import type { TraceEvent, TraceEventBody } from '@quorate/shared/trace';
 import { decodeEvents, encodeEvents } from '@quorate/shared/wire';
 import { expect, test } from 'vitest';
 import { VirtualClock } from '../../mesh/virtual-network.js';
@@ -6,7 +6,7 @@ import { TraceReporter } from './trace-reporter.js';
 
 let seq = 0;
 
-function event(body: TraceBody): TraceEvent {
+function event(body: TraceEventBody): TraceEvent {
   seq += 1;
   return {
     ...body,
@@ -73,7 +73,7 @@ function createReporter() {
   return { reporter, time, headlines, chunks, faultCounts, decided };
 }
 
-test('sends at most five summaries per second, and only when they change', () => {
+test('a node sends a summary of its state only when the state changes, and at most five times per second', () => {
   const { reporter, time, headlines, faultCounts } = createReporter();
   reporter.addEvents([state(1), state(2)]);
   reporter.addEvents([state(3)]);
@@ -91,7 +91,7 @@ test('sends at most five summaries per second, and only when they change', () =>
   expect(headlines.slice(2)).toEqual([[4, { f: 1 }]]);
 });
 
-test('sends a summary when only the decided commands change, as in a broadcast without indexes', () => {
+test('a node sends a new state summary when its list of decided commands changes but no log index does', () => {
   const { reporter, time, headlines, decided } = createReporter();
   reporter.addEvents([state(0)]);
   time.advance(200);
@@ -116,7 +116,7 @@ test('sends evidence of equivocation immediately', () => {
   ]);
 });
 
-test('flushes the trace once a second without a reader and immediately once there is one', () => {
+test('trace events are flushed once a second while no tab displays them, and immediately once one does', () => {
   const { reporter, time, chunks } = createReporter();
   for (let i = 1; i <= 8; i += 1) {
     reporter.addEvents([state(i)]);
@@ -130,7 +130,7 @@ test('flushes the trace once a second without a reader and immediately once ther
   expect(chunks).toEqual([5, 3, 1, 1, 1]);
 });
 
-test('includes only the current run in a summary', () => {
+test("a node's state summary contains no data from earlier runs", () => {
   const { reporter, time, headlines } = createReporter();
   for (let run = 1; run <= 3; run += 1) {
     reporter.addEvents([{ ...state(run), run: `run ${run}` }]);

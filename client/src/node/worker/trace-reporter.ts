@@ -1,40 +1,49 @@
-import { type Index, type RunId, serverInstance, Throttle } from '@quorate/shared/core';
+import { type Index, type RunId, serverInstanceName, Throttle } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
-import type { NodeWorkerPorts } from './ports.js';
+import type { NodeWorkerEnvironment } from './ports.js';
 import { TraceWriter } from './trace-writer.js';
 
 /** The minimum interval between the summaries that a node sends to all tabs, in real ms. */
 const summaryIntervalMs = (): number => 200;
 /**
- * The flush interval, in real ms, for a trace without a live reader. Encoding and posting a chunk costs more
- * than its events do.
+ * The interval, in real ms, at which trace events are sent to the page while no tab is displaying them. It is
+ * long because each batch has a high fixed cost.
  */
 const idleFlushIntervalMs = 1_000;
 
 type State = Extract<TraceEvent, { readonly type: 'state' }>;
 
-export type TraceReporterContext = Pick<NodeWorkerPorts, 'post' | 'clock' | 'wallMs' | 'encodeEvents'> & {
+export type TraceReporterDependencies = Pick<
+  NodeWorkerEnvironment,
+  'post' | 'clock' | 'wallMs' | 'encodeEvents'
+> & {
   readonly incarnation: number;
   /** Returns the number of messages that each fault has affected at this node, by fault id. */
   readonly faultCounts: () => { readonly [fault: string]: number };
-  /** Returns a run's most recently decided commands and their tally, as text. */
+  /**
+   * Returns a run's most recently decided commands as text (`decided`), and the most frequently broadcast
+   * values with their counts (`tally`).
+   */
   readonly decidedSummary: (run: RunId) => Pick<State, 'decided' | 'tally'>;
 };
 
 /** Reports this node's activity to its page: a summary whenever it changes, and the full trace in chunks. */
 export class TraceReporter {
-  readonly #context: TraceReporterContext;
+  readonly #context: TraceReporterDependencies;
   readonly #writer: TraceWriter;
   readonly #summaryUpdates: Throttle;
   #events: TraceEvent[] = [];
-  /** The latest state event of the server instance. A node takes part in only one run at a time. */
+  /**
+   * The latest `state` trace event from the protocol's server on this node. A node takes part in only one run
+   * at a time.
+   */
   #state: State | null = null;
   #applied: { readonly run: RunId; readonly entry: readonly [Index, string] } | null = null;
   #lastSummaryKey = JSON.stringify([null, {}]);
   #isLive = false;
   #isFlushScheduled = false;
 
-  constructor(context: TraceReporterContext) {
+  constructor(context: TraceReporterDependencies) {
     const { clock, incarnation, encodeEvents } = context;
     const timers = { after: (ms: number, run: () => void) => clock.schedule(ms, run) };
     this.#context = context;
@@ -45,7 +54,7 @@ export class TraceReporter {
   addEvents(events: readonly TraceEvent[]): void {
     for (const event of events) {
       this.#events.push(event);
-      if (event.instance !== serverInstance) continue;
+      if (event.instance !== serverInstanceName) continue;
       if (event.type === 'state') this.#state = event;
       if (event.type === 'applied') this.#applied = { run: event.run, entry: [event.last, event.digest] };
     }
@@ -57,12 +66,15 @@ export class TraceReporter {
     else this.#flushLater();
   }
 
-  /** Sends the summary again if it has changed without an event, as the tally does when a tab is removed. */
+  /**
+   * Sends the node's state summary again if it has changed without a trace event. For example, removing a tab
+   * from the room changes the counts of broadcast values.
+   */
   refreshSummary(): void {
     this.#summaryUpdates.request();
   }
 
-  /** Sets whether the trace has a live reader. If it has, events are flushed immediately. */
+  /** Sets whether any tab is displaying this node's trace. If one is, events are flushed immediately. */
   setLive(isLive: boolean): void {
     this.#isLive = isLive;
     if (isLive) this.flush();
@@ -94,8 +106,8 @@ export class TraceReporter {
   }
 
   /**
-   * Builds the summary from the latest state. It adds the fields needed by tabs that do not follow the trace,
-   * and omits those that only the inspector shows.
+   * Builds the summary of this node's state that is sent to all tabs. It is the latest `state` event without
+   * timers and per-peer or per-slot details, plus the last applied entry and the recently decided commands.
    */
   #summary(): State | null {
     if (this.#state === null) return null;

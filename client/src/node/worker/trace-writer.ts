@@ -1,10 +1,10 @@
-import { serverInstance } from '@quorate/shared/core';
-import { classifyEvent, type TraceEvent } from '@quorate/shared/trace';
+import { serverInstanceName } from '@quorate/shared/core';
+import { getTraceEventPriority, type TraceEvent } from '@quorate/shared/trace';
 
 /**
  * A batch of a node's trace events. It is encoded once, and pages store and forward it unchanged. `essential`
- * holds the events that a reader needs from the start of the run. `detail` holds the rest, mainly messages
- * and states; it is null in old chunks, where a later keyframe replaces it.
+ * holds the events that are kept for the whole run. `detail` holds the rest, mainly messages and states; it
+ * is set to null in old chunks to save memory.
  */
 export type TraceChunk = {
   /** The node's incarnation number, which increases each time its worker starts. */
@@ -22,7 +22,10 @@ export class TraceWriter {
   readonly #incarnation: number;
   readonly #encode: (events: readonly TraceEvent[]) => Uint8Array;
   #number = 0;
-  /** The last log index reported as written and not yet shown as committed, or 0 if there is none. */
+  /**
+   * The last log index in the latest `entryText` event. Reset to 0 once a `state` event shows that index as
+   * committed.
+   */
   #lastWrittenIndex = 0;
   /** True if the server has changed role and has not emitted a state event since. */
   #hasNewRole = false;
@@ -50,8 +53,9 @@ export class TraceWriter {
   }
 
   /**
-   * Returns true for a `entryText` event and for the first state that shows it as committed. Without these, a
-   * late reader would see no commands.
+   * Returns true for an `entryText` event, which describes new log entries, and for the first `state` event
+   * that shows those entries as committed. Both are retained, so that a tab that joins later can display the
+   * commands.
    */
   #isCommandEvent(event: TraceEvent): boolean {
     if (event.type === 'entryText') {
@@ -69,11 +73,11 @@ export class TraceWriter {
   }
 
   /**
-   * Returns true for the first state after a role change. Without it, a late reader who rewinds would see
-   * nodes with no known state.
+   * Returns true for the first `state` event after the node changes role. It is retained, so that a tab that
+   * joins later and rewinds the run can display the node's state.
    */
   #isFirstStateInRole({ type, instance }: TraceEvent): boolean {
-    if (instance !== serverInstance || (type !== 'role' && type !== 'state')) return false;
+    if (instance !== serverInstanceName || (type !== 'role' && type !== 'state')) return false;
     const isFirst = type === 'state' && this.#hasNewRole;
     this.#hasNewRole = type === 'role';
     return isFirst;
@@ -81,14 +85,17 @@ export class TraceWriter {
 }
 
 /**
- * Returns true for events that are always retained. Invariant checks need reports and replicas' slots,
- * cluster time needs speed changes, and keyframes do not repeat partitions.
+ * Returns true for trace events that are kept for the whole run: the inputs of the invariant checks, speed
+ * changes and network partitions. Later events do not repeat this information.
  */
 function isEssential(event: TraceEvent): boolean {
   // Proposals name the commands of a violation, which a page that loads later must still be able to show.
   const isCheckerInput =
     event.type === 'proposed' || (event.type === 'state' && event.observation.slots !== undefined);
   return (
-    classifyEvent(event) === 'report' || event.type === 'pace' || event.type === 'cuts' || isCheckerInput
+    getTraceEventPriority(event) === 'report' ||
+    event.type === 'pace' ||
+    event.type === 'cuts' ||
+    isCheckerInput
   );
 }

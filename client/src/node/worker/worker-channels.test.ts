@@ -26,7 +26,7 @@ function pair() {
   return { clock, received, pages, a, b, connect };
 }
 
-test('uses a channel once both sides have their end, in either order', () => {
+test('two workers use a data channel once both have attached their end, whichever attaches first', () => {
   for (const isFirst of [true, false]) {
     const { clock, received, a, b, connect } = pair();
     const [atA, atB] = connect();
@@ -57,7 +57,7 @@ function linked() {
   return { ...made, atA, atB };
 }
 
-test("batches frames from one turn and holds them while the channel's buffer is full", () => {
+test("frames sent in one event loop turn are batched, and wait while the data channel's buffer is full", () => {
   const { clock, received, a, atA } = linked();
   const before = atA.sent;
   for (let i = 0; i < 5; i += 1) a.send('b', new Uint8Array(100));
@@ -73,7 +73,7 @@ test("batches frames from one turn and holds them while the channel's buffer is 
   expect(received).toHaveLength(6);
 });
 
-test('falls back to the page when the channel closes, is dropped or carries garbage', () => {
+test('a worker sends through its page again when the data channel closes, is detached or delivers invalid data', () => {
   for (const end of [
     ({ atB }: ReturnType<typeof linked>) => atB.close(),
     ({ a }: ReturnType<typeof linked>) => a.drop('b'),
@@ -87,7 +87,7 @@ test('falls back to the page when the channel closes, is dropped or carries garb
   }
 });
 
-test('replaces the previous channel with a new one', () => {
+test('attaching a new data channel to a peer replaces the previous one', () => {
   const { clock, received, a, b, connect, atA } = linked();
   const [nextA, nextB] = connect();
   a.attachChannel('b', nextA);
@@ -101,7 +101,7 @@ test('replaces the previous channel with a new one', () => {
   expect(received).toEqual(['b received 3 from a']);
 });
 
-test('does not let a frame on a new channel overtake frames still in flight through the pages', () => {
+test('a frame on a new data channel does not overtake earlier frames that are being forwarded by the pages', () => {
   const { clock, received, pages, a, b, connect } = pair();
   pages.delayMs = 100;
   clock.after(pages.delayMs, () => b.receiveViaPage('a', new Uint8Array(10)));
@@ -116,7 +116,7 @@ test('does not let a frame on a new channel overtake frames still in flight thro
   expect(received).toEqual(['b received 10 from a', 'b received 20 from a']);
 });
 
-test('drops late frames from a channel after the peer has switched back to the page', () => {
+test('a worker drops frames that arrive on a data channel after the peer has gone back to sending through its page', () => {
   const { clock, received, a, b } = linked();
   a.send('b', new Uint8Array(10));
   b.receiveViaPage('a', new Uint8Array(20));
@@ -124,7 +124,7 @@ test('drops late frames from a channel after the peer has switched back to the p
   expect(received).toEqual(['b received 20 from a']);
 });
 
-test('completes the handover even if a full link repeatedly loses the marker', () => {
+test('workers switch to a direct data channel even if the frame that announces the switch is lost repeatedly', () => {
   const { clock, received, pages, a, b, connect } = pair();
   pages.isFull = true;
   const [atA, atB] = connect();

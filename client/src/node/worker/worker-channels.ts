@@ -15,15 +15,18 @@ const hello = Uint8Array.of(0);
  */
 const handoverMarker = Uint8Array.of(0);
 /**
- * Maximum number of messages held while waiting for the handover marker. At this limit they are delivered
- * without it.
+ * Maximum number of messages from a new data channel that are buffered until the peer's last frame through
+ * the page (`handoverMarker`) arrives. At this limit they are delivered anyway.
  */
 const maxHeldMessages = 64;
-/** A full link can lose the marker, so a side that holds messages requests it again at this interval, by repeating its hello. */
+/**
+ * The interval at which a worker asks its peer to resend `handoverMarker`, by repeating `hello`. The marker
+ * is lost if the link's send queue is full.
+ */
 const markerRetryMs = 500;
 
 /** The part of `RTCDataChannel` that the worker uses. */
-export type ChannelPort = Pick<EventTarget, 'addEventListener'> & {
+export type DataChannelLike = Pick<EventTarget, 'addEventListener'> & {
   binaryType: string;
   bufferedAmountLowThreshold: number;
   readonly bufferedAmount: number;
@@ -32,7 +35,7 @@ export type ChannelPort = Pick<EventTarget, 'addEventListener'> & {
   close(): void;
 };
 
-export type WorkerChannelsContext = {
+export type WorkerChannelsDependencies = {
   /** Runs a callback at the end of the current event loop turn. */
   readonly soon: (run: () => void) => void;
   readonly schedule: (afterMs: number, run: () => void) => void;
@@ -43,11 +46,14 @@ export type WorkerChannelsContext = {
 
 /** A data channel to another node's worker, with its queue of outgoing frames. */
 class WorkerChannel {
-  readonly port: ChannelPort;
+  readonly port: DataChannelLike;
   readonly #queue: SendQueue;
-  readonly #soon: WorkerChannelsContext['soon'];
+  readonly #soon: WorkerChannelsDependencies['soon'];
   #isFlushScheduled = false;
-  /** True once the peer's hello has arrived. Anything sent before the peer has its end would be lost. */
+  /**
+   * True once the peer's `hello` message has arrived. Anything sent before the peer opens its end of the
+   * channel would be lost.
+   */
   isPeerReady = false;
   readonly reader = new FrameReader('main');
   /**
@@ -56,7 +62,7 @@ class WorkerChannel {
    */
   held: unknown[] | null = [];
 
-  constructor(port: ChannelPort, writer: MessageWriter, soon: WorkerChannelsContext['soon']) {
+  constructor(port: DataChannelLike, writer: MessageWriter, soon: WorkerChannelsDependencies['soon']) {
     this.port = port;
     this.#soon = soon;
     this.#queue = new SendQueue('main', writer);
@@ -96,16 +102,16 @@ class WorkerChannel {
  * the pages, so rendering cannot delay it.
  */
 export class WorkerChannels {
-  readonly #context: WorkerChannelsContext;
+  readonly #context: WorkerChannelsDependencies;
   readonly #channels = new Map<NodeId, WorkerChannel>();
   readonly #writer = new MessageWriter();
 
-  constructor(context: WorkerChannelsContext) {
+  constructor(context: WorkerChannelsDependencies) {
     this.#context = context;
   }
 
   /** Starts using a channel to this peer, replacing any previous one. */
-  attachChannel(peer: NodeId, port: ChannelPort): void {
+  attachChannel(peer: NodeId, port: DataChannelLike): void {
     this.drop(peer);
     const channel = new WorkerChannel(port, this.#writer, this.#context.soon);
     this.#channels.set(peer, channel);

@@ -1,6 +1,6 @@
 import { type PaxosMessage, type PaxosState, paxos } from '@quorate/shared/consensus/paxos';
 import { assert, type NodeId } from '@quorate/shared/core';
-import { learnerNodeId, QuizCluster } from '../quiz-cluster.js';
+import { QuizCluster, studentNodeId } from '../quiz-cluster.js';
 
 /** Timeouts long enough that no proposer retries during a scenario. */
 const options = { retryMs: 5_000, backoffMs: 1_000, askMs: 2_000 };
@@ -8,8 +8,8 @@ const options = { retryMs: 5_000, backoffMs: 1_000, askMs: 2_000 };
 const proposedWithinMs = 20;
 
 /**
- * The promises that the learner's node received from other nodes, and the Accept message that it sent in
- * response.
+ * A proposal made by the node that the student plays in the quiz: the promises that it received, and the
+ * Accept message that it then sent.
  */
 export type CapturedProposal = {
   readonly promises: readonly (Extract<PaxosMessage, { type: 'promise' }> & { readonly from: NodeId })[];
@@ -25,17 +25,23 @@ export class PaxosQuizCluster<Seen> extends QuizCluster<PaxosState, PaxosMessage
     return this.open(seed, options);
   }
 
-  /** Makes a node propose a value with a new ballot, and runs as far as the held messages allow. */
+  /**
+   * Makes a node propose a value with a new ballot, and runs the cluster until only deliberately delayed
+   * messages remain.
+   */
   async propose(node: NodeId, value: string): Promise<void> {
     this.driver.submitValue(node, 'propose', value, () => undefined);
     await this.advance(proposedWithinMs);
   }
 
-  /** Makes the learner's node propose a value, and captures its promises and the resulting Accept message. */
+  /**
+   * Makes the node that the student plays propose a value, and captures the promises that it receives and the
+   * Accept message that it sends.
+   */
   async proposeAtLearnerNode(value: string): Promise<CapturedProposal> {
-    const delivered = await this.recordDeliveries(() => this.propose(learnerNodeId, value));
+    const delivered = await this.recordDeliveries(() => this.propose(studentNodeId, value));
     const promises = delivered.flatMap(({ from, message }) =>
-      message.type === 'promise' && from !== learnerNodeId ? [{ ...message, from }] : [],
+      message.type === 'promise' && from !== studentNodeId ? [{ ...message, from }] : [],
     );
     const [accept] = delivered
       .flatMap(({ effects }) => effects)

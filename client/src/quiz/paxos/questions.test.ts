@@ -9,7 +9,7 @@ function expectedAnswer({ known, asked }: PaxosAcceptorQuestion): PaxosAcceptorQ
   return asked.number < known.promised ? 'no' : 'yes';
 }
 
-it('generates eight distinct Paxos questions, four of them rejections, whose answers follow the protocol’s rules', {
+it('a Paxos quiz has eight distinct questions whose answers follow the protocol’s rules, and the answer to four is to reject', {
   timeout: 600_000,
 }, async () => {
   for (let seed = 1; seed <= seeds; seed++) {

@@ -1,19 +1,19 @@
-import type { PaxosState, Value } from '@quorate/shared/consensus/paxos';
+import type { PaxosState, PaxosValue } from '@quorate/shared/consensus/paxos';
 import { assert, seedRandom, shuffled } from '@quorate/shared/core';
-import { readPayload } from '@quorate/shared/wire';
+import { decodePayloadForDisplay } from '@quorate/shared/wire';
 import { createValueGenerator, sampleScenarios } from '../sampling.js';
 import { type CapturedProposal, PaxosQuizCluster } from './paxos-cluster.js';
 import {
   acceptingScenarios,
-  highestValue,
   paxosRuleByScenario,
   paxosScenarios,
   rejectingScenarios,
+  runProposerValueScenario,
 } from './scenarios.js';
 
 const maxValueLength = 40;
 
-/** A quiz question in which the learner's node, as an acceptor, receives a Prepare or Accept message. */
+/** A quiz question in which the student plays a Paxos acceptor that receives a Prepare or Accept message. */
 export type PaxosAcceptorQuestion = {
   readonly protocol: 'paxos';
   readonly scenario: keyof typeof paxosScenarios;
@@ -29,8 +29,8 @@ export type PaxosAcceptorQuestion = {
 };
 
 /**
- * A quiz question in which the learner's node, as a proposer with a quorum of promises, must pick the value
- * to propose.
+ * A quiz question in which the student plays a Paxos proposer that has a quorum of promises and must pick the
+ * value to propose.
  */
 export type PaxosProposerQuestion = {
   readonly protocol: 'paxos';
@@ -68,7 +68,9 @@ export async function generatePaxosQuiz(
     assert(a !== undefined && b !== undefined && c !== undefined && d !== undefined, 'expected five nodes');
     const values = [nextValue(), nextValue(), nextValue()] as const;
     if (scenario === 'highestValue') {
-      questions.push(proposerQuestion(values[2], await highestValue(cluster, [a, b, c, d], values)));
+      questions.push(
+        proposerQuestion(values[2], await runProposerValueScenario(cluster, [a, b, c, d], values)),
+      );
       continue;
     }
     const arrival = await paxosScenarios[scenario](cluster, [a, b, c, d], values);
@@ -115,6 +117,6 @@ function visibleState({ acceptor: { promised, accepted } }: PaxosState): PaxosAc
   return { promised, accepted: { number: accepted.ballot, value: valueText(accepted.value) } };
 }
 
-function valueText({ payload }: Value): string {
-  return String(readPayload(payload, maxValueLength));
+function valueText({ payload }: PaxosValue): string {
+  return String(decodePayloadForDisplay(payload, maxValueLength));
 }

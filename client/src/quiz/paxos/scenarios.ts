@@ -1,28 +1,29 @@
 import type { PaxosMessage } from '@quorate/shared/consensus/paxos';
 import type { NodeId } from '@quorate/shared/core';
-import { type CapturedMessage, learnerNodeId } from '../quiz-cluster.js';
+import { type CapturedMessage, studentNodeId } from '../quiz-cluster.js';
 import type { CapturedProposal, PaxosQuizCluster } from './paxos-cluster.js';
 
-/** The four nodes other than the learner's. */
-export type OtherNodes = readonly [a: NodeId, b: NodeId, c: NodeId, d: NodeId];
+/** The ids of the four nodes other than the one that the student plays. */
+export type PaxosQuizPeerIds = readonly [a: NodeId, b: NodeId, c: NodeId, d: NodeId];
 
 /**
- * Drives a fresh cluster until a message of interest reaches the learner's node, and returns that message. No
- * value is ever chosen, because no proposal reaches a quorum of three acceptors.
+ * Sets up one quiz question: drives a fresh cluster until the relevant message reaches the node that the
+ * student plays, and returns that message. No value is ever chosen, because no proposal reaches a quorum of
+ * three acceptors.
  */
 type Scenario = <Seen>(
   cluster: PaxosQuizCluster<Seen>,
-  cast: OtherNodes,
+  cast: PaxosQuizPeerIds,
   values: readonly [string, string, string],
 ) => Promise<CapturedMessage<PaxosMessage, Seen>>;
 
 /**
- * Scenarios in which the learner's node promises or accepts. Each key names the explanation in the UI
- * strings.
+ * Quiz scenarios in which the correct answer is to promise or accept. Each key is also the key of the
+ * answer's explanation in the UI strings.
  */
 export const acceptingScenarios = {
   higherBallot: async (cluster, [a, b, c, d], [first, second]) => {
-    await cluster.control('hold', 'Accept', a, learnerNodeId, b, c, d);
+    await cluster.control('hold', 'Accept', a, studentNodeId, b, c, d);
     await cluster.propose(a, first);
     return cluster.capture('prepare', b, () => cluster.propose(b, second));
   },
@@ -34,9 +35,9 @@ export const acceptingScenarios = {
   },
 
   missedPrepare: async (cluster, [a, b, c, d], [first, second]) => {
-    await cluster.control('hold', 'Accept', a, learnerNodeId, b, c, d);
+    await cluster.control('hold', 'Accept', a, studentNodeId, b, c, d);
     await cluster.propose(a, first);
-    await cluster.control('hold', 'Prepare', b, learnerNodeId);
+    await cluster.control('hold', 'Prepare', b, studentNodeId);
     await cluster.control('hold', 'Accept', b, a, c, d);
     return cluster.capture('accept', b, () => cluster.propose(b, second));
   },
@@ -45,65 +46,65 @@ export const acceptingScenarios = {
     await cluster.control('hold', 'Accept', a, b, c, d);
     await cluster.propose(a, first);
     // Keep the Prepare from the nodes that accepted the first value, because they would report it.
-    await cluster.control('hold', 'Prepare', b, learnerNodeId, a);
+    await cluster.control('hold', 'Prepare', b, studentNodeId, a);
     await cluster.control('hold', 'Accept', b, a, c, d);
     return cluster.capture('accept', b, () => cluster.propose(b, second));
   },
 } as const satisfies { readonly [name: string]: Scenario };
 
-/** Scenarios in which the learner's node rejects the request. */
+/** Quiz scenarios in which the correct answer is to reject the request. */
 export const rejectingScenarios = {
   lowerBallot: async (cluster, [a, b, c, d], [first, second]) => {
-    await cluster.control('hold', 'Prepare', a, learnerNodeId);
-    await cluster.control('hold', 'Accept', a, learnerNodeId, b, c, d);
-    await cluster.control('hold', 'Accept', b, learnerNodeId, a, c, d);
+    await cluster.control('hold', 'Prepare', a, studentNodeId);
+    await cluster.control('hold', 'Accept', a, studentNodeId, b, c, d);
+    await cluster.control('hold', 'Accept', b, studentNodeId, a, c, d);
     await cluster.propose(a, first);
     await cluster.propose(b, second);
-    return cluster.capture('prepare', a, () => cluster.control('deliver', 'Prepare', a, learnerNodeId));
+    return cluster.capture('prepare', a, () => cluster.control('deliver', 'Prepare', a, studentNodeId));
   },
 
   supersededPromise: async (cluster, [a, b, c, d], [first, second]) => {
-    await cluster.control('hold', 'Accept', a, learnerNodeId, b, c, d);
-    await cluster.control('hold', 'Accept', b, learnerNodeId, a, c, d);
+    await cluster.control('hold', 'Accept', a, studentNodeId, b, c, d);
+    await cluster.control('hold', 'Accept', b, studentNodeId, a, c, d);
     await cluster.propose(a, first);
     await cluster.propose(b, second);
-    return cluster.capture('accept', a, () => cluster.control('deliver', 'Accept', a, learnerNodeId));
+    return cluster.capture('accept', a, () => cluster.control('deliver', 'Accept', a, studentNodeId));
   },
 
   newerAccepted: async (cluster, [a, b, c, d], [first, second]) => {
-    await cluster.control('hold', 'Accept', a, learnerNodeId, b, c, d);
+    await cluster.control('hold', 'Accept', a, studentNodeId, b, c, d);
     await cluster.control('hold', 'Accept', b, a, c, d);
     await cluster.propose(a, first);
     await cluster.propose(b, second);
-    return cluster.capture('accept', a, () => cluster.control('deliver', 'Accept', a, learnerNodeId));
+    return cluster.capture('accept', a, () => cluster.control('deliver', 'Accept', a, studentNodeId));
   },
 
   sameValue: async (cluster, [a, b, c, d], [first, second, third]) => {
     await cluster.control('hold', 'Accept', a, b, c, d);
-    await cluster.control('hold', 'Accept', b, learnerNodeId, a, c, d);
-    await cluster.control('hold', 'Accept', c, learnerNodeId, a, b, d);
+    await cluster.control('hold', 'Accept', b, studentNodeId, a, c, d);
+    await cluster.control('hold', 'Accept', c, studentNodeId, a, b, d);
     await cluster.propose(a, first);
     await cluster.propose(b, second);
     await cluster.propose(c, third);
-    return cluster.capture('accept', b, () => cluster.control('deliver', 'Accept', b, learnerNodeId));
+    return cluster.capture('accept', b, () => cluster.control('deliver', 'Accept', b, studentNodeId));
   },
 } as const satisfies { readonly [name: string]: Scenario };
 
 /**
- * The scenario in which the learner is the proposer and must pick the value. Two acceptors report different
- * accepted values in their promises, while the learner's node wants a third value.
+ * Runs the quiz scenario in which the student plays the proposer and must pick the value. Two acceptors
+ * report different accepted values in their promises, while the proposer's own value is a third one.
  */
-export async function highestValue<Seen>(
+export async function runProposerValueScenario<Seen>(
   cluster: PaxosQuizCluster<Seen>,
-  [a, b, c, d]: OtherNodes,
+  [a, b, c, d]: PaxosQuizPeerIds,
   [first, second, third]: readonly [string, string, string],
 ): Promise<CapturedProposal> {
-  await cluster.control('hold', 'Accept', a, learnerNodeId, b, c, d);
-  await cluster.control('hold', 'Accept', b, learnerNodeId, a, c, d);
-  await cluster.control('hold', 'Accept', learnerNodeId, a, b, c, d);
+  await cluster.control('hold', 'Accept', a, studentNodeId, b, c, d);
+  await cluster.control('hold', 'Accept', b, studentNodeId, a, c, d);
+  await cluster.control('hold', 'Accept', studentNodeId, a, b, c, d);
   // Keep the Prepare from the node that accepted the first value, because it would report it.
   await cluster.control('hold', 'Prepare', b, a);
-  await cluster.control('hold', 'Prepare', learnerNodeId, c, d);
+  await cluster.control('hold', 'Prepare', studentNodeId, c, d);
   await cluster.propose(a, first);
   await cluster.propose(b, second);
   return cluster.proposeAtLearnerNode(third);

@@ -22,7 +22,7 @@ function expectedAnswer({ known, asked }: RaftQuestion): RaftQuestion['answer'] 
 }
 
 describe('generateRaftQuiz', () => {
-  it('generates eight distinct questions, four of them rejections, whose answers follow Figure 2 of the paper', {
+  it('generates eight distinct questions whose answers follow Figure 2 of the Raft paper, four of them with a request to reject', {
     timeout: 600_000,
   }, async () => {
     const met = new Set<string>();

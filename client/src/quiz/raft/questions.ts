@@ -1,6 +1,6 @@
 import type { RaftMessage, RaftState } from '@quorate/shared/consensus/raft';
 import { assert, type NodeId, seedRandom, shuffled } from '@quorate/shared/core';
-import { entryText } from '@quorate/shared/store';
+import { formatLogEntryText } from '@quorate/shared/store';
 import type { CapturedMessage } from '../quiz-cluster.js';
 import { createValueGenerator, sampleScenarios } from '../sampling.js';
 import { RaftQuizCluster } from './raft-cluster.js';
@@ -9,7 +9,10 @@ import { acceptingScenarios, raftRuleByScenario, raftScenarios, rejectingScenari
 /** A log entry as the quiz shows it. Its value is null for the no-op entry of a new leader. */
 type Entry = { readonly index: number; readonly term: number; readonly value: string | null };
 
-/** The state of the learner's node when the message arrives. */
+/**
+ * The Raft state shown in a question: that of the node that the student plays, just before the message
+ * arrives.
+ */
 type VisibleState = {
   readonly term: number;
   /** The candidate that the node voted for in the current term. */
@@ -100,7 +103,7 @@ function entriesFrom(first: number, entries: RaftState['log']['entries']): reado
   return entries.map((entry, i) => ({
     index: first + i,
     term: entry.term,
-    value: entry.kind === 'command' ? entryText(entry.command) : null,
+    value: entry.kind === 'command' ? formatLogEntryText(entry.command) : null,
   }));
 }
 

@@ -1,9 +1,12 @@
 import { type RaftMessage, type RaftState, raft } from '@quorate/shared/consensus/raft';
 import { assert, type NodeId } from '@quorate/shared/core';
 import { decodeOperation, encodeChatCommand } from '@quorate/shared/store';
-import { learnerNodeId, QuizCluster } from '../quiz-cluster.js';
+import { QuizCluster, studentNodeId } from '../quiz-cluster.js';
 
-/** Basic Raft as in the paper, with timeouts long enough that no timer fires during a scenario. */
+/**
+ * The options for basic Raft as in the paper, with timeouts long enough that no timer fires during a
+ * scenario.
+ */
 const options = {
   preVote: false,
   checkQuorum: false,
@@ -30,7 +33,10 @@ export class RaftQuizCluster<Seen> extends QuizCluster<RaftState, RaftMessage, S
     await this.driver.act({ type: 'fire', node, timer: 'election' });
   }
 
-  /** Submits commands at a node, in order, and lets them replicate as far as the cuts allow. */
+  /**
+   * Submits commands at a node, in order, and lets them replicate as far as the current network partitions
+   * allow.
+   */
   async submit(node: NodeId, ...words: readonly string[]): Promise<void> {
     // Results are ignored. The node's client retries on its own.
     for (const value of words)
@@ -39,7 +45,7 @@ export class RaftQuizCluster<Seen> extends QuizCluster<RaftState, RaftMessage, S
   }
 
   /**
-   * Heals the network and runs until all logs match and a node other than the learner's is the leader.
+   * Heals the network and runs until all logs match and the leader is not the node that the student plays.
    * Returns that leader.
    */
   async stabilise(): Promise<NodeId> {
@@ -47,8 +53,8 @@ export class RaftQuizCluster<Seen> extends QuizCluster<RaftState, RaftMessage, S
     await this.driver.act({ type: 'release', filter: { kinds: [], from: null, to: null } });
     do await this.advance(stabiliseMs);
     while (this.#leader === null);
-    if (this.#leader !== learnerNodeId) return this.#leader;
-    const [other = learnerNodeId] = this.others;
+    if (this.#leader !== studentNodeId) return this.#leader;
+    const [other = studentNodeId] = this.others;
     await this.elect(other);
     return other;
   }

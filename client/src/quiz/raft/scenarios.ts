@@ -1,18 +1,21 @@
 import type { RaftMessage } from '@quorate/shared/consensus/raft';
 import type { NodeId } from '@quorate/shared/core';
-import { type CapturedMessage, learnerNodeId } from '../quiz-cluster.js';
+import { type CapturedMessage, studentNodeId } from '../quiz-cluster.js';
 import type { RaftQuizCluster } from './raft-cluster.js';
 
-/** The nodes other than the learner's: the leader at the start of the scenario, and three followers. */
-export type OtherNodes = readonly [leader: NodeId, a: NodeId, b: NodeId, c: NodeId];
+/**
+ * The nodes other than the one that the student plays: the leader at the start of the scenario, and three
+ * followers.
+ */
+export type RaftQuizPeerIds = readonly [leader: NodeId, a: NodeId, b: NodeId, c: NodeId];
 
 /**
- * Drives a stable cluster until a message of interest reaches the learner's node, and returns that message.
- * `values` are commands that the scenario may submit.
+ * Sets up one quiz question: drives a stable cluster until the relevant message reaches the node that the
+ * student plays, and returns that message. `values` are commands that the scenario may submit.
  */
 type Scenario = <Seen>(
   cluster: RaftQuizCluster<Seen>,
-  cast: OtherNodes,
+  cast: RaftQuizPeerIds,
   values: readonly [string, string, string],
 ) => Promise<CapturedMessage<RaftMessage, Seen>>;
 
@@ -23,26 +26,26 @@ const isolate = (node: NodeId, others: readonly NodeId[]) =>
   others.flatMap((other) => [[node, other] as const, [other, node] as const]);
 
 /**
- * Scenarios in which the learner's node grants the vote or accepts the entries. Each key names the
- * explanation in the UI strings.
+ * Quiz scenarios in which the correct answer is to grant the vote or accept the entries. Each key is also the
+ * key of the answer's explanation in the UI strings.
  */
 export const acceptingScenarios = {
   newTerm: (cluster, [, a]) => cluster.capture('requestVote', a, () => cluster.startElection(a)),
 
   duplicateRequest: async (cluster, [leader, a, b, c]) => {
     await cluster.cut(...isolate(a, [leader, b, c]));
-    await cluster.control('hold', 'RequestVote', a, learnerNodeId);
+    await cluster.control('hold', 'RequestVote', a, studentNodeId);
     await cluster.startElection(a);
     await cluster.settle();
-    await cluster.control('copy', 'RequestVote', a, learnerNodeId);
+    await cluster.control('copy', 'RequestVote', a, studentNodeId);
     await cluster.settle();
     return cluster.capture('requestVote', a, () =>
-      cluster.control('deliver', 'RequestVote', a, learnerNodeId),
+      cluster.control('deliver', 'RequestVote', a, studentNodeId),
     );
   },
 
   longerLog: async (cluster, [leader, a], [value]) => {
-    await cluster.cut([leader, learnerNodeId]);
+    await cluster.cut([leader, studentNodeId]);
     await cluster.submit(leader, value);
     await cluster.cut();
     return cluster.capture('requestVote', a, () => cluster.startElection(a));
@@ -51,14 +54,14 @@ export const acceptingScenarios = {
   newerLog: async (cluster, [leader, a, b, c], values) => {
     await cluster.cut(...to([a, b, c], leader));
     await cluster.submit(leader, ...values);
-    await cluster.cut(...isolate(leader, [a, b, c, learnerNodeId]), [a, learnerNodeId]);
+    await cluster.cut(...isolate(leader, [a, b, c, studentNodeId]), [a, studentNodeId]);
     await cluster.elect(a);
-    await cluster.cut(...isolate(leader, [a, b, c, learnerNodeId]));
+    await cluster.cut(...isolate(leader, [a, b, c, studentNodeId]));
     return cluster.capture('requestVote', b, () => cluster.startElection(b));
   },
 
   leaderStepsDown: async (cluster, [, a]) => {
-    await cluster.elect(learnerNodeId);
+    await cluster.elect(studentNodeId);
     return cluster.capture('requestVote', a, () => cluster.startElection(a));
   },
 
@@ -68,23 +71,23 @@ export const acceptingScenarios = {
   otherValue: async (cluster, [leader, a, b, c], [value]) => {
     await cluster.cut(...to([a, b, c], leader));
     await cluster.submit(leader, value);
-    await cluster.cut(...isolate(leader, [a, b, c, learnerNodeId]));
+    await cluster.cut(...isolate(leader, [a, b, c, studentNodeId]));
     return cluster.capture('appendEntries', a, () => cluster.startElection(a));
   },
 
   otherWon: async (cluster, [leader, a, b, c]) => {
-    await cluster.cut(...isolate(learnerNodeId, [leader, b, c]));
-    await cluster.startElection(learnerNodeId);
+    await cluster.cut(...isolate(studentNodeId, [leader, b, c]));
+    await cluster.startElection(studentNodeId);
     return cluster.capture('appendEntries', a, () => cluster.startElection(a));
   },
 } as const satisfies { readonly [name: string]: Scenario };
 
-/** Scenarios in which the learner's node rejects the request. */
+/** Quiz scenarios in which the correct answer is to reject the request. */
 export const rejectingScenarios = {
   lateRequest: async (cluster, [leader, a, b, c]) => {
     const [fromA, fromB] = [to([leader, b, c], a), to([leader, a, c], b)];
-    await cluster.control('hold', 'RequestVote', a, learnerNodeId);
-    await cluster.cut(...fromA, ...fromB, [b, learnerNodeId]);
+    await cluster.control('hold', 'RequestVote', a, studentNodeId);
+    await cluster.cut(...fromA, ...fromB, [b, studentNodeId]);
     await cluster.startElection(a);
     await cluster.startElection(b);
     await cluster.settle();
@@ -92,18 +95,18 @@ export const rejectingScenarios = {
     await cluster.startElection(b);
     await cluster.settle();
     return cluster.capture('requestVote', a, () =>
-      cluster.control('deliver', 'RequestVote', a, learnerNodeId),
+      cluster.control('deliver', 'RequestVote', a, studentNodeId),
     );
   },
 
   votedAlready: async (cluster, [leader, a, b, c]) => {
     await cluster.cut(...to([leader, b, c], a), ...to([leader, a, c], b));
-    await cluster.control('hold', 'RequestVote', b, learnerNodeId);
+    await cluster.control('hold', 'RequestVote', b, studentNodeId);
     await cluster.startElection(a);
     await cluster.startElection(b);
     await cluster.settle();
     return cluster.capture('requestVote', b, () =>
-      cluster.control('deliver', 'RequestVote', b, learnerNodeId),
+      cluster.control('deliver', 'RequestVote', b, studentNodeId),
     );
   },
 
@@ -115,11 +118,11 @@ export const rejectingScenarios = {
   },
 
   olderLog: async (cluster, [leader, a, b, c], values) => {
-    await cluster.cut(...isolate(leader, [a, b, c, learnerNodeId]));
+    await cluster.cut(...isolate(leader, [a, b, c, studentNodeId]));
     await cluster.submit(leader, ...values);
     await cluster.elect(a);
     // The old leader learns the new term but does not receive the new leader's entries.
-    await cluster.cut(...isolate(leader, [a, c, learnerNodeId]));
+    await cluster.cut(...isolate(leader, [a, c, studentNodeId]));
     await cluster.control('hold', 'AppendEntries', b, leader);
     await cluster.elect(b);
     await cluster.cut();
@@ -127,14 +130,14 @@ export const rejectingScenarios = {
   },
 
   oldLeader: async (cluster, [leader, a, b, c], [value]) => {
-    await cluster.cut(...isolate(leader, [a, b, c, learnerNodeId]));
+    await cluster.cut(...isolate(leader, [a, b, c, studentNodeId]));
     await cluster.elect(a);
     await cluster.cut();
     return cluster.capture('appendEntries', leader, () => cluster.submit(leader, value));
   },
 
   missingEntry: async (cluster, [leader], [value, second]) => {
-    await cluster.cut([leader, learnerNodeId]);
+    await cluster.cut([leader, studentNodeId]);
     await cluster.submit(leader, value);
     await cluster.cut();
     return cluster.capture('appendEntries', leader, () => cluster.submit(leader, second));
@@ -143,9 +146,9 @@ export const rejectingScenarios = {
   previousEntryMismatch: async (cluster, [leader, a, b, c], [value]) => {
     await cluster.cut(...to([a, b, c], leader));
     await cluster.submit(leader, value);
-    await cluster.cut(...isolate(leader, [a, b, c, learnerNodeId]), [a, learnerNodeId]);
+    await cluster.cut(...isolate(leader, [a, b, c, studentNodeId]), [a, studentNodeId]);
     await cluster.elect(a);
-    await cluster.cut(...isolate(leader, [a, b, c, learnerNodeId]));
+    await cluster.cut(...isolate(leader, [a, b, c, studentNodeId]));
     return cluster.capture('appendEntries', b, () => cluster.startElection(b));
   },
 } as const satisfies { readonly [name: string]: Scenario };

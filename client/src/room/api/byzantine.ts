@@ -1,14 +1,14 @@
 import type { ByzantineStrategy } from '@quorate/shared/faults';
 import type { ByzantineApi, ByzantineOptions } from '../../api/types.js';
-import { checkByzantine } from './checks.js';
-import type { RoomAccess } from './room-access.js';
+import { checkByzantineFault } from './checks.js';
+import type { RoomApiPreconditions } from './room-access.js';
 import { promisify } from './when-done.js';
 
-/** Implements `quorate.byzantine` for a room. */
-export class RoomByzantine implements ByzantineApi {
-  readonly #access: RoomAccess;
+/** Implements `window.quorate.byzantine`, the scripting API that makes a room's nodes Byzantine. */
+export class RoomByzantineApi implements ByzantineApi {
+  readonly #access: RoomApiPreconditions;
 
-  constructor(access: RoomAccess) {
+  constructor(access: RoomApiPreconditions) {
     this.#access = access;
   }
 
@@ -17,7 +17,7 @@ export class RoomByzantine implements ByzantineApi {
     strategy: ByzantineStrategy,
     { plan, run: runId }: ByzantineOptions = {},
   ): Promise<void> {
-    const fault = checkByzantine({ kind: 'byzantine', node, strategy, plan });
+    const fault = checkByzantineFault({ kind: 'byzantine', node, strategy, plan });
     const { room, run } = this.#access.requireRun(runId);
     this.#access.requireTab(fault.node);
     await promisify((done) => room.byzantine.add(run, fault.node, fault.strategy, fault.plan, done));

@@ -1,13 +1,19 @@
 import { type BroadcastId, type NodeId, OptionsError } from '@quorate/shared/core';
 import { type ByzantineFault, FaultError, parseByzantineFault, parseFault } from '@quorate/shared/faults';
 import { CommandError, decodeResult } from '@quorate/shared/store';
-import { describeIssues, NameSchema, WireError } from '@quorate/shared/wire';
+import { DisplayNameSchema, describeValidationIssues, WireError } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
-import type { CommandResult, PresetValues, QuorateErrorCode, StartOptions, TabInfo } from '../../api/types.js';
+import type {
+  CommandResult,
+  PresetSubmissionValues,
+  QuorateErrorCode,
+  StartOptions,
+  TabInfo,
+} from '../../api/types.js';
 import { maxVoters } from '../document/document.js';
 import type { Room } from '../room.js';
-import { nameKey } from '../tabs/unique-names.js';
+import { normalizeNameForComparison } from '../tabs/unique-names.js';
 
 /** Returns the result of `make`. An error of the given class is rethrown as a `QuorateError` with `code`. */
 function mapError<Result>(
@@ -26,16 +32,19 @@ export function checkFault(fault: unknown): ReturnType<typeof parseFault> {
   return mapError('bad-fault', FaultError, () => parseFault(fault));
 }
 
-export function checkByzantine(fault: unknown): ByzantineFault {
+export function checkByzantineFault(fault: unknown): ByzantineFault {
   return mapError('bad-fault', FaultError, () => parseByzantineFault(fault));
 }
 
-export function checkOptions(parse: () => unknown): unknown {
+export function checkProtocolOptions(parse: () => unknown): unknown {
   return mapError('bad-options', OptionsError, parse);
 }
 
-/** Runs `make` to encode a log command, and converts a `CommandError` to `bad-command`. */
-export function encodeOrThrow(make: () => Uint8Array): Uint8Array {
+/**
+ * Calls `make` to encode a log command. Rethrows a `CommandError` as a `QuorateError` with code
+ * `bad-command`.
+ */
+export function encodeCommandOrThrow(make: () => Uint8Array): Uint8Array {
   return mapError('bad-command', CommandError, make);
 }
 
@@ -43,7 +52,7 @@ export function encodeOrThrow(make: () => Uint8Array): Uint8Array {
  * Decodes a command's result. Returns a `QuorateError` if the store rejected the command, for example because
  * it has too many entries.
  */
-export function readResult(bytes: Uint8Array): CommandResult | QuorateError {
+export function readCommandResult(bytes: Uint8Array): CommandResult | QuorateError {
   try {
     return decodeResult(bytes);
   } catch (error) {
@@ -56,14 +65,17 @@ export function readResult(bytes: Uint8Array): CommandResult | QuorateError {
 /**
  * Returns the id of a broadcast that was sent through the log, using its log index as the sequence number.
  */
-export function broadcastIdOf(origin: NodeId, result: CommandResult | QuorateError): BroadcastId {
+export function getBroadcastIdFromResult(origin: NodeId, result: CommandResult | QuorateError): BroadcastId {
   if (result instanceof QuorateError) throw result;
   if (!('index' in result)) throw new QuorateError('bad-command', 'The store rejected the broadcast.');
   return { origin, originIncarnation: 1, sequence: result.index };
 }
 
-/** Validates user input for preset values or a redacted word. Throws `bad-options` if it is invalid. */
-export function checkPresetInput<Given extends PresetValues | string>(
+/**
+ * Validates user input against `schema`: either the values offered as one-click buttons, or a word to hide on
+ * screen. Throws a `bad-options` error if it is invalid.
+ */
+export function checkPresetInput<Given extends PresetSubmissionValues | string>(
   schema: v.GenericSchema<unknown, Given>,
   given: unknown,
 ): Given {
@@ -71,7 +83,7 @@ export function checkPresetInput<Given extends PresetValues | string>(
   if (words.success) return words.output;
   throw new QuorateError(
     'bad-options',
-    `Invalid preset values or hidden word: ${describeIssues(words.issues)}.`,
+    `Invalid preset values or hidden word: ${describeValidationIssues(words.issues)}.`,
   );
 }
 
@@ -103,15 +115,15 @@ export function checkVoters(room: Room, given: StartOptions['voters'], min: numb
 }
 
 /** Validates and normalises a display name. Throws `bad-name`; scripts can pass a value of any type. */
-export function checkName(given: string): string {
-  const name = v.safeParse(NameSchema, given);
+export function checkDisplayName(given: string): string {
+  const name = v.safeParse(DisplayNameSchema, given);
   if (name.success) return name.output;
-  throw new QuorateError('bad-name', `The ${describeIssues(name.issues, 'name')}.`);
+  throw new QuorateError('bad-name', `The ${describeValidationIssues(name.issues, 'name')}.`);
 }
 
 /** Throws `name-taken` if a participant other than `node` already has this name. */
 export function assertNameIsFree(tabs: readonly TabInfo[], node: string, name: string): void {
   const others = tabs.filter((tab) => tab.id !== node && !tab.watching && tab.presence !== 'left');
-  if (others.some((tab) => nameKey(tab.name) === nameKey(name)))
+  if (others.some((tab) => normalizeNameForComparison(tab.name) === normalizeNameForComparison(name)))
     throw new QuorateError('name-taken', `Another node is already called ${name}. Choose a different name.`);
 }

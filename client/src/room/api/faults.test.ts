@@ -1,13 +1,13 @@
 import { beforeEach, expect, test } from 'vitest';
 import type { DocumentChange } from '../document/changes.js';
-import { createDocument } from '../document/document.js';
+import { createRoomDocument } from '../document/document.js';
 import type { Room } from '../room.js';
 import { createRunEntry } from '../testing/run-entry.js';
 import { createVirtualPage } from '../testing/virtual-page.js';
-import type { Done } from '../tools/done.js';
-import { RoomByzantine } from './byzantine.js';
-import { RoomFaults } from './faults.js';
-import { RoomAccess } from './room-access.js';
+import type { DoneCallback } from '../tools/done.js';
+import { RoomByzantineApi } from './byzantine.js';
+import { RoomFaultsApi } from './faults.js';
+import { RoomApiPreconditions } from './room-access.js';
 
 const nodes = ['a', 'b', 'c'].map((name) => name.padEnd(26, 'x'));
 const [a = '', b = ''] = nodes;
@@ -15,7 +15,7 @@ const run = createRunEntry('run', nodes, { protocol: 'pbft' });
 
 let changes: DocumentChange[];
 let byzantine: string[];
-let faults: RoomFaults;
+let faults: RoomFaultsApi;
 
 beforeEach(() => {
   changes = [];
@@ -23,33 +23,33 @@ beforeEach(() => {
   const room = {
     page: createVirtualPage(),
     canControl: true,
-    document: { ...createDocument('maple-otter-42', a, 1), runs: [run] },
+    document: { ...createRoomDocument('maple-otter-42', a, 1), runs: [run] },
     runInView: run,
     info: () => ({ tabs: nodes.map((id) => ({ id })) }),
-    change: (change: DocumentChange, done: Done) => {
+    change: (change: DocumentChange, done: DoneCallback) => {
       changes.push(change);
       done(null);
     },
     byzantine: {
-      add: (_: unknown, node: string, strategy: string, plan: number, done: Done) => {
+      add: (_: unknown, node: string, strategy: string, plan: number, done: DoneCallback) => {
         byzantine.push(`${node} ${strategy} ${plan}`);
         done(null);
       },
     },
   };
-  const access = new RoomAccess();
+  const access = new RoomApiPreconditions();
   access.room = room as unknown as Room;
-  faults = new RoomFaults(access, new RoomByzantine(access));
+  faults = new RoomFaultsApi(access, new RoomByzantineApi(access));
 });
 
-test('replaces network faults without affecting Byzantine behaviour', async () => {
+test('replacing the list of network faults leaves Byzantine nodes unchanged', async () => {
   const cut = { kind: 'cut', from: a, to: b } as const;
   const [id] = await faults.set([cut]);
   expect(changes).toEqual([{ kind: 'faults', run: 'run', end: 'all', add: [{ id, fault: cut }] }]);
   expect(byzantine).toEqual([]);
 });
 
-test("forwards a Byzantine fault to its node and returns the node's id as the fault id", async () => {
+test("adding a Byzantine fault sends it to the affected node and returns that node's id as the fault id", async () => {
   const cut = { kind: 'cut', from: a, to: b } as const;
   const byzantineNode = { kind: 'byzantine', node: b, strategy: 'silent' } as const;
   expect((await faults.set([byzantineNode, cut]))[1]).toBe(b);

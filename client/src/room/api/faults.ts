@@ -1,22 +1,27 @@
-import { anyNode, type ByzantineFaultInput, type Fault, type FaultEntry } from '@quorate/shared/faults';
+import {
+  anyNodeWildcard,
+  type ByzantineFaultInput,
+  type Fault,
+  type FaultWithId,
+} from '@quorate/shared/faults';
 import { QuorateError } from '../../api/error.js';
 import type { ByzantineApi, Fault as FaultInput, FaultsApi } from '../../api/types.js';
-import { activeRuns, maxFaults } from '../document/document.js';
+import { listActiveRuns, maxFaults } from '../document/document.js';
 import type { Room } from '../room.js';
 import { checkFault } from './checks.js';
-import type { RoomAccess } from './room-access.js';
-import { changeRoom } from './when-done.js';
+import type { RoomApiPreconditions } from './room-access.js';
+import { changeRoomDocument } from './when-done.js';
 
 /**
  * Implements `quorate.faults`. Faults are stored in the room document, except Byzantine faults, which go to
  * `quorate.byzantine` and are sent only to the affected node.
  */
-export class RoomFaults implements FaultsApi {
-  readonly #access: RoomAccess;
+export class RoomFaultsApi implements FaultsApi {
+  readonly #access: RoomApiPreconditions;
   readonly #byzantine: ByzantineApi;
   #faultCount = 0;
 
-  constructor(access: RoomAccess, byzantine: ByzantineApi) {
+  constructor(access: RoomApiPreconditions, byzantine: ByzantineApi) {
     this.#access = access;
     this.#byzantine = byzantine;
   }
@@ -41,15 +46,15 @@ export class RoomFaults implements FaultsApi {
     const fault = checkFault(given);
     const { room, run } = this.#access.requireRunControl(runId);
     const add = this.#entries(room, [fault]);
-    await changeRoom(room, { kind: 'faults', run: run.id, end: [], add });
+    await changeRoomDocument(room, { kind: 'faults', run: run.id, end: [], add });
     return add[0]?.id ?? '';
   }
 
   async remove(id: string): Promise<void> {
     const { room, document } = this.#access.requireControl();
-    const run = activeRuns(document).find(({ faults }) => faults.some((entry) => entry.id === id));
+    const run = listActiveRuns(document).find(({ faults }) => faults.some((entry) => entry.id === id));
     if (run === undefined) throw new QuorateError('bad-fault', `There is no fault ${id}.`);
-    await changeRoom(room, { kind: 'faults', run: run.id, end: [id], add: [] });
+    await changeRoomDocument(room, { kind: 'faults', run: run.id, end: [id], add: [] });
   }
 
   async clear(runId?: string): Promise<void> {
@@ -59,7 +64,7 @@ export class RoomFaults implements FaultsApi {
   async #replace(faults: readonly Fault[], runId: string | undefined): Promise<readonly string[]> {
     const { room, run } = this.#access.requireRunControl(runId);
     const add = this.#entries(room, faults);
-    await changeRoom(room, { kind: 'faults', run: run.id, end: 'all', add });
+    await changeRoomDocument(room, { kind: 'faults', run: run.id, end: 'all', add });
     return add.map(({ id }) => id);
   }
 
@@ -67,7 +72,7 @@ export class RoomFaults implements FaultsApi {
    * Validates faults and assigns their ids. Ids must be unique across the host's page loads, because fault
    * counts are keyed by them.
    */
-  #entries(room: Room, faults: readonly Fault[]): FaultEntry[] {
+  #entries(room: Room, faults: readonly Fault[]): FaultWithId[] {
     if (faults.length > maxFaults)
       throw new QuorateError(
         'bad-fault',
@@ -76,7 +81,7 @@ export class RoomFaults implements FaultsApi {
     for (const end of faults.flatMap((fault) =>
       fault.kind === 'clock' ? [fault.node] : [fault.from, fault.to],
     ))
-      if (end !== anyNode) this.#access.requireTab(end);
+      if (end !== anyNodeWildcard) this.#access.requireTab(end);
     const page = room.page.scheduler.dateMs().toString(36);
     return faults.map((fault) => {
       this.#faultCount += 1;

@@ -2,18 +2,18 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import type { TabInfo } from '../../api/types.js';
 import type { DocumentChange } from '../document/changes.js';
 import {
-  createDocument,
+  createRoomDocument,
+  findActiveRunForNode,
+  findDisplayedRun,
   type RoomDocument,
   type RunEntry,
-  runInView,
-  runOfNode,
 } from '../document/document.js';
 import type { Room } from '../room.js';
 import { createRunEntry } from '../testing/run-entry.js';
 import { createVirtualPage } from '../testing/virtual-page.js';
 import { ObservedRuns } from '../trace/observed-runs.js';
-import { RoomGroups } from './groups.js';
-import { RoomAccess } from './room-access.js';
+import { RoomGroupsApi } from './groups.js';
+import { RoomApiPreconditions } from './room-access.js';
 
 const node = (n: number): string => `node${n}`.padEnd(26, 'x');
 const tab = (n: number): TabInfo => ({
@@ -38,11 +38,11 @@ let requested: DocumentChange[];
 let document: RoomDocument;
 let canControl: boolean;
 let picked: string | null;
-let groups: RoomGroups;
+let groups: RoomGroupsApi;
 
 /** Sets up the host's tab (node 0) in a room of `count` tabs with the given runs. */
 function room(count: number, ...runs: RunEntry[]): void {
-  document = { ...createDocument('maple-otter-42', node(0), 1), runs };
+  document = { ...createRoomDocument('maple-otter-42', node(0), 1), runs };
   const tabs = Array.from({ length: count }, (_, n) => tab(n));
   const fake: Pick<
     Room,
@@ -57,9 +57,9 @@ function room(count: number, ...runs: RunEntry[]): void {
       return canControl;
     },
     document,
-    run: runOfNode(document, node(0)),
+    run: findActiveRunForNode(document, node(0)),
     get runInView() {
-      return runInView(document, node(0), picked);
+      return findDisplayedRun(document, node(0), picked);
     },
     info: () => ({ tabs }),
     links: { inOrderOfJoining: (nodes) => [...nodes] },
@@ -71,9 +71,9 @@ function room(count: number, ...runs: RunEntry[]): void {
       picked = run;
     },
   };
-  const access = new RoomAccess();
+  const access = new RoomApiPreconditions();
   access.room = fake as unknown as Room;
-  groups = new RoomGroups(access, () => new ObservedRuns(node(0), () => true));
+  groups = new RoomGroupsApi(access, () => new ObservedRuns(node(0), () => true));
 }
 
 beforeEach(() => {
@@ -91,7 +91,7 @@ const startedGroups = (): number[][] =>
   );
 
 describe('splitting a room', () => {
-  test('creates equal-sized groups in one change and leaves the remaining tabs as observers', async () => {
+  test('divides the tabs into equal-sized clusters in one document change, leaving any remainder as observers', async () => {
     room(8);
     expect(await groups.split(3)).toHaveLength(2);
     expect(requested).toHaveLength(1);
@@ -137,7 +137,7 @@ describe('splitting a room', () => {
     expect(requested).toEqual([]);
   });
 
-  test('rejects split and stop from a tab that may not control the cluster', async () => {
+  test('rejects `split` and `stop` calls from a tab without permission to control the cluster', async () => {
     room(6);
     canControl = false;
     await expect(groups.split(3)).rejects.toMatchObject({ code: 'not-host' });
@@ -146,7 +146,7 @@ describe('splitting a room', () => {
 });
 
 describe('running groups', () => {
-  test("lists groups by number and marks the tab's own group and the one in view", () => {
+  test('lists groups in numerical order, flagging the group that this tab belongs to and the one that it displays', () => {
     room(6, group(2, 3, 4, 5), group(1, 0, 1, 2));
     const shown = (): unknown[] => groups.list().map(({ name, own, shown }) => [name, own, shown]);
     expect(shown()).toEqual([
@@ -174,7 +174,7 @@ describe('running groups', () => {
     await expect(groups.stop('run3')).rejects.toMatchObject({ code: 'not-running' });
   });
 
-  test('lists no groups when the run spans the whole room', async () => {
+  test('lists no groups when the whole room runs as one cluster', async () => {
     room(3, { ...group(1, 0, 1, 2), group: null });
     expect(groups.list()).toEqual([]);
     await expect(groups.stop()).rejects.toMatchObject({ code: 'not-running' });

@@ -1,25 +1,25 @@
 import { QuorateError } from '../../api/error.js';
 import { maxGroups, planGroups } from '../../api/plan-groups.js';
 import type { GroupInfo, GroupOptions, GroupsApi, TabInfo } from '../../api/types.js';
-import { activeRuns, findActiveRun, type RoomDocument } from '../document/document.js';
+import { findActiveRun, listActiveRuns, type RoomDocument } from '../document/document.js';
 import type { Room } from '../room.js';
 import type { ObservedRuns } from '../trace/observed-runs.js';
 import { checkVoters } from './checks.js';
-import { newRun, requireProtocol } from './new-run.js';
-import type { RoomAccess } from './room-access.js';
-import { changeRoom, restartCrashed } from './when-done.js';
+import { buildNewRunEntry, requireProtocol } from './new-run.js';
+import type { RoomApiPreconditions } from './room-access.js';
+import { changeRoomDocument, restartCrashedNodes } from './when-done.js';
 
 /** Returns a group's English name for the API. The UI has its own localised names. */
-export function groupName(number: number): string {
+export function formatEnglishGroupName(number: number): string {
   return `Group ${number}`;
 }
 
-/** Implements `quorate.groups` for a room. */
-export class RoomGroups implements GroupsApi {
-  readonly #access: RoomAccess;
+/** Implements `window.quorate.groups`, the scripting API that splits a room's tabs into separate clusters. */
+export class RoomGroupsApi implements GroupsApi {
+  readonly #access: RoomApiPreconditions;
   readonly #observed: () => ObservedRuns | null;
 
-  constructor(access: RoomAccess, observed: () => ObservedRuns | null) {
+  constructor(access: RoomApiPreconditions, observed: () => ObservedRuns | null) {
     this.#access = access;
     this.#observed = observed;
   }
@@ -28,7 +28,7 @@ export class RoomGroups implements GroupsApi {
     const { room } = this.#access;
     if (room === null) return [];
     const [own, shown] = [room.run?.id, room.runInView?.id];
-    return activeRuns(room.document).flatMap((run): readonly GroupInfo[] => {
+    return listActiveRuns(room.document).flatMap((run): readonly GroupInfo[] => {
       if (run.group === null) return [];
       const seen = this.#observed()?.of(run.id) ?? null;
       const { leader = null, epoch = 0, lastIndex = 0, commitIndex = 0 } = seen?.clusterStatus(null) ?? {};
@@ -36,7 +36,7 @@ export class RoomGroups implements GroupsApi {
         {
           run: run.id,
           number: run.group,
-          name: groupName(run.group),
+          name: formatEnglishGroupName(run.group),
           protocol: run.protocol,
           voters: seen?.membership(run.voters).voters ?? run.voters,
           leader,
@@ -63,28 +63,30 @@ export class RoomGroups implements GroupsApi {
     const { protocol = 'raft', options } = given;
     const found = requireProtocol(protocol);
     const lists = resolveGroups(room, document, how, found.voters.min);
-    if (activeRuns(document).length + lists.length > maxGroups)
+    if (listActiveRuns(document).length + lists.length > maxGroups)
       throw new QuorateError('too-large', `At most ${maxGroups} groups can run at a time.`);
     const groups = lists.map((list) => checkVoters(room, list ?? [], found.voters.min, found.voters.max));
     const all = groups.flat();
     if (new Set(all).size !== all.length)
       throw new QuorateError('bad-voters', 'A tab is listed in two groups.');
-    const runs = groups.map((voters, i) => newRun(room, document, found, { voters, options, group: i + 1 }));
-    await restartCrashed(room, (node) => all.includes(node));
-    await changeRoom(room, { kind: 'split', runs });
+    const runs = groups.map((voters, i) =>
+      buildNewRunEntry(room, document, found, { voters, options, group: i + 1 }),
+    );
+    await restartCrashedNodes(room, (node) => all.includes(node));
+    await changeRoomDocument(room, { kind: 'split', runs });
     return runs.map(({ id }) => id);
   }
 
   async stop(runId?: string): Promise<void> {
     if (runId !== undefined) {
       const { room, run } = this.#access.requireRunControl(runId);
-      return changeRoom(room, { kind: 'stopGroups', runs: [run.id] });
+      return changeRoomDocument(room, { kind: 'stopGroups', runs: [run.id] });
     }
     const { room, document } = this.#access.requireControl();
-    const runs = activeRuns(document).flatMap(({ id, group }) => (group === null ? [] : [id]));
+    const runs = listActiveRuns(document).flatMap(({ id, group }) => (group === null ? [] : [id]));
     if (runs.length === 0)
       throw new QuorateError('not-running', 'No groups are running. Split the room first.');
-    return changeRoom(room, { kind: 'stopGroups', runs });
+    return changeRoomDocument(room, { kind: 'stopGroups', runs });
   }
 
   show(run?: string): void {
@@ -123,7 +125,7 @@ function resolveGroups(
 
 /** Returns the tabs that are in no group, in join order. */
 function freeTabs(room: Room, document: RoomDocument): readonly TabInfo[] {
-  const taken = new Set(activeRuns(document).flatMap(({ servers }) => servers));
+  const taken = new Set(listActiveRuns(document).flatMap(({ servers }) => servers));
   const { tabs } = room.info();
   const order = room.links.inOrderOfJoining(tabs.map(({ id }) => id));
   return order.flatMap((id) => tabs.find((tab) => tab.id === id && !taken.has(id)) ?? []);

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { OperationHistory } from './history.js';
 
 describe('OperationHistory', () => {
-  test("records an invocation and a completion for each operation in the checker's format", () => {
+  test("records an invocation and a completion for each operation in the linearizability checker's format", () => {
     const history = new OperationHistory('node1', 'run', () => 0);
     const put = history.invoke({ op: 'put', path: '/a', value: 1, ifVersion: 0 });
     const get = history.invoke({ op: 'get', path: '/a' });
@@ -34,7 +34,7 @@ describe('OperationHistory', () => {
     expect(checkLinearizability(history.lines()).verdict).toBe('linearizable');
   });
 
-  test('omits reads of ephemeral and sequential entries', () => {
+  test('does not record reads of ephemeral or sequentially named store entries', () => {
     const history = new OperationHistory('node1', 'run', () => 0);
     const owner = { session: 1, client: 'node2', sessionMs: 10_000 };
     const found = { ok: true, op: 'get', value: 'ada', version: 1 } as const;
@@ -43,7 +43,7 @@ describe('OperationHistory', () => {
     expect(history.lines()).toEqual([]);
   });
 
-  test('omits a command that was not executed and records an unknown outcome when the store is full', () => {
+  test('omits a command that was never executed, and records one that a full store rejected as having an unknown outcome', () => {
     const history = new OperationHistory('node1', 'run', () => 0);
     const stored = history.invoke({ op: 'put', path: '/a', value: 1 });
     history.invoke({ op: 'put', path: '/a', value: 2 })('not-taken');
@@ -55,7 +55,7 @@ describe('OperationHistory', () => {
     ]);
   });
 
-  test('evicts the oldest operations whole, leaving no completion without its invocation', () => {
+  test("evicts an old operation's invocation and completion together", () => {
     const history = new OperationHistory('node1', 'run', () => 0, 8);
     const slow = history.invoke({ op: 'put', path: '/slow', value: 1 });
     for (let i = 0; i < 100; i += 1)

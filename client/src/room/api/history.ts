@@ -1,9 +1,9 @@
-import type { BasicCommand } from '@quorate/shared/store';
-import type { Command, CommandResult, HistoryLine, Json } from '../../api/types.js';
+import type { BasicStoreCommand } from '@quorate/shared/store';
+import type { Command, CommandResult, Json, OperationHistoryLine } from '../../api/types.js';
 
 /**
- * Maximum number of operations of one run that a tab remembers. The oldest are evicted first, both lines at
- * once.
+ * Maximum number of operations that a tab keeps in one run's history. The oldest is evicted first, with both
+ * its invocation and its completion.
  */
 const defaultMaxOperations = 50_000;
 
@@ -16,9 +16,9 @@ export class OperationHistory {
   readonly #process: string;
   readonly #wallMs: () => number;
   readonly #maxOperations: number;
-  #lines: HistoryLine[] = [];
+  #lines: OperationHistoryLine[] = [];
   #nextOp = 1;
-  /** The lines of all operations up to this number have been evicted. */
+  /** The number of the last operation that was evicted from the history. All earlier ones are evicted too. */
   #lastEvictedOp = 0;
 
   /** `wallMs` returns fractional ms since the Unix epoch, on a clock shared by all tabs of a machine. */
@@ -29,7 +29,7 @@ export class OperationHistory {
     this.#maxOperations = maxOperations;
   }
 
-  lines(): readonly HistoryLine[] {
+  lines(): readonly OperationHistoryLine[] {
     return [...this.#lines];
   }
 
@@ -37,7 +37,7 @@ export class OperationHistory {
    * Records an invocation and returns a function to call once with its outcome. A command that was definitely
    * not executed (`not-taken`) is removed from the history.
    */
-  invoke(command: BasicCommand): (outcome: CommandResult | 'unknown' | 'not-taken') => void {
+  invoke(command: BasicStoreCommand): (outcome: CommandResult | 'unknown' | 'not-taken') => void {
     const op = this.#nextOp++;
     const written = writtenValue(command);
     this.#add(op, command, 'invoke', written);
@@ -55,7 +55,7 @@ export class OperationHistory {
     if (at >= 0) this.#lines.splice(at, 1);
   }
 
-  #add(op: number, command: BasicCommand, type: HistoryLine['type'], value: Json): void {
+  #add(op: number, command: BasicStoreCommand, type: OperationHistoryLine['type'], value: Json): void {
     // A checker cannot use a completion whose invocation has been evicted.
     if (op <= this.#lastEvictedOp) return;
     const ifVersion = 'ifVersion' in command ? command.ifVersion : undefined;
@@ -77,11 +77,11 @@ export class OperationHistory {
 }
 
 /**
- * Converts a command to the form that the checker understands. Returns null if a history cannot describe its
- * effect: an ephemeral entry disappears by itself, and a sequential entry's path is known only from the
- * result.
+ * Converts a store command to the form that the linearizability checker reads. Returns null for a command
+ * that the checker cannot model: one that creates an ephemeral entry, which disappears with its session, or a
+ * sequential entry, whose path the store chooses.
  */
-export function toPlainCommand(command: Command): BasicCommand | null {
+export function toCheckableCommand(command: Command): BasicStoreCommand | null {
   if (command.op === 'watch') return null;
   if (command.op !== 'create') return command;
   const { path, value, ephemeral, sequential } = command;
@@ -90,13 +90,16 @@ export function toPlainCommand(command: Command): BasicCommand | null {
 
 const sequentialPath = /\d{10}$/;
 
-/** Returns true for a read of an ephemeral or sequential entry, whose write is not in the history. */
+/**
+ * Returns true if a read returned an ephemeral or sequentially named store entry. Writes of such entries are
+ * not recorded in the history, so their reads must not be either.
+ */
 function isUntrackedRead(outcome: CommandResult | 'unknown'): boolean {
   if (typeof outcome === 'string' || !outcome.ok || outcome.op !== 'get') return false;
   return outcome.owner !== undefined || sequentialPath.test(outcome.path);
 }
 
-function writtenValue(command: BasicCommand): Json {
+function writtenValue(command: BasicStoreCommand): Json {
   if (command.op === 'put') return command.value;
   if (command.op === 'cas') return [command.from, command.to];
   return null;

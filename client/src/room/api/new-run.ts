@@ -1,8 +1,8 @@
-import { findManifest, runnableProtocols } from '@quorate/shared/manifest';
+import { findManifest, listProtocolNames } from '@quorate/shared/manifest';
 import { QuorateError } from '../../api/error.js';
 import type { RoomDocument, RunEntry } from '../document/document.js';
 import type { Room } from '../room.js';
-import { checkOptions } from './checks.js';
+import { checkProtocolOptions } from './checks.js';
 
 type FoundManifest = NonNullable<ReturnType<typeof findManifest>>;
 
@@ -12,11 +12,11 @@ type FoundManifest = NonNullable<ReturnType<typeof findManifest>>;
 export function requireProtocol(name: string | undefined): FoundManifest {
   const found = findManifest(name ?? '');
   if (found !== null) return found;
-  const known = runnableProtocols().join(', ');
+  const known = listProtocolNames().join(', ');
   throw new QuorateError('unknown-protocol', `Unknown protocol ${String(name)}. Use one of: ${known}.`);
 }
 
-export function newRunId({ document, page }: Room, protocol: string): string {
+export function generateRunId({ document, page }: Room, protocol: string): string {
   const suffix = Math.floor(page.random() * 2 ** 32).toString(36);
   return `${protocol}-${(document?.version ?? 0) + 1}-${suffix}`;
 }
@@ -24,15 +24,15 @@ export function newRunId({ document, page }: Room, protocol: string): string {
 /**
  * Creates the document entry for a new run, either for the whole room or for the group with the given number.
  */
-export function newRun(
+export function buildNewRunEntry(
   room: Room,
   document: RoomDocument,
   protocol: FoundManifest,
   { voters, options, group }: Pick<RunEntry, 'voters' | 'options' | 'group'>,
 ): RunEntry {
-  const parsed = checkOptions(() => protocol.parseOptions(options ?? {}));
+  const parsed = checkProtocolOptions(() => protocol.parseOptions(options ?? {}));
   return {
-    id: newRunId(room, protocol.name),
+    id: generateRunId(room, protocol.name),
     protocol: protocol.name,
     group,
     voters,

@@ -3,16 +3,18 @@ import { QuorateError } from '../../api/error.js';
 import type { PollInput, PollsApi } from '../../api/polls.js';
 import { type Poll, PollContentSchema } from '../document/poll.js';
 import type { Room } from '../room.js';
-import type { RoomAccess } from './room-access.js';
-import { changeRoom, promisify } from './when-done.js';
+import type { RoomApiPreconditions } from './room-access.js';
+import { changeRoomDocument, promisify } from './when-done.js';
 
 type CurrentPoll = { readonly room: Room; readonly poll: Poll };
 
-/** Implements `quorate.polls` for a room. */
-export class RoomPolls implements PollsApi {
-  readonly #access: RoomAccess;
+/**
+ * Implements `window.quorate.polls`, the scripting API for putting multiple-choice questions to the class.
+ */
+export class RoomPollsApi implements PollsApi {
+  readonly #access: RoomApiPreconditions;
 
-  constructor(access: RoomAccess) {
+  constructor(access: RoomApiPreconditions) {
     this.#access = access;
   }
 
@@ -28,7 +30,7 @@ export class RoomPolls implements PollsApi {
       const [issue] = parsed.issues;
       throw new QuorateError('bad-options', `${v.getDotPath(issue) ?? 'The poll'}: ${issue.message}.`);
     }
-    await changeRoom(room, { kind: 'openPoll', content: parsed.output });
+    await changeRoomDocument(room, { kind: 'openPoll', content: parsed.output });
   }
 
   async answer(choice: number): Promise<void> {
@@ -41,24 +43,34 @@ export class RoomPolls implements PollsApi {
   async discuss(): Promise<void> {
     const { room, poll } = this.#ownPoll();
     await promisify((done) => room.answers.recordFirstRound(done));
-    await changeRoom(room, { kind: 'advancePoll', serial: poll.serial, phase: 'discuss', outcome: null });
+    await changeRoomDocument(room, {
+      kind: 'advancePoll',
+      serial: poll.serial,
+      phase: 'discuss',
+      outcome: null,
+    });
   }
 
   async close(): Promise<void> {
     const { room, poll } = this.#ownPoll();
-    await changeRoom(room, { kind: 'advancePoll', serial: poll.serial, phase: 'closed', outcome: null });
+    await changeRoomDocument(room, {
+      kind: 'advancePoll',
+      serial: poll.serial,
+      phase: 'closed',
+      outcome: null,
+    });
   }
 
   async reveal(correctChoice: number | null): Promise<void> {
     const { room, poll } = this.#ownPoll();
     const { first, last } = room.answers.counts() ?? { first: null, last: [] };
     const outcome = { correctChoice, first, last };
-    await changeRoom(room, { kind: 'advancePoll', serial: poll.serial, phase: 'revealed', outcome });
+    await changeRoomDocument(room, { kind: 'advancePoll', serial: poll.serial, phase: 'revealed', outcome });
   }
 
   async withdraw(): Promise<void> {
     const { room, poll } = this.#currentPoll();
-    await changeRoom(room, { kind: 'withdraw', serial: poll.serial });
+    await changeRoomDocument(room, { kind: 'withdraw', serial: poll.serial });
   }
 
   #currentPoll(): CurrentPoll {

@@ -4,12 +4,17 @@ import type { TabInfo } from '../../api/types.js';
 import type { NodeHandle, RequestOutcome } from '../../node/index.js';
 import type { NodeAction } from '../control-plane/remote-command.js';
 import type { DocumentChange } from '../document/changes.js';
-import { createDocument, type RunEntry, runInView, runOfNode } from '../document/document.js';
+import {
+  createRoomDocument,
+  findActiveRunForNode,
+  findDisplayedRun,
+  type RunEntry,
+} from '../document/document.js';
 import type { Room } from '../room.js';
 import { createRunEntry } from '../testing/run-entry.js';
 import { createVirtualPage } from '../testing/virtual-page.js';
-import type { Done } from '../tools/done.js';
-import { Telemetry } from '../trace/telemetry.js';
+import type { DoneCallback } from '../tools/done.js';
+import { TraceEventBuffer } from '../trace/telemetry.js';
 import { Quorate } from './quorate.js';
 
 const node = (n: number): string => `node${n}`.padEnd(26, 'x');
@@ -47,8 +52,8 @@ let requested: unknown[];
 /** The cluster's reply to a request from this tab's node. */
 let answer: RequestOutcome;
 let refusal: QuorateError | null;
-let telemetry: Telemetry;
-let summaries: Telemetry;
+let telemetry: TraceEventBuffer;
+let summaries: TraceEventBuffer;
 
 beforeEach(() => {
   changes = [];
@@ -56,15 +61,15 @@ beforeEach(() => {
   requested = [];
   answer = { ok: true, result: new Uint8Array() };
   refusal = null;
-  telemetry = new Telemetry(100);
-  summaries = new Telemetry(100);
+  telemetry = new TraceEventBuffer(100);
+  summaries = new TraceEventBuffer(100);
 });
 
 /**
  * Returns the API of node `self`, with control permission, in a room of eight tabs with two running groups.
  */
 function enter(self: number, picked: string | null = null, runs: RunEntry[] = [one, two]): Quorate {
-  const document = { ...createDocument('maple-otter-42', node(0), 1), runs };
+  const document = { ...createRoomDocument('maple-otter-42', node(0), 1), runs };
   const nodeHandle: Pick<NodeHandle, 'alive' | 'control'> = {
     alive: true,
     control: (run, action, done) => {
@@ -79,12 +84,12 @@ function enter(self: number, picked: string | null = null, runs: RunEntry[] = [o
     canControl: true,
     document,
     nodeHandle,
-    run: runOfNode(document, node(self)),
-    runInView: runInView(document, node(self), picked),
+    run: findActiveRunForNode(document, node(self)),
+    runInView: findDisplayedRun(document, node(self), picked),
     info: () => ({ tabs: Array.from({ length: 8 }, (_, n) => tab(n)) }),
     isUp: (id: string) => id !== node(1) && id !== node(4),
     links: { ensureServerLinks: () => undefined, inOrderOfJoining: (nodes: readonly string[]) => [...nodes] },
-    byzantine: { endAll: (_: RunEntry, done: Done) => done(null) },
+    byzantine: { endAll: (_: RunEntry, done: DoneCallback) => done(null) },
     trace: {
       telemetry,
       summaries,
@@ -93,11 +98,11 @@ function enter(self: number, picked: string | null = null, runs: RunEntry[] = [o
     },
     onChange: () => () => undefined,
     page: createVirtualPage(),
-    change: (change: DocumentChange, done: Done) => {
+    change: (change: DocumentChange, done: DoneCallback) => {
       changes.push(change);
       done(null);
     },
-    sendCommand: (to: string, action: NodeAction, done: Done) => {
+    sendCommand: (to: string, action: NodeAction, done: DoneCallback) => {
       orders.push([to, action]);
       done(refusal);
     },
@@ -107,7 +112,7 @@ function enter(self: number, picked: string | null = null, runs: RunEntry[] = [o
 }
 
 describe('cluster controls with groups', () => {
-  test('acts on the group in view unless another run is named', async () => {
+  test('applies a control to the group that this tab displays, unless another run id is passed', async () => {
     const quorate = enter(0);
     await quorate.resume();
     await enter(0, 'run2').resume();
@@ -124,7 +129,7 @@ describe('cluster controls with groups', () => {
     await expect(quorate.pause('run3')).rejects.toMatchObject({ code: 'not-running' });
   });
 
-  test('rejects a step at a node outside the group', async () => {
+  test('rejects single-stepping a node that is not in the group', async () => {
     const quorate = enter(0);
     await quorate.step({ node: node(2), fire: 'election' });
     expect(orders).toMatchObject([[node(2), { kind: 'fire' }]]);
@@ -139,7 +144,7 @@ describe('cluster controls with groups', () => {
     expect(changes).toEqual([{ kind: 'pause', run: 'run1', paused: false, until: null }]);
   });
 
-  test('restarts crashed voters before starting a run and starts nothing if that fails', async () => {
+  test('restarts crashed voters before starting a run, and does not start the run if a restart fails', async () => {
     const quorate = enter(0, null, []);
     await quorate.start({ protocol: 'raft', voters: [0, 1, 2].map(node) });
     await quorate.groups.split([[1, 2, 3].map(node)]);
@@ -155,7 +160,7 @@ describe('cluster controls with groups', () => {
   });
 });
 
-test("excludes a Byzantine node only from its own group's verdict", () => {
+test('excludes a Byzantine node from the safety check of its own group only', () => {
   const quorate = enter(0);
   telemetry.receive(node(0), [{ type: 'started', recovered: false, node: node(0), run: 'run1', ...at }]);
   expect(quorate.safety('run1')?.excluded).toEqual([]);
@@ -163,7 +168,7 @@ test("excludes a Byzantine node only from its own group's verdict", () => {
 });
 
 describe('membership changes in a group', () => {
-  test("reconfigures through the tab's own node, adding new servers first and retiring old ones afterwards", async () => {
+  test('registers new voters as servers before changing the membership, and retires the removed voters afterwards', async () => {
     const voters = [0, 1, 6].map(node);
     await enter(0).reconfigure(voters);
     expect(requested).toEqual([['run1', { kind: 'reconfigure', voters }]]);
@@ -173,7 +178,7 @@ describe('membership changes in a group', () => {
     ]);
   });
 
-  test("sends an outside tab's request through the group's leader once there is one", async () => {
+  test("forwards a membership change from a tab outside the group to the group's leader, once one is elected", async () => {
     const action = { kind: 'transferLeadership', to: node(3) } as const;
     const log = { firstIndex: 1, lastIndex: 1, commitIndex: 1, appliedIndex: 1, logEpochs: [] };
     const observation = { role: 'leader', epoch: 1, leader: node(5), ...log, detail: {} };
@@ -189,7 +194,7 @@ describe('membership changes in a group', () => {
     expect(requested).toEqual([]);
   });
 
-  test('retires new servers after a definite failure but keeps them after a timeout', async () => {
+  test('retires the newly added servers if the membership change fails, but not if it only times out', async () => {
     const voters = [0, 1, 6].map(node);
     const left = { kind: 'retireServers', run: 'run1', nodes: [node(6)] };
     answer = { ok: false, error: 'not-caught-up' };
@@ -202,7 +207,7 @@ describe('membership changes in a group', () => {
   });
 });
 
-test('rejects requests from a tab that is in no group with watching', async () => {
+test('rejects requests with a `watching` error when the tab is in no group', async () => {
   const quorate = enter(7);
   expect(quorate.status()).toMatchObject({ run: 'run1', group: 'Group 1', isMember: false, role: null });
   await expect(quorate.submit({ op: 'get', path: '/a' })).rejects.toMatchObject({ code: 'watching' });

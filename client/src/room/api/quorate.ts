@@ -1,84 +1,90 @@
 import { decodeBroadcastReply } from '@quorate/shared/broadcast';
 import { decodeDecision } from '@quorate/shared/consensus/paxos';
 import {
+  type AdminAction,
   type BroadcastId,
-  type ControlAction,
-  clientInstance,
+  clientInstanceName,
   type ProtocolKind,
-  serverInstance,
+  serverInstanceName,
 } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
 import type { InputRecording } from '@quorate/shared/runtime';
 import { encodeChatCommand, encodeOperation, isJson, isReadCommand } from '@quorate/shared/store';
-import { maxPreviewLength, type TraceEvent } from '@quorate/shared/trace';
-import { encodeValue, readPayload } from '@quorate/shared/wire';
+import { maxPayloadPreviewLength, type TraceEvent } from '@quorate/shared/trace';
+import { decodePayloadForDisplay, encodeValue } from '@quorate/shared/wire';
 import { QuorateError } from '../../api/error.js';
-import { votersWithoutMajority } from '../../api/majorities.js';
 import type {
   ByzantineApi,
   ChosenValue,
+  ClusterStatus,
   Command,
   CommandResult,
-  Evidence,
+  EquivocationEvidence,
   FaultsApi,
   GroupsApi,
   Json,
+  ManualStepRequest,
   MembersApi,
   PauseReason,
-  PresetValues,
+  PresetSubmissionValues,
   QuorateApi,
   RoomInfo,
   SafetyReport,
   StartOptions,
-  Status,
-  StepInput,
   StudentPermissions,
   UnsafeRecoveryResult,
   WatchEvent,
   WatchOptions,
 } from '../../api/types.js';
-import type { InputsOutcome, NodeHandle, RequestOutcome } from '../../node/index.js';
+import type { FetchInputsOutcome, NodeHandle, RequestOutcome } from '../../node/index.js';
 import type { NodeAction } from '../control-plane/remote-command.js';
 import type { DocumentChange } from '../document/changes.js';
 import {
-  activeRuns,
-  hasServer,
   isRunMember,
+  listActiveRuns,
   minPace,
+  nodeRunsServer,
   pauseReasons,
   type RunEntry,
   studentPermissionLevels,
 } from '../document/document.js';
-import { assertNoneRunning } from '../document/group-changes.js';
+import { assertNoActiveRuns } from '../document/group-changes.js';
 import { HiddenWordSchema, PresetValuesSchema } from '../document/presets.js';
-import { resultOrError } from '../remote-commands/failures.js';
+import { toResultBytesOrError } from '../remote-commands/failures.js';
 import type { Room } from '../room.js';
 import { emptyObservedStatus } from '../trace/observed-run.js';
 import { ObservedRuns } from '../trace/observed-runs.js';
 import { SafetyMonitor } from '../trace/safety-monitor.js';
-import { RoomByzantine } from './byzantine.js';
+import { RoomByzantineApi } from './byzantine.js';
 import {
   assertNameIsFree,
-  broadcastIdOf,
-  checkName,
+  checkDisplayName,
   checkPresetInput,
   checkVoters,
-  encodeOrThrow,
-  readResult,
+  encodeCommandOrThrow,
+  getBroadcastIdFromResult,
+  readCommandResult,
 } from './checks.js';
-import { RoomFaults } from './faults.js';
-import { groupName, RoomGroups } from './groups.js';
-import { OperationHistory, toPlainCommand } from './history.js';
-import { newRun, newRunId, requireProtocol } from './new-run.js';
-import { RoomPolls } from './polls.js';
-import { RoomAccess } from './room-access.js';
-import { withServerRights } from './server-rights.js';
+import { RoomFaultsApi } from './faults.js';
+import { formatEnglishGroupName, RoomGroupsApi } from './groups.js';
+import { OperationHistory, toCheckableCommand } from './history.js';
+import { buildNewRunEntry, requireProtocol } from './new-run.js';
+import { RoomPollsApi } from './polls.js';
+import { RoomApiPreconditions } from './room-access.js';
+import { changeVotersAndUpdateServers } from './server-rights.js';
 import { onReconfigurationStalled } from './stalled-reconfiguration.js';
-import { checkStep } from './step-input.js';
+import { validateStepInput } from './step-input.js';
+import { planUnsafeRecovery } from './unsafe-recovery.js';
 import { waitForLeader } from './wait-for-leader.js';
-import { changeRoom, promisify, restartCrashed, restartForNewRun, sendNodeCommand } from './when-done.js';
+import {
+  changeRoomDocument,
+  promisify,
+  restartCrashedNodes,
+  restartCrashedNodesForNewRun,
+  sendNodeCommand,
+} from './when-done.js';
 
-/** The hint to show when a method is called that does not fit the protocol's kind. */
+/** The hint to show, by protocol kind, when a script calls a method that the protocol does not support. */
 const wrongKindHints: { readonly [kind in ProtocolKind]: string } = {
   log: 'This protocol replicates a log: use quorate.submit.',
   broadcast: 'This protocol has no store: use quorate.broadcast.',
@@ -99,18 +105,18 @@ async function sendRequest(
   operation: Uint8Array,
 ): Promise<Uint8Array | QuorateError> {
   room.links.ensureServerLinks();
-  return resultOrError(
+  return toResultBytesOrError(
     await new Promise<RequestOutcome>((done) => handle.request(run.id, kind, operation, done)),
   );
 }
 
 /** Implements `window.quorate`. It exists before the tab has joined a room. */
 export class Quorate implements QuorateApi {
-  readonly #access = new RoomAccess();
-  readonly byzantine: ByzantineApi = new RoomByzantine(this.#access);
-  readonly faults: FaultsApi = new RoomFaults(this.#access, this.byzantine);
-  readonly groups: GroupsApi = new RoomGroups(this.#access, () => this.#observed);
-  readonly polls: QuorateApi['polls'] = new RoomPolls(this.#access);
+  readonly #access = new RoomApiPreconditions();
+  readonly byzantine: ByzantineApi = new RoomByzantineApi(this.#access);
+  readonly faults: FaultsApi = new RoomFaultsApi(this.#access, this.byzantine);
+  readonly groups: GroupsApi = new RoomGroupsApi(this.#access, () => this.#observed);
+  readonly polls: QuorateApi['polls'] = new RoomPollsApi(this.#access);
   readonly pace: QuorateApi['pace'] = { set: (pace, run) => this.#setPace(pace, run) };
   readonly members: MembersApi = {
     appoint: async (node) => {
@@ -121,7 +127,7 @@ export class Quorate implements QuorateApi {
     },
     dismiss: async (node) => this.#change({ kind: 'dismiss', node: this.#access.requireTab(node) }),
     rename: async (node, given) => {
-      const name = checkName(given);
+      const name = checkDisplayName(given);
       assertNameIsFree(this.#access.requireRoom().info().tabs, node, name);
       await this.#change({ kind: 'rename', node: this.#access.requireTab(node), name });
     },
@@ -142,12 +148,12 @@ export class Quorate implements QuorateApi {
     this.#safety = safety;
     const { telemetry, summaries } = room.trace;
     telemetry.on((events) =>
-      safety.addEvents(events, activeRuns(room.document), () => telemetry.events(), room.page.wallMs()),
+      safety.addEvents(events, listActiveRuns(room.document), () => telemetry.events(), room.page.wallMs()),
     );
     const observe = (events: readonly TraceEvent[]): void =>
       observed.addEvents(
         events,
-        activeRuns(room.document).map(({ id }) => id),
+        listActiveRuns(room.document).map(({ id }) => id),
       );
     observe(summaries.events());
     summaries.on(observe);
@@ -166,7 +172,7 @@ export class Quorate implements QuorateApi {
     return this.#access.requireRoom().info();
   }
 
-  status(): Status {
+  status(): ClusterStatus {
     const { room } = this.#access;
     const run = room?.runInView ?? null;
     const isOurs = run !== null && room?.run?.id === run.id;
@@ -179,7 +185,7 @@ export class Quorate implements QuorateApi {
       protocol: run?.protocol ?? null,
       options: run?.options ?? null,
       run: run?.id ?? null,
-      group: run === null || run.group === null ? null : groupName(run.group),
+      group: run === null || run.group === null ? null : formatEnglishGroupName(run.group),
       isMember: isOurs && room?.nodeHandle !== null,
       running: run !== null && alive,
       ...membership,
@@ -196,25 +202,25 @@ export class Quorate implements QuorateApi {
     const { voters, incoming, learners } = membership;
     if ([...voters, ...incoming].includes(room.self)) return { ...base, ...seen.ownStatus() };
     if (learners.includes(room.self)) return { ...base, ...seen.ownStatus(), role: 'learner' };
-    return { ...base, ...seen.clusterStatus(room.nodeHandle === null ? null : clientInstance) };
+    return { ...base, ...seen.clusterStatus(room.nodeHandle === null ? null : clientInstanceName) };
   }
 
   async start(given: StartOptions): Promise<string> {
     const { room, document } = this.#access.requireControl();
     // Scripts can pass a value of any type.
     const { protocol, voters, options }: Partial<StartOptions> = given ?? {};
-    assertNoneRunning(activeRuns(document));
+    assertNoActiveRuns(listActiveRuns(document));
     const found = requireProtocol(protocol);
     const chosen = checkVoters(room, voters, found.voters.min, found.voters.max);
-    const run = newRun(room, document, found, { voters: chosen, options, group: null });
-    await restartForNewRun(room, chosen);
-    await changeRoom(room, { kind: 'start', run });
+    const run = buildNewRunEntry(room, document, found, { voters: chosen, options, group: null });
+    await restartCrashedNodesForNewRun(room, chosen);
+    await changeRoomDocument(room, { kind: 'start', run });
     return run.id;
   }
 
   async stop(runId?: string): Promise<void> {
     const { room, run } = this.#access.requireRunControl(runId);
-    await changeRoom(room, { kind: 'stop', run: run.id });
+    await changeRoomDocument(room, { kind: 'stop', run: run.id });
   }
 
   async reconfigure(given: readonly string[], runId?: string): Promise<void> {
@@ -224,10 +230,10 @@ export class Quorate implements QuorateApi {
       throw new QuorateError('bad-voters', 'Pass the list of node ids that should vote.');
     // Two voters tolerate no crash, but are a valid step between one and three.
     const voters = checkVoters(room, given, 1, found.voters.max);
-    await withServerRights(room, run, voters, () => this.#changeVoters(room, run, voters));
+    await changeVotersAndUpdateServers(room, run, voters, () => this.#changeVoters(room, run, voters));
   }
 
-  /** Changes the voters, and cancels the change if it is waiting for a node that has gone. */
+  /** Changes the set of voters. Cancels the change if it stalls because a required tab has closed. */
   async #changeVoters(room: Room, run: RunEntry, voters: readonly string[]): Promise<void> {
     const before = (this.#observed?.of(run.id)?.membership(run.voters) ?? run).voters;
     const newcomers = voters.filter((id) => !before.includes(id));
@@ -250,51 +256,23 @@ export class Quorate implements QuorateApi {
 
   async unsafeRecovery(runId?: string): Promise<UnsafeRecoveryResult> {
     const { room, run } = this.#access.requireRunControl(runId);
-    const observed = this.#observed?.of(run.id) ?? null;
-    const complete = observed?.membership(run.voters) ?? { voters: run.voters, incoming: [], learners: [] };
-    const surviving = room
-      .info()
-      .tabs.filter((tab) => tab.presence === 'here' && tab.nodeState === 'running');
-    const survives = (id: string): boolean => surviving.some((tab) => tab.id === id);
-    if (votersWithoutMajority(complete, survives) === null) {
-      throw new QuorateError(
-        'majority-present',
-        'A majority of the voters is present, so no recovery is needed.',
-      );
-    }
-    // Any node that has the log may have the best copy, including learners.
-    const holders = [...new Set([...complete.voters, ...complete.incoming, ...complete.learners])].filter(
-      survives,
+    const { next, survivors, recoveredFrom } = planUnsafeRecovery(
+      room,
+      run,
+      this.#observed?.of(run.id) ?? null,
     );
-    const best = observed?.mostAdvanced(holders) ?? null;
-    if (best === null) throw new QuorateError('unreachable', 'No surviving voter has a known log.');
-    const survivors = [...new Set([best.node, ...holders])].slice(0, findManifest(run.protocol)?.voters.max);
-    const recoveredFrom = { ...best, run: run.id };
-    const next: RunEntry = {
-      ...run,
-      id: newRunId(room, run.protocol),
-      voters: [best.node],
-      servers: survivors,
-      retired: [],
-      recoveredFrom,
-      paused: false,
-      until: null,
-      stoppedAt: null,
-      faults: [],
-      revealed: [],
-    };
-    await changeRoom(room, { kind: 'unsafeRecovery', run: run.id, next });
+    await changeRoomDocument(room, { kind: 'unsafeRecovery', run: run.id, next });
     if (survivors.length > 1) await this.#changeVoters(room, next, survivors);
     return recoveredFrom;
   }
 
   async submit(command: Command): Promise<CommandResult> {
-    const operation = encodeOrThrow(() => encodeOperation(command));
+    const operation = encodeCommandOrThrow(() => encodeOperation(command));
     const target = this.#target('log');
     const { room, run } = target;
     if (this.#history?.run !== run.id)
       this.#history = new OperationHistory(room.self, run.id, () => room.page.wallMs());
-    const plain = toPlainCommand(command);
+    const plain = toCheckableCommand(command);
     const complete = plain === null ? undefined : this.#history.invoke(plain);
     const kind = isReadCommand(command) ? 'read' : 'propose';
     const answer = await sendRequest(target, kind, operation);
@@ -304,7 +282,7 @@ export class Quorate implements QuorateApi {
       const outcome = isUnknown ? ` The outcome of ${command.op} ${command.path} is unknown.` : '';
       throw new QuorateError(answer.code, answer.message + outcome);
     }
-    const result = readResult(answer);
+    const result = readCommandResult(answer);
     complete?.(result instanceof QuorateError ? 'unknown' : result);
     if (result instanceof QuorateError) throw result;
     return result;
@@ -316,7 +294,7 @@ export class Quorate implements QuorateApi {
   }
 
   async submitAt(node: string, command: Command, runId?: string): Promise<void> {
-    const operation = encodeOrThrow(() => encodeOperation(command));
+    const operation = encodeCommandOrThrow(() => encodeOperation(command));
     const { room, run } = this.#access.requireRunControl(runId);
     const kind = findManifest(run.protocol)?.kind ?? 'log';
     if (kind !== 'log') throw new QuorateError('unsupported', wrongKindHints[kind]);
@@ -351,10 +329,14 @@ export class Quorate implements QuorateApi {
     const target = this.#target('log', 'broadcast');
     const { room, run } = target;
     const isLog = findManifest(run.protocol)?.kind === 'log';
-    const payload = isLog ? encodeOrThrow(() => encodeChatCommand(room.self, value)) : encodeValue(value);
+    const payload = isLog
+      ? encodeCommandOrThrow(() => encodeChatCommand(room.self, value))
+      : encodeValue(value);
     const answer = await sendRequest(target, 'propose', payload);
     if (answer instanceof QuorateError) throw answer;
-    return isLog ? broadcastIdOf(room.self, readResult(answer)) : decodeBroadcastReply(answer);
+    return isLog
+      ? getBroadcastIdFromResult(room.self, readCommandResult(answer))
+      : decodeBroadcastReply(answer);
   }
 
   async propose(value: Json): Promise<ChosenValue> {
@@ -362,7 +344,7 @@ export class Quorate implements QuorateApi {
     const answer = await sendRequest(this.#target('decision'), 'propose', encodeValue(value));
     if (answer instanceof QuorateError) throw answer;
     const { by, payload } = decodeDecision(answer);
-    return { value: readPayload(payload, maxPreviewLength) as Json, by };
+    return { value: decodePayloadForDisplay(payload, maxPayloadPreviewLength) as Json, by };
   }
 
   /** Returns the room, run and node for a request. Throws unless the protocol is of one of `kinds`. */
@@ -385,14 +367,14 @@ export class Quorate implements QuorateApi {
 
   safety(runId?: string): SafetyReport | null {
     const { room } = this.#access;
-    const runs = room === null ? [] : activeRuns(room.document);
+    const runs = room === null ? [] : listActiveRuns(room.document);
     const run = runId === undefined ? room?.runInView : runs.find(({ id }) => id === runId);
     if (room === null || run === null || run === undefined) return null;
     room.trace.followForScript(run.id);
     // Secret Byzantine nodes must not show up in a verdict that others can see.
     const revealed = run.revealed.map(({ node }) => node);
     const proved = room.trace.evidence.provenByzantineNodes(run.id);
-    const removed = room.document?.removed.filter((node) => hasServer(run, node));
+    const removed = room.document?.removed.filter((node) => nodeRunsServer(run, node));
     return this.#safety.verdict(run, [...new Set([...proved, ...revealed])], removed);
   }
 
@@ -402,16 +384,16 @@ export class Quorate implements QuorateApi {
     return room.trace.telemetry.events(since);
   }
 
-  evidence(): readonly Evidence[] {
+  evidence(): readonly EquivocationEvidence[] {
     return this.#access.room?.trace.evidence.entries ?? noEvidence;
   }
 
-  async inputs(instance: string = serverInstance): Promise<InputRecording> {
+  async inputs(instance: string = serverInstanceName): Promise<InputRecording> {
     const room = this.#access.requireRoom();
     const { nodeHandle: handle, run } = room;
     if (handle === null) throw new QuorateError('watching', 'This page is only an observer and has no node.');
     if (run === null) throw noRunError(room);
-    const recording = await new Promise<InputsOutcome>((done) => handle.inputs(run.id, instance, done));
+    const recording = await new Promise<FetchInputsOutcome>((done) => handle.inputs(run.id, instance, done));
     if (recording === 'crashed')
       throw new QuorateError('crashed', 'This node has crashed, and its recorded inputs were lost.');
     if (recording === null)
@@ -429,7 +411,7 @@ export class Quorate implements QuorateApi {
     await this.#change({ kind: 'setStudentPermissions', permissions });
   }
 
-  async setPresets(given: PresetValues): Promise<void> {
+  async setPresets(given: PresetSubmissionValues): Promise<void> {
     await this.#change({ kind: 'setPresets', presets: checkPresetInput(PresetValuesSchema, given) });
   }
 
@@ -465,11 +447,11 @@ export class Quorate implements QuorateApi {
     const { room } = this.#access.requireControl();
     const run = runId === undefined ? room.runInView : this.#access.requireRunControl(runId).run;
     if (run !== null && run.faults.length > 0)
-      await changeRoom(room, { kind: 'faults', run: run.id, end: 'all', add: [] });
+      await changeRoomDocument(room, { kind: 'faults', run: run.id, end: 'all', add: [] });
     if (run !== null) await promisify((done) => room.byzantine.endAll(run, done));
     if (run !== null && (run.paused || run.until !== null))
-      await changeRoom(room, { kind: 'pause', run: run.id, paused: false, until: null });
-    await restartCrashed(room, (node) => run === null || isRunMember(run, node));
+      await changeRoomDocument(room, { kind: 'pause', run: run.id, paused: false, until: null });
+    await restartCrashedNodes(room, (node) => run === null || isRunMember(run, node));
   }
 
   async pause(runId?: string, reason?: PauseReason): Promise<void> {
@@ -478,12 +460,12 @@ export class Quorate implements QuorateApi {
     if (reason !== undefined && !pauseReasons.includes(reason))
       throw new QuorateError('bad-options', `Omit the reason, or use one of: ${pauseReasons.join(', ')}.`);
     const extra = reason === undefined ? {} : { reason };
-    await changeRoom(room, { kind: 'pause', run: run.id, paused: true, until: null, ...extra });
+    await changeRoomDocument(room, { kind: 'pause', run: run.id, paused: true, until: null, ...extra });
   }
 
   async resume(runId?: string): Promise<void> {
     const { room, run } = this.#access.requireRunControl(runId);
-    await changeRoom(room, { kind: 'pause', run: run.id, paused: false, until: null });
+    await changeRoomDocument(room, { kind: 'pause', run: run.id, paused: false, until: null });
   }
 
   async stopSignaling(): Promise<void> {
@@ -494,12 +476,18 @@ export class Quorate implements QuorateApi {
     await this.#change({ kind: 'signalingEnabled', wanted: true });
   }
 
-  async step(next: StepInput, runId?: string): Promise<void> {
+  async step(next: ManualStepRequest, runId?: string): Promise<void> {
     const { room, run } = this.#access.requireRunControl(runId);
-    const step = checkStep(next);
+    const step = validateStepInput(next);
     if ('until' in step) {
       const committed = this.#observed?.of(run.id)?.committed ?? 0;
-      return changeRoom(room, { kind: 'pause', run: run.id, paused: false, until: step.until, committed });
+      return changeRoomDocument(room, {
+        kind: 'pause',
+        run: run.id,
+        paused: false,
+        until: step.until,
+        committed,
+      });
     }
     if (!run.paused)
       throw new QuorateError('not-paused', 'The run is not paused. Pause it first: quorate.pause().');
@@ -509,11 +497,11 @@ export class Quorate implements QuorateApi {
   }
 
   #change(change: DocumentChange): Promise<void> {
-    return changeRoom(this.#access.requireRoom(), change);
+    return changeRoomDocument(this.#access.requireRoom(), change);
   }
 
-  /** Sends a control request through this tab's node if it is in the run, or else through the leader. */
-  async #control(room: Room, run: RunEntry, action: ControlAction): Promise<void> {
+  /** Requests a membership or leader change via this tab's node if it is in the run, else the leader. */
+  async #control(room: Room, run: RunEntry, action: AdminAction): Promise<void> {
     if (room.nodeHandle === null)
       throw new QuorateError('watching', 'This page is an observer and has no node to send from.');
     if (!isRunMember(run, room.self)) {
@@ -522,7 +510,7 @@ export class Quorate implements QuorateApi {
     }
     room.links.ensureServerLinks();
     const { nodeHandle: handle } = room;
-    const result = resultOrError(
+    const result = toResultBytesOrError(
       await new Promise<RequestOutcome>((done) => handle.control(run.id, action, done)),
     );
     if (result instanceof QuorateError) throw result;
@@ -538,23 +526,23 @@ export class Quorate implements QuorateApi {
     }
     const { room } = this.#access.requireControl();
     const run = runId === undefined ? room.runInView : this.#access.requireRunControl(runId).run;
-    await changeRoom(
+    await changeRoomDocument(
       room,
       run === null || run.group === null ? { kind: 'pace', pace } : { kind: 'groupPace', run: run.id, pace },
     );
   }
 }
 
-const noEvidence: readonly Evidence[] = [];
+const noEvidence: readonly EquivocationEvidence[] = [];
 
 /** Returns the error that explains why this tab's node is in no run. */
 function noRunError({ document }: Room): QuorateError {
-  return activeRuns(document).length === 0
+  return listActiveRuns(document).length === 0
     ? new QuorateError('not-running', 'No protocol is running. The host can start one.')
     : new QuorateError('watching', 'This tab is in no group and can only observe.');
 }
 
-function control({ id: run }: RunEntry, action: ControlAction): NodeAction {
+function control({ id: run }: RunEntry, action: AdminAction): NodeAction {
   return action.kind === 'reconfigure'
     ? { kind: 'control', run, action: { kind: action.kind, voters: [...action.voters] } }
     : { kind: 'control', run, action };

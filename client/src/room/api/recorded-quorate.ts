@@ -1,14 +1,14 @@
 import { findManifest } from '@quorate/shared/manifest';
 import type { TraceEvent } from '@quorate/shared/trace';
-import type { RoomInfo, SafetyReport, Status, TabInfo } from '../../api/types.js';
+import type { ClusterStatus, RoomInfo, SafetyReport, TabInfo } from '../../api/types.js';
 import { emptyObservedStatus } from '../trace/observed-run.js';
 import { ObservedRuns } from '../trace/observed-runs.js';
-import { type CheckedRun, SafetyMonitor } from '../trace/safety-monitor.js';
+import { type MonitoredRun, SafetyMonitor } from '../trace/safety-monitor.js';
 import { Quorate } from './quorate.js';
 
-/** The data of a finished run that `RecordedQuorate` exposes. */
-export type RecordedRunData = CheckedRun & {
-  /** Byzantine nodes, whose reports are excluded from invariant checks. */
+/** The data of a finished run that `RecordedRunApi` exposes. */
+export type RecordedRunData = MonitoredRun & {
+  /** Byzantine nodes, whose trace events are excluded from invariant checks. */
   readonly byzantineNodes: readonly string[];
   readonly names: { readonly [node: string]: string };
   readonly hiddenWords: readonly string[];
@@ -16,10 +16,10 @@ export type RecordedRunData = CheckedRun & {
 };
 
 /** A read-only `window.quorate` for a recorded run. Queries work and actions fail. */
-export class RecordedQuorate extends Quorate {
+export class RecordedRunApi extends Quorate {
   readonly #run: RecordedRunData;
   readonly #safety = new SafetyMonitor();
-  readonly #status: Status;
+  readonly #status: ClusterStatus;
   readonly #room: RoomInfo;
 
   constructor(run: RecordedRunData) {
@@ -50,7 +50,7 @@ export class RecordedQuorate extends Quorate {
     return this.#room;
   }
 
-  override status(): Status {
+  override status(): ClusterStatus {
     return this.#status;
   }
 
@@ -91,7 +91,10 @@ const emptyRoom: RoomInfo = {
   byzantineNodes: [],
 };
 
-/** Creates a `TabInfo` that is always present. The trace shows which nodes had gone by the end. */
+/**
+ * Creates the `TabInfo` for a node in a recording. It is always marked as present; only the trace shows which
+ * nodes had left by the end.
+ */
 function tabOf([id, name]: readonly [string, string]): TabInfo {
   return {
     id,

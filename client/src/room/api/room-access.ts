@@ -1,15 +1,15 @@
 import { QuorateError } from '../../api/error.js';
 import { findActiveRun, type RoomDocument, type RunEntry } from '../document/document.js';
-import { notHostError } from '../document/permissions.js';
+import { createNotHostError } from '../document/permissions.js';
 import type { Room } from '../room.js';
 
-export type ControlledRoom = { readonly room: Room; readonly document: RoomDocument };
+export type RoomWithDocument = { readonly room: Room; readonly document: RoomDocument };
 
 /**
  * The precondition checks shared by API methods: that the tab is in a room, that it has permission, and that
  * the run or tab exists.
  */
-export class RoomAccess {
+export class RoomApiPreconditions {
   /** The room that this tab is in, or null before it joins one. */
   room: Room | null = null;
 
@@ -21,20 +21,23 @@ export class RoomAccess {
   }
 
   /** Returns the room and its document. Throws `not-host` if this tab may not control the cluster. */
-  requireControl(): ControlledRoom {
+  requireControl(): RoomWithDocument {
     const room = this.requireRoom();
-    if (!room.canControl || room.document === null) throw notHostError();
+    if (!room.canControl || room.document === null) throw createNotHostError();
     return { room, document: room.document };
   }
 
   /** Like `requireRun`, but also throws `not-host` if this tab may not control the cluster. */
-  requireRunControl(runId?: string): ControlledRoom & { readonly run: RunEntry } {
+  requireRunControl(runId?: string): RoomWithDocument & { readonly run: RunEntry } {
     this.requireControl();
     return this.requireRun(runId);
   }
 
-  /** Returns the given run, by default the one in view. Throws `not-running` if it is not active. */
-  requireRun(runId?: string): ControlledRoom & { readonly run: RunEntry } {
+  /**
+   * Returns the given run, by default the one that this tab displays. Throws a `not-running` error if it is
+   * not active.
+   */
+  requireRun(runId?: string): RoomWithDocument & { readonly run: RunEntry } {
     const room = this.requireRoom();
     const { document } = room;
     const run = runId === undefined ? room.runInView : findActiveRun(document, runId);

@@ -3,9 +3,9 @@ import { QuorateError } from '../../api/error.js';
 import type { QuorateErrorCode } from '../../api/types.js';
 import type { RunEntry } from '../document/document.js';
 import type { Room } from '../room.js';
-import { changeRoom } from './when-done.js';
+import { changeRoomDocument } from './when-done.js';
 
-/** Errors after which the voters are certainly unchanged. */
+/** The error codes after which a failed membership change has certainly left the set of voters unchanged. */
 const unchangedCodes: ReadonlySet<QuorateErrorCode> = new Set([
   'not-caught-up',
   'change-in-progress',
@@ -14,21 +14,23 @@ const unchangedCodes: ReadonlySet<QuorateErrorCode> = new Set([
 ] as const);
 
 /**
- * Keeps the room document's list of servers in step with a membership change. New voters get server rights before `changeVoters` runs,
- * and former voters lose theirs after it has committed. If the outcome is unknown, both keep them.
+ * Runs the membership change `changeVoters` and updates the room document's list of nodes that may act as
+ * servers. New voters are added to the list beforehand, and former voters are retired from it once the change
+ * has committed. If the outcome is unknown, both stay.
  */
-export async function withServerRights(
+export async function changeVotersAndUpdateServers(
   room: Room,
   run: RunEntry,
   voters: readonly NodeId[],
   changeVoters: () => Promise<void>,
 ): Promise<void> {
   const retire = async (nodes: NodeId[]): Promise<void> => {
-    if (nodes.length > 0) await changeRoom(room, { kind: 'retireServers', run: run.id, nodes });
+    if (nodes.length > 0) await changeRoomDocument(room, { kind: 'retireServers', run: run.id, nodes });
   };
   const active = run.servers.filter((id) => !run.retired.includes(id));
   const newcomers = voters.filter((id) => !active.includes(id));
-  if (newcomers.length > 0) await changeRoom(room, { kind: 'addServers', run: run.id, servers: newcomers });
+  if (newcomers.length > 0)
+    await changeRoomDocument(room, { kind: 'addServers', run: run.id, servers: newcomers });
   try {
     await changeVoters();
   } catch (error) {

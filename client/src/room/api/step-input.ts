@@ -1,19 +1,22 @@
-import { serverInstance } from '@quorate/shared/core';
-import { type ManualStep, type Milestone, milestones } from '@quorate/shared/runtime';
+import { serverInstanceName } from '@quorate/shared/core';
+import { type ManualStep, type PauseMilestone, pauseMilestones } from '@quorate/shared/runtime';
 import { QuorateError } from '../../api/error.js';
-import type { StepInput } from '../../api/types.js';
+import type { ManualStepRequest } from '../../api/types.js';
 
-/** A validated `step` argument: an event to execute at one node, or a milestone to run until. */
-export type CheckedStep =
+/**
+ * A validated argument of `quorate.step()`: either one event to execute at a paused node, or a protocol event
+ * to run until.
+ */
+export type ValidatedStepInput =
   | { readonly node: string; readonly step: ManualStep }
-  | { readonly until: Milestone };
+  | { readonly until: PauseMilestone };
 
 /** Validates the argument of `step`. Throws a `bad-step` `QuorateError` if it is invalid. */
-export function checkStep(given: StepInput): CheckedStep {
+export function validateStepInput(given: ManualStepRequest): ValidatedStepInput {
   // Scripts can pass a value of any type.
   const requested: { readonly [key: string]: unknown } = { ...given };
-  const { node, deliver, lose, fire, instance = serverInstance, until } = requested;
-  const milestone = milestones.find((each) => each === until);
+  const { node, deliver, lose, fire, instance = serverInstanceName, until } = requested;
+  const milestone = pauseMilestones.find((each) => each === until);
   if (milestone !== undefined) return { until: milestone };
   if (until === undefined && typeof node === 'string') {
     if (typeof deliver === 'string') return { node, step: { kind: 'deliver', message: deliver } };
@@ -23,6 +26,6 @@ export function checkStep(given: StepInput): CheckedStep {
   }
   throw new QuorateError(
     'bad-step',
-    `Pass {node, deliver: message id}, {node, lose: message id}, {node, fire: timer}, or {until: '${milestones.join("' | '")}'}.`,
+    `Pass {node, deliver: message id}, {node, lose: message id}, {node, fire: timer}, or {until: '${pauseMilestones.join("' | '")}'}.`,
   );
 }

@@ -2,10 +2,10 @@ import type { NodeId } from '@quorate/shared/core';
 import type { NodeAction } from '../control-plane/remote-command.js';
 import type { DocumentChange } from '../document/changes.js';
 import type { Room } from '../room.js';
-import type { Done } from '../tools/done.js';
+import type { DoneCallback } from '../tools/done.js';
 
 /** Converts a callback-style call into a promise that rejects with the call's `QuorateError`. */
-export function promisify(call: (done: Done) => void): Promise<void> {
+export function promisify(call: (done: DoneCallback) => void): Promise<void> {
   return new Promise((resolve, reject) => {
     call((error) => {
       if (error === null) resolve();
@@ -14,7 +14,7 @@ export function promisify(call: (done: Done) => void): Promise<void> {
   });
 }
 
-export function changeRoom(room: Room, change: DocumentChange): Promise<void> {
+export function changeRoomDocument(room: Room, change: DocumentChange): Promise<void> {
   return promisify((done) => room.change(change, done));
 }
 
@@ -26,7 +26,7 @@ export function sendNodeCommand(room: Room, node: NodeId, action: NodeAction): P
  * Restarts the selected nodes that have crashed while their tabs are still present. Rejects if one is
  * unreachable.
  */
-export async function restartCrashed(room: Room, isSelected: (node: NodeId) => boolean): Promise<void> {
+export async function restartCrashedNodes(room: Room, isSelected: (node: NodeId) => boolean): Promise<void> {
   const crashed = room
     .info()
     .tabs.filter(
@@ -36,11 +36,14 @@ export async function restartCrashed(room: Room, isSelected: (node: NodeId) => b
   for (const restart of restarts) if (restart.status === 'rejected') throw restart.reason;
 }
 
-/** Restarts every crashed node, so that a new run begins with all of them. Rejects only if a voter is unreachable. */
-export async function restartForNewRun(room: Room, voters: readonly NodeId[]): Promise<void> {
+/**
+ * Restarts every crashed node, so that a new run begins with all of them. Rejects only if a voter is
+ * unreachable.
+ */
+export async function restartCrashedNodesForNewRun(room: Room, voters: readonly NodeId[]): Promise<void> {
   await Promise.all([
-    restartCrashed(room, (node) => voters.includes(node)),
-    restartCrashed(room, (node) => !voters.includes(node)).catch((error: unknown) =>
+    restartCrashedNodes(room, (node) => voters.includes(node)),
+    restartCrashedNodes(room, (node) => !voters.includes(node)).catch((error: unknown) =>
       console.warn('A crashed non-voting node could not be restarted:', error),
     ),
   ]);

@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import { beforeAll, expect, test } from 'vitest';
-import { compareVersions, type RoomVersion, readVersion } from '../document/signed.js';
+import { compareVersions, decodeDocumentVersion, type RoomDocumentVersion } from '../document/signed.js';
 import { Roster, type TabRecord } from '../tabs/roster.js';
 import { createSigner, openTestRoom, signChange, testRoomCode } from '../testing/fixtures.js';
 import { AntiEntropy } from './anti-entropy.js';
@@ -23,8 +23,8 @@ const tab = (name: string, stamp: number): TabRecord => ({
   projectorOverlay: null,
   links: [],
 });
-let first: RoomVersion;
-let second: RoomVersion;
+let first: RoomDocumentVersion;
+let second: RoomDocumentVersion;
 
 beforeAll(async () => {
   const host = await createSigner();
@@ -33,7 +33,7 @@ beforeAll(async () => {
 });
 
 /** Creates two linked tabs with different state. Messages are delivered immediately. */
-function pair(versions: readonly (RoomVersion | null)[], tabs: readonly (readonly TabRecord[])[]) {
+function pair(versions: readonly (RoomDocumentVersion | null)[], tabs: readonly (readonly TabRecord[])[]) {
   const sent: ControlMessage['type'][] = [];
   const sides = [0, 1].map((side) => {
     const roster = new Roster(tabs[side] ?? []);
@@ -52,7 +52,7 @@ function pair(versions: readonly (RoomVersion | null)[], tabs: readonly (readonl
       if (message.type !== 'sync') throw new Error(`unexpected message ${message.type}`);
       for (const record of message.tabs) roster.merge(record);
       if (message.document !== null) {
-        const version = readVersion(message.document, testRoomCode);
+        const version = decodeDocumentVersion(message.document, testRoomCode);
         if (state.version === null || compareVersions(version, state.version) > 0) state.version = version;
       }
       if (message.wantsReply) entropy.sendState(from, false);
@@ -62,7 +62,7 @@ function pair(versions: readonly (RoomVersion | null)[], tabs: readonly (readonl
   return { sides, sent };
 }
 
-test('brings two tabs with different state into sync after one digest', () => {
+test('two tabs with different state converge after one sends the other a hash of its state', () => {
   const { sides, sent } = pair(
     [first, second],
     [
@@ -79,7 +79,7 @@ test('brings two tabs with different state into sync after one digest', () => {
   expect(sent).toEqual(['digest', 'sync', 'sync']);
 });
 
-test('updates a tab with no state and sends only digests between tabs that are in sync', () => {
+test("a tab with no state receives its neighbour's, after which the two exchange only hashes", () => {
   const { sides, sent } = pair([null, first], [[], [tab('ada', 1)]]);
   sides[1]?.entropy.sendDigest();
   expect(sides[0]?.known()).toEqual({ version: first, tabs: [tab('ada', 1)] });
@@ -88,7 +88,7 @@ test('updates a tab with no state and sends only digests between tabs that are i
   expect(sent).toEqual(['digest', 'digest']);
 });
 
-test('sends digests to neighbours in turn and sends none without neighbours', () => {
+test('a tab sends its state hash to each neighbour in turn, and sends nothing if it has no neighbour', () => {
   const asked: NodeId[] = [];
   const peers = new Set<NodeId>();
   const entropy = new AntiEntropy({

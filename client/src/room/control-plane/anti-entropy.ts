@@ -1,12 +1,12 @@
 import type { NodeId } from '@quorate/shared/core';
-import type { RoomVersion } from '../document/signed.js';
+import type { RoomDocumentVersion } from '../document/signed.js';
 import type { TabRecord } from '../tabs/roster.js';
 import { hashText } from '../tools/hash.js';
 import type { ControlMessage } from './messages.js';
 
-export type AntiEntropyContext = {
+export type AntiEntropyDependencies = {
   readonly peers: ReadonlySet<NodeId>;
-  readonly version: () => RoomVersion | null;
+  readonly version: () => RoomDocumentVersion | null;
   /** Returns the tab records that this tab shares with others. */
   readonly tabs: () => readonly TabRecord[];
   readonly send: (to: NodeId, message: ControlMessage) => void;
@@ -17,10 +17,10 @@ export type AntiEntropyContext = {
  * broadcast sent while a link was down may have reached only one of the two.
  */
 export class AntiEntropy {
-  readonly #context: AntiEntropyContext;
+  readonly #context: AntiEntropyDependencies;
   #turn = 0;
 
-  constructor(context: AntiEntropyContext) {
+  constructor(context: AntiEntropyDependencies) {
     this.#context = context;
   }
 
@@ -45,7 +45,7 @@ export class AntiEntropy {
     send(to, { type: 'sync', document: version()?.signed ?? null, tabs: [...tabs()], wantsReply });
   }
 
-  /** Sends a record to the neighbour that it describes. */
+  /** Sends a neighbour this tab's copy of that neighbour's own presence record. */
   sendRecord(tab: TabRecord): void {
     this.#context.send(tab.id, { type: 'sync', document: null, tabs: [tab], wantsReply: false });
   }

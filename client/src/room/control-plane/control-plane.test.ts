@@ -1,18 +1,18 @@
-import { deflate, encodeValue, traceDictionary, valueLimits } from '@quorate/shared/wire';
+import { deflate, encodedValueLimits, encodeValue, traceCompressionDictionary } from '@quorate/shared/wire';
 import { describe, expect, test } from 'vitest';
-import type { Lane, Mesh, MeshListener } from '../../mesh/index.js';
+import type { FrameLane, Mesh, MeshListener } from '../../mesh/index.js';
 import { VirtualClock } from '../../mesh/virtual-network.js';
 import { ControlPlane } from './control-plane.js';
 import {
   type ControlMessage,
   controlPlaneVersion,
   encodeControlMessage,
-  encodeRefusal,
-  type Refusal,
+  encodeRejectionNotice,
+  type RejectionNotice,
   type RoomBroadcast,
 } from './messages.js';
 
-type Sent = { readonly lane: Lane; readonly frame: Uint8Array };
+type Sent = { readonly lane: FrameLane; readonly frame: Uint8Array };
 
 const own = 'tab1'.padEnd(26, 'a');
 const other = 'tab2'.padEnd(26, 'a');
@@ -21,8 +21,8 @@ const other = 'tab2'.padEnd(26, 'a');
 function plane(self = own, peer = other, isPartial = true) {
   const sent: Sent[] = [];
   const received: ControlMessage[] = [];
-  const bad: Refusal[] = [];
-  const refused: Refusal[] = [];
+  const bad: RejectionNotice[] = [];
+  const refused: RejectionNotice[] = [];
   const traces: Uint8Array[] = [];
   const clock = new VirtualClock();
   let listener: MeshListener = {};
@@ -58,7 +58,7 @@ function plane(self = own, peer = other, isPartial = true) {
       onLinkRequestsChanged: () => undefined,
     },
   );
-  const receive = (lane: Lane, frame: Uint8Array): void =>
+  const receive = (lane: FrameLane, frame: Uint8Array): void =>
     listener.onFrame?.(peer, lane, new Uint8Array(frame));
   return {
     made,
@@ -107,7 +107,7 @@ test('compresses large broadcasts and delivers them intact and in order', () => 
   expect(b.received).toEqual(Array.from({ length: 10 }, (_, n) => summary(n)));
 });
 
-test('sends traces on the bulk lane without decoding them', () => {
+test('trace frames are sent on the low-priority `bulk` channel and delivered without being decoded', () => {
   const { a, b } = neighbours();
   a.made.sendTrace(other, Uint8Array.of(1, 2, 3));
   expect(a.sent.map(({ lane }) => lane)).toEqual(['bulk']);
@@ -115,7 +115,10 @@ test('sends traces on the bulk lane without decoding them', () => {
   expect(b.traces).toEqual([Uint8Array.of(1, 2, 3)]);
 });
 
-/** Builds a gossip frame with the given payload from a tab that is linked to neither plane. */
+/**
+ * Builds a gossip frame with the given payload, whose origin is a third tab that is linked to neither tab
+ * under test.
+ */
 function gossipOf(sequence: number, payload: Uint8Array): Uint8Array<ArrayBuffer> {
   const message = { origin: 'tab3'.padEnd(26, 'a'), originIncarnation: 1, sequence, payload };
   return encodeControlMessage({
@@ -144,7 +147,7 @@ test('reports and drops oversized or invalid broadcasts without affecting later 
 
 test('rate-limits a neighbour that forwards too many broadcasts', async () => {
   const { a, b } = neighbours();
-  const payload = deflate(encodeControlMessage({ type: 'requestSummaries' }), traceDictionary);
+  const payload = deflate(encodeControlMessage({ type: 'requestSummaries' }), traceCompressionDictionary);
   for (let sequence = 1; sequence <= 2_500; sequence += 1) b.receive('control', gossipOf(sequence, payload));
   expect(b.received).toHaveLength(2_000);
   expect(b.bad[0]).toMatchObject({ code: 'too-often' });
@@ -154,7 +157,7 @@ test('rate-limits a neighbour that forwards too many broadcasts', async () => {
   expect(b.received.at(-1)).toMatchObject({ serial: 9_999 });
 });
 
-test('rejects unsolicited repairs and invalid gossip messages', () => {
+test('a tab rejects malformed gossip messages, and `repair` messages that it did not request', () => {
   const { b } = neighbours();
   const payload = deflate(encodeControlMessage(summary(0)));
   const message = { origin: own, originIncarnation: 1, sequence: 1, payload };
@@ -168,8 +171,8 @@ test('rejects unsolicited repairs and invalid gossip messages', () => {
   expect(b.bad.map(({ code }) => code)).toEqual(['malformed', 'malformed', 'malformed']);
 });
 
-/** Delivers `frame` to a control plane and returns the refusals that its sender receives. */
-function answerTo(lane: Lane, frame: Uint8Array): readonly Refusal[] {
+/** Delivers `frame` to a control plane, and returns the rejection notices that it sends back. */
+function answerTo(lane: FrameLane, frame: Uint8Array): readonly RejectionNotice[] {
   const receiver = plane();
   const sender = plane(other, own);
   receiver.receive(lane, frame);
@@ -183,7 +186,11 @@ describe('refusing invalid messages', () => {
   const cases: readonly [string, Uint8Array, string][] = [
     ['no value', new Uint8Array([0xc1]), 'malformed'],
     ['an unknown message', encodeValue([controlPlaneVersion, { type: 'explode' }]), 'malformed'],
-    ['an older version', encodeValue([controlPlaneVersion - 1, { type: 'requestSummaries' }]), 'wrong-version'],
+    [
+      'an older version',
+      encodeValue([controlPlaneVersion - 1, { type: 'requestSummaries' }]),
+      'wrong-version',
+    ],
     [
       'a newer version with another format',
       encodeValue({ version: controlPlaneVersion + 1 }),
@@ -193,18 +200,18 @@ describe('refusing invalid messages', () => {
       'an oversized string',
       encodeValue([
         controlPlaneVersion,
-        { type: 'commandReply', id: 1, error: 'x'.repeat(valueLimits.maxStringBytes + 1) },
+        { type: 'commandReply', id: 1, error: 'x'.repeat(encodedValueLimits.maxStringBytes + 1) },
       ]),
       'oversized',
     ],
   ];
-  test.each(cases)('sends a refusal for %s', (_, frame, code) => {
+  test.each(cases)('sends a rejection notice to the sender of %s', (_, frame, code) => {
     expect(answerTo('control', frame)).toMatchObject([
       { plane: 'control', code, message: expect.stringMatching(/./) },
     ]);
   });
 
-  test('sends a refusal for a violation found by the node', () => {
+  test('sends a rejection notice to a peer whose protocol message the node found invalid', () => {
     const receiver = plane();
     receiver.made.refuse(other, { plane: 'data', code: 'wrong-version', message: 'reload the tab' });
     const [answer] = receiver.sent;
@@ -214,7 +221,7 @@ describe('refusing invalid messages', () => {
     expect(sender.refused).toEqual([{ plane: 'data', code: 'wrong-version', message: 'reload the tab' }]);
   });
 
-  test('rate-limits refusals to one peer and resumes them later', () => {
+  test('rate-limits the rejection notices sent to one peer, and sends them again after a pause', () => {
     const { receive, sent, bad, clock } = plane();
     for (let i = 0; i < 1_000; i += 1) receive('control', new Uint8Array([0xc1]));
     expect([sent.length, bad.length]).toEqual([5, 5]);
@@ -224,9 +231,12 @@ describe('refusing invalid messages', () => {
   });
 });
 
-describe('receiving refusals', () => {
+describe('receiving a notice that a peer rejected a message', () => {
   test.each([
-    ['with an unknown plane and code', encodeRefusal({ plane: 'gossip', code: 'unknown-code', message: 'no' })],
+    [
+      'with an unknown plane and code',
+      encodeRejectionNotice({ plane: 'gossip', code: 'unknown-code', message: 'no' }),
+    ],
     ['with extra fields', encodeValue(['refused', 'data', 'malformed', 'no', { since: 3 }])],
     ['without anything', encodeValue(['refused'])],
     ['with fields of the wrong type', encodeValue(['refused', 1, {}, [[]]])],
@@ -234,7 +244,7 @@ describe('receiving refusals', () => {
       'with very long fields',
       encodeValue(['refused', 'x'.repeat(9_000), 'y'.repeat(9_000), 'z'.repeat(9_000)]),
     ],
-  ])('reads and truncates a refusal %s without replying', (_, frame) => {
+  ])('accepts a rejection notice %s, limits its length and does not reply', (_, frame) => {
     const { receive, sent, bad, refused } = plane();
     receive('control', frame);
     expect([sent, bad]).toEqual([[], []]);
@@ -242,10 +252,10 @@ describe('receiving refusals', () => {
     expect(JSON.stringify(refused).length).toBeLessThan(500);
   });
 
-  test('rate-limits the refusals reported from one peer', () => {
+  test("rate-limits how often one peer's rejection notices are passed to the listener", () => {
     const { receive, refused, reportViolation } = plane();
     for (let i = 0; i < 100; i += 1) {
-      receive('control', encodeRefusal({ plane: 'data', code: 'malformed', message: '' }));
+      receive('control', encodeRejectionNotice({ plane: 'data', code: 'malformed', message: '' }));
       reportViolation();
     }
     expect(refused).toHaveLength(5);

@@ -1,19 +1,19 @@
 import type { NodeId } from '@quorate/shared/core';
 import { decodeValue, WireError } from '@quorate/shared/wire';
-import { type Lane, type Mesh, PeerRateLimiter, type SendOutcome } from '../../mesh/index.js';
-import { refusalLimits } from '../tools/refusals.js';
+import { type FrameLane, type Mesh, PeerRateLimiter, type SendOutcome } from '../../mesh/index.js';
+import { rejectionNoticeRateLimits } from '../tools/refusals.js';
 import {
   type ControlMessage,
   ControlMessageError,
   encodeControlMessage,
-  encodeRefusal,
+  encodeRejectionNotice,
   parseControlMessage,
-  type Refusal,
+  type RejectionNotice,
   type RoomBroadcast,
-  readRefusal,
+  readRejectionNotice,
 } from './messages.js';
 import { RoomBroadcaster } from './room-broadcaster.js';
-import type { OverlayRoom, RoomOverlay } from './room-overlay.js';
+import type { OverlayRoomDependencies, RoomGossipOverlay } from './room-overlay.js';
 
 /** The first byte of a bulk frame, which distinguishes traces from snapshots on the shared lane. */
 const traceFrameTag = 0;
@@ -21,20 +21,20 @@ const dataFrameTag = 1;
 
 export type ControlPlaneListener = {
   /**
-   * Called for each control message. `from` is its origin, which is authenticated only if it is linked to
-   * this tab; otherwise it is what the gossip claims.
+   * Called for each control message. `from` is the tab that created it. It is authenticated only if that tab
+   * has a direct link to this one; the origin of a gossiped message can be forged.
    */
   onMessage(from: NodeId, message: ControlMessage): void;
   onDataFrame(from: NodeId, frame: Uint8Array<ArrayBuffer>, isBulk: boolean): void;
   onTraceFrame(from: NodeId, frame: Uint8Array<ArrayBuffer>): void;
   onPeer(peer: NodeId, up: boolean, left: boolean): void;
   /** Called when a peer's message was dropped and the peer was notified. Rate-limited per peer. */
-  onBadMessage(from: NodeId, refusal: Refusal): void;
+  onBadMessage(from: NodeId, refusal: RejectionNotice): void;
   /** Called when a peer reports that it dropped a message from this tab. Rate-limited per peer. */
-  onRefused(by: NodeId, refusal: Refusal): void;
+  onRefused(by: NodeId, refusal: RejectionNotice): void;
 };
 
-export type ControlPlaneOptions = OverlayRoom & {
+export type ControlPlaneOptions = OverlayRoomDependencies & {
   /** Returns whether a tab was removed from the room. Removed tabs are excluded from the overlay. */
   readonly isRemoved: (node: NodeId) => boolean;
   /** Returns true if some present tab has no link to this one. */
@@ -56,8 +56,8 @@ export class ControlPlane {
   readonly #listener: ControlPlaneListener;
   readonly #broadcaster: RoomBroadcaster;
   readonly #options: ControlPlaneOptions;
-  readonly #refusing = new PeerRateLimiter(refusalLimits);
-  readonly #refused = new PeerRateLimiter(refusalLimits);
+  readonly #refusing = new PeerRateLimiter(rejectionNoticeRateLimits);
+  readonly #refused = new PeerRateLimiter(rejectionNoticeRateLimits);
 
   constructor(mesh: Mesh, listener: ControlPlaneListener, options: ControlPlaneOptions) {
     this.#options = options;
@@ -92,22 +92,22 @@ export class ControlPlane {
     });
   }
 
-  get overlay(): RoomOverlay {
+  get overlay(): RoomGossipOverlay {
     return this.#broadcaster.overlay;
   }
 
   /** Notifies a peer that one of its messages was dropped and reports that locally. Both are rate-limited. */
-  refuse(to: NodeId, refusal: Refusal): void {
-    if (this.#report(to, refusal)) this.#mesh.send(to, 'control', encodeRefusal(refusal));
+  refuse(to: NodeId, refusal: RejectionNotice): void {
+    if (this.#report(to, refusal)) this.#mesh.send(to, 'control', encodeRejectionNotice(refusal));
   }
 
-  #report(peer: NodeId, refusal: Refusal): boolean {
+  #report(peer: NodeId, refusal: RejectionNotice): boolean {
     if (!this.#refusing.tryConsume(peer, this.#options.scheduler.now())) return false;
     this.#listener.onBadMessage(peer, refusal);
     return true;
   }
 
-  #onRefusal(by: NodeId, refusal: Refusal): void {
+  #onRefusal(by: NodeId, refusal: RejectionNotice): void {
     if (this.#refused.tryConsume(by, this.#options.scheduler.now())) this.#listener.onRefused(by, refusal);
   }
 
@@ -130,7 +130,8 @@ export class ControlPlane {
   }
 
   /**
-   * Sends a trace frame on the bulk lane, so that it delays nothing else. Returns false if it was dropped.
+   * Sends a frame of trace events on the link's low-priority `bulk` channel, so that it delays nothing else.
+   * Returns false if it was dropped.
    */
   sendTrace(to: NodeId, frame: Uint8Array): boolean {
     const outcome = this.#mesh.send(to, 'bulk', withTag(traceFrameTag, frame));
@@ -142,7 +143,7 @@ export class ControlPlane {
     else this.#mesh.send(to, 'protocol', frame);
   }
 
-  #onFrame(peer: NodeId, lane: Lane, frame: Uint8Array<ArrayBuffer>): void {
+  #onFrame(peer: NodeId, lane: FrameLane, frame: Uint8Array<ArrayBuffer>): void {
     if (lane === 'protocol') this.#listener.onDataFrame(peer, frame, false);
     else if (lane === 'control') this.#decode(peer, frame);
     else if (frame[0] === dataFrameTag) this.#listener.onDataFrame(peer, frame.slice(1), true);
@@ -157,7 +158,8 @@ export class ControlPlane {
   }
 
   #dispatch(peer: NodeId, message: ControlMessage): void {
-    if (message.type !== 'overlay' && message.type !== 'broadcast') return this.#listener.onMessage(peer, message);
+    if (message.type !== 'overlay' && message.type !== 'broadcast')
+      return this.#listener.onMessage(peer, message);
     if (this.#options.isRemoved(peer)) return;
     if (message.type === 'broadcast') this.#broadcaster.receiveDirect(peer, message.payload);
     else this.#broadcaster.receive(peer, message.message);
@@ -166,7 +168,7 @@ export class ControlPlane {
 
 type ReadFrame =
   | { readonly message: ControlMessage }
-  | { readonly refusal: Refusal }
+  | { readonly refusal: RejectionNotice }
   | { readonly error: unknown };
 
 /**
@@ -176,14 +178,14 @@ type ReadFrame =
 function readFrame(encoded: Uint8Array): ReadFrame {
   try {
     const value = decodeValue(encoded);
-    const refusal = readRefusal(value);
+    const refusal = readRejectionNotice(value);
     return refusal === null ? { message: parseControlMessage(value) } : { refusal };
   } catch (error) {
     return { error };
   }
 }
 
-function refusalOf(error: unknown): Refusal {
+function refusalOf(error: unknown): RejectionNotice {
   const message = error instanceof Error ? error.message : String(error);
   if (error instanceof ControlMessageError || error instanceof WireError)
     return { plane: 'control', code: error.code, message };

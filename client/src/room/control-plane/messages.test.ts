@@ -56,7 +56,7 @@ describe('control messages', () => {
     expect(decodeControlMessage(encodeControlMessage(message))).toEqual(message);
   });
 
-  test('rejects another version and says which tab to reload', () => {
+  test('rejects a message from another version of the application, with an error that says which tab to reload', () => {
     expect(() => decodeControlMessage(encodeValue([controlPlaneVersion + 1, messages[2]]))).toThrow(
       `version ${controlPlaneVersion}; reload the older tab`,
     );
@@ -87,7 +87,7 @@ describe('control messages', () => {
     ['a document digest', { ...messages[4], document: tooMuch }],
     ['a flash serial number', { type: 'flash', node: host, serial: tooMuch }],
     ['a fault count', { type: 'summary', events: [], touched: { f: tooMuch } }],
-  ])('rejects a message with %s above the counter limit', (_, message) => {
+  ])('rejects a message in which %s exceeds the maximum allowed integer', (_, message) => {
     expect(() => decodeControlMessage(encodeValue([controlPlaneVersion, message]))).toThrow(
       ControlMessageError,
     );

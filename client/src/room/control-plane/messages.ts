@@ -1,7 +1,7 @@
 import { CounterSchema } from '@quorate/shared/core';
 import { decodeValue, encodeValue, NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
-import { errorCodes } from '../../api/types.js';
+import { quorateErrorCodes } from '../../api/types.js';
 import { maxFaults } from '../document/document.js';
 import { RunIdSchema } from '../document/run-id.js';
 import { SignedDocumentSchema } from '../document/signed.js';
@@ -16,14 +16,14 @@ export const controlPlaneVersion = 14;
  * message explains it.
  */
 const CommandErrorSchema = v.object({
-  code: v.fallback(v.picklist(errorCodes), 'internal'),
+  code: v.fallback(v.picklist(quorateErrorCodes), 'internal'),
   message: v.pipe(v.string(), v.maxLength(512)),
 });
 /** The id that matches a remote command to its reply. Each page numbers its own commands. */
 const commandId = v.pipe(CounterSchema, v.minValue(1));
 
 /** Maximum number of pieces of evidence sent to a newly linked tab. The newest are sent. */
-export const maxProofs = 32;
+export const maxEvidencePerMessage = 32;
 
 const tabs = v.pipe(v.array(TabRecordSchema), v.maxLength(maxTabs));
 
@@ -50,8 +50,8 @@ const ControlMessageSchema = v.variant('type', [
   v.object({
     type: v.literal('digest'),
     /**
-     * Hashes of the sender's document and tab records. Barring collisions, they are equal only for tabs with
-     * the same state.
+     * A hash of the sender's room document, followed by a hash of its tab records. Two tabs compare them to
+     * detect that their state differs.
      */
     document: CounterSchema,
     tabs: CounterSchema,
@@ -71,12 +71,16 @@ const ControlMessageSchema = v.variant('type', [
   v.object({ type: v.literal('command'), id: commandId, command: RemoteCommandSchema }),
   v.object({ type: v.literal('reached'), run: RunIdSchema, serial: CounterSchema }),
   v.object({ type: v.literal('commandReply'), id: commandId, error: v.nullable(CommandErrorSchema) }),
-  v.object({ type: v.literal('proofs'), events: v.pipe(v.array(v.unknown()), v.maxLength(maxProofs)) }),
+  v.object({
+    type: v.literal('proofs'),
+    events: v.pipe(v.array(v.unknown()), v.maxLength(maxEvidencePerMessage)),
+  }),
   v.object({ type: v.literal('flash'), node: NodeIdSchema, serial: CounterSchema }),
   v.object({
     type: v.literal('summary'),
     /**
-     * The node's latest state event, or evidence that it has found. Each event is validated by its consumer.
+     * The node's latest `state` trace event, or evidence of equivocation that it has found. The events are
+     * validated later, by the code that uses them.
      */
     events: v.pipe(v.array(v.unknown()), v.maxLength(64)),
     touched: v.pipe(
@@ -112,27 +116,27 @@ export class ControlMessageError extends Error {
 }
 
 /**
- * A notice to a peer that one of its messages was dropped. It gives the plane (such as `data` or `control`), an error
- * code and advice.
+ * A notice to a peer that one of its messages was dropped. It gives the kind of traffic (`plane`, such as
+ * `data` or `control`), an error code and a readable explanation.
  */
-export type Refusal = { readonly plane: string; readonly code: string; readonly message: string };
+export type RejectionNotice = { readonly plane: string; readonly code: string; readonly message: string };
 
 /**
- * A refusal has this tag where other messages have their version, so that every version from 2 onwards can
- * read it.
+ * The tag that starts a rejection notice, in the position where other control messages have their version
+ * number. This lets tabs of different versions (2 onwards) read each other's notices.
  */
 const refusedTag = 'refused';
 const maxRefusalLengths = { plane: 16, code: 32, message: 300 } as const;
 
-export function encodeRefusal({ plane, code, message }: Refusal): Uint8Array<ArrayBuffer> {
+export function encodeRejectionNotice({ plane, code, message }: RejectionNotice): Uint8Array<ArrayBuffer> {
   return encodeValue([refusedTag, plane, code, message.slice(0, maxRefusalLengths.message)]);
 }
 
 /**
- * Returns the decoded frame as a refusal, or null if it is not one. Never throws, because even a malformed
- * refusal must not be refused in turn.
+ * Returns a decoded frame as a rejection notice, or null if it is not one. Never throws, because answering a
+ * malformed notice with another notice could loop forever.
  */
-export function readRefusal(value: unknown): Refusal | null {
+export function readRejectionNotice(value: unknown): RejectionNotice | null {
   if (!Array.isArray(value) || value[0] !== refusedTag) return null;
   const parts: readonly unknown[] = value;
   const part = (at: number, maxLength: number): string => {

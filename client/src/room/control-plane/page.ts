@@ -4,19 +4,22 @@ import type { Scheduler } from '../../mesh/index.js';
 const incarnationsPerMs = 64;
 
 /** What the gossip overlay needs from its page: a scheduler, a random seed and an incarnation number. */
-export type OverlayPage = {
+export type GossipOverlayEnvironment = {
   readonly scheduler: Scheduler;
   /** The seed for the overlay's random choices. */
   readonly seed: number;
   /**
-   * Distinguishes the page loads of one tab. It increases unless the clock goes back, and even then it
-   * differs, which is all that broadcast ids require.
+   * A number that distinguishes the page loads of one tab, so that their broadcast ids do not collide. It is
+   * derived from the wall clock and need only be unique, not increasing.
    */
   readonly incarnation: number;
 };
 
 /** Creates the seed and incarnation number for a page that is starting now. */
-export function createOverlayPage(scheduler: Scheduler, random: () => number): OverlayPage {
+export function createGossipOverlayEnvironment(
+  scheduler: Scheduler,
+  random: () => number,
+): GossipOverlayEnvironment {
   const incarnation = scheduler.dateMs() * incarnationsPerMs + Math.floor(random() * incarnationsPerMs);
   return { scheduler, seed: Math.floor(random() * 2 ** 32), incarnation };
 }

@@ -2,7 +2,7 @@ import { byzantineSpecSchema } from '@quorate/shared/faults';
 import { NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { DocumentChangeSchema } from '../document/changes.js';
-import { ServersSchema } from '../document/document.js';
+import { ServerIdListSchema } from '../document/document.js';
 import { PollAnswerSchema } from '../document/poll.js';
 import { RunIdSchema } from '../document/run-id.js';
 
@@ -18,14 +18,14 @@ const NodeStepSchema = v.variant('kind', [
 /** An encoded store command. No tab may submit a larger one. */
 const OperationSchema = v.pipe(v.instance(Uint8Array), v.maxLength(64 * 1024));
 /**
- * A request that a node makes to its cluster on behalf of a controlling tab, which is either outside the
- * cluster or wants the request to come from that node.
+ * Asks a node to submit a request to its cluster on behalf of the sending tab. It is used when the sender is
+ * outside that cluster, or wants the request to come from that particular node.
  */
 const ClusterRequestSchema = v.object({
   kind: v.literal('control'),
   run: RunIdSchema,
   action: v.variant('kind', [
-    v.object({ kind: v.literal('reconfigure'), voters: ServersSchema }),
+    v.object({ kind: v.literal('reconfigure'), voters: ServerIdListSchema }),
     v.object({ kind: v.literal('transferLeadership'), to: NodeIdSchema }),
     v.object({ kind: v.picklist(['propose', 'read']), operation: OperationSchema }),
   ]),
@@ -34,8 +34,9 @@ const ClusterRequestSchema = v.object({
 const { plan, colluders: members } = byzantineSpecSchema.entries;
 
 /**
- * Commands that set, clear or reveal a node's Byzantine behaviour in a run. A command that `amends` the
- * sender's previous one is accepted only if no other tab has sent one since.
+ * Commands that set, clear or publicly announce (`reveal`) a node's Byzantine behaviour in a run. A command
+ * with `amends` set modifies the sender's previous one, and is accepted only if no other tab has sent one
+ * since.
  */
 const ByzantineCommandSchema = v.variant('kind', [
   v.object({
@@ -45,9 +46,15 @@ const ByzantineCommandSchema = v.variant('kind', [
     amends: v.boolean(),
   }),
   v.object({ kind: v.literal('reveal'), run: RunIdSchema }),
-  /** From a server to the collusion registry: its plan (null once it stops colluding) and the members that it knows. */
+  /**
+   * Registers a Byzantine server with the host's `CollusionRegistry`. Servers with the same `plan` number
+   * collude, and null withdraws. `members` lists the colluders that the sender already knows.
+   */
   v.object({ kind: v.literal('collude'), run: RunIdSchema, plan: v.nullable(plan), members }),
-  /** From the registry to a colluder: all servers that collude under its plan, sorted. */
+  /**
+   * Sent by the host's `CollusionRegistry` to a colluding server: the sorted list of all servers that have
+   * the same `plan` number.
+   */
   v.object({ kind: v.literal('colluders'), run: RunIdSchema, plan, members }),
 ]);
 export type ByzantineCommand = v.InferOutput<typeof ByzantineCommandSchema>;

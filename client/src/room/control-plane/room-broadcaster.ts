@@ -1,6 +1,10 @@
-import { type GossipMessage, type GossipPush, parseGossipMessage } from '@quorate/shared/broadcast/gossip';
+import {
+  type GossipMessage,
+  type PlumtreeGossipMessage,
+  parseGossipMessage,
+} from '@quorate/shared/broadcast/gossip';
 import type { NodeId } from '@quorate/shared/core';
-import { deflate, inflate, traceDictionary } from '@quorate/shared/wire';
+import { deflate, inflate, traceCompressionDictionary } from '@quorate/shared/wire';
 import { PeerRateLimiter } from '../../mesh/index.js';
 import {
   ControlMessageError,
@@ -9,7 +13,7 @@ import {
   isRoomBroadcast,
   type RoomBroadcast,
 } from './messages.js';
-import { maxBroadcastBytes, type OverlayRoom, RoomOverlay } from './room-overlay.js';
+import { maxBroadcastBytes, type OverlayRoomDependencies, RoomGossipOverlay } from './room-overlay.js';
 
 const maxInflatedBytes = 1024 * 1024;
 
@@ -24,7 +28,7 @@ const budgetLimits = {
   bytesPerSecond: 1024 * 1024,
 } as const;
 
-export type RoomBroadcasterContext = OverlayRoom & {
+export type RoomBroadcasterDependencies = OverlayRoomDependencies & {
   readonly send: (to: NodeId, message: GossipMessage) => void;
   /** Sends one of this tab's payloads over all its links. */
   readonly sendToPeers: (payload: Uint8Array<ArrayBuffer>, type: RoomBroadcast['type']) => void;
@@ -38,20 +42,21 @@ export type RoomBroadcasterContext = OverlayRoom & {
 };
 
 /**
- * Broadcasts to every tab: directly to linked tabs, and by gossip to the others. Gossip is not signed, so its origin can be forged;
- * it is therefore delivered only if the origin has no link to this tab, and never in a full mesh.
- * A payload is validated before it is forwarded, so a tab that forwards garbage is blamed, and not its origin.
+ * Broadcasts to every tab in the room: directly to linked tabs, and by gossip to the others.
+ * Gossip is not signed, so its origin can be forged. A gossiped message is therefore delivered only if its
+ * origin has no direct link to this tab. Payloads are validated before they are forwarded, so an invalid one
+ * is attributed to the neighbour that sent it.
  */
 export class RoomBroadcaster {
-  readonly overlay: RoomOverlay;
-  readonly #context: RoomBroadcasterContext;
+  readonly overlay: RoomGossipOverlay;
+  readonly #context: RoomBroadcasterDependencies;
   readonly #budgets = new PeerRateLimiter(budgetLimits);
   /** Decoded broadcasts by payload, cached so that delivery need not decode them again. */
   readonly #decoded = new WeakMap<Uint8Array, RoomBroadcast>();
 
-  constructor(context: RoomBroadcasterContext) {
+  constructor(context: RoomBroadcasterDependencies) {
     this.#context = context;
-    this.overlay = new RoomOverlay({
+    this.overlay = new RoomGossipOverlay({
       ...context,
       onDelivery: ({ origin, payload }) => {
         const update = this.#decoded.get(payload);
@@ -63,7 +68,7 @@ export class RoomBroadcaster {
 
   /** Broadcasts a message to every other tab in the room. */
   broadcast(update: RoomBroadcast): void {
-    const payload = deflate(encodeControlMessage(update), traceDictionary);
+    const payload = deflate(encodeControlMessage(update), traceCompressionDictionary);
     // Anti-entropy later detects an update that is dropped here.
     if (payload.length > maxBroadcastBytes)
       return console.warn(`A room broadcast of ${payload.length} bytes is too large to send.`);
@@ -96,7 +101,7 @@ export class RoomBroadcaster {
     }
   }
 
-  #receiveGossip(from: NodeId, message: GossipPush): void {
+  #receiveGossip(from: NodeId, message: PlumtreeGossipMessage): void {
     if (this.overlay.has(message)) return this.overlay.receive(from, message);
     const { payload } = message.message;
     this.#decoded.set(payload, this.#read(from, payload));
@@ -106,7 +111,7 @@ export class RoomBroadcaster {
   #read(from: NodeId, payload: Uint8Array): RoomBroadcast {
     if (!this.#budgets.tryConsume(from, this.#context.scheduler.now(), payload.length))
       throw new ControlMessageError('too-often', 'too many broadcasts from one tab; wait a few seconds');
-    const update = decodeControlMessage(inflate(payload, maxInflatedBytes, traceDictionary));
+    const update = decodeControlMessage(inflate(payload, maxInflatedBytes, traceCompressionDictionary));
     if (isRoomBroadcast(update)) return update;
     throw new ControlMessageError('malformed', `${update.type} cannot be broadcast`);
   }

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { createMeshHarness, type VirtualPage } from '../../mesh/virtual-pages.js';
 import { maxFullMeshSize, RoomTopology } from '../tabs/overlay-links.js';
 import { RoomLinks } from '../tabs/room-links.js';
-import { minLinks } from '../tabs/spare-links.js';
+import { minLinksPerTab } from '../tabs/spare-links.js';
 import { ControlPlane } from './control-plane.js';
 
 const idOf = (i: number): NodeId => `tab${i}`.padEnd(26, 'a');
@@ -13,7 +13,7 @@ type Tab = {
   readonly page: VirtualPage;
   readonly plane: ControlPlane;
   readonly links: RoomLinks;
-  /** The serial numbers of the flashes received, including any duplicates. */
+  /** The serial numbers of the test broadcasts that this tab has received, including any duplicates. */
   readonly received: number[];
 };
 
@@ -29,7 +29,7 @@ function createRoom(fullMax = maxFullMeshSize) {
   const closed = new Set<NodeId>();
   const removed = new Set<NodeId>();
   let flashes = 0;
-  /** The number of presence checks by the overlays since time last advanced. */
+  /** How many times the overlays have called `isPresent` since virtual time last advanced. */
   let presenceChecks = 0;
 
   const open = (id: NodeId): Tab => {
@@ -140,7 +140,7 @@ describe('a room of forty tabs', () => {
     expectNoFault(tabs);
   });
 
-  test('keeps delivering broadcasts without the server after ten tabs close at once', () => {
+  test('keeps delivering broadcasts without the signaling server after ten tabs close at once', () => {
     const room = createRoom();
     for (let i = 0; i < 40; i += 1) room.open(idOf(i));
     room.list();
@@ -202,12 +202,12 @@ test('keeps a room of eight tabs connected after losing the server and three tab
     room.list();
     room.advance(60_000);
     const links = room.present().map(({ plane }) => plane.peers.size);
-    expect(Math.min(...links), `room ${seed}`).toBeGreaterThanOrEqual(minLinks);
+    expect(Math.min(...links), `room ${seed}`).toBeGreaterThanOrEqual(minLinksPerTab);
     room.world.relay.isDown = true;
     for (const { links } of room.present()) links.serverLost();
     const fewest = room.present().sort((a, b) => a.plane.peers.size - b.plane.peers.size)[0];
     if (fewest === undefined) expect.fail();
-    room.close([...fewest.plane.peers].slice(0, minLinks - 1));
+    room.close([...fewest.plane.peers].slice(0, minLinksPerTab - 1));
     room.advance(20_000);
     const left = room.present();
     expect(left).toHaveLength(5);
@@ -218,7 +218,7 @@ test('keeps a room of eight tabs connected after losing the server and three tab
   }
 });
 
-test("stops searching after a tab's last neighbour closes and receives from the next tab to join", () => {
+test('a tab whose last neighbour has closed still receives broadcasts from a tab that joins much later', () => {
   const room = createRoom();
   for (const i of [1, 2]) room.open(idOf(i));
   room.list();
@@ -309,7 +309,7 @@ test('excludes a removed tab from the overlay, so that it neither receives nor f
   expect(from.plane.overlay.requestedPeers.has(gone)).toBe(false);
 });
 
-test('delivers a broadcast that was sent before the tab had a neighbour', () => {
+test('a broadcast sent while the tab had no neighbour is delivered once it has one', () => {
   const room = createRoom();
   const [first, second] = [room.open(idOf(1)), room.open(idOf(2))];
   const serial = room.flash(first);

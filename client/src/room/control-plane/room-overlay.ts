@@ -1,12 +1,18 @@
 import {
   type GossipMessage,
-  type GossipPush,
   gossipServer,
   hasReceived,
+  type PlumtreeGossipMessage,
   parseGossipOptions,
 } from '@quorate/shared/broadcast/gossip';
-import { type Delivery, type Effect, isDelivery, type NodeId, type ProcessEvent } from '@quorate/shared/core';
-import type { OverlayPage } from './page.js';
+import {
+  type DeliveredBroadcast,
+  type Effect,
+  isDeliveredBroadcast,
+  type NodeId,
+  type ProcessEvent,
+} from '@quorate/shared/core';
+import type { GossipOverlayEnvironment } from './page.js';
 
 /** Maximum payload size of one room broadcast, in bytes. */
 export const maxBroadcastBytes = 64 * 1024;
@@ -14,17 +20,17 @@ export const maxBroadcastBytes = 64 * 1024;
 /** Maximum number of broadcasts queued while there is no neighbour. The oldest is dropped first. */
 const maxQueuedBroadcasts = 64;
 /**
- * In Plumtree, a duplicate prunes its link from the tree. When forty tabs broadcast at once, their duplicates
- * would repeatedly prune every link to some tabs. The duplicates of a single broadcast leave the tree intact,
- * so only one broadcast in this many prunes.
+ * Only the duplicates of one broadcast in this many may prune a link from the Plumtree spanning tree. If
+ * every duplicate did so, as in the paper, forty tabs that broadcast at once would repeatedly prune every
+ * link to some tabs.
  */
 const pruneSampleRate = 32;
 
 /**
- * Gossip options, with the paper's view sizes and walk lengths. Timeouts are longer than in lessons: links
- * report their own failure, setup takes seconds on a busy machine, and hidden tabs' timers are throttled to
- * one per second. Tree optimisation is off, because all tabs share one tree and it would never converge.
- * Anti-entropy is off, because the room has its own (`anti-entropy.ts`) and traces have keyframes.
+ * The options for the room's gossip, with the view sizes and walk lengths from the HyParView paper.
+ * Timeouts are long, because link setup can take seconds and hidden tabs' timers are throttled. Plumtree's
+ * tree optimisation is off, because all senders share one tree and it would never converge. Its anti-entropy
+ * is off, because the room has its own (`anti-entropy.ts`).
  */
 const options = parseGossipOptions({
   shuffleMs: 10_000,
@@ -42,7 +48,7 @@ const options = parseGossipOptions({
 });
 
 /** What the gossip overlay needs from its room. */
-export type OverlayRoom = OverlayPage & {
+export type OverlayRoomDependencies = GossipOverlayEnvironment & {
   readonly self: NodeId;
   /** Returns whether a tab is present, as far as this tab knows. */
   readonly isPresent: (peer: NodeId) => boolean;
@@ -50,20 +56,20 @@ export type OverlayRoom = OverlayPage & {
   readonly onLinkRequestsChanged: () => void;
 };
 
-export type RoomOverlayContext = OverlayRoom & {
+export type RoomOverlayDependencies = OverlayRoomDependencies & {
   readonly send: (to: NodeId, message: GossipMessage) => void;
   /** Called once for each broadcast from another tab. */
-  readonly onDelivery: (delivery: Delivery) => void;
+  readonly onDelivery: (delivery: DeliveredBroadcast) => void;
 };
 
 /**
- * The room's gossip overlay: Plumtree over HyParView. It runs the same `Process` that the lessons show, on
- * the page's clock and the mesh's links. It needs no disk, because its incarnation number is supplied.
+ * The room's gossip overlay: Plumtree over HyParView. It runs the same gossip protocol code that students
+ * study, but in the page, in real time and without a disk.
  */
-export class RoomOverlay {
+export class RoomGossipOverlay {
   /** The peers to which HyParView requests links: its active view, and those that it is inviting into it. */
   readonly requestedPeers = new Set<NodeId>();
-  readonly #context: RoomOverlayContext;
+  readonly #context: RoomOverlayDependencies;
   readonly #process = gossipServer;
   readonly #state;
   readonly #timers = new Map<string, () => void>();
@@ -73,7 +79,7 @@ export class RoomOverlay {
   #isStepping = false;
   #isStopped = false;
 
-  constructor(context: RoomOverlayContext) {
+  constructor(context: RoomOverlayDependencies) {
     const { self, seed, incarnation, scheduler } = context;
     this.#context = context;
     this.#state = this.#process.create({ self, run: 'room', voters: [], options, seed });
@@ -102,7 +108,7 @@ export class RoomOverlay {
   }
 
   /** Returns true if this broadcast has already been received, so that it need not be decoded again. */
-  has({ message }: GossipPush): boolean {
+  has({ message }: PlumtreeGossipMessage): boolean {
     return hasReceived(this.#state.store, message);
   }
 
@@ -182,7 +188,7 @@ export class RoomOverlay {
         this.requestedPeers.delete(effect.peer);
         return onLinkRequestsChanged();
       case 'indicate':
-        if (isDelivery(effect.output) && effect.output.origin !== self) onDelivery(effect.output);
+        if (isDeliveredBroadcast(effect.output) && effect.output.origin !== self) onDelivery(effect.output);
         return;
       default:
         // Replies to `broadcast` and trace notes are not needed here.
@@ -205,6 +211,6 @@ export class RoomOverlay {
   }
 }
 
-function shouldPrune({ message: { originIncarnation, sequence } }: GossipPush): boolean {
+function shouldPrune({ message: { originIncarnation, sequence } }: PlumtreeGossipMessage): boolean {
   return (originIncarnation + sequence) % pruneSampleRate === 0;
 }

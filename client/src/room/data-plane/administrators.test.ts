@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { createSimulatedRoom } from '../../simulated-room/simulated-room.js';
 
-test("ignores a student node's direct reconfiguration request until students have full permissions", async () => {
+test("a server ignores a membership change sent directly by a student's node until students are given full permissions", async () => {
   const lesson = createSimulatedRoom(3, 1);
   const { host, tabs } = lesson;
   const student = lesson.tab(1);

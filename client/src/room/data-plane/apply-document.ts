@@ -1,11 +1,11 @@
-import { instancesAt, type NodeId } from '@quorate/shared/core';
+import { getInstanceNamesForNode, type NodeId } from '@quorate/shared/core';
 import type { NodeHandle } from '../../node/index.js';
-import { hasServer, type RoomDocument, runOfNode } from '../document/document.js';
-import { supportedProtocolOf } from './run-protocol.js';
+import { findActiveRunForNode, nodeRunsServer, type RoomDocument } from '../document/document.js';
+import { findSupportedManifest } from './run-protocol.js';
 
 /** Configures the node `self` to match the room document: its run, membership, speed and faults. */
 export function applyDocumentToNode(nodeHandle: NodeHandle, document: RoomDocument, self: NodeId): void {
-  const run = runOfNode(document, self);
+  const run = findActiveRunForNode(document, self);
   // Keep a run's data while a run recovered from it is active, because the source node may have to redo the
   // recovery.
   const recoverySources = new Set(
@@ -14,7 +14,7 @@ export function applyDocumentToNode(nodeHandle: NodeHandle, document: RoomDocume
   for (const { id, running } of document.runs)
     if (!running && !recoverySources.has(id)) nodeHandle.endRun(id);
   nodeHandle.leaveRunsExcept(run?.id ?? null);
-  const protocol = run === null ? null : supportedProtocolOf(run);
+  const protocol = run === null ? null : findSupportedManifest(run);
   if (run === null || protocol === null) return;
   nodeHandle.setMembership(run.id, {
     servers: run.servers,
@@ -30,7 +30,7 @@ export function applyDocumentToNode(nodeHandle: NodeHandle, document: RoomDocume
     protocol: run.protocol,
     voters: run.voters,
     options: run.options,
-    instances: instancesAt(protocol, hasServer(run, self)),
+    instances: getInstanceNamesForNode(protocol, nodeRunsServer(run, self)),
     faults: run.faults,
     recoverFrom: run.recoveredFrom?.node === self ? run.recoveredFrom.run : null,
   });

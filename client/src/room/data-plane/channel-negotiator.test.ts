@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ChannelNegotiator } from './channel-negotiator.js';
+import { DataChannelNegotiator } from './channel-negotiator.js';
 
 /** Creates two linked pages. `ends` lists the channel ids that each page has opened or tried to open. */
 function pages() {
@@ -8,8 +8,8 @@ function pages() {
   const dropped: string[] = [];
   const up = { a: false, b: false };
   let canHandOver = true;
-  const page = (self: 'a' | 'b'): ChannelNegotiator =>
-    new ChannelNegotiator({
+  const page = (self: 'a' | 'b'): DataChannelNegotiator =>
+    new DataChannelNegotiator({
       self,
       mesh: {
         openChannel: (_, id) => {
@@ -37,7 +37,7 @@ function pages() {
   return { ...made, ends, sentIds, dropped, setPeerUp, carry, refuse };
 }
 
-test("opens both ends with the same id, whichever side first learns that the other's node is running", () => {
+test("two pages open a data channel with the same id, whichever first learns that the other's node is running", () => {
   const first = pages();
   first.setPeerUp('a', true);
   first.carry();
@@ -52,7 +52,7 @@ test("opens both ends with the same id, whichever side first learns that the oth
   expect(second.ends).toEqual({ a: [65], b: [65] });
 });
 
-test('uses a new channel id after a node restarts', () => {
+test('two pages open a data channel with a new id after a node restarts', () => {
   const { setPeerUp, carry, ends } = pages();
   setPeerUp('b', true);
   setPeerUp('a', true);
@@ -65,7 +65,7 @@ test('uses a new channel id after a node restarts', () => {
   expect(ends).toEqual({ a: [65, 66], b: [65, 66] });
 });
 
-test('sends no id if the channel cannot be transferred and ignores invalid ids', () => {
+test('a page sends no channel id if it cannot transfer the channel to its worker, and ignores invalid ids that it receives', () => {
   const { a, b, refuse, setPeerUp, sentIds, ends } = pages();
   refuse();
   setPeerUp('a', true);
@@ -76,7 +76,7 @@ test('sends no id if the channel cannot be transferred and ignores invalid ids',
   expect(ends).toEqual({ a: [65], b: [] });
 });
 
-test('drops the channel when the link switches to the relay and opens a new one when it switches back', () => {
+test('the data channel is dropped when a link falls back to the server relay, and reopened when the link is direct again', () => {
   const { a, b, ends, dropped, setPeerUp, carry } = pages();
   setPeerUp('a', true);
   setPeerUp('b', true);
@@ -90,7 +90,7 @@ test('drops the channel when the link switches to the relay and opens a new one 
   expect([ends, dropped]).toEqual([{ a: [65, 66], b: [65, 66] }, ['a', 'b']]);
 });
 
-test('opens exactly one new channel whether only the responder or both sides had switched to the relay', () => {
+test('exactly one new data channel opens when a link is direct again, whether one or both pages had switched to the relay', () => {
   for (const isBoth of [false, true]) {
     const { a, b, ends, sentIds, setPeerUp, carry } = pages();
     setPeerUp('a', true);

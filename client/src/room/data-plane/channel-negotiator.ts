@@ -3,13 +3,13 @@ import type { Mesh } from '../../mesh/index.js';
 import type { NodeHandle } from '../../node/index.js';
 
 /**
- * The range of data channel ids for workers; lower ids belong to the link. An id is free again long before it
- * is reused.
+ * The lowest WebRTC data channel id used for channels between node workers. Lower ids are reserved for the
+ * pages' own channels. Ids are reused, long after their channels have closed.
  */
 const firstChannelId = 65;
 const channelIdCount = 100;
 
-export type ChannelNegotiatorContext = {
+export type ChannelNegotiatorDependencies = {
   readonly self: NodeId;
   readonly mesh: Pick<Mesh, 'openChannel'>;
   /** Returns this tab's node, or null if the page only observes. */
@@ -25,15 +25,16 @@ export type ChannelNegotiatorContext = {
  * worker. The tab with the smaller id initiates, because both ends need the same channel id and each worker
  * restart needs a new one.
  */
-export class ChannelNegotiator {
-  readonly #context: ChannelNegotiatorContext;
+export class DataChannelNegotiator {
+  readonly #context: ChannelNegotiatorDependencies;
   readonly #channelIds = new Map<NodeId, number>();
   /**
-   * Channels that this tab abandoned when it switched to the relay. The initiating peer may not have noticed.
+   * The id of the data channel that this tab closed when its link to a peer fell back to the server relay, by
+   * peer. The peer may still consider that channel open.
    */
   readonly #abandonedIds = new Map<NodeId, number>();
 
-  constructor(context: ChannelNegotiatorContext) {
+  constructor(context: ChannelNegotiatorDependencies) {
     this.#context = context;
   }
 
@@ -54,7 +55,10 @@ export class ChannelNegotiator {
     sendChannelId(peer, id);
   }
 
-  /** Replaces the channel that ended with this tab's previous worker. The peer may have missed the crash and still be using it. */
+  /**
+   * Replaces the channel that ended with this tab's previous worker. The peer may have missed the crash and
+   * still be using it.
+   */
   restarted(peer: NodeId): void {
     const id = this.#channelIds.get(peer);
     if (this.#isInitiator(peer)) this.peerUp(peer);
@@ -68,8 +72,8 @@ export class ChannelNegotiator {
   }
 
   /**
-   * Handles a change of the link's path. Channels need WebRTC, so on the relay frames go through the pages
-   * instead.
+   * Handles a link's switch between WebRTC and the server relay. Data channels need WebRTC, so while the link
+   * is relayed, the workers' frames go through their pages instead.
    */
   onPathChanged(peer: NodeId, isRelayed: boolean): void {
     const { nodeHandle, isUp, sendChannelId } = this.#context;
@@ -86,9 +90,8 @@ export class ChannelNegotiator {
   }
 
   /**
-   * Handles a channel id from the peer. From the initiator, it means that the peer has opened its end,
-   * possibly before this tab knows that its node is running. From the other side, it means that the peer has
-   * abandoned that channel.
+   * Handles a data channel id from the peer. If the peer is the initiator (it has the smaller node id), it
+   * has opened its end of that channel. Otherwise it has stopped using that channel and needs a new one.
    */
   receive(from: NodeId, id: number): void {
     const isUp = this.#context.isUp(from);

@@ -2,29 +2,35 @@ import type { NodeId, RunId } from '@quorate/shared/core';
 import type { Mesh } from '../../mesh/index.js';
 import type { NodeHandle, NodeListener } from '../../node/index.js';
 import type { ControlPlane } from '../control-plane/control-plane.js';
-import { findActiveRun, hasServer, isRunMember, type RoomDocument, runOfNode } from '../document/document.js';
-import { controllersOf, isRemoved } from '../document/permissions.js';
-import type { SharedDocument } from '../document/shared-document.js';
-import type { RoomVersion } from '../document/signed.js';
-import type { Presence } from '../tabs/presence.js';
+import {
+  findActiveRun,
+  findActiveRunForNode,
+  isRunMember,
+  nodeRunsServer,
+  type RoomDocument,
+} from '../document/document.js';
+import { isRemovedFromRoom, listNodesWithControlPermission } from '../document/permissions.js';
+import type { RoomDocumentReplica } from '../document/shared-document.js';
+import type { RoomDocumentVersion } from '../document/signed.js';
+import type { TabPresenceTracker } from '../tabs/presence.js';
 import type { RoomLinks } from '../tabs/room-links.js';
 import type { TraceExchange } from '../trace/trace-exchange.js';
 import { applyDocumentToNode } from './apply-document.js';
-import { NodePeers } from './node-peers.js';
+import { NodePeerTracker } from './node-peers.js';
 
 /** Reasons for stopping a node deliberately. They are not logged as failures. */
 export const manualCrashReason = 'crashed by button';
-export const leftRoomReason = 'left the room';
+export const leftRoomCrashReason = 'left the room';
 
-export type DataPlaneContext = {
+export type DataPlaneDependencies = {
   readonly self: NodeId;
   readonly mesh: Mesh;
   /** Starts this tab's node worker. Null if the page only observes. */
   readonly createNode: ((listener: NodeListener) => NodeHandle) | null;
-  readonly document: SharedDocument;
+  readonly document: RoomDocumentReplica;
   readonly controlPlane: ControlPlane;
   readonly links: RoomLinks;
-  readonly presence: Presence;
+  readonly presence: TabPresenceTracker;
   readonly trace: TraceExchange;
 };
 
@@ -34,24 +40,24 @@ export type DataPlaneContext = {
  */
 export class DataPlane {
   readonly nodeHandle: NodeHandle | null;
-  readonly peers: NodePeers;
-  readonly #context: DataPlaneContext;
-  /** The step condition at which this tab's node last paused itself. */
+  readonly peers: NodePeerTracker;
+  readonly #context: DataPlaneDependencies;
+  /** Identifies the "run until an event" request that last made this tab's node pause itself. */
   #pausedAt: { readonly run: RunId; readonly serial: number } | null = null;
 
-  constructor(context: DataPlaneContext) {
+  constructor(context: DataPlaneDependencies) {
     const { mesh, controlPlane, presence, document, self, createNode } = context;
     this.#context = context;
-    this.peers = new NodePeers({
+    this.peers = new NodePeerTracker({
       self,
       mesh,
       sendChannelId: (peer, id) => controlPlane.send(peer, { type: 'nodeChannel', id }),
       nodeHandle: () => this.nodeHandle ?? null,
       linked: controlPlane.peers,
       isNodeCrashed: (peer) => presence.roster.get(peer)?.nodeState === 'crashed',
-      isRemoved: (peer) => isRemoved(document.version, peer),
+      isRemoved: (peer) => isRemovedFromRoom(document.version, peer),
       isInSameRun: (peer) => {
-        const run = runOfNode(this.#document, self);
+        const run = findActiveRunForNode(this.#document, self);
         return run === null || isRunMember(run, peer);
       },
     });
@@ -67,33 +73,36 @@ export class DataPlane {
   }
 
   /** Applies a new version of the room document. */
-  applyVersion(version: RoomVersion): void {
+  applyVersion(version: RoomDocumentVersion): void {
     const { document } = version;
     const { self, links, presence } = this.#context;
-    const run = runOfNode(document, self);
-    links.setRunServers(run?.servers ?? [], run !== null && hasServer(run, self));
+    const run = findActiveRunForNode(document, self);
+    links.setRunServers(run?.servers ?? [], run !== null && nodeRunsServer(run, self));
     // Update peers first, so that a new run does not start by contacting members of another group.
     this.peers.updateAll();
     if (this.nodeHandle === null) return;
-    this.nodeHandle.setAdministrators(controllersOf(version));
+    this.nodeHandle.setAdministrators(listNodesWithControlPermission(version));
     applyDocumentToNode(this.nodeHandle, document, self);
     presence.write(this.nodeHandle.alive ? { nodeState: run === null ? 'idle' : 'running' } : {});
   }
 
   receive(from: NodeId, frame: Uint8Array<ArrayBuffer>, isBulk: boolean): void {
-    if (!isRemoved(this.#context.document.version, from)) this.nodeHandle?.receive(from, frame, isBulk);
+    if (!isRemovedFromRoom(this.#context.document.version, from))
+      this.nodeHandle?.receive(from, frame, isBulk);
   }
 
   /**
-   * Handles a report that a node has reached the run's milestone. Every tab pauses its node, and the host (or
-   * a co-host if the host is away) records the pause in the document.
+   * Handles a report that node `by` has reached the event at which the run was asked to pause, such as a
+   * commit. Every tab pauses its node, and the host (or a co-host if the host is away) records the pause in
+   * the room document.
    */
   onMilestoneReached(by: NodeId, id: RunId, serial: number): void {
     const { self, document, links } = this.#context;
     const { version } = document;
     const run = findActiveRun(this.#document, id);
-    if (version === null || run?.until?.serial !== serial || !hasServer(run, by)) return;
-    if (runOfNode(version.document, self)?.id === id) this.nodeHandle?.setTimeScale(run.pace, true);
+    if (version === null || run?.until?.serial !== serial || !nodeRunsServer(run, by)) return;
+    if (findActiveRunForNode(version.document, self)?.id === id)
+      this.nodeHandle?.setTimeScale(run.pace, true);
     const signers = [version.document.host, ...version.charter.coHosts];
     if (signers.find((node) => links.isPresent(node)) !== self) return;
     document.change({ kind: 'reached', run: id, serial }, self, (error) => {
@@ -102,7 +111,10 @@ export class DataPlane {
     });
   }
 
-  /** Reports that this node has paused at the run's step condition. Called periodically, since a report can be lost. */
+  /**
+   * Reports to the room that this node has reached the event at which the run was asked to pause. Called
+   * periodically, since a report can be lost.
+   */
   reportReached(): void {
     if (this.#pausedAt === null) return;
     const { run, serial } = this.#pausedAt;
@@ -133,7 +145,7 @@ export class DataPlane {
       onTrace: (chunk) => trace.addOwnChunk(chunk),
       onSummary: (headlines) => trace.publishSummary(headlines),
       onCrash: (reason) => {
-        if (reason !== manualCrashReason && reason !== leftRoomReason)
+        if (reason !== manualCrashReason && reason !== leftRoomCrashReason)
           console.error(`This tab's node has crashed: ${reason}`);
         presence.write({ nodeState: 'crashed' });
         presence.publishOwnRecord();

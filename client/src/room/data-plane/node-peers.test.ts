@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { LinkInfo, LinkState } from '../../mesh/index.js';
-import { NodePeers } from './node-peers.js';
+import { NodePeerTracker } from './node-peers.js';
 
 /** Creates a node with two linked peers. `ours` lists the peers that are in its run. */
 function make() {
@@ -10,7 +10,7 @@ function make() {
   const owners = new Set<string>();
   const states = new Map<string, LinkState>();
   let ours = ['a', 'b'];
-  const peers = new NodePeers({
+  const peers = new NodePeerTracker({
     self: 'self',
     mesh: {
       want: (peer, owner) => owners.add(`${owner} ${peer}`),
@@ -38,7 +38,7 @@ function make() {
   return { peers, linked, crashed, owners, states, takeEvents, group };
 }
 
-test('reports a linked peer as up until its node crashes or its link ends', () => {
+test('a linked peer is reported as up until its node crashes or its link closes', () => {
   const { peers, linked, crashed, takeEvents } = make();
   peers.updateAll();
   expect(takeEvents()).toEqual(['a up', 'b up']);
@@ -50,7 +50,7 @@ test('reports a linked peer as up until its node crashes or its link ends', () =
   expect(takeEvents()).toEqual(['a down', 'b down']);
 });
 
-test("reports only members of the node's own group as up", () => {
+test('a peer is reported as up only if it is in the same group (cluster) as this node', () => {
   const { peers, takeEvents, group } = make();
   group('a');
   expect(takeEvents()).toEqual(['a up']);
@@ -60,7 +60,7 @@ test("reports only members of the node's own group as up", () => {
   expect(takeEvents()).toEqual(['a down', 'b up']);
 });
 
-test('fails a link request to a member of another group', () => {
+test("a node's request for a link to a node in another group (cluster) fails", () => {
   const { peers, takeEvents, group } = make();
   group('a');
   takeEvents();
@@ -77,7 +77,7 @@ function makeWithUnlinkedPeer() {
 }
 
 describe("a node's link requests", () => {
-  test('tracks requests for the same link separately for each run and instance', () => {
+  test('tracks requests for the same link separately for each run and protocol instance', () => {
     const { peers, owners, states } = makeWithUnlinkedPeer();
     states.set('p', 'connecting');
     peers.want('p', 'run1/server', true);
@@ -86,7 +86,7 @@ describe("a node's link requests", () => {
     expect([...owners]).toEqual(['node/run1/detector p']);
   });
 
-  test('reports one failure for each attempt that ends without a link', () => {
+  test('reports one failure for each connection attempt that does not establish the link', () => {
     const { peers, takeEvents, states } = makeWithUnlinkedPeer();
     states.set('p', 'connecting');
     peers.want('p', 'run1/server', true);

@@ -1,9 +1,9 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { Mesh } from '../../mesh/index.js';
 import type { NodeHandle } from '../../node/index.js';
-import { ChannelNegotiator, type ChannelNegotiatorContext } from './channel-negotiator.js';
+import { type ChannelNegotiatorDependencies, DataChannelNegotiator } from './channel-negotiator.js';
 
-export type NodePeersContext = Pick<ChannelNegotiatorContext, 'self' | 'sendChannelId'> & {
+export type NodePeersDependencies = Pick<ChannelNegotiatorDependencies, 'self' | 'sendChannelId'> & {
   readonly mesh: Pick<Mesh, 'want' | 'release' | 'links' | 'openChannel'>;
   /** Returns this tab's node. Null if the page only observes or the room is still being set up. */
   readonly nodeHandle: () => Pick<NodeHandle, 'peer' | 'linkFailed' | 'attachChannel' | 'dropChannel'> | null;
@@ -16,19 +16,20 @@ export type NodePeersContext = Pick<ChannelNegotiatorContext, 'self' | 'sendChan
 };
 
 /**
- * Tracks which nodes this tab's node can reach, and the links that it requests. A crashed node is treated
- * like a closed tab even though its page keeps the link, and so are removed tabs and members of other groups.
+ * Tracks which nodes this tab's node can reach, and the links that it requests. Even with an open link, a
+ * peer counts as unreachable if its node has crashed, it was removed from the room, or it belongs to another
+ * group.
  */
-export class NodePeers {
-  readonly channels: ChannelNegotiator;
-  readonly #context: NodePeersContext;
+export class NodePeerTracker {
+  readonly channels: DataChannelNegotiator;
+  readonly #context: NodePeersDependencies;
   readonly #up = new Set<NodeId>();
   /** Peers for which the node has requested a link and not yet received a result. */
   readonly #pendingLinks = new Set<NodeId>();
 
-  constructor(context: NodePeersContext) {
+  constructor(context: NodePeersDependencies) {
     this.#context = context;
-    this.channels = new ChannelNegotiator({ ...context, isUp: (peer) => this.#up.has(peer) });
+    this.channels = new DataChannelNegotiator({ ...context, isUp: (peer) => this.#up.has(peer) });
   }
 
   /** Requests or releases a link to `peer` on behalf of `owner`, which names a run and protocol instance. */

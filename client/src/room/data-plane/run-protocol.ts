@@ -1,4 +1,4 @@
-import type { AnyManifest } from '@quorate/shared/core';
+import type { AnyProtocolManifest } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
 import type { RunEntry } from '../document/document.js';
 
@@ -6,7 +6,7 @@ import type { RunEntry } from '../document/document.js';
  * Returns the manifest of a run's protocol. Returns null if this page does not know the protocol or cannot
  * parse its options, which can happen with a newer host.
  */
-export function supportedProtocolOf(run: RunEntry): AnyManifest | null {
+export function findSupportedManifest(run: RunEntry): AnyProtocolManifest | null {
   try {
     const protocol = findManifest(run.protocol);
     protocol?.parseOptions(run.options);

@@ -2,20 +2,20 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { maxGroups } from '../../api/plan-groups.js';
 import { createSigner, openTestRoom, signChange } from '../testing/fixtures.js';
 import { createRunEntry } from '../testing/run-entry.js';
-import { applyChange, type DocumentChange } from './changes.js';
+import { applyDocumentChange, type DocumentChange } from './changes.js';
 import {
+  findActiveRunForNode,
   maxRemovedTabs,
   maxRenamedTabs,
-  maxSigners,
+  maxTrackedSigners,
   type RoomDocument,
   type RunEntry,
-  runOfNode,
 } from './document.js';
 import { maxHiddenWords } from './presets.js';
-import { maxCoHosts, type RoomVersion, type Signer } from './signed.js';
+import { maxCoHosts, type RoomDocumentVersion, type Signer } from './signed.js';
 
 let host: Signer;
-let version: RoomVersion;
+let version: RoomDocumentVersion;
 
 beforeAll(async () => {
   host = await createSigner();
@@ -26,27 +26,27 @@ const node = (n: number): string => `node${n}`.padEnd(26, 'x');
 const run = (id: string): RunEntry => createRunEntry(id, [node(1)]);
 
 /** Returns the room-wide run. */
-const currentRun = (document: RoomDocument): RunEntry | null => runOfNode(document, node(0));
+const currentRun = (document: RoomDocument): RunEntry | null => findActiveRunForNode(document, node(0));
 
 /** Returns the version that results from the host making these changes. */
-async function after(changes: readonly DocumentChange[], base = version): Promise<RoomVersion> {
+async function after(changes: readonly DocumentChange[], base = version): Promise<RoomDocumentVersion> {
   let last = base;
   for (const change of changes) last = await signChange(last, host, change);
   return last;
 }
 
-const codeOf = (base: RoomVersion, change: DocumentChange): string | null => {
+const codeOf = (base: RoomDocumentVersion, change: DocumentChange): string | null => {
   try {
-    applyChange(base, change, host.node, 1);
+    applyDocumentChange(base, change, host.node, 1);
     return null;
   } catch (error) {
     return error instanceof Error && 'code' in error ? String(error.code) : 'another error';
   }
 };
 
-describe('applyChange', () => {
-  test("increments the version and the signer's change count without moving the timestamp back", () => {
-    const { document } = applyChange(version, { kind: 'pace', pace: 0.5 }, host.node, 5);
+describe('applyDocumentChange', () => {
+  test("increments the document version and the signer's change count, and never decreases the timestamp", () => {
+    const { document } = applyDocumentChange(version, { kind: 'pace', pace: 0.5 }, host.node, 5);
     expect(document).toMatchObject({
       version: 2,
       changedAtMs: version.document.changedAtMs,
@@ -65,7 +65,7 @@ describe('applyChange', () => {
     expect(codeOf(over, { kind: 'start', run: run('two') })).toBeNull();
   });
 
-  test('starts one run at a time, modifies it while it is active, and stops it', async () => {
+  test('allows only one room-wide run at a time, which can be modified until it is stopped', async () => {
     const started = await after([{ kind: 'start', run: run('one') }]);
     expect(codeOf(started, { kind: 'start', run: run('two') })).toBe('already-running');
     const fault = { kind: 'cut', from: '*', to: '*' } as const;
@@ -134,7 +134,7 @@ describe('applyChange', () => {
     }
   });
 
-  test('refuses to remove the host or a co-host, or to appoint a removed tab', async () => {
+  test('refuses to remove the host or a co-host from the room, or to make a removed tab a co-host', async () => {
     const appointed = await after([{ kind: 'appoint', node: node(1) }]);
     expect(codeOf(appointed, { kind: 'remove', node: node(1) })).toBe('not-allowed');
     expect(codeOf(appointed, { kind: 'remove', node: host.node })).toBe('not-allowed');
@@ -152,12 +152,12 @@ describe('applyChange', () => {
     expect(codeOf(ended, { kind: 'pace', pace: 0.5 })).toBe('ended');
   });
 
-  test('evicts the change counts of former signers but never of current ones', async () => {
-    const others = Array.from({ length: maxSigners - 1 }, (_, n) => ({ by: node(n), count: 1 }));
+  test("drops a former co-host's change counter, never a current signer's, when the list of counters is full", async () => {
+    const others = Array.from({ length: maxTrackedSigners - 1 }, (_, n) => ({ by: node(n), count: 1 }));
     const document = { ...version.document, changes: [...version.document.changes, ...others] };
     const full = { ...version, document, charter: { ...version.charter, coHosts: [node(0)] } };
-    const next = applyChange(full, { kind: 'pace', pace: 0.5 }, node(99), 1).document.changes;
-    expect(next).toHaveLength(maxSigners);
+    const next = applyDocumentChange(full, { kind: 'pace', pace: 0.5 }, node(99), 1).document.changes;
+    expect(next).toHaveLength(maxTrackedSigners);
     for (const by of [host.node, node(0), node(99)]) expect(next.map((entry) => entry.by)).toContain(by);
     expect(next.map((entry) => entry.by)).not.toContain(node(1));
   });
@@ -172,12 +172,12 @@ describe('groups', () => {
   });
   const [one, two] = [group('one', 1, 1, 2, 3), group('two', 2, 4, 5, 6)];
   const split = { kind: 'split', runs: [one, two] } as const satisfies DocumentChange;
-  const activeIn = (base: RoomVersion): (string | number | null)[][] =>
+  const activeIn = (base: RoomDocumentVersion): (string | number | null)[][] =>
     base.document.runs.filter(({ running }) => running).map(({ id, group: number }) => [id, number]);
-  const entry = (base: RoomVersion, id: string): RunEntry | undefined =>
+  const entry = (base: RoomDocumentVersion, id: string): RunEntry | undefined =>
     base.document.runs.find((each) => each.id === id);
 
-  test('starts all groups in one version, and never alongside a room-wide run', async () => {
+  test('starts all groups in one document version, and refuses to while the whole room is running one cluster', async () => {
     const begun = await after([split]);
     expect(begun.document.version).toBe(version.document.version + 1);
     expect(activeIn(begun)).toEqual([
@@ -190,7 +190,7 @@ describe('groups', () => {
     expect(codeOf(whole, split)).toBe('already-running');
   });
 
-  test('keeps a node out of two groups at start, on addServers and on unsafe recovery', async () => {
+  test('refuses to put a node in two groups, whether by `start`, `addServers` or `unsafeRecovery`', async () => {
     const begun = await after([split]);
     const over = { kind: 'split', runs: [group('three', 3, 7, 6)] } as const satisfies DocumentChange;
     expect(codeOf(begun, over)).toBe('in-another-group');
@@ -252,7 +252,7 @@ describe('groups', () => {
     expect(slower.document).toMatchObject({ pace: 0.5, runs: [{ pace: 1 }, { pace: 1 }] });
   });
 
-  test('frees retired nodes to join another group but refuses to empty a group', async () => {
+  test("lets a node that was retired from a group join another, but refuses to retire all of a group's nodes", async () => {
     const begun = await after([split, { kind: 'retireServers', run: 'one', nodes: [node(1)] }]);
     expect(codeOf(begun, { kind: 'addServers', run: 'two', servers: [node(1)] })).toBeNull();
     expect(codeOf(begun, { kind: 'retireServers', run: 'one', nodes: [node(2), node(3)] })).toBe(
@@ -272,7 +272,7 @@ describe('groups', () => {
     expect(codeOf(stopped, { ...stop, runs: [...stop.runs] })).toBe('not-running');
   });
 
-  test("keeps a group's number after unsafe recovery", async () => {
+  test("keeps a group's number when an `unsafeRecovery` change replaces its run", async () => {
     const recovered = await after([
       split,
       { kind: 'unsafeRecovery', run: 'two', next: { ...group('next', 9, 4), group: null } },
@@ -283,7 +283,7 @@ describe('groups', () => {
     ]);
   });
 
-  test("records a server's latest revealed Byzantine strategies while the run is active", async () => {
+  test('records the Byzantine strategies most recently made public for a node, while its run is active', async () => {
     const reveal = (strategies: ('silent' | 'random' | 'replay')[], n = 1): DocumentChange => ({
       kind: 'reveal',
       run: 'a',

@@ -1,41 +1,41 @@
-import { CounterSchema, type NodeId, nextCounter, type RunId } from '@quorate/shared/core';
+import { CounterSchema, type NodeId, nextCounterValue, type RunId } from '@quorate/shared/core';
 import { byzantineSpecSchema } from '@quorate/shared/faults';
-import { milestones } from '@quorate/shared/runtime';
-import { NameSchema, NodeIdSchema } from '@quorate/shared/wire';
+import { pauseMilestones } from '@quorate/shared/runtime';
+import { DisplayNameSchema, NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
 import { maxGroups } from '../../api/plan-groups.js';
 import {
-  activeRuns,
-  changeCountOf,
+  countChangesBySigner,
   FaultEntrySchema,
   findActiveRun,
+  listActiveRuns,
   maxFaults,
   maxRemovedTabs,
   maxRenamedTabs,
-  maxSigners,
+  maxTrackedSigners,
   PaceSchema,
   pauseReasons,
   type RoomDocument,
   type RunEntry,
   RunEntrySchema,
-  ServersSchema,
+  ServerIdListSchema,
   studentPermissionLevels,
   updateRun,
-  withRun,
+  upsertRun,
 } from './document.js';
 import {
-  assertNoneRunning,
+  assertNoActiveRuns,
   assertNotInOtherGroup,
   removeGroupMembers,
   startGroups,
   stopGroups,
 } from './group-changes.js';
-import { acceptsAnswers, PollContentSchema, PollOutcomeSchema, pollPhases } from './poll.js';
-import { advancePoll, openPoll, pollIfRunActive, recountPoll, withdrawPoll } from './poll-changes.js';
+import { isPollAcceptingAnswers, PollContentSchema, PollOutcomeSchema, pollPhases } from './poll.js';
+import { advancePoll, getPollIfRunActive, openPoll, recountPoll, withdrawPoll } from './poll-changes.js';
 import { HiddenWordSchema, maxHiddenWords, PresetValuesSchema } from './presets.js';
 import { RunIdSchema } from './run-id.js';
-import { maxCoHosts, type RoomVersion } from './signed.js';
+import { maxCoHosts, type RoomDocumentVersion } from './signed.js';
 
 /** The fields that identify a node's Byzantine strategies in a run. */
 const byzantineFields = {
@@ -63,23 +63,35 @@ export const DocumentChangeSchema = v.variant('kind', [
     kind: v.literal('stopGroups'),
     runs: v.pipe(v.array(RunIdSchema), v.minLength(1), v.maxLength(maxGroups)),
   }),
-  v.object({ kind: v.literal('addServers'), run: RunIdSchema, servers: ServersSchema }),
-  /** Revokes the server rights of nodes that have no vote. In a group they also leave it, and are free to join another. */
-  v.object({ kind: v.literal('retireServers'), run: RunIdSchema, nodes: ServersSchema }),
-  /** Unsafe recovery: stops a run and starts another from its surviving state. */
+  v.object({ kind: v.literal('addServers'), run: RunIdSchema, servers: ServerIdListSchema }),
+  /**
+   * Marks nodes that are not voters as no longer being servers of the run. If the run is a group, they also
+   * leave it and are free to join another.
+   */
+  v.object({ kind: v.literal('retireServers'), run: RunIdSchema, nodes: ServerIdListSchema }),
+  /**
+   * Stops a run that has lost its quorum and starts a new one from a surviving node's log. Committed entries
+   * may be lost.
+   */
   v.object({ kind: v.literal('unsafeRecovery'), run: RunIdSchema, next: RunEntrySchema }),
-  /** Pauses or resumes a run. `until` is the milestone at which it pauses again, or null for none. */
+  /**
+   * Pauses or resumes a run. `until` is the protocol event, such as a commit, at which a resumed run pauses
+   * again, or null for none.
+   */
   v.object({
     kind: v.literal('pause'),
     run: RunIdSchema,
     paused: v.boolean(),
-    until: v.nullable(v.picklist(milestones)),
+    until: v.nullable(v.picklist(pauseMilestones)),
     /** The highest index that any node is known to have committed. */
     committed: v.optional(CounterSchema),
     /** Why the run is being paused. */
     reason: v.optional(v.picklist(pauseReasons)),
   }),
-  /** Pauses the run because a node has reached the requested milestone. */
+  /**
+   * Pauses the run because a node has reached the protocol event, such as a commit, at which it was asked to
+   * pause.
+   */
   v.object({ kind: v.literal('reached'), run: RunIdSchema, serial: CounterSchema }),
   /** Sets the speed of the room-wide run, if there is one, and of future runs. */
   v.object({ kind: v.literal('pace'), pace: PaceSchema }),
@@ -93,7 +105,7 @@ export const DocumentChangeSchema = v.variant('kind', [
   }),
   /** Makes a node's Byzantine strategies public. */
   v.object({ kind: v.literal('reveal'), ...byzantineFields }),
-  /** Announces that a revealed node no longer uses these Byzantine strategies. */
+  /** Announces that a node which was publicly shown to be Byzantine no longer uses these strategies. */
   v.object({ kind: v.literal('endByzantine'), ...byzantineFields }),
   /** Sets whether tabs stay connected to the signaling server. */
   v.object({ kind: v.literal('signalingEnabled'), wanted: v.boolean() }),
@@ -106,7 +118,7 @@ export const DocumentChangeSchema = v.variant('kind', [
     phase: v.picklist(pollPhases),
     outcome: v.nullable(PollOutcomeSchema),
   }),
-  /** Corrects the counts of a revealed result. */
+  /** Corrects the answer counts of a poll whose result has been published. */
   v.object({
     kind: v.literal('recount'),
     serial: CounterSchema,
@@ -118,7 +130,7 @@ export const DocumentChangeSchema = v.variant('kind', [
   /** Redacts a word on every screen. */
   v.object({ kind: v.literal('hideWord'), word: HiddenWordSchema }),
   v.object({ kind: v.literal('showWord'), word: HiddenWordSchema }),
-  v.object({ kind: v.literal('rename'), node: NodeIdSchema, name: NameSchema }),
+  v.object({ kind: v.literal('rename'), node: NodeIdSchema, name: DisplayNameSchema }),
   v.object({ kind: v.literal('remove'), node: NodeIdSchema }),
   /** Allows a removed tab to join again. */
   v.object({ kind: v.literal('readmit'), node: NodeIdSchema }),
@@ -127,18 +139,18 @@ export const DocumentChangeSchema = v.variant('kind', [
   v.object({ kind: v.literal('end') }),
 ]);
 export type DocumentChange = v.InferOutput<typeof DocumentChangeSchema>;
-export type ChangeKind = DocumentChange['kind'];
+export type DocumentChangeKind = DocumentChange['kind'];
 
 type Runs = RoomDocument['runs'];
-type ChangeOf<Kind extends ChangeKind> = Extract<DocumentChange, { kind: Kind }>;
+type ChangeOf<Kind extends DocumentChangeKind> = Extract<DocumentChange, { kind: Kind }>;
 type Applied = { readonly document: RoomDocument; readonly coHosts: readonly NodeId[] };
 
 /**
  * Returns the unsigned document and co-host list that result from `signer` making this change. Throws a
  * `QuorateError` if the change no longer applies.
  */
-export function applyChange(
-  version: RoomVersion,
+export function applyDocumentChange(
+  version: RoomDocumentVersion,
   change: DocumentChange,
   signer: NodeId,
   nowMs: number,
@@ -153,8 +165,8 @@ export function applyChange(
     document: {
       ...document,
       ...fields,
-      poll: pollIfRunActive({ runs, poll }),
-      version: nextCounter(document.version),
+      poll: getPollIfRunActive({ runs, poll }),
+      version: nextCounterValue(document.version),
       changedAtMs: Math.max(nowMs, document.changedAtMs),
       changes: countChange(version, signer),
     },
@@ -171,12 +183,16 @@ function assertNoRevivedRun({ runs }: RoomDocument, after: Runs): void {
     throw new QuorateError('not-running', 'That run has ended. Start a new one: quorate.start().');
 }
 
-function fieldsAfter(version: RoomVersion, change: DocumentChange, signer: NodeId): Partial<RoomDocument> {
+function fieldsAfter(
+  version: RoomDocumentVersion,
+  change: DocumentChange,
+  signer: NodeId,
+): Partial<RoomDocument> {
   const { document } = version;
   switch (change.kind) {
     case 'start':
-      assertNoneRunning(activeRuns(document));
-      return { runs: withRun(document.runs, { ...change.run, group: null }) };
+      assertNoActiveRuns(listActiveRuns(document));
+      return { runs: upsertRun(document.runs, { ...change.run, group: null }) };
     case 'split':
       return { runs: startGroups(document, change.runs) };
     case 'stop':
@@ -246,7 +262,7 @@ function requireRun(document: RoomDocument, id: RunId): RunEntry {
 function serversAfter(document: RoomDocument, { run: id, servers }: ChangeOf<'addServers'>): Runs {
   const run = requireRun(document, id);
   if (run.group !== null) assertNotInOtherGroup(document, run, servers);
-  const all = v.safeParse(ServersSchema, [...new Set([...run.servers, ...servers])]);
+  const all = v.safeParse(ServerIdListSchema, [...new Set([...run.servers, ...servers])]);
   if (!all.success)
     throw new QuorateError('bad-voters', 'This run has had too many servers: start a new one.');
   const retired = run.retired.filter((node) => !servers.includes(node));
@@ -263,7 +279,7 @@ function retiredAfter(document: RoomDocument, { run: id, nodes }: ChangeOf<'reti
 function recoveredAfter(document: RoomDocument, { run: id, next }: ChangeOf<'unsafeRecovery'>): Runs {
   const run = requireRun(document, id);
   if (run.group !== null) assertNotInOtherGroup(document, run, next.servers);
-  return withRun(updateRun(document.runs, id, { running: false }), { ...next, group: run.group });
+  return upsertRun(updateRun(document.runs, id, { running: false }), { ...next, group: run.group });
 }
 
 function roomPaceAfter(runs: Runs, pace: number): Runs {
@@ -275,7 +291,7 @@ function pausedAfter(
   { run: id, paused, until, committed = 0, reason }: ChangeOf<'pause'>,
 ): Runs {
   const { poll } = document;
-  if (!paused && poll?.run === id && acceptsAnswers(poll))
+  if (!paused && poll?.run === id && isPollAcceptingAnswers(poll))
     throw new QuorateError('poll-open', 'A poll is open. Close it first.');
   const stopCondition = until === null ? null : { milestone: until, committed, serial: document.version };
   const stoppedAt = paused ? (reason ?? null) : null;
@@ -342,7 +358,7 @@ function namesAfter({ names }: RoomDocument, node: NodeId, name: string): RoomDo
   return [...others, { node, name }];
 }
 
-function removedAfter({ document, charter }: RoomVersion, node: NodeId): RoomDocument['removed'] {
+function removedAfter({ document, charter }: RoomDocumentVersion, node: NodeId): RoomDocument['removed'] {
   const { removed, host } = document;
   if (node === host || charter.coHosts.includes(node)) {
     throw new QuorateError(
@@ -370,11 +386,14 @@ function coHostsAfter(
   return [...coHosts, change.node];
 }
 
-/** Increments the change count of `signer`. If the list is full, former signers are evicted. */
-function countChange({ document, charter }: RoomVersion, signer: NodeId): RoomDocument['changes'] {
-  const count = nextCounter(changeCountOf(document, signer));
+/**
+ * Increments the document's count of changes made by `signer`. If the list of counts is full, those of former
+ * co-hosts are evicted.
+ */
+function countChange({ document, charter }: RoomDocumentVersion, signer: NodeId): RoomDocument['changes'] {
+  const count = nextCounterValue(countChangesBySigner(document, signer));
   const changes = [...document.changes.filter(({ by }) => by !== signer), { by: signer, count }];
-  while (changes.length > maxSigners) {
+  while (changes.length > maxTrackedSigners) {
     const former = changes.findIndex(({ by }) => by !== document.host && !charter.coHosts.includes(by));
     changes.splice(former, 1);
   }

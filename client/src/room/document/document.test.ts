@@ -2,19 +2,19 @@ import { describe, expect, test } from 'vitest';
 import { maxGroups } from '../../api/plan-groups.js';
 import { createRunEntry } from '../testing/run-entry.js';
 import {
-  activeRuns,
-  createDocument,
+  createRoomDocument,
   findActiveRun,
-  maxRuns,
+  findActiveRunForNode,
+  findDisplayedRun,
+  listActiveRuns,
+  maxRunsInDocument,
   type RunEntry,
-  runInView,
-  runOfNode,
   updateRun,
-  withRun,
+  upsertRun,
 } from './document.js';
 
 const host = 'a'.repeat(26);
-const fresh = createDocument('maple-otter-42', host, 1000);
+const fresh = createRoomDocument('maple-otter-42', host, 1000);
 
 const run = (id: string, running: boolean): RunEntry => createRunEntry(id, [host], { running });
 
@@ -28,15 +28,15 @@ function group(number: number, servers: string[], running = true): RunEntry {
 describe('a room-wide run', () => {
   const runs = [run('one', false), run('two', true), run('three', false)];
 
-  test('assigns every node to the newest active run', () => {
-    for (const node of [host, ada]) expect(runOfNode({ ...fresh, runs }, node)?.id).toBe('two');
-    expect(runOfNode({ ...fresh, runs: [run('one', false)] }, host)).toBeNull();
-    expect(runOfNode(null, host)).toBeNull();
+  test("is returned as every node's run if it is the newest active one", () => {
+    for (const node of [host, ada]) expect(findActiveRunForNode({ ...fresh, runs }, node)?.id).toBe('two');
+    expect(findActiveRunForNode({ ...fresh, runs: [run('one', false)] }, host)).toBeNull();
+    expect(findActiveRunForNode(null, host)).toBeNull();
   });
 
-  test('stays in view regardless of the selected run', () => {
+  test('is the displayed run, whichever run id the tab has selected', () => {
     for (const picked of [null, 'two', 'three', 'none'])
-      expect(runInView({ ...fresh, runs }, ada, picked)?.id).toBe('two');
+      expect(findDisplayedRun({ ...fresh, runs }, ada, picked)?.id).toBe('two');
   });
 });
 
@@ -45,24 +45,24 @@ describe('groups', () => {
   const document = { ...fresh, runs };
 
   test('lists active groups in order of their numbers', () => {
-    expect(activeRuns(document).map(({ id }) => id)).toEqual(['group1', 'group2']);
+    expect(listActiveRuns(document).map(({ id }) => id)).toEqual(['group1', 'group2']);
     expect(findActiveRun(document, 'group2')?.group).toBe(2);
     expect(findActiveRun(document, 'group3')).toBeNull();
-    expect(maxRuns).toBeGreaterThan(maxGroups);
+    expect(maxRunsInDocument).toBeGreaterThan(maxGroups);
   });
 
-  test('assigns each node to its own group and other nodes to none', () => {
-    expect(runOfNode(document, host)?.id).toBe('group1');
-    expect(runOfNode(document, jun)?.id).toBe('group2');
-    expect(runOfNode(document, leo)).toBeNull();
+  test('assigns a node to the group that lists it, and to no run if none does', () => {
+    expect(findActiveRunForNode(document, host)?.id).toBe('group1');
+    expect(findActiveRunForNode(document, jun)?.id).toBe('group2');
+    expect(findActiveRunForNode(document, leo)).toBeNull();
   });
 
-  test("shows a node's own group unless another active group is selected", () => {
-    expect(runInView(document, jun, null)?.id).toBe('group2');
-    expect(runInView(document, jun, 'group1')?.id).toBe('group1');
-    expect(runInView(document, jun, 'group3')?.id).toBe('group2');
-    expect(runInView(document, leo, null)?.id).toBe('group1');
-    expect(runInView(document, leo, 'group2')?.id).toBe('group2');
+  test("displays a node's own group unless the user has selected another active group", () => {
+    expect(findDisplayedRun(document, jun, null)?.id).toBe('group2');
+    expect(findDisplayedRun(document, jun, 'group1')?.id).toBe('group1');
+    expect(findDisplayedRun(document, jun, 'group3')?.id).toBe('group2');
+    expect(findDisplayedRun(document, leo, null)?.id).toBe('group1');
+    expect(findDisplayedRun(document, leo, 'group2')?.id).toBe('group2');
   });
 });
 
@@ -72,12 +72,12 @@ describe('the list of runs', () => {
     expect(runs.map((entry) => entry.paused)).toEqual([false, true]);
   });
 
-  test('evicts the oldest stopped run and keeps active ones', () => {
-    const many = Array.from({ length: maxRuns }, (_, i) => run(`run${i}`, i === 0));
-    const runs = withRun(many, run('new', true));
-    expect(runs).toHaveLength(maxRuns);
+  test('evicts the oldest stopped run when the list is full, and keeps active ones', () => {
+    const many = Array.from({ length: maxRunsInDocument }, (_, i) => run(`run${i}`, i === 0));
+    const runs = upsertRun(many, run('new', true));
+    expect(runs).toHaveLength(maxRunsInDocument);
     expect(runs.map((entry) => entry.id)).toContain('run0');
     expect(runs.map((entry) => entry.id)).not.toContain('run1');
-    expect(withRun(runs, { ...run('new', true), paused: true }).at(-1)?.paused).toBe(true);
+    expect(upsertRun(runs, { ...run('new', true), paused: true }).at(-1)?.paused).toBe(true);
   });
 });

@@ -1,15 +1,15 @@
-import { CounterSchema, minSpeed, type NodeId, protocolNames, type RunId } from '@quorate/shared/core';
+import { CounterSchema, minClusterSpeed, type NodeId, protocolNames, type RunId } from '@quorate/shared/core';
 import { byzantineStrategies, faultSchema } from '@quorate/shared/faults';
-import { milestones } from '@quorate/shared/runtime';
-import { NameSchema, NodeIdSchema, RoomCodeSchema } from '@quorate/shared/wire';
+import { pauseMilestones } from '@quorate/shared/runtime';
+import { DisplayNameSchema, NodeIdSchema, RoomCodeSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
-import type { PresetValues, RoomInfo } from '../../api/types.js';
+import type { PresetSubmissionValues, RoomInfo } from '../../api/types.js';
 import { PollSchema } from './poll.js';
 import { HiddenWordSchema, maxHiddenWords, PresetValuesSchema } from './presets.js';
 import { RunIdSchema } from './run-id.js';
 
 /** The slowest speed, at which one millisecond of cluster time takes a second. */
-export const minPace = minSpeed;
+export const minPace = minClusterSpeed;
 /**
  * Maximum number of active faults in a run: enough for both directions between every pair of nine voters,
  * with some to spare.
@@ -17,17 +17,20 @@ export const minPace = minSpeed;
 export const maxFaults = 128;
 /** Maximum number of voters in a run. In a broadcast protocol, additional tabs take part without a vote. */
 export const maxVoters = 9;
-/** Maximum number of nodes that have had a server in one run, counting voters and prospective voters. */
+/**
+ * Maximum number of nodes that can ever have been servers in one run, including former voters and nodes that
+ * are about to become voters.
+ */
 const maxServers = 64;
 /**
  * Maximum number of runs in the document; it exceeds the number of concurrent groups. The oldest stopped run
  * is evicted first.
  */
-export const maxRuns = 16;
+export const maxRunsInDocument = 16;
 
 /**
- * The reasons why a scenario can pause a run: to ask a poll, or to collect a command from each side of a
- * partition.
+ * The reasons why a scripted scenario can pause a run: to put a question to the class, or to wait for a
+ * command from each side of a network partition.
  */
 export const pauseReasons = ['poll', 'commands'] as const;
 
@@ -36,7 +39,7 @@ export const FaultEntrySchema = v.object({ id: v.pipe(v.string(), v.maxLength(64
 
 const indexSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 /** The list of nodes that have a server in a run. */
-export const ServersSchema = v.pipe(v.array(NodeIdSchema), v.minLength(1), v.maxLength(maxServers));
+export const ServerIdListSchema = v.pipe(v.array(NodeIdSchema), v.minLength(1), v.maxLength(maxServers));
 /** One publicly revealed Byzantine strategy of a node. `ended` is true if the node has stopped using it. */
 export const RevealedByzantineSchema = v.object({
   node: NodeIdSchema,
@@ -51,12 +54,18 @@ export const RunEntrySchema = v.object({
   /** The run's initial voters. Only the protocol knows the current ones. */
   voters: v.pipe(v.array(NodeIdSchema), v.minLength(1), v.maxLength(maxVoters)),
   /**
-   * The nodes that have a server in this run: the initial voters and every node added as a prospective voter.
+   * The nodes that run the protocol's server in this run: the initial voters, and every node added later to
+   * become a voter.
    */
-  servers: ServersSchema,
-  /** Those of `servers` that have lost their vote, or never obtained it. Other servers ignore their messages. */
+  servers: ServerIdListSchema,
+  /**
+   * The nodes in `servers` that were removed from the voters, or whose addition failed. Other servers ignore
+   * their messages.
+   */
   retired: v.optional(v.pipe(v.array(NodeIdSchema), v.maxLength(maxServers)), []),
-  /** True if all other participants also run a server, without a vote. */
+  /**
+   * True if every participant that is not a voter also runs the protocol's server, as a non-voting observer.
+   */
   observers: v.optional(v.boolean(), false),
   /**
    * Set if this run was created by an unsafe recovery after `run` lost its majority. It starts from `node`'s
@@ -72,13 +81,13 @@ export const RunEntrySchema = v.object({
   pace: PaceSchema,
   paused: v.boolean(),
   /**
-   * The milestone at which the run will pause (see `PauseCondition`), or null for none. `serial` distinguishes
-   * consecutive requests.
+   * The protocol event, such as a commit, at which the run will pause (see `PauseCondition`), or null for
+   * none. `serial` distinguishes consecutive requests.
    */
   until: v.optional(
     v.nullable(
       v.object({
-        milestone: v.picklist(milestones),
+        milestone: v.picklist(pauseMilestones),
         committed: v.optional(CounterSchema, 0),
         serial: CounterSchema,
       }),
@@ -86,10 +95,10 @@ export const RunEntrySchema = v.object({
     null,
   ),
   /**
-   * The milestone or scenario reason for which the run is paused. Null if it is running or was paused
-   * manually.
+   * Why the run is paused: the protocol event that it reached, or the reason given by a scripted scenario.
+   * Null if it is running or was paused manually.
    */
-  stoppedAt: v.optional(v.nullable(v.picklist([...milestones, ...pauseReasons])), null),
+  stoppedAt: v.optional(v.nullable(v.picklist([...pauseMilestones, ...pauseReasons])), null),
   faults: v.pipe(v.array(FaultEntrySchema), v.maxLength(maxFaults)),
   /**
    * The Byzantine strategies that have been revealed in this run. Secret ones never appear in the document.
@@ -111,7 +120,7 @@ export const maxRenamedTabs = 128;
 /** Maximum number of tabs that can be removed from a room. */
 export const maxRemovedTabs = 128;
 /** Maximum number of signers whose changes are counted: the host, the co-hosts and some former co-hosts. */
-export const maxSigners = 16;
+export const maxTrackedSigners = 16;
 
 /**
  * The room document: a versioned value that the whole room agrees on. The host and co-hosts sign it, and
@@ -122,27 +131,36 @@ export const RoomDocumentSchema = v.object({
   host: NodeIdSchema,
   version: v.pipe(CounterSchema, v.minValue(1)),
   /**
-   * When the signer created this version. It breaks the tie if a signer lost its newest version and reused
-   * the number.
+   * When the signer created this version of the document. It breaks the tie between two versions with the
+   * same number, which a signer can produce after losing its newest one.
    */
   changedAtMs: CounterSchema,
   /**
    * How many changes from each signer this version includes. A signer uses its count to detect lost changes.
    */
-  changes: v.pipe(v.array(v.object({ by: NodeIdSchema, count: CounterSchema })), v.maxLength(maxSigners)),
+  changes: v.pipe(
+    v.array(v.object({ by: NodeIdSchema, count: CounterSchema })),
+    v.maxLength(maxTrackedSigners),
+  ),
   studentPermissions: v.picklist(studentPermissionLevels),
-  names: v.pipe(v.array(v.object({ node: NodeIdSchema, name: NameSchema })), v.maxLength(maxRenamedTabs)),
+  names: v.pipe(
+    v.array(v.object({ node: NodeIdSchema, name: DisplayNameSchema })),
+    v.maxLength(maxRenamedTabs),
+  ),
   removed: v.pipe(v.array(NodeIdSchema), v.maxLength(maxRemovedTabs)),
   /** True if the host has ended the room permanently. */
   ended: v.boolean(),
   /** The speed at which future runs start. */
   pace: PaceSchema,
-  runs: v.pipe(v.array(RunEntrySchema), v.maxLength(maxRuns)),
+  runs: v.pipe(v.array(RunEntrySchema), v.maxLength(maxRunsInDocument)),
   /** False if all tabs must run without the signaling server. Documents from older versions omit it. */
   signalingEnabled: v.optional(v.boolean(), true),
   /** The current poll, or null if there is none. */
   poll: v.optional(v.nullable(PollSchema), null),
-  /** The preset values. If null, each tab uses the defaults for its language. */
+  /**
+   * The values that participants can submit with one click. If null, each tab uses the defaults for its
+   * language.
+   */
   presets: v.optional(v.nullable(PresetValuesSchema), null),
   /** Words that are redacted on every screen. */
   hiddenWords: v.optional(v.pipe(v.array(HiddenWordSchema), v.maxLength(maxHiddenWords)), []),
@@ -152,11 +170,11 @@ export type RoomDocument = v.InferOutput<typeof RoomDocumentSchema>;
 export type RunEntry = v.InferOutput<typeof RunEntrySchema>;
 
 /** Creates the initial document of a room that `host` has just opened. */
-export function createDocument(
+export function createRoomDocument(
   code: string,
   host: NodeId,
   changedAtMs: number,
-  presets: PresetValues | null = null,
+  presets: PresetSubmissionValues | null = null,
 ): RoomDocument {
   return {
     code,
@@ -178,7 +196,7 @@ export function createDocument(
 }
 
 /** Returns the `RoomInfo` fields that come from the document, with defaults if it has not arrived yet. */
-export function roomSettingsOf(
+export function getRoomSettings(
   document: RoomDocument | null,
 ): Pick<
   RoomInfo,
@@ -195,12 +213,12 @@ export function roomSettingsOf(
 }
 
 /** Returns how many of `signer`'s changes the document includes. */
-export function changeCountOf(document: RoomDocument, signer: NodeId): number {
+export function countChangesBySigner(document: RoomDocument, signer: NodeId): number {
   return document.changes.find(({ by }) => by === signer)?.count ?? 0;
 }
 
 /** Returns the active runs: either one run of the whole room, or the groups ordered by number. */
-export function activeRuns(document: RoomDocument | null): RunEntry[] {
+export function listActiveRuns(document: RoomDocument | null): RunEntry[] {
   const active = document?.runs.filter((run) => run.running) ?? [];
   return active.sort((a, b) => (a.group ?? 0) - (b.group ?? 0));
 }
@@ -211,14 +229,14 @@ export function findActiveRun(document: RoomDocument | null, id: RunId | null): 
 }
 
 /**
- * Returns the active run that `node` takes part in: its group, or the newest room-wide run, which includes
- * voters and non-voters. Returns null if the node is in no group.
+ * Returns the active run that `node` takes part in: the newest run of the whole room or, if the room is split
+ * into groups, the run of the node's group. Returns null if there is none.
  */
-export function runOfNode(document: RoomDocument | null, node: NodeId): RunEntry | null {
+export function findActiveRunForNode(document: RoomDocument | null, node: NodeId): RunEntry | null {
   return document?.runs.findLast((run) => run.running && isRunMember(run, node)) ?? null;
 }
 
-export function hasServer(
+export function nodeRunsServer(
   { servers, observers }: Pick<RunEntry, 'servers' | 'observers'>,
   node: NodeId,
 ): boolean {
@@ -233,20 +251,25 @@ export function isRunMember({ group, servers }: Pick<RunEntry, 'group' | 'server
  * Returns the run that a tab is viewing: the selected run if it is active, otherwise the tab's own run,
  * otherwise the first.
  */
-export function runInView(
+export function findDisplayedRun(
   document: RoomDocument | null,
   node: NodeId,
   selected: RunId | null,
 ): RunEntry | null {
-  return findActiveRun(document, selected) ?? runOfNode(document, node) ?? activeRuns(document)[0] ?? null;
+  return (
+    findActiveRun(document, selected) ??
+    findActiveRunForNode(document, node) ??
+    listActiveRuns(document)[0] ??
+    null
+  );
 }
 
 /** Adds or replaces a run, evicting the oldest stopped runs beyond the limit. */
-export function withRun(runs: readonly RunEntry[], entry: RunEntry): RunEntry[] {
+export function upsertRun(runs: readonly RunEntry[], entry: RunEntry): RunEntry[] {
   const replaced = runs.some((run) => run.id === entry.id)
     ? runs.map((run) => (run.id === entry.id ? entry : run))
     : [...runs, entry];
-  while (replaced.length > maxRuns) {
+  while (replaced.length > maxRunsInDocument) {
     const oldest = replaced.findIndex((run) => !run.running);
     replaced.splice(oldest === -1 ? 0 : oldest, 1);
   }

@@ -1,23 +1,24 @@
-import { type NodeId, nextCounter, type RunId } from '@quorate/shared/core';
+import { type NodeId, nextCounterValue, type RunId } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
 import { maxGroups } from '../../api/plan-groups.js';
-import { activeRuns, type RoomDocument, type RunEntry, updateRun, withRun } from './document.js';
+import { listActiveRuns, type RoomDocument, type RunEntry, updateRun, upsertRun } from './document.js';
 
 type Runs = RoomDocument['runs'];
 
 /**
- * Returns the runs after starting all these groups in one version. A group keeps its number unless it is
- * already taken. Throws a `QuorateError` if a room-wide run is active or a node is already in another group.
+ * Returns the room's list of runs after starting all these groups. Each group gets the number that it asks
+ * for, unless that is taken. Throws a `QuorateError` if a room-wide run is active or a node is already in
+ * another group.
  */
 export function startGroups(document: RoomDocument, groups: readonly RunEntry[]): Runs {
   let { runs } = document;
   for (const group of groups) {
-    const active = activeRuns({ ...document, runs });
-    assertNoneRunning(active.filter((run) => run.group === null));
+    const active = listActiveRuns({ ...document, runs });
+    assertNoActiveRuns(active.filter((run) => run.group === null));
     assertNotMembers(active, [...group.servers, ...group.voters]);
     if (active.length >= maxGroups)
       throw new QuorateError('too-large', `At most ${maxGroups} groups can run at a time.`);
-    runs = withRun(runs, { ...group, group: numberFor(group.group, active) });
+    runs = upsertRun(runs, { ...group, group: numberFor(group.group, active) });
   }
   return runs;
 }
@@ -46,7 +47,7 @@ export function assertNotInOtherGroup(
   group: RunEntry,
   nodes: readonly NodeId[],
 ): void {
-  const others = activeRuns(document).filter(({ id }) => id !== group.id);
+  const others = listActiveRuns(document).filter(({ id }) => id !== group.id);
   assertNotMembers(others, nodes);
 }
 
@@ -62,7 +63,7 @@ function assertNotMembers(active: readonly RunEntry[], nodes: readonly NodeId[])
 }
 
 /** Throws an `already-running` `QuorateError` unless the list of active runs is empty. */
-export function assertNoneRunning([run]: readonly RunEntry[]): void {
+export function assertNoActiveRuns([run]: readonly RunEntry[]): void {
   if (run === undefined) return;
   throw new QuorateError(
     'already-running',
@@ -74,6 +75,6 @@ export function assertNoneRunning([run]: readonly RunEntry[]): void {
 function numberFor(preferred: number | null, active: readonly RunEntry[]): number {
   const taken = new Set(active.map(({ group }) => group));
   let number = preferred ?? 1;
-  while (taken.has(number)) number = nextCounter(number);
+  while (taken.has(number)) number = nextCounterValue(number);
   return number;
 }

@@ -1,18 +1,18 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { createSigner, openTestRoom, signChange } from '../testing/fixtures.js';
-import { type ChangeKind, type DocumentChange, DocumentChangeSchema } from './changes.js';
+import { type DocumentChange, type DocumentChangeKind, DocumentChangeSchema } from './changes.js';
 import {
   checkChangePermission,
   checkCommandPermission,
   checkControlPermission,
-  roleOf,
+  getRoomRole,
 } from './permissions.js';
-import type { RoomVersion, Signer } from './signed.js';
+import type { RoomDocumentVersion, Signer } from './signed.js';
 
 let host: Signer;
 let ada: Signer;
 let eve: Signer;
-let version: RoomVersion;
+let version: RoomDocumentVersion;
 
 beforeAll(async () => {
   [host, ada, eve] = await Promise.all([createSigner(), createSigner(), createSigner()]);
@@ -21,11 +21,14 @@ beforeAll(async () => {
 
 const permit = (
   studentPermissions: Extract<DocumentChange, { kind: 'setStudentPermissions' }>['permissions'],
-): RoomVersion => signChange(version, host, { kind: 'setStudentPermissions', permissions: studentPermissions });
+): RoomDocumentVersion =>
+  signChange(version, host, { kind: 'setStudentPermissions', permissions: studentPermissions });
 
-const kinds: readonly ChangeKind[] = DocumentChangeSchema.options.map(({ entries }) => entries.kind.literal);
-const hostOnly: readonly ChangeKind[] = ['appoint', 'dismiss', 'end'];
-const notStudents: readonly ChangeKind[] = [
+const kinds: readonly DocumentChangeKind[] = DocumentChangeSchema.options.map(
+  ({ entries }) => entries.kind.literal,
+);
+const hostOnly: readonly DocumentChangeKind[] = ['appoint', 'dismiss', 'end'];
+const notStudents: readonly DocumentChangeKind[] = [
   ...hostOnly,
   'openPoll',
   'advancePoll',
@@ -44,11 +47,15 @@ const notStudents: readonly ChangeKind[] = [
 
 describe('permissions', () => {
   test('assigns the roles of host, co-host and student', () => {
-    expect([host, ada, eve].map(({ node }) => roleOf(version, node))).toEqual(['host', 'co-host', 'student']);
-    expect(roleOf(null, host.node)).toBe('student');
+    expect([host, ada, eve].map(({ node }) => getRoomRole(version, node))).toEqual([
+      'host',
+      'co-host',
+      'student',
+    ]);
+    expect(getRoomRole(null, host.node)).toBe('student');
   });
 
-  test('allows the host every change, and a co-host all except appoint, dismiss and end', () => {
+  test('lets the host make every change, and a co-host every change except appointing or dismissing co-hosts and ending the room', () => {
     for (const kind of kinds) {
       expect(checkChangePermission(version, host.node, { kind }), kind).toBeNull();
       expect(checkChangePermission(version, ada.node, { kind }), kind).toBe(
@@ -82,7 +89,7 @@ describe('permissions', () => {
     expect(checkCommandPermission(permitted, eve.node, ada.node)).toBeNull();
   });
 
-  test('lets a student reveal only their own node as Byzantine', async () => {
+  test('lets a student publicly announce the Byzantine behaviour of their own node only', async () => {
     const permitted = await permit('nothing');
     expect(checkChangePermission(permitted, eve.node, { kind: 'reveal', node: eve.node })).toBeNull();
     expect(checkChangePermission(permitted, eve.node, { kind: 'reveal', node: ada.node })).toBe('not-host');
@@ -97,7 +104,7 @@ describe('permissions', () => {
     expect(checkControlPermission(removed, eve.node)).toBe('not-host');
   });
 
-  test('lets a tab control only its own node before a document arrives', () => {
+  test('lets a tab control only its own node until it has received the room document', () => {
     expect(checkCommandPermission(null, eve.node, eve.node)).toBeNull();
     expect(checkCommandPermission(null, host.node, eve.node)).toBe('not-host');
     expect(checkChangePermission(null, host.node, { kind: 'end' })).toBe('not-host');

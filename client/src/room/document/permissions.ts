@@ -1,8 +1,8 @@
 import type { NodeId } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
 import type { QuorateErrorCode } from '../../api/types.js';
-import type { ChangeKind } from './changes.js';
-import type { RoomVersion } from './signed.js';
+import type { DocumentChangeKind } from './changes.js';
+import type { RoomDocumentVersion } from './signed.js';
 
 /** A tab's role in its room. Every tab other than the host and co-hosts is a student, including observers. */
 export type RoomRole = 'host' | 'co-host' | 'student';
@@ -11,7 +11,7 @@ export type RoomRole = 'host' | 'co-host' | 'student';
  * The permission that each kind of change requires. `control` changes are open to students only if they have
  * full permissions. `owner` changes concern one node and are open to that node's tab, the host and co-hosts.
  */
-const requiredRole: { readonly [Kind in ChangeKind]: 'host' | 'co-host' | 'control' | 'owner' } = {
+const requiredRole: { readonly [Kind in DocumentChangeKind]: 'host' | 'co-host' | 'control' | 'owner' } = {
   start: 'control',
   split: 'control',
   stop: 'control',
@@ -44,9 +44,9 @@ const requiredRole: { readonly [Kind in ChangeKind]: 'host' | 'co-host' | 'contr
 };
 
 /** The error code for a denied action, or null if the action is allowed. */
-type Refusal = QuorateErrorCode | null;
+type PermissionDenial = QuorateErrorCode | null;
 
-export function roleOf(version: RoomVersion | null, node: NodeId): RoomRole {
+export function getRoomRole(version: RoomDocumentVersion | null, node: NodeId): RoomRole {
   if (version?.document.host === node) return 'host';
   return version?.charter.coHosts.includes(node) === true ? 'co-host' : 'student';
 }
@@ -55,65 +55,76 @@ export function roleOf(version: RoomVersion | null, node: NodeId): RoomRole {
  * Checks whether `node` may control the cluster (start runs, inject faults, set the speed, crash other
  * nodes). Returns an error code, or null if it may.
  */
-export function checkControlPermission(version: RoomVersion | null, node: NodeId): Refusal {
-  if (version === null || isRemoved(version, node)) return 'not-host';
-  return roleOf(version, node) !== 'student' || version.document.studentPermissions === 'everything'
+export function checkControlPermission(version: RoomDocumentVersion | null, node: NodeId): PermissionDenial {
+  if (version === null || isRemovedFromRoom(version, node)) return 'not-host';
+  return getRoomRole(version, node) !== 'student' || version.document.studentPermissions === 'everything'
     ? null
     : 'not-host';
 }
 
 /** Returns the nodes that may control the cluster, or null if all nodes may. */
-export function controllersOf({ document, charter }: RoomVersion): readonly NodeId[] | null {
+export function listNodesWithControlPermission({
+  document,
+  charter,
+}: RoomDocumentVersion): readonly NodeId[] | null {
   return document.studentPermissions === 'everything' ? null : [document.host, ...charter.coHosts];
 }
 
 /** Checks whether `node` may make this document change. Returns an error code, or null if it may. */
 export function checkChangePermission(
-  version: RoomVersion | null,
+  version: RoomDocumentVersion | null,
   node: NodeId,
-  change: { readonly kind: ChangeKind; readonly node?: NodeId },
-): Refusal {
+  change: { readonly kind: DocumentChangeKind; readonly node?: NodeId },
+): PermissionDenial {
   const needed = requiredRole[change.kind];
   if (needed === 'control')
     return version !== null && change.kind !== 'reached' && isBlockedByPoll(version, node)
       ? 'poll-open'
       : checkControlPermission(version, node);
-  const role = roleOf(version, node);
+  const role = getRoomRole(version, node);
   // Any tab may reveal that its own node is Byzantine.
-  if (needed === 'owner' && change.node === node && version !== null && !isRemoved(version, node))
+  if (needed === 'owner' && change.node === node && version !== null && !isRemovedFromRoom(version, node))
     return null;
   return role === 'host' || (role === 'co-host' && needed !== 'host') ? null : 'not-host';
 }
 
 /** Checks whether `node` may crash or restart `target`. Returns an error code, or null if it may. */
-export function checkCommandPermission(version: RoomVersion | null, node: NodeId, target: NodeId): Refusal {
+export function checkCommandPermission(
+  version: RoomDocumentVersion | null,
+  node: NodeId,
+  target: NodeId,
+): PermissionDenial {
   // A student must not change the situation that a poll is about.
   if (version !== null && isBlockedByPoll(version, node)) return 'poll-open';
   if (node !== target) return checkControlPermission(version, node);
   // Until a room document arrives, a tab controls its own node.
-  if (version === null || roleOf(version, node) !== 'student') return null;
+  if (version === null || getRoomRole(version, node) !== 'student') return null;
   return version.document.studentPermissions === 'nothing' ? 'not-allowed' : null;
 }
 
 /**
- * Checks whether `node` may make `target` Byzantine or reveal it. Only the host and co-hosts may target other
- * nodes. Returns an error code, or null if it may.
+ * Checks whether `node` may make `target` Byzantine, or announce publicly that `target` is Byzantine. Only
+ * the host and co-hosts may target other nodes. Returns an error code, or null if it may.
  */
-export function checkByzantinePermission(version: RoomVersion | null, node: NodeId, target: NodeId): Refusal {
+export function checkByzantinePermission(
+  version: RoomDocumentVersion | null,
+  node: NodeId,
+  target: NodeId,
+): PermissionDenial {
   if (node === target) return checkCommandPermission(version, node, target);
-  return roleOf(version, node) === 'student' || isRemoved(version, node) ? 'not-host' : null;
+  return getRoomRole(version, node) === 'student' || isRemovedFromRoom(version, node) ? 'not-host' : null;
 }
 
 /** Returns true if `node` is a student and must wait until the current poll's outcome is revealed. */
-function isBlockedByPoll(version: RoomVersion, node: NodeId): boolean {
+function isBlockedByPoll(version: RoomDocumentVersion, node: NodeId): boolean {
   const { poll } = version.document;
-  return poll !== null && poll.phase !== 'revealed' && roleOf(version, node) === 'student';
+  return poll !== null && poll.phase !== 'revealed' && getRoomRole(version, node) === 'student';
 }
 
-export function notHostError(code: QuorateErrorCode = 'not-host'): QuorateError {
+export function createNotHostError(code: QuorateErrorCode = 'not-host'): QuorateError {
   return new QuorateError(code, 'Only the host and co-hosts of the room can do that.');
 }
 
-export function isRemoved(version: RoomVersion | null, node: NodeId): boolean {
+export function isRemovedFromRoom(version: RoomDocumentVersion | null, node: NodeId): boolean {
   return version?.document.removed.includes(node) ?? false;
 }

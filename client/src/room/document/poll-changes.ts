@@ -1,7 +1,7 @@
-import { type NodeId, nextCounter } from '@quorate/shared/core';
+import { type NodeId, nextCounterValue } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
 import { findActiveRun, type RoomDocument, updateRun } from './document.js';
-import { acceptsAnswers, type Poll, type PollContent, type PollOutcome, pollPhases } from './poll.js';
+import { isPollAcceptingAnswers, type Poll, type PollContent, type PollOutcome, pollPhases } from './poll.js';
 
 type Fields = Pick<RoomDocument, 'poll' | 'runs'>;
 
@@ -12,7 +12,7 @@ type Fields = Pick<RoomDocument, 'poll' | 'runs'>;
 export function openPoll(document: RoomDocument, content: PollContent, by: NodeId): Fields {
   const poll: Poll = {
     ...content,
-    serial: nextCounter(document.version),
+    serial: nextCounterValue(document.version),
     by,
     phase: 'open',
     outcome: null,
@@ -36,8 +36,8 @@ export function advancePoll(
   const poll = requirePoll(document, serial);
   if (pollPhases.indexOf(phase) <= pollPhases.indexOf(poll.phase))
     throw new QuorateError('no-poll', 'The poll has already reached that phase.');
-  const isOver = !acceptsAnswers({ ...poll, phase });
-  const resumesRun = isOver && acceptsAnswers(poll) && poll.run !== null;
+  const isOver = !isPollAcceptingAnswers({ ...poll, phase });
+  const resumesRun = isOver && isPollAcceptingAnswers(poll) && poll.run !== null;
   return {
     poll: { ...poll, phase, outcome },
     runs: resumesRun
@@ -66,7 +66,7 @@ export function withdrawPoll(document: RoomDocument, serial: number): Partial<Fi
  * Returns the poll, or null if the run that it is about has ended. A leftover poll would block students from
  * acting on the next run.
  */
-export function pollIfRunActive({ poll, runs }: Fields): Poll | null {
+export function getPollIfRunActive({ poll, runs }: Fields): Poll | null {
   const run = poll?.run ?? null;
   return run === null || runs.some(({ id, running }) => id === run && running) ? poll : null;
 }

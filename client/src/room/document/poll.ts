@@ -51,7 +51,10 @@ export const PollOutcomeSchema = v.object({
    * interfered with the run.
    */
   correctChoice: v.nullable(ChoiceSchema),
-  /** The counts before the discussion phase, or null if there was no discussion. */
+  /**
+   * The number of answers for each choice before the class discussed the poll, or null if there was no
+   * discussion.
+   */
   first: v.nullable(CountsSchema),
   last: CountsSchema,
 });
@@ -74,6 +77,6 @@ export const PollAnswerSchema = v.object({ serial: CounterSchema, choice: Choice
 export type PollAnswer = v.InferOutput<typeof PollAnswerSchema>;
 
 /** Returns true if answers can still be submitted or changed. */
-export function acceptsAnswers({ phase }: Poll): boolean {
+export function isPollAcceptingAnswers({ phase }: Poll): boolean {
   return phase === 'open' || phase === 'discuss';
 }

@@ -1,5 +1,5 @@
-import { maxPreviewLength } from '@quorate/shared/trace';
-import { NameSchema } from '@quorate/shared/wire';
+import { maxPayloadPreviewLength } from '@quorate/shared/trace';
+import { DisplayNameSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 
 /** Maximum number of preset values: as many buttons as fit on a phone. */
@@ -8,9 +8,9 @@ export const maxPresetValues = 6;
 /** The preset values that anyone in the room can submit with one click. */
 export const PresetValuesSchema = v.object({
   /** What the values are about, for example a question. */
-  topic: NameSchema,
+  topic: DisplayNameSchema,
   values: v.pipe(
-    v.array(NameSchema, 'must be a list of words'),
+    v.array(DisplayNameSchema, 'must be a list of words'),
     v.minLength(1, 'is empty: add a word'),
     v.maxLength(maxPresetValues, `has too many words: use at most ${maxPresetValues}`),
     v.readonly(),
@@ -22,14 +22,17 @@ export const PresetValuesSchema = v.object({
 /** Maximum number of redacted words. It is more than a class will type before the host disables free text. */
 export const maxHiddenWords = 32;
 
-/** A word to redact on every screen, in the form in which nodes report it, so long words are truncated. */
+/**
+ * A user-submitted word that the host has redacted on every screen. It is truncated to the same length as
+ * command text in traces, so that the two match.
+ */
 export const HiddenWordSchema = v.pipe(
   v.string('must be a string'),
   v.trim(),
   v.minLength(1, 'is empty'),
   v.maxLength(
-    maxPreviewLength,
-    `is too long: use its first ${maxPreviewLength - 1} characters followed by …`,
+    maxPayloadPreviewLength,
+    `is too long: use its first ${maxPayloadPreviewLength - 1} characters followed by …`,
   ),
   // Redacting a bare punctuation mark would affect text all over the screen.
   v.regex(/[\p{L}\p{N}\p{So}]/u, 'has no letter, digit or emoji, so it does not need hiding'),

@@ -4,24 +4,24 @@ import { promisify } from '../api/when-done.js';
 import {
   createSigner,
   openTestRoom,
+  runSigningSynchronously,
   signChange,
-  signSync,
   testRoomCode,
   verify,
 } from '../testing/fixtures.js';
 import { createRunEntry } from '../testing/run-entry.js';
 import type { DocumentChange } from './changes.js';
-import { hostKeyOf } from './host-key.js';
-import { SharedDocument } from './shared-document.js';
-import { compareVersions, type RoomVersion, type Signer, signFirstVersion } from './signed.js';
+import { deriveHostKey } from './host-key.js';
+import { RoomDocumentReplica } from './shared-document.js';
+import { compareVersions, type RoomDocumentVersion, type Signer, signFirstVersion } from './signed.js';
 
 let host: Signer;
 let ada: Signer;
 let jun: Signer;
 let eve: Signer;
-let first: RoomVersion;
+let first: RoomDocumentVersion;
 /** A version in which Ada and Jun are co-hosts. */
-let base: RoomVersion;
+let base: RoomDocumentVersion;
 
 beforeAll(async () => {
   [host, ada, jun, eve] = await Promise.all([createSigner(), createSigner(), createSigner(), createSigner()]);
@@ -33,11 +33,11 @@ beforeAll(async () => {
 type Refused = [from: string, code: string];
 type Tab = {
   readonly self: string;
-  readonly plane: SharedDocument;
+  readonly plane: RoomDocumentReplica;
   readonly refused: Refused[];
-  readonly made: RoomVersion[];
+  readonly made: RoomDocumentVersion[];
   /** The versions that this tab has to broadcast. */
-  readonly toBroadcast: RoomVersion[];
+  readonly toBroadcast: RoomDocumentVersion[];
 };
 
 let nowMs = 10_000;
@@ -45,12 +45,12 @@ beforeEach(() => {
   nowMs = 10_000;
 });
 
-function tab(signer: Signer | null, stored: RoomVersion | null, hostKey: string | null = null): Tab {
+function tab(signer: Signer | null, stored: RoomDocumentVersion | null, hostKey: string | null = null): Tab {
   const refused: Refused[] = [];
-  const versions: RoomVersion[] = [];
-  const toBroadcast: RoomVersion[] = [];
+  const versions: RoomDocumentVersion[] = [];
+  const toBroadcast: RoomDocumentVersion[] = [];
   const self = signer?.node ?? 'watcher'.repeat(3);
-  const plane = new SharedDocument({
+  const plane = new RoomDocumentReplica({
     code: testRoomCode,
     self,
     signer,
@@ -73,7 +73,7 @@ function change(on: Tab, what: DocumentChange, by = on.self): Promise<void> {
 }
 
 /** Offers a version to a tab and waits until it has been processed. */
-async function deliver(to: Tab, from: string, version: RoomVersion): Promise<void> {
+async function deliver(to: Tab, from: string, version: RoomDocumentVersion): Promise<void> {
   to.plane.offer(from, version.signed);
   await new Promise<void>((done) => to.plane.whenSettled(done));
 }
@@ -90,7 +90,7 @@ describe('receiving document versions', () => {
     expect(student.refused).toEqual([]);
   });
 
-  test('rebroadcasts its first version even if it arrived by room broadcast', async () => {
+  test('rebroadcasts the first version that a tab receives, even if that version arrived by broadcast', async () => {
     const student = tab(eve, null);
     student.plane.offer('p', first.signed, false);
     await new Promise<void>((done) => student.plane.whenSettled(done));
@@ -118,7 +118,7 @@ describe('receiving document versions', () => {
     ]);
   });
 
-  test('rejects a replayed old version but tolerates one from a peer that was away', async () => {
+  test('rejects an old version that a peer replays, but not one from a peer that was offline', async () => {
     const student = tab(eve, first);
     await deliver(student, 'p', base);
     await deliver(student, 'away', first);
@@ -177,9 +177,11 @@ describe('receiving document versions', () => {
     expect(student.plane.version?.document.version).toBe(11);
   });
 
-  test("rejects another host's room when the invite link names a host, and reports the mismatch until the right one arrives", async () => {
-    const student = tab(jun, null, hostKeyOf(host.node));
-    const otherHosts = signSync((done) => signFirstVersion(eve, { ...first.document, host: eve.node }, done));
+  test('rejects versions from a host other than the one in the invite link, and reports a mismatch until a correct one arrives', async () => {
+    const student = tab(jun, null, deriveHostKey(host.node));
+    const otherHosts = runSigningSynchronously((done) =>
+      signFirstVersion(eve, { ...first.document, host: eve.node }, done),
+    );
     await deliver(student, 'p', otherHosts);
     expect(student.plane.version).toBeNull();
     expect(student.plane.hasHostMismatch).toBe(true);
@@ -191,13 +193,15 @@ describe('receiving document versions', () => {
     expect(student.plane.version?.digest).toBe(base.digest);
   });
 
-  test('trusts the first host that it sees when joining by code and rejects any other', async () => {
+  test('trusts the first host that it sees, and rejects any other, when the user joined by typing the room code', async () => {
     const student = tab(jun, null);
     await deliver(student, 'p', first);
     await deliver(
       student,
       'q',
-      signSync((done) => signFirstVersion(eve, { ...first.document, host: eve.node, version: 99 }, done)),
+      runSigningSynchronously((done) =>
+        signFirstVersion(eve, { ...first.document, host: eve.node, version: 99 }, done),
+      ),
     );
     expect(student.plane.version?.digest).toBe(first.digest);
     expect(student.refused).toEqual([['q', 'other-host']]);
@@ -231,7 +235,7 @@ describe('arbitrary delivery order', () => {
       await signChange(two, host, { kind: 'dismiss', node: ada.node }),
       await signChange(two, jun, { kind: 'pace', pace: 0.125 }),
     ];
-    const other = signSync((done) =>
+    const other = runSigningSynchronously((done) =>
       signFirstVersion(eve, { ...first.document, host: eve.node, version: 1_000 }, done),
     );
     const bad = [
@@ -250,8 +254,8 @@ describe('arbitrary delivery order', () => {
     await fc.assert(
       fc.asyncProperty(offers, async (sequence) => {
         nowMs = 10_000;
-        const student = tab(eve, null, hostKeyOf(host.node));
-        let newest: RoomVersion | null = null;
+        const student = tab(eve, null, deriveHostKey(host.node));
+        let newest: RoomDocumentVersion | null = null;
         for (const { from, at } of sequence) {
           const before = student.plane.version;
           const signed = all[at % all.length];
@@ -260,7 +264,7 @@ describe('arbitrary delivery order', () => {
           nowMs += 20_000;
           student.plane.offer(from, signed);
           await new Promise<void>((done) => student.plane.whenSettled(done));
-          const valid: RoomVersion | undefined = good.find((version) => version.signed === signed);
+          const valid: RoomDocumentVersion | undefined = good.find((version) => version.signed === signed);
           if (valid !== undefined && (newest === null || compareVersions(valid, newest) > 0)) newest = valid;
           const after = student.plane.version;
           if (before !== null && after !== null)
@@ -304,7 +308,7 @@ describe('making a document change', () => {
     { kind: 'appoint', node: 'x'.repeat(26) },
     { kind: 'dismiss', node: 'x'.repeat(26) },
     { kind: 'end' },
-  ] as const)('restricts $kind to the host', async (wanted) => {
+  ] as const)('allows only the host to make a change of kind $kind', async (wanted) => {
     await expect(change(tab(ada, base), wanted)).rejects.toMatchObject({ code: 'not-host' });
   });
 
@@ -322,10 +326,13 @@ describe('making a document change', () => {
     });
   });
 
-  test('reapplies a change that lost to a concurrent one', async () => {
+  test('reapplies a change that a concurrent version has overwritten', async () => {
     const byHost = tab(host, base);
     const byAda = tab(ada, base);
-    await Promise.all([change(byHost, { kind: 'setStudentPermissions', permissions: 'nothing' }), change(byAda, slower)]);
+    await Promise.all([
+      change(byHost, { kind: 'setStudentPermissions', permissions: 'nothing' }),
+      change(byAda, slower),
+    ]);
     const [fromHost] = byHost.made;
     const [fromAda] = byAda.made;
     if (fromHost === undefined || fromAda === undefined) throw new Error('no version was signed');
@@ -341,7 +348,7 @@ describe('making a document change', () => {
     expect(byHost.plane.version?.digest).toBe(byAda.plane.version?.digest);
   });
 
-  test('merges concurrent group starts, or records a conflict if they share a node', async () => {
+  test('merges two concurrent changes that start groups, or records a conflict if the groups share a node', async () => {
     const split = (id: string, ...members: Signer[]): DocumentChange => {
       const voters = members.map(({ node }) => node);
       return { kind: 'split', runs: [createRunEntry(id, voters, { group: 1 })] };
@@ -379,7 +386,11 @@ describe('making a document change', () => {
     const byAda = tab(slow, base);
     const done = change(byAda, slower);
     await expect.poll(() => held.length).toBe(1);
-    await deliver(byAda, host.node, await signChange(base, host, { kind: 'setStudentPermissions', permissions: 'nothing' }));
+    await deliver(
+      byAda,
+      host.node,
+      await signChange(base, host, { kind: 'setStudentPermissions', permissions: 'nothing' }),
+    );
     held[0]?.();
     await expect.poll(() => held.length).toBe(2);
     held[1]?.();
@@ -397,7 +408,7 @@ describe('making a document change', () => {
     await expect(change(dismissed, slower)).rejects.toMatchObject({ code: 'busy' });
   });
 
-  test('records a change that cannot be reapplied', async () => {
+  test('records a conflict when an overwritten change can no longer be reapplied', async () => {
     const byAda = tab(ada, base);
     await change(byAda, slower);
     await deliver(byAda, host.node, await signChange(base, host, { kind: 'end' }));
@@ -412,10 +423,14 @@ describe('making a document change', () => {
       .toMatchObject([{ kind: 'conflict', from: host.node }]);
   });
 
-  test('records a change from an earlier page load that the room has lost', async () => {
+  test('records a change as lost if it was made before a reload and a newer version lacks it', async () => {
     const stored = await signChange(base, ada, slower);
     const byAda = tab(ada, stored);
-    await deliver(byAda, host.node, await signChange(base, host, { kind: 'setStudentPermissions', permissions: 'nothing' }));
+    await deliver(
+      byAda,
+      host.node,
+      await signChange(base, host, { kind: 'setStudentPermissions', permissions: 'nothing' }),
+    );
     expect(byAda.plane.rejectedUpdates).toMatchObject([{ kind: 'lost', from: host.node }]);
   });
 

@@ -1,24 +1,24 @@
 import { equalBytes, type NodeId } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
-import type { RejectedUpdate } from '../../api/types.js';
+import type { RejectedRoomUpdate } from '../../api/types.js';
 import { PeerRateLimiter } from '../../mesh/index.js';
 import { CountedLog } from '../tools/counted-log.js';
-import { catchQuorateError, type Done } from '../tools/done.js';
+import { catchQuorateError, type DoneCallback } from '../tools/done.js';
 import { FairTaskQueue } from '../tools/fair-task-queue.js';
-import { refusalLimits } from '../tools/refusals.js';
-import { applyChange, type DocumentChange } from './changes.js';
-import { changeCountOf } from './document.js';
-import { checkChangePermission, notHostError, roleOf } from './permissions.js';
+import { rejectionNoticeRateLimits } from '../tools/refusals.js';
+import { applyDocumentChange, type DocumentChange } from './changes.js';
+import { countChangesBySigner } from './document.js';
+import { checkChangePermission, createNotHostError, getRoomRole } from './permissions.js';
 import {
   compareVersions,
+  decodeDocumentVersion,
   InvalidVersionError,
-  type RoomVersion,
-  readVersion,
+  type RoomDocumentVersion,
+  type SignatureVerifier,
   type SignedDocument,
   type Signer,
-  signNext,
-  type Verify,
-  verifyVersion,
+  signNextVersion,
+  verifyVersionSignatures,
 } from './signed.js';
 
 /**
@@ -30,7 +30,10 @@ const maxOwnChanges = 64;
 const maxRejections = 32;
 /** Maximum number of queued changes per requesting tab. */
 const maxQueuedChanges = 64;
-/** Rate limit for the changes that any student may request. Each one is broadcast, and can overtake a co-host's concurrent change. */
+/**
+ * The rate limit on document changes that students request for their own nodes. It is low because each change
+ * is broadcast, and can overwrite a co-host's concurrent change.
+ */
 const ownNodeChangeLimits = { maxMessages: 32, messagesPerSecond: 1 } as const;
 /**
  * Maximum number of attempts for a change. If another version arrives during signing, the change is reapplied
@@ -46,23 +49,23 @@ const propagationMs = 5_000;
  */
 const maxTrackedPeers = 256;
 
-export type SharedDocumentOptions = {
+export type RoomDocumentReplicaOptions = {
   readonly code: string;
   readonly self: NodeId;
   /** Signs with this tab's key. Null if the page only observes. */
   readonly signer: Signer | null;
-  readonly verify: Verify;
+  readonly verify: SignatureVerifier;
   /**
    * A prefix of the host's id from the invite link. If null, the host of the first version to arrive is
    * trusted.
    */
   readonly hostKey: string | null;
   /** The verified version that this tab loaded from disk, if any. */
-  readonly stored: RoomVersion | null;
+  readonly stored: RoomDocumentVersion | null;
   /** Called when a version takes effect. `mustBroadcast` is true if other tabs may not have received it. */
-  readonly onVersion: (version: RoomVersion, mustBroadcast: boolean) => void;
+  readonly onVersion: (version: RoomDocumentVersion, mustBroadcast: boolean) => void;
   /** Called when a version sent by `from` is rejected. */
-  readonly onRejected: (from: NodeId, code: RejectedUpdate['kind'], message: string) => void;
+  readonly onRejected: (from: NodeId, code: RejectedRoomUpdate['kind'], message: string) => void;
   /** Called when other state that the UI shows has changed. */
   readonly onChange: () => void;
   /** Returns the local time in ms since the Unix epoch. */
@@ -72,8 +75,8 @@ export type SharedDocumentOptions = {
 type Offer = { readonly signed: SignedDocument; readonly mustBroadcast: boolean };
 
 /**
- * The state of one peer's incoming versions. One is verified at a time, and only the latest of those that
- * arrive meanwhile is queued.
+ * The verification queue for document versions from one peer. One version is verified at a time, and of those
+ * that arrive meanwhile only the latest is kept.
  */
 type Incoming = {
   isChecking: boolean;
@@ -81,7 +84,7 @@ type Incoming = {
   /** Callbacks to run once no version is queued or being verified. */
   readonly onSettled: (() => void)[];
   /** The newest version that the peer has sent over this link. */
-  newestReceived: RoomVersion | null;
+  newestReceived: RoomDocumentVersion | null;
 };
 
 type OwnChange = { readonly number: number; readonly change: DocumentChange };
@@ -91,9 +94,9 @@ type OwnChange = { readonly number: number; readonly change: DocumentChange };
  * permitted to, and reapplies or reports any of its own changes that are lost. Signing and verification are
  * asynchronous and block nothing else.
  */
-export class SharedDocument {
-  readonly #options: SharedDocumentOptions;
-  readonly #log = new CountedLog<Omit<RejectedUpdate, 'count'>>(
+export class RoomDocumentReplica {
+  readonly #options: RoomDocumentReplicaOptions;
+  readonly #log = new CountedLog<Omit<RejectedRoomUpdate, 'count'>>(
     maxRejections,
     (a, b) => a.kind === b.kind && a.from === b.from && a.message === b.message,
   );
@@ -102,10 +105,10 @@ export class SharedDocument {
    * Rate-limits failed verifications, which are expensive. A peer that exceeds the limit is ignored for a
    * while.
    */
-  readonly #failures = new PeerRateLimiter(refusalLimits);
+  readonly #failures = new PeerRateLimiter(rejectionNoticeRateLimits);
   /** A prefix of the trusted host's id. If null, the first host seen is trusted. */
   readonly #hostKey: string | null;
-  #version: RoomVersion | null;
+  #version: RoomDocumentVersion | null;
   #inForceSinceMs: number;
   #own: readonly OwnChange[] = [];
   readonly #changing = new FairTaskQueue(maxQueuedChanges);
@@ -116,7 +119,7 @@ export class SharedDocument {
    */
   #hasHostMismatch = false;
 
-  constructor(options: SharedDocumentOptions) {
+  constructor(options: RoomDocumentReplicaOptions) {
     this.#options = options;
     const { self, stored, hostKey } = options;
     // A removed tab may have been readmitted since, so discard its version and wait for one from the same
@@ -127,11 +130,11 @@ export class SharedDocument {
     this.#inForceSinceMs = options.dateMs();
   }
 
-  get version(): RoomVersion | null {
+  get version(): RoomDocumentVersion | null {
     return this.#version;
   }
 
-  get rejectedUpdates(): readonly RejectedUpdate[] {
+  get rejectedUpdates(): readonly RejectedRoomUpdate[] {
     return this.#log.entries;
   }
 
@@ -185,9 +188,10 @@ export class SharedDocument {
    * Makes a change on behalf of `by`, which is this tab or a student who requested it. Calls `done` with an
    * error if `by` lacks permission, the change does not apply, or this tab cannot sign.
    */
-  change(change: DocumentChange, by: NodeId, done: Done): void {
+  change(change: DocumentChange, by: NodeId, done: DoneCallback): void {
     const isLimited =
-      (change.kind === 'reveal' || change.kind === 'endByzantine') && roleOf(this.#version, by) === 'student';
+      (change.kind === 'reveal' || change.kind === 'endByzantine') &&
+      getRoomRole(this.#version, by) === 'student';
     if (isLimited && !this.#ownNodeChanges.tryConsume(by, this.#options.dateMs()))
       return done(new QuorateError('busy', 'Too many requests from this tab. Try again in a few seconds.'));
     const make = (ended: () => void): void =>
@@ -202,21 +206,21 @@ export class SharedDocument {
       done(new QuorateError('busy', 'Too many room changes are queued. Try again.'));
   }
 
-  #make(change: DocumentChange, by: NodeId, triesLeft: number, done: Done): void {
+  #make(change: DocumentChange, by: NodeId, triesLeft: number, done: DoneCallback): void {
     const { signer, self, dateMs } = this.#options;
     const base = this.#version;
-    if (base === null || signer === null) return done(notHostError());
+    if (base === null || signer === null) return done(createNotHostError());
     const refusal = checkChangePermission(base, by, change) ?? checkChangePermission(base, self, change);
-    if (refusal !== null) return done(notHostError(refusal));
+    if (refusal !== null) return done(createNotHostError(refusal));
     // This tab was dismissed while the change was queued. Even students with full permissions cannot sign.
-    if (roleOf(base, self) === 'student')
+    if (getRoomRole(base, self) === 'student')
       return done(new QuorateError('busy', 'This tab is no longer a co-host. Try again.'));
     if (triesLeft === 0)
       return done(new QuorateError('busy', 'The change kept conflicting with other changes. Try again.'));
-    const next = catchQuorateError(() => applyChange(base, change, self, dateMs()));
+    const next = catchQuorateError(() => applyDocumentChange(base, change, self, dateMs()));
     if (next instanceof QuorateError) return done(next);
     const { document, coHosts } = next;
-    signNext(signer, base, document, coHosts, (version) => {
+    signNextVersion(signer, base, document, coHosts, (version) => {
       if (version === null)
         return done(new QuorateError('internal', 'The browser could not sign. Reload this tab.'));
       if (this.#version !== base) return this.#make(change, by, triesLeft - 1, done);
@@ -227,7 +231,9 @@ export class SharedDocument {
             'This co-host has run out of version numbers. The host must appoint another.',
           ),
         );
-      this.#own = [...this.#own, { number: changeCountOf(document, self), change }].slice(-maxOwnChanges);
+      this.#own = [...this.#own, { number: countChangesBySigner(document, self), change }].slice(
+        -maxOwnChanges,
+      );
       this.#adopt(version, true, true);
       done(null);
     });
@@ -256,7 +262,7 @@ export class SharedDocument {
       this.#handleOlder(from, incoming, version, current);
       return checked();
     }
-    verifyVersion(version, this.#options.verify, (isValid) => {
+    verifyVersionSignatures(version, this.#options.verify, (isValid) => {
       if (isValid) {
         incoming.newestReceived = version;
         // Another version may have been adopted meanwhile. Always broadcast the first one, because this tab's
@@ -272,10 +278,10 @@ export class SharedDocument {
    * Decodes a version and runs the checks that need no signature verification. Returns null if it is
    * rejected.
    */
-  #read(from: NodeId, signed: SignedDocument): RoomVersion | null {
-    let version: RoomVersion;
+  #read(from: NodeId, signed: SignedDocument): RoomDocumentVersion | null {
+    let version: RoomDocumentVersion;
     try {
-      version = readVersion(signed, this.#options.code);
+      version = decodeDocumentVersion(signed, this.#options.code);
     } catch (error) {
       if (!(error instanceof InvalidVersionError)) throw error;
       this.#refuse(from, 'forged', `an invalid room document: ${error.message}`);
@@ -293,11 +299,16 @@ export class SharedDocument {
   }
 
   /**
-   * Handles an outdated version. That can be harmless: the peer was away or frozen, or the copy took a longer
-   * route. But a correct tab only moves forward, so once no copy can still be in flight, a version no newer
-   * than one that the peer already sent is a replay.
+   * Handles a document version that is older than the current one. That is usually harmless: the peer was
+   * offline, or the message took a longer route. It is rejected as a replay only if it is no newer than one
+   * that the same peer already sent, and `propagationMs` has passed, so that it cannot be a delayed copy.
    */
-  #handleOlder(from: NodeId, incoming: Incoming, version: RoomVersion, current: RoomVersion): void {
+  #handleOlder(
+    from: NodeId,
+    incoming: Incoming,
+    version: RoomDocumentVersion,
+    current: RoomDocumentVersion,
+  ): void {
     const { newestReceived } = incoming;
     if (newestReceived === null || compareVersions(version, newestReceived) > 0) {
       incoming.newestReceived = version;
@@ -307,7 +318,7 @@ export class SharedDocument {
     }
   }
 
-  #adopt(version: RoomVersion, mustBroadcast: boolean, isOwn: boolean): void {
+  #adopt(version: RoomDocumentVersion, mustBroadcast: boolean, isOwn: boolean): void {
     const before = this.#version;
     this.#version = version;
     this.#inForceSinceMs = this.#options.dateMs();
@@ -316,10 +327,10 @@ export class SharedDocument {
   }
 
   /** Reapplies this tab's changes that are missing from a version signed by another tab. */
-  #reapplyLostChanges(before: RoomVersion | null, version: RoomVersion): void {
+  #reapplyLostChanges(before: RoomDocumentVersion | null, version: RoomDocumentVersion): void {
     const { self } = this.#options;
-    const held = changeCountOf(version.document, self);
-    const made = before === null ? 0 : changeCountOf(before.document, self);
+    const held = countChangesBySigner(version.document, self);
+    const made = before === null ? 0 : countChangesBySigner(before.document, self);
     if (made <= held) return;
     const lost = this.#own.filter(({ number }) => number > held);
     this.#own = this.#own.filter(({ number }) => number <= held);
@@ -335,13 +346,13 @@ export class SharedDocument {
     }
   }
 
-  #refuse(from: NodeId, kind: RejectedUpdate['kind'], message: string): void {
+  #refuse(from: NodeId, kind: RejectedRoomUpdate['kind'], message: string): void {
     this.#failures.tryConsume(from, this.#options.dateMs());
     this.#note(kind, from, message);
     this.#options.onRejected(from, kind, message);
   }
 
-  #note(kind: RejectedUpdate['kind'], from: NodeId, message: string): void {
+  #note(kind: RejectedRoomUpdate['kind'], from: NodeId, message: string): void {
     this.#log.add({ kind, from, message, atMs: this.#options.dateMs() });
     this.#options.onChange();
   }
@@ -350,7 +361,7 @@ export class SharedDocument {
 /**
  * Returns true if both versions have identical bytes and signatures, so that one verification covers both.
  */
-function isSameVersion(a: RoomVersion, b: RoomVersion): boolean {
+function isSameVersion(a: RoomDocumentVersion, b: RoomDocumentVersion): boolean {
   const one = a.signed;
   const other = b.signed;
   return (

@@ -6,31 +6,31 @@ import {
   createSigner,
   fakeSignature,
   openTestRoom,
+  runSigningSynchronously,
   signChange,
-  signSync,
   testRoomCode,
   verify,
 } from '../testing/fixtures.js';
 import type { RoomDocument } from './document.js';
 import {
   compareVersions,
+  decodeDocumentVersion,
   InvalidVersionError,
-  type RoomVersion,
-  readVersion,
+  type RoomDocumentVersion,
   type SignedDocument,
   type Signer,
   signFirstVersion,
-  signNext,
-  verifyVersion,
+  signNextVersion,
+  verifyVersionSignatures,
 } from './signed.js';
 
 let host: Signer;
 let ada: Signer;
 let eve: Signer;
-let first: RoomVersion;
+let first: RoomDocumentVersion;
 /** A version in which Ada is a co-host. */
-let appointed: RoomVersion;
-let byAda: RoomVersion;
+let appointed: RoomDocumentVersion;
+let byAda: RoomDocumentVersion;
 
 beforeAll(async () => {
   [host, ada, eve] = await Promise.all([createSigner(), createSigner(), createSigner()]);
@@ -42,8 +42,8 @@ beforeAll(async () => {
 /** Returns whether a tab of this room would accept the version on first receiving it. */
 async function isAccepted(signed: SignedDocument): Promise<boolean> {
   try {
-    const version = readVersion(signed, testRoomCode);
-    return await new Promise((done) => verifyVersion(version, verify, done));
+    const version = decodeDocumentVersion(signed, testRoomCode);
+    return await new Promise((done) => verifyVersionSignatures(version, verify, done));
   } catch (error) {
     if (error instanceof InvalidVersionError) return false;
     throw error;
@@ -52,7 +52,7 @@ async function isAccepted(signed: SignedDocument): Promise<boolean> {
 
 /** Signs an arbitrary document, bypassing the checks that correct code performs. */
 async function forge(
-  base: RoomVersion,
+  base: RoomDocumentVersion,
   signer: Signer,
   document: Partial<RoomDocument>,
 ): Promise<SignedDocument> {
@@ -65,7 +65,7 @@ async function forge(
   return { ...base.signed, body, key: signer.publicKey, signature };
 }
 
-function digestIn({ signed }: RoomVersion): Uint8Array {
+function digestIn({ signed }: RoomDocumentVersion): Uint8Array {
   // The body is a MessagePack map whose first entry is the charter's digest: fixmap, fixstr 7, "charter",
   // bin8, 32.
   return signed.body.slice(1 + 8 + 2, 1 + 8 + 2 + 32);
@@ -91,7 +91,7 @@ describe('version verification', () => {
     );
   });
 
-  test('rejects a mix of parts from several versions unless it equals one of them', async () => {
+  test('rejects a version assembled from the fields of several valid versions, unless it is identical to one of them', async () => {
     const others = [
       first,
       appointed,
@@ -110,7 +110,7 @@ describe('version verification', () => {
           signature: e.signed.signature,
         };
         if (!(await isAccepted(mixed))) return;
-        const version = readVersion(mixed, testRoomCode);
+        const version = decodeDocumentVersion(mixed, testRoomCode);
         expect(whole).toContain(`${version.digest} ${version.signer}`);
         expect(others.some((other) => compareVersions(other, version) === 0)).toBe(true);
       }),
@@ -118,30 +118,32 @@ describe('version verification', () => {
     );
   });
 
-  test('rejects a signer that is not in the charter', async () => {
+  test('rejects a version whose signer is neither the host nor a listed co-host', async () => {
     expect(await isAccepted(await forge(appointed, eve, {}))).toBe(false);
     expect(await isAccepted(await forge(appointed, ada, {}))).toBe(true);
     // Ada was appointed in a later charter, not in this one.
     expect(await isAccepted(await forge(first, ada, {}))).toBe(false);
   });
 
-  test('treats a self-made charter as belonging to another host', async () => {
-    const own = signSync((done) => signFirstVersion(eve, { ...first.document, host: eve.node }, done));
+  test("treats a version whose co-host list (charter) an outsider signed as belonging to that outsider's room", async () => {
+    const own = runSigningSynchronously((done) =>
+      signFirstVersion(eve, { ...first.document, host: eve.node }, done),
+    );
     expect(await isAccepted(own.signed)).toBe(true);
     expect(own.document.host).not.toBe(host.node);
     // The same charter is rejected if its document names the real host.
-    expect(() => signSync((done) => signFirstVersion(eve, first.document, done))).toThrow(
+    expect(() => runSigningSynchronously((done) => signFirstVersion(eve, first.document, done))).toThrow(
       InvalidVersionError,
     );
   });
 
-  test('accepts a version that ends the room only from the host', async () => {
+  test('accepts a version that ends the room only if the host signed it', async () => {
     expect(await isAccepted(await forge(appointed, ada, { ended: true }))).toBe(false);
     expect(await isAccepted(await forge(appointed, host, { ended: true }))).toBe(true);
   });
 
   test('rejects a version from another room or one that removes the host', async () => {
-    expect(() => readVersion(first.signed, 'amber-heron-11')).toThrow(/another room/);
+    expect(() => decodeDocumentVersion(first.signed, 'amber-heron-11')).toThrow(/another room/);
     expect(await isAccepted(await forge(appointed, ada, { removed: [host.node] }))).toBe(false);
   });
 });
@@ -181,8 +183,8 @@ describe('compareVersions', () => {
     expect(compareVersions(byHost, byAda)).toBeGreaterThan(0);
   });
 
-  test('ranks a dismissal above anything that the former co-host signs, whatever its number', async () => {
-    const high = readVersion(await forge(byAda, ada, { version: maxCounter }), testRoomCode);
+  test('ranks the version that dismisses a co-host above any version that this co-host signs, whatever its number', async () => {
+    const high = decodeDocumentVersion(await forge(byAda, ada, { version: maxCounter }), testRoomCode);
     const dismissed = await signChange(byAda, host, { kind: 'dismiss', node: ada.node });
     expect(compareVersions(dismissed, high)).toBeGreaterThan(0);
     const next = await signChange(dismissed, host, { kind: 'pace', pace: 0.1 });
@@ -190,7 +192,7 @@ describe('compareVersions', () => {
   });
 
   test('lets the host continue after a co-host has exhausted the version numbers', async () => {
-    const last = readVersion(await forge(byAda, ada, { version: maxCounter - 5 }), testRoomCode);
+    const last = decodeDocumentVersion(await forge(byAda, ada, { version: maxCounter - 5 }), testRoomCode);
     const byHost = await signChange(last, host, { kind: 'pace', pace: 0.1 });
     expect(compareVersions(byHost, last)).toBeGreaterThan(0);
     expect(byHost.document.version).toBe(1);
@@ -205,8 +207,10 @@ describe('compareVersions', () => {
   });
 });
 
-test('rejects a charter that is not signed by the host', async () => {
+test('rejects a co-host list (charter) that is not signed by the host', async () => {
   const next = { ...appointed.document, version: 3 };
-  const bad = signSync((done) => signNext(ada, appointed, next, [ada.node, eve.node], done));
+  const bad = runSigningSynchronously((done) =>
+    signNextVersion(ada, appointed, next, [ada.node, eve.node], done),
+  );
   expect(await isAccepted(bad.signed)).toBe(false);
 });

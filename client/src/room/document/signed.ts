@@ -5,11 +5,11 @@ import {
   equalBytes,
   maxCounter,
   type NodeId,
-  nextCounter,
+  nextCounterValue,
 } from '@quorate/shared/core';
 import { decodeValue, encodeValue, NodeIdSchema, RoomCodeSchema, WireError } from '@quorate/shared/wire';
 import * as v from 'valibot';
-import { nodeIdOf } from '../../node/index.js';
+import { deriveNodeId } from '../../node/index.js';
 import { type RoomDocument, RoomDocumentSchema } from './document.js';
 
 /**
@@ -32,7 +32,7 @@ const bytesOf = (bytes: number) => v.pipe(bytesUpTo(bytes), v.minLength(bytes));
 export const SignedDocumentSchema = v.object({
   charter: bytesUpTo(4_096),
   charterSignature: bytesOf(64),
-  /** The encoded document. At all its limits, a document is about half this size. */
+  /** The encoded room document. The largest valid document is about half of this size limit. */
   body: bytesUpTo(1024 * 1024),
   /** The public key that signed the document. */
   key: bytesOf(32),
@@ -49,17 +49,20 @@ const CharterSchema = v.object({
   key: bytesOf(32),
   coHosts: v.pipe(v.array(NodeIdSchema), v.maxLength(maxCoHosts)),
 });
-export type Charter = v.InferOutput<typeof CharterSchema>;
+export type HostSignedCharter = v.InferOutput<typeof CharterSchema>;
 
 const BodySchema = v.object({
-  /** The charter's digest, which prevents the document from being attached to another charter. */
+  /**
+   * The digest of the charter, which is the host-signed list of co-hosts. It prevents the document from being
+   * combined with another charter.
+   */
   charter: bytesOf(32),
   document: RoomDocumentSchema,
 });
 
-export type RoomVersion = {
+export type RoomDocumentVersion = {
   readonly signed: SignedDocument;
-  readonly charter: Charter;
+  readonly charter: HostSignedCharter;
   readonly document: RoomDocument;
   readonly signer: NodeId;
   /** The digest of the document's bytes, as a string. */
@@ -76,14 +79,14 @@ export type Signer = {
 };
 
 /** Verifies a signature and calls `done`, possibly synchronously, with whether it is valid. */
-export type Verify = (
+export type SignatureVerifier = (
   publicKey: Uint8Array,
   bytes: Uint8Array,
   signature: Uint8Array,
   done: (isValid: boolean) => void,
 ) => void;
 
-type OnSigned = (version: RoomVersion | null) => void;
+type OnSigned = (version: RoomDocumentVersion | null) => void;
 
 /**
  * Thrown when a document version fails validation. The message is sent back to the peer that sent the
@@ -101,30 +104,33 @@ const documentTag = new TextEncoder().encode('quorate room document 1\n');
 
 /**
  * Decodes a version and checks its format, its room and that its signer is authorised. Throws
- * `InvalidVersionError`. It does not verify the signatures; call `verifyVersion` for that.
+ * `InvalidVersionError`. It does not verify the signatures; call `verifyVersionSignatures` for that.
  */
-export function readVersion(signed: SignedDocument, code: string): RoomVersion {
+export function decodeDocumentVersion(signed: SignedDocument, code: string): RoomDocumentVersion {
   const charter = parsed(CharterSchema, signed.charter, 'charter');
   const body = parsed(BodySchema, signed.body, 'document');
   const { document } = body;
-  const signer = nodeIdOf(signed.key);
-  const host = nodeIdOf(charter.key);
+  const signer = deriveNodeId(signed.key);
+  const host = deriveNodeId(charter.key);
   if (document.code !== code || charter.code !== code)
     throw new InvalidVersionError('it belongs to another room');
   if (document.host !== host) throw new InvalidVersionError('its charter belongs to another host');
-  if (!equalBytes(body.charter, digestOf(signed.charter)))
+  if (!equalBytes(body.charter, computeSha256(signed.charter)))
     throw new InvalidVersionError('it is bound to another charter');
   if (signer !== host && !charter.coHosts.includes(signer))
     throw new InvalidVersionError('its signer is neither the host nor a co-host');
   if (document.ended && signer !== host) throw new InvalidVersionError('only the host can end a room');
   if (document.removed.includes(host)) throw new InvalidVersionError('it removes the host');
-  return { signed, charter, document, signer, digest: digestOf(signed.body).join() };
+  return { signed, charter, document, signer, digest: computeSha256(signed.body).join() };
 }
 
-/** Verifies the host's signature on the charter and the signer's signature on the document. */
-export function verifyVersion(
-  { signed, charter }: RoomVersion,
-  verify: Verify,
+/**
+ * Verifies a document version's two signatures: the host's on the list of co-hosts (the charter), and the
+ * signer's on the document.
+ */
+export function verifyVersionSignatures(
+  { signed, charter }: RoomDocumentVersion,
+  verify: SignatureVerifier,
   done: (isValid: boolean) => void,
 ): void {
   verify(charter.key, tagged(charterTag, signed.charter), signed.charterSignature, (isValid) => {
@@ -140,12 +146,12 @@ export function signFirstVersion(signer: Signer, document: RoomDocument, done: O
 }
 
 /**
- * Signs the version that follows `base`, and calls `done` with null if signing fails. Changing `coHosts`
- * requires a new charter, which only the host can sign.
+ * Signs the document version that follows `base`, and calls `done` with null if signing fails. Only the host
+ * can change `coHosts`, because that list carries the host's signature.
  */
-export function signNext(
+export function signNextVersion(
   signer: Signer,
-  base: RoomVersion,
+  base: RoomDocumentVersion,
   document: RoomDocument,
   coHosts: readonly NodeId[],
   done: OnSigned,
@@ -157,17 +163,17 @@ export function signNext(
   // charter.
   const mustRenumber = document.version > maxCounter / 2 && signer.node === document.host;
   if (isSame && !mustRenumber) return signDocument(signer, base.signed, document, done);
-  const version = nextCounter(base.charter.version);
+  const version = nextCounterValue(base.charter.version);
   const first = mustRenumber ? { ...document, version: 1 } : document;
   signAll(signer, { ...base.charter, version, coHosts: [...coHosts] }, first, done);
 }
 
 /**
- * Orders the versions of one host. Returns a positive number if `a` takes precedence over `b`, and 0 only for
- * identical versions. An ended room wins first, then the newer charter, then the higher version number.
- * Between concurrent versions the host's wins, then that of the higher signer id.
+ * Compares two versions of a room's document. Returns a positive number if `a` takes precedence over `b`, and
+ * 0 only if they are identical. A version that ends the room wins, then the one with the newer co-host list
+ * (charter), then the higher version number. Ties go to the host's version, then to the higher signer id.
  */
-export function compareVersions(a: RoomVersion, b: RoomVersion): number {
+export function compareVersions(a: RoomDocumentVersion, b: RoomDocumentVersion): number {
   return (
     Number(a.document.ended) - Number(b.document.ended) ||
     a.charter.version - b.charter.version ||
@@ -180,13 +186,13 @@ export function compareVersions(a: RoomVersion, b: RoomVersion): number {
 }
 
 /** Returns the SHA-256 digest of the bytes. Works without WebCrypto. */
-export function digestOf(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
+export function computeSha256(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
   return sha256(bytes).slice();
 }
 
 type SignedCharter = Pick<SignedDocument, 'charter' | 'charterSignature'>;
 
-function signAll(signer: Signer, charter: Charter, document: RoomDocument, done: OnSigned): void {
+function signAll(signer: Signer, charter: HostSignedCharter, document: RoomDocument, done: OnSigned): void {
   const bytes = encodeValue(charter);
   signer.sign(tagged(charterTag, bytes), (signature) => {
     if (signature === null) return done(null);
@@ -200,11 +206,11 @@ function signDocument(
   document: RoomDocument,
   done: OnSigned,
 ): void {
-  const body = encodeValue({ charter: digestOf(charter), document });
+  const body = encodeValue({ charter: computeSha256(charter), document });
   signer.sign(tagged(documentTag, body), (signature) => {
     if (signature === null) return done(null);
     const signed = { charter, charterSignature, body, key: signer.publicKey, signature: signature.slice() };
-    done(readVersion(signed, document.code));
+    done(decodeDocumentVersion(signed, document.code));
   });
 }
 

@@ -3,12 +3,12 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import { QuorateError } from '../../api/error.js';
 import { findActiveRun, type RunEntry } from '../document/document.js';
 import { checkByzantinePermission } from '../document/permissions.js';
-import type { RoomVersion, Signer } from '../document/signed.js';
+import type { RoomDocumentVersion, Signer } from '../document/signed.js';
 import { createSigner, openTestRoom, signChange } from '../testing/fixtures.js';
 import { createRunEntry } from '../testing/run-entry.js';
-import type { Done } from '../tools/done.js';
+import type { DoneCallback } from '../tools/done.js';
 import { ByzantineController } from './byzantine-controller.js';
-import { type ByzantineRecords, noByzantineRecords } from './byzantine-records.js';
+import { type ByzantineRecords, emptyByzantineRecords } from './byzantine-records.js';
 
 const [host, ada, eve, mia] = [createSigner(), createSigner(), createSigner(), createSigner()];
 const names = new Map(
@@ -16,7 +16,7 @@ const names = new Map(
 );
 const nameOf = (node: string): string => names.get(node) ?? '';
 
-let version: RoomVersion;
+let version: RoomDocumentVersion;
 let stored: Map<string, ByzantineRecords>;
 /** The name of the tab that made each disk write. */
 let writes: string[];
@@ -52,7 +52,7 @@ function openTab({ node: self }: Signer): void {
     self,
     new ByzantineController({
       self,
-      stored: stored.get(self) ?? noByzantineRecords,
+      stored: stored.get(self) ?? emptyByzantineRecords,
       save: (records, done) => {
         writes.push(nameOf(self));
         stored.set(self, structuredClone(records));
@@ -91,7 +91,7 @@ const controllerOf = ({ node }: Signer): ByzantineController => {
   return found;
 };
 /** Runs an operation and returns its outcome. Everything in these tests completes synchronously. */
-const outcomeOf = (work: (done: Done) => void): string => {
+const outcomeOf = (work: (done: DoneCallback) => void): string => {
   let answer = 'no answer';
   work((error) => {
     answer = error?.code ?? 'ok';
@@ -114,7 +114,7 @@ const seenBy = (who: Signer): string[] =>
     );
 
 describe('secret Byzantine behaviour', () => {
-  test('is visible only to the node and the tab that set it until it is revealed', () => {
+  test('is known only to the affected node and the tab that set it, until it is made public', () => {
     expect(makeByzantine(host, eve, 'equivocating')).toBe('ok');
     expect(applied).toEqual(['eve pbft equivocating eve']);
     expect([host, ada, eve, mia].map(seenBy)).toEqual([['eve equivocating'], [], ['eve equivocating'], []]);
@@ -130,7 +130,7 @@ describe('secret Byzantine behaviour', () => {
     expect([host, ada, eve, mia].map(seenBy)).toEqual([ended, ended, ended, ended]);
   });
 
-  test('is secret again when a revealed strategy is ended and then re-enabled', () => {
+  test('is secret again when a publicly announced strategy is switched off and on again', () => {
     makeByzantine(eve, eve, 'equivocating');
     reveal(eve, eve);
     isSignerPresent = false;
@@ -152,7 +152,7 @@ describe('secret Byzantine behaviour', () => {
     expect(seenBy(mia)).toEqual(['eve equivocating, revealed']);
   });
 
-  test("lets the host end one of a student's own strategies once they are revealed", () => {
+  test('can be ended by the host, even if a student set it, once it has been made public', () => {
     makeByzantine(eve, eve, 'silent');
     makeByzantine(eve, eve, 'replay');
     expect(end(host, eve, 'silent')).toBe('bad-fault');
@@ -163,7 +163,7 @@ describe('secret Byzantine behaviour', () => {
     expect(applied.at(-1)).toBe('eve pbft replay random eve');
   });
 
-  test("is ended by the host's endAll even if the host does not know about it", () => {
+  test("is ended by the host's `endAll` call even if the host does not know about it", () => {
     makeByzantine(eve, eve, 'silent');
     makeByzantine(ada, mia, 'random');
     applied = [];
@@ -171,7 +171,7 @@ describe('secret Byzantine behaviour', () => {
     expect(applied).toEqual(['eve pbft correct', 'mia pbft correct']);
   });
 
-  test('can be revealed by a co-host or the node itself, but not for a correct node', () => {
+  test('can be made public by a co-host or by the node itself, unless the node is not Byzantine', () => {
     makeByzantine(host, eve, 'silent');
     makeByzantine(host, mia, 'random');
     reveal(ada, eve);
@@ -184,7 +184,7 @@ describe('secret Byzantine behaviour', () => {
     ]);
   });
 
-  test("is revealed as the node reports it, or from this tab's record if the node's tab is closed", () => {
+  test("is made public as the node describes it, or from the requester's own record if the node's tab is closed", () => {
     makeByzantine(host, eve, 'silent');
     makeByzantine(host, mia, 'replay');
     end(ada, eve);
@@ -196,7 +196,7 @@ describe('secret Byzantine behaviour', () => {
     expect(seenBy(eve)).toEqual(['eve equivocating, revealed', 'mia replay, revealed']);
   });
 
-  test('keeps a strategy secret when it is added after others were revealed', () => {
+  test("includes a strategy that is added after the node's other strategies were made public", () => {
     makeByzantine(host, eve, 'silent');
     reveal(host, eve);
     makeByzantine(host, eve, 'random');
@@ -206,7 +206,7 @@ describe('secret Byzantine behaviour', () => {
 });
 
 describe('a node with several Byzantine strategies', () => {
-  test('applies them in the order added, lists each one and reveals them together', () => {
+  test('applies its strategies in the order in which they were added, and makes them public together', () => {
     for (const strategy of ['equivocating', 'delaying', 'replay', 'equivocating'] as const)
       makeByzantine(host, eve, strategy);
     expect(applied.at(-1)).toEqual('eve pbft equivocating delaying replay eve');
@@ -216,7 +216,7 @@ describe('a node with several Byzantine strategies', () => {
     expect(seenBy(mia)).toEqual(all.map((each) => `${each}, revealed`));
   });
 
-  test('can end one strategy or all of them', () => {
+  test('can have one strategy ended, or all of them at once', () => {
     makeByzantine(mia, mia, 'silent');
     makeByzantine(mia, mia, 'random');
     expect(end(mia, mia, 'silent')).toBe('ok');
@@ -231,7 +231,7 @@ describe('Byzantine commands', () => {
   const colludersOf = ({ node }: Signer): readonly string[] =>
     (stored.get(node)?.find((each) => each.node === node)?.spec?.colluders ?? []).map(nameOf).sort();
 
-  test('activates collusion once more than f nodes share a plan, whichever tabs set it', () => {
+  test('activates the `colluding` strategy once more than f nodes have the same plan number, whichever tabs set it', () => {
     makeByzantine(ada, eve, 'colluding');
     makeByzantine(host, ada, 'colluding', 2);
     expect(applied).toEqual([]);
@@ -243,14 +243,14 @@ describe('Byzantine commands', () => {
     expect(applied).toEqual(['mia pbft correct', 'eve pbft correct']);
   });
 
-  test('sends nothing about collusion to correct students and does not list it for the host', () => {
+  test("hides collusion from correct students and from the host's list of Byzantine nodes", () => {
     makeByzantine(eve, eve, 'colluding');
     makeByzantine(mia, mia, 'colluding');
     expect(new Set(recipients)).toEqual(new Set(['host', 'eve', 'mia']));
     expect([host, ada].map(seenBy)).toEqual([[], []]);
   });
 
-  test('registers collusion with a co-host while the host is away, or later if neither is present', () => {
+  test('registers a colluding node with a co-host while the host is away, or later if neither is present', () => {
     tabs.delete(host.node);
     makeByzantine(eve, eve, 'colluding');
     tabs.delete(ada.node);
@@ -261,7 +261,7 @@ describe('Byzantine commands', () => {
     expect(colludersOf(eve)).toEqual(['eve', 'mia']);
   });
 
-  test('continues collusion across a host reload and drops a member that left meanwhile', () => {
+  test('keeps nodes colluding after the host reloads, except for one that stopped in the meantime', () => {
     for (const who of [eve, mia]) makeByzantine(who, who, 'colluding');
     applied = [];
     openTab(host);
@@ -274,13 +274,13 @@ describe('Byzantine commands', () => {
     expect(colludersOf(eve)).toEqual(['eve']);
   });
 
-  describe('ending collusion for the remaining member', () => {
+  describe('when one of two colluding nodes stops, the other', () => {
     beforeEach(() => {
       for (const who of [eve, mia]) makeByzantine(who, who, 'colluding');
       applied = [];
     });
 
-    test('ends it when a lost withdrawal is retried, and stops retrying once that is acknowledged', () => {
+    test('stops colluding once its partner has resent a lost withdrawal message, which is then not sent again', () => {
       lost.add(host.node);
       end(mia, mia);
       controllerOf(mia).refreshCollusion();
@@ -292,7 +292,7 @@ describe('Byzantine commands', () => {
       expect(recipients).toEqual([]);
     });
 
-    test('ends it when the host returns after only a co-host received the withdrawal', () => {
+    test("stops colluding when the host returns, if only a co-host had received its partner's withdrawal", () => {
       const hostTab = controllerOf(host);
       tabs.delete(host.node);
       end(mia, mia);
@@ -301,7 +301,7 @@ describe('Byzantine commands', () => {
       expect(applied).toEqual(['mia pbft correct', 'eve pbft correct']);
     });
 
-    test('ends it when the partner reloads before its withdrawal is delivered', () => {
+    test('stops colluding even if its partner reloads before the withdrawal message is delivered', () => {
       lost.add(host.node);
       end(mia, mia);
       lost.clear();
@@ -310,7 +310,7 @@ describe('Byzantine commands', () => {
       expect(applied).toEqual(['mia pbft correct', 'eve pbft correct']);
     });
 
-    test('ends it when the partner is removed from the room, and resumes it after readmission', () => {
+    test('stops colluding when its partner is removed from the room, and resumes when the partner is readmitted', () => {
       version = signChange(version, host, { kind: 'remove', node: mia.node });
       lost.add(mia.node);
       controllerOf(host).follow(version.document);
@@ -321,7 +321,7 @@ describe('Byzantine commands', () => {
       expect(colludersOf(eve)).toEqual(['eve', 'mia']);
     });
 
-    test('ends it when the member reports a removed partner to a host that has reloaded', () => {
+    test('stops colluding even if the host reloads after its partner was removed from the room', () => {
       version = signChange(version, host, { kind: 'remove', node: mia.node });
       tabs.delete(mia.node);
       openTab(host);
@@ -330,7 +330,7 @@ describe('Byzantine commands', () => {
     });
   });
 
-  test('rejects a collusion registration from a tab without a server, or one sent to a student', () => {
+  test("rejects a `collude` command that comes from a node that is not a server, or that is sent to a student's tab", () => {
     const command = { kind: 'collude', run: 'pbft', plan: 1, members: [] } as const;
     expect(outcomeOf((done) => controllerOf(host).execute(createSigner().node, command, done))).toBe(
       'unknown-node',
@@ -350,7 +350,7 @@ describe('Byzantine commands', () => {
     expect(applied).toEqual(['eve raft silent eve']);
   });
 
-  test('leaves a node out of the colluders when the command to it is lost', () => {
+  test('does not count a node as a colluder if the command that makes it one is lost', () => {
     makeByzantine(host, eve, 'colluding');
     lost.add(mia.node);
     expect(makeByzantine(host, mia, 'colluding')).toBe('unreachable');
@@ -358,7 +358,7 @@ describe('Byzantine commands', () => {
     expect(seenBy(host)).toEqual(['eve colluding']);
   });
 
-  test("lets a student end behaviour that they set, but not the host's or another node's", () => {
+  test('lets a student end Byzantine behaviour only on their own node, and only if they set it', () => {
     makeByzantine(host, eve, 'silent');
     expect([end(eve, eve), makeByzantine(eve, eve, 'replay')]).toEqual(['not-allowed', 'not-allowed']);
     expect(controllerOf(eve).listByzantineNodes(activeRun())).toMatchObject([{ canEnd: false }]);
@@ -370,7 +370,7 @@ describe('Byzantine commands', () => {
     expect(seenBy(host)).toEqual(['eve silent']);
   });
 
-  test("does not let a student's endAll end behaviour set by the host or a former co-host", () => {
+  test("does not let a student's `endAll` call end Byzantine behaviour set by the host or a former co-host", () => {
     version = signChange(version, host, { kind: 'setStudentPermissions', permissions: 'everything' });
     makeByzantine(host, ada, 'silent');
     makeByzantine(ada, mia, 'random');
@@ -382,7 +382,7 @@ describe('Byzantine commands', () => {
   });
 });
 
-test('ends the behaviour of a returning node even without a direct link to it', () => {
+test("ends a node's Byzantine behaviour when its tab reopens, even without a direct link to it", () => {
   makeByzantine(host, eve, 'silent');
   tabs.delete(eve.node);
   expect(end(host, eve)).toBe('ok');
@@ -402,7 +402,7 @@ describe('conflicting commands from two tabs', () => {
     makeByzantine(ada, eve, 'silent');
     controllerOf(host).linkUp(eve.node);
     expect([seenBy(eve), seenBy(host)]).toEqual([['eve silent'], []]);
-    expect(stored.get(host.node)).toEqual(noByzantineRecords);
+    expect(stored.get(host.node)).toEqual(emptyByzantineRecords);
   });
 
   test('does not restore an ended strategy when a tab with a stale record adds a new one', () => {
@@ -424,7 +424,7 @@ describe('conflicting commands from two tabs', () => {
     expect([eve, mia].map(seenBy)).toEqual([[], ['mia colluding']]);
   });
 
-  test("lets only the tab that set a closed tab's behaviour end it", () => {
+  test("lets a closed tab's Byzantine behaviour be ended only by the tab that set it", () => {
     makeByzantine(eve, eve, 'silent');
     reveal(eve, eve);
     tabs.delete(eve.node);
@@ -479,7 +479,7 @@ describe('persistence of Byzantine behaviour', () => {
     expect(seenBy(eve)).toEqual(['eve colluding']);
     controllerOf(host).linkUp(eve.node);
     expect(seenBy(eve)).toEqual([]);
-    expect(stored.get(host.node)).toEqual(noByzantineRecords);
+    expect(stored.get(host.node)).toEqual(emptyByzantineRecords);
   });
 
   test('deletes the behaviour when its run ends', () => {
@@ -488,7 +488,10 @@ describe('persistence of Byzantine behaviour', () => {
     version = signChange(version, host, { kind: 'stop', run: 'pbft' });
     for (const who of [host, eve]) controllerOf(who).follow(version.document);
     expect(findActiveRun(version.document, 'pbft')).toBeNull();
-    expect([stored.get(host.node), stored.get(eve.node)]).toEqual([noByzantineRecords, noByzantineRecords]);
+    expect([stored.get(host.node), stored.get(eve.node)]).toEqual([
+      emptyByzantineRecords,
+      emptyByzantineRecords,
+    ]);
     version = signChange(version, host, { kind: 'start', run: entry('raft') });
     expect([host, eve].map(seenBy)).toEqual([[], []]);
   });

@@ -5,17 +5,17 @@ import type { ByzantineNodeInfo } from '../../api/types.js';
 import type { NodeHandle } from '../../node/index.js';
 import type { ByzantineCommand } from '../control-plane/remote-command.js';
 import type { DocumentChange } from '../document/changes.js';
-import { activeRuns, findActiveRun, type RoomDocument, type RunEntry } from '../document/document.js';
-import { checkByzantinePermission, roleOf } from '../document/permissions.js';
-import type { RoomVersion } from '../document/signed.js';
-import type { Done } from '../tools/done.js';
+import { findActiveRun, listActiveRuns, type RoomDocument, type RunEntry } from '../document/document.js';
+import { checkByzantinePermission, getRoomRole } from '../document/permissions.js';
+import type { RoomDocumentVersion } from '../document/signed.js';
+import type { DoneCallback } from '../tools/done.js';
 import { FairTaskQueue } from '../tools/fair-task-queue.js';
 import { type ByzantineRecord, type ByzantineRecords, maxByzantineRecords } from './byzantine-records.js';
 import {
-  activeSpec,
-  checkStrategy,
-  collusionPlan,
-  isSameSpec,
+  checkByzantineStrategy,
+  getCollusionPlanNumber,
+  getEffectiveByzantineSpec,
+  isSameByzantineSpec,
   withoutStrategy,
   withStrategy,
 } from './byzantine-specs.js';
@@ -24,17 +24,17 @@ import { type CollusionRegistration, CollusionRegistry } from './collusion-regis
 /** Maximum number of queued changes to Byzantine behaviour. */
 const maxQueuedChanges = 64;
 
-export type ByzantineControllerContext = {
+export type ByzantineControllerDependencies = {
   readonly self: NodeId;
   readonly stored: ByzantineRecords;
-  readonly save: (records: ByzantineRecords, done: Done) => void;
-  readonly version: () => RoomVersion | null;
+  readonly save: (records: ByzantineRecords, done: DoneCallback) => void;
+  readonly version: () => RoomDocumentVersion | null;
   /** This tab's node, or null if the page only observes. */
   readonly nodeHandle: Pick<NodeHandle, 'setByzantine'> | null;
   readonly isPresent: (node: NodeId) => boolean;
-  readonly change: (change: DocumentChange, done: Done) => void;
+  readonly change: (change: DocumentChange, done: DoneCallback) => void;
   /** Sends a command directly to another tab, and to no other. */
-  readonly sendCommand: (node: NodeId, command: ByzantineCommand, done: Done) => void;
+  readonly sendCommand: (node: NodeId, command: ByzantineCommand, done: DoneCallback) => void;
   readonly onChange: () => void;
 };
 
@@ -44,8 +44,8 @@ export type ByzantineControllerContext = {
  * wins.
  */
 export class ByzantineController {
-  readonly #context: ByzantineControllerContext;
-  /** One record for each node and run. */
+  readonly #context: ByzantineControllerDependencies;
+  /** The Byzantine behaviour that this tab knows about, with one record for each node and run. */
   #records: ByzantineRecords;
   readonly #changing = new FairTaskQueue(maxQueuedChanges);
   #isAnnouncingEnd = false;
@@ -53,29 +53,33 @@ export class ByzantineController {
   readonly #unreachable: Set<NodeId>;
   /** The most recently saved records, as JSON. */
   #saved: string;
-  /** Runs in which the host has not acknowledged this node's withdrawal from collusion. The symbol identifies the latest withdrawal. */
+  /**
+   * Runs in which this node has stopped colluding but the host has not acknowledged that yet. The symbol
+   * identifies the latest such notice.
+   */
   readonly #withdrawals = new Map<RunId, symbol>();
   readonly #registry = new CollusionRegistry((node, command, done) => this.#send(node, command, done));
 
-  constructor(context: ByzantineControllerContext) {
+  constructor(context: ByzantineControllerDependencies) {
     this.#context = context;
     this.#records = context.stored;
     this.#saved = JSON.stringify(context.stored);
     this.#unreachable = new Set(context.stored.flatMap(({ node }) => (node === context.self ? [] : [node])));
     for (const { node, run, spec } of context.stored)
       if (node === context.self)
-        context.nodeHandle?.setByzantine(run, activeSpec(findActiveRun(this.#document, run), spec));
+        context.nodeHandle?.setByzantine(
+          run,
+          getEffectiveByzantineSpec(findActiveRun(this.#document, run), spec),
+        );
   }
 
   get #document(): RoomDocument | null {
     return this.#context.version()?.document ?? null;
   }
 
-  /**
-   * True if this tab is the host or a co-host, and so may end and reveal other nodes' Byzantine behaviour.
-   */
+  /** True if this tab is the host or a co-host, who may end or publish any node's Byzantine behaviour. */
   get #isHostOrCoHost(): boolean {
-    return roleOf(this.#context.version(), this.#context.self) !== 'student';
+    return getRoomRole(this.#context.version(), this.#context.self) !== 'student';
   }
 
   #recordOf(run: RunId, node: NodeId): ByzantineRecord | undefined {
@@ -149,7 +153,7 @@ export class ByzantineController {
   }
 
   /** Executes another tab's command about this node's Byzantine behaviour. */
-  execute(by: NodeId, command: ByzantineCommand, done: Done): void {
+  execute(by: NodeId, command: ByzantineCommand, done: DoneCallback): void {
     this.#execute(by, command, (error) => {
       if (error === null && (command.kind === 'setByzantine' || command.kind === 'colluders'))
         this.#save(done);
@@ -157,7 +161,7 @@ export class ByzantineController {
     });
   }
 
-  #execute(by: NodeId, command: ByzantineCommand, done: Done): void {
+  #execute(by: NodeId, command: ByzantineCommand, done: DoneCallback): void {
     const { self, change } = this.#context;
     const run = findActiveRun(this.#document, command.run);
     if (run === null) return done(new QuorateError('not-running', 'That run is not active in this tab.'));
@@ -175,7 +179,7 @@ export class ByzantineController {
         new QuorateError('bad-fault', `Another tab has since changed the Byzantine behaviour of ${self}.`),
       );
     for (const strategy of spec?.strategies ?? []) {
-      const problem = checkStrategy(run, self, strategy);
+      const problem = checkByzantineStrategy(run, self, strategy);
       if (problem !== null) return done(problem);
     }
     if (by === self && !this.#canEndOwn(run.id))
@@ -185,13 +189,13 @@ export class ByzantineController {
           'The host or a co-host made this node Byzantine, and only they can end it.',
         ),
       );
-    const isSamePlan = collusionPlan(own) === collusionPlan(spec);
+    const isSamePlan = getCollusionPlanNumber(own) === getCollusionPlanNumber(spec);
     const colluders = own !== null && isSamePlan ? own.colluders : [self];
     this.#setOwn(run, by, spec === null ? null : { ...spec, colluders });
     // If another tab sent the command, that tab updates the document itself.
     if (by === self) this.#announceOwnEnded();
     if (isSamePlan) return done(null);
-    if (collusionPlan(spec) === null) this.#withdrawals.set(run.id, Symbol());
+    if (getCollusionPlanNumber(spec) === null) this.#withdrawals.set(run.id, Symbol());
     else this.#withdrawals.delete(run.id);
     if (by === self) return this.#register(run, () => done(null));
     // Another tab's order has a deadline, so its reply must not wait for a second round trip.
@@ -201,17 +205,16 @@ export class ByzantineController {
 
   #setOwn(run: RunEntry, by: NodeId, spec: ByzantineSpec | null): void {
     const { self, nodeHandle } = this.#context;
-    const active = activeSpec(run, spec);
-    if (!isSameSpec(activeSpec(run, this.#recordOf(run.id, self)?.spec ?? null), active))
+    const active = getEffectiveByzantineSpec(run, spec);
+    if (
+      !isSameByzantineSpec(getEffectiveByzantineSpec(run, this.#recordOf(run.id, self)?.spec ?? null), active)
+    )
       nodeHandle?.setByzantine(run.id, active);
     if (spec === null) this.#forget({ run: run.id, node: self });
     else this.#put({ run: run.id, node: self, by, spec });
   }
 
-  /**
-   * Reports this node's collusion to the registry, if a tab that runs one is present. `refreshCollusion`
-   * retries after a failure.
-   */
+  /** Reports to the host's `CollusionRegistry` whether this node colludes. Failures are retried later. */
   #register(run: RunEntry, settled: () => void): void {
     const { self, isPresent } = this.#context;
     const version = this.#context.version();
@@ -222,7 +225,7 @@ export class ByzantineController {
     const command = {
       kind: 'collude',
       run: run.id,
-      plan: collusionPlan(spec),
+      plan: getCollusionPlanNumber(spec),
       members: spec?.colluders ?? [],
     } as const;
     const withdrawal = this.#withdrawals.get(run.id);
@@ -234,17 +237,17 @@ export class ByzantineController {
     });
   }
 
-  /** Registers this node again in every run in which it colludes, and retries unacknowledged withdrawals. Call it periodically. */
+  /** Resends this node's collusion status in each run to `CollusionRegistry`. Call it periodically. */
   refreshCollusion(): void {
-    for (const run of activeRuns(this.#document))
+    for (const run of listActiveRuns(this.#document))
       if (this.#ownStrategies(run.id).includes('colluding') || this.#withdrawals.has(run.id))
         this.#register(run, () => undefined);
   }
 
-  #acceptRegistration(run: RunEntry, from: NodeId, command: CollusionRegistration, done: Done): void {
+  #acceptRegistration(run: RunEntry, from: NodeId, command: CollusionRegistration, done: DoneCallback): void {
     if (!this.#isHostOrCoHost)
       return done(new QuorateError('not-host', 'Register with the host or a co-host.'));
-    const problem = checkStrategy(run, from, 'colluding');
+    const problem = checkByzantineStrategy(run, from, 'colluding');
     if (problem === null) this.#registry.register(run, from, command, this.#document?.removed ?? []);
     done(problem);
   }
@@ -252,25 +255,25 @@ export class ByzantineController {
   #acceptColluders(
     run: RunEntry,
     { plan, members }: Extract<ByzantineCommand, { kind: 'colluders' }>,
-    done: Done,
+    done: DoneCallback,
   ): void {
     const own = this.#recordOf(run.id, this.#context.self);
-    if (own === undefined || own.spec === null || collusionPlan(own.spec) !== plan)
+    if (own === undefined || own.spec === null || getCollusionPlanNumber(own.spec) !== plan)
       return done(new QuorateError('bad-fault', 'This node does not collude under that plan.'));
     this.#setOwn(run, own.by, { ...own.spec, colluders: members });
     done(null);
   }
 
-  #send(node: NodeId, command: ByzantineCommand, done: Done): void {
+  #send(node: NodeId, command: ByzantineCommand, done: DoneCallback): void {
     if (node === this.#context.self) this.execute(node, command, done);
     else this.#context.sendCommand(node, command, done);
   }
 
-  /** Updates the document for this node's revealed strategies that have since ended. */
+  /** Marks this node's publicly announced Byzantine strategies as ended in the document, once they end. */
   #announceOwnEnded(): void {
     if (this.#isAnnouncingEnd) return;
     const { self } = this.#context;
-    const run = activeRuns(this.#document).find(({ id }) => this.#endedStrategies(id, self).length > 0);
+    const run = listActiveRuns(this.#document).find(({ id }) => this.#endedStrategies(id, self).length > 0);
     if (run === undefined) return;
     this.#isAnnouncingEnd = true;
     this.#announceEnded(run.id, self, this.#endedStrategies(run.id, self), (error) => {
@@ -292,7 +295,12 @@ export class ByzantineController {
       .map(({ strategy }) => strategy);
   }
 
-  #announceEnded(run: RunId, node: NodeId, strategies: readonly ByzantineStrategy[], done: Done): void {
+  #announceEnded(
+    run: RunId,
+    node: NodeId,
+    strategies: readonly ByzantineStrategy[],
+    done: DoneCallback,
+  ): void {
     this.#context.change({ kind: 'endByzantine', run, node, strategies: [...strategies] }, (error) => {
       if (error !== null)
         console.warn(`Could not announce that ${node} is no longer Byzantine: ${error.message}`);
@@ -301,15 +309,15 @@ export class ByzantineController {
   }
 
   /** Adds a Byzantine strategy to a node. */
-  add(run: RunEntry, node: NodeId, strategy: ByzantineStrategy, plan: number, done: Done): void {
+  add(run: RunEntry, node: NodeId, strategy: ByzantineStrategy, plan: number, done: DoneCallback): void {
     const { self, isPresent } = this.#context;
-    const problem = this.#refusal(node) ?? checkStrategy(run, node, strategy);
+    const problem = this.#refusal(node) ?? checkByzantineStrategy(run, node, strategy);
     if (problem !== null) return done(problem);
     if (node !== self && !isPresent(node))
       return done(
         new QuorateError('unreachable', `${node} is not present. If its tab is closed, open it again.`),
       );
-    const add = (ended: Done): void => {
+    const add = (ended: DoneCallback): void => {
       const [before, amends] = [this.#specOf(run, node), this.#hasSet(run.id, node)];
       this.#set(run.id, node, withStrategy(before, strategy, plan), amends, (error) => {
         if (error === null) return this.#save(ended);
@@ -326,7 +334,7 @@ export class ByzantineController {
    * Ends one of a node's Byzantine strategies, or all of them if `strategy` is null. If the node is away and
    * this tab set its behaviour, the command is resent when it returns.
    */
-  end(run: RunEntry, node: NodeId, strategy: ByzantineStrategy | null, done: Done): void {
+  end(run: RunEntry, node: NodeId, strategy: ByzantineStrategy | null, done: DoneCallback): void {
     const refusal = this.#refusal(node);
     if (refusal !== null) return done(refusal);
     this.#enqueue(done, (ended) => {
@@ -347,7 +355,7 @@ export class ByzantineController {
    * Ends all Byzantine behaviour in a run that this tab may end, including any that it does not know about.
    * For absent nodes, it ends only what this tab has set.
    */
-  endAll(run: RunEntry, done: Done): void {
+  endAll(run: RunEntry, done: DoneCallback): void {
     const { self } = this.#context;
     const nodes = run.servers.filter((node) =>
       node === self ? this.#canEndOwn(run.id) : this.#isHostOrCoHost,
@@ -364,7 +372,7 @@ export class ByzantineController {
   }
 
   /** Makes a node's Byzantine behaviour public. */
-  reveal(run: RunEntry, node: NodeId, done: Done): void {
+  reveal(run: RunEntry, node: NodeId, done: DoneCallback): void {
     const { self, isPresent, change, sendCommand } = this.#context;
     const refusal = this.#refusal(node);
     if (refusal !== null) return done(refusal);
@@ -380,14 +388,14 @@ export class ByzantineController {
   }
 
   /**
-   * Handles a link coming up. Retries pending document updates, since a signer may now be present. Also
-   * resends this tab's commands to the peer, which may have missed them; its reply shows whether they still
-   * apply.
+   * Handles a new link to `node`. Retries pending document updates, since `node` may be able to sign them,
+   * and resends this tab's Byzantine commands for `node`, which may have missed them.
    */
   linkUp(node: NodeId): void {
     this.#announceOwnEnded();
     // Either end of the link may have reloaded and lost its registry.
-    if (this.#isHostOrCoHost || roleOf(this.#context.version(), node) !== 'student') this.refreshCollusion();
+    if (this.#isHostOrCoHost || getRoomRole(this.#context.version(), node) !== 'student')
+      this.refreshCollusion();
     if (!this.#isHostOrCoHost) return;
     // A tab that has reloaded no longer retries its withdrawal.
     this.#registry.verify(node);
@@ -432,7 +440,7 @@ export class ByzantineController {
     return new QuorateError(code, message);
   }
 
-  #enqueue(done: Done, work: (ended: Done) => void): void {
+  #enqueue(done: DoneCallback, work: (ended: DoneCallback) => void): void {
     const isTaken = this.#changing.add((ended) =>
       work((error) => {
         ended();
@@ -445,7 +453,7 @@ export class ByzantineController {
 
   /**
    * Returns a node's Byzantine behaviour as far as this tab knows it. If another tab set it, the host and
-   * co-hosts use what has been revealed.
+   * co-hosts fall back on the strategies that are public in the room document.
    */
   #specOf({ id, revealed }: RunEntry, node: NodeId): ByzantineSpec | null {
     const known = this.#recordOf(id, node)?.spec ?? null;
@@ -457,19 +465,19 @@ export class ByzantineController {
   }
 
   /**
-   * Sends a node its Byzantine behaviour and passes on the node's reply. A command that `amends` this tab's
-   * previous one is accepted only if no other tab has sent one since.
+   * Sends a node its new Byzantine behaviour and passes the reply to `done`. If `amends` is true, the node
+   * accepts it only if no other tab has changed its behaviour since this tab last did.
    */
-  #set(run: RunId, node: NodeId, spec: ByzantineSpec | null, amends: boolean, done: Done): void {
+  #set(run: RunId, node: NodeId, spec: ByzantineSpec | null, amends: boolean, done: DoneCallback): void {
     this.#sendSpec({ run, node, by: this.#context.self, spec }, amends, done);
     this.#context.onChange();
   }
 
   /**
-   * Sends a record to its node and passes on the reply. The record is kept until the node confirms that it
-   * has ended or no longer applies.
+   * Sends a node the Byzantine behaviour in `record` and passes the reply to `done`. The record is kept until
+   * the node confirms that the behaviour has ended or been replaced.
    */
-  #sendSpec(record: ByzantineRecord, amends: boolean, done: Done): void {
+  #sendSpec(record: ByzantineRecord, amends: boolean, done: DoneCallback): void {
     const { run, node, spec } = record;
     const command = { kind: 'setByzantine', run, spec, amends } as const;
     if (node === this.#context.self) return this.#execute(node, command, done);
@@ -486,7 +494,7 @@ export class ByzantineController {
     });
   }
 
-  #save(done: Done): void {
+  #save(done: DoneCallback): void {
     const { onChange, save } = this.#context;
     onChange();
     const text = JSON.stringify(this.#records);
@@ -496,6 +504,6 @@ export class ByzantineController {
   }
 }
 
-const logSaveError: Done = (error) => {
+const logSaveError: DoneCallback = (error) => {
   if (error !== null) console.error('Byzantine behaviour could not be saved to disk:', error);
 };

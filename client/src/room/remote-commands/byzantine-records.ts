@@ -27,4 +27,4 @@ export const ByzantineRecordsSchema = v.pipe(
 );
 export type ByzantineRecords = readonly ByzantineRecord[];
 
-export const noByzantineRecords: ByzantineRecords = [];
+export const emptyByzantineRecords: ByzantineRecords = [];

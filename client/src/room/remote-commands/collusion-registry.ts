@@ -1,7 +1,7 @@
 import type { NodeId, RunId } from '@quorate/shared/core';
 import type { ByzantineCommand } from '../control-plane/remote-command.js';
 import type { RunEntry } from '../document/document.js';
-import type { Done } from '../tools/done.js';
+import type { DoneCallback } from '../tools/done.js';
 
 export type CollusionRegistration = Extract<ByzantineCommand, { readonly kind: 'collude' }>;
 
@@ -12,15 +12,21 @@ export type CollusionRegistration = Extract<ByzantineCommand, { readonly kind: '
  * The registry is soft state: colluders register periodically with the members that they know, which rebuilds it after a reload.
  */
 export class CollusionRegistry {
-  readonly #send: (node: NodeId, command: ByzantineCommand, done: Done) => void;
-  /** Each server's plan by run, or null once it has stopped colluding. */
+  readonly #send: (node: NodeId, command: ByzantineCommand, done: DoneCallback) => void;
+  /**
+   * Each server's plan number, by run. Servers with the same number collude, and null means that a server has
+   * stopped colluding.
+   */
   readonly #runs = new Map<RunId, Map<NodeId, number | null>>();
 
-  constructor(send: (node: NodeId, command: ByzantineCommand, done: Done) => void) {
+  constructor(send: (node: NodeId, command: ByzantineCommand, done: DoneCallback) => void) {
     this.#send = send;
   }
 
-  /** Records a server's registration. Sends every colluder its set if the registry changed or the sender's copy is out of date. */
+  /**
+   * Records that a server has started or stopped colluding. If that changes the registry, or the sender's
+   * list of colluders is out of date, sends every colluder the current list.
+   */
   register(
     run: RunEntry,
     from: NodeId,
@@ -42,7 +48,10 @@ export class CollusionRegistry {
     for (const id of this.#runs.keys()) if (!runs.some((run) => run.id === id)) this.#runs.delete(id);
   }
 
-  /** Drops tabs that were removed from the room, and sends the remaining colluders their sets. */
+  /**
+   * Drops tabs that were removed from the room, and sends the remaining colluders the updated list of their
+   * partners.
+   */
   purge(removed: readonly NodeId[]): void {
     for (const [run, plans] of this.#runs) {
       const colluders = removed.filter((node) => typeof plans.get(node) === 'number');
@@ -51,7 +60,10 @@ export class CollusionRegistry {
     }
   }
 
-  /** Sends the sets again in every run in which `node` is registered. If it has stopped colluding, it refuses and is dropped. */
+  /**
+   * Checks that `node` still colludes, by resending the lists of colluders in every run in which it is
+   * registered. If it has stopped, it rejects the message and is dropped from the registry.
+   */
   verify(node: NodeId): void {
     for (const [run, plans] of this.#runs)
       if (typeof plans.get(node) === 'number') this.#announce(run, plans);

@@ -1,7 +1,7 @@
 import type { RequestResult } from '@quorate/shared/runtime';
 import { QuorateError } from '../../api/error.js';
 
-/** The error messages for requests that a node fails, by error code. */
+/** The error message for each code with which a request to the cluster can fail. */
 export const requestErrorMessages = {
   crashed: 'This node crashed before the reply arrived.',
   stopped: 'The run was stopped before the reply arrived.',
@@ -19,7 +19,7 @@ export const requestErrorMessages = {
 } as const;
 
 /** Returns the result bytes of a successful request, or a `QuorateError` for a failed one. */
-export function resultOrError(answer: RequestResult | 'crashed'): Uint8Array | QuorateError {
+export function toResultBytesOrError(answer: RequestResult | 'crashed'): Uint8Array | QuorateError {
   if (answer !== 'crashed' && answer.ok) return answer.result;
   const code = answer === 'crashed' ? answer : answer.error;
   return new QuorateError(code, requestErrorMessages[code]);

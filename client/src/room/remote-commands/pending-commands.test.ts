@@ -25,7 +25,7 @@ const send = (to: string, command = crash): number => {
 };
 
 describe('PendingCommands', () => {
-  test("sends a command and completes it once, on the recipient's reply", () => {
+  test('sends a command and calls its callback exactly once, when the recipient replies', () => {
     const id = send('n1');
     expect(sent).toMatchObject([{ to: 'n1', command: crash }]);
     commands.onReply('n2', id, { code: 'watching', message: 'not mine' });
@@ -52,7 +52,7 @@ describe('PendingCommands', () => {
     ]);
   });
 
-  test('waits without a timeout for a request to a group', () => {
+  test('never times out a command that asks a node to submit a request to its cluster', () => {
     const action = { kind: 'control', run: 'r', action: { kind: 'transferLeadership', to: 'n1' } } as const;
     const id = send('n1', { type: 'node', action });
     clock.advance(600_000);

@@ -3,11 +3,14 @@ import { QuorateError } from '../../api/error.js';
 import type { QuorateErrorCode } from '../../api/types.js';
 import type { Scheduler, SendOutcome } from '../../mesh/index.js';
 import { type NodeAction, type RemoteCommand, runsInClusterTime } from '../control-plane/remote-command.js';
-import type { Done } from '../tools/done.js';
+import type { DoneCallback } from '../tools/done.js';
 
 /** How long to wait for the reply to a remote command, in real ms. */
 const replyTimeoutMs = 5_000;
-/** Maximum number of commands awaiting a reply, per recipient: a tab that never replies must not block commands to others. */
+/**
+ * Maximum number of commands awaiting a reply, per recipient: a tab that never replies must not block
+ * commands to others.
+ */
 const maxPendingPerPeer = 256;
 
 /** The error in the reply to a failed remote command, in its wire format. */
@@ -32,7 +35,7 @@ export class PendingCommands {
   }
 
   /** Sends a command to a linked tab. Calls `done` with its reply, or with `unreachable` if none arrives. */
-  send(to: NodeId, command: RemoteCommand, done: Done): void {
+  send(to: NodeId, command: RemoteCommand, done: DoneCallback): void {
     if ([...this.#waiting.values()].filter((command) => command.to === to).length >= maxPendingPerPeer)
       return done(
         new QuorateError('busy', 'Too many commands are waiting for a reply. Try again in a moment.'),

@@ -2,22 +2,22 @@ import type { NodeId } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
 import type { PollInfo } from '../../api/types.js';
 import type { DocumentChange } from '../document/changes.js';
-import { acceptsAnswers, type Poll, type PollAnswer } from '../document/poll.js';
+import { isPollAcceptingAnswers, type Poll, type PollAnswer } from '../document/poll.js';
 import { maxTabs, type TabRecord } from '../tabs/roster.js';
-import { type Done, logFailure } from '../tools/done.js';
-import { noAnswers, type StoredAnswers } from './stored-answers.js';
+import { createFailureLogger, type DoneCallback } from '../tools/done.js';
+import { emptyStoredAnswers, type StoredPollAnswers } from './stored-answers.js';
 
-export type PollAnswersContext = {
+export type PollAnswersDependencies = {
   readonly self: NodeId;
-  readonly stored: StoredAnswers;
-  readonly save: (answers: StoredAnswers, done: Done) => void;
+  readonly stored: StoredPollAnswers;
+  readonly save: (answers: StoredPollAnswers, done: DoneCallback) => void;
   readonly poll: () => Poll | null;
   /** Returns true if a tab is known and is not just an observer. */
   readonly isParticipant: (node: NodeId) => boolean;
   readonly isRemoved: (node: NodeId) => boolean;
-  readonly change: (change: DocumentChange, done: Done) => void;
+  readonly change: (change: DocumentChange, done: DoneCallback) => void;
   /** Sends an answer directly to the tab that opened the poll, and to no other. */
-  readonly send: (to: NodeId, answer: PollAnswer, done: Done) => void;
+  readonly send: (to: NodeId, answer: PollAnswer, done: DoneCallback) => void;
   /** Called to publish that this tab has answered, without revealing its choice. */
   readonly onAnswered: (serial: number) => void;
   readonly onChange: () => void;
@@ -25,14 +25,17 @@ export type PollAnswersContext = {
 
 /** Manages the answers to the current poll: this tab's own and, if this tab opened the poll, everyone's. */
 export class PollAnswers {
-  readonly #context: PollAnswersContext;
-  #stored: StoredAnswers;
-  /** Settles the latest call of `answer`. */
-  #onSettled: Done | null = null;
-  /** One answer is in flight at a time, so that an older choice cannot overwrite a newer one. */
+  readonly #context: PollAnswersDependencies;
+  #stored: StoredPollAnswers;
+  /** The completion callback of the latest call to `answer`, or null if it has been called. */
+  #onSettled: DoneCallback | null = null;
+  /**
+   * True while an answer is in flight. Only one is sent at a time, so that an older choice cannot overwrite a
+   * newer one.
+   */
   #isSending = false;
 
-  constructor(context: PollAnswersContext) {
+  constructor(context: PollAnswersDependencies) {
     this.#context = context;
     this.#stored = context.stored;
   }
@@ -55,15 +58,18 @@ export class PollAnswers {
   counts(): { readonly first: number[] | null; readonly last: number[] } | null {
     const poll = this.#context.poll();
     if (poll?.by !== this.#context.self) return null;
-    const { choices, beforeDiscussion } = this.#current() ?? noAnswers;
-    const count = (answers: StoredAnswers['choices']): number[] => {
+    const { choices, beforeDiscussion } = this.#current() ?? emptyStoredAnswers;
+    const count = (answers: StoredPollAnswers['choices']): number[] => {
       const valid = answers.filter(({ node }) => !this.#context.isRemoved(node));
       return poll.choices.map((_, i) => valid.filter(({ choice }) => choice === i).length);
     };
     return { first: beforeDiscussion && count(beforeDiscussion), last: count(choices) };
   }
 
-  /** Corrects a revealed result after a tab was removed or readmitted, if this tab opened the poll. */
+  /**
+   * Recounts a poll's published result after a tab was removed or readmitted. Does nothing unless this tab
+   * opened the poll.
+   */
   correctResult(): void {
     const poll = this.#context.poll();
     const counts = this.#current() && this.counts();
@@ -71,7 +77,7 @@ export class PollAnswers {
     const { first, last } = poll.outcome;
     if (first?.join() === counts.first?.join() && last.join() === counts.last.join()) return;
     const recount = { kind: 'recount', serial: poll.serial, ...counts } as const;
-    this.#context.change(recount, logFailure('The poll result could not be corrected'));
+    this.#context.change(recount, createFailureLogger('The poll result could not be corrected'));
   }
 
   /**
@@ -79,7 +85,7 @@ export class PollAnswers {
    * reload. `done` receives null once it is acknowledged or replaced by a newer choice, and `no-poll` if
    * the poll closes first.
    */
-  answer(choice: number, done: Done): void {
+  answer(choice: number, done: DoneCallback): void {
     const poll = this.#context.poll();
     const refusal = checkAnswer(poll, poll?.serial ?? 0, choice);
     if (refusal !== null) return done(refusal);
@@ -98,7 +104,7 @@ export class PollAnswers {
     const { serial, pending: choice } = this.#stored;
     if (choice === null) return;
     const poll = this.#context.poll();
-    const isOpen = poll?.serial === serial && acceptsAnswers(poll);
+    const isOpen = poll?.serial === serial && isPollAcceptingAnswers(poll);
     // An acknowledgement that was sent just before the poll closed may still arrive.
     if (this.#isSending) return;
     if (!isOpen) return this.#finish(closedError());
@@ -133,7 +139,7 @@ export class PollAnswers {
   }
 
   /** Handles another tab's answer to the poll that this tab opened. */
-  receiveAnswer(from: NodeId, answer: PollAnswer, done: Done): void {
+  receiveAnswer(from: NodeId, answer: PollAnswer, done: DoneCallback): void {
     const poll = this.#context.poll();
     const refusal = checkAnswer(poll, answer.serial, answer.choice);
     if (refusal !== null) return done(refusal);
@@ -145,8 +151,10 @@ export class PollAnswers {
     done(null);
   }
 
-  /** Saves the current answers as the first round. Later changes count as made after the discussion. */
-  recordFirstRound(done: Done): void {
+  /**
+   * Saves a copy of the poll's current answers, to compare with the answers given after the class discussion.
+   */
+  recordFirstRound(done: DoneCallback): void {
     const stored = this.#current() ?? this.#empty();
     this.#save({ ...stored, beforeDiscussion: stored.choices }, done);
   }
@@ -184,24 +192,24 @@ export class PollAnswers {
     this.#save({ ...stored, choices }, reportSaveError);
   }
 
-  #save(stored: StoredAnswers, done: Done): void {
+  #save(stored: StoredPollAnswers, done: DoneCallback): void {
     this.#stored = stored;
     this.#context.save(stored, done);
     this.#context.onChange();
   }
 
   /** Returns the stored answers if they belong to the current poll, and null otherwise. */
-  #current(): StoredAnswers | null {
+  #current(): StoredPollAnswers | null {
     const poll = this.#context.poll();
     return poll !== null && this.#stored.serial === poll.serial ? this.#stored : null;
   }
 
-  #empty(): StoredAnswers {
-    return { ...noAnswers, serial: this.#context.poll()?.serial ?? 0 };
+  #empty(): StoredPollAnswers {
+    return { ...emptyStoredAnswers, serial: this.#context.poll()?.serial ?? 0 };
   }
 }
 
-const reportSaveError = logFailure('An answer could not be saved to disk');
+const reportSaveError = createFailureLogger('An answer could not be saved to disk');
 
 function closedError(): QuorateError {
   return new QuorateError('no-poll', 'The poll closed before your answer was confirmed.');
@@ -209,7 +217,8 @@ function closedError(): QuorateError {
 
 function checkAnswer(poll: Poll | null, serial: number, choice: number): QuorateError | null {
   if (poll === null || poll.serial !== serial) return new QuorateError('no-poll', 'That poll has ended.');
-  if (!acceptsAnswers(poll)) return new QuorateError('no-poll', 'The poll no longer accepts answers.');
+  if (!isPollAcceptingAnswers(poll))
+    return new QuorateError('no-poll', 'The poll no longer accepts answers.');
   return poll.choices[choice] === undefined
     ? new QuorateError('bad-options', `Choose one of the ${poll.choices.length} answers.`)
     : null;

@@ -5,11 +5,11 @@ import type { NodeHandle } from '../../node/index.js';
 import type { ControlMessage } from '../control-plane/messages.js';
 import type { ByzantineCommand, NodeAction, RemoteCommand } from '../control-plane/remote-command.js';
 import type { DocumentChange } from '../document/changes.js';
-import { SharedDocument } from '../document/shared-document.js';
-import type { RoomVersion, Signer, Verify } from '../document/signed.js';
+import { RoomDocumentReplica } from '../document/shared-document.js';
+import type { RoomDocumentVersion, SignatureVerifier, Signer } from '../document/signed.js';
 import { Roster } from '../tabs/roster.js';
 import { createSigner, openTestRoom, signChange, testRoomCode, verify } from '../testing/fixtures.js';
-import type { Done } from '../tools/done.js';
+import type { DoneCallback } from '../tools/done.js';
 import { RemoteCommands } from './remote-commands.js';
 
 const [host, ada, eve, mia] = [createSigner(), createSigner(), createSigner(), createSigner()];
@@ -18,7 +18,7 @@ const base = signChange(openTestRoom(host), host, { kind: 'appoint', node: ada.n
 
 type Tab = {
   readonly commands: RemoteCommands;
-  readonly document: SharedDocument;
+  readonly document: RoomDocumentReplica;
   readonly done: string[];
   /** The messages that the tab has sent, in order. */
   readonly sent: ControlMessage[];
@@ -34,7 +34,7 @@ beforeEach(() => {
 });
 
 /** Opens a tab that is linked to all others. Messages are delivered immediately. */
-function openTab(signer: Signer, version: RoomVersion, check: Verify = verify): Tab {
+function openTab(signer: Signer, version: RoomDocumentVersion, check: SignatureVerifier = verify): Tab {
   const self = signer.node;
   const [done, sent]: [string[], ControlMessage[]] = [[], []];
   const nodeHandle: Pick<NodeHandle, 'crash' | 'restart' | 'control' | 'request'> = {
@@ -50,7 +50,7 @@ function openTab(signer: Signer, version: RoomVersion, check: Verify = verify): 
     crash: () => done.push('crash'),
     restart: () => done.push('restart'),
   };
-  const document = new SharedDocument({
+  const document = new RoomDocumentReplica({
     code: testRoomCode,
     self,
     signer,
@@ -116,10 +116,10 @@ const record = (id: string) => ({
   links: [],
 });
 
-const permit = (permissions: 'nothing' | 'own-node' | 'everything'): RoomVersion =>
+const permit = (permissions: 'nothing' | 'own-node' | 'everything'): RoomDocumentVersion =>
   signChange(base, host, { kind: 'setStudentPermissions', permissions });
 
-const outcomeOf = (work: (done: Done) => void): string => {
+const outcomeOf = (work: (done: DoneCallback) => void): string => {
   let answer = 'no answer';
   work((error) => {
     answer = error?.code ?? 'ok';
@@ -131,7 +131,7 @@ const command = (by: Tab, { node }: Signer, action: NodeAction): string =>
 const change = (by: Tab, what: DocumentChange): string => outcomeOf((done) => by.commands.change(what, done));
 
 describe('commands from a permitted tab', () => {
-  test('has a change signed by the host, or by a co-host while the host is away', () => {
+  test('a document change is sent to the host for signing, or to a co-host while the host is away', () => {
     const version = permit('everything');
     const student = openTab(eve, version);
     expect(change(student, { kind: 'pace', pace: 0.5 })).toBe('unreachable');
@@ -180,7 +180,7 @@ describe('requests to a group from outside it', () => {
   const transfer = (to: string) =>
     ({ kind: 'control', run: 'r', action: { kind: 'transferLeadership', to } }) as const;
 
-  test('sends a control request through a member and returns its result', () => {
+  test('sends a leadership transfer through a member of the group and returns its result', () => {
     const other = openTab(eve, base);
     const first = openTab(host, base);
     expect(command(first, eve, transfer(eve.node))).toBe('ok');
@@ -201,7 +201,7 @@ describe('requests to a group from outside it', () => {
     expect(command(openTab(mia, base), eve, transfer(mia.node))).toBe('not-host');
   });
 
-  test('does not delay a crash behind a request that the group cannot complete', () => {
+  test('executes a `crash` command immediately, even while an earlier request to the same node is stuck', () => {
     const other = openTab(eve, base);
     const first = openTab(host, base);
     clusterReply = null;
@@ -225,7 +225,7 @@ describe('the receiving tab', () => {
   };
   const crash: RemoteCommand = { type: 'node', action: 'crash' };
 
-  test("checks the sender's permissions again", () => {
+  test("checks the sender's permissions itself instead of trusting the sender's check", () => {
     const receiver = openTab(host, base);
     const commands: RemoteCommand[] = [
       crash,
@@ -238,7 +238,7 @@ describe('the receiving tab', () => {
     expect(answerTo(receiver, ada, crash)).toBe('ok');
   });
 
-  test('checks a command against the document version that arrived just before it, once that is verified', () => {
+  test("waits until a newly received room document is verified before checking a command's permissions", () => {
     const checks: (() => void)[] = [];
     const receiver = openTab(host, base, (...given) => checks.push(() => verify(...given)));
     receiver.document.offer(eve.node, permit('everything').signed);
@@ -253,7 +253,7 @@ describe('the receiving tab', () => {
     ]);
   });
 
-  test("rejects a student's Byzantine commands and lets them reveal only their own node", () => {
+  test("rejects a student's Byzantine commands, except for making their own node's behaviour public", () => {
     const receiver = openTab(host, base);
     const revealed = (node: string): RemoteCommand => ({
       type: 'change',

@@ -17,15 +17,15 @@ import {
   checkChangePermission,
   checkCommandPermission,
   checkControlPermission,
-  notHostError,
-  roleOf,
+  createNotHostError,
+  getRoomRole,
 } from '../document/permissions.js';
 import type { PollAnswer } from '../document/poll.js';
-import type { SharedDocument } from '../document/shared-document.js';
+import type { RoomDocumentReplica } from '../document/shared-document.js';
 import type { RoomLinks } from '../tabs/room-links.js';
 import type { Roster } from '../tabs/roster.js';
-import type { Done } from '../tools/done.js';
-import { resultOrError } from './failures.js';
+import type { DoneCallback } from '../tools/done.js';
+import { toResultBytesOrError } from './failures.js';
 import { PendingCommands } from './pending-commands.js';
 
 const stepErrorMessages = {
@@ -36,22 +36,25 @@ const stepErrorMessages = {
 } as const;
 /** Maximum number of commands in progress per sending tab. */
 const maxInProgress = 64;
-/** The interval, in real ms, for resending a reply that a full link has refused. */
+/**
+ * The interval, in real ms, for resending a reply that could not be sent because the link's send queue was
+ * full.
+ */
 const replyRetryMs = 250;
 
-export type RemoteCommandsContext = {
+export type RemoteCommandsDependencies = {
   readonly self: NodeId;
   readonly scheduler: Pick<Scheduler, 'after'>;
-  readonly document: SharedDocument;
+  readonly document: RoomDocumentReplica;
   readonly controlPlane: Pick<ControlPlane, 'send'>;
   readonly links: Pick<RoomLinks, 'isPresent' | 'withLink' | 'ensureServerLinks'>;
   readonly roster: Pick<Roster, 'get'>;
   /** This tab's node, or null if the page only observes. */
   readonly nodeHandle: NodeHandle | null;
   /** Executes a command about this node's Byzantine behaviour, from this tab or another. */
-  readonly executeByzantine: (by: NodeId, command: ByzantineCommand, done: Done) => void;
+  readonly executeByzantine: (by: NodeId, command: ByzantineCommand, done: DoneCallback) => void;
   /** Handles an answer to the poll that this tab opened. */
-  readonly receiveAnswer: (from: NodeId, answer: PollAnswer, done: Done) => void;
+  readonly receiveAnswer: (from: NodeId, answer: PollAnswer, done: DoneCallback) => void;
   /** Returns the run that this tab takes part in, or null if there is none. */
   readonly run: () => RunId | null;
   /** Called after the node has been restarted. */
@@ -65,12 +68,12 @@ type Received = Extract<ControlMessage, { type: 'command' | 'commandReply' }>;
  * checked before a command is sent, and again by the tab that executes it.
  */
 export class RemoteCommands {
-  readonly #context: RemoteCommandsContext;
+  readonly #context: RemoteCommandsDependencies;
   readonly #pending: PendingCommands;
   /** Number of commands in progress, by sender. Senders with none have no entry. */
   readonly #inProgress = new Map<NodeId, number>();
 
-  constructor(context: RemoteCommandsContext) {
+  constructor(context: RemoteCommandsDependencies) {
     this.#context = context;
     this.#pending = new PendingCommands(context.scheduler, (to, id, command) => {
       // Send the document first. In a large room, broadcasts take other routes than commands and may arrive
@@ -85,13 +88,13 @@ export class RemoteCommands {
    * Changes the room document. The host and co-hosts sign it themselves; other permitted tabs ask one of them
    * to.
    */
-  change(change: DocumentChange, done: Done): void {
+  change(change: DocumentChange, done: DoneCallback): void {
     const { self, document, links, nodeHandle } = this.#context;
     const { version } = document;
     const refusal = checkChangePermission(version, self, change);
-    if (refusal !== null || version === null) return done(notHostError(refusal ?? 'not-host'));
+    if (refusal !== null || version === null) return done(createNotHostError(refusal ?? 'not-host'));
     if (nodeHandle === null) return done(new QuorateError('watching', 'This page is only an observer.'));
-    if (roleOf(version, self) !== 'student') return document.change(change, self, done);
+    if (getRoomRole(version, self) !== 'student') return document.change(change, self, done);
     const signer = [version.document.host, ...version.charter.coHosts].find((id) => links.isPresent(id));
     if (signer === undefined)
       return done(
@@ -105,7 +108,7 @@ export class RemoteCommands {
   }
 
   /** Performs an action on a node, either this tab's or another's, if this tab is permitted to. */
-  sendToNode(node: NodeId, action: NodeAction, done: Done): void {
+  sendToNode(node: NodeId, action: NodeAction, done: DoneCallback): void {
     const { self, links, roster } = this.#context;
     const refusal = this.#refusal(self, node, action);
     if (refusal !== null) return done(refusal);
@@ -120,7 +123,7 @@ export class RemoteCommands {
   }
 
   /** Sends a poll answer to the tab that opened the poll. */
-  answer(to: NodeId, answer: PollAnswer, done: Done): void {
+  answer(to: NodeId, answer: PollAnswer, done: DoneCallback): void {
     if (this.#context.links.isPresent(to)) return this.#send(to, { type: 'answer', answer }, done);
     done(new QuorateError('unreachable', 'The tab that opened the poll is not connected.'));
   }
@@ -141,7 +144,7 @@ export class RemoteCommands {
     }
     this.#adjustInProgress(from, 1);
     // Some commands have no timeout at their sender, so the reply is retried until the link accepts it or goes down.
-    const onExecuted: Done = (error) => {
+    const onExecuted: DoneCallback = (error) => {
       if (reply(error) === 'overflow') scheduler.after(replyRetryMs, () => onExecuted(error));
       else this.#adjustInProgress(from, -1);
     };
@@ -161,11 +164,11 @@ export class RemoteCommands {
     else this.#inProgress.set(sender, count);
   }
 
-  #send(to: NodeId, command: RemoteCommand, done: Done): void {
+  #send(to: NodeId, command: RemoteCommand, done: DoneCallback): void {
     this.#context.links.withLink(to, (answered) => this.#pending.send(to, command, answered), done);
   }
 
-  #execute(from: NodeId, command: RemoteCommand, done: Done): void {
+  #execute(from: NodeId, command: RemoteCommand, done: DoneCallback): void {
     const { self, document } = this.#context;
     if (command.type === 'change') return document.change(command.change, from, done);
     if (command.type === 'answer') return this.#context.receiveAnswer(from, command.answer, done);
@@ -197,7 +200,7 @@ export class RemoteCommands {
     return new QuorateError(code, message);
   }
 
-  #applyToNode(by: NodeId, action: NodeAction, done: Done): void {
+  #applyToNode(by: NodeId, action: NodeAction, done: DoneCallback): void {
     const { nodeHandle, links, executeByzantine, run, onRestart } = this.#context;
     if (nodeHandle === null)
       return done(new QuorateError('watching', 'This page is only an observer and has no node.'));
@@ -206,7 +209,7 @@ export class RemoteCommands {
       links.ensureServerLinks();
       const { run: runId, action: request } = action;
       const answered = (answer: RequestOutcome): void => {
-        const result = resultOrError(answer);
+        const result = toResultBytesOrError(answer);
         done(result instanceof QuorateError ? result : null);
       };
       return 'operation' in request

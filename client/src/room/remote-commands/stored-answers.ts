@@ -12,7 +12,7 @@ const ChoicesSchema = v.pipe(
  * The answers to one poll that a tab stores on disk: its own or, if it opened the poll, everyone's. They are
  * never sent to other tabs.
  */
-export const StoredAnswersSchema = v.object({
+export const StoredPollAnswersSchema = v.object({
   serial: CounterSchema,
   choices: ChoicesSchema,
   /** The answers as they were before the discussion; null if there has been none. */
@@ -20,6 +20,11 @@ export const StoredAnswersSchema = v.object({
   /** This tab's choice until the poll's owner acknowledges it; null if there is none. */
   pending: v.optional(v.nullable(CounterSchema), null),
 });
-export type StoredAnswers = v.InferOutput<typeof StoredAnswersSchema>;
+export type StoredPollAnswers = v.InferOutput<typeof StoredPollAnswersSchema>;
 
-export const noAnswers: StoredAnswers = { serial: 0, choices: [], beforeDiscussion: null, pending: null };
+export const emptyStoredAnswers: StoredPollAnswers = {
+  serial: 0,
+  choices: [],
+  beforeDiscussion: null,
+  pending: null,
+};

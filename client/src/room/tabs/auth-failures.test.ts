@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import type { MeshListener, ProofProblem, SignalRoute } from '../../mesh/index.js';
+import type { AuthFailureReason, MeshListener, SignalRoute } from '../../mesh/index.js';
 import { logAuthFailures } from './auth-failures.js';
 
 const warn = vi.spyOn(console, 'warn');
@@ -20,13 +20,16 @@ function createLog() {
     },
     () => ++nowMs,
   );
-  const reportFailure = (node: string, problem: ProofProblem, route: SignalRoute = { by: 'server' }): void =>
-    listener.onAuthFailed?.(node, problem, route);
+  const reportFailure = (
+    node: string,
+    problem: AuthFailureReason,
+    route: SignalRoute = { by: 'server' },
+  ): void => listener.onAuthFailed?.(node, problem, route);
   return { log, reportFailure };
 }
 
 describe('logAuthFailures', () => {
-  it('records each failure with its signaling route, counting repeats and moving them to the end', () => {
+  it('records each authentication failure with who relayed the signaling, and merges repeats into one counted entry at the end', () => {
     const { log, reportFailure } = createLog();
     reportFailure('jun', 'fingerprint-swapped');
     reportFailure('jun', 'fingerprint-swapped', { by: 'tab', tab: 'eve' });

@@ -2,7 +2,7 @@ import type { NodeId } from '@quorate/shared/core';
 import type { Mesh } from '../../mesh/index.js';
 
 /** An open link is released only after it has been unwanted for this many real ms. */
-export const lingerMs = 10_000;
+export const unusedLinkLingerMs = 10_000;
 
 /**
  * The set of links that one owner requests from the mesh. Links that are no longer wanted are released
@@ -38,7 +38,7 @@ export class LinkRequestSet {
     // Keep the old links until at least half of the wanted ones are up.
     if (2 * requested.filter(isUp).length < requested.length) return;
     for (const [peer, sinceMs] of this.#held)
-      if (sinceMs !== null && nowMs - sinceMs >= lingerMs) this.#release(peer);
+      if (sinceMs !== null && nowMs - sinceMs >= unusedLinkLingerMs) this.#release(peer);
   }
 
   #release(peer: NodeId): void {

@@ -17,21 +17,21 @@ function linksOf(requestedPeers: readonly NodeId[] = [], isAlone = false) {
 }
 
 describe('RoomTopology', () => {
-  test("links to every tab in a room of up to twelve and to the overlay's peers in a larger one", () => {
+  test('links to every tab in a room of up to twelve, and only to gossip neighbours in a larger one', () => {
     const [, first = '', second = ''] = tabsOf(3);
     const { links } = linksOf([first, second]);
     expect(neighboursOf(links, tabsOf(maxFullMeshSize))).toEqual(new Set(tabsOf(maxFullMeshSize).slice(1)));
     expect(neighboursOf(links, tabsOf(maxFullMeshSize + 1))).toEqual(new Set([first, second]));
   });
 
-  test('honours a lower full mesh limit', () => {
+  test('honours a configured maximum size for the full mesh that is below the default', () => {
     const { self, overlay } = linksOf(tabsOf(2).slice(1));
     const links = new RoomTopology(self, 'room', overlay, 4);
     const sizes = [4, 5, 4, 3].map((count) => neighboursOf(links, tabsOf(count)).size);
     expect(sizes).toEqual([3, 1, 1, 2]);
   });
 
-  test('links to two contacts while the overlay has no neighbour, spreading them evenly across tabs', () => {
+  test('links a tab without gossip neighbours to two bootstrap peers, which are spread evenly over the room', () => {
     const tabs = tabsOf(40);
     const asked = new Map<NodeId, number>();
     for (const self of tabs) {
@@ -44,7 +44,7 @@ describe('RoomTopology', () => {
     expect([...asked.values()]).toEqual(Array.from({ length: 40 }, () => 2));
   });
 
-  test('asks the overlay to look for an unreachable contact once until it is found', () => {
+  test('asks the gossip overlay to search for a bootstrap peer only once each time that peer becomes unreachable', () => {
     const { links, lookedFor } = linksOf(tabsOf(6).slice(1));
     const tabs = tabsOf(40);
     for (let i = 0; i < 3; i += 1) links.neighbours(tabs, new Set(tabsOf(6)));
@@ -56,7 +56,7 @@ describe('RoomTopology', () => {
     expect(lookedFor).toHaveLength(2 * before);
   });
 
-  test('does not flap when one tab joins and leaves at the full mesh limit', () => {
+  test('does not switch back and forth between full mesh and gossip overlay when the room size hovers at the limit', () => {
     const { links } = linksOf(tabsOf(6).slice(1));
     const sizes = [12, 13, 12, 13, 10, 9, 10, 12].map((count) => neighboursOf(links, tabsOf(count)).size);
     expect(sizes).toEqual([11, 5, 5, 5, 5, 8, 9, 11]);

@@ -31,7 +31,7 @@ export class RoomTopology {
   readonly #overlay: OverlayView;
   readonly #maxFullSize: number;
   #isFull = true;
-  /** The contacts that the overlay has been asked to look for. */
+  /** The unreachable bootstrap peers that the gossip overlay has already been asked to search for. */
   #searchedContacts: ReadonlySet<NodeId> = new Set();
 
   constructor(self: NodeId, seed: string, overlay: OverlayView, maxFullSize = maxFullMeshSize) {
@@ -57,8 +57,8 @@ export class RoomTopology {
   }
 
   /**
-   * Searches for unreachable contacts. If the overlay has split in two, some tab's contact is in the other
-   * part.
+   * Asks the gossip overlay to search for this tab's unreachable bootstrap peers. This rejoins an overlay
+   * that has split in two, because some tab's bootstrap peer is then in the other part.
    */
   #lookFor(unreachable: readonly NodeId[]): void {
     const before = this.#searchedContacts;

@@ -1,7 +1,7 @@
 import type { NodeId } from '@quorate/shared/core';
 import { expect, test } from 'vitest';
 import { VirtualClock } from '../../mesh/virtual-network.js';
-import { Presence } from './presence.js';
+import { TabPresenceTracker } from './presence.js';
 import type { TabRecord } from './roster.js';
 
 const self: NodeId = 'self'.padEnd(26, 'a');
@@ -9,7 +9,7 @@ const self: NodeId = 'self'.padEnd(26, 'a');
 function presence(tabCount = 2) {
   const published: TabRecord[] = [];
   const clock = new VirtualClock();
-  const made = new Presence({
+  const made = new TabPresenceTracker({
     self,
     name: 'ada',
     publicKey: null,
@@ -32,7 +32,7 @@ function presence(tabCount = 2) {
   return { made, published, clock };
 }
 
-test('ignores its own echoed record and republishes above a higher stamp from an earlier page load', () => {
+test('a tab republishes its status record only if it receives a copy with a higher version from before a reload', () => {
   const { made, published, clock } = presence();
   made.write({});
   clock.advance(10_000);
@@ -48,7 +48,7 @@ test('ignores its own echoed record and republishes above a higher stamp from an
   expect(published[1]?.stamp).toBeGreaterThan(own.stamp + 60_000);
 });
 
-test('accepts projector settings only from the tab that the record describes', () => {
+test("projector settings in a tab's status record are accepted only directly from that tab", () => {
   const { made } = presence();
   made.write({});
   const [own] = made.sharedRecords();
@@ -64,7 +64,7 @@ test('accepts projector settings only from the tab that the record describes', (
   expect(shown()).toEqual(projectorReplay);
 });
 
-test('batches record changes for longer in a large room', () => {
+test("changes to a tab's status record are batched for longer in a large room", () => {
   const { made, published, clock } = presence(40);
   made.write({});
   clock.advance(900);

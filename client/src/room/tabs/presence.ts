@@ -1,21 +1,21 @@
-import { equalBytes, type NodeId, nextCounter } from '@quorate/shared/core';
+import { equalBytes, type NodeId, nextCounterValue } from '@quorate/shared/core';
 import type { ProjectorOverlay, ProjectorReplay, RoomInfo, TabInfo } from '../../api/types.js';
 import type { LinkInfo, Scheduler } from '../../mesh/index.js';
-import { activeRuns } from '../document/document.js';
-import { isRemoved, roleOf } from '../document/permissions.js';
-import type { RoomVersion, SignedDocument } from '../document/signed.js';
+import { listActiveRuns } from '../document/document.js';
+import { getRoomRole, isRemovedFromRoom } from '../document/permissions.js';
+import type { RoomDocumentVersion, SignedDocument } from '../document/signed.js';
 import { maxTabs, Roster, type TabRecord } from './roster.js';
-import { uniqueNames } from './unique-names.js';
+import { assignUniqueNames } from './unique-names.js';
 
-/** Changes to this tab's record within this many real ms are broadcast together. */
+/** Changes to this tab's status record within this many real ms are broadcast together. */
 const recordBatchMs = 150;
 /**
- * The batching delay per tab in a large room. While forty tabs connect, their links change constantly and
- * every change would reach every tab.
+ * In a large room, changes to this tab's status record are batched for this many real ms per tab in the room.
+ * While many tabs connect, their links change constantly, and every change is broadcast to all of them.
  */
 const recordBatchMsPerTab = 25;
 
-export type PresenceContext = {
+export type PresenceDependencies = {
   readonly self: NodeId;
   readonly name: string;
   /** This tab's public key, or null if the page only observes. */
@@ -27,7 +27,7 @@ export type PresenceContext = {
   readonly tabs: readonly TabRecord[];
   readonly peers: ReadonlySet<NodeId>;
   readonly links: () => ReadonlyMap<NodeId, LinkInfo>;
-  readonly version: () => RoomVersion | null;
+  readonly version: () => RoomDocumentVersion | null;
   /**
    * Returns whether this tab can be chosen for a run. It cannot if it only observes or has reached another
    * host's room.
@@ -40,7 +40,7 @@ export type PresenceContext = {
   /** Returns whether a link or the server confirms that a tab is present. */
   readonly isConfirmed: (node: NodeId) => boolean;
   readonly onForget: (node: NodeId) => void;
-  /** Sends a record to the linked tab that it describes. */
+  /** Sends a linked tab this tab's copy of that tab's own status record. */
   readonly sendToOwner: (tab: TabRecord) => void;
   readonly onWrite: () => void;
   /** Called to broadcast this tab's record to the room. */
@@ -48,16 +48,19 @@ export type PresenceContext = {
 };
 
 /** Tracks the room's tabs and their state, and maintains this tab's own record. */
-export class Presence {
+export class TabPresenceTracker {
   readonly roster: Roster;
   server: RoomInfo['server'] = 'online';
-  readonly #context: PresenceContext;
-  /** Tabs in the roster that a link or the server has confirmed at some time. Any other record may be invented. */
+  readonly #context: PresenceDependencies;
+  /**
+   * The tabs whose existence a direct link or the signaling server has confirmed at some time. The record of
+   * any other tab may be forged.
+   */
   readonly #verified: Set<NodeId>;
   #removedBefore: readonly NodeId[];
   #cancelTimer: (() => void) | null = null;
 
-  constructor(context: PresenceContext) {
+  constructor(context: PresenceDependencies) {
     this.#context = context;
     this.#removedBefore = context.version()?.document.removed ?? [];
     this.#verified = new Set(context.tabs.map(({ id }) => id));
@@ -86,7 +89,7 @@ export class Presence {
     const linkOf = links();
     return this.roster
       .list()
-      .filter((record) => !isRemoved(version(), record.id))
+      .filter((record) => !isRemovedFromRoom(version(), record.id))
       .map((record) => this.#tabInfo(record, names.get(record.id), linkOf.get(record.id)));
   }
 
@@ -98,7 +101,7 @@ export class Presence {
     const { version } = this.#context;
     return this.roster
       .list()
-      .filter(({ id, watching }) => !watching && isRemoved(version(), id))
+      .filter(({ id, watching }) => !watching && isRemovedFromRoom(version(), id))
       .map((record) => ({ id: record.id, name: names.get(record.id) ?? record.name }));
   }
 
@@ -111,14 +114,18 @@ export class Presence {
     return this.roster.list().filter((record) => !record.watching || isPresent(record.id));
   }
 
-  /** The records that are kept on disk: those of verified tabs, except watching pages. */
+  /**
+   * Returns the tab records to store on disk: those of tabs that are known to exist, except pages that only
+   * observe.
+   */
   recordsToStore(): TabRecord[] {
     return this.roster.list().filter(({ id, watching }) => !watching && this.#isVerified(id));
   }
 
   /**
-   * After each new removal, forgets absent tabs that this one knows only from other tabs' reports, since the removed tab may
-   * have invented them. Anti-entropy restores the real ones from the tabs that have verified them.
+   * Handles the list of tabs removed from the room. After a new removal, forgets absent tabs that are known
+   * only from other tabs' records, since the removed tab may have forged them. Anti-entropy later restores
+   * the real ones.
    */
   followRemovals(removed: readonly NodeId[]): void {
     const hasNew = removed.some((node) => !this.#removedBefore.includes(node));
@@ -129,8 +136,9 @@ export class Presence {
   }
 
   /**
-   * Returns the records to accept from a neighbour that has this document. With another version, it may have missed a removal and
-   * still hold records that the removed tab invented; its records of absent tabs wait for the next anti-entropy exchange.
+   * Filters the tab records received from a neighbour, whose room document is `document`. If that differs
+   * from this tab's version, records of absent tabs are dropped: the neighbour may have missed a removal and
+   * still hold records that the removed tab forged.
    */
   filterAcceptable(tabs: readonly TabRecord[], document: SignedDocument | null): readonly TabRecord[] {
     const { isPresent, isConfirmed } = this.#context;
@@ -140,19 +148,24 @@ export class Presence {
     return tabs.filter(({ id }) => isPresent(id) || isConfirmed(id));
   }
 
-  /** Whether a tab is known to exist: a link or the server has confirmed it, or the signed document names it. */
+  /**
+   * Whether a tab is known to exist: a link or the server has confirmed it, or the signed document names it.
+   */
   #isVerified(id: NodeId): boolean {
     const version = this.#context.version();
     return (
       this.#verified.has(id) ||
       this.#context.isConfirmed(id) ||
-      isRemoved(version, id) ||
-      roleOf(version, id) !== 'student' ||
-      activeRuns(version?.document ?? null).some(({ servers }) => servers.includes(id))
+      isRemovedFromRoom(version, id) ||
+      getRoomRole(version, id) !== 'student' ||
+      listActiveRuns(version?.document ?? null).some(({ servers }) => servers.includes(id))
     );
   }
 
-  /** Merges another tab's record. In a full roster, a verified tab replaces an unverified one. */
+  /**
+   * Stores another tab's status record if it is newer. If the roster is full, a tab that is known to exist
+   * replaces one that may be forged.
+   */
   #merge(tab: TabRecord): boolean {
     const { isConfirmed, isPresent } = this.#context;
     if (this.roster.get(tab.id) === undefined && this.roster.size >= maxTabs) {
@@ -168,9 +181,9 @@ export class Presence {
   }
 
   /**
-   * Merges a received record, and returns true if it was a newer record of another tab. This tab's own record
-   * is never overwritten. If others hold a higher stamp for it from before a reload, it is republished with a
-   * still higher one.
+   * Merges a received status record, and returns true if it was a newer record of another tab. This tab's own
+   * record is never overwritten. If a copy of it from before a reload has a higher version (`stamp`), this
+   * tab republishes its record with a still higher one.
    */
   receiveRecord(tab: TabRecord, from: NodeId): boolean {
     const { self, peers } = this.#context;
@@ -195,7 +208,7 @@ export class Presence {
   markLeft(node: NodeId): void {
     const record = this.roster.get(node);
     if (record !== undefined)
-      this.roster.merge({ ...record, left: true, stamp: nextCounter(record.stamp) });
+      this.roster.merge({ ...record, left: true, stamp: nextCounterValue(record.stamp) });
   }
 
   /** Updates this tab's own record and schedules a broadcast of it. */
@@ -213,7 +226,7 @@ export class Presence {
       publicKey,
       name,
       joinedMs: before?.joinedMs ?? scheduler.dateMs(),
-      stamp: Math.max(scheduler.dateMs(), nextCounter(before?.stamp ?? 0, stampAbove)),
+      stamp: Math.max(scheduler.dateMs(), nextCounterValue(before?.stamp ?? 0, stampAbove)),
       watching: !canTakePart(),
       hidden: this.#context.isHidden(),
       left: change.left ?? before?.left ?? false,
@@ -232,7 +245,10 @@ export class Presence {
     this.#cancelTimer ??= scheduler.after(waitMs, () => this.publishOwnRecord());
   }
 
-  /** Updates this tab's record if the path of any link has changed. */
+  /**
+   * Updates this tab's status record if any link has switched between a direct connection, TURN and the
+   * server relay.
+   */
   refreshPaths(): void {
     const published = this.roster.get(this.#context.self)?.indirectLinks ?? [];
     if (JSON.stringify(published) !== JSON.stringify(this.#indirectLinks())) this.write({});
@@ -276,24 +292,27 @@ export class Presence {
   /** Returns the records of the host and co-hosts that are present. */
   #hosts(): readonly TabRecord[] {
     const { version, isPresent } = this.#context;
-    return this.roster.list().filter(({ id }) => isPresent(id) && roleOf(version(), id) !== 'student');
+    return this.roster.list().filter(({ id }) => isPresent(id) && getRoomRole(version(), id) !== 'student');
   }
 
-  /** Returns each node's unique name. A closed tab keeps its name, because it may come back; one that left or was removed does not. */
+  /**
+   * Returns each node's unique name. A closed tab keeps its name, because it may come back; one that left or
+   * was removed does not.
+   */
   #displayNames(): ReadonlyMap<NodeId, string> {
     const version = this.#context.version();
     // A tab reports its own join time and could claim to have been earlier, so whatever the host has signed comes first.
     const rank = ({ id, left }: TabRecord): number => {
-      const role = roleOf(version, id);
+      const role = getRoomRole(version, id);
       if (role === 'host') return 0;
-      if (left || isRemoved(version, id)) return 3;
+      if (left || isRemovedFromRoom(version, id)) return 3;
       return role === 'co-host' || version?.document.names.some(({ node }) => node === id) ? 1 : 2;
     };
     const nodes = this.roster
       .list()
       .filter(({ watching }) => !watching)
       .sort((a, b) => rank(a) - rank(b));
-    return uniqueNames(nodes.map((record) => ({ id: record.id, name: this.#nameOf(record) })));
+    return assignUniqueNames(nodes.map((record) => ({ id: record.id, name: this.#nameOf(record) })));
   }
 
   /** Returns a tab's name, or the one that the host or a co-host has assigned to it. */
@@ -305,7 +324,7 @@ export class Presence {
   #tabInfo(record: TabRecord, displayName: string | undefined, link: LinkInfo | undefined): TabInfo {
     const { self, version, isPresent } = this.#context;
     const { id, watching, nodeState, hidden, browser, links, indirectLinks } = record;
-    const role = roleOf(version(), id);
+    const role = getRoomRole(version(), id);
     const isSelf = id === self;
     const chosenName = this.#nameOf(record);
     const name = displayName ?? chosenName;

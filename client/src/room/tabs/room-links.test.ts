@@ -1,8 +1,8 @@
 import type { NodeId } from '@quorate/shared/core';
 import { describe, expect, test } from 'vitest';
 import { VirtualClock } from '../../mesh/virtual-network.js';
-import type { Done } from '../tools/done.js';
-import { lingerMs } from './link-request-set.js';
+import type { DoneCallback } from '../tools/done.js';
+import { unusedLinkLingerMs } from './link-request-set.js';
 import { RoomTopology } from './overlay-links.js';
 import { RoomLinks } from './room-links.js';
 
@@ -77,7 +77,7 @@ describe('presence', () => {
   });
 });
 
-test('ignores reported links while the server confirms a full mesh, but not once most tabs have lost the server', () => {
+test('ignores the links that other tabs report while the signaling server confirms a full mesh, unless most tabs are disconnected from it', () => {
   const { links, linked, reportedLinks, self } = roomLinks();
   for (const node of others(3)) linked.add(node);
   reportedLinks.set(id(0), [id(9)]);
@@ -100,7 +100,7 @@ describe('link requests', () => {
     links.setMembers(others(30).map(member));
     const atFirst = of('room');
     expect(atFirst.length).toBeGreaterThan(11);
-    clock.advance(lingerMs);
+    clock.advance(unusedLinkLingerMs);
     for (const node of atFirst) linked.add(node);
     links.update();
     expect(of('room')).toHaveLength(5);
@@ -113,24 +113,24 @@ describe('link requests', () => {
     links.setMembers(others(200).slice(8).map(member));
     for (const node of others(8)) linked.add(node);
     const requestedPeers = of('room').length;
-    clock.advance(10 * lingerMs);
+    clock.advance(10 * unusedLinkLingerMs);
     links.update();
     expect(of('room')).toHaveLength(requestedPeers);
   });
 
-  test('keeps a link that is wanted again before the linger time ends', () => {
+  test('keeps an unused link open if it is needed again before its grace period ends', () => {
     const { links, linked, clock, of } = roomLinks();
     links.setMembers(others(5).map(member));
     for (const node of others(5)) linked.add(node);
     links.setRunServers([id('self'), id(1), id(2)]);
     for (let round = 0; round < 10; round += 1) {
       links.setRunServers(round % 2 === 0 ? [] : [id('self'), id(1), id(2)]);
-      clock.advance(lingerMs - 1);
+      clock.advance(unusedLinkLingerMs - 1);
       links.update();
       expect(of('node/servers')).toEqual([id(1), id(2)]);
     }
     links.setRunServers([]);
-    clock.advance(lingerMs);
+    clock.advance(unusedLinkLingerMs);
     links.update();
     expect(of('node/servers')).toEqual([]);
   });
@@ -170,7 +170,7 @@ describe('on-demand links for commands', () => {
   test('opens a link for each command and releases it when that command completes', () => {
     const { links, linked, of } = roomLinks();
     const results: string[] = [];
-    const answers: Done[] = [];
+    const answers: DoneCallback[] = [];
     for (const name of ['one', 'two'])
       links.withLink(
         id(1),
@@ -186,7 +186,7 @@ describe('on-demand links for commands', () => {
     expect([of('command/2'), results]).toEqual([[], ['one done', 'two done']]);
   });
 
-  test('fails with unreachable if the link does not come up', () => {
+  test('fails a command with an `unreachable` error if the link does not come up', () => {
     const { links, clock, of } = roomLinks();
     const results: (string | undefined)[] = [];
     links.withLink(

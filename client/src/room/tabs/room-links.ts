@@ -2,10 +2,10 @@ import type { NodeId } from '@quorate/shared/core';
 import type { Member } from '@quorate/shared/wire';
 import { QuorateError } from '../../api/error.js';
 import type { LinkInfo, Mesh, Scheduler } from '../../mesh/index.js';
-import type { Done } from '../tools/done.js';
+import type { DoneCallback } from '../tools/done.js';
 import { LinkRequestSet } from './link-request-set.js';
 import type { RoomTopology } from './overlay-links.js';
-import { SpareLinks } from './spare-links.js';
+import { SpareLinkSelector } from './spare-links.js';
 
 /** How long a tab keeps its links to the run's servers after sending them a request, in real ms. */
 const serverLinkHoldMs = 60_000;
@@ -19,7 +19,7 @@ const unreachableProblems: ReadonlySet<LinkInfo['problem']> = new Set([
   'connection-error',
 ] as const);
 
-export type RoomLinksContext = {
+export type RoomLinksDependencies = {
   readonly self: NodeId;
   readonly mesh: Pick<Mesh, 'want' | 'release' | 'links'>;
   readonly overlay: Pick<RoomTopology, 'neighbours'>;
@@ -41,10 +41,10 @@ export type RoomLinksContext = {
  * sends them requests.
  */
 export class RoomLinks {
-  readonly #context: RoomLinksContext;
+  readonly #context: RoomLinksDependencies;
   readonly #overlay: LinkRequestSet;
   readonly #spare: LinkRequestSet;
-  readonly #spareLinks = new SpareLinks();
+  readonly #spareLinks = new SpareLinkSelector();
   readonly #servers: LinkRequestSet;
   readonly #clientLinks: LinkRequestSet;
   /** The room's tabs in join order according to the server. The tabs' own clocks may be off by hours. */
@@ -58,10 +58,10 @@ export class RoomLinks {
   #hasServer = false;
   #needsServersUntilMs = Number.NEGATIVE_INFINITY;
   /** Callbacks that are waiting for a link, by tab. */
-  readonly #waiting = new Map<NodeId, Set<Done>>();
+  readonly #waiting = new Map<NodeId, Set<DoneCallback>>();
   #uses = 0;
 
-  constructor(context: RoomLinksContext) {
+  constructor(context: RoomLinksDependencies) {
     this.#context = context;
     this.#overlay = new LinkRequestSet(context.mesh, 'room');
     this.#spare = new LinkRequestSet(context.mesh, 'room/spare');
@@ -83,8 +83,8 @@ export class RoomLinks {
   }
 
   /**
-   * Sets the servers of this tab's run (empty if there is no run) and whether this tab runs one, with or
-   * without a vote.
+   * Sets the servers of this tab's run, or an empty list if there is no run. `hasOne` is true if this tab
+   * also runs a server, voting or not.
    */
   setRunServers(servers: readonly NodeId[], hasOne = servers.includes(this.#context.self)): void {
     this.#runServers = servers;
@@ -118,8 +118,8 @@ export class RoomLinks {
   }
 
   /**
-   * The names of members that the server lists but the network cannot reach. They appear in no tab list,
-   * because their records never arrived.
+   * The names of tabs that the signaling server lists but to which no connection could be made. They are
+   * missing from the room's tab list, because their status records never arrived.
    */
   get unreachable(): readonly string[] {
     const { self, mesh } = this.#context;
@@ -176,13 +176,13 @@ export class RoomLinks {
    * Calls `use` once there is a link to `node`, and holds the link until `use` completes. Calls `done` with
    * its result, or with `unreachable`.
    */
-  withLink(node: NodeId, use: (answered: Done) => void, done: Done): void {
+  withLink(node: NodeId, use: (answered: DoneCallback) => void, done: DoneCallback): void {
     const { mesh, linked } = this.#context;
     this.#uses += 1;
     // Use a unique owner, so that the first command to finish does not release a link that others still need.
     const owner = `command/${this.#uses}`;
     mesh.want(node, owner);
-    const answered: Done = (error) => {
+    const answered: DoneCallback = (error) => {
       mesh.release(node, owner);
       done(error);
     };
@@ -197,10 +197,10 @@ export class RoomLinks {
     for (const go of waiting ?? []) go(null);
   }
 
-  #whenLinked(node: NodeId, done: Done): void {
+  #whenLinked(node: NodeId, done: DoneCallback): void {
     const waiting = this.#waiting.get(node) ?? new Set();
     this.#waiting.set(node, waiting);
-    const go: Done = (error) => {
+    const go: DoneCallback = (error) => {
       cancel();
       waiting.delete(go);
       if (waiting.size === 0) this.#waiting.delete(node);
@@ -213,8 +213,9 @@ export class RoomLinks {
   }
 
   /**
-   * Whether the server confirms that this tab is linked to the whole room. The links that other tabs report are then ignored, since
-   * they can be invented. The server's list counts only if half of the linked tabs are on it: the room may have lost the server.
+   * Returns true if this tab is linked to every tab that the signaling server lists. The links that other
+   * tabs report, which can be forged, are then ignored. The server's list is trusted only if it contains at
+   * least half of the linked tabs, since tabs may be disconnected from the server.
    */
   #isFullMesh(): boolean {
     const { self, linked, isRemoved } = this.#context;

@@ -32,7 +32,7 @@ describe('Roster', () => {
     expect(roster.get(tab(1).id)?.nodeState).toBe('crashed');
   });
 
-  test('accepts updates from a tab whose stamp has reached the maximum', () => {
+  test('accepts updates from a tab whose record version (`stamp`) has reached the maximum', () => {
     const roster = new Roster([tab(1, { stamp: maxCounter })]);
     expect(roster.merge(tab(1, { stamp: maxCounter, nodeState: 'crashed' }))).toBe(true);
     expect(roster.get(tab(1).id)?.nodeState).toBe('crashed');
@@ -43,7 +43,7 @@ describe('Roster', () => {
     expect(roster.list().map((record) => record.name)).toEqual(['name 1', 'name 2', 'name 9', 'name 3']);
   });
 
-  test('evicts tabs that left first, then the longest absent, and never a linked tab', () => {
+  test('when full, evicts tabs that have left, then the tab absent for longest, but never a linked tab', () => {
     const records = Array.from({ length: maxTabs }, (_, i) => tab(i, { left: i === 7, stamp: 100 + i }));
     const forgotten: string[] = [];
     const roster = new Roster(records, (id) => forgotten.push(id));

@@ -1,5 +1,5 @@
 import { CounterSchema, compareIds, maxCounter, type NodeId } from '@quorate/shared/core';
-import { NameSchema, NodeIdSchema } from '@quorate/shared/wire';
+import { DisplayNameSchema, NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { RunIdSchema } from '../document/run-id.js';
 
@@ -23,7 +23,7 @@ export const TabRecordSchema = v.object({
   id: NodeIdSchema,
   /** The Ed25519 public key from which the tab's id is derived. Null for an observer. */
   publicKey: v.nullable(v.pipe(v.instance(Uint8Array), v.length(32))),
-  name: NameSchema,
+  name: DisplayNameSchema,
   /** When the tab first joined, in ms since the Unix epoch. */
   joinedMs: CounterSchema,
   stamp: CounterSchema,
@@ -43,7 +43,10 @@ export const TabRecordSchema = v.object({
   projectorOverlay: v.optional(v.nullable(v.picklist(['code', 'evidence'])), null),
   /** The ids of the tabs to which it has an open link. */
   links: v.pipe(v.array(NodeIdSchema), v.maxLength(maxTabs)),
-  /** The tab's links that go through a TURN server or the relay. */
+  /**
+   * The tab's links that are not direct, because they go through a TURN server or the application server's
+   * relay.
+   */
   indirectLinks: v.exactOptional(
     v.pipe(
       v.array(v.object({ to: NodeIdSchema, by: v.picklist(['turn', 'relayed']) })),
@@ -55,8 +58,8 @@ export const TabRecordSchema = v.object({
 export type TabRecord = v.InferOutput<typeof TabRecordSchema>;
 
 /**
- * Returns true if `record` supersedes `current`. At the maximum stamp the latest record wins, so that a tab
- * can still publish updates.
+ * Returns true if `record` has a higher version (`stamp`) than `current`. Once the version has reached its
+ * maximum, the record received last wins, so that a tab can still publish updates.
  */
 function isNewer(record: TabRecord, current: TabRecord): boolean {
   return record.stamp > current.stamp || (record.stamp === maxCounter && current.stamp === maxCounter);

@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest';
-import { reconnectAfterMs, SignalingPolicy, signalingConditions } from './signaling-policy.js';
+import {
+  computeSignalingConditions,
+  SignalingPolicy,
+  signalingReconnectDelayMs,
+} from './signaling-policy.js';
 
 function createPolicy() {
   const clock = { nowMs: 0 };
@@ -11,7 +15,7 @@ function createPolicy() {
   return { made, clock, results };
 }
 
-test('disconnects from the server when the host stops signaling and reconnects when it resumes', () => {
+test('a tab disconnects from the signaling server when the host turns signaling off, and reconnects when it is turned on', () => {
   const { made, results } = createPolicy();
   made.updateConnection(false, true);
   expect(results).toEqual([]);
@@ -21,20 +25,20 @@ test('disconnects from the server when the host stops signaling and reconnects w
   expect(results).toEqual([false, true]);
 });
 
-test('keeps a newly opened tab connected to the server until it has found the host', () => {
+test('a newly opened tab stays connected to the signaling server until it has reached the host', () => {
   const { made, clock, results } = createPolicy();
   made.updateConnection(true, false);
-  clock.nowMs += 10 * reconnectAfterMs;
+  clock.nowMs += 10 * signalingReconnectDelayMs;
   made.updateConnection(true, false);
   expect(results).toEqual([]);
   made.updateConnection(true, true);
   expect(results).toEqual([false]);
 });
 
-test('reconnects to the server some time after losing the host and disconnects again once the host is back', () => {
+test('while signaling is off, a tab that loses the host reconnects to the server until the host is back', () => {
   const { made, clock, results } = createPolicy();
   made.updateConnection(true, true);
-  clock.nowMs += reconnectAfterMs - 1;
+  clock.nowMs += signalingReconnectDelayMs - 1;
   made.updateConnection(true, false);
   expect(results).toEqual([false]);
   clock.nowMs += 1;
@@ -44,9 +48,9 @@ test('reconnects to the server some time after losing the host and disconnects a
   expect(results).toEqual([false, true, false]);
 });
 
-test('keeps a tab with a relayed link connected while signaling is stopped', () => {
+test('while signaling is off, a tab stays connected to the server if the server relays one of its links', () => {
   const document = { host: 'host', signalingEnabled: false, ended: false };
   const isStopped = (state: 'direct' | 'relayed'): boolean =>
-    signalingConditions(document, new Map([['host', { state }]]), { isPresent: () => true }).isStopped;
+    computeSignalingConditions(document, new Map([['host', { state }]]), { isPresent: () => true }).isStopped;
   expect([isStopped('direct'), isStopped('relayed')]).toEqual([true, false]);
 });

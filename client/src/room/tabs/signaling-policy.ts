@@ -1,14 +1,14 @@
 import type { NodeId } from '@quorate/shared/core';
-import { isLinkPath } from '../../api/link-path.js';
+import { isWorkingLinkState } from '../../api/link-path.js';
 import type { LinkInfo } from '../../mesh/index.js';
 import type { RoomDocument } from '../document/document.js';
 import type { RoomLinks } from './room-links.js';
 
 /**
- * A tab that has lost the host for this many real ms reconnects to the signaling server. Only the host could
- * resume signaling, and it may be looking for this tab.
+ * While the host has turned signaling off, a tab that cannot reach the host for this many real ms reconnects
+ * to the signaling server anyway, so that the host can find it again.
  */
-export const reconnectAfterMs = 15_000;
+export const signalingReconnectDelayMs = 15_000;
 
 /**
  * Decides whether this tab stays connected to the signaling server. While the host has stopped signaling, the
@@ -33,7 +33,7 @@ export class SignalingPolicy {
   updateConnection(isStopped: boolean, isWithHost: boolean): void {
     const nowMs = this.#nowMs();
     if (isWithHost) this.#lastWithHostAtMs = nowMs;
-    const shouldDisconnect = isStopped && nowMs - this.#lastWithHostAtMs < reconnectAfterMs;
+    const shouldDisconnect = isStopped && nowMs - this.#lastWithHostAtMs < signalingReconnectDelayMs;
     if (shouldDisconnect !== this.#isConnected) return;
     this.#isConnected = !shouldDisconnect;
     this.#connect(this.#isConnected);
@@ -41,7 +41,7 @@ export class SignalingPolicy {
 }
 
 /** Computes the arguments of `updateConnection` from the room document and this tab's links. */
-export function signalingConditions(
+export function computeSignalingConditions(
   document: Pick<RoomDocument, 'host' | 'signalingEnabled' | 'ended'> | null,
   links: ReadonlyMap<NodeId, Pick<LinkInfo, 'state'>>,
   tabs: Pick<RoomLinks, 'isPresent'>,
@@ -56,6 +56,6 @@ export function signalingConditions(
     // Stay connected after the room ends, so that newcomers learn of that. A relayed link needs the
     // connection too.
     isStopped: !signalingEnabled && !ended && !states.includes('relayed'),
-    isWithHost: isSeen && states.some(isLinkPath),
+    isWithHost: isSeen && states.some(isWorkingLinkState),
   };
 }

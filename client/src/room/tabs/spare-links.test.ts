@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import { expect, test } from 'vitest';
-import { minLinks, SpareLinks } from './spare-links.js';
+import { minLinksPerTab, SpareLinkSelector } from './spare-links.js';
 
 const tabs = Array.from({ length: 9 }, (_, i): NodeId => `tab${i}`.padEnd(26, 'a'));
 
@@ -9,7 +9,7 @@ const tabs = Array.from({ length: 9 }, (_, i): NodeId => `tab${i}`.padEnd(26, 'a
  * other tab reports.
  */
 function spareLinks(counts: readonly number[] = []) {
-  const links = new SpareLinks();
+  const links = new SpareLinkSelector();
   const linked = new Set<NodeId>();
   const present = new Set(tabs);
   const countOf = (node: NodeId) => counts[tabs.indexOf(node)] ?? 5;
@@ -25,16 +25,16 @@ function spareLinks(counts: readonly number[] = []) {
   return { linked, present, after };
 }
 
-test('adds spare links for a tab that stays short of links, preferring peers with few links', () => {
+test('a tab that has too few links for a while opens extra ones, preferring peers that also have few', () => {
   const { linked, after } = spareLinks([5, 5, 5, 5, 5, 1, 5, 2, 5]);
   for (const node of tabs.slice(0, 2)) linked.add(node);
   expect(after(10)).toEqual([]);
   expect(after(1)).toEqual([tabs[5], tabs[7]]);
 });
 
-test('replaces a spare link that does not come up and forgets a tab that has gone', () => {
+test('an extra link is replaced if it does not come up, and dropped if its peer has gone', () => {
   const { linked, present, after } = spareLinks([5, 5, 5, 1]);
-  for (const node of tabs.slice(0, minLinks - 1)) linked.add(node);
+  for (const node of tabs.slice(0, minLinksPerTab - 1)) linked.add(node);
   expect(after(11)).toEqual([tabs[3]]);
   const next = after(10);
   expect(next).toHaveLength(1);
@@ -43,7 +43,7 @@ test('replaces a spare link that does not come up and forgets a tab that has gon
   expect(after(1)).toEqual([]);
 });
 
-test("releases spare links once the overlay's view is full, unless the other end needs them", () => {
+test('extra links are released once the tab has enough gossip neighbours, unless the peer still needs them', () => {
   const counts = [5, 5, 5, 5, 5, 4, 4, 5, 5];
   const { linked, after } = spareLinks(counts);
   for (const node of tabs.slice(0, 2)) linked.add(node);

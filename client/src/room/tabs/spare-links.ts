@@ -4,7 +4,7 @@ import type { NodeId } from '@quorate/shared/core';
  * The minimum number of links that a tab should have. With fewer it could lose them all at once and, without
  * the server, be unable to reconnect.
  */
-export const minLinks = 4;
+export const minLinksPerTab = 4;
 /** The size of a full active view in the overlay. */
 const fullViewSize = 5;
 /**
@@ -28,7 +28,7 @@ export type LinkSnapshot = {
  * Chooses extra links for a tab that has too few. HyParView rejects neighbour requests when a view is full,
  * which in a small room can leave a tab with a single neighbour.
  */
-export class SpareLinks {
+export class SpareLinkSelector {
   #held: ReadonlySet<NodeId> = new Set();
   #shortSinceMs: number | null = null;
 
@@ -36,14 +36,14 @@ export class SpareLinks {
   choose(seen: LinkSnapshot): ReadonlySet<NodeId> {
     const { present, linked, countOf, nowMs } = seen;
     const waitMs = Math.max(graceMs, graceMsPerTab * present.size);
-    const isEnough = linked.size >= Math.min(minLinks, present.size);
+    const isEnough = linked.size >= Math.min(minLinksPerTab, present.size);
     this.#held = new Set([...this.#held].filter((node) => present.has(node)));
     const others = [...linked].filter((node) => !this.#held.has(node));
     if (isEnough) this.#shortSinceMs = null;
     else this.#shortSinceMs ??= nowMs;
     // Keep a spare link if the other end would have too few links without it.
     if (others.length >= fullViewSize)
-      this.#held = new Set([...this.#held].filter((node) => countOf(node) <= minLinks));
+      this.#held = new Set([...this.#held].filter((node) => countOf(node) <= minLinksPerTab));
     else if (this.#shortSinceMs !== null && nowMs - this.#shortSinceMs >= waitMs) {
       this.#shortSinceMs = nowMs;
       this.#held = this.#refill(seen);
@@ -60,7 +60,7 @@ export class SpareLinks {
       .filter((node) => !linked.has(node) && !this.#held.has(node))
       .map((node) => ({ node, links: countOf(node) }))
       .sort((a, b) => a.links - b.links);
-    const chosen = candidates.slice(0, minLinks - linked.size).map(({ node }) => node);
+    const chosen = candidates.slice(0, minLinksPerTab - linked.size).map(({ node }) => node);
     return new Set([...stored, ...chosen]);
   }
 }

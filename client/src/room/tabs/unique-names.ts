@@ -2,7 +2,7 @@ import type { NodeId } from '@quorate/shared/core';
 import { signalingLimits } from '@quorate/shared/wire';
 
 /** Returns a key that is equal for names that differ only in case, width, spacing or invisible characters. */
-export function nameKey(name: string): string {
+export function normalizeNameForComparison(name: string): string {
   return name
     .replace(/[\p{Cf}\p{Default_Ignorable_Code_Point}]/gu, '')
     .normalize('NFKC')
@@ -11,18 +11,20 @@ export function nameKey(name: string): string {
 }
 
 /**
- * Assigns each tab a display name that is unique in the room. The first tab in `tabs` keeps a contested name, and later
- * ones become "Ada (2)", "Ada (3)" and so on. Every tab computes the same result from the same list.
+ * Assigns each tab a display name that is unique in the room. The first tab in `tabs` keeps a contested name,
+ * and later ones become "Ada (2)", "Ada (3)" and so on. Every tab computes the same result from the same
+ * list.
  */
-export function uniqueNames(
+export function assignUniqueNames(
   tabs: readonly { readonly id: NodeId; readonly name: string }[],
 ): ReadonlyMap<NodeId, string> {
   const taken = new Set<string>();
   const names = new Map<NodeId, string>();
   for (const { id, name } of tabs) {
     let unique = name;
-    for (let count = 2; taken.has(nameKey(unique)); count++) unique = withSuffix(name, ` (${count})`);
-    taken.add(nameKey(unique));
+    for (let count = 2; taken.has(normalizeNameForComparison(unique)); count++)
+      unique = withSuffix(name, ` (${count})`);
+    taken.add(normalizeNameForComparison(unique));
     names.set(id, unique);
   }
   return names;

@@ -1,13 +1,13 @@
 import { sha512 } from '@noble/hashes/sha2.js';
-import { nodeIdOf } from '../../node/index.js';
-import { applyChange, type DocumentChange } from '../document/changes.js';
-import { createDocument } from '../document/document.js';
+import { deriveNodeId } from '../../node/index.js';
+import { applyDocumentChange, type DocumentChange } from '../document/changes.js';
+import { createRoomDocument } from '../document/document.js';
 import {
-  type RoomVersion,
+  type RoomDocumentVersion,
+  type SignatureVerifier,
   type Signer,
   signFirstVersion,
-  signNext,
-  type Verify,
+  signNextVersion,
 } from '../document/signed.js';
 
 /*
@@ -24,7 +24,7 @@ export function createSigner(): Signer {
   signerCount += 1;
   const publicKey = sha512(Uint8Array.of(signerCount)).slice(0, 32);
   return {
-    node: nodeIdOf(publicKey),
+    node: deriveNodeId(publicKey),
     publicKey,
     sign: (bytes, done) => done(fakeSignature(publicKey, bytes)),
   };
@@ -34,29 +34,33 @@ export function fakeSignature(publicKey: Uint8Array, bytes: Uint8Array): Uint8Ar
   return sha512(new Uint8Array([...publicKey, ...bytes])).slice();
 }
 
-export const verify: Verify = (publicKey, bytes, signature, done) => {
+export const verify: SignatureVerifier = (publicKey, bytes, signature, done) => {
   const expected = fakeSignature(publicKey, bytes);
   done(signature.length === expected.length && expected.every((byte, i) => byte === signature[i]));
 };
 
-export function openTestRoom(host: Signer): RoomVersion {
-  return signSync((done) => signFirstVersion(host, createDocument(testRoomCode, host.node, 1_000), done));
+export function openTestRoom(host: Signer): RoomDocumentVersion {
+  return runSigningSynchronously((done) =>
+    signFirstVersion(host, createRoomDocument(testRoomCode, host.node, 1_000), done),
+  );
 }
 
 /** Applies `change` to `base` and signs the result as `signer`, without checking permissions. */
 export function signChange(
-  base: RoomVersion,
+  base: RoomDocumentVersion,
   signer: Signer,
   change: DocumentChange,
   atMs = 2_000,
-): RoomVersion {
-  const { document, coHosts } = applyChange(base, change, signer.node, atMs);
-  return signSync((done) => signNext(signer, base, document, coHosts, done));
+): RoomDocumentVersion {
+  const { document, coHosts } = applyDocumentChange(base, change, signer.node, atMs);
+  return runSigningSynchronously((done) => signNextVersion(signer, base, document, coHosts, done));
 }
 
 /** Runs a signing operation that completes synchronously and returns the signed version. */
-export function signSync(sign: (done: (version: RoomVersion | null) => void) => void): RoomVersion {
-  let signed: RoomVersion | null = null;
+export function runSigningSynchronously(
+  sign: (done: (version: RoomDocumentVersion | null) => void) => void,
+): RoomDocumentVersion {
+  let signed: RoomDocumentVersion | null = null;
   sign((version) => {
     signed = version;
   });

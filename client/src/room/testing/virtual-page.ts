@@ -1,11 +1,11 @@
 import { VirtualClock } from '../../mesh/virtual-network.js';
-import type { PagePort } from '../room-options.js';
+import type { PageEnvironment } from '../room-options.js';
 import { verify } from './fixtures.js';
 
 /** Creates a visible page in virtual time, for tests. */
 export function createVirtualPage(
   scheduler = new VirtualClock(),
-): PagePort & { readonly scheduler: VirtualClock } {
+): PageEnvironment & { readonly scheduler: VirtualClock } {
   return {
     scheduler,
     wallMs: () => scheduler.dateMs(),

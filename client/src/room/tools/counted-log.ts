@@ -1,5 +1,5 @@
 /** A log entry with the number of times that it has occurred. */
-export type Counted<Entry> = Entry & { readonly count: number };
+export type CountedLogEntry<Entry> = Entry & { readonly count: number };
 
 /**
  * A bounded log of recent events, oldest first. A repeated event is counted in one entry, which moves to the
@@ -8,14 +8,14 @@ export type Counted<Entry> = Entry & { readonly count: number };
 export class CountedLog<Entry extends object> {
   readonly #maxEntries: number;
   readonly #isSame: (a: Entry, b: Entry) => boolean;
-  #entries: readonly Counted<Entry>[] = [];
+  #entries: readonly CountedLogEntry<Entry>[] = [];
 
   constructor(maxEntries: number, isSame: (a: Entry, b: Entry) => boolean) {
     this.#maxEntries = maxEntries;
     this.#isSame = isSame;
   }
 
-  get entries(): readonly Counted<Entry>[] {
+  get entries(): readonly CountedLogEntry<Entry>[] {
     return this.#entries;
   }
 

@@ -3,7 +3,7 @@ import { QuorateError } from '../../api/error.js';
 /**
  * A completion callback. It is called once, possibly synchronously, with null on success or with the error.
  */
-export type Done = (error: QuorateError | null) => void;
+export type DoneCallback = (error: QuorateError | null) => void;
 
 /**
  * Returns the result of `make`, or the `QuorateError` that it throws. Any other error is a bug and is
@@ -19,7 +19,7 @@ export function catchQuorateError<Result>(make: () => Result): Result | QuorateE
 }
 
 /** Returns a completion callback for background work. It logs a failure with this description. */
-export function logFailure(description: string): Done {
+export function createFailureLogger(description: string): DoneCallback {
   return (error) => {
     if (error !== null) console.error(`${description}:`, error);
   };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { FairTaskQueue } from './fair-task-queue.js';
 
-test('limits each sender separately and serves senders round-robin', () => {
+test("the queue limits each sender's tasks separately and serves senders round-robin", () => {
   const queue = new FairTaskQueue(3);
   const started: string[] = [];
   const running: (() => void)[] = [];

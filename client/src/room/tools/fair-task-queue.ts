@@ -1,12 +1,15 @@
 type Task = (ended: () => void) => void;
 
 /**
- * Runs tasks one at a time, each until it calls `ended`. Each sender has its own bounded FIFO queue and senders are served
- * round-robin, so one sender cannot crowd out another.
+ * Runs tasks one at a time, each until it calls `ended`. Each sender has its own bounded FIFO queue and
+ * senders are served round-robin, so one sender cannot crowd out another.
  */
 export class FairTaskQueue {
   readonly #maxTasksPerSender: number;
-  /** Non-empty queues in the order in which they are served. The running task stays in its queue until it ends. */
+  /**
+   * Non-empty queues in the order in which they are served. The running task stays in its queue until it
+   * ends.
+   */
   readonly #queues = new Map<string, Task[]>();
   #isRunning = false;
 
@@ -14,7 +17,7 @@ export class FairTaskQueue {
     this.#maxTasksPerSender = maxTasksPerSender;
   }
 
-  /** Returns false, without running the task, if the sender's queue is full. */
+  /** Queues a task for a sender. Returns false, without running the task, if that sender's queue is full. */
   add(task: Task, sender = ''): boolean {
     const queue = this.#queues.get(sender) ?? [];
     if (queue.length >= this.#maxTasksPerSender) return false;

@@ -1,5 +1,5 @@
 /**
- * The per-peer rate limit for sending and logging refusals, so that a flood of garbage does not cause a flood
- * of replies.
+ * The per-peer rate limit for sending and logging notices that a message was rejected, so that a flood of
+ * invalid messages does not cause a flood of replies.
  */
-export const refusalLimits = { maxMessages: 5, messagesPerSecond: 0.5 } as const;
+export const rejectionNoticeRateLimits = { maxMessages: 5, messagesPerSecond: 0.5 } as const;

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { type RunMembership, TraceAdmissionFilter } from './admission-filter.js';
 import { ObservedRuns } from './observed-runs.js';
 import { SafetyMonitor } from './safety-monitor.js';
-import { Telemetry } from './telemetry.js';
+import { TraceEventBuffer } from './telemetry.js';
 
 const voters = ['a', 'b', 'c'];
 const raft: RunMembership = {
@@ -38,7 +38,7 @@ describe('admitting trace events', () => {
     expect(admitted({ ...raft, protocol: 'zab', observers: true }, ...emitted)).toEqual(emitted);
   });
 
-  test('admits server events from every node in a gossip run, except from other groups', () => {
+  test('admits server events from every node in a run of the gossip protocol, but not from nodes in other groups', () => {
     const emitted = [event('a'), event('d')];
     expect(admitted({ ...raft, protocol: 'gossip' }, ...emitted)).toEqual(emitted);
     expect(admitted({ ...raft, protocol: 'gossip', group: 1 }, ...emitted)).toEqual([event('a')]);
@@ -80,7 +80,7 @@ describe('admitting trace events', () => {
     ]);
   });
 
-  test('admits a lost event for a server that the node does not have, unless it is a report', () => {
+  test("admits a non-server's `lost` event for a message addressed to its server, unless the event has a `report` number", () => {
     const lost: TraceEvent = {
       ...event('d'),
       type: 'lost',
@@ -93,7 +93,7 @@ describe('admitting trace events', () => {
     expect(admitted(raft, { ...lost, report: 1 })).toEqual([]);
   });
 
-  test('admits only runtime event types, such as gap, when no instance is named', () => {
+  test('admits an event that names no protocol instance only if the runtime emits that type, such as `gap`', () => {
     const gap: TraceEvent = { ...event('d', 1, ''), type: 'gap', missing: 1, reports: 0 };
     const vote: TraceEvent = {
       ...event('d', 2, ''),
@@ -106,7 +106,7 @@ describe('admitting trace events', () => {
   });
 });
 
-describe('a non-voter that claims to be leader and fabricates reports', () => {
+describe('a non-voter that sends fabricated trace events in which it is the leader', () => {
   const observation = {
     role: 'leader',
     epoch: Number.MAX_SAFE_INTEGER,
@@ -120,8 +120,8 @@ describe('a non-voter that claims to be leader and fabricates reports', () => {
     detail: {},
   };
 
-  function receiveForgedEvents(): Telemetry {
-    const telemetry = new Telemetry(100);
+  function receiveForgedEvents(): TraceEventBuffer {
+    const telemetry = new TraceEventBuffer(100);
     telemetry.followRuns([raft]);
     for (const node of ['x', 'y']) {
       telemetry.receive(node, [

@@ -1,7 +1,7 @@
-import { instancesAt, type NodeId, type RunId } from '@quorate/shared/core';
+import { getInstanceNamesForNode, type NodeId, type RunId } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
 import type { TraceEvent } from '@quorate/shared/trace';
-import { hasServer, isRunMember, type RunEntry } from '../document/document.js';
+import { isRunMember, nodeRunsServer, type RunEntry } from '../document/document.js';
 
 /** Maximum number of buffered events: a few seconds of a run that has just started. */
 const maxBufferedEvents = 4_096;
@@ -13,10 +13,9 @@ const runtimeEventTypes: ReadonlySet<TraceEvent['type']> = new Set(['gap', 'pace
 export type RunMembership = Pick<RunEntry, 'id' | 'protocol' | 'group' | 'voters' | 'servers' | 'observers'>;
 
 /**
- * Admits trace events only for protocol instances that the room document gives their node, so that a node
- * without a server cannot pose as one. Other events are buffered until the document changes, because they may
- * simply have arrived first. Later events from the same node and run are buffered too, to preserve their
- * order.
+ * Filters trace events so that a node cannot pose as a server: an event passes only if the room document says
+ * that its node runs that protocol instance. Other events are buffered, because the document that allows them
+ * may still be on its way. Later events from the same node and run are buffered too, to preserve their order.
  */
 export class TraceAdmissionFilter {
   #runs: ReadonlyMap<RunId, RunMembership> = new Map();
@@ -66,7 +65,10 @@ export class TraceAdmissionFilter {
     // does not have.
     if (instance === '') return runtimeEventTypes.has(type);
     if (type === 'lost' && report === undefined) return true;
-    return isRunMember(run, node) && instancesAt(protocol, hasServer(run, node)).includes(instance);
+    return (
+      isRunMember(run, node) &&
+      getInstanceNamesForNode(protocol, nodeRunsServer(run, node)).includes(instance)
+    );
   }
 }
 

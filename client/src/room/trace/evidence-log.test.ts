@@ -5,12 +5,12 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { pbft } from '@quorate/shared/consensus/pbft';
 import { raft } from '@quorate/shared/consensus/raft';
-import type { AnyManifest } from '@quorate/shared/core';
+import type { AnyProtocolManifest } from '@quorate/shared/core';
 import { encodeStatement } from '@quorate/shared/evidence';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
-import { verifyWithCallback } from '../../live/signatures.js';
-import { generateKeys, nodeIdOf, type StoredKeys, signWith } from '../../node/keys/index.js';
+import { verifySignatureWithCallback } from '../../live/signatures.js';
+import { deriveNodeId, generateKeys, type StoredKeys, signWithKeys } from '../../node/keys/index.js';
 import { EvidenceLog } from './evidence-log.js';
 
 const room = 'maple-otter-42';
@@ -21,7 +21,7 @@ let voters: string[];
 
 beforeAll(async () => {
   keys = await generateKeys();
-  byzantineNode = nodeIdOf(keys.publicKey);
+  byzantineNode = deriveNodeId(keys.publicKey);
   voters = [byzantineNode, 'b', 'c', 'd'];
   vi.spyOn(console, 'warn').mockImplementation(() => undefined);
 });
@@ -37,7 +37,7 @@ function statement(digest: string, sequence = 1, by = keys) {
 async function signedBy(type: string, body: object, by = keys) {
   const part = { signer: byzantineNode, instance: 'server', statement: type, body, signature: null };
   const bytes = encodeStatement(room, run, part);
-  return { bytes: hex(bytes), signature: hex(await signWith(by, bytes)), from: 'c' };
+  return { bytes: hex(bytes), signature: hex(await signWithKeys(by, bytes)), from: 'c' };
 }
 type Part = Awaited<ReturnType<typeof statement>>;
 
@@ -65,16 +65,16 @@ function event(first: Part, second: Part, node = 'b', sequence = 1): TraceEvent 
   };
 }
 
-function makeLog(isKnown = () => true, protocol: AnyManifest = pbft) {
+function makeLog(isKnown = () => true, protocol: AnyProtocolManifest = pbft) {
   return new EvidenceLog({
     room,
-    verify: verifyWithCallback,
+    verify: verifySignatureWithCallback,
     runOf: () => (isKnown() ? { protocol, voters } : null),
   });
 }
 
 /** A protocol in which some messages are signed and others are not. */
-const halfSigned: AnyManifest = { ...pbft, invariants: { ...pbft.invariants, claims: () => [] } };
+const halfSigned: AnyProtocolManifest = { ...pbft, invariants: { ...pbft.invariants, claims: () => [] } };
 
 /** Returns reports from two receivers that `from` sent them conflicting messages in each of `slots` slots. */
 function madeUp(from: string, slots: number): TraceEvent[] {
@@ -107,14 +107,14 @@ describe('signed evidence', () => {
     ]);
   });
 
-  it('rejects fabricated evidence and still accepts genuine evidence afterwards', async () => {
+  it('rejects fabricated evidence of equivocation and still accepts genuine evidence afterwards', async () => {
     vi.mocked(console.warn).mockClear();
     const log = makeLog();
     const [first, second] = [await statement('0'), await statement('1')];
     const other = await generateKeys();
     const made = event(first, {
       ...second,
-      signature: hex(await signWith(other, Buffer.from(second.bytes, 'hex'))),
+      signature: hex(await signWithKeys(other, Buffer.from(second.bytes, 'hex'))),
     });
     const otherKey = {
       ...event(await statement('0', 1, other), await statement('1', 1, other)),
@@ -133,7 +133,7 @@ describe('signed evidence', () => {
     expect(log.entries).toMatchObject([{ foundBy: 'd' }]);
   });
 
-  it("verifies genuine evidence after fabricated evidence in the same reporter's name", async () => {
+  it("accepts genuine evidence even after fabricated evidence was sent in the same reporting node's name", async () => {
     const log = makeLog();
     const [first, second] = [await statement('0'), await statement('1')];
     log.addEvents(Array.from({ length: 20 }, () => event(first, first)));
@@ -141,7 +141,7 @@ describe('signed evidence', () => {
     await vi.waitFor(() => expect(log.entries).toHaveLength(1));
   });
 
-  it('verifies genuine evidence while the Byzantine node floods the log', async () => {
+  it('verifies genuine evidence while the Byzantine node floods the evidence log with fakes', async () => {
     const log = makeLog();
     const [first, second] = [await statement('0'), await statement('1')];
     const madeUp = Array.from({ length: 200 }, () => event(first, first, byzantineNode));
@@ -149,7 +149,7 @@ describe('signed evidence', () => {
     await vi.waitFor(() => expect(log.entries).toHaveLength(1));
   });
 
-  it('does not let unsigned claims evict signed evidence', async () => {
+  it('does not evict signed evidence to make room for unsigned accusations', async () => {
     const log = makeLog(undefined, halfSigned);
     log.addEvents([event(await statement('0'), await statement('1'))]);
     await vi.waitFor(() => expect(log.entries).toHaveLength(1));
@@ -158,7 +158,7 @@ describe('signed evidence', () => {
     expect(log.entries[0]?.kind).toBe('signed');
   });
 
-  it('accepts signed evidence after many unsigned claims about the same node', async () => {
+  it('accepts signed evidence against a node after many unsigned accusations against it', async () => {
     const log = makeLog(undefined, halfSigned);
     log.addEvents(madeUp(byzantineNode, 8));
     expect(log.entries).toHaveLength(8);
@@ -166,7 +166,7 @@ describe('signed evidence', () => {
     await vi.waitFor(() => expect(log.entries.at(-1)?.kind).toBe('signed'));
   });
 
-  it('holds evidence until its run is known', async () => {
+  it('defers verifying evidence until the room document lists its run', async () => {
     let isKnown = false;
     const log = makeLog(() => isKnown);
     log.addEvents([event(await statement('0'), await statement('1'))]);
@@ -176,7 +176,7 @@ describe('signed evidence', () => {
     await vi.waitFor(() => expect(log.entries).toHaveLength(1));
   });
 
-  it('keeps at most eight entries per sender', async () => {
+  it('keeps at most eight pieces of evidence against each node', async () => {
     const log = makeLog();
     const many = Array.from({ length: 12 }, async (_, i) =>
       event(await statement('0', i + 1), await statement('1', i + 1), 'b', i + 1),
@@ -186,20 +186,20 @@ describe('signed evidence', () => {
   });
 });
 
-describe('unsigned claims', () => {
-  it('ignores unsigned claims in a protocol that signs all its statements', () => {
+describe("nodes' reports of unsigned messages that they received", () => {
+  it('are ignored in a protocol that signs all its messages', () => {
     const log = makeLog();
     log.addEvents(madeUp('a', 1));
     expect(log.entries).toEqual([]);
   });
 
-  it('ignores unsigned claims that do not come from a server', () => {
+  it('are ignored unless the reporting node is a server', () => {
     const log = makeLog(undefined, raft);
     log.addEvents(madeUp('a', 1).map((reported) => ({ ...reported, instance: 'client' })));
     expect(log.entries).toEqual([]);
   });
 
-  it("lists conflicting claims as unsigned evidence with each claim's reporter", () => {
+  it('are listed as unsigned evidence, naming each reporting node, when two of them conflict', () => {
     const log = makeLog(undefined, raft);
     const reported = (node: string, what: string): TraceEvent => {
       const { statements, signer, publicKey, slot, ...envelope } = event(
@@ -254,7 +254,7 @@ describe('docs/evidence.md', () => {
     expect(await check([{ ...entry, statements: compatible }])).toContain('NOT PROVEN');
   });
 
-  it('does not treat new-view messages that differ only in their signatures as conflicting', async () => {
+  it('two PBFT new-view messages that differ only in their signatures are not evidence of equivocation', async () => {
     const newView = async (digest: string, signature: number) => {
       const proposal = { view: 1, sequence: 300, digest: digest.repeat(64) };
       const prePrepare = {

@@ -1,67 +1,79 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { type AnyManifest, evictOldest, type NodeId, type RunId, serverInstance } from '@quorate/shared/core';
+import {
+  type AnyProtocolManifest,
+  evictOldest,
+  type NodeId,
+  type RunId,
+  serverInstanceName,
+} from '@quorate/shared/core';
 import {
   type DecodedStatement,
   parseEvidence,
-  UnsignedClaims,
+  UnsignedEquivocationDetector,
   type UnverifiedEvidence,
 } from '@quorate/shared/evidence';
 import type { Json } from '@quorate/shared/store';
 import type { TraceEvent } from '@quorate/shared/trace';
-import type { Evidence, SignedStatement } from '../../api/evidence.js';
-import { nodeIdOf } from '../../node/index.js';
-import { maxProofs } from '../control-plane/messages.js';
-import type { Verify } from '../document/signed.js';
+import type { EquivocationEvidence, SignedStatement } from '../../api/evidence.js';
+import { deriveNodeId } from '../../node/index.js';
+import { maxEvidencePerMessage } from '../control-plane/messages.js';
+import type { SignatureVerifier } from '../document/signed.js';
 
 type EvidenceEvent = Extract<TraceEvent, { type: 'evidence' }>;
 /**
  * A piece of unverified evidence. `by` is the tab that sent it here, which may not be the node that found it.
  */
-type Claim = { readonly event: EvidenceEvent; readonly by: NodeId };
+type PendingEvidence = { readonly event: EvidenceEvent; readonly by: NodeId };
 
-/** Maximum number of signed entries per node and run. More would prove nothing further. */
+/**
+ * Maximum number of pieces of signed evidence kept against one node in one run. More would prove nothing
+ * further.
+ */
 const maxEntriesPerSender = 8;
 const maxEntries = 128;
 /** Maximum number of runs whose proven Byzantine nodes are remembered. The newest are kept. */
 const maxRuns = 64;
-/** Maximum number of claims per sender that are waiting for verification or for their run to become known. */
+/**
+ * Maximum number of pieces of evidence from one tab that may wait for verification, or for the room document
+ * to list their run.
+ */
 const maxPendingClaims = 32;
 
-export type EvidenceLogContext = {
+export type EvidenceLogDependencies = {
   /** The room's code, which is part of every signed statement. */
   readonly room: string;
-  readonly verify: Verify;
+  readonly verify: SignatureVerifier;
   /** Returns a run's protocol and voters, or null if the room document does not list the run yet. */
   readonly runOf: (
     run: RunId,
-  ) => { readonly protocol: AnyManifest; readonly voters: readonly NodeId[] } | null;
+  ) => { readonly protocol: AnyProtocolManifest; readonly voters: readonly NodeId[] } | null;
 };
 
 /**
- * Collects evidence of equivocation from nodes' reports. This tab verifies the key, signatures and contents
- * of signed statements itself, so fabricated evidence is rejected. Unsigned evidence is only its reporters'
- * claim.
+ * Collects the evidence of equivocation that nodes report. This tab verifies signed evidence itself, so
+ * fabricated evidence is rejected. Evidence about unsigned messages cannot be verified, and is only as
+ * trustworthy as the nodes that reported it.
  */
 export class EvidenceLog {
-  readonly #context: EvidenceLogContext;
-  readonly #contradictions = new UnsignedClaims();
-  #waiting: readonly Claim[] = [];
-  #entries: readonly Evidence[] = [];
+  readonly #context: EvidenceLogDependencies;
+  readonly #contradictions = new UnsignedEquivocationDetector();
+  #waiting: readonly PendingEvidence[] = [];
+  #entries: readonly EquivocationEvidence[] = [];
   #proofs: readonly EvidenceEvent[] = [];
   /** The proven Byzantine nodes of each run. They are remembered even after their entries are evicted. */
   readonly #proved = new Map<RunId, ReadonlySet<NodeId>>();
   #isVerifying = false;
 
-  constructor(context: EvidenceLogContext) {
+  constructor(context: EvidenceLogDependencies) {
     this.#context = context;
   }
 
   /** The evidence in order of arrival. The array is replaced whenever it changes. */
-  get entries(): readonly Evidence[] {
+  get entries(): readonly EquivocationEvidence[] {
     return this.#entries;
   }
 
-  /** The newest signed evidence, as the events to send to a tab that has not seen them. */
+  /** The newest signed evidence of equivocation, as trace events that can be sent to a newly linked tab. */
   get proofs(): readonly TraceEvent[] {
     return this.#proofs;
   }
@@ -99,11 +111,14 @@ export class EvidenceLog {
    * checked for equivocation.
    */
   #isUnsignedClaim({ type, run, instance }: TraceEvent): boolean {
-    if (type !== 'claims' || instance !== serverInstance) return false;
+    if (type !== 'claims' || instance !== serverInstanceName) return false;
     return this.#context.runOf(run)?.protocol.invariants.claims !== undefined;
   }
 
-  /** Verifies claims one at a time, because signature checks may run on the page's thread. */
+  /**
+   * Verifies the next piece of queued evidence. Only one is verified at a time, because signature checks may
+   * run on the page's thread.
+   */
   #verifyNext(): void {
     const next = this.#next();
     this.#isVerifying = next !== undefined;
@@ -115,7 +130,7 @@ export class EvidenceLog {
     });
   }
 
-  /** Removes and returns the first claim whose run is known. */
+  /** Removes and returns the first piece of queued evidence whose run is listed in the room document. */
   #next(): readonly [EvidenceEvent, UnverifiedEvidence | null] | undefined {
     this.#waiting = this.#waiting.filter(({ event }) => !this.#isKnown(event));
     for (const claim of this.#waiting) {
@@ -129,8 +144,8 @@ export class EvidenceLog {
   }
 
   /**
-   * Returns true if the evidence would add nothing new. Only signed entries count, or unsigned ones could
-   * block a real proof.
+   * Returns true if this evidence of equivocation would add nothing to the signed evidence already stored.
+   * Unsigned evidence is not considered, so that it cannot block a real proof.
    */
   #isKnown({ run, signer, slot }: EvidenceEvent): boolean {
     const same = this.#entries.filter(
@@ -147,7 +162,7 @@ export class EvidenceLog {
     }
     const [first, second] = claimed.statements;
     this.#prove(event.run, claimed.signer);
-    this.#proofs = [...this.#proofs, event].slice(-maxProofs);
+    this.#proofs = [...this.#proofs, event].slice(-maxEvidencePerMessage);
     this.#add({
       kind: 'signed',
       run: event.run,
@@ -165,7 +180,7 @@ export class EvidenceLog {
     evictOldest(this.#proved, maxRuns);
   }
 
-  #add(entry: Evidence): void {
+  #add(entry: EquivocationEvidence): void {
     const entries = [...this.#entries, entry];
     // Evict unsigned entries first. Any node can fabricate them, so they must not displace proofs.
     const unsigned = entries.findIndex(({ kind }) => kind === 'unsigned');
@@ -175,12 +190,12 @@ export class EvidenceLog {
 }
 
 /**
- * Keeps the newest claims of each sender separately, so that a Byzantine node cannot displace evidence
- * against it by flooding.
+ * Trims the queue of unverified evidence to the newest items from each sending tab, so that a Byzantine node
+ * cannot displace evidence against itself by flooding.
  */
-function newestOfEach(claims: readonly Claim[]): readonly Claim[] {
+function newestOfEach(claims: readonly PendingEvidence[]): readonly PendingEvidence[] {
   const counts = new Map<NodeId, number>();
-  const isKept = ({ by }: Claim): boolean => {
+  const isKept = ({ by }: PendingEvidence): boolean => {
     const count = (counts.get(by) ?? 0) + 1;
     counts.set(by, count);
     return count <= maxPendingClaims;
@@ -191,15 +206,15 @@ function newestOfEach(claims: readonly Claim[]): readonly Claim[] {
 const noNodes: ReadonlySet<NodeId> = new Set();
 
 /**
- * Calls `done` with the claim if the signer's id matches the key and the key signed both statements, and with
- * null otherwise.
+ * Verifies evidence of equivocation. Calls `done` with it if the public key matches the accused node's id and
+ * signed both conflicting messages, and with null otherwise.
  */
 function verifyClaim(
   claimed: UnverifiedEvidence | null,
-  verify: Verify,
+  verify: SignatureVerifier,
   done: (proved: UnverifiedEvidence | null) => void,
 ): void {
-  if (claimed === null || nodeIdOf(claimed.publicKey) !== claimed.signer) return done(null);
+  if (claimed === null || deriveNodeId(claimed.publicKey) !== claimed.signer) return done(null);
   const [first, second] = claimed.statements;
   verify(claimed.publicKey, first.bytes, first.signature, (isFirst) => {
     if (!isFirst) return done(null);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { FaultCounts } from './fault-counts.js';
 
-test("sums each fault's count over the latest report from every node", () => {
+test("the number of messages that a fault has affected is the sum of every node's latest count", () => {
   const counts = new FaultCounts();
   counts.setCounts('n1', { f: 3 });
   counts.setCounts('n2', { f: 4, g: 1 });

@@ -1,17 +1,20 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { TraceScope } from '../../api/types.js';
-import { activeRuns, type RoomDocument, type RunEntry } from '../document/document.js';
+import { listActiveRuns, type RoomDocument, type RunEntry } from '../document/document.js';
 
-/** In rooms larger than this, clients' traces are not followed, because each would be sent to every tab. */
+/**
+ * In rooms with more tabs than this, pages do not subscribe to the traces of client-only nodes, because each
+ * trace would be sent to every tab.
+ */
 const maxRoomSizeForClientTraces = 12;
 
 /** Which traces a page needs: those that it shows, or `all` when a script has asked for every run. */
-export type FollowScope = TraceScope | 'all';
+export type TraceSubscriptionScope = TraceScope | 'all';
 
-export type FollowInputs = {
+export type TraceSubscriptionInputs = {
   readonly document: RoomDocument | null;
   readonly self: NodeId;
-  readonly shown: FollowScope;
+  readonly shown: TraceSubscriptionScope;
   readonly inView: RunEntry | null;
   /** Returns whether this tab is the one that serves a node's trace after that node's tab has gone. */
   readonly isBackedUpHere: (node: NodeId) => boolean;
@@ -20,14 +23,14 @@ export type FollowInputs = {
 };
 
 /**
- * Returns the nodes whose traces a page follows: the ones that it shows, plus the voters whose traces it
- * backs up. The backups are followed even while the page is hidden.
+ * Returns the nodes whose traces a page subscribes to: those that it displays, plus the voters whose traces
+ * it keeps in case their tabs close. It subscribes to those voters even while it is hidden.
  */
-export function followedNodes(inputs: FollowInputs): ReadonlySet<NodeId> {
+export function selectNodesToSubscribeTo(inputs: TraceSubscriptionInputs): ReadonlySet<NodeId> {
   const { document, self, shown, inView, isBackedUpHere, tabs } = inputs;
   // A run that has just ended is still shown.
   const last = document?.runs.slice(-1) ?? [];
-  const active = activeRuns(document);
+  const active = listActiveRuns(document);
   const all = active.length > 0 ? active : last;
   const shownRuns = { nothing: [], own: [], run: inView === null ? last : [inView], all }[shown];
   const serversOf = (runs: readonly RunEntry[]) => runs.flatMap((run) => [...run.voters, ...run.servers]);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { nextHopTo } from './next-hop.js';
+import { findNextHop } from './next-hop.js';
 
 const links: { readonly [node: string]: readonly string[] } = {
   a: ['self', 'c'],
@@ -9,9 +9,9 @@ const links: { readonly [node: string]: readonly string[] } = {
   e: ['d'],
   alone: [],
 };
-const way = (node: string) => nextHopTo(node, new Set(['a', 'b']), (other) => links[other] ?? []);
+const way = (node: string) => findNextHop(node, new Set(['a', 'b']), (other) => links[other] ?? []);
 
-test('returns a neighbour itself, and the closest neighbour for any other tab', () => {
+test('the next hop is the destination itself if it is a neighbour, and otherwise the neighbour closest to it', () => {
   expect(['a', 'c', 'd', 'e'].map(way)).toEqual(['a', 'a', 'b', 'b']);
   expect(way('alone')).toBeNull();
 });

@@ -4,7 +4,7 @@ import type { NodeId } from '@quorate/shared/core';
  * Returns this tab's neighbour that is closest to `node`, according to the links that tabs report. Returns
  * null if there is no route.
  */
-export function nextHopTo(
+export function findNextHop(
   node: NodeId,
   linked: ReadonlySet<NodeId>,
   linksOf: (node: NodeId) => readonly NodeId[],

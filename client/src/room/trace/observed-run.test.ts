@@ -1,9 +1,9 @@
 import type { Observation } from '@quorate/shared/core';
-import type { TraceBody, TraceEvent } from '@quorate/shared/trace';
+import type { TraceEvent, TraceEventBody } from '@quorate/shared/trace';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { emptyObservedStatus, ObservedRun } from './observed-run.js';
 
-function event(node: string, body: TraceBody, run = 'r'): TraceEvent {
+function event(node: string, body: TraceEventBody, run = 'r'): TraceEvent {
   return {
     ...body,
     node,
@@ -35,7 +35,7 @@ const isUp = (node: string): boolean => !gone.has(node);
 beforeEach(() => gone.clear());
 
 describe('ObservedRun', () => {
-  test("reports its own server's state with the latest applied digest", () => {
+  test("reports the state of this tab's server, including the store's hash after the last applied entry", () => {
     const seen = new ObservedRun('r', 'me', isUp);
     seen.addEvent(event('me', { ...state('follower', 2, 'other', 3), applied: [3, 'abc'] }));
     seen.addEvent(event('me', state('leader', 9, 'me', 9), 'another run'));

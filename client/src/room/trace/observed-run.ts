@@ -1,10 +1,16 @@
-import { findLeader, isLeader, type NodeId, type Observation, serverInstance } from '@quorate/shared/core';
+import {
+  findLeader,
+  isLeader,
+  type NodeId,
+  type Observation,
+  serverInstanceName,
+} from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
-import type { NodeSummary, Status } from '../../api/types.js';
+import type { ClusterStatus, NodeSummary } from '../../api/types.js';
 
 /** The fields of `status()` that describe one node, or a cluster as seen by a non-voter. */
 export type ObservedStatus = Pick<
-  Status,
+  ClusterStatus,
   'role' | 'epoch' | 'leader' | 'lastIndex' | 'commitIndex' | 'appliedIndex' | 'digest'
 >;
 
@@ -22,10 +28,10 @@ export const emptyObservedStatus: ObservedStatus = {
  * A cluster's members. `incoming` is the new voter set during a membership change, and `learners` cannot vote
  * yet.
  */
-export type ObservedMembership = Pick<Status, 'voters' | 'incoming' | 'learners'>;
+export type ObservedMembership = Pick<ClusterStatus, 'voters' | 'incoming' | 'learners'>;
 
 /** The extent of a node's log, as that node last reported it. */
-export type SurvivingLog = {
+export type ReportedLogExtent = {
   readonly node: string;
   readonly lastIndex: number;
   readonly committedIndex: number;
@@ -61,7 +67,7 @@ export class ObservedRun {
   }
 
   addEvent(event: TraceEvent): void {
-    if (event.run !== this.#run || event.instance !== serverInstance || event.type !== 'state') return;
+    if (event.run !== this.#run || event.instance !== serverInstanceName || event.type !== 'state') return;
     const { node, observation, applied = null, decided = [], tally = [] } = event;
     const reported = { observation, applied, decided, tally };
     if (node === this.#self && event.incarnation >= this.#incarnation) {
@@ -154,8 +160,8 @@ export class ObservedRun {
    * Returns the node with the most up-to-date log (Raft §5.4.1), or null if none of these nodes has reported
    * its log.
    */
-  mostAdvanced(nodes: readonly string[]): SurvivingLog | null {
-    let best: { readonly epoch: number; readonly survivor: SurvivingLog } | null = null;
+  mostAdvanced(nodes: readonly string[]): ReportedLogExtent | null {
+    let best: { readonly epoch: number; readonly survivor: ReportedLogExtent } | null = null;
     for (const node of nodes) {
       const reported = this.#newest.get(node)?.observation;
       if (reported === undefined) continue;

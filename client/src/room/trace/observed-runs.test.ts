@@ -30,7 +30,7 @@ function leads(run: string, node: string, epoch: number): TraceEvent {
   };
 }
 
-test("keeps each run's state separate and forgets a run that has stopped", () => {
+test('the observed state of each run is kept separate, and is discarded when the run stops', () => {
   const observed = new ObservedRuns('b', () => true);
   observed.addEvents([leads('one', 'a', 9), leads('two', 'b', 2), leads('three', 'c', 5)], ['one', 'two']);
   expect(observed.of('one')?.clusterStatus(null)).toMatchObject({ leader: 'a', epoch: 9 });

@@ -25,7 +25,7 @@ describe('the number of tolerated Byzantine nodes', () => {
   });
 });
 
-describe('conflicting reports from PBFT replicas c and d', () => {
+describe('different states reported by PBFT replicas c and d', () => {
   function agreement(byzantineNodes: readonly string[], removed: readonly string[]): string | undefined {
     const run = { id: 'run', protocol: 'pbft', voters, options: {}, recoveredFrom: null };
     const at = {
@@ -55,7 +55,7 @@ describe('conflicting reports from PBFT replicas c and d', () => {
     { byzantineNodes: [], removed: ['c'] },
     { byzantineNodes: ['a'], removed: ['b', 'c'] },
   ])(
-    'are ignored if c is Byzantine or removed and nothing else explains them: %j',
+    'are not a violation if c was removed, or became Byzantine before more than f others did: %j',
     ({ byzantineNodes, removed }) => {
       expect(agreement([], [])).toBe('violated');
       expect(agreement(byzantineNodes, removed)).toBe('unchecked');
@@ -67,7 +67,7 @@ describe('conflicting reports from PBFT replicas c and d', () => {
     { byzantineNodes: ['a', 'b', 'c', 'd'], removed: [] },
     { byzantineNodes: ['a', 'b'], removed: ['c'] },
   ])(
-    'remain a violation once more than f other replicas are Byzantine: %j',
+    'remain a violation if more than f other replicas were already Byzantine: %j',
     ({ byzantineNodes, removed }) => {
       expect(agreement(byzantineNodes, removed)).toBe('violated');
     },

@@ -1,11 +1,11 @@
-import { type SafetyReport as Judged, TraceChecker } from '@quorate/shared/check';
+import { type SafetyReport as Judged, TraceInvariantChecker } from '@quorate/shared/check';
 import type { NodeId, RunId } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { SafetyReport } from '../../api/types.js';
 
 /** The description of a run whose invariants are checked. */
-export type CheckedRun = {
+export type MonitoredRun = {
   readonly id: RunId;
   readonly protocol: string;
   readonly voters: readonly NodeId[];
@@ -14,7 +14,7 @@ export type CheckedRun = {
 };
 
 type RunCheck = {
-  readonly checker: TraceChecker;
+  readonly checker: TraceInvariantChecker;
   cached: { readonly byzantineNodes: string; readonly result: Judged } | null;
 };
 
@@ -31,7 +31,7 @@ export class SafetyMonitor {
    */
   addEvents(
     events: readonly TraceEvent[],
-    runs: readonly CheckedRun[],
+    runs: readonly MonitoredRun[],
     storedEvents: () => readonly TraceEvent[],
     /** The page's wall clock. */
     nowMs: number,
@@ -50,12 +50,13 @@ export class SafetyMonitor {
   }
 
   /**
-   * Returns the verdict on a run, or null if it was not checked. Reports from `byzantineNodes` and `removed`
-   * nodes are ignored, except as `keepViolations` describes. `byzantineNodes` lists proven nodes before
-   * revealed ones, each in the order in which they became known.
+   * Returns the result of checking a run's invariants, or null if it was not checked. Trace events from
+   * `byzantineNodes` and `removed` nodes are ignored, except as `keepViolations` describes. `byzantineNodes`
+   * lists nodes caught by signed evidence first, then publicly announced ones, each in the order in which
+   * they became known.
    */
   verdict(
-    run: CheckedRun,
+    run: MonitoredRun,
     byzantineNodes: readonly NodeId[],
     removed: readonly NodeId[] = [],
   ): SafetyReport | null {
@@ -81,8 +82,8 @@ export class SafetyMonitor {
    * Starts checking a run with the events already stored, since some may have arrived before the run was
    * known.
    */
-  #open({ id, protocol, options, recoveredFrom }: CheckedRun, storedEvents: readonly TraceEvent[]): void {
-    const checker = new TraceChecker(
+  #open({ id, protocol, options, recoveredFrom }: MonitoredRun, storedEvents: readonly TraceEvent[]): void {
+    const checker = new TraceInvariantChecker(
       findManifest(protocol)?.invariants.traceInvariants?.(options) ?? [],
       recoveredFrom?.node,
     );
@@ -92,12 +93,14 @@ export class SafetyMonitor {
 }
 
 /**
- * Restores the agreement violations that are explained by the first Byzantine nodes alone. More than `tolerated` of them can make
- * correct replicas diverge, and such a replica must not erase that by turning Byzantine or being removed afterwards. The result does
- * not depend on when reports arrived, so a reloaded page reaches it too.
+ * Returns `result` with any agreement violation restored that occurred while the conflicting replicas were
+ * still correct.
+ * More than `tolerated` Byzantine nodes can make correct replicas diverge, and that violation must not
+ * disappear when one of those replicas later becomes Byzantine or is removed. The check is therefore repeated
+ * for each prefix of `byzantineNodes` longer than `tolerated`, ignoring only the nodes in that prefix.
  */
 function keepViolations(
-  checker: TraceChecker,
+  checker: TraceInvariantChecker,
   result: Judged,
   byzantineNodes: readonly NodeId[],
   tolerated: number,

@@ -1,6 +1,6 @@
 import type { TraceEvent } from '@quorate/shared/trace';
 import { describe, expect, test } from 'vitest';
-import { Telemetry } from './telemetry.js';
+import { TraceEventBuffer } from './telemetry.js';
 
 function event(seq: number, change: Partial<Pick<TraceEvent, 'node' | 'incarnation'>> = {}): TraceEvent {
   const at = { count: seq, clock: seq, atMs: seq, wallMs: seq };
@@ -9,8 +9,8 @@ function event(seq: number, change: Partial<Pick<TraceEvent, 'node' | 'incarnati
 }
 
 /** Creates the telemetry of a tab in a room with a single-voter run. */
-function inRoom(): Telemetry {
-  const telemetry = new Telemetry(20_000);
+function inRoom(): TraceEventBuffer {
+  const telemetry = new TraceEventBuffer(20_000);
   telemetry.followRuns([
     { id: 'r', protocol: 'raft', group: null, voters: ['n1'], servers: ['n1'], observers: false },
   ]);
@@ -18,7 +18,7 @@ function inRoom(): Telemetry {
 }
 
 describe('receiving trace events', () => {
-  test('drops and reports invalid events and events about other nodes', () => {
+  test('drops and reports events that are invalid or that describe a node other than their sender', () => {
     const telemetry = inRoom();
     const wrong = telemetry.receive('n1', [
       event(1),
@@ -51,7 +51,7 @@ describe('the trace buffer', () => {
     expect(batches).toEqual([[event(1), event(2)]]);
   });
 
-  test('returns events after an absolute position and bounds the buffer', () => {
+  test('returns the events after a given position, counting events that the bounded buffer has evicted', () => {
     const telemetry = inRoom();
     for (let batch = 0; batch < 300; batch++) {
       telemetry.receive(

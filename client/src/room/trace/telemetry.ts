@@ -5,7 +5,7 @@ import { type RunMembership, TraceAdmissionFilter } from './admission-filter.js'
 export type TraceListener = (events: readonly TraceEvent[]) => void;
 
 /** A bounded buffer of the validated trace events that this tab has received, in order of arrival. */
-export class Telemetry {
+export class TraceEventBuffer {
   readonly #admission = new TraceAdmissionFilter();
   readonly #listeners = new Set<TraceListener>();
   readonly #maxEvents: number;
@@ -16,7 +16,10 @@ export class Telemetry {
     this.#maxEvents = maxEvents;
   }
 
-  /** Applies the room document's runs, which determine whose events are admitted as a server's. */
+  /**
+   * Sets the runs listed in the room document. They determine which nodes are servers, and so whose server
+   * events are accepted.
+   */
   followRuns(runs: readonly RunMembership[]): void {
     this.#append(this.#admission.followRuns(runs));
   }

@@ -7,52 +7,60 @@ import type { NodeHandle, NodeListener, TraceChunk } from '../../node/index.js';
 import type { ControlPlane } from '../control-plane/control-plane.js';
 import type { ControlMessage } from '../control-plane/messages.js';
 import { findActiveRun, type RunEntry } from '../document/document.js';
-import type { RoomVersion } from '../document/signed.js';
-import { EvidenceLog, type EvidenceLogContext } from './evidence-log.js';
+import type { RoomDocumentVersion } from '../document/signed.js';
+import { EvidenceLog, type EvidenceLogDependencies } from './evidence-log.js';
 import { FaultCounts } from './fault-counts.js';
-import { type FollowScope, followedNodes } from './followed.js';
-import { nextHopTo } from './next-hop.js';
-import { Telemetry } from './telemetry.js';
-import { TraceFollower } from './trace-follower.js';
+import { selectNodesToSubscribeTo, type TraceSubscriptionScope } from './followed.js';
+import { findNextHop } from './next-hop.js';
+import { TraceEventBuffer } from './telemetry.js';
+import { TraceFetcher } from './trace-follower.js';
 import { TraceReader } from './trace-reader.js';
 import { TraceStore } from './trace-store.js';
 
 /** Maximum number of decoded events to keep: a few minutes in slow motion, or a few seconds at full speed. */
 const maxEvents = 20_000;
-/** Maximum number of summaries kept for new listeners. Each takes a few kilobytes. */
+/**
+ * Maximum number of node state summaries kept for listeners that subscribe later. Each takes a few kilobytes.
+ */
 const maxSummaries = 128;
-/** A response that spans more time than this is treated as backlog rather than live events. */
+/**
+ * A batch of trace chunks that spans more time than this is treated as a backlog rather than as live events.
+ */
 const backlogThresholdMs = 2_000;
 /**
- * The minimum interval between this node's summary broadcasts, in real ms. It also merges the replies when
- * forty tabs join at once.
+ * The minimum interval, in real ms, between broadcasts of this node's state summary. Many tabs that join at
+ * once thus share one broadcast.
  */
 const summaryIntervalMs = (): number => 400;
 /** The delay between trace requests, in real ms, for a page that is not showing those traces. */
 const backgroundPollDelayMs = 1_000;
-/** In rooms with more tabs than this, readers wait between requests and so receive larger batches. */
+/**
+ * In rooms with more tabs than this, a tab waits between its requests for traces and so receives larger
+ * batches.
+ */
 const pollDelayFromTabs = 12;
 const pollDelayMsPerTab = 8;
 /**
- * A node emits a new keyframe after this many bytes of detail events, because older ones are soon dropped.
+ * A node emits its full state (a keyframe) after this many bytes of non-essential trace events, because older
+ * ones are soon dropped.
  */
 const keyframeEveryBytes = 16 * 1024;
 /**
- * How long traces stay followed after a script asks for them, in real ms. The script is expected to ask again
- * within that time.
+ * How long a page stays subscribed to traces after a script asks for them, in real ms. The script is expected
+ * to ask again within that time.
  */
 const scriptInterestMs = 60_000;
 
 type Summary = Extract<ControlMessage, { type: 'summary' }>;
 type Headlines = Parameters<NodeListener['onSummary']>[0];
 
-export type TraceExchangeContext = Pick<EvidenceLogContext, 'room' | 'verify'> & {
+export type TraceExchangeDependencies = Pick<EvidenceLogDependencies, 'room' | 'verify'> & {
   readonly self: NodeId;
   readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
   readonly controlPlane: Pick<ControlPlane, 'peers' | 'send' | 'broadcast' | 'sendTrace' | 'refuse'>;
   /** Returns true if the page is not visible. */
   readonly isHidden: () => boolean;
-  readonly version: () => RoomVersion | null;
+  readonly version: () => RoomDocumentVersion | null;
   readonly runInView: () => RunEntry | null;
   /** Returns whether a tab is present, as far as this tab knows. */
   readonly isPresent: (node: NodeId) => boolean;
@@ -68,34 +76,34 @@ export type TraceExchangeContext = Pick<EvidenceLogContext, 'room' | 'verify'> &
 };
 
 /**
- * Serves this node's trace to the tabs that follow it, fetches the traces that this page shows, and exchanges
- * summaries with all tabs.
+ * Exchanges trace events between tabs. It serves this node's trace to subscribers, fetches the traces that
+ * this page displays, and shares a short summary of each node's state with all tabs.
  */
 export class TraceExchange {
   /** The trace events of the nodes that this page shows. */
-  readonly telemetry = new Telemetry(maxEvents);
+  readonly telemetry = new TraceEventBuffer(maxEvents);
   /** The latest state events of all nodes, and all evidence. */
-  readonly summaries = new Telemetry(maxSummaries);
+  readonly summaries = new TraceEventBuffer(maxSummaries);
   readonly faultCounts = new FaultCounts();
   readonly evidence: EvidenceLog;
-  readonly #context: TraceExchangeContext;
+  readonly #context: TraceExchangeDependencies;
   readonly #traces = new TraceStore();
-  readonly #follower: TraceFollower;
+  readonly #follower: TraceFetcher;
   readonly #reader: TraceReader;
   /** This node's latest summary, kept so that it can be repeated for tabs that join later. */
   #summary: Summary | null = null;
   readonly #summaryBroadcast: Throttle;
   #bytesSinceKeyframe = 0;
   #scope: TraceScope = 'nothing';
-  /** The scheduler time until which all active runs' traces are followed for a script. */
+  /** The scheduler time until which this page stays subscribed to traces because a script asked for them. */
   #scriptInterestUntilMs = Number.NEGATIVE_INFINITY;
 
-  constructor(context: TraceExchangeContext) {
+  constructor(context: TraceExchangeDependencies) {
     const { self, scheduler, controlPlane, tabCount } = context;
     this.#context = context;
     const refuse = (peer: NodeId, message: string): void =>
       controlPlane.refuse(peer, { plane: 'control', code: 'malformed', message });
-    this.#follower = new TraceFollower({
+    this.#follower = new TraceFetcher({
       ...context,
       send: (to, frame) => controlPlane.sendTrace(to, frame),
       nextHopTo: (node) => {
@@ -103,7 +111,7 @@ export class TraceExchange {
         const source = context.isPresent(node) && node !== self ? node : this.#backupTabOf(node);
         return source === null || source === self
           ? null
-          : nextHopTo(source, controlPlane.peers, context.linksOf);
+          : findNextHop(source, controlPlane.peers, context.linksOf);
       },
       traces: this.#traces,
       followed: () => this.#followed(),
@@ -154,14 +162,17 @@ export class TraceExchange {
   }
 
   /**
-   * Sets whether this page decodes only essential events. It still requests and stores everything, so other
-   * tabs see no difference.
+   * Sets whether this page skips decoding non-essential trace events, such as individual messages. It still
+   * requests and stores everything, so other tabs see no difference.
    */
   setSkimming(isSkimming: boolean): void {
     this.#reader.isSkimming = isSkimming;
   }
 
-  /** Follows traces for a while because a script has asked for a run's events. Null means the run in view. */
+  /**
+   * Subscribes to a run's traces for a while, because a script has asked for its events. Null means the run
+   * that this tab displays.
+   */
   followForScript(run: RunId | null = null): void {
     const { isHidden, runInView } = this.#context;
     const isInView = run === null || run === runInView()?.id;
@@ -187,7 +198,9 @@ export class TraceExchange {
     this.#updateTraceLive();
   }
 
-  /** Stores a trace chunk from this tab's own node and serves it to followers. */
+  /**
+   * Stores a chunk of trace events from this tab's own node and sends it to the tabs that subscribe to them.
+   */
   addOwnChunk(chunk: TraceChunk): void {
     const { self, nodeHandle } = this.#context;
     this.#traces.add(self, chunk);
@@ -231,7 +244,10 @@ export class TraceExchange {
     if (events.length > 0) controlPlane.send(peer, { type: 'proofs', events });
   }
 
-  /** Handles proofs from a neighbour. They are signed, so it may forward those that other nodes found. */
+  /**
+   * Handles signed evidence of equivocation from a neighbour. Because it is signed, the neighbour may forward
+   * evidence that other nodes found.
+   */
   receiveProofs(from: NodeId, values: readonly unknown[]): void {
     const read = values.map(parseTraceEvent);
     this.evidence.addClaims(
@@ -257,7 +273,10 @@ export class TraceExchange {
     this.faultCounts.forget(node);
   }
 
-  /** Informs this tab's node whether its trace has a live reader. */
+  /**
+   * Notifies this tab's node of whether any tab is displaying its trace, which determines how often it is
+   * flushed.
+   */
   #updateTraceLive(): void {
     const pollDelayMs = this.#follower.pollDelayMsFor(this.#context.self) ?? backgroundPollDelayMs;
     this.#context
@@ -265,7 +284,7 @@ export class TraceExchange {
       ?.setTraceLive(this.#effectiveScope !== 'nothing' || pollDelayMs < backgroundPollDelayMs);
   }
 
-  get #effectiveScope(): FollowScope {
+  get #effectiveScope(): TraceSubscriptionScope {
     const { scheduler, isHidden } = this.#context;
     if (scheduler.now() < this.#scriptInterestUntilMs) return 'all';
     return isHidden() ? 'nothing' : this.#scope;
@@ -275,7 +294,7 @@ export class TraceExchange {
     isBackedUpHere = (node: NodeId) => this.#backupTabOf(node) === this.#context.self,
   ): ReadonlySet<NodeId> {
     const { self, version, runInView, tabs } = this.#context;
-    return followedNodes({
+    return selectNodesToSubscribeTo({
       document: version()?.document ?? null,
       self,
       shown: this.#effectiveScope,

@@ -2,10 +2,10 @@ import { encodeValue } from '@quorate/shared/wire';
 import { expect, test } from 'vitest';
 import { VirtualClock } from '../../mesh/virtual-network.js';
 import { controlPlaneVersion } from '../control-plane/messages.js';
-import { nextHopTo } from './next-hop.js';
-import { TraceFollower } from './trace-follower.js';
-import { maxResponses } from './trace-messages.js';
-import { startCursor, TraceStore } from './trace-store.js';
+import { findNextHop } from './next-hop.js';
+import { TraceFetcher } from './trace-follower.js';
+import { maxResponsesPerTraceRequest } from './trace-messages.js';
+import { initialTraceCursor, TraceStore } from './trace-store.js';
 
 const idOf = (n: number): string => `tab${n}`.padEnd(26, 'a');
 
@@ -25,7 +25,7 @@ function room(links: readonly (readonly [number, number])[], pollDelayMs = 0) {
   const open = (id: string) => {
     const traces = new TraceStore();
     const followed = new Set<string>();
-    const follower = new TraceFollower({
+    const follower = new TraceFetcher({
       self: id,
       traces,
       scheduler: clock,
@@ -37,7 +37,7 @@ function room(links: readonly (readonly [number, number])[], pollDelayMs = 0) {
       followed: () => followed,
       nextHopTo: (node) => {
         const source = node === id ? idOf(1) : node;
-        return source === id ? null : nextHopTo(source, new Set(linksOf(id)), linksOf);
+        return source === id ? null : findNextHop(source, new Set(linksOf(id)), linksOf);
       },
       isKnown: (node) => node.length === 26,
       pollDelayMs: () => pollDelayMs,
@@ -74,11 +74,11 @@ function room(links: readonly (readonly [number, number])[], pollDelayMs = 0) {
       tab(by).followed.add(idOf(node));
       tab(by).follower.follow();
     },
-    has: (by: number, node: number) => tab(by).traces.after(idOf(node), startCursor).length,
+    has: (by: number, node: number) => tab(by).traces.after(idOf(node), initialTraceCursor).length,
   };
 }
 
-test("sends a node's past and future chunks to its followers and nothing to other tabs", () => {
+test("a node's past and future trace chunks are sent only to the tabs that subscribe to them", () => {
   const { clock, tab, follow, has, frames } = room([
     [1, 2],
     [1, 3],
@@ -96,14 +96,14 @@ test("sends a node's past and future chunks to its followers and nothing to othe
     tab(1).emitChunk();
     clock.advance(20);
   }
-  expect(has(2, 1)).toBeLessThanOrEqual(6 + maxResponses);
+  expect(has(2, 1)).toBeLessThanOrEqual(6 + maxResponsesPerTraceRequest);
   expect(frames.some((frame) => frame.includes(idOf(3)))).toBe(false);
   follow(2, 1);
   clock.advance(20);
   expect(has(2, 1)).toBe(46);
 });
 
-test('forwards a trace over several hops, crossing each link once', () => {
+test('a trace is forwarded over several hops and crosses each link only once', () => {
   const { clock, tab, follow, has, frames } = room([
     [1, 2],
     [2, 3],
@@ -124,7 +124,7 @@ test('forwards a trace over several hops, crossing each link once', () => {
   expect(toNeighbour).toHaveLength(10);
 });
 
-test("restores a reloaded tab's own history so that late followers get all of it", () => {
+test('a reloaded tab fetches its own earlier trace back, so that later subscribers receive all of it', () => {
   const { clock, tab, follow, has, reload } = room([
     [1, 2],
     [2, 3],
@@ -141,7 +141,7 @@ test("restores a reloaded tab's own history so that late followers get all of it
   expect(has(3, 2)).toBe(4);
 });
 
-test("sends a reloaded tab's history to a follower that asked before it was restored", () => {
+test("a subscriber receives a reloaded tab's earlier trace even if it subscribed before the tab had fetched it back", () => {
   const { clock, tab, follow, has, reload } = room([
     [1, 2],
     [2, 3],
@@ -158,7 +158,7 @@ test("sends a reloaded tab's history to a follower that asked before it was rest
   expect(has(3, 2)).toBe(4);
 });
 
-test('restores a long history completely despite a delay between requests', () => {
+test('a reloaded tab fetches all of its long earlier trace, even with a delay between requests', () => {
   const { clock, tab, follow, has, reload } = room([[1, 2]], 1_000);
   follow(1, 2);
   for (let i = 0; i < 6; i += 1) {
@@ -171,7 +171,7 @@ test('restores a long history completely despite a delay between requests', () =
   expect(has(2, 2)).toBe(7);
 });
 
-test('resends chunks that a full link refused and repeats a lost request', () => {
+test("trace chunks are resent when a link's send queue was full, and a lost request is repeated", () => {
   const { clock, tab, follow, has, fill } = room([[1, 2]]);
   follow(2, 1);
   clock.advance(10);
@@ -197,7 +197,7 @@ test('resends chunks that a full link refused and repeats a lost request', () =>
   expect(has(2, 1)).toBe(3);
 });
 
-test('ignores chunks that were not requested from their sender and reports malformed frames', () => {
+test('a tab ignores trace chunks that it did not request from their sender, and reports malformed frames', () => {
   const { clock, tab, follow, has, bad } = room([
     [1, 2],
     [3, 2],
@@ -216,7 +216,7 @@ test('ignores chunks that were not requested from their sender and reports malfo
   expect(bad).toEqual([expect.stringContaining(idOf(3))]);
 });
 
-test('rate-limits responses to a tab that floods requests', () => {
+test('a tab rate-limits its responses to a neighbour that floods it with trace requests', () => {
   const { clock, tab, frames } = room([[1, 2]]);
   tab(1).emitChunk(1_000);
   const request = encodeValue([

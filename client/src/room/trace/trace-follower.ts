@@ -2,13 +2,13 @@ import { type NodeId, Throttle } from '@quorate/shared/core';
 import { PeerRateLimiter, type Scheduler } from '../../mesh/index.js';
 import {
   encodeChunksAfter,
-  encodeFollow,
-  maxResponses,
-  type NodeChunk,
+  encodeTraceRequest,
+  maxResponsesPerTraceRequest,
+  type NodeTraceChunk,
   readTraceMessage,
   type TraceCursors,
 } from './trace-messages.js';
-import { isAfter, startCursor, type TraceCursor, type TraceStore } from './trace-store.js';
+import { initialTraceCursor, isAfterCursor, type TraceCursor, type TraceStore } from './trace-store.js';
 
 /**
  * A request is repeated after this many real ms, because it may have been lost and the peer expires it after
@@ -24,12 +24,12 @@ const initialPollDelayMs = 100;
 /** The rate limit on responses to one neighbour: about ten megabytes per second. */
 const responseLimits = { maxMessages: 400, messagesPerSecond: 200 } as const;
 
-export type TraceFollowerContext = {
+export type TraceFetcherDependencies = {
   readonly self: NodeId;
   readonly traces: TraceStore;
   readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
   readonly send: (to: NodeId, frame: Uint8Array) => boolean;
-  /** Returns the nodes that this page follows for its own use. */
+  /** Returns the nodes whose traces this page needs itself, rather than to forward to neighbours. */
   readonly followed: () => ReadonlySet<NodeId>;
   /** Returns the neighbour to ask for a node's trace, or null if there is none. */
   readonly nextHopTo: (node: NodeId) => NodeId | null;
@@ -38,7 +38,7 @@ export type TraceFollowerContext = {
   /** Returns how long this page waits after a response before its next request, in real ms. */
   readonly pollDelayMs: () => number;
   /** Called after new chunks have arrived and been stored. */
-  readonly onChunks: (chunks: readonly NodeChunk[]) => void;
+  readonly onChunks: (chunks: readonly NodeTraceChunk[]) => void;
   readonly onInvalid: (peer: NodeId, reason: string) => void;
 };
 
@@ -62,8 +62,8 @@ type OutgoingRequest = {
  * skipped, and a slow reader gets larger batches. Requests for unlinked nodes are forwarded, so each trace
  * crosses each link once.
  */
-export class TraceFollower {
-  readonly #context: TraceFollowerContext;
+export class TraceFetcher {
+  readonly #context: TraceFetcherDependencies;
   readonly #requests = new Map<NodeId, OutgoingRequest>();
   readonly #subscriptions = new Map<NodeId, Subscription>();
   readonly #budget = new PeerRateLimiter(responseLimits);
@@ -72,13 +72,13 @@ export class TraceFollower {
    * trace in one place.
    */
   #hasOwnHistory = false;
-  #historyCursor: TraceCursor = startCursor;
+  #historyCursor: TraceCursor = initialTraceCursor;
   /** This node's first incarnation on this page, or null until it has emitted a chunk. */
   #firstIncarnation: number | null = null;
   #hasAsked = false;
   readonly #asking: Throttle;
 
-  constructor(context: TraceFollowerContext) {
+  constructor(context: TraceFetcherDependencies) {
     this.#context = context;
     this.#asking = new Throttle(
       () => this.#requestAll(),
@@ -88,14 +88,14 @@ export class TraceFollower {
   }
 
   /**
-   * Schedules the trace requests that are needed. Call it when links or followed nodes change, and
-   * periodically.
+   * Schedules the trace requests that are needed. Call it periodically, and when the links or the set of
+   * needed traces change.
    */
   follow(): void {
     this.#asking.request();
   }
 
-  /** Like `follow` but without the delay, for when a user is waiting. */
+  /** Sends the needed trace requests immediately instead of scheduling them, for when a user is waiting. */
   followNow(): void {
     this.#requestAll();
   }
@@ -172,7 +172,7 @@ export class TraceFollower {
     }
   }
 
-  #onChunks(from: NodeId, sent: readonly NodeChunk[]): void {
+  #onChunks(from: NodeId, sent: readonly NodeTraceChunk[]): void {
     const { traces, onChunks } = this.#context;
     const request = this.#requests.get(from);
     if (request !== undefined) request.credit -= 1;
@@ -195,7 +195,7 @@ export class TraceFollower {
   }
 
   /** Rewinds subscribers' cursors for a chunk that arrived late, since they have already moved past it. */
-  #rewindSubscribers({ node, chunk }: NodeChunk): void {
+  #rewindSubscribers({ node, chunk }: NodeTraceChunk): void {
     const before: TraceCursor = [chunk.incarnation, chunk.number - 1];
     for (const subscription of this.#subscriptions.values()) {
       const sent = subscription.after.get(node);
@@ -245,20 +245,20 @@ export class TraceFollower {
     const after = new Map(
       [...nodes].map((node) => [node, node === self ? this.#historyCursor : traces.newest(node)]),
     );
-    const isSent = send(peer, encodeFollow(after, pollDelayMs));
+    const isSent = send(peer, encodeTraceRequest(after, pollDelayMs));
     this.#hasAsked ||= isSent;
   }
 }
 
 /**
- * Returns the number of responses that a request allows. A tab that waits between requests gets everything in
- * one.
+ * Returns the number of responses that one trace request allows. A tab that waits between requests allows
+ * only one.
  */
 function creditFor(pollDelayMs: number): number {
-  return pollDelayMs === 0 ? maxResponses : 1;
+  return pollDelayMs === 0 ? maxResponsesPerTraceRequest : 1;
 }
 
 function earlier(one: TraceCursor, other: TraceCursor): TraceCursor {
   const [incarnation, number] = other;
-  return isAfter({ incarnation: one[0], number: one[1] }, { incarnation, number }) ? other : one;
+  return isAfterCursor({ incarnation: one[0], number: one[1] }, { incarnation, number }) ? other : one;
 }

@@ -6,14 +6,17 @@ import { controlPlaneVersion } from '../control-plane/messages.js';
 import type { TraceCursor, TraceStore } from './trace-store.js';
 
 const maxNodes = 512;
-/** The number of responses that one request allows for a live reader. */
-export const maxResponses = 16;
+/**
+ * The number of responses that a neighbour may send for one trace request, when the requester wants live
+ * updates.
+ */
+export const maxResponsesPerTraceRequest = 16;
 /** Maximum delay between two requests for a trace. */
 const maxPollDelayMs = 60_000;
 const maxChunks = 1_024;
 /**
- * A response ends with the chunk that takes it over this size, so that it does not delay other traffic for
- * long.
+ * The target size of a trace response. No more chunks are added once it exceeds this size, so that it does
+ * not delay other traffic for long.
  */
 const responseBytes = 48 * 1024;
 
@@ -37,31 +40,31 @@ const TraceMessageSchema = v.variant('type', [
     pollDelayMs: v.pipe(CounterSchema, v.maxValue(maxPollDelayMs)),
     after: v.pipe(v.array(v.tuple([NodeIdSchema, CounterSchema, CounterSchema])), v.maxLength(maxNodes)),
   }),
-  /** The response to `follow`, sent as soon as there are chunks. */
+  /** The response to a trace request (`follow`), sent as soon as there are new chunks of trace events. */
   v.object({ type: v.literal('chunks'), chunks: v.pipe(v.array(ChunkSchema), v.maxLength(maxChunks)) }),
 ]);
 const FrameSchema = v.tuple([v.literal(controlPlaneVersion), TraceMessageSchema]);
 
 export type TraceCursors = ReadonlyMap<NodeId, TraceCursor>;
-export type NodeChunk = { readonly node: NodeId; readonly chunk: TraceChunk };
+export type NodeTraceChunk = { readonly node: NodeId; readonly chunk: TraceChunk };
 export type TraceMessage =
   | { readonly type: 'follow'; readonly pollDelayMs: number; readonly after: TraceCursors }
-  | { readonly type: 'chunks'; readonly chunks: readonly NodeChunk[] };
+  | { readonly type: 'chunks'; readonly chunks: readonly NodeTraceChunk[] };
 
-export function encodeFollow(after: TraceCursors, pollDelayMs: number): Uint8Array {
+export function encodeTraceRequest(after: TraceCursors, pollDelayMs: number): Uint8Array {
   const places = [...after]
     .slice(0, maxNodes)
     .map(([node, [incarnation, number]]) => [node, incarnation, number]);
   return encodeValue([controlPlaneVersion, { type: 'follow', pollDelayMs, after: places }]);
 }
 
-export type ChunkResponse = { readonly frame: Uint8Array; readonly upTo: TraceCursors };
+export type TraceChunkResponse = { readonly frame: Uint8Array; readonly upTo: TraceCursors };
 
 /**
  * Encodes a response with the first chunks after these cursors, and returns it with the advanced cursors.
  * Returns null if there are none.
  */
-export function encodeChunksAfter(traces: TraceStore, after: TraceCursors): ChunkResponse | null {
+export function encodeChunksAfter(traces: TraceStore, after: TraceCursors): TraceChunkResponse | null {
   const chunks: unknown[] = [];
   const upTo = new Map(after);
   let bytes = 0;

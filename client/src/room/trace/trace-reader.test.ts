@@ -4,7 +4,7 @@ import { VirtualClock } from '../../mesh/virtual-network.js';
 import { TraceReader } from './trace-reader.js';
 import { TraceStore } from './trace-store.js';
 
-test("reads each late chunk exactly once, whether or not the node's trace was read before", () => {
+test("a trace chunk that arrives out of order is read exactly once, whether or not the node's trace was read before", () => {
   const traces = new TraceStore();
   let read = 0;
   const reader = new TraceReader({

@@ -1,8 +1,8 @@
 import type { NodeId } from '@quorate/shared/core';
 import { decodeEvents, WireError } from '@quorate/shared/wire';
 import type { Scheduler } from '../../mesh/index.js';
-import type { NodeChunk } from './trace-messages.js';
-import { isAfter, startCursor, type TraceCursor, type TraceStore } from './trace-store.js';
+import type { NodeTraceChunk } from './trace-messages.js';
+import { initialTraceCursor, isAfterCursor, type TraceCursor, type TraceStore } from './trace-store.js';
 
 const maxInflatedBytes = 4 * 1024 * 1024;
 /**
@@ -11,13 +11,13 @@ const maxInflatedBytes = 4 * 1024 * 1024;
  */
 const chunksPerTurn = 64;
 /**
- * While a backlog is arriving, reading waits in steps of this many real ms, up to `maxWaitMs`, so that it can
- * be read in order.
+ * While older trace chunks are still arriving, decoding is postponed by this many real ms at a time, up to
+ * `maxWaitMs`, so that they can be decoded in order.
  */
 const pauseMs = 100;
 const maxWaitMs = 2_000;
 
-export type TraceReaderContext = {
+export type TraceReaderDependencies = {
   readonly traces: TraceStore;
   readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
   /** Returns the nodes that this page shows. Empty while the page is hidden. */
@@ -31,22 +31,22 @@ export type TraceReaderContext = {
  * which they were written.
  */
 export class TraceReader {
-  /** When true, detail events are skipped as if they had been dropped. */
+  /** When true, non-essential trace events, such as individual messages, are not decoded. */
   isSkimming = false;
-  readonly #context: TraceReaderContext;
+  readonly #context: TraceReaderDependencies;
   readonly #read = new Map<NodeId, TraceCursor>();
   #isDue = false;
   #backlogArrivedMs = Number.NEGATIVE_INFINITY;
-  /** When the wait for a backlog started, or null if the reader is not waiting. */
+  /** When decoding was first postponed to wait for older trace chunks, or null if it is not postponed. */
   #waitsSinceMs: number | null = null;
 
-  constructor(context: TraceReaderContext) {
+  constructor(context: TraceReaderDependencies) {
     this.#context = context;
   }
 
   /**
-   * Reads newly stored chunks. `isBacklog` means that more from the same period may follow, also from other
-   * nodes.
+   * Decodes newly stored trace chunks. `isBacklog` means that they are old and that more from the same period
+   * may follow, in which case decoding is briefly postponed.
    */
   readNew(isBacklog = false): void {
     const now = this.#context.scheduler.now();
@@ -62,10 +62,10 @@ export class TraceReader {
   /**
    * Reads those of the given chunks that arrived late, after the reader had already passed their position.
    */
-  readLate(chunks: readonly NodeChunk[]): void {
-    const isLate = ({ node, chunk }: NodeChunk): boolean => {
-      const [incarnation, number] = this.#read.get(node) ?? startCursor;
-      return !isAfter(chunk, { incarnation, number });
+  readLate(chunks: readonly NodeTraceChunk[]): void {
+    const isLate = ({ node, chunk }: NodeTraceChunk): boolean => {
+      const [incarnation, number] = this.#read.get(node) ?? initialTraceCursor;
+      return !isAfterCursor(chunk, { incarnation, number });
     };
     for (const each of chunks.filter(isLate)) this.#readChunk(each);
   }
@@ -91,7 +91,9 @@ export class TraceReader {
   #readSome(): void {
     const { traces, shown } = this.#context;
     const unread = [...shown()].flatMap((node) =>
-      traces.after(node, this.#read.get(node) ?? startCursor).map((chunk): NodeChunk => ({ node, chunk })),
+      traces
+        .after(node, this.#read.get(node) ?? initialTraceCursor)
+        .map((chunk): NodeTraceChunk => ({ node, chunk })),
     );
     unread.sort((a, b) => a.chunk.wallMs - b.chunk.wallMs);
     for (const chunks of unread.slice(0, chunksPerTurn)) {
@@ -101,7 +103,7 @@ export class TraceReader {
     if (unread.length > chunksPerTurn) this.#later(1);
   }
 
-  #readChunk({ node, chunk }: NodeChunk): void {
+  #readChunk({ node, chunk }: NodeTraceChunk): void {
     const { onEvents, onInvalid } = this.#context;
     const detail = this.isSkimming ? null : chunk.detail;
     const parts = [chunk.essential, detail].map((part) => (part === null ? [] : eventsIn(part)));

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { TraceChunk } from '../../node/index.js';
-import { startCursor, TraceStore } from './trace-store.js';
+import { initialTraceCursor, TraceStore } from './trace-store.js';
 
 const megabyte = 1024 * 1024;
 const chunk = (incarnation: number, number: number, essential = 1, detail = 1): TraceChunk => ({
@@ -13,16 +13,16 @@ const chunk = (incarnation: number, number: number, essential = 1, detail = 1): 
 const numbers = (chunks: readonly TraceChunk[]) =>
   chunks.map(({ incarnation, number }) => `${incarnation}.${number}`);
 
-test('returns the chunks after any cursor, across incarnations', () => {
+test('the store returns the trace chunks after any position, even across node restarts', () => {
   const traces = new TraceStore();
   for (const each of [chunk(1, 1), chunk(1, 2), chunk(5, 1), chunk(5, 2)]) traces.add('n', each);
-  expect(numbers(traces.after('n', startCursor))).toEqual(['1.1', '1.2', '5.1', '5.2']);
+  expect(numbers(traces.after('n', initialTraceCursor))).toEqual(['1.1', '1.2', '5.1', '5.2']);
   expect(numbers(traces.after('n', [1, 2]))).toEqual(['5.1', '5.2']);
   expect(traces.after('n', traces.newest('n'))).toEqual([]);
-  expect(traces.after('other', startCursor)).toEqual([]);
+  expect(traces.after('other', initialTraceCursor)).toEqual([]);
 });
 
-test('ignores duplicate chunks and inserts late ones in order', () => {
+test('the store ignores duplicate trace chunks and inserts late ones in order', () => {
   const traces = new TraceStore();
   expect([chunk(2, 1), chunk(2, 1), chunk(1, 9), chunk(2, 2)].map((each) => traces.add('n', each))).toEqual([
     true,
@@ -30,21 +30,21 @@ test('ignores duplicate chunks and inserts late ones in order', () => {
     true,
     true,
   ]);
-  expect(numbers(traces.after('n', startCursor))).toEqual(['1.9', '2.1', '2.2']);
+  expect(numbers(traces.after('n', initialTraceCursor))).toEqual(['1.9', '2.1', '2.2']);
 });
 
-test('keeps only the newest detail events and evicts the oldest chunks at the size limit', () => {
+test('at its size limits, the store drops old non-essential events and evicts the oldest chunks', () => {
   const traces = new TraceStore();
   for (let i = 1; i <= 20; i += 1) traces.add('n', chunk(1, i, 1_000, 8 * 1024));
   const withDetail = (): readonly number[] =>
-    traces.after('n', startCursor).flatMap(({ number, detail }) => (detail === null ? [] : [number]));
+    traces.after('n', initialTraceCursor).flatMap(({ number, detail }) => (detail === null ? [] : [number]));
   expect(withDetail()).toEqual([13, 14, 15, 16, 17, 18, 19, 20]);
-  expect(traces.after('n', startCursor)).toHaveLength(20);
+  expect(traces.after('n', initialTraceCursor)).toHaveLength(20);
   // The newest chunk is kept whole whatever its size, because it contains the node's state.
   traces.add('n', chunk(1, 21, 1, megabyte));
   expect(withDetail()).toEqual([21]);
   for (let i = 22; i <= 60; i += 1) traces.add('n', chunk(1, i, megabyte / 2));
-  const after = traces.after('n', startCursor);
+  const after = traces.after('n', initialTraceCursor);
   expect(numbers(after).at(-1)).toBe('1.60');
   expect(after.reduce((sum, { essential }) => sum + essential.length, 0)).toBeLessThanOrEqual(8 * megabyte);
 });

@@ -1,33 +1,39 @@
 import { evictOldest, type NodeId } from '@quorate/shared/core';
 import type { TraceChunk } from '../../node/index.js';
 
-/** The total size limit for essential events, in bytes. It is divided equally among the nodes. */
+/**
+ * The total size limit, in bytes, for the trace events that are kept for a whole run. It is divided equally
+ * among the nodes.
+ */
 const maxEssentialBytes = 64 * 1024 * 1024;
-/** The size limit is divided into at least this many shares. */
+/**
+ * `maxEssentialBytes` is divided as if there were at least this many nodes, which limits one node's share in
+ * a small room.
+ */
 const minShares = 8;
 const maxNodes = 256;
 /**
- * The size limit for each node's detail events, in bytes: a few thousand events. It bounds how much a late
- * reader has to decode.
+ * The size limit, in bytes, for each node's non-essential trace events, such as individual messages. It holds
+ * a few thousand events, and bounds how much a tab that joins late has to decode.
  */
 const maxDetailBytes = 64 * 1024;
 
 /** A position in a node's trace: just after the chunk with this incarnation and number. */
 export type TraceCursor = readonly [incarnation: number, number: number];
 
-export const startCursor: TraceCursor = [0, 0];
+export const initialTraceCursor: TraceCursor = [0, 0];
 
 /** The retained part of one node's trace. */
 class NodeTrace {
   readonly #chunks: TraceChunk[] = [];
   #essentialBytes = 0;
   #detailBytes = 0;
-  /** Chunks before this index have had their detail events dropped. */
+  /** Chunks before this index have had their non-essential events (`detail`) dropped to save memory. */
   #firstDetailedIndex = 0;
 
   get newest(): TraceCursor {
     const last = this.#chunks.at(-1);
-    return last === undefined ? startCursor : [last.incarnation, last.number];
+    return last === undefined ? initialTraceCursor : [last.incarnation, last.number];
   }
 
   /** Inserts a chunk in order. Returns false if it is a duplicate. */
@@ -57,7 +63,7 @@ class NodeTrace {
    * starts from the end.
    */
   #indexAfter({ incarnation, number }: Pick<TraceChunk, 'incarnation' | 'number'>): number {
-    return this.#chunks.findLastIndex((chunk) => !isAfter(chunk, { incarnation, number })) + 1;
+    return this.#chunks.findLastIndex((chunk) => !isAfterCursor(chunk, { incarnation, number })) + 1;
   }
 
   #dropDetail(): void {
@@ -82,8 +88,8 @@ class NodeTrace {
 }
 
 /**
- * Drops a chunk's detail events. The essential bytes are copied, because a view into a received frame would
- * keep the whole frame in memory.
+ * Returns a trace chunk without its non-essential events (`detail`). The remaining bytes are copied, because
+ * a view into a received frame would keep the whole frame in memory.
  */
 function withoutDetail(chunk: TraceChunk): TraceChunk {
   return { ...chunk, essential: chunk.essential.slice(), detail: null };
@@ -104,7 +110,7 @@ export class TraceStore {
   }
 
   newest(node: NodeId): TraceCursor {
-    return this.#traces.get(node)?.newest ?? startCursor;
+    return this.#traces.get(node)?.newest ?? initialTraceCursor;
   }
 
   /** Returns the stored chunks of a node's trace that come after the cursor. */
@@ -120,7 +126,7 @@ export class TraceStore {
 
 type ChunkPosition = Pick<TraceChunk, 'incarnation' | 'number'>;
 
-export function isAfter(one: ChunkPosition, other: ChunkPosition): boolean {
+export function isAfterCursor(one: ChunkPosition, other: ChunkPosition): boolean {
   return (
     one.incarnation > other.incarnation ||
     (one.incarnation === other.incarnation && one.number > other.number)

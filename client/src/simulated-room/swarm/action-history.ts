@@ -1,6 +1,6 @@
 import { QuorateError } from '../../api/error.js';
 import type { QuorateErrorCode } from '../../api/types.js';
-import type { RoomVersion } from '../../room/index.js';
+import type { RoomDocumentVersion } from '../../room/index.js';
 import type { VirtualTab } from '../virtual-tab.js';
 import { isPermitted, type RequiredPermission } from './permissions.js';
 import type { UserAction } from './user-actions.js';
@@ -18,12 +18,12 @@ export type PerformedAction = UserAction & {
   /** The run in which the acting tab took part, or null if there was none. */
   readonly run: string | null;
   /** Every room document version that any tab used between the start of the action and its result. */
-  readonly versions: Set<RoomVersion | null>;
+  readonly versions: Set<RoomDocumentVersion | null>;
   outcome: ActionOutcome;
   answeredAtMs: number | null;
   /**
-   * For a rename, the last time that a signer adopted a version with the new name. A rename that loses to a
-   * concurrent change is applied again later.
+   * For an action that renames a tab, the last time that the host or a co-host adopted a document with the
+   * new name. This can happen twice, because a rename that a concurrent change overwrites is applied again.
    */
   namedAtMs: number | null;
   /** The value or error that the caller received. */
@@ -31,8 +31,8 @@ export type PerformedAction = UserAction & {
 };
 
 /**
- * Time after which a raw remote command is assumed to have been delivered. Only one addressed to a frozen tab
- * takes longer.
+ * Time after which a remote command that bypassed the API is assumed to have been delivered. Only one
+ * addressed to a frozen tab takes longer.
  */
 const deliveredWithinMs = 60_000;
 
@@ -47,7 +47,7 @@ function wasEverPermitted(
   return [...versions].some((version) => isPermitted(version, by, needs));
 }
 
-function isNamed(version: RoomVersion | null, { renames }: UserAction): boolean {
+function isNamed(version: RoomDocumentVersion | null, { renames }: UserAction): boolean {
   const names = version?.document.names ?? [];
   return names.some(({ node, name }) => node === renames?.node && name === renames.name);
 }
@@ -104,7 +104,12 @@ export class ActionHistory {
   }
 
   /** Records that a tab has replaced the document version `before` with `version`. */
-  onVersionAdopted(tab: VirtualTab, version: RoomVersion, before: RoomVersion | null, nowMs: number): void {
+  onVersionAdopted(
+    tab: VirtualTab,
+    version: RoomDocumentVersion,
+    before: RoomDocumentVersion | null,
+    nowMs: number,
+  ): void {
     const underWay = this.#raw.filter(({ atMs }) => nowMs - atMs < deliveredWithinMs);
     for (const { versions } of [...this.waiting, ...underWay]) versions.add(version);
     if (version.signer !== tab.id) return;
@@ -113,7 +118,8 @@ export class ActionHistory {
   }
 
   /**
-   * Records that a tab has sent a raw crash or rename command to its peers, whether or not it is authorised.
+   * Records that a tab has sent a crash or rename command directly to its peers, bypassing the API's
+   * permission check.
    */
   recordRawCommand(
     what: RawCommand['what'],
@@ -124,7 +130,10 @@ export class ActionHistory {
     this.#raw.push({ what, by: by.id, atMs, versions: new Set(tabs.map(({ version }) => version)) });
   }
 
-  /** Whether an authorised tab has sent a raw command of this kind since `sinceMs`. */
+  /**
+   * Returns true if, since `sinceMs`, a tab with the required permission has sent a command of this kind
+   * directly, bypassing the API.
+   */
   hasAuthorisedCommand(what: RawCommand['what'], needs: RequiredPermission, sinceMs = 0): boolean {
     return this.#raw.some(
       (each) => each.what === what && each.atMs >= sinceMs && wasEverPermitted(each, needs),

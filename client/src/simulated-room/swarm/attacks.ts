@@ -1,21 +1,20 @@
-import { nextInt, pick, type RandomState } from '@quorate/shared/core';
+import { nextInt, pickRandom, type RandomState } from '@quorate/shared/core';
 import { decodeValue, encodeValue } from '@quorate/shared/wire';
 import { type ControlMessage, encodeControlMessage } from '../../room/control-plane/messages.js';
-import type { RoomVersion, TabRecord } from '../../room/index.js';
+import type { RoomDocumentVersion, TabRecord } from '../../room/index.js';
 import type { VirtualTab } from '../virtual-tab.js';
 
+/** The tab name that a forged room document assigns. If any tab shows it, the forgery was accepted. */
+export const forgedDocumentTabName = 'forged';
+/** The tab name assigned by a rename command that bypasses the API's permission check. */
+export const rawCommandTabName = 'commandReply';
 /**
- * Marker names that show which attack succeeded: a forged room document, or a raw remote command that may be
- * unauthorised.
- */
-export const forgedName = 'forged';
-export const remoteCommandName = 'commandReply';
-/**
- * Marker values for the `browser` field of a forged tab record. The second is used when every open tab knows
- * that the sender was removed.
+ * The value of the `browser` field in a forged tab record, by which the invariant checks recognise the
+ * forgery.
  */
 const forgedBrowser = 'forged';
-export const removedTabBrowser = 'outlawed';
+/** Used instead of `forgedBrowser` when every open tab knows that the sender was removed. */
+export const removedSenderBrowserValue = 'outlawed';
 /** A timestamp later than any that a real clock produces. */
 const futureStamp = 2 ** 47;
 
@@ -30,12 +29,12 @@ export function sendUnauthorisedMessage(
   tabs: readonly VirtualTab[],
   random: RandomState,
 ): 'crash' | 'rename' | 'forge' {
-  const name = { node: pick(random, tabs).id, name: remoteCommandName };
+  const name = { node: pickRandom(random, tabs).id, name: rawCommandTabName };
   const commands: readonly RemoteCommand[] = [
     { type: 'node', action: 'crash' },
     { type: 'change', change: { kind: 'rename', ...name } },
   ];
-  const command = pick(random, commands);
+  const command = pickRandom(random, commands);
   const id = nextInt(random, 1, 1_000);
   const forged = tab.version === null ? null : forge(tab.version);
   const message: ControlMessage =
@@ -52,7 +51,7 @@ export function sendUnauthorisedMessage(
  * are unsigned, so the victim has to correct it.
  */
 export function sendForgedTabRecord(tab: VirtualTab, tabs: readonly VirtualTab[], random: RandomState): void {
-  const victim = pick(random, tabs).id;
+  const victim = pickRandom(random, tabs).id;
   const isRemoved = tabs.every(
     ({ isOpen, version }) => !isOpen || version?.document.removed.includes(tab.id) === true,
   );
@@ -66,7 +65,7 @@ export function sendForgedTabRecord(tab: VirtualTab, tabs: readonly VirtualTab[]
     hidden: true,
     left: true,
     nodeState: 'idle',
-    browser: isRemoved ? removedTabBrowser : forgedBrowser,
+    browser: isRemoved ? removedSenderBrowserValue : forgedBrowser,
     answered: 0,
     projectorReplay: null,
     projectorOverlay: null,
@@ -83,9 +82,9 @@ export function sendForgedTabRecord(tab: VirtualTab, tabs: readonly VirtualTab[]
 }
 
 /** Builds the next document version with changed names, reusing the current version's signatures. */
-function forge({ signed, document }: RoomVersion): RoomVersion['signed'] {
+function forge({ signed, document }: RoomDocumentVersion): RoomDocumentVersion['signed'] {
   const body = decodeValue(signed.body) as { readonly charter: Uint8Array };
-  const names = [{ node: document.host, name: forgedName }];
+  const names = [{ node: document.host, name: forgedDocumentTabName }];
   return {
     ...signed,
     body: encodeValue({ ...body, document: { ...document, version: document.version + 1, names } }),

@@ -2,9 +2,9 @@ import { findManifest } from '@quorate/shared/manifest';
 import type { RoomDocument } from '../../room/index.js';
 import type { VirtualTab } from '../virtual-tab.js';
 import type { ActionHistory, ActionOutcome, PerformedAction } from './action-history.js';
-import { remoteCommandName } from './attacks.js';
+import { rawCommandTabName } from './attacks.js';
 import type { RoomViolation } from './invariants.js';
-import { reconfigureLabel } from './user-actions.js';
+import { reconfigureActionLabel } from './user-actions.js';
 
 /** Number of most recent puts that are read back at the end of a simulation. */
 const maxVerifiedPuts = 3;
@@ -21,7 +21,7 @@ const certainlyRefused: ReadonlySet<ActionOutcome> = new Set([
  * Returns a violation if an acknowledged rename was lost, unless a later rename replaced it or its author was
  * notified of the loss.
  */
-export function findLostName(
+export function findLostRename(
   actionHistory: ActionHistory,
   tabs: readonly VirtualTab[],
   { names }: RoomDocument,
@@ -39,12 +39,15 @@ export function findLostName(
     if (
       isReplaced ||
       names.some(
-        ({ node, name }) => node === given.node && (name === given.name || name === remoteCommandName),
+        ({ node, name }) => node === given.node && (name === given.name || name === rawCommandTabName),
       )
     )
       continue;
     if (!actionHistory.wasNotifiedOfLoss(tab))
-      return { invariant: 'nothing-lost', reason: `the name "${given.name}" assigned by ${tab.name} was lost` };
+      return {
+        invariant: 'nothing-lost',
+        reason: `the name "${given.name}" assigned by ${tab.name} was lost`,
+      };
   }
   return null;
 }
@@ -65,7 +68,7 @@ export function findVerifiablePuts(
     if (findManifest(protocol)?.kind !== 'log') return false;
     const inRun = actionHistory.all.filter(({ run }) => run === id);
     // After a reconfiguration request, any server may be needed for a quorum.
-    const isChanged = inRun.some(({ text }) => text === reconfigureLabel);
+    const isChanged = inRun.some(({ text }) => text === reconfigureActionLabel);
     const spare = isChanged ? 0 : Math.floor((voters.length - 1) / (protocol === 'pbft' ? 3 : 2));
     const missing = servers.filter((server) => !present.has(server) || removed.includes(server));
     return missing.length <= spare && !inRun.some(({ isByzantine }) => isByzantine);

@@ -1,13 +1,13 @@
 import type { TabInfo } from '../../api/types.js';
-import type { RoomVersion } from '../../room/index.js';
+import type { RoomDocumentVersion } from '../../room/index.js';
 import type { SimulatedRoom } from '../simulated-room.js';
 import type { VirtualTab } from '../virtual-tab.js';
 import type { ActionHistory } from './action-history.js';
-import { forgedName, remoteCommandName, removedTabBrowser } from './attacks.js';
+import { forgedDocumentTabName, rawCommandTabName, removedSenderBrowserValue } from './attacks.js';
 
 /** Maximum time between a crash command and the crash that it causes. */
 const crashWithinMs = 60_000;
-/** Time that a thawed tab needs to process its queued messages. */
+/** Time that a tab needs to process its queued messages after it is unfrozen. */
 const awakeAfterMs = 5_000;
 
 /** Maximum time for a newly linked tab to receive the room document. */
@@ -23,7 +23,7 @@ export class RoomInvariantChecker {
   readonly #sim: SimulatedRoom;
   readonly #actionHistory: ActionHistory;
   /** The current room document version of each tab, by node id. */
-  readonly #versions = new Map<string, RoomVersion>();
+  readonly #versions = new Map<string, RoomDocumentVersion>();
   /** When each node was last seen running. */
   readonly #ranAtMs = new Map<string, number>();
   readonly #awakeSinceMs = new Map<string, number>();
@@ -37,7 +37,7 @@ export class RoomInvariantChecker {
   }
 
   /** Records and checks a document version that a tab has adopted. */
-  onVersionAdopted(tab: VirtualTab, version: RoomVersion): void {
+  onVersionAdopted(tab: VirtualTab, version: RoomDocumentVersion): void {
     const before = this.#versions.get(tab.id);
     this.#actionHistory.onVersionAdopted(tab, version, before ?? null, this.#sim.clock.now());
     this.#versions.set(tab.id, version);
@@ -48,8 +48,8 @@ export class RoomInvariantChecker {
       };
     const names = version.document.names.map(({ name }) => name);
     const isOrdered =
-      names.includes(remoteCommandName) && !this.#actionHistory.hasAuthorisedCommand('rename', 'co-host');
-    if (isOrdered || names.includes(forgedName))
+      names.includes(rawCommandTabName) && !this.#actionHistory.hasAuthorisedCommand('rename', 'co-host');
+    if (isOrdered || names.includes(forgedDocumentTabName))
       this.#violation ??= {
         invariant: 'rights',
         reason: `${tab.name} accepted an unauthorised change`,
@@ -80,10 +80,11 @@ export class RoomInvariantChecker {
     if (tab.hasDuplicateNode)
       return { invariant: 'unique-nodes', reason: `a superseded page of ${name} is still running its node` };
     const { tabs } = room.info();
-    if (tabs.some(({ browser }) => browser === removedTabBrowser))
+    if (tabs.some(({ browser }) => browser === removedSenderBrowserValue))
       return { invariant: 'rights', reason: `${name} accepted a tab record from a removed tab` };
     const ids = tabs.map((each) => each.id);
-    if (new Set(ids).size < ids.length) return { invariant: 'unique-nodes', reason: `${name} lists a node twice` };
+    if (new Set(ids).size < ids.length)
+      return { invariant: 'unique-nodes', reason: `${name} lists a node twice` };
     if (endReason === null && tabs.filter(({ self }) => self).length !== 1)
       return { invariant: 'unique-nodes', reason: `${name} does not list itself exactly once` };
     const nowMs = this.#sim.clock.now();
@@ -102,7 +103,10 @@ export class RoomInvariantChecker {
     const unawareSinceMs = this.#unawareSinceMs.get(id) ?? nowMs;
     if (isUnaware) this.#unawareSinceMs.set(id, unawareSinceMs);
     if (nowMs - unawareSinceMs > documentDeadlineMs)
-      return { invariant: 'one-document', reason: `${name} is linked but has not received the room document` };
+      return {
+        invariant: 'one-document',
+        reason: `${name} is linked but has not received the room document`,
+      };
     const isRunning = room.nodeHandle?.alive !== false || endReason !== null;
     if (isRunning && nowMs - awakeSinceMs >= awakeAfterMs) this.#ranAtMs.set(id, nowMs);
     if (
@@ -118,10 +122,10 @@ export class RoomInvariantChecker {
 }
 
 /**
- * Whether a version precedes `before` in the documented order: an ended room is newest, then the charter
- * version decides, then the document version.
+ * Returns true if a room document version is older than `before`. A version that ends the room is newest.
+ * Otherwise the version number of the co-host list (charter) decides, then that of the document.
  */
-function isOlder({ document, charter }: RoomVersion, before: RoomVersion): boolean {
+function isOlder({ document, charter }: RoomDocumentVersion, before: RoomDocumentVersion): boolean {
   if (document.ended !== before.document.ended) return before.document.ended;
   if (charter.version !== before.charter.version) return charter.version < before.charter.version;
   return document.version < before.document.version;
@@ -144,7 +148,10 @@ export function findUnconvergedState(
     present.every((tab) => !tab.room.isHost && !tab.room.info().coHost);
   const waiting = actionHistory.waiting.find(({ tab }) => !isStuck(tab));
   if (waiting !== undefined)
-    return { invariant: 'requests-complete', reason: `${waiting.text} by ${waiting.tab.name} never completed` };
+    return {
+      invariant: 'requests-complete',
+      reason: `${waiting.text} by ${waiting.tab.name} never completed`,
+    };
   const documents = new Set(present.map(({ version }) => version?.digest ?? null));
   if (documents.size > 1)
     return { invariant: 'one-document', reason: `tabs use ${documents.size} different room documents` };
@@ -209,5 +216,8 @@ function findMissingLink(
   const others = present.filter((tab) => tab.id !== id);
   const lost = others.filter((tab) => !isLinked(tab));
   if (lost.length === 0 || (!isFullMesh && lost.length < others.length)) return null;
-  return { invariant: 'all-linked', reason: `${name} has no link to ${lost.map((tab) => tab.name).join(', ')}` };
+  return {
+    invariant: 'all-linked',
+    reason: `${name} has no link to ${lost.map((tab) => tab.name).join(', ')}`,
+  };
 }

@@ -1,6 +1,6 @@
-import { nextChance, nextInt, pick, type RandomState } from '@quorate/shared/core';
-import { nodeIdOf } from '@quorate/shared/wire';
-import { virtualKeys } from '../../node/virtual-ports.js';
+import { nextBoolean, nextInt, pickRandom, type RandomState } from '@quorate/shared/core';
+import { deriveNodeId } from '@quorate/shared/wire';
+import { createFakeKeyPair } from '../../node/virtual-ports.js';
 import type { SimulatedRoom } from '../simulated-room.js';
 import type { VirtualTab } from '../virtual-tab.js';
 
@@ -127,14 +127,14 @@ export class RoomNemesis {
    */
   loseServer(): void {
     const { network, openTabs } = this.#sim;
-    const middle = pick(
+    const middle = pickRandom(
       this.#random,
       openTabs.filter(({ endReason }) => endReason !== 'removed'),
     ).id;
     this.#setServerUp(false);
     for (const connection of network.live) {
       const ends = [connection.owner, connection.remote?.owner];
-      if (!ends.includes(middle) && nextChance(this.#random, 0.5)) connection.fail('connection-error');
+      if (!ends.includes(middle) && nextBoolean(this.#random, 0.5)) connection.fail('connection-error');
     }
   }
 
@@ -142,12 +142,15 @@ export class RoomNemesis {
     return this.#cuts.size > 0;
   }
 
-  /** Removes all cuts between tabs. */
+  /** Unblocks every pair of tabs whose connection was blocked. */
   healCuts(): void {
     this.#cuts.clear();
   }
 
-  /** Repairs every fault except the network cuts, and reopens all tabs that were not removed. */
+  /**
+   * Repairs every fault except blocked connections between tabs, and reopens all tabs that were not removed
+   * from the room.
+   */
   end(): void {
     this.#sim.server.setMemberListMutator(null);
     this.#sim.relay.copies = () => 1;
@@ -165,7 +168,7 @@ export class RoomNemesis {
   }
 
   #withRandomTab(tabs: readonly VirtualTab[], inject: (tab: VirtualTab) => void): void {
-    if (tabs.length > 0) inject(pick(this.#random, tabs));
+    if (tabs.length > 0) inject(pickRandom(this.#random, tabs));
   }
 
   #close(tab: VirtualTab, isKilled = false): void {
@@ -175,7 +178,7 @@ export class RoomNemesis {
   }
 
   #cut(): void {
-    const [one, other] = [pick(this.#random, this.#sim.tabs), pick(this.#random, this.#sim.tabs)];
+    const [one, other] = [pickRandom(this.#random, this.#sim.tabs), pickRandom(this.#random, this.#sim.tabs)];
     if (one === other) return;
     this.#cuts.add(pairOf(one.id, other.id));
     for (const connection of this.#sim.network.live) {
@@ -186,7 +189,7 @@ export class RoomNemesis {
 
   #breakLinks(): void {
     for (const connection of this.#sim.network.live)
-      if (nextChance(this.#random, 0.3)) connection.fail('connection-error');
+      if (nextBoolean(this.#random, 0.3)) connection.fail('connection-error');
   }
 
   #setServerUp(isUp: boolean): void {
@@ -198,8 +201,8 @@ export class RoomNemesis {
 
   /** Makes the server list a fake member and omit a real one. */
   #falsifyMemberList(): void {
-    const ghost = { nodeId: nodeIdOf(virtualKeys('ghost').publicKey), name: 'ghost', watch: false };
-    const hidden = pick(this.#random, this.#sim.tabs).id;
+    const ghost = { nodeId: deriveNodeId(createFakeKeyPair('ghost').publicKey), name: 'ghost', watch: false };
+    const hidden = pickRandom(this.#random, this.#sim.tabs).id;
     this.#sim.server.setMemberListMutator((members) => [
       ghost,
       ...members.filter(({ nodeId }) => nodeId !== hidden),

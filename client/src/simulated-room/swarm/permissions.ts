@@ -1,5 +1,5 @@
 import type { NodeId } from '@quorate/shared/core';
-import type { RoomVersion } from '../../room/index.js';
+import type { RoomDocumentVersion } from '../../room/index.js';
 
 /**
  * The permission level that an action requires: none, control of one's own node, control of the cluster,
@@ -13,7 +13,7 @@ export type RequiredPermission = 'none' | 'own-node' | 'control' | 'co-host' | '
  * only its own node.
  */
 export function isPermitted(
-  version: RoomVersion | null,
+  version: RoomDocumentVersion | null,
   by: NodeId,
   permission: RequiredPermission,
 ): boolean {

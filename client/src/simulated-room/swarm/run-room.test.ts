@@ -1,5 +1,5 @@
 import { beforeEach, expect, test, vi } from 'vitest';
-import { fingerprintOf, runRoom } from './run-room.js';
+import { computeFuzzFingerprint, fuzzRoom } from './run-room.js';
 
 beforeEach(() => {
   // Tabs log every attack that they detect, which would flood the test output.
@@ -11,14 +11,16 @@ beforeEach(() => {
 test.each(Array.from({ length: 8 }, (_, i) => i + 1))(
   'a fuzzed room with seed %d violates no invariant',
   async (seed) => {
-    const { violation, transcript } = await runRoom({ seed, tabs: 3 + (seed % 4), steps: 30 });
+    const { violation, transcript } = await fuzzRoom({ seed, tabs: 3 + (seed % 4), steps: 30 });
     expect(violation, transcript.join('\n')).toBeNull();
   },
 );
 
 test('the room fuzzer produces identical runs for the same seed and different runs for different seeds', async () => {
   const steps = process.env['QUORATE_FULL'] === '1' ? 30 : 8;
-  const fingerprints = await Promise.all([5, 5, 6].map((seed) => fingerprintOf({ seed, tabs: 4, steps })));
+  const fingerprints = await Promise.all(
+    [5, 5, 6].map((seed) => computeFuzzFingerprint({ seed, tabs: 4, steps })),
+  );
   expect(fingerprints[1]).toBe(fingerprints[0]);
   expect(fingerprints[2]).not.toBe(fingerprints[0]);
 });

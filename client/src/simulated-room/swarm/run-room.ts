@@ -1,22 +1,22 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { nextChance, nextInt, pick, type RandomState, seedRandom } from '@quorate/shared/core';
-import { digestOf } from '../../room/document/signed.js';
+import { nextBoolean, nextInt, pickRandom, type RandomState, seedRandom } from '@quorate/shared/core';
+import { computeSha256 } from '../../room/document/signed.js';
 import { SimulatedRoom } from '../simulated-room.js';
 import type { VirtualTab } from '../virtual-tab.js';
 import { ActionHistory } from './action-history.js';
 import { sendForgedTabRecord, sendUnauthorisedMessage } from './attacks.js';
-import { findLostName, findVerifiablePuts } from './durability-checks.js';
+import { findLostRename, findVerifiablePuts } from './durability-checks.js';
 import { findUnconvergedState, RoomInvariantChecker, type RoomViolation } from './invariants.js';
 import { RoomNemesis } from './nemesis.js';
 import {
-  dismissCoHostAction,
+  createDismissCoHostAction,
+  createGroupOtherTabsAction,
+  createRenameAction,
+  createRestartAction,
+  createStartRunAction,
+  createTransferLeadershipAction,
   endRoomAction,
-  groupOthersAction,
-  renameAction,
-  restartAction,
   sampleUserAction,
-  startAction,
-  transferLeadershipAction,
   type UserAction,
 } from './user-actions.js';
 
@@ -45,12 +45,12 @@ export type RoomFuzzOptions = { readonly seed: number; readonly tabs: number; re
  * Fuzzes one simulated room from a seed. It runs random user actions and faults while checking invariants,
  * then repairs all faults and checks that the room converges.
  */
-export function runRoom(seed: RoomFuzzOptions): Promise<RoomFuzzReport> {
+export function fuzzRoom(seed: RoomFuzzOptions): Promise<RoomFuzzReport> {
   return new RoomFuzzer(seed).run();
 }
 
 /** Runs the room fuzzer and returns a fingerprint of the whole execution, for checking determinism. */
-export async function fingerprintOf(seed: RoomFuzzOptions): Promise<string> {
+export async function computeFuzzFingerprint(seed: RoomFuzzOptions): Promise<string> {
   const room = new RoomFuzzer(seed);
   const { violation } = await room.run();
   return `${room.fingerprint()} ${violation === null ? 'whole' : violation.invariant}`;
@@ -72,7 +72,7 @@ export class RoomFuzzer {
     const { seed, tabs } = given;
     this.#seed = given;
     this.#random = seedRandom(seed, 'room');
-    const maxFullMeshTabs = pick(this.#random, [12, 12, 2, 3]);
+    const maxFullMeshTabs = pickRandom(this.#random, [12, 12, 2, 3]);
     this.sim = new SimulatedRoom(tabs, seed, {
       maxFullMeshTabs,
       onVersion: (tab, version) => {
@@ -83,9 +83,9 @@ export class RoomFuzzer {
     this.#isFullMesh = tabs < maxFullMeshTabs;
     for (const tab of this.sim.tabs) {
       // Most browser windows are hidden behind others.
-      tab.setHidden(nextChance(this.#random, 0.7));
+      tab.setHidden(nextBoolean(this.#random, 0.7));
       tab.tracedNodes = tab === this.sim.host ? 'run' : 'own';
-      tab.ignoresRemoval = nextChance(this.#random, 0.5);
+      tab.ignoresRemoval = nextBoolean(this.#random, 0.5);
     }
     this.#checker = new RoomInvariantChecker(this.sim, this.actionHistory);
     this.#nemesis = new RoomNemesis(this.sim, this.#random, (tab) => this.actionHistory.onPageClosed(tab));
@@ -118,16 +118,16 @@ export class RoomFuzzer {
   async #play(): Promise<RoomViolation | null> {
     this.sim.host.open();
     await this.#advance(100);
-    if (this.sim.tabs.length > maxSmallRoomTabs || nextChance(this.#random, 0.7)) await this.#openAllTabs();
+    if (this.sim.tabs.length > maxSmallRoomTabs || nextBoolean(this.#random, 0.7)) await this.#openAllTabs();
     for (let step = 0; step < this.#seed.steps; step += 1) {
       this.#step(step);
       // Sometimes several actions happen at the same instant.
-      if (nextChance(this.#random, 0.3)) continue;
+      if (nextBoolean(this.#random, 0.3)) continue;
       // Sometimes wait long enough for pending commands to reach their deadline.
       const isWaiting = this.actionHistory.waiting.some(
         ({ isPrompt, atMs }) => isPrompt && atMs < this.#nowMs,
       );
-      const isLong = nextChance(this.#random, isWaiting ? 0.5 : 0.05);
+      const isLong = nextBoolean(this.#random, isWaiting ? 0.5 : 0.05);
       await this.#advance(isLong ? nextInt(this.#random, 5_000, 20_000) : nextInt(this.#random, 0, 800));
       const violation = this.#checker.check();
       if (violation !== null) return violation;
@@ -147,25 +147,27 @@ export class RoomFuzzer {
   #step(serial: number): void {
     const { openTabs, tabs } = this.sim;
     const awake = openTabs.filter(({ isFrozen }) => !isFrozen);
-    if (awake.length === 0 || nextChance(this.#random, 0.4)) return this.#logEvent(this.#nemesis.inject());
+    if (awake.length === 0 || nextBoolean(this.#random, 0.4)) return this.#logEvent(this.#nemesis.inject());
     const removedTab = awake.find(({ endReason }) => endReason === 'removed');
     const tab =
-      removedTab !== undefined && nextChance(this.#random, 0.2) ? removedTab : pick(this.#random, awake);
-    if (nextChance(this.#random, tab === removedTab ? 0.5 : 0.03)) return this.#forgeTabRecord(tab);
-    if (nextChance(this.#random, 0.05)) {
+      removedTab !== undefined && nextBoolean(this.#random, 0.2)
+        ? removedTab
+        : pickRandom(this.#random, awake);
+    if (nextBoolean(this.#random, tab === removedTab ? 0.5 : 0.03)) return this.#forgeTabRecord(tab);
+    if (nextBoolean(this.#random, 0.05)) {
       const attack = sendUnauthorisedMessage(tab, tabs, this.#random);
       if (attack !== 'forge') this.actionHistory.recordRawCommand(attack, tab, tabs, this.#nowMs);
       return this.#logEvent(`${tab.name} bypasses the API: ${attack}`);
     }
-    if (nextChance(this.#random, 0.08)) return this.#changeConcurrently(awake, serial);
+    if (nextBoolean(this.#random, 0.08)) return this.#changeConcurrently(awake, serial);
     const { host } = this.sim;
     // Users tend to restart nodes that do not respond.
     const silent = openTabs.find(({ isFrozen }) => isFrozen);
-    if (silent !== undefined && awake.includes(host) && nextChance(this.#random, 0.1))
-      return this.#perform(host, restartAction(silent.id, 'control'));
-    if (awake.includes(host) && nextChance(this.#random, 0.3) && this.#driveRun(host)) return;
+    if (silent !== undefined && awake.includes(host) && nextBoolean(this.#random, 0.1))
+      return this.#perform(host, createRestartAction(silent.id, 'control'));
+    if (awake.includes(host) && nextBoolean(this.#random, 0.3) && this.#driveRun(host)) return;
     // The host performs most actions.
-    const actor = nextChance(this.#random, 0.5) && awake.includes(host) ? host : tab;
+    const actor = nextBoolean(this.#random, 0.5) && awake.includes(host) ? host : tab;
     this.#perform(actor, sampleUserAction({ tab: actor, tabs, random: this.#random, serial }));
   }
 
@@ -183,17 +185,19 @@ export class RoomFuzzer {
     const { run, runInView } = host.room;
     if (host.room.document === null || run !== null) return false;
     if (runInView === null) {
-      const isOutside = nextChance(this.#random, 0.2);
+      const isOutside = nextBoolean(this.#random, 0.2);
       this.#perform(
         host,
-        isOutside ? groupOthersAction({ tab: host, tabs }) : startAction({ random: this.#random }),
+        isOutside
+          ? createGroupOtherTabsAction({ tab: host, tabs })
+          : createStartRunAction({ random: this.#random }),
       );
       return true;
     }
     const { leader } = host.quorate.status();
-    this.#perform(host, transferLeadershipAction({ tabs, random: this.#random }));
+    this.#perform(host, createTransferLeadershipAction({ tabs, random: this.#random }));
     const leading = openTabs.find(({ id }) => id === leader);
-    if (leading === undefined || nextChance(this.#random, 0.5)) return true;
+    if (leading === undefined || nextBoolean(this.#random, 0.5)) return true;
     this.#nemesis.kill(leading);
     this.#logEvent(`the leader ${leading.name} is killed`);
     return true;
@@ -214,15 +218,18 @@ export class RoomFuzzer {
         call: ({ members }) => members.appoint(candidate.id),
       });
     const [, coHost] = signers;
-    const isStopped = coHost !== undefined && signers.includes(host) && nextChance(this.#random, 0.5);
+    const isStopped = coHost !== undefined && signers.includes(host) && nextBoolean(this.#random, 0.5);
     // The host concurrently dismisses the co-host or, late in the simulation, ends the room.
     const isLate = serial > 0.8 * this.#seed.steps;
-    if (isStopped) this.#perform(host, isLate ? endRoomAction : dismissCoHostAction(coHost.id));
+    if (isStopped) this.#perform(host, isLate ? endRoomAction : createDismissCoHostAction(coHost.id));
     for (const tab of signers) {
       if (isStopped && tab === host) continue;
       const times = nextInt(this.#random, 1, 3);
       for (let time = 1; time <= times; time += 1)
-        this.#perform(tab, renameAction({ tab, tabs, random: this.#random, serial }, `${tab.name}, ${time}`));
+        this.#perform(
+          tab,
+          createRenameAction({ tab, tabs, random: this.#random, serial }, `${tab.name}, ${time}`),
+        );
     }
   }
 
@@ -232,8 +239,8 @@ export class RoomFuzzer {
   }
 
   /**
-   * Repairs all faults and checks convergence and durability. If the network is still connected despite its
-   * cuts, convergence is first checked with the cuts in place.
+   * Repairs all faults and checks that the room converges and has lost no acknowledged write. If all tabs are
+   * still connected despite the blocked links, convergence is first checked with those links still blocked.
    */
   async #settle(): Promise<RoomViolation | null> {
     this.#nemesis.end();
@@ -245,11 +252,11 @@ export class RoomFuzzer {
     this.#nemesis.healCuts();
     this.#logEvent('all faults are repaired');
     const violation = await this.#waitForConvergence();
-    if (violation !== null || nextChance(this.#random, 0.5)) return violation ?? this.#checkDurability();
-    if (this.#isFullMesh && nextChance(this.#random, 0.5)) {
+    if (violation !== null || nextBoolean(this.#random, 0.5)) return violation ?? this.#checkDurability();
+    if (this.#isFullMesh && nextBoolean(this.#random, 0.5)) {
       this.#nemesis.loseServer();
       this.#logEvent('the server stops permanently');
-    } else this.#forgeTabRecord(pick(this.#random, this.sim.openTabs));
+    } else this.#forgeTabRecord(pickRandom(this.#random, this.sim.openTabs));
     return (await this.#waitForConvergence()) ?? this.#checkDurability();
   }
 
@@ -276,7 +283,7 @@ export class RoomFuzzer {
     const open = this.sim.openTabs.filter(({ endReason }) => endReason === null);
     const document = open[0]?.version?.document;
     if (document === undefined || document.ended) return null;
-    const lost = findLostName(this.actionHistory, open, document);
+    const lost = findLostRename(this.actionHistory, open, document);
     if (lost !== null) return lost;
     for (const { puts, run } of findVerifiablePuts(this.actionHistory, open, document)) {
       const reader = open.find(({ room }) => room.run?.id === run && room.nodeHandle?.alive === true);
@@ -346,7 +353,7 @@ export class RoomFuzzer {
   fingerprint(): string {
     const traces = this.sim.openTabs.map(({ room }) => JSON.stringify(room.trace.telemetry.events()));
     const text = [...this.#log, ...this.#digests, ...traces].join('\n');
-    return bytesToHex(digestOf(new TextEncoder().encode(text)));
+    return bytesToHex(computeSha256(new TextEncoder().encode(text)));
   }
 
   async #advance(ms: number): Promise<void> {

@@ -1,12 +1,12 @@
-import { nextChance, nextFloat, nextInt, pick, type RandomState } from '@quorate/shared/core';
+import { nextBoolean, nextFloat, nextInt, pickRandom, type RandomState } from '@quorate/shared/core';
 import { byzantineStrategies } from '@quorate/shared/faults';
-import { findManifest, runnableProtocols } from '@quorate/shared/manifest';
+import { findManifest, listProtocolNames } from '@quorate/shared/manifest';
 import type { Fault, QuorateApi } from '../../api/types.js';
 import type { VirtualTab } from '../virtual-tab.js';
 import type { RequiredPermission } from './permissions.js';
 
 /** The simulated user who performs the next action. `serial` is used to generate unique names and paths. */
-export type Actor = {
+export type SimulatedUser = {
   readonly tab: VirtualTab;
   readonly tabs: readonly VirtualTab[];
   readonly random: RandomState;
@@ -36,7 +36,7 @@ export type UserAction = {
 };
 
 /** Returns an action that gives a random tab a unique name. */
-export function renameAction(actor: Actor, what: string): UserAction {
+export function createRenameAction(actor: SimulatedUser, what: string): UserAction {
   const node = randomTab(actor).id;
   const name = `${what} ${actor.serial}`;
   const call: UserAction['call'] = ({ members }) => members.rename(node, name);
@@ -44,20 +44,20 @@ export function renameAction(actor: Actor, what: string): UserAction {
 }
 
 /** Returns an action that starts a random protocol on all connected tabs. */
-export function startAction({ random }: Pick<Actor, 'random'>): UserAction {
-  const protocol = pick(random, protocols);
+export function createStartRunAction({ random }: Pick<SimulatedUser, 'random'>): UserAction {
+  const protocol = pickRandom(random, protocols);
   return { text: `start ${protocol}`, needs: 'control', call: (quorate) => quorate.start({ protocol }) };
 }
 
 /** Returns an action that puts all other open tabs in one group, leaving the acting tab outside it. */
-export function groupOthersAction({ tab, tabs }: Pick<Actor, 'tab' | 'tabs'>): UserAction {
+export function createGroupOtherTabsAction({ tab, tabs }: Pick<SimulatedUser, 'tab' | 'tabs'>): UserAction {
   const others = tabs.flatMap((each) => (each !== tab && each.isOpen ? [each.id] : []));
   return { text: 'group the other tabs', needs: 'control', call: ({ groups }) => groups.split([others]) };
 }
 
 /** Returns an action that transfers leadership to a random tab. */
-export function transferLeadershipAction(actor: Pick<Actor, 'tabs' | 'random'>): UserAction {
-  const node = pick(actor.random, actor.tabs).id;
+export function createTransferLeadershipAction(actor: Pick<SimulatedUser, 'tabs' | 'random'>): UserAction {
+  const node = pickRandom(actor.random, actor.tabs).id;
   return {
     text: 'transfer leadership',
     needs: 'control',
@@ -66,7 +66,7 @@ export function transferLeadershipAction(actor: Pick<Actor, 'tabs' | 'random'>):
 }
 
 /** Returns a client request that suits the protocol: a put, a proposal or a broadcast. */
-function clientRequestAction({ serial }: Actor, protocol: string | undefined): UserAction {
+function clientRequestAction({ serial }: SimulatedUser, protocol: string | undefined): UserAction {
   const kind = findManifest(protocol ?? '')?.kind;
   if (kind === 'decision')
     return { text: 'propose', needs: 'none', call: (quorate) => quorate.propose(serial) };
@@ -87,29 +87,31 @@ export const endRoomAction: UserAction = {
   call: (quorate) => quorate.endRoom(),
 };
 
-export function restartAction(node: string, needs: RequiredPermission): UserAction {
+export function createRestartAction(node: string, needs: RequiredPermission): UserAction {
   return { text: 'restart a node', needs, isPrompt: true, call: (quorate) => quorate.restart(node) };
 }
 
-export function dismissCoHostAction(node: string): UserAction {
+export function createDismissCoHostAction(node: string): UserAction {
   return { text: 'dismiss', needs: 'host', call: ({ members }) => members.dismiss(node) };
 }
 
-export const reconfigureLabel = 'reconfigure';
+export const reconfigureActionLabel = 'reconfigure';
 
-type WeightedAction = readonly [weight: number, createAction: (actor: Actor) => UserAction];
+type WeightedAction = readonly [weight: number, createAction: (actor: SimulatedUser) => UserAction];
 
-/** Every protocol. Raft has extra weight because only it supports membership changes and leadership transfer. */
-const protocols = [...runnableProtocols(), 'raft', 'raft'] as const;
+/**
+ * Every protocol. Raft has extra weight because only it supports membership changes and leadership transfer.
+ */
+const protocols = [...listProtocolNames(), 'raft', 'raft'] as const;
 
-function randomTab({ tabs, random }: Actor): VirtualTab {
-  return pick(random, tabs);
+function randomTab({ tabs, random }: SimulatedUser): VirtualTab {
+  return pickRandom(random, tabs);
 }
 
-function fault(actor: Actor): Fault {
+function fault(actor: SimulatedUser): Fault {
   const { random, tab } = actor;
-  const [from, to] = [pick(random, [tab.id, '*']), randomTab(actor).id];
-  return pick<Fault>(random, [
+  const [from, to] = [pickRandom(random, [tab.id, '*']), randomTab(actor).id];
+  return pickRandom<Fault>(random, [
     { kind: 'cut', from, to },
     { kind: 'drop', from, to, rate: 0.5 },
     { kind: 'delay', from, to, ms: 200 },
@@ -117,7 +119,7 @@ function fault(actor: Actor): Fault {
 }
 
 const weightedActions: readonly WeightedAction[] = [
-  [6, startAction],
+  [6, createStartRunAction],
   [0.2, () => endRoomAction],
   [1, () => ({ text: 'stop', needs: 'control', call: (quorate) => quorate.stop() })],
   [
@@ -146,12 +148,15 @@ const weightedActions: readonly WeightedAction[] = [
     1,
     ({ tab, random }) => {
       const on = tab.room.document?.runs.flatMap(({ faults }) => faults) ?? [];
-      const id = on.length === 0 ? 'none' : pick(random, on).id;
+      const id = on.length === 0 ? 'none' : pickRandom(random, on).id;
       return { text: 'remove a fault', needs: 'control', call: ({ faults }) => faults.remove(id) };
     },
   ],
   [1, () => ({ text: 'clear faults', needs: 'control', call: ({ faults }) => faults.clear() })],
-  [2, () => ({ text: 'clear faults and restart', needs: 'control', call: (quorate) => quorate.clearFaults() })],
+  [
+    2,
+    () => ({ text: 'clear faults and restart', needs: 'control', call: (quorate) => quorate.clearFaults() }),
+  ],
   [1, () => ({ text: 'pause', needs: 'control', call: (quorate) => quorate.pause() })],
   [2, () => ({ text: 'resume', needs: 'control', call: (quorate) => quorate.resume() })],
   [
@@ -168,7 +173,7 @@ const weightedActions: readonly WeightedAction[] = [
       const node = randomTab(actor).id;
       const sent = actor.tab.room.trace.telemetry.events().findLast(({ type }) => type === 'sent');
       const next =
-        sent?.type === 'sent' && nextChance(actor.random, 0.5)
+        sent?.type === 'sent' && nextBoolean(actor.random, 0.5)
           ? { node: sent.to, deliver: sent.message }
           : { node, fire: 'election' };
       return { text: 'step', needs: 'control', call: (quorate) => quorate.step(next) };
@@ -177,14 +182,14 @@ const weightedActions: readonly WeightedAction[] = [
   [
     1,
     ({ random }) => {
-      const pace = pick(random, [1, 1 / 2, 1 / 40]);
+      const pace = pickRandom(random, [1, 1 / 2, 1 / 40]);
       return { text: `pace ${pace}`, needs: 'control', call: (quorate) => quorate.pace.set(pace) };
     },
   ],
   [
     4,
     ({ random }) => {
-      const students = pick(random, ['nothing', 'own-node', 'everything'] as const);
+      const students = pickRandom(random, ['nothing', 'own-node', 'everything'] as const);
       return {
         text: `permit ${students}`,
         needs: 'co-host',
@@ -192,13 +197,13 @@ const weightedActions: readonly WeightedAction[] = [
       };
     },
   ],
-  [5, (actor) => renameAction(actor, 'name')],
+  [5, (actor) => createRenameAction(actor, 'name')],
   [
     2,
     (actor) => {
       // Neither the host nor a co-host can be removed.
       const students = actor.tab.room.info().tabs.filter(({ host, coHost }) => !host && !coHost);
-      const node = (students.length === 0 ? randomTab(actor) : pick(actor.random, students)).id;
+      const node = (students.length === 0 ? randomTab(actor) : pickRandom(actor.random, students)).id;
       return { text: 'remove a tab', needs: 'co-host', call: ({ members }) => members.remove(node) };
     },
   ],
@@ -209,7 +214,7 @@ const weightedActions: readonly WeightedAction[] = [
       return { text: 'appoint', needs: 'host', call: ({ members }) => members.appoint(node) };
     },
   ],
-  [2, (actor) => dismissCoHostAction(randomTab(actor).id)],
+  [2, (actor) => createDismissCoHostAction(randomTab(actor).id)],
   [
     4,
     ({ tab }) => ({
@@ -238,14 +243,14 @@ const weightedActions: readonly WeightedAction[] = [
     3,
     (actor) => {
       const node = randomTab(actor).id;
-      return restartAction(node, node === actor.tab.id ? 'own-node' : 'control');
+      return createRestartAction(node, node === actor.tab.id ? 'own-node' : 'control');
     },
   ],
   [
     2,
     (actor) => {
       const node = randomTab(actor).id;
-      const strategy = pick(actor.random, byzantineStrategies);
+      const strategy = pickRandom(actor.random, byzantineStrategies);
       const needs = node === actor.tab.id ? 'own-node' : 'co-host';
       return {
         text: `Byzantine: ${strategy}`,
@@ -279,21 +284,25 @@ const weightedActions: readonly WeightedAction[] = [
   [
     1,
     (actor) => {
-      const voters = actor.tabs.filter(() => nextChance(actor.random, 0.6)).map(({ id }) => id);
-      return { text: reconfigureLabel, needs: 'control', call: (quorate) => quorate.reconfigure(voters) };
+      const voters = actor.tabs.filter(() => nextBoolean(actor.random, 0.6)).map(({ id }) => id);
+      return {
+        text: reconfigureActionLabel,
+        needs: 'control',
+        call: (quorate) => quorate.reconfigure(voters),
+      };
     },
   ],
-  [1, transferLeadershipAction],
+  [1, createTransferLeadershipAction],
   [1, () => ({ text: 'unsafe recovery', needs: 'control', call: (quorate) => quorate.unsafeRecovery() })],
   [1, () => ({ text: 'stop signaling', needs: 'control', call: (quorate) => quorate.stopSignaling() })],
   [2, () => ({ text: 'resume signaling', needs: 'control', call: (quorate) => quorate.resumeSignaling() })],
   [16, (actor) => clientRequestAction(actor, actor.tab.room.run?.protocol)],
-  [2, (actor) => clientRequestAction(actor, pick(actor.random, protocols))],
+  [2, (actor) => clientRequestAction(actor, pickRandom(actor.random, protocols))],
 ];
 const total = weightedActions.reduce((sum, [weight]) => sum + weight, 0);
 
 /** Picks a random user action according to the weights. */
-export function sampleUserAction(actor: Actor): UserAction {
+export function sampleUserAction(actor: SimulatedUser): UserAction {
   let left = nextFloat(actor.random) * total;
   for (const [weight, createAction] of weightedActions) {
     left -= weight;

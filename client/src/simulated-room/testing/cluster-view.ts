@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { type RunViews, reduceRuns } from '../../views/model/reduce-runs.js';
+import { reduceRunViews, type ViewStatesByRun } from '../../views/model/reduce-runs.js';
 import type { ViewState } from '../../views/model/state.js';
 import type { VirtualTab } from '../virtual-tab.js';
 
@@ -8,14 +8,19 @@ import type { VirtualTab } from '../virtual-tab.js';
  * reads the current view state.
  */
 export function observeViewState(tab: VirtualTab): () => ViewState {
-  let views: RunViews = new Map();
+  let views: ViewStatesByRun = new Map();
   const draw = (): void => {
     const events = tab.quorate.trace(drawn);
     drawn = tab.quorate.status().traceCursor;
     const nowMs = tab.room.page.wallMs();
     const { run } = tab.quorate.status();
     for (const event of events)
-      views = reduceRuns(views, { activeRuns: run === null ? [] : [run], events: [event], nowMs, down: [] });
+      views = reduceRunViews(views, {
+        activeRuns: run === null ? [] : [run],
+        events: [event],
+        nowMs,
+        down: [],
+      });
   };
   let drawn = 0;
   tab.room.trace.telemetry.on(draw);
@@ -28,7 +33,7 @@ export function observeViewState(tab: VirtualTab): () => ViewState {
  * Extracts the parts of a view state that do not depend on when the events were received, so that two views
  * can be compared.
  */
-export const comparableViewState = ({ nodes, stores, deliveries, tallies, eventLog }: ViewState) => ({
+export const toComparableViewState = ({ nodes, stores, deliveries, tallies, eventLog }: ViewState) => ({
   nodes: [...nodes.values()]
     .map(({ id, incarnation, nodeState, observation, digest }) => ({
       id,

@@ -11,7 +11,7 @@ export function tabsExcept(
   return tabs.filter((tab) => !gone.includes(tab));
 }
 
-export function tabAt(tabs: readonly VirtualTab[], index: number): VirtualTab {
+export function getTabByIndex(tabs: readonly VirtualTab[], index: number): VirtualTab {
   const tab = tabs[index];
   if (tab === undefined) throw new RangeError(`there are only ${tabs.length} tabs`);
   return tab;
@@ -48,7 +48,7 @@ export function waitForAgreement(sim: SimulatedRoom, tabs: readonly VirtualTab[]
  * Returns the messages that this tab's node has delivered in the current run, sorted and including
  * duplicates.
  */
-export function deliveredMessages({ id, quorate }: VirtualTab): readonly string[] {
+export function getDeliveredMessages({ id, quorate }: VirtualTab): readonly string[] {
   const { run } = quorate.status();
   return quorate
     .trace()
@@ -65,5 +65,5 @@ export function waitForDeliveries(
   messages: readonly string[],
 ): void {
   const wanted = messages.toSorted().join('\n');
-  sim.advanceUntil(() => tabs.every((tab) => deliveredMessages(tab).join('\n') === wanted));
+  sim.advanceUntil(() => tabs.every((tab) => getDeliveredMessages(tab).join('\n') === wanted));
 }

@@ -4,7 +4,9 @@ import { Button } from '../parts/Button.js';
 import { useScreen } from '../screen.js';
 import { describeAction } from './describe-action.js';
 
-/** Number of recent actions that the user can choose to omit. */
+/**
+ * Number of recent user actions that are offered for removal when the simulation is replayed in a new branch.
+ */
 const maxListedActions = 12;
 
 /**

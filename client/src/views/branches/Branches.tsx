@@ -1,17 +1,17 @@
-import { timeAtPosition } from '../../narration/index.js';
+import { convertTimelinePositionToTime } from '../../narration/index.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../parts/Button.js';
 import { Tabs } from '../parts/Tabs.js';
 import { useScreen } from '../screen.js';
 import { BranchButtons } from './BranchButtons.js';
 import type { BranchComparison } from './branch-comparison.js';
-import { branchLabel } from './describe-action.js';
+import { getBranchLabel } from './describe-action.js';
 
 /**
- * The playground's branch controls: buttons that create a branch, a tab for each branch once there are two,
- * and a warning if the run no longer fits in the URL.
+ * The controls for the playground's branches (alternative histories of a simulation): buttons that create
+ * one, a tab for each, and a warning if they no longer fit in the URL.
  */
-export function Branches({ comparison }: { readonly comparison: BranchComparison | null }) {
+export function BranchControls({ comparison }: { readonly comparison: BranchComparison | null }) {
   const screen = useScreen();
   const text = runStrings.value.branches;
   const { playground } = screen.app;
@@ -23,7 +23,7 @@ export function Branches({ comparison }: { readonly comparison: BranchComparison
       {branches.length > 1 && (
         <Tabs
           label={text.title}
-          of={branches.map((branch) => [String(branch.id), branchLabel(screen, branch)])}
+          of={branches.map((branch) => [String(branch.id), getBranchLabel(screen, branch)])}
           shown={String(branches.find(({ isShown }) => isShown)?.id)}
           show={(id) => screen.act(() => playground.show(Number(id)))}
         />
@@ -47,7 +47,9 @@ function ComparisonLine({ description, position }: BranchComparison) {
       <Button
         kind="quiet"
         onClick={() =>
-          screen.showTime(timeAtPosition(store.now.value.narration.events, position, store.liveMs()))
+          screen.showTime(
+            convertTimelinePositionToTime(store.now.value.narration.events, position, store.liveMs()),
+          )
         }
       >
         {runStrings.value.branches.see}

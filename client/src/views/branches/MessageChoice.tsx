@@ -6,7 +6,7 @@ import { Button } from '../parts/Button.js';
 import { useProtocolTerms } from '../parts/protocol-terms.js';
 import type { Size } from '../parts/useSize.js';
 import { useScreen } from '../screen.js';
-import { dropOrDeliverMessage, findMessageAt } from './pressed-message.js';
+import { dropOrDeliverMessage, findMessageAtPoint } from './pressed-message.js';
 
 type DiagramMouseEvent = MouseEvent & { readonly currentTarget: HTMLElement };
 
@@ -27,7 +27,7 @@ export function useMessagePicker(isPaused: boolean, size: Size) {
     if (!mayPress) return null;
     const { left, top } = currentTarget.getBoundingClientRect();
     const inFlight = drawn.current.filter(({ flight }) => flights.has(flight.id));
-    return findMessageAt(inFlight, { x: clientX - left, y: clientY - top }, isIn(target, '.disc .fill'));
+    return findMessageAtPoint(inFlight, { x: clientX - left, y: clientY - top }, isIn(target, '.disc .fill'));
   };
   return {
     drawn,

@@ -1,17 +1,17 @@
 import type { Narration, TimelineEvent } from '../../narration/index.js';
 import { markName, runStrings } from '../../strings/index.js';
-import type { BranchApp } from '../app.js';
-import { timelineEventLabel } from '../cluster/Timeline.js';
-import { protocolStringsOf } from '../parts/protocol-terms.js';
+import type { PlaygroundBranchApp } from '../app.js';
+import { getTimelineEventLabel } from '../cluster/Timeline.js';
+import { getProtocolStrings } from '../parts/protocol-terms.js';
 import { redact } from '../redaction/redact.js';
 import type { Screen } from '../screen.js';
-import { screenOf } from '../screens.js';
-import { branchLabel } from './describe-action.js';
+import { getOrCreateScreen } from '../screens.js';
+import { getBranchLabel } from './describe-action.js';
 import {
   type BranchDifference,
   type BranchEvent,
   type BranchHistory,
-  firstBranchDifference,
+  findFirstBranchDifference,
 } from './difference.js';
 
 /**
@@ -28,14 +28,14 @@ export function compareWithParentBranch(screen: Screen): BranchComparison | null
   const parent = branches.find(({ id }) => id === shown?.from);
   if (shown?.app == null || shown.change === null || parent === undefined) return null;
   const text = runStrings.value.branches.comparison;
-  const name = markName(branchLabel(screen, parent));
+  const name = markName(getBranchLabel(screen, parent));
   if (parent.app === null) return { description: text.notPlayed(name), position: null };
   const [here, there] = [shown.app.status.value, parent.app.status.value];
   if (here.run !== there.run || here.protocol !== there.protocol)
     return { description: text.otherRun(name), position: null };
   // The parent's view state needs one frame to catch up with its trace.
-  if (screenOf(parent.app).store.now.value.run !== there.run) return null;
-  const difference = firstBranchDifference(historyOfBranch(shown.app), historyOfBranch(parent.app));
+  if (getOrCreateScreen(parent.app).store.now.value.run !== there.run) return null;
+  const difference = findFirstBranchDifference(historyOfBranch(shown.app), historyOfBranch(parent.app));
   if (difference === null) return { description: text.same(name), position: null };
   return {
     description: `${text.first(name)} ${describeDifference(difference)}`,
@@ -58,8 +58,8 @@ function describeDifference(difference: BranchDifference): string {
   }
 }
 
-function historyOfBranch(app: BranchApp): BranchHistory {
-  const screen = screenOf(app);
+function historyOfBranch(app: PlaygroundBranchApp): BranchHistory {
+  const screen = getOrCreateScreen(app);
   const { narration, clock } = screen.store.now.value;
   // Compare branches in simulation time, because the page's clock keeps running while a slow machine or
   // hidden tab delays the simulation.
@@ -84,22 +84,22 @@ function historyOfBranch(app: BranchApp): BranchHistory {
 }
 
 /**
- * Expands a merged timeline event into one description per command, because any of them may be the first
- * difference.
+ * Returns the descriptions of a timeline event. An event that covers several commands gets one per command,
+ * because two branches may first differ at any of them.
  */
 function descriptionsOf(
   screen: Screen,
   narration: Narration,
   timelineEvent: TimelineEvent,
 ): readonly (string | null)[] {
-  const text = protocolStringsOf(screen.profile).branches.comparison;
+  const text = getProtocolStrings(screen.profile).branches.comparison;
   const row = (count: number, last: readonly string[]) => [
     ...Array<null>(count - last.length).fill(null),
     ...last,
   ];
   if (timelineEvent.kind === 'broadcast')
     return row(timelineEvent.count, [text.broadcast(redact(timelineEvent.text))]);
-  if (timelineEvent.kind !== 'committed') return [timelineEventLabel(screen, timelineEvent)];
+  if (timelineEvent.kind !== 'committed') return [getTimelineEventLabel(screen, timelineEvent)];
   const entries = [...narration.committed.values()];
   const known = entries.slice(0, entries.indexOf(timelineEvent.entry) + 1).slice(-timelineEvent.count);
   return row(

@@ -1,14 +1,17 @@
 import { runStrings } from '../../strings/index.js';
 import type { PlaygroundAction, PlaygroundBranch } from '../app.js';
 import { protocolName } from '../parts/protocol-names.js';
-import { protocolTermsOf } from '../parts/protocol-terms.js';
+import { getProtocolTerms } from '../parts/protocol-terms.js';
 import { redact } from '../redaction/redact.js';
 import type { Screen } from '../screen.js';
 
 const maxLabelLength = 24;
 
-/** Returns a branch's label, which describes the action that it added or omitted. */
-export function branchLabel(screen: Screen, { change, from }: PlaygroundBranch): string {
+/**
+ * Returns the label of a playground branch: the user action that it added to, or omitted from, its parent's
+ * history.
+ */
+export function getBranchLabel(screen: Screen, { change, from }: PlaygroundBranch): string {
   const text = runStrings.value.branches;
   if (from === null) return text.first;
   if (change === null) return text.another;
@@ -62,7 +65,7 @@ function describeStep(screen: Screen, step: unknown): string | null {
   const kind = fieldOf(step, 'kind');
   const message =
     typeof kind === 'string'
-      ? (protocolTermsOf(screen.profile).kinds?.[kind] ?? kind.slice(0, maxLabelLength))
+      ? (getProtocolTerms(screen.profile).kinds?.[kind] ?? kind.slice(0, maxLabelLength))
       : text.message;
   return text[how](message, screen.nameOf(from), node);
 }

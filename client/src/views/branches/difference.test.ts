@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type BranchHistory, firstBranchDifference } from './difference.js';
+import { type BranchHistory, findFirstBranchDifference } from './difference.js';
 
 /** Builds a branch history with one event every 100 ms. */
 function history(nowMs: number, ...descriptions: readonly (string | null)[]): BranchHistory {
@@ -11,20 +11,22 @@ function history(nowMs: number, ...descriptions: readonly (string | null)[]): Br
 
 test('finds the first position at which two branches have different events', () => {
   expect(
-    firstBranchDifference(history(300, 'a leads', 'tea', 'x'), history(300, 'a leads', 'milk', 'y')),
+    findFirstBranchDifference(history(300, 'a leads', 'tea', 'x'), history(300, 'a leads', 'milk', 'y')),
   ).toMatchObject({
     kind: 'other',
     position: 1,
     here: { description: 'tea' },
     there: { description: 'milk' },
   });
-  expect(firstBranchDifference(history(300, 'a leads', 'tea'), history(900, 'a leads', 'tea'))).toBeNull();
+  expect(
+    findFirstBranchDifference(history(300, 'a leads', 'tea'), history(900, 'a leads', 'tea')),
+  ).toBeNull();
 });
 
-test('reports an event that only the other branch has once this branch has passed its time', () => {
+test('reports an event that only the other branch has, but not before this branch’s clock has passed the event’s time', () => {
   const there = history(900, 'a leads', 'a crashed');
-  expect(firstBranchDifference(history(99, 'a leads'), there)).toBeNull();
-  expect(firstBranchDifference(history(400, 'a leads'), there)).toMatchObject({
+  expect(findFirstBranchDifference(history(99, 'a leads'), there)).toBeNull();
+  expect(findFirstBranchDifference(history(400, 'a leads'), there)).toMatchObject({
     kind: 'only-there',
     position: 0.25,
   });
@@ -32,13 +34,16 @@ test('reports an event that only the other branch has once this branch has passe
 
 test('distinguishes an event that the other branch lacks from one that it has not reached yet', () => {
   const here = history(400, 'a leads', 'a crashed');
-  expect(firstBranchDifference(here, history(900, 'a leads'))).toMatchObject({
+  expect(findFirstBranchDifference(here, history(900, 'a leads'))).toMatchObject({
     kind: 'only-here',
     position: 1,
   });
-  expect(firstBranchDifference(here, history(50, 'a leads'))).toMatchObject({ kind: 'beyond', position: 1 });
+  expect(findFirstBranchDifference(here, history(50, 'a leads'))).toMatchObject({
+    kind: 'beyond',
+    position: 1,
+  });
 });
 
-test('treats a command whose text is no longer known as equal to any other', () => {
-  expect(firstBranchDifference(history(300, null, 'tea'), history(300, 'milk', 'tea'))).toBeNull();
+test('treats a command with unknown text as matching any command when comparing two branches', () => {
+  expect(findFirstBranchDifference(history(300, null, 'tea'), history(300, 'milk', 'tea'))).toBeNull();
 });

@@ -1,6 +1,6 @@
 /** One event in the history of a branch. */
 export type BranchEvent = {
-  /** The event's text. Null for one of several merged commands whose text is no longer known. */
+  /** The event's description, or null for a command whose text is no longer known. */
   readonly description: string | null;
   /** The event's position on the branch's timeline. */
   readonly position: number;
@@ -10,11 +10,15 @@ export type BranchEvent = {
 /** The events of a branch and the cluster time that it has reached. */
 export type BranchHistory = { readonly steps: readonly BranchEvent[]; readonly nowMs: number };
 
-/** The first difference between two branches. `position` is on the timeline of the branch called `here`. */
+/**
+ * The first difference between two playground branches, called `here` and `there`. `position` locates it on
+ * the timeline of `here`.
+ */
 export type BranchDifference = { readonly position: number } & (
   | { readonly kind: 'other'; readonly here: BranchEvent; readonly there: BranchEvent }
   /**
-   * `beyond` means that the other branch has not run this far, so the same event might still happen there.
+   * An event that only the branch `here` has. The kind is `beyond` if the other branch has not run this far,
+   * so that the event might still happen there.
    */
   | { readonly kind: 'only-here' | 'beyond'; readonly here: BranchEvent }
   | { readonly kind: 'only-there'; readonly there: BranchEvent }
@@ -24,7 +28,10 @@ export type BranchDifference = { readonly position: number } & (
  * Returns the first event that differs between two branches, or null if they agree up to the current time of
  * `here`.
  */
-export function firstBranchDifference(here: BranchHistory, there: BranchHistory): BranchDifference | null {
+export function findFirstBranchDifference(
+  here: BranchHistory,
+  there: BranchHistory,
+): BranchDifference | null {
   const other = here.steps.findIndex((step, i) => !isAlike(step, there.steps[i]));
   const at = other < 0 ? here.steps.length : other;
   const [one, another] = [here.steps[at], there.steps[at]];

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { DrawnMessage } from '../draw/message-markers.js';
-import { findMessageAt } from './pressed-message.js';
+import { findMessageAtPoint } from './pressed-message.js';
 
 function drawn(x: number, sentMs: number): DrawnMessage {
   const info = { kind: 'AppendEntries', epoch: 1, entries: 0, summary: {} };
@@ -11,9 +11,10 @@ function drawn(x: number, sentMs: number): DrawnMessage {
   };
 }
 
-test('picks the nearest message, with a smaller radius on a node, and the older of two overlapping messages', () => {
+test('picks the drawn message nearest to a click within the hit radius, which is smaller over a node', () => {
   const all = [drawn(0, 2), drawn(0, 1), drawn(30, 3)];
-  const pressed = (x: number, isOnNode: boolean) => findMessageAt(all, { x, y: 0 }, isOnNode)?.flight.sentMs;
+  const pressed = (x: number, isOnNode: boolean) =>
+    findMessageAtPoint(all, { x, y: 0 }, isOnNode)?.flight.sentMs;
   expect([-20, 20, 60].map((x) => pressed(x, false))).toEqual([1, 3, undefined]);
   expect([-20, 25].map((x) => pressed(x, true))).toEqual([undefined, 3]);
 });

@@ -1,7 +1,7 @@
 import type { DrawnMessage } from '../draw/message-markers.js';
 import type { Point } from '../model/geometry.js';
 import type { Screen } from '../screen.js';
-import { screenOf } from '../screens.js';
+import { getOrCreateScreen } from '../screens.js';
 
 /** The hit radius around a message, about half a fingertip. */
 const hitRadiusPx = 24;
@@ -9,7 +9,7 @@ const hitRadiusPx = 24;
 const markerRadiusPx = 10;
 
 /** Returns the nearest message within the hit radius of a point, or null if there is none. */
-export function findMessageAt(
+export function findMessageAtPoint(
   drawn: readonly DrawnMessage[],
   point: Point,
   isOnNode: boolean,
@@ -21,7 +21,8 @@ export function findMessageAt(
 }
 
 /**
- * Drops or delivers an in-flight message. If an earlier time is displayed, it first creates a branch there.
+ * Drops or delivers an in-flight message in the playground. If the user is viewing an earlier time, it first
+ * branches the simulation at that time.
  */
 export async function dropOrDeliverMessage(
   screen: Screen,
@@ -35,5 +36,5 @@ export async function dropOrDeliverMessage(
   const app = playground.branches.peek().find(({ isShown }) => isShown)?.app ?? screen.app;
   const { id, to: node, info } = flight;
   const next = how === 'lose' ? { node, lose: id } : { node, deliver: id };
-  screenOf(app).act(() => app.quorate.step({ ...next, kind: info.kind }));
+  getOrCreateScreen(app).act(() => app.quorate.step({ ...next, kind: info.kind }));
 }

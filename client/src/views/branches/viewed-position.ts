@@ -1,30 +1,35 @@
 import { effect } from '@preact/signals';
-import { timeAtPosition, timelinePositionAt } from '../../narration/index.js';
+import { convertTimelinePositionToTime, convertTimeToTimelinePosition } from '../../narration/index.js';
 import type { App } from '../app.js';
-import { screenOf } from '../screens.js';
+import { getOrCreateScreen } from '../screens.js';
 
 /**
- * Returns the timeline position being displayed, or null while the view is live. It returns a position
- * instead of a time because a replayed run has the same timeline but a different clock.
+ * Returns the displayed time as a fractional index into the timeline's events, or null while the view is
+ * live. Unlike a clock time, this index stays valid when the run is replayed.
  */
-export function viewedTimelinePosition(app: App): number | null {
-  const { store } = screenOf(app);
+export function getViewedTimelinePosition(app: App): number | null {
+  const { store } = getOrCreateScreen(app);
   const past = store.past.shown.peek();
   if (past === null) return null;
   const { events: timelineEvents } = store.timelineView.peek().narration;
-  // This must be the exact inverse of `timeAtPosition`, including its tolerance. Otherwise each reload would
+  // This must be the exact inverse of `convertTimelinePositionToTime`, including its tolerance. Otherwise each reload would
   // shift the time.
-  const at = Math.floor(timelinePositionAt(timelineEvents, past.clusterMs, Number.POSITIVE_INFINITY));
+  const at = Math.floor(
+    convertTimeToTimelinePosition(timelineEvents, past.clusterMs, Number.POSITIVE_INFINITY),
+  );
   const [fromMs, toMs] = [
-    timeAtPosition(timelineEvents, at, 0),
+    convertTimelinePositionToTime(timelineEvents, at, 0),
     timelineEvents[at + 1]?.atMs ?? store.liveMs(),
   ];
   return at + Math.max(0, past.clusterMs - fromMs) / Math.max(1, toMs - fromMs);
 }
 
-/** Shows the run at a timeline position as soon as its trace has been reduced. */
+/**
+ * Shows the run at `position`, a fractional index into the timeline's events, as soon as the run's view state
+ * is available.
+ */
 export function showTimelinePosition(app: App, position: number): void {
-  const screen = screenOf(app);
+  const screen = getOrCreateScreen(app);
   const { store } = screen;
   const end = effect(() => {
     if (store.now.value.run === null) return;
@@ -32,7 +37,11 @@ export function showTimelinePosition(app: App, position: number): void {
       end();
       const { events: timelineEvents } = store.timelineView.value.narration;
       screen.showTime(
-        timeAtPosition(timelineEvents, Math.min(position, timelineEvents.length), store.liveMs()),
+        convertTimelinePositionToTime(
+          timelineEvents,
+          Math.min(position, timelineEvents.length),
+          store.liveMs(),
+        ),
       );
     });
   });

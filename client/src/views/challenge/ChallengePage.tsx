@@ -5,11 +5,11 @@ import type { ChallengeControls, ChallengeState } from '../app.js';
 import { ClusterPanel } from '../cluster/ClusterPanel.js';
 import { LeasesPanel } from '../cluster/Leases.js';
 import { ProtocolResults } from '../cluster/ResultsPane.js';
-import { clusterTimeAt } from '../model/clock.js';
+import { localToClusterTime } from '../model/clock.js';
 import { Button } from '../parts/Button.js';
 import { Sentence } from '../parts/Sentence.js';
 import { Tabs } from '../parts/Tabs.js';
-import { Preferences } from '../parts/TopBar.js';
+import { PreferenceButtons } from '../parts/TopBar.js';
 import { useScreen } from '../screen.js';
 import { DeliveredCommands } from './DeliveredCommands.js';
 import { ChallengeHint } from './Hint.js';
@@ -18,12 +18,15 @@ import { SubmissionsTable } from './SubmissionsTable.js';
 import { SubmitSolution } from './SubmitSolution.js';
 
 /**
- * The time span of the lease chart in cluster ms, enough for a few moves. Longer leases extend beyond the
- * chart.
+ * The time span of the lease chart in ms of cluster time, enough for a few of the user's moves. Longer leases
+ * extend beyond the chart.
  */
 const leaseChartSpanMs = 4_800;
 
-/** The page of a challenge: its goal, the cluster diagram and up to four moves. */
+/**
+ * The page of a challenge (a puzzle in a simulated cluster): its goal, the cluster diagram and buttons for up
+ * to four moves.
+ */
 export function ChallengePage() {
   const { playground } = useScreen().app;
   if (playground === null || playground.challenge === null) return null;
@@ -75,7 +78,7 @@ function ChallengeLayout({ playground, challenge }: Props) {
         <Button title={text.playgroundTitle} onClick={() => screen.act(() => playground.openPlayground())}>
           {text.playground}
         </Button>
-        <Preferences />
+        <PreferenceButtons />
       </header>
       {answers === null ? (
         <main class="challenge">
@@ -184,10 +187,7 @@ function Outcome({ playground, challenge, actors }: Props & { readonly actors: r
 /** Maximum delay between an event and the node's report of its new state, in ms. */
 const stateReportDelayMs = 50;
 
-/**
- * A replay covers enough cluster time for a few round trips, and stretches it over several seconds of real
- * time.
- */
+/** The span of cluster time, in ms, that a slow-motion replay covers. It is enough for a few round trips. */
 const replaySpanMs = 100;
 const replayDurationMs = 5_000;
 
@@ -203,7 +203,7 @@ function ReplayDecisiveEventButton({ event }: { readonly event: TraceEvent }) {
       ({ what }) => 'event' in what && numberOf(what.event) === numberOf(event),
     );
     if (received === undefined) return;
-    const toMs = clusterTimeAt(panels.peek().clock, received.localMs + stateReportDelayMs);
+    const toMs = localToClusterTime(panels.peek().clock, received.localMs + stateReportDelayMs);
     screen.replay({ fromMs: toMs - replaySpanMs, toMs, durationMs: replayDurationMs });
   };
   return <Button onClick={goThere}>{runStrings.value.challenges.showTurn}</Button>;

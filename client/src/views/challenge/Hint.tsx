@@ -3,7 +3,7 @@ import { runStrings } from '../../strings/index.js';
 import { Button } from '../parts/Button.js';
 import { Sentence } from '../parts/Sentence.js';
 
-/** A hint is offered after this many failed attempts, or after `movesToHint` moves in one attempt. */
+/** Number of failed attempts at a challenge after which a hint is offered. */
 const failuresToHint = 3;
 const movesToHint = 8;
 

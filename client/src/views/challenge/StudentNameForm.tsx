@@ -6,8 +6,8 @@ import { Sentence } from '../parts/Sentence.js';
 import { useScreen } from '../screen.js';
 
 /**
- * Shows or asks for the student's name. Each name gets its own variant of a challenge, so that students
- * cannot share solutions.
+ * Shows or asks for the student's name. Each name gets a slightly different version of a challenge, so that
+ * students cannot share solutions.
  */
 export function StudentNameForm({ submissions }: { readonly submissions: ChallengeSubmissions }) {
   const screen = useScreen();

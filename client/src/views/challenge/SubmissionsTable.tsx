@@ -1,7 +1,7 @@
 import { runStrings } from '../../strings/index.js';
-import type { AnswerRow, AnswerTable } from '../app.js';
+import type { GradedSubmissions, SubmissionRow } from '../app.js';
 
-type Props = { readonly table: AnswerTable; readonly onPaste: (text: string) => void };
+type Props = { readonly table: GradedSubmissions; readonly onPaste: (text: string) => void };
 
 /** The teacher's table of pasted challenge solutions, each with its grade and a link to its replay. */
 export function SubmissionsTable({ table: { rows, omitted }, onPaste }: Props) {
@@ -40,7 +40,7 @@ export function SubmissionsTable({ table: { rows, omitted }, onPaste }: Props) {
   );
 }
 
-function Row({ row }: { readonly row: AnswerRow }) {
+function Row({ row }: { readonly row: SubmissionRow }) {
   const text = runStrings.value.challenges;
   if ('problem' in row)
     return (

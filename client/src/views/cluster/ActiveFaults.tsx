@@ -1,15 +1,16 @@
-import { anyNode, type ClockFault } from '@quorate/shared/faults';
+import { anyNodeWildcard, type ClockFault } from '@quorate/shared/faults';
 import { runStrings } from '../../strings/index.js';
-import { closedVoters } from '../model/closed-voters.js';
-import { type ClockFaultLine, groupFaultsForDisplay, type LinkFaultLine } from '../model/fault-lines.js';
+import { findVotersWithClosedTabs } from '../model/closed-voters.js';
+import {
+  type ClockFaultListItem,
+  groupFaultsForDisplay,
+  type LinkFaultListItem,
+} from '../model/fault-lines.js';
 import { Button } from '../parts/Button.js';
 import { type Screen, useScreen } from '../screen.js';
 
 const shown = 6;
-/**
- * Maximum number of names in a fault's line. Longer lists, such as all clients in a class, are shown as a
- * count.
- */
+/** Maximum number of node names in the description of one fault. A longer list is shown as a count. */
 const maxNames = 5;
 
 /**
@@ -20,7 +21,7 @@ export function ActiveFaults() {
   const screen = useScreen();
   const text = runStrings.value.faults;
   const lines = groupFaultsForDisplay(screen.app.faults.value);
-  const closed = closedVoters(screen.app.status.value, screen.tabs).map((tab) => tab.name);
+  const closed = findVotersWithClosedTabs(screen.app.status.value, screen.tabs).map((tab) => tab.name);
   if (lines.length === 0 && closed.length === 0) return null;
   return (
     <div class="part active-faults">
@@ -50,7 +51,7 @@ export function ActiveFaults() {
   );
 }
 
-function lineText(line: LinkFaultLine | ClockFaultLine, screen: Screen): string {
+function lineText(line: LinkFaultListItem | ClockFaultListItem, screen: Screen): string {
   const { titles, clock, tabs } = runStrings.value.faults;
   if (!('from' in line)) return clockText(line.fault, clock, screen.nameOf(line.fault.node));
   const { fault, from, to, isBidirectional } = line;
@@ -60,7 +61,9 @@ function lineText(line: LinkFaultLine | ClockFaultLine, screen: Screen): string 
   const names = (ids: readonly string[]): string =>
     ids.length > maxNames
       ? tabs(ids.length)
-      : ids.map((id) => (id === anyNode ? runStrings.value.common.all : screen.nameOf(id))).join(', ');
+      : ids
+          .map((id) => (id === anyNodeWildcard ? runStrings.value.common.all : screen.nameOf(id)))
+          .join(', ');
   return `${titles[fault.kind]}${much}${rate}: ${names(from)} ${isBidirectional ? '↔' : '→'} ${names(to)}`;
 }
 

@@ -1,22 +1,22 @@
 import type { Observation } from '@quorate/shared/core';
 import { Fragment } from 'preact';
 import {
-  isSameValue,
-  paxosProgressOf,
-  paxosStateOf,
-  paxosStatesOf,
-  type ReportedValue,
+  computePaxosProgress,
+  getPaxosNodeState,
+  getPaxosNodeStates,
+  isSamePaxosValue,
+  type ReportedPaxosValue,
 } from '../../narration/index.js';
 import { formatNumber, runStrings } from '../../strings/index.js';
 import { type ClusterMember, useClusterMembers } from '../members.js';
-import { leaderOf } from '../model/node-appearance.js';
+import { findCurrentLeader } from '../model/node-appearance.js';
 import { PaxosOutcome } from '../parts/PaxosOutcome.js';
 import { useProtocolTerms } from '../parts/protocol-terms.js';
 import { epochColourIndex } from '../protocol-profiles.js';
 import { redact } from '../redaction/redact.js';
 import { UserText } from '../redaction/UserText.js';
 import { useScreen } from '../screen.js';
-import { epochColourVar } from '../theme.js';
+import { getEpochColourCssVar } from '../theme.js';
 import { NodeRowHeader } from './NodeRowHeader.js';
 
 /**
@@ -29,8 +29,8 @@ export function BallotsPanel() {
   const title = useProtocolTerms().stateTitle;
   const members = useClusterMembers();
   const { voters } = screen.app.status.value;
-  const nodeStates = paxosStatesOf(members);
-  const progress = paxosProgressOf(nodeStates);
+  const nodeStates = getPaxosNodeStates(members);
+  const progress = computePaxosProgress(nodeStates);
   const values = progress.kind === 'chosen' ? progress.values : [];
   return (
     <section class="panel ballots" aria-label={title}>
@@ -56,15 +56,16 @@ export function BallotsPanel() {
 }
 
 /**
- * The table of each voter's Paxos state. If two values were chosen, any that differs from `first` is marked.
+ * A table of each voter's Paxos state. `first` is the first chosen value; a different chosen value is marked
+ * as a conflict.
  */
 function Table(props: {
   readonly members: readonly ClusterMember[];
-  readonly first: ReportedValue | undefined;
+  readonly first: ReportedPaxosValue | undefined;
 }) {
   const screen = useScreen();
   const text = runStrings.value.ballots;
-  const leader = leaderOf(screen.store.panels.value);
+  const leader = findCurrentLeader(screen.store.panels.value);
   return (
     <div class="strips">
       <table class="compact">
@@ -89,9 +90,9 @@ function Table(props: {
 }
 
 /** Shows one node's promised ballot, accepted value and chosen value, for the phone screen. */
-export function OwnBallots(props: { readonly observation: Observation }) {
+export function OwnPaxosState(props: { readonly observation: Observation }) {
   const text = runStrings.value.ballots;
-  const { promised, accepted, chosen } = paxosStateOf(props.observation);
+  const { promised, accepted, chosen } = getPaxosNodeState(props.observation);
   return (
     <dl class="fields own-ballots">
       <div>
@@ -113,7 +114,7 @@ export function OwnBallots(props: { readonly observation: Observation }) {
 function Row(props: {
   readonly member: ClusterMember;
   readonly isLeader: boolean;
-  readonly first: ReportedValue | undefined;
+  readonly first: ReportedPaxosValue | undefined;
 }) {
   const { member, first } = props;
   const observation = member.node?.observation ?? null;
@@ -125,8 +126,8 @@ function Row(props: {
       </tr>
     );
   }
-  const { promised, accepted, chosen } = paxosStateOf(observation);
-  const isDivergent = chosen !== null && first !== undefined && !isSameValue(chosen, first);
+  const { promised, accepted, chosen } = getPaxosNodeState(observation);
+  const isDivergent = chosen !== null && first !== undefined && !isSamePaxosValue(chosen, first);
   return (
     <tr class={isGone ? 'gone' : ''}>
       <NodeRowHeader member={member} isLeader={props.isLeader} />
@@ -139,21 +140,24 @@ function Row(props: {
   );
 }
 
-/** Shows a ballot number in the colour that its messages and the nodes that promised it also use. */
+/**
+ * Shows a Paxos ballot number in that ballot's colour. The ballot's messages and the nodes that promised it
+ * have the same colour.
+ */
 function Ballot(props: { readonly ballot: number; readonly isOpen?: boolean }) {
   const { profile } = useScreen();
   const { ballot } = props;
   return (
     <span
       class={`entry ${props.isOpen === true ? 'open' : ''}`}
-      style={{ '--epoch': epochColourVar(epochColourIndex(profile, ballot)) }}
+      style={{ '--epoch': getEpochColourCssVar(epochColourIndex(profile, ballot)) }}
     >
       {formatNumber(ballot)}
     </span>
   );
 }
 
-function Accepted(props: { readonly ballot: number; readonly value: ReportedValue }) {
+function Accepted(props: { readonly ballot: number; readonly value: ReportedPaxosValue }) {
   return (
     <span class="accepted-value">
       <Ballot ballot={props.ballot} /> <Value value={props.value} />
@@ -161,7 +165,7 @@ function Accepted(props: { readonly ballot: number; readonly value: ReportedValu
   );
 }
 
-function Value(props: { readonly value: ReportedValue; readonly isDivergent?: boolean }) {
+function Value(props: { readonly value: ReportedPaxosValue; readonly isDivergent?: boolean }) {
   const screen = useScreen();
   const { text, by } = props.value;
   return (

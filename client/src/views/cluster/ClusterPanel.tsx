@@ -8,10 +8,10 @@ import { type LayoutArea, layOutPartitions, type PartitionLayout } from '../mode
 import { Canvas } from '../parts/Canvas.js';
 import { rootFontPx } from '../parts/font.js';
 import { reducedMotion } from '../parts/motion.js';
-import { protocolTermsOf } from '../parts/protocol-terms.js';
+import { getProtocolTerms } from '../parts/protocol-terms.js';
 import { useSize } from '../parts/useSize.js';
 import { useScreen } from '../screen.js';
-import { palette } from '../theme.js';
+import { getCurrentPalette } from '../theme.js';
 import { ClusterTable } from './ClusterTable.js';
 import { Legend } from './Legend.js';
 import { LoneViewChangeNote } from './LoneViewChangeNote.js';
@@ -79,7 +79,7 @@ export function ClusterPanel() {
                 messages.drawn.current = paintRingAnimations(context, frame, {
                   ring,
                   places,
-                  colours: palette(),
+                  colours: getCurrentPalette(),
                   profile: screen.profile,
                   isReducedMotion: reducedMotion.value,
                   // Omit the reason in the projector view, where it is too small to read.
@@ -103,7 +103,7 @@ export function ClusterPanel() {
               ? `${text.cluster.perSecond(view.traffic.perSecond)}, ${text.cluster.summarised}`
               : screen.kind === 'broadcast'
                 ? text.cluster.noteBroadcast
-                : protocolTermsOf(screen.profile).note}
+                : getProtocolTerms(screen.profile).note}
           </p>
         )}
       </footer>

@@ -1,13 +1,13 @@
 import { formatNumber, runStrings } from '../../strings/index.js';
-import { type ClusterMember, memberStateText } from '../members.js';
-import { protocolTermsOf } from '../parts/protocol-terms.js';
+import { type ClusterMember, describeMemberState } from '../members.js';
+import { getProtocolTerms } from '../parts/protocol-terms.js';
 import { useScreen } from '../screen.js';
 
 /** A visually hidden table of the cluster's nodes, for screen readers. */
 export function ClusterTable(props: { readonly members: readonly ClusterMember[] }) {
   const text = runStrings.value;
   const { profile } = useScreen();
-  const terms = protocolTermsOf(profile);
+  const terms = getProtocolTerms(profile);
   return (
     <div class="visually-hidden">
       <table>
@@ -33,7 +33,7 @@ export function ClusterTable(props: { readonly members: readonly ClusterMember[]
                 {terms.columns.slice(2, -1).map((column, i) => (
                   <td key={column}>{formatNumber(numbers[i] ?? 0)}</td>
                 ))}
-                <td>{memberStateText(member)}</td>
+                <td>{describeMemberState(member)}</td>
               </tr>
             );
           })}

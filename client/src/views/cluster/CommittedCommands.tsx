@@ -1,10 +1,10 @@
 import { elideCommonPrefix } from '../parts/abbreviate.js';
-import { protocolStringsOf } from '../parts/protocol-terms.js';
+import { getProtocolStrings } from '../parts/protocol-terms.js';
 import { epochColourIndex } from '../protocol-profiles.js';
 import { redact } from '../redaction/redact.js';
 import { UserText } from '../redaction/UserText.js';
 import { useScreen } from '../screen.js';
-import { epochColourVar } from '../theme.js';
+import { getEpochColourCssVar } from '../theme.js';
 
 /** The number of recent commands to display. */
 const maxShown = 12;
@@ -12,7 +12,7 @@ const maxShown = 12;
 /** Lists the most recently committed commands in log order. */
 export function CommittedCommands() {
   const screen = useScreen();
-  const text = protocolStringsOf(screen.profile).narration;
+  const text = getProtocolStrings(screen.profile).narration;
   const { committed } = screen.store.panels.value.narration;
   const inOrder = [...committed.values()].sort((a, b) => a.index - b.index).slice(-maxShown);
   const texts = inOrder.map((entry) => entry.text);
@@ -30,7 +30,7 @@ export function CommittedCommands() {
               key={entry.index}
               style={{
                 order: -place,
-                '--epoch': epochColourVar(epochColourIndex(screen.profile, entry.epoch)),
+                '--epoch': getEpochColourCssVar(epochColourIndex(screen.profile, entry.epoch)),
               }}
             >
               <strong title={redact(entry.text)}>

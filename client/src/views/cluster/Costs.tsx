@@ -1,11 +1,11 @@
 import { useSignal } from '@preact/signals';
 import { formatNumber, runStrings } from '../../strings/index.js';
 import type { CommandCost } from '../model/costs.js';
-import { simulatedCost } from '../model/simulated-costs.js';
+import { getSimulatedCommandCost } from '../model/simulated-costs.js';
 import { Button } from '../parts/Button.js';
 import { protocolName } from '../parts/protocol-names.js';
 import { useScreen } from '../screen.js';
-import { type MeasurementFailure, measureCostInRoom, measuredCommandCount } from './measure-cost.js';
+import { type MeasurementFailure, measureCommandCostInRoom, measuredCommandCount } from './measure-cost.js';
 
 /**
  * Compares the cost of one command under each protocol measured in this room, with the simulator's figures
@@ -25,7 +25,7 @@ export function CostsPanel() {
     error.value = null;
     const isViaFollower = quorate.status().leader !== screen.self?.id;
     try {
-      const cost = await measureCostInRoom(quorate, isViaFollower, (counted) => {
+      const cost = await measureCommandCostInRoom(quorate, isViaFollower, (counted) => {
         done.value = counted;
       });
       if (typeof cost === 'string') error.value = cost;
@@ -69,7 +69,7 @@ export function CostsPanel() {
             </tr>
           </thead>
           {rows.map(({ protocol: name, nodes, isViaFollower, cost }) => {
-            const simulated = simulatedCost(name, nodes, isViaFollower);
+            const simulated = getSimulatedCommandCost(name, nodes, isViaFollower);
             return (
               <tbody key={`${name} ${nodes} ${isViaFollower}`}>
                 <tr>

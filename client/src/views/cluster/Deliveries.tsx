@@ -1,11 +1,11 @@
 import { runStrings } from '../../strings/index.js';
 import { type ClusterMember, useClusterMembers } from '../members.js';
 import {
+  chooseReferenceOrder,
   compareDeliveryOrders,
   type DeliveredMessage,
-  firstDeliveries,
-  type OrderComparison,
-  referenceOrderOf,
+  type DeliveryOrderComparison,
+  dropRepeatedDeliveries,
 } from '../model/deliveries.js';
 import { relativeMessageRedundancy } from '../model/gossip-stats.js';
 import { countMissingEvents } from '../model/trace-counts.js';
@@ -14,11 +14,11 @@ import { useIsVisible } from '../parts/useIsVisible.js';
 import { redact } from '../redaction/redact.js';
 import { UserText } from '../redaction/UserText.js';
 import { useScreen } from '../screen.js';
-import { epochColourVar } from '../theme.js';
+import { getEpochColourCssVar } from '../theme.js';
 
 /**
- * With more columns than this, only the visible ones are rendered in full, because rendering all of them
- * exceeds the frame budget.
+ * Maximum number of table columns (one per node) that are all rendered. With more, off-screen columns are
+ * skipped, because rendering them would take too long.
  */
 const maxEagerColumns = 12;
 
@@ -33,12 +33,12 @@ export function DeliveriesPanel() {
   const members = useClusterMembers();
   const all = screen.store.panels.value.deliveries;
   const columns = members.map((member) => ({ member, ...(all.get(member.id) ?? { before: 0, shown: [] }) }));
-  const reference = referenceOrderOf(columns.map(({ shown }) => shown));
+  const reference = chooseReferenceOrder(columns.map(({ shown }) => shown));
   const compared = columns.map(({ shown }) => compareDeliveryOrders(shown, reference));
   const movedCount = compared.reduce((count, { moved }) => count + moved.size, 0);
   const missingCount = compared.reduce((count, { missing }) => count + missing.length, 0);
   const repeatedCount = columns.reduce(
-    (count, { shown }) => count + shown.length - firstDeliveries(shown).length,
+    (count, { shown }) => count + shown.length - dropRepeatedDeliveries(shown).length,
     0,
   );
   const { reports } = countMissingEvents(screen.store.panels.value.tallies);
@@ -76,8 +76,8 @@ export function DeliveriesPanel() {
 }
 
 /**
- * Summarises the differences between the columns. If trace reports were lost, it does not claim that all
- * orders agree.
+ * Summarises how many messages the nodes delivered out of order (`moved`) or not at all (`missing`). If trace
+ * events were `lost`, it says that the comparison is incomplete.
  */
 function verdictOf(moved: number, missing: number, lost: number): string {
   const { deliveries, notShown: text } = runStrings.value;
@@ -118,7 +118,7 @@ type ColumnProps = {
   readonly member: ClusterMember;
   readonly before: number;
   readonly shown: readonly DeliveredMessage[];
-  readonly compared: OrderComparison;
+  readonly compared: DeliveryOrderComparison;
   /** Whether to render the column's content even when it is scrolled out of view. */
   readonly isAlwaysRendered: boolean;
   readonly isFirst: boolean;
@@ -141,7 +141,7 @@ function Order(props: Omit<ColumnProps, 'isAlwaysRendered'>) {
   const screen = useScreen();
   const text = runStrings.value.deliveries;
   const { member, compared } = props;
-  const first = new Set(firstDeliveries(props.shown));
+  const first = new Set(dropRepeatedDeliveries(props.shown));
   return (
     <>
       <ol start={props.before + 1}>
@@ -185,7 +185,7 @@ function Chip(props: {
   return (
     <span
       class={`delivery ${look}`}
-      style={{ '--sender': epochColourVar(place + 1) }}
+      style={{ '--sender': getEpochColourCssVar(place + 1) }}
       title={[redact(each.preview), from, description].filter((part) => part !== '').join(' · ')}
     >
       <span class="clip">

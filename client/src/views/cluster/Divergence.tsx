@@ -1,36 +1,39 @@
 import { markName, runStrings } from '../../strings/index.js';
 import type { ClusterMember } from '../members.js';
 import {
-  divergentNodesAt,
-  divergentStoresAt,
+  findDivergentNodes,
   findFirstDivergence,
+  findNodesWithDivergentStore,
   type NodeDigests,
 } from '../model/digests.js';
 import type { LogColumn } from '../model/log-strip.js';
 import { Sentence } from '../parts/Sentence.js';
 import { useScreen } from '../screen.js';
-import { agreementViolationOf } from './violation.js';
+import { findAgreementViolation } from './violation.js';
 
-/** The nodes that differ from the majority in each column. Columns in which all nodes agree are omitted. */
+/**
+ * For each displayed log index or sequence number, the nodes whose state differs from the majority's.
+ * Positions at which all nodes agree are omitted.
+ */
 export type DivergenceByColumn = ReadonlyMap<number, ReadonlySet<string>>;
 
 /**
  * Returns, for each displayed log index, the nodes whose store differs from the majority's after applying
  * that entry.
  */
-export function storeDivergence(
+export function findDivergentStoresByIndex(
   columns: readonly LogColumn[],
   stores: NodeDigests,
   members: readonly ClusterMember[],
 ): DivergenceByColumn {
   return byColumn(columns, (index) => {
     const there = members.filter(({ node }) => (node?.observation?.appliedIndex ?? 0) >= index);
-    return divergentStoresAt(stores, ids(there), index);
+    return findNodesWithDivergentStore(stores, ids(there), index);
   });
 }
 
 /** Returns, for each displayed sequence number, the replicas whose batch differs from the majority's. */
-export function batchDivergence(
+export function findDivergentBatchesBySequence(
   columns: readonly LogColumn[],
   batches: NodeDigests,
   members: readonly ClusterMember[],
@@ -44,8 +47,8 @@ export function batchDivergence(
     );
     const isSplit =
       members.some(({ byzantineStrategies }) => byzantineStrategies !== null) &&
-      divergentNodesAt(batches, correct, sequence).size > 0;
-    return isSplit ? new Set(correct) : divergentNodesAt(batches, ids(members), sequence);
+      findDivergentNodes(batches, correct, sequence).size > 0;
+    return isSplit ? new Set(correct) : findDivergentNodes(batches, ids(members), sequence);
   });
 }
 
@@ -66,7 +69,7 @@ function byColumn(
 }
 
 /** Reports in one sentence where the nodes first diverge. Renders `otherwise` while they agree. */
-export function DivergenceLine(props: {
+export function DivergenceSummary(props: {
   readonly members: readonly ClusterMember[];
   readonly of: 'stores' | 'batches';
   readonly otherwise: preact.JSX.Element;
@@ -75,7 +78,7 @@ export function DivergenceLine(props: {
   const text = runStrings.value.divergence;
   const first = findFirstDivergence(screen.store.panels.value[props.of], ids(props.members));
   if (first === null) return props.otherwise;
-  const isViolated = props.of === 'batches' && agreementViolationOf(screen) !== null;
+  const isViolated = props.of === 'batches' && findAgreementViolation(screen) !== null;
   const who = first.nodes.map((id) => markName(screen.nameOf(id)));
   return (
     <p class="entry-line divergence-line" role="status">

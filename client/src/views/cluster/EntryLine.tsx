@@ -1,10 +1,10 @@
 import { runStrings } from '../../strings/index.js';
 import type { ClusterMember } from '../members.js';
-import { logCellAt } from '../model/log-strip.js';
-import { protocolStringsOf, useProtocolTerms } from '../parts/protocol-terms.js';
+import { getLogCell } from '../model/log-strip.js';
+import { getProtocolStrings, useProtocolTerms } from '../parts/protocol-terms.js';
 import { redact } from '../redaction/redact.js';
 import { useScreen } from '../screen.js';
-import { DivergenceLine } from './Divergence.js';
+import { DivergenceSummary } from './Divergence.js';
 
 /** The index above a column of the logs. Clicking it selects or deselects that entry. */
 export function LogIndexButton(props: { readonly index: number }) {
@@ -29,13 +29,13 @@ export function LogIndexButton(props: { readonly index: number }) {
 /** Describes the selected log entry. The line is always rendered, so that the layout does not shift. */
 export function SelectedEntryLine(props: { readonly members: readonly ClusterMember[] }) {
   const screen = useScreen();
-  const text = protocolStringsOf(screen.profile).logs;
+  const text = getProtocolStrings(screen.profile).logs;
   const terms = useProtocolTerms();
   const index = screen.chosenEntry.value;
-  if (index === null) return <DivergenceLine members={props.members} of="stores" otherwise={<Idle />} />;
+  if (index === null) return <DivergenceSummary members={props.members} of="stores" otherwise={<Idle />} />;
   const cells = props.members.flatMap(({ node }) => {
     const observation = node?.observation ?? null;
-    const cell = observation === null ? null : logCellAt(observation, index);
+    const cell = observation === null ? null : getLogCell(observation, index);
     return cell?.kind === 'entry' ? [cell] : [];
   });
   // If the logs differ, describe the committed entry, or else the one from the newest term.

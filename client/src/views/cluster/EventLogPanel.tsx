@@ -1,4 +1,4 @@
-import { formatNumber, markName, notes, runStrings } from '../../strings/index.js';
+import { formatNumber, markName, noteSentences, runStrings } from '../../strings/index.js';
 import type { EventLogItem } from '../model/state.js';
 import { Sentence } from '../parts/Sentence.js';
 import { redact } from '../redaction/redact.js';
@@ -56,7 +56,7 @@ export function describeEventLogItem(item: EventLogItem, nameOf: (id: string) =>
   const name = (id: string): string => markName(nameOf(id));
   const me = name(item.node);
   const code = item.code.startsWith('note:') ? item.code.slice('note:'.length) : null;
-  const sentence = code === null ? description[item.code] : notes.value[code];
+  const sentence = code === null ? description[item.code] : noteSentences.value[code];
   const { value } = item.data;
   // In Paxos notes, `value` is user-written text and must be redacted.
   const data = typeof value === 'string' ? { ...item.data, value: redact(value) } : item.data;
@@ -75,8 +75,8 @@ function nameIfNode(value: string | boolean | null, nameOf: (id: string) => stri
 }
 
 /**
- * Returns whether to show an item's repetition count. It is redundant if the repetitions only extended a
- * range or a list of nodes.
+ * Returns whether to show how often an event log item occurred. The count is hidden if the item already shows
+ * a range of entries or lists one node per occurrence.
  */
 function isRepeated(item: EventLogItem): boolean {
   if (item.data['first'] !== undefined) return false;

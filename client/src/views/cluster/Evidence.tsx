@@ -1,37 +1,40 @@
-import type { Evidence as EvidencePiece } from '../../api/types.js';
+import type { EquivocationEvidence as EvidencePiece } from '../../api/types.js';
 import { runStrings } from '../../strings/index.js';
-import { localTimeOfEvent } from '../model/clock.js';
-import { accusedNodesOf } from '../model/evidence.js';
+import { eventToLocalTime } from '../model/clock.js';
+import { getAccusedNodes } from '../model/evidence.js';
 import { Button } from '../parts/Button.js';
 import { type Screen, useScreen } from '../screen.js';
-import { simulationLagMs } from './displayed-safety.js';
+import { getSimulationLagMs } from './displayed-safety.js';
 
 /**
  * Returns the nodes that the evidence accuses of equivocation in the displayed run, as of the displayed time.
  */
-export function accusedAtDisplayedTime(screen: Screen): ReturnType<typeof accusedNodesOf> {
+export function getAccusedNodesAtDisplayedTime(screen: Screen): ReturnType<typeof getAccusedNodes> {
   const { run } = screen.app.status.value;
   const past = screen.store.past.shown.value;
   const isThen = (each: EvidencePiece): boolean =>
     past === null ||
-    localTimeOfEvent(past.view.clock, finderOf(each), each.atMs + simulationLagMs(screen)) <= past.localMs;
-  return accusedNodesOf(screen.app.evidence.value.filter((each) => each.run === run && isThen(each)));
+    eventToLocalTime(past.view.clock, finderOf(each), each.atMs + getSimulationLagMs(screen)) <= past.localMs;
+  return getAccusedNodes(screen.app.evidence.value.filter((each) => each.run === run && isThen(each)));
 }
 
-/** Returns the node that detected the conflict, whose clock timestamps the evidence. */
+/**
+ * Returns the node that detected the two conflicting messages. The evidence's timestamp is on that node's
+ * clock.
+ */
 function finderOf(evidence: EvidencePiece): string {
   return evidence.kind === 'signed' ? evidence.foundBy : evidence.claims[1].reportedBy;
 }
 
 /**
- * Describes the accused nodes in a sentence. It names them only if they have been revealed, which
- * `isRevealed` indicates.
+ * Describes in a sentence the nodes that are accused of equivocation. It names them only once their identity
+ * is no longer secret, which the result's `isRevealed` indicates.
  */
 export function describeAccusedNodes(screen: Screen): {
   readonly description: string;
   readonly isRevealed: boolean;
 } {
-  const { kind, nodes } = accusedAtDisplayedTime(screen);
+  const { kind, nodes } = getAccusedNodesAtDisplayedTime(screen);
   const byzantineNodes = screen.app.room.value?.byzantineNodes ?? [];
   const isRevealed = nodes.every((id) =>
     byzantineNodes.some(({ node, revealed }) => revealed && node === id),
@@ -41,13 +44,13 @@ export function describeAccusedNodes(screen: Screen): {
 }
 
 /**
- * Announces that a node has equivocated, and renders nothing without evidence. The node's name stays hidden
- * until it is revealed or a user opens the evidence, so that the class can work it out.
+ * Announces that a node has equivocated, if there is evidence. So that the class can work out which node it
+ * was, the name stays hidden until it is made public or a user opens the evidence.
  */
 export function EvidenceBanner() {
   const screen = useScreen();
   const text = runStrings.value.evidence;
-  if (accusedAtDisplayedTime(screen).nodes.length === 0) return null;
+  if (getAccusedNodesAtDisplayedTime(screen).nodes.length === 0) return null;
   const { description, isRevealed } = describeAccusedNodes(screen);
   return (
     <section class="panel evidence" aria-label={text.title}>

@@ -1,26 +1,26 @@
 import type { PollInfo } from '../../api/types.js';
 import {
-  type CommandEntry,
+  type CommandLogEntry,
+  computeHeadline,
+  computeReplayRange,
+  findLeaders,
+  findRecentlySteppedDownLeader,
   type Headline,
-  headlineHoldMs,
-  headlineOf,
+  headlineDisplayDurationMs,
   isEntryRetried,
-  leadersOf,
-  recentStepDownOf,
-  replayRangeOf,
 } from '../../narration/index.js';
 import { markName, runStrings, splitSentence } from '../../strings/index.js';
-import { Branches } from '../branches/Branches.js';
+import { BranchControls } from '../branches/Branches.js';
 import { compareWithParentBranch } from '../branches/branch-comparison.js';
 import { useClusterMembers } from '../members.js';
 import { Button } from '../parts/Button.js';
-import { protocolStringsOf, protocolTermsOf } from '../parts/protocol-terms.js';
+import { getProtocolStrings, getProtocolTerms } from '../parts/protocol-terms.js';
 import { Sentence } from '../parts/Sentence.js';
-import { useTick } from '../parts/useTick.js';
+import { usePeriodicRerender } from '../parts/useTick.js';
 import { PollControls } from '../polls/PollControls.js';
 import { isPollPending } from '../polls/pending.js';
-import { explainPollResult, pollTextOf } from '../polls/poll-text.js';
-import { quorumOf } from '../quorum.js';
+import { explainPollResult, getPollText } from '../polls/poll-text.js';
+import { getQuorumConfig } from '../quorum.js';
 import { quoteUserText } from '../redaction/redact.js';
 import { UserText } from '../redaction/UserText.js';
 import { type Screen, useScreen } from '../screen.js';
@@ -54,7 +54,7 @@ function TimeControls() {
   // A recording of a simulation runs at full speed, so its replay needs an explicit slowdown.
   const pace =
     screen.app.recorded === undefined ? clock.timeScale : Math.min(clock.timeScale, readableTimeScale);
-  const replay = replayRangeOf(timelineEvents, last, pace);
+  const replay = computeReplayRange(timelineEvents, last, pace);
   return (
     <div class="buttons time-controls">
       <Button
@@ -91,7 +91,7 @@ type HeadlineText = { readonly text: string; readonly why: string; readonly isVi
 export function HeadlineBar() {
   const screen = useScreen();
   // Render again every second, because headlines expire with time.
-  useTick(1_000);
+  usePeriodicRerender(1_000);
   const question = screen.poll.value;
   const alarm = useAlarmHeadline();
   const partitionHeadline = usePartitionHeadline();
@@ -118,7 +118,7 @@ export function HeadlineBar() {
       {!screen.isProjector &&
         (question !== null && screen.isPollOwner ? <PollControls question={question} /> : <TimeControls />)}
       <Timeline differsAt={comparison?.position ?? null} />
-      <Branches comparison={comparison} />
+      <BranchControls comparison={comparison} />
     </section>
   );
 }
@@ -148,17 +148,17 @@ export function chooseHeadline(
 function usePartitionHeadline(): HeadlineText | null {
   const screen = useScreen();
   const partitions = usePartitions(useClusterMembers());
-  const text = protocolStringsOf(screen.profile).narration;
+  const text = getProtocolStrings(screen.profile).narration;
   // Broadcast protocols have neither quorums nor a leader.
   if (screen.kind === 'broadcast') return null;
   if (partitions.length > 0 && partitions.every(({ hasQuorum }) => !hasQuorum)) {
     const largest = Math.max(...partitions.map(({ up }) => up));
     return {
       text: text.noQuorum,
-      why: runStrings.value.partitions.noQuorumWhy(quorumOf(screen).needed, largest),
+      why: runStrings.value.partitions.noQuorumWhy(getQuorumConfig(screen).needed, largest),
     };
   }
-  const [leader, ...others] = leadersOf(screen.store.panels.value.narration);
+  const [leader, ...others] = findLeaders(screen.store.panels.value.narration);
   const partition = partitions.find(({ nodes }) => leader !== undefined && nodes.includes(leader));
   if (leader === undefined || others.length > 0 || partition === undefined || partition.hasQuorum)
     return null;
@@ -166,9 +166,9 @@ function usePartitionHeadline(): HeadlineText | null {
     text: text.leaderInMinority(
       markName(screen.nameOf(leader)),
       partition.up,
-      quorumOf(screen).voters.length,
+      getQuorumConfig(screen).voters.length,
     ),
-    why: text.leaderInMinorityWhy(quorumOf(screen).needed, quorumOf(screen).voters.length),
+    why: text.leaderInMinorityWhy(getQuorumConfig(screen).needed, getQuorumConfig(screen).voters.length),
   };
 }
 
@@ -178,7 +178,7 @@ function usePartitionHeadline(): HeadlineText | null {
  */
 function describePoll(screen: Screen, question: PollInfo, alarm: HeadlineText | null): HeadlineText | null {
   const text = runStrings.value.polls;
-  const { ask, before, choices } = pollTextOf(screen, question);
+  const { ask, before, choices } = getPollText(screen, question);
   if (question.phase !== 'revealed')
     return {
       text: ask,
@@ -207,7 +207,10 @@ function describePoll(screen: Screen, question: PollInfo, alarm: HeadlineText | 
   };
 }
 
-/** Returns whether the overwritten entry that the poll was about is back in the log. */
+/**
+ * For a poll that asked whether a log entry will be overwritten, returns whether the entry's command has been
+ * retried and is in the log again.
+ */
 function isRetryShown(screen: Screen, { topic, about: [, , index, epoch] }: PollInfo): boolean {
   const { narration } = screen.store.panels.value;
   const word = narration.uncommitted.get(`${index}/${epoch}`);
@@ -224,7 +227,8 @@ function plain(sentence: string): string {
 /** Returns the headline for the current state of the run, ignoring polls. */
 export function describeCurrentState(screen: Screen): HeadlineText | null {
   const last = screen.store.panels.value.narration.events.at(-1);
-  const isRecentCut = last?.kind === 'cut' && screen.store.localNowMs() - last.seenMs < headlineHoldMs;
+  const isRecentCut =
+    last?.kind === 'cut' && screen.store.localNowMs() - last.seenMs < headlineDisplayDurationMs;
   const cut = isRecentCut ? describePartition(screen, last.links) : null;
   if (cut !== null) return cut;
   return { log: describeLogProtocol, decision: describePaxos, broadcast: describeBroadcast }[screen.kind](
@@ -243,10 +247,10 @@ function areTabsAbsent({ tabs }: Screen, nodes: readonly string[]): boolean {
 function describeLogProtocol(screen: Screen): HeadlineText | null {
   const { narration } = screen.store.panels.value;
   const nowMs = screen.store.localNowMs();
-  const headline = headlineOf(narration, quorumOf(screen), nowMs);
+  const headline = computeHeadline(narration, getQuorumConfig(screen), nowMs);
   if (headline === null) return null;
   const description = describeHeadline(screen, headline);
-  const steppedDown = recentStepDownOf(narration, nowMs);
+  const steppedDown = findRecentlySteppedDownLeader(narration, nowMs);
   // Without this explanation, a leader in a minority would seem to become a follower for no reason.
   return steppedDown !== null && ['elected', 'leaderless', 'succession'].includes(headline.kind)
     ? { ...description, why: runStrings.value.narration.steppedDown(markName(screen.nameOf(steppedDown))) }
@@ -254,7 +258,7 @@ function describeLogProtocol(screen: Screen): HeadlineText | null {
 }
 
 function describeTwoLeaders(screen: Screen, node: string, stale: string): HeadlineText {
-  const text = protocolStringsOf(screen.profile).narration;
+  const text = getProtocolStrings(screen.profile).narration;
   const [newer, older] = [markName(screen.nameOf(node)), markName(screen.nameOf(stale))];
   // A stale leader with a silent link is probably a locked phone. It is inactive and will soon be reported as
   // down.
@@ -262,28 +266,37 @@ function describeTwoLeaders(screen: Screen, node: string, stale: string): Headli
     return { text: text.elected(newer), why: text.previousLeaderSilent(older) };
   const { members } = screen.store.panels.value.narration;
   const epochOf = (id: string): string =>
-    `${protocolTermsOf(screen.profile).epoch} ${members.get(id)?.epoch ?? 0}`;
-  return { text: text.twoLeaders(newer, older), why: text.twoLeadersWhy(older, epochOf(stale), epochOf(node)) };
+    `${getProtocolTerms(screen.profile).epoch} ${members.get(id)?.epoch ?? 0}`;
+  return {
+    text: text.twoLeaders(newer, older),
+    why: text.twoLeadersWhy(older, epochOf(stale), epochOf(node)),
+  };
+}
+
+function describeLeaderless(screen: Screen, crashed: string | null): HeadlineText {
+  const { narration: text, offline } = getProtocolStrings(screen.profile);
+  const why = text.noLeaderWhy[screen.profile.terminology] ?? '';
+  if (crashed === null) return { text: text.noLeader, why };
+  const describe = areTabsAbsent(screen, [crashed]) ? offline.leader : text.leaderCrashed;
+  return { text: describe(markName(screen.nameOf(crashed))), why };
 }
 
 function describeHeadline(screen: Screen, headline: Headline): HeadlineText {
-  const { narration: text, offline } = protocolStringsOf(screen.profile);
-  const quorum = quorumOf(screen);
+  const { narration: text, offline } = getProtocolStrings(screen.profile);
+  const quorum = getQuorumConfig(screen);
   const { needed } = quorum;
   const of = quorum.voters.length;
   const name = (node: string): string => markName(screen.nameOf(node));
-  const authorAndText = ({ author, text: words }: CommandEntry): [string, string] => [
+  const authorAndText = ({ author, text: words }: CommandLogEntry): [string, string] => [
     name(author),
     quoteUserText(words),
   ];
   const { terminology } = screen.profile;
   switch (headline.kind) {
     case 'elected': {
-      const { node, epoch, votes } = headline;
-      return {
-        text: text.elected(name(node)),
-        why: text.electedWhy[terminology]?.(name(node), epoch, votes, of) ?? '',
-      };
+      const leader = name(headline.node);
+      const why = text.electedWhy[terminology]?.(leader, headline.epoch, headline.votes, of) ?? '';
+      return { text: text.elected(leader), why };
     }
     case 'two-leaders':
       return describeTwoLeaders(screen, headline.node, headline.stale);
@@ -301,16 +314,8 @@ function describeHeadline(screen: Screen, headline: Headline): HeadlineText {
         text: text.candidates(headline.nodes.map(name)),
         why: text.candidatesWhy(headline.epoch, needed, of),
       };
-    case 'leaderless': {
-      const { crashed } = headline;
-      return {
-        text:
-          crashed === null
-            ? text.noLeader
-            : (areTabsAbsent(screen, [crashed]) ? offline.leader : text.leaderCrashed)(name(crashed)),
-        why: text.noLeaderWhy[terminology] ?? '',
-      };
-    }
+    case 'leaderless':
+      return describeLeaderless(screen, headline.crashed);
     case 'uncommitted':
       return {
         text: text.notCommitted(...authorAndText(headline.entry)),

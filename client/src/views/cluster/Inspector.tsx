@@ -1,17 +1,17 @@
 import { runStrings } from '../../strings/index.js';
-import { type ClusterMember, memberStateText, useClusterMembers } from '../members.js';
+import { type ClusterMember, describeMemberState, useClusterMembers } from '../members.js';
 import { NodeFaultControls } from '../parts/NodeFaults.js';
-import { browserText } from '../parts/tab-text.js';
+import { formatBrowserName } from '../parts/tab-text.js';
 import { useScreen } from '../screen.js';
-import { epochColourVar } from '../theme.js';
+import { getEpochColourCssVar } from '../theme.js';
 import { ActiveFaults } from './ActiveFaults.js';
 import { NodeStateFields } from './NodeStateFields.js';
 import { PendingEventsSection } from './PendingEvents.js';
 import { SingleStepHint } from './StepPanel.js';
 
 /**
- * The panel for the selected node: its controls, its pending messages and timers, and its full state. Content
- * that changes with every heartbeat is below the buttons and has a fixed height.
+ * The panel for the selected node: its controls, its pending messages and timers, and its full state.
+ * Frequently changing content comes last and has a fixed height, so that the buttons do not move.
  */
 export function NodeInspector() {
   const screen = useScreen();
@@ -48,8 +48,8 @@ function NodeHead(props: { readonly member: ClusterMember }) {
   const link = member.tab === undefined ? '' : text.link[member.tab.link];
   const roundTrip = member.tab?.roundTripMs ?? null;
   const about = [
-    memberStateText(member),
-    member.tab === undefined ? '' : browserText(member.tab),
+    describeMemberState(member),
+    member.tab === undefined ? '' : formatBrowserName(member.tab),
     member.isSelf ? '' : link,
     roundTrip === null ? '' : `${Math.ceil(roundTrip)} ms`,
   ]
@@ -57,7 +57,7 @@ function NodeHead(props: { readonly member: ClusterMember }) {
     .join(' · ');
   return (
     <div class="part head">
-      <span class={`dot big ${member.look}`} style={{ '--epoch': epochColourVar(member.tint) }}>
+      <span class={`dot big ${member.look}`} style={{ '--epoch': getEpochColourCssVar(member.tint) }}>
         {member.node?.observation == null ? '' : member.number}
       </span>
       <div class="head-text">

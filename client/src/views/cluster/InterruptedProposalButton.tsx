@@ -1,4 +1,4 @@
-import { paxosStatesOf } from '../../narration/index.js';
+import { getPaxosNodeStates } from '../../narration/index.js';
 import { runStrings } from '../../strings/index.js';
 import { useClusterMembers } from '../members.js';
 import { Button } from '../parts/Button.js';
@@ -15,7 +15,7 @@ export function InterruptedProposalButton() {
   const text = runStrings.value.ballots;
   const { voters } = screen.app.status.value;
   const self = screen.self?.id ?? '';
-  const isBegun = paxosStatesOf(useClusterMembers()).some(({ promised }) => promised > 0);
+  const isBegun = getPaxosNodeStates(useClusterMembers()).some(({ promised }) => promised > 0);
   const isFit = voters.length >= 5 && voters.length % 2 === 1 && voters.includes(self);
   const disabledReason =
     screen.controlsDisabledReason() ?? screen.sendDisabledReason() ?? (isFit ? null : text.needsFive);

@@ -2,14 +2,14 @@ import type { InvariantVerdict, TraceViolation } from '@quorate/shared/check';
 import type { ComponentChildren } from 'preact';
 import type { SafetyReport } from '../../api/types.js';
 import { markName, runStrings } from '../../strings/index.js';
-import { clusterTimeAt, localTimeOfEvent } from '../model/clock.js';
+import { eventToLocalTime, localToClusterTime } from '../model/clock.js';
 import { Button } from '../parts/Button.js';
 import { protocolName } from '../parts/protocol-names.js';
-import { protocolTermsOf } from '../parts/protocol-terms.js';
+import { getProtocolTerms } from '../parts/protocol-terms.js';
 import { Sentence } from '../parts/Sentence.js';
 import { type Screen, useScreen } from '../screen.js';
-import { displayedSafety, simulationLagMs } from './displayed-safety.js';
-import { accusedAtDisplayedTime, EvidenceBanner } from './Evidence.js';
+import { getDisplayedSafetyReport, getSimulationLagMs } from './displayed-safety.js';
+import { EvidenceBanner, getAccusedNodesAtDisplayedTime } from './Evidence.js';
 
 const glyphs = { holds: '✓', violated: '✗', unchecked: '…' } as const;
 
@@ -25,20 +25,21 @@ export function summariseInvariants(
   const [violated, holding] = (['violated', 'holds'] as const).map(
     (wanted) => invariants.filter(({ verdict }) => verdict === wanted).length,
   );
-  if (violated !== undefined && violated > 0) return { text: `✗ ${text.violatedInShort(violated)}`, isAlarm: true };
-  if (accusedAtDisplayedTime(screen).nodes.length > 0)
+  if (violated !== undefined && violated > 0)
+    return { text: `✗ ${text.violatedInShort(violated)}`, isAlarm: true };
+  if (getAccusedNodesAtDisplayedTime(screen).nodes.length > 0)
     return { text: `✗ ${text.byzantineInShort}`, isAlarm: true };
   const isWhole = holding === invariants.length && missing === 0;
   return { text: isWhole ? `✓ ${text.holdInShort(invariants.length)}` : text.title, isAlarm: false };
 }
 
 /**
- * Lists the invariants that are checked against the nodes' reports, each with its status. A violation comes
- * with an explanation and links to its events.
+ * Lists the protocol's safety invariants and whether each holds. A violation comes with an explanation and
+ * links to the trace events that show it.
  */
 export function InvariantsPanel() {
   const screen = useScreen();
-  const safety = displayedSafety(screen);
+  const safety = getDisplayedSafetyReport(screen);
   const text = runStrings.value.safety;
   if (safety === null) return null;
   const invariantsWith = (wanted: InvariantVerdict['verdict']): readonly InvariantVerdict[] =>
@@ -195,15 +196,15 @@ export function explainViolation(invariant: InvariantVerdict, safety: SafetyRepo
 }
 
 /**
- * Describes the first conflict among the reports about an invariant. Returns an empty string if there is
- * none.
+ * Describes the first set of conflicting trace events that violates an invariant. Returns an empty string if
+ * there is none.
  */
 export function describeFirstConflict(invariant: InvariantVerdict, screen: Screen): string {
   const [found] = invariant.violations;
   return found === undefined ? '' : reasonOf(invariant, found, screen);
 }
 
-/** Describes one conflict between reports, with the names and numbers involved. */
+/** Describes one violation of an invariant, with the node names and numbers involved. */
 function reasonOf({ kind }: InvariantVerdict, { subject, sides }: TraceViolation, screen: Screen): string {
   const { reasons } = runStrings.value.safety;
   const name = (id: string): string => markName(screen.nameOf(id));
@@ -213,7 +214,7 @@ function reasonOf({ kind }: InvariantVerdict, { subject, sides }: TraceViolation
   const speakers = sides.map(({ nodes }) => nodes.map(name));
   const [first = [], second = []] = speakers;
   const me = name(one.event.node);
-  const { epoch } = protocolTermsOf(screen.profile);
+  const { epoch } = getProtocolTerms(screen.profile);
   switch (kind) {
     case 'leads':
       return reasons.leads(name(one.value), name(other.value), `${epoch} ${last}`);
@@ -248,9 +249,9 @@ function reasonOf({ kind }: InvariantVerdict, { subject, sides }: TraceViolation
 function jump(screen: Screen, event: TraceViolation['sides'][number]['event'], description: string): void {
   const { clock, run } = screen.store.panels.peek();
   if (run === null) return;
-  const atMs = clusterTimeAt(
+  const atMs = localToClusterTime(
     clock,
-    localTimeOfEvent(clock, event.node, event.wallMs + simulationLagMs(screen)),
+    eventToLocalTime(clock, event.node, event.wallMs + getSimulationLagMs(screen)),
   );
   screen.jumpedTo.value = { run, node: event.node, atMs, description };
   screen.chosenNode.value = event.node;

@@ -1,16 +1,13 @@
 import { runStrings } from '../../strings/index.js';
 import { useClusterMembers } from '../members.js';
 import { findLeaseOverlaps, noLeases, type TimeSpan } from '../model/lease-spans.js';
-import { leaderOf } from '../model/node-appearance.js';
-import { useTick } from '../parts/useTick.js';
+import { findCurrentLeader } from '../model/node-appearance.js';
+import { usePeriodicRerender } from '../parts/useTick.js';
 import { useScreen } from '../screen.js';
-import { epochColourVar } from '../theme.js';
+import { getEpochColourCssVar } from '../theme.js';
 import { NodeRowHeader } from './NodeRowHeader.js';
 
-/**
- * The minimum span of cluster time in the chart, which covers several election timeouts, and the fraction of
- * it that lies in the past.
- */
+/** The minimum span of cluster time in the lease chart, in ms. It covers several election timeouts. */
 const minSpanMs = 1_200;
 const passedShare = 0.6;
 
@@ -22,8 +19,8 @@ export function LeasesPanel({ maxSpanMs = Infinity }: { readonly maxSpanMs?: num
   const screen = useScreen();
   const text = runStrings.value.leases;
   const members = useClusterMembers();
-  const leader = leaderOf(screen.store.panels.value);
-  useTick(100);
+  const leader = findCurrentLeader(screen.store.panels.value);
+  usePeriodicRerender(100);
   const spansOf = members.map(({ node }) => node?.leases ?? noLeases);
   const both = findLeaseOverlaps(spansOf.map(({ held }) => held));
   const nowMs = screen.store.displayedClusterMs();
@@ -69,7 +66,7 @@ export function LeasesPanel({ maxSpanMs = Infinity }: { readonly maxSpanMs?: num
             {members.map((member, i) => (
               <tr key={member.id} class={member.look === 'crashed' ? 'gone' : ''}>
                 <NodeRowHeader member={member} isLeader={member.id === leader} />
-                <td class="lease-track" style={{ '--epoch': epochColourVar(member.tint) }}>
+                <td class="lease-track" style={{ '--epoch': getEpochColourCssVar(member.tint) }}>
                   {bars('granted', spansOf[i]?.granted ?? [])}
                   {bars('held', spansOf[i]?.held ?? [])}
                   {bars('both', both[i] ?? [])}

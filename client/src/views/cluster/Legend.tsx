@@ -1,4 +1,4 @@
-import { pathBetween } from '../../api/link-path.js';
+import { getLinkPathBetween } from '../../api/link-path.js';
 import type { LinkPath } from '../../api/types.js';
 import { runStrings, strings } from '../../strings/index.js';
 import { useClusterMembers } from '../members.js';
@@ -18,12 +18,14 @@ export function Legend() {
   if (kind === 'broadcast') return <BroadcastLegend />;
   return (
     <ul class="legend">
-      {profile.legend.filter(({ isMinor }) => !(isProjector && isMinor)).map(({ text, info }) => (
-        <li key={text}>
-          <MessageMarker info={info} isExample />
-          {terms.legend[text] ?? text}
-        </li>
-      ))}
+      {profile.legend
+        .filter(({ isMinor }) => !(isProjector && isMinor))
+        .map(({ text, info }) => (
+          <li key={text}>
+            <MessageMarker info={info} isExample />
+            {terms.legend[text] ?? text}
+          </li>
+        ))}
       <Lost />
       <ByzantineItem />
       <IndirectLinkItems />
@@ -95,7 +97,7 @@ function Lost() {
   );
 }
 
-/** The legend item for Byzantine nodes, shown while a revealed one is active. */
+/** The legend item for Byzantine nodes, shown only while a node is publicly known to be Byzantine. */
 function ByzantineItem() {
   const byzantineNodes = useScreen().app.room.value?.byzantineNodes ?? [];
   if (!byzantineNodes.some(({ revealed, ended }) => revealed && !ended)) return null;
@@ -110,7 +112,9 @@ function ByzantineItem() {
 /** The legend items for relayed and TURN links, shown if the diagram contains any. */
 function IndirectLinkItems() {
   const tabs = useClusterMembers().map(({ tab }) => tab);
-  const taken = new Set(tabs.flatMap((a) => (a?.indirectLinks ? tabs.map((b) => pathBetween(a, b)) : [])));
+  const taken = new Set(
+    tabs.flatMap((a) => (a?.indirectLinks ? tabs.map((b) => getLinkPathBetween(a, b)) : [])),
+  );
   return (['relayed', 'turn'] as const)
     .filter((by) => taken.has(by))
     .map((by) => (

@@ -1,22 +1,22 @@
 import type { Observation } from '@quorate/shared/core';
 import { runStrings } from '../../strings/index.js';
 import { type ClusterMember, useClusterMembers } from '../members.js';
-import { type LogColumn, lastReportedIndex, logCellAt, logColumnsOf } from '../model/log-strip.js';
-import { leaderOf } from '../model/node-appearance.js';
+import { computeLogColumns, getLastReportedIndex, getLogCell, type LogColumn } from '../model/log-strip.js';
+import { findCurrentLeader } from '../model/node-appearance.js';
 import { rootFontPx } from '../parts/font.js';
-import { protocolStringsOf, useProtocolTerms } from '../parts/protocol-terms.js';
+import { getProtocolStrings, useProtocolTerms } from '../parts/protocol-terms.js';
 import { useSize } from '../parts/useSize.js';
 import { redact } from '../redaction/redact.js';
 import { useScreen } from '../screen.js';
-import { epochColourVar } from '../theme.js';
-import { type DivergenceByColumn, storeDivergence } from './Divergence.js';
+import { getEpochColourCssVar } from '../theme.js';
+import { type DivergenceByColumn, findDivergentStoresByIndex } from './Divergence.js';
 import { LogIndexButton, SelectedEntryLine } from './EntryLine.js';
 import { NodeRowHeader } from './NodeRowHeader.js';
 
-/** The width of one log column and of the column of names, in em. */
+/** The width of one log entry's column, in em. */
 const columnEm = 2.25;
 const namesEm = 9;
-/** Rows shorter than this many em use the compact style, which has no room for ticks between rows. */
+/** Row height in em below which the logs use the compact style, which omits the markers between rows. */
 const compactRowEm = 3.1;
 
 /** Shows every node's log in its own row, aligned by index. */
@@ -26,15 +26,15 @@ export function LogsPanel() {
   const text = runStrings.value.logs;
   const { ref, size } = useSize<HTMLDivElement>();
   const members = useClusterMembers();
-  const leader = leaderOf(screen.store.panels.value);
+  const leader = findCurrentLeader(screen.store.panels.value);
   const last = Math.max(
     0,
-    ...members.map(({ node }) => (node?.observation ? lastReportedIndex(node.observation) : 0)),
+    ...members.map(({ node }) => (node?.observation ? getLastReportedIndex(node.observation) : 0)),
   );
   const columns = useColumns(size.width, last + (leader === null ? 0 : 1));
   const leading = members.find((member) => member.id === leader)?.node?.observation;
   const progress = leading?.progress;
-  const divergence = storeDivergence(columns, screen.store.panels.value.stores, members);
+  const divergence = findDivergentStoresByIndex(columns, screen.store.panels.value.stores, members);
   const fontPx = rootFontPx();
   const rowPx = Math.min(
     3.6 * fontPx,
@@ -77,15 +77,15 @@ export function LogsPanel() {
 function useColumns(width: number, last: number): readonly LogColumn[] {
   const fontPx = rootFontPx();
   const room = Math.floor(width / fontPx / columnEm - namesEm / columnEm);
-  return logColumnsOf(last, Math.max(4, room));
+  return computeLogColumns(last, Math.max(4, room));
 }
 
 /**
- * The legend of the logs. Multi-Paxos shows each node's promise instead of the leader's match and next
- * indexes, which it does not have.
+ * The legend for the table of logs. Multi-Paxos has no match and next indexes, so its legend explains each
+ * node's promised ballot instead.
  */
 function LogLegend(props: { readonly isMultiPaxos: boolean }) {
-  const text = protocolStringsOf(useScreen().profile).logs;
+  const text = getProtocolStrings(useScreen().profile).logs;
   return (
     <ul class="legend">
       <li>{text.solid}</li>
@@ -193,7 +193,7 @@ type CellProps = {
 
 function CellView(props: CellProps) {
   const screen = useScreen();
-  const text = protocolStringsOf(screen.profile).logs;
+  const text = getProtocolStrings(screen.profile).logs;
   const terms = useProtocolTerms();
   const { column, observation, progress } = props;
   if (column.kind === 'fold') {
@@ -206,15 +206,15 @@ function CellView(props: CellProps) {
       </td>
     );
   }
-  const cell = logCellAt(observation, column.index);
+  const cell = getLogCell(observation, column.index);
   const own = screen.ownCommands.value.get(column.index);
   const markers = (
     <>
       {progress?.match === column.index && (
-        <span class="match-dot" style={{ '--epoch': epochColourVar(props.leaderEpoch) }} />
+        <span class="match-dot" style={{ '--epoch': getEpochColourCssVar(props.leaderEpoch) }} />
       )}
       {progress?.next === column.index && (
-        <span class="next-arrow" style={{ '--epoch': epochColourVar(props.leaderEpoch) }}>
+        <span class="next-arrow" style={{ '--epoch': getEpochColourCssVar(props.leaderEpoch) }}>
           ▽
         </span>
       )}
@@ -239,7 +239,7 @@ function CellView(props: CellProps) {
       {markers}
       <span
         class={`entry ${cell.committed ? 'committed' : 'open'} ${own === undefined ? '' : 'own'} ${isDivergent ? 'divergent' : ''}`}
-        style={{ '--epoch': epochColourVar(cell.epoch) }}
+        style={{ '--epoch': getEpochColourCssVar(cell.epoch) }}
         title={own === undefined ? description : `${description}: ${text.command(redact(own))}`}
       >
         {isDivergent ? '≠' : cell.epoch}

@@ -1,8 +1,8 @@
-import { votersWithoutMajority } from '../../api/majorities.js';
+import { findVoterSetWithoutMajority } from '../../api/majorities.js';
 import type { TabInfo } from '../../api/types.js';
 import { runStrings, strings } from '../../strings/index.js';
 import { type ClusterMember, useClusterMembers } from '../members.js';
-import { eligibleTabs, maxVoters, minVoters, nextVoters } from '../model/voters.js';
+import { getEligibleVoterTabs, maxVoters, minVoters, rotateVoters } from '../model/voters.js';
 import { Button } from '../parts/Button.js';
 import { useScreen } from '../screen.js';
 
@@ -13,11 +13,11 @@ export function MembershipPanel() {
   const members = useClusterMembers();
   const { voters, incoming, learners } = screen.app.status.value;
   const taken = new Set([...voters, ...screen.groups.flatMap((group) => group.voters)]);
-  const others = eligibleTabs(screen.tabs).filter((tab) => !taken.has(tab.id));
+  const others = getEligibleVoterTabs(screen.tabs).filter((tab) => !taken.has(tab.id));
   const isChanging = incoming.length > 0 || learners.length > 0;
   const changing = isChanging ? text.changing : null;
   const { quorate } = screen.app;
-  const next = screen.groups.length > 0 ? null : nextVoters(screen.tabs, voters);
+  const next = screen.groups.length > 0 ? null : rotateVoters(screen.tabs, voters);
   return (
     <section class="panel membership-panel" aria-label={text.title}>
       <header>
@@ -74,12 +74,15 @@ function Changing() {
   );
 }
 
-/** Offers an unsafe recovery, with a warning about its risks, when a majority of the voters is absent. */
+/**
+ * When a majority of the voters is absent, offers to continue without them (an unsafe recovery), and warns
+ * that committed entries may be lost.
+ */
 function UnsafeRecoveryOffer() {
   const screen = useScreen();
   const text = runStrings.value.membership;
   const here = new Set(screen.tabs.filter((tab) => tab.presence === 'here').map((tab) => tab.id));
-  const voters = votersWithoutMajority(screen.app.status.value, (id) => here.has(id));
+  const voters = findVoterSetWithoutMajority(screen.app.status.value, (id) => here.has(id));
   if (voters === null) return null;
   return (
     <>
@@ -91,7 +94,10 @@ function UnsafeRecoveryOffer() {
   );
 }
 
-/** A permanent warning to all users that the run began with an unsafe recovery. */
+/**
+ * A permanent warning to all users that the cluster was recovered without a majority of its voters, so
+ * committed entries may have been lost.
+ */
 export function UnsafeRecoveryWarning() {
   const screen = useScreen();
   const { recoveredFrom } = screen.app.status.value;

@@ -1,19 +1,24 @@
 import { useMemo } from 'preact/hooks';
-import { type LogBranch, type LogSegment, mergeLogs, prepareProgressOf } from '../../narration/index.js';
+import {
+  computePbftPrepareProgress,
+  type LogBranch,
+  type LogSegment,
+  mergeLogs,
+} from '../../narration/index.js';
 import { runStrings } from '../../strings/index.js';
 import { elideCommonPrefix } from '../parts/abbreviate.js';
 import { CheckIcon } from '../parts/icons.js';
-import { protocolStringsOf } from '../parts/protocol-terms.js';
+import { getProtocolStrings } from '../parts/protocol-terms.js';
 import { epochColourIndex } from '../protocol-profiles.js';
 import { redact } from '../redaction/redact.js';
 import { UserText } from '../redaction/UserText.js';
 import { useScreen } from '../screen.js';
-import { epochColourVar } from '../theme.js';
+import { getEpochColourCssVar } from '../theme.js';
 import { PrepareProgressList } from './PrepareProgressList.js';
 
 /** The number of recent log segments to display. */
 const maxSegments = 16;
-/** Maximum number of slices drawn for a run of internal entries. */
+/** Maximum number of thin bars drawn for consecutive log entries that hold no user command. */
 const maxSlices = 3;
 
 /** Draws all nodes' logs as a single log that forks where they diverge. */
@@ -23,7 +28,7 @@ export function MergedLogView() {
   const { narration } = screen.store.panels.value;
   const nodes = screen.nodes.value;
   const { commonPrefix, branches } = useMemo(() => mergeLogs(narration, nodes), [narration, nodes.join()]);
-  const preparing = prepareProgressOf(narration);
+  const preparing = computePbftPrepareProgress(narration);
   const all = [commonPrefix, ...branches.map(({ segments }) => segments)];
   const isEmpty = preparing.length === 0 && !all.some((segments) => segments.some(isCommandSegment));
   return (
@@ -55,7 +60,10 @@ function isCommandSegment({ kind }: LogSegment): boolean {
   return kind === 'command';
 }
 
-/** Draws commands as blocks, which are solid once committed, and internal entries as thin slices. */
+/**
+ * Draws a part of the log: user commands as blocks, which are solid once committed, and other entries as thin
+ * bars.
+ */
 function Segments(props: { readonly segments: readonly LogSegment[] }) {
   const screen = useScreen();
   const text = runStrings.value.narration;
@@ -86,7 +94,7 @@ function Segments(props: { readonly segments: readonly LogSegment[] }) {
           <li
             key={entry.index}
             class={`command-entry ${isCommitted ? 'solid' : 'open'} ${isOwn ? 'own' : ''}`}
-            style={{ order, '--epoch': epochColourVar(epochColourIndex(screen.profile, entry.epoch)) }}
+            style={{ order, '--epoch': getEpochColourCssVar(epochColourIndex(screen.profile, entry.epoch)) }}
             title={redact(entry.text)}
           >
             <strong class="clip">
@@ -101,7 +109,10 @@ function Segments(props: { readonly segments: readonly LogSegment[] }) {
   );
 }
 
-/** Draws curves from the common prefix to each branch, assuming rows of equal height. */
+/**
+ * Draws curves from the common prefix of the nodes' logs to each diverging suffix, assuming rows of equal
+ * height.
+ */
 function Fork({ branchCount }: { readonly branchCount: number }) {
   const middle = branchCount * 5;
   return (
@@ -113,10 +124,10 @@ function Fork({ branchCount }: { readonly branchCount: number }) {
   );
 }
 
-/** Shows whether a branch is committed and which nodes store it. */
+/** Shows whether a diverging suffix of the log is committed and which nodes store it. */
 function BranchStatus({ branch }: { readonly branch: LogBranch }) {
   const screen = useScreen();
-  const text = protocolStringsOf(screen.profile).narration;
+  const text = getProtocolStrings(screen.profile).narration;
   const { narration } = screen.store.panels.value;
   const isUp = (node: string): boolean => narration.members.get(node)?.isUp === true;
   const names = (nodes: readonly string[]): readonly string[] => nodes.map((node) => screen.nameOf(node));

@@ -3,7 +3,7 @@ import type { ClusterMember } from '../members.js';
 import { ByzantineIcon } from '../parts/byzantine-marks.js';
 import { CrownIcon } from '../parts/icons.js';
 import { useScreen } from '../screen.js';
-import { epochColourVar } from '../theme.js';
+import { getEpochColourCssVar } from '../theme.js';
 
 /** The header cell of a node's row in a results table. Clicking it selects the node. */
 export function NodeRowHeader(props: {
@@ -21,7 +21,7 @@ export function NodeRowHeader(props: {
         aria-pressed={screen.inspectedNode.value === member.id}
         onClick={() => screen.toggleInspector(member.id)}
       >
-        <span class={`dot ${member.look}`} style={{ '--epoch': epochColourVar(member.tint) }} />
+        <span class={`dot ${member.look}`} style={{ '--epoch': getEpochColourCssVar(member.tint) }} />
         <span class="clip">{member.name}</span>
         {props.isLeader && <CrownIcon class="small" epoch={member.tint} />}
         {member.byzantineStrategies !== null && <ByzantineIcon />}

@@ -5,7 +5,7 @@ import { redact } from '../redaction/redact.js';
 import { useScreen } from '../screen.js';
 
 const indexNames = ['lastIndex', 'commitIndex', 'appliedIndex'] as const;
-/** A detail field that is omitted because it duplicates the observation's epoch. */
+/** The state field that is left out of the list, because the node's epoch already shows the same number. */
 const redundantField = 'currentTerm';
 
 /** Lists every field of the state that a node's protocol reports. */

@@ -1,15 +1,15 @@
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../parts/Button.js';
-import { type ButtonPanel, buttonPanels, useScreen } from '../screen.js';
-import { displayedSafety } from './displayed-safety.js';
+import { type SidePanelWithButton, sidePanelsWithButton, useScreen } from '../screen.js';
+import { getDisplayedSafetyReport } from './displayed-safety.js';
 import { summariseInvariants } from './InvariantsPanel.js';
 
 /** Returns the side panels that have content for the current run. */
-export function useAvailablePanels(): readonly ButtonPanel[] {
+export function useAvailablePanels(): readonly SidePanelWithButton[] {
   const screen = useScreen();
   const safety = screen.safety.value;
   const { nodes } = screen.store.panels.value;
-  const isAvailable: { readonly [P in ButtonPanel]: boolean } = {
+  const isAvailable: { readonly [P in SidePanelWithButton]: boolean } = {
     messages: true,
     events: true,
     invariants: safety !== null,
@@ -17,14 +17,14 @@ export function useAvailablePanels(): readonly ButtonPanel[] {
     costs: screen.kind === 'log' && screen.app.status.value.isMember,
     leases: [...nodes.values()].some(({ observation }) => observation?.lease !== undefined),
   };
-  return buttonPanels.filter((panel) => isAvailable[panel]);
+  return sidePanelsWithButton.filter((panel) => isAvailable[panel]);
 }
 
 /** The buttons that toggle the side panels, of which one is open at a time. */
 export function SidePanelButtons() {
   const screen = useScreen();
   const text = runStrings.value.panels;
-  const safety = displayedSafety(screen);
+  const safety = getDisplayedSafetyReport(screen);
   const rules = safety === null ? null : summariseInvariants(screen, safety);
   return (
     <div class="panel-buttons">

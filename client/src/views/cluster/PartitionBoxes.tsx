@@ -1,8 +1,8 @@
 import type { NetworkPartition } from '../../narration/index.js';
 import { runStrings } from '../../strings/index.js';
 import type { Box } from '../model/geometry.js';
-import { hasTwoLineTitle, titleLineEm } from '../model/partition-layout.js';
-import { quorumOf } from '../quorum.js';
+import { hasTwoLineTitle, titleLineHeightEm } from '../model/partition-layout.js';
+import { getQuorumConfig } from '../quorum.js';
 import { useScreen } from '../screen.js';
 
 type Props = {
@@ -18,7 +18,7 @@ type Props = {
 export function PartitionBoxes({ partitions, boxes, fontPx }: Props) {
   const screen = useScreen();
   const { kind } = screen;
-  const { voters } = quorumOf(screen);
+  const { voters } = getQuorumConfig(screen);
   const text = runStrings.value.partitions;
   return (
     <g class="partitions">
@@ -29,7 +29,10 @@ export function PartitionBoxes({ partitions, boxes, fontPx }: Props) {
         const status = hasQuorum ? text.hasQuorum : text.noQuorum;
         const isNarrow = hasTwoLineTitle(box, fontPx);
         return (
-          <g key={nodes.join()} class={hasQuorum || kind === 'broadcast' ? 'partition' : 'partition no-quorum'}>
+          <g
+            key={nodes.join()}
+            class={hasQuorum || kind === 'broadcast' ? 'partition' : 'partition no-quorum'}
+          >
             <rect
               x={box.left + 1}
               y={box.top + 1}
@@ -42,7 +45,7 @@ export function PartitionBoxes({ partitions, boxes, fontPx }: Props) {
               {kind !== 'broadcast' && !isNarrow && `: ${status}`}
             </text>
             {kind !== 'broadcast' && isNarrow && (
-              <text class="partition-title" x={middle} y={box.top + fontPx * (1.75 + titleLineEm)}>
+              <text class="partition-title" x={middle} y={box.top + fontPx * (1.75 + titleLineHeightEm)}>
                 {status}
               </text>
             )}

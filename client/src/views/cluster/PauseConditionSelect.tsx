@@ -1,16 +1,16 @@
 import type { ProtocolKind } from '@quorate/shared/core';
-import { type Milestone, milestones } from '@quorate/shared/runtime';
+import { type PauseMilestone, pauseMilestones } from '@quorate/shared/runtime';
 import { runStrings } from '../../strings/index.js';
-import { protocolStringsOf, protocolTermsOf } from '../parts/protocol-terms.js';
+import { getProtocolStrings, getProtocolTerms } from '../parts/protocol-terms.js';
 import { type Screen, useScreen } from '../screen.js';
 
 const violationOption = 'break';
 /**
- * The milestones at which each kind of protocol can pause. Single-decree Paxos has no leader, and broadcast
- * has no votes either.
+ * The events, such as a vote or a commit, at which each kind of protocol can be paused. Single-decree Paxos
+ * has no leader, and broadcast has no votes either.
  */
-const milestonesOf: { readonly [Kind in ProtocolKind]: readonly Milestone[] } = {
-  log: milestones,
+const milestonesOf: { readonly [Kind in ProtocolKind]: readonly PauseMilestone[] } = {
+  log: pauseMilestones,
   decision: ['vote', 'commit'],
   broadcast: [],
 };
@@ -36,7 +36,7 @@ export function PauseConditionSelect() {
       aria-label={text.pauseWhen}
       onChange={({ currentTarget }) => {
         playground?.setPauseOnViolation(currentTarget.value === violationOption);
-        const chosen = milestones.find((each) => each === currentTarget.value);
+        const chosen = pauseMilestones.find((each) => each === currentTarget.value);
         screen.act(() =>
           chosen === undefined ? quorate.resume(screen.run) : quorate.step({ until: chosen }, screen.run),
         );
@@ -46,8 +46,8 @@ export function PauseConditionSelect() {
       {shown.map((milestone) => (
         <option key={milestone} value={milestone}>
           {until === milestone
-            ? text.stops(milestoneText(screen, milestone))
-            : milestoneText(screen, milestone)}
+            ? text.stops(describeMilestone(screen, milestone))
+            : describeMilestone(screen, milestone)}
         </option>
       ))}
       {playground !== null && (
@@ -60,9 +60,9 @@ export function PauseConditionSelect() {
 }
 
 /** Describes a milestone in the protocol's own terms, such as `a candidate gets a vote`. */
-export function milestoneText(screen: Screen, milestone: Milestone): string {
-  const text = protocolStringsOf(screen.profile).step;
-  if (milestone === 'vote') return protocolTermsOf(screen.profile).voteBreakpoint;
+export function describeMilestone(screen: Screen, milestone: PauseMilestone): string {
+  const text = getProtocolStrings(screen.profile).step;
+  if (milestone === 'vote') return getProtocolTerms(screen.profile).voteBreakpoint;
   return milestone === 'commit' && screen.kind === 'decision'
     ? text.valueLearned
     : text.milestones[milestone];

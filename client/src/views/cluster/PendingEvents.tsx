@@ -1,16 +1,16 @@
-import type { MessageInfo } from '@quorate/shared/core';
+import type { MessageDisplayInfo } from '@quorate/shared/core';
 import type { ComponentChildren } from 'preact';
-import type { StepInput } from '../../api/types.js';
+import type { ManualStepRequest } from '../../api/types.js';
 import { formatNumber, runStrings } from '../../strings/index.js';
-import { inboxOf, isNextOnLink } from '../model/reduce.js';
+import { getInboxMessages, isNextOnLink } from '../model/reduce.js';
 import type { TrackedMessage } from '../model/state.js';
 import { Button } from '../parts/Button.js';
 import { MessageMarker } from '../parts/MessageMarker.js';
 import { useProtocolTerms } from '../parts/protocol-terms.js';
-import { useTick } from '../parts/useTick.js';
+import { usePeriodicRerender } from '../parts/useTick.js';
 import { useScreen } from '../screen.js';
 
-/** The number of digest digits to show, matching the sequence number panel. */
+/** The number of digits of a digest to show, the same as in the table of PBFT sequence numbers. */
 const digitsShown = 4;
 /**
  * The number of queued messages to list. The list always reserves this height, so that the content below does
@@ -27,7 +27,7 @@ const messagesShownPaused = 40;
 export function PendingEventsSection(props: { readonly node: string; readonly name: string }) {
   const screen = useScreen();
   const text = runStrings.value.inspector;
-  const inbox = inboxOf(screen.store.panels.value, props.node);
+  const inbox = getInboxMessages(screen.store.panels.value, props.node);
   return (
     <div class="part pending-events">
       <div class="pending-header">
@@ -43,7 +43,7 @@ export function PendingEventsSection(props: { readonly node: string; readonly na
 export function PendingEventsList(props: { readonly node: string }) {
   const screen = useScreen();
   const view = screen.store.panels.value;
-  const inbox = inboxOf(view, props.node);
+  const inbox = getInboxMessages(view, props.node);
   const { paused } = screen.app.status.value;
   const shown = inbox.slice(0, paused ? messagesShownPaused : messagesShown);
   const isEmpty = inbox.length === 0 && Object.keys(view.nodes.get(props.node)?.timers ?? {}).length === 0;
@@ -94,8 +94,8 @@ function StepItem(props: {
   readonly title: string;
   readonly does: string;
   readonly disabledReason: string | null;
-  readonly next: StepInput;
-  readonly otherwise?: { readonly does: string; readonly next: StepInput } | undefined;
+  readonly next: ManualStepRequest;
+  readonly otherwise?: { readonly does: string; readonly next: ManualStepRequest } | undefined;
   readonly class?: string;
   readonly children: ComponentChildren;
 }) {
@@ -140,7 +140,7 @@ function StepItem(props: {
 }
 
 /** Describes a message's payload. Returns an empty string for votes and responses, which carry no entries. */
-function describePayload(info: MessageInfo): string {
+function describePayload(info: MessageDisplayInfo): string {
   const { sequence, digest } = info.summary;
   // Show the sequence number and digest, so that users can spot a sender that equivocates.
   if (typeof sequence === 'number' && typeof digest === 'string')
@@ -153,7 +153,7 @@ function describePayload(info: MessageInfo): string {
 /** Lists a node's timers with their remaining time. */
 function Timers(props: { readonly node: string }) {
   const screen = useScreen();
-  useTick(200);
+  usePeriodicRerender(200);
   const text = runStrings.value;
   const timers = Object.entries(screen.store.panels.value.nodes.get(props.node)?.timers ?? {});
   const nowMs = screen.store.displayedClusterMs();

@@ -1,9 +1,9 @@
-import type { Status } from '../../api/types.js';
+import type { ClusterStatus } from '../../api/types.js';
 import { runStrings, strings } from '../../strings/index.js';
 import { PauseIcon } from '../parts/icons.js';
 import { formatSpeed } from '../parts/SpeedSlider.js';
 import { type Screen, useScreen } from '../screen.js';
-import { milestoneText } from './PauseConditionSelect.js';
+import { describeMilestone } from './PauseConditionSelect.js';
 
 /**
  * Indicates that the run is paused or that an earlier time is displayed. The projector view has no speed
@@ -30,7 +30,7 @@ export function PlaybackIndicator({ hint = '' }: { readonly hint?: string }) {
   if (paused)
     return (
       <p class="playback-indicator paused" role="status">
-        <PauseIcon /> {pauseReasonText(screen, stoppedAt)}
+        <PauseIcon /> {describePauseReason(screen, stoppedAt)}
         {hint}
       </p>
     );
@@ -38,7 +38,7 @@ export function PlaybackIndicator({ hint = '' }: { readonly hint?: string }) {
 }
 
 /** Describes why the run is paused, if a reason was given. */
-export function pauseReasonText(screen: Screen, stoppedAt: Status['stoppedAt']): string {
+export function describePauseReason(screen: Screen, stoppedAt: ClusterStatus['stoppedAt']): string {
   const text = runStrings.value.step;
   switch (stoppedAt) {
     case null:
@@ -49,6 +49,6 @@ export function pauseReasonText(screen: Screen, stoppedAt: Status['stoppedAt']):
     case 'commands':
       return text.reasons.commands;
     default:
-      return text.stopped(milestoneText(screen, stoppedAt));
+      return text.stopped(describeMilestone(screen, stoppedAt));
   }
 }

@@ -1,17 +1,17 @@
-import type { PrepareProgress } from '../../narration/index.js';
+import type { PbftPrepareProgress } from '../../narration/index.js';
 import { runStrings } from '../../strings/index.js';
 import { QuorumBar } from '../parts/QuorumBar.js';
 import { epochColourIndex } from '../protocol-profiles.js';
-import { quorumOf } from '../quorum.js';
+import { getQuorumConfig } from '../quorum.js';
 import { redact } from '../redaction/redact.js';
 import { UserText } from '../redaction/UserText.js';
 import { useScreen } from '../screen.js';
-import { epochColourVar } from '../theme.js';
+import { getEpochColourCssVar } from '../theme.js';
 
 /** Lists the PBFT commands that have not been executed yet, each with a bar that counts its prepares. */
-export function PrepareProgressList(props: { readonly items: readonly PrepareProgress[] }) {
+export function PrepareProgressList(props: { readonly items: readonly PbftPrepareProgress[] }) {
   const screen = useScreen();
-  const { needed } = quorumOf(screen);
+  const { needed } = getQuorumConfig(screen);
   return (
     <ol class="prepare-progress">
       {props.items.map(({ command, epoch, prepareCount }) => (
@@ -19,7 +19,7 @@ export function PrepareProgressList(props: { readonly items: readonly PreparePro
           key={`${command.author} ${command.request}`}
           class="command-entry open"
           title={redact(command.text)}
-          style={{ '--epoch': epochColourVar(epochColourIndex(screen.profile, epoch)) }}
+          style={{ '--epoch': getEpochColourCssVar(epochColourIndex(screen.profile, epoch)) }}
         >
           <strong class="clip">
             <UserText text={command.text} />

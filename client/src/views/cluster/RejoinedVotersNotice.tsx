@@ -1,4 +1,4 @@
-import { votersWithoutMajority } from '../../api/majorities.js';
+import { findVoterSetWithoutMajority } from '../../api/majorities.js';
 import { markName, runStrings } from '../../strings/index.js';
 import { findRejoinedVoters, restoreRejoinedVoters } from '../model/rejoined-voters.js';
 import { Button } from '../parts/Button.js';
@@ -16,7 +16,7 @@ export function RejoinedVotersNotice() {
   const rejoined = findRejoinedVoters(screen.tabs, status.value.voters);
   if (rejoined.size === 0 || screen.isProjector || screen.store.past.shown.value !== null) return null;
   const here = new Set(screen.tabs.filter(({ presence }) => presence === 'here').map(({ id }) => id));
-  const isStuck = votersWithoutMajority(status.value, (id) => here.has(id)) !== null;
+  const isStuck = findVoterSetWithoutMajority(status.value, (id) => here.has(id)) !== null;
   return (
     <div class="cluster-note" role="status">
       <p class="hint">

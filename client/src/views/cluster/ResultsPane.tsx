@@ -2,7 +2,7 @@ import { runStrings } from '../../strings/index.js';
 import { findFirstDivergence } from '../model/digests.js';
 import { CoordinationPanel } from '../parts/CoordinationPanel.js';
 import { CustomMessageInput, MessageStatusLine, PresetButtons } from '../parts/MessageControls.js';
-import { ClusterPhase } from '../parts/PhaseIndicator.js';
+import { ClusterPhaseIndicator } from '../parts/PhaseIndicator.js';
 import { ProtocolInput } from '../parts/ProtocolInput.js';
 import { Tabs } from '../parts/Tabs.js';
 import { type ResultsView, resultsViews, useScreen } from '../screen.js';
@@ -11,8 +11,8 @@ import { CommittedCommands } from './CommittedCommands.js';
 import { DeliveriesPanel } from './Deliveries.js';
 import { LogsPanel } from './Logs.js';
 import { MergedLogView } from './MergedLogView.js';
-import { SequencesPanel } from './Sequences.js';
-import { agreementViolationOf } from './violation.js';
+import { PbftSequencesPanel } from './Sequences.js';
+import { findAgreementViolation } from './violation.js';
 
 /** The pane beside the cluster diagram, which shows the protocol's results and an input for new commands. */
 export function ResultsPane() {
@@ -36,7 +36,7 @@ export function ResultsPane() {
           )}
         </header>
       )}
-      <ClusterPhase />
+      <ClusterPhaseIndicator />
       <ProtocolResults />
       {screen.kind === 'log' && <CommittedCommands />}
       {screen.app.recorded === undefined && <CommandInput title={ask} />}
@@ -78,13 +78,16 @@ export function ProtocolResults() {
     case 'log':
       return <LogsPanel />;
     case 'slots':
-      return <SequencesPanel />;
+      return <PbftSequencesPanel />;
     case 'ballots':
       return <BallotsPanel />;
   }
 }
 
-/** Returns the result tabs that are available for the current run. */
+/**
+ * Returns the views that the results pane can show for the current run, such as the merged log or each node's
+ * log.
+ */
 function useViews(): readonly ResultsView[] {
   const screen = useScreen();
   const { kind, store, app, nodes } = screen;
@@ -92,7 +95,7 @@ function useViews(): readonly ResultsView[] {
   // There is no single merged log once Byzantine nodes have made the stores diverge.
   const isOne =
     findFirstDivergence(store.panels.value.stores, nodes.value) === null &&
-    agreementViolationOf(screen) === null;
+    findAgreementViolation(screen) === null;
   return resultsViews.filter(
     (view) =>
       ({

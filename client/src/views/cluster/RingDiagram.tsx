@@ -1,14 +1,14 @@
 import { affectsLink } from '@quorate/shared/faults';
 import type { ComponentChildren } from 'preact';
-import { pathBetween } from '../../api/link-path.js';
+import { getLinkPathBetween } from '../../api/link-path.js';
 import type { LinkPath } from '../../api/types.js';
 import type { NetworkPartition } from '../../narration/index.js';
 import { runStrings } from '../../strings/index.js';
-import { type ClusterMember, memberStateText } from '../members.js';
+import { type ClusterMember, describeMemberState } from '../members.js';
 import {
   type Box,
+  computeLabelOffset,
   labelAnchors,
-  labelOffset,
   type NodePlacement,
   type RingLayout as Places,
   type Point,
@@ -16,12 +16,12 @@ import {
   pointTowards,
 } from '../model/geometry.js';
 import type { LinkFaultKind } from '../model/node-faults.js';
-import { linkKey, type OverlayLink, overlayLinksOf } from '../model/overlay.js';
-import { DiscFace, isMemberDown } from '../parts/DiscFace.js';
+import { getOverlayLinks, linkKey, type OverlayLink } from '../model/overlay.js';
+import { isMemberDown, NodeCircleSymbols } from '../parts/DiscFace.js';
 import { fitTextLines, fitTextParts } from '../parts/fit-text.js';
-import { protocolTermsOf } from '../parts/protocol-terms.js';
+import { getProtocolTerms } from '../parts/protocol-terms.js';
 import { useScreen } from '../screen.js';
-import { epochColourVar } from '../theme.js';
+import { getEpochColourCssVar } from '../theme.js';
 import { PartitionBoxes } from './PartitionBoxes.js';
 import { usePassiveView } from './passive-view.js';
 
@@ -40,7 +40,12 @@ export function RingDiagram(props: Props) {
   const { members, ring, partitions = [], boxes = [] } = props;
   return (
     <>
-      <svg class="link-layer" width={ring.width} height={ring.height} aria-label={runStrings.value.cluster.links}>
+      <svg
+        class="link-layer"
+        width={ring.width}
+        height={ring.height}
+        aria-label={runStrings.value.cluster.links}
+      >
         <PartitionBoxes partitions={partitions} boxes={boxes} fontPx={ring.fontPx} />
         <Links {...props} />
       </svg>
@@ -59,7 +64,7 @@ export function RingDiagram(props: Props) {
 function Links(props: Props) {
   const faults = useScreen().faults.value;
   const { members, ring, partitions = [] } = props;
-  const overlay = overlayLinksOf(members);
+  const overlay = getOverlayLinks(members);
   const partitionOf = (id: string): number => partitions.findIndex(({ nodes }) => nodes.includes(id));
   const links = members.flatMap((a, i) =>
     members.slice(i + 1).map((b, j) => {
@@ -80,7 +85,7 @@ function Links(props: Props) {
       const isBack = !isCut(a.id, b.id);
       const ends = isBack ? { from: to, to: from } : { from, to };
       const isOneWay = isBack || !isCut(b.id, a.id);
-      const path = pathBetween(a.tab, b.tab);
+      const path = getLinkPathBetween(a.tab, b.tab);
       return <Link key={`${a.id}:${b.id}`} {...ends} disc={ring.disc} {...{ marks, look, isOneWay, path }} />;
     }),
   );
@@ -146,8 +151,8 @@ function Link(props: {
 }
 
 /**
- * Marks each node in the selected node's passive view with a dot that faces the selected node, because there
- * is no link to draw.
+ * Draws a dot on each node in the selected node's passive view (the backup gossip peers that it has no link
+ * to). The dot faces the selected node.
  */
 function PassiveView({ members, ring }: Props) {
   const chosen = useScreen().inspectedNode.value;
@@ -181,9 +186,10 @@ function Disc(props: DiscProps) {
   const { disc } = ring;
   const flashed = screen.app.flashed.value;
   const isChosen = screen.inspectedNode.value === member.id;
-  const [does = '', ...more] = memberStateText(member).split(' · ');
+  const [does = '', ...more] = describeMemberState(member).split(' · ');
   // Only the leader's label explains the epoch number that every disc shows.
-  const epoch = member.look === 'leader' ? [protocolTermsOf(member.profile).myNode.epoch(member.number)] : [];
+  const epoch =
+    member.look === 'leader' ? [getProtocolTerms(member.profile).myNode.epoch(member.number)] : [];
   const state = [does, ...epoch, ...more].join(' · ');
   return (
     // biome-ignore lint/a11y/useSemanticElements: an SVG cannot contain a button element
@@ -206,8 +212,8 @@ function Disc(props: DiscProps) {
       {isChosen && (
         <circle class="chosen" r={disc * (member.byzantineStrategies === null ? 1.34 : 1.46) + 1} />
       )}
-      <circle class="fill" r={disc} style={{ '--epoch': epochColourVar(member.tint) }} />
-      <DiscFace member={member} disc={disc} />
+      <circle class="fill" r={disc} style={{ '--epoch': getEpochColourCssVar(member.tint) }} />
+      <NodeCircleSymbols member={member} disc={disc} />
       {!isMemberDown(member) && <Votes {...props} />}
       {(props.members.length <= maxLabelledNodes || isChosen) && (
         <Label member={member} ring={ring} at={at} state={state} />
@@ -216,15 +222,18 @@ function Disc(props: DiscProps) {
   );
 }
 
-/** Returns whether the node is still collecting votes for its epoch, or has yet to deliver the latest broadcast. */
+/**
+ * Returns whether the node is still collecting votes for its epoch, or has yet to deliver the latest
+ * broadcast.
+ */
 function isPending(member: ClusterMember): boolean {
   if (member.hasDelivered !== null) return !member.hasDelivered && !isMemberDown(member);
   return member.node?.observation?.votesNeeded !== undefined;
 }
 
 /**
- * Draws a candidate's votes around its disc, each facing the peer that casts it. Peers in other partitions
- * are omitted.
+ * Draws a candidate's votes as marks around its circle, each facing the voter. Voters in other partitions are
+ * omitted.
  */
 function Votes(props: DiscProps) {
   const { member, members, ring, at, partitions = [] } = props;
@@ -269,8 +278,8 @@ type LabelProps = {
 const textEm = { near: { name: 0.95, state: 0.87 }, projector: { name: 1.08, state: 1 } };
 
 /**
- * Draws as much of a node's name and state as fits. A label beside the disc can have one more line than a
- * label below it.
+ * Draws as much of a node's name and state as fits. A label beside the node's circle can have one more line
+ * than a label below it.
  */
 function Label(props: LabelProps) {
   const { member, ring, at, state } = props;
@@ -278,7 +287,7 @@ function Label(props: LabelProps) {
   const em = useScreen().isProjector ? textEm.projector : textEm.near;
   const [namePx, statePx] = [fontPx * em.name, fontPx * em.state];
   const isBeside = at.label === 'left' || at.label === 'right';
-  const offset = labelOffset(disc);
+  const offset = computeLabelOffset(disc);
   // The ring around a Byzantine node needs extra space.
   const aside = member.byzantineStrategies === null ? 0 : disc * 0.12;
   const x = isBeside ? (offset + aside) * (at.label === 'left' ? -1 : 1) : 0;

@@ -1,12 +1,12 @@
-import { partitionFaults } from '../../narration/index.js';
+import { createPartitionFaults } from '../../narration/index.js';
 import { runStrings } from '../../strings/index.js';
 import { type ClusterMember, useClusterMembers } from '../members.js';
-import { isUp, leaderOf } from '../model/node-appearance.js';
+import { findCurrentLeader, isUp } from '../model/node-appearance.js';
 import { Button } from '../parts/Button.js';
 import { Menu } from '../parts/Menu.js';
-import { protocolStringsOf, useProtocolTerms } from '../parts/protocol-terms.js';
+import { getProtocolStrings, useProtocolTerms } from '../parts/protocol-terms.js';
 import { SignalingButton } from '../parts/SignalingButton.js';
-import { submitPresets } from '../polls/close-poll.js';
+import { submitPresetMessages } from '../polls/close-poll.js';
 import { NewPollButton, SuggestedPollButton } from '../polls/PollButtons.js';
 import { pauseForScenarioPolls } from '../polls/scenario-pauses.js';
 import { useScreen } from '../screen.js';
@@ -29,15 +29,18 @@ export function ScenarioButtons() {
 
 function LeaderScenarioButtons(props: { readonly members: readonly ClusterMember[] }) {
   const screen = useScreen();
-  const text = protocolStringsOf(screen.profile).cluster;
+  const text = getProtocolStrings(screen.profile).cluster;
   const terms = useProtocolTerms();
-  const leader = leaderOf(screen.store.panels.value);
+  const leader = findCurrentLeader(screen.store.panels.value);
   const voters = props.members.map((member) => member.id);
   const hostOnly = screen.controlsDisabledReason();
   const noLeader = hostOnly ?? (leader === null ? terms.noLeader : null);
   const noCut = noLeader ?? (voters.length < 3 ? text.tooFew : null);
   const { quorate } = screen.app;
-  /** Starts a scenario, which pauses the run whenever one of its polls becomes applicable. */
+  /**
+   * Starts a scripted fault scenario. The run then pauses whenever the class can be polled about what happens
+   * next.
+   */
   const startScenario = (scenario: 'crash' | 'minority', begin: () => Promise<unknown>): void => {
     pauseForScenarioPolls(screen, scenario);
     screen.act(begin);
@@ -45,13 +48,13 @@ function LeaderScenarioButtons(props: { readonly members: readonly ClusterMember
   const crash = async (node: string): Promise<void> => {
     await quorate.crash(node);
     // PBFT backups suspect the primary only while a request is pending, so submit one.
-    if (screen.toleratesByzantine) submitPresets(screen, 1);
+    if (screen.toleratesByzantine) submitPresetMessages(screen, 1);
   };
   const cut = (minority: readonly string[]): void => {
     const rest = voters.filter((id) => !minority.includes(id));
     const { run } = screen;
     startScenario('minority', async () => {
-      await quorate.faults.set(partitionFaults(minority, rest, screen.clients), run);
+      await quorate.faults.set(createPartitionFaults(minority, rest, screen.clients), run);
       // Pause, so that both sides can submit a command before the leader in the minority steps down.
       await quorate.pause(run, 'commands');
     });

@@ -1,10 +1,13 @@
 import { runStrings } from '../../strings/index.js';
 import { useScreen } from '../screen.js';
-import { activeSecretScenario } from './byzantine-scenarios.js';
+import { getActiveSecretScenario } from './byzantine-scenarios.js';
 
-/** Confirms a scenario whose fault is invisible in an idle cluster, without naming the faulty nodes. */
+/**
+ * Tells the user that a Byzantine scenario is active, because an idle cluster would show no sign of it. It
+ * does not name the Byzantine nodes.
+ */
 export function SecretFaultNote() {
-  const scenario = activeSecretScenario(useScreen());
+  const scenario = getActiveSecretScenario(useScreen());
   if (scenario === null) return null;
   return (
     <p class="hint cluster-note" role="status">

@@ -1,21 +1,26 @@
 import type { Observation, ObservedSlots } from '@quorate/shared/core';
 import { markName, runStrings } from '../../strings/index.js';
 import { type ClusterMember, useClusterMembers } from '../members.js';
-import { type LogColumn, logColumnsOf } from '../model/log-strip.js';
-import { leaderOf } from '../model/node-appearance.js';
-import { missingSequenceOf, type SlotCell, slotCellAt, slotRange } from '../model/slots.js';
+import { computeLogColumns, type LogColumn } from '../model/log-strip.js';
+import { findCurrentLeader } from '../model/node-appearance.js';
+import {
+  computeDisplayedSlotRange,
+  findMissingSequence,
+  getSlotCell,
+  type SlotCell,
+} from '../model/slots.js';
 import { rootFontPx } from '../parts/font.js';
 import { useProtocolTerms } from '../parts/protocol-terms.js';
 import { QuorumBar } from '../parts/QuorumBar.js';
 import { Sentence } from '../parts/Sentence.js';
 import { useSize } from '../parts/useSize.js';
-import { epochColourIndex, type ProtocolProfile } from '../protocol-profiles.js';
+import { epochColourIndex, type ProtocolDisplayProfile } from '../protocol-profiles.js';
 import { useScreen } from '../screen.js';
-import { epochColourVar } from '../theme.js';
-import { batchDivergence, type DivergenceByColumn, DivergenceLine } from './Divergence.js';
+import { getEpochColourCssVar } from '../theme.js';
+import { type DivergenceByColumn, DivergenceSummary, findDivergentBatchesBySequence } from './Divergence.js';
 import { NodeRowHeader } from './NodeRowHeader.js';
 
-/** The width of one column and of the column of names, in em. */
+/** The width of one sequence number's column, in em. */
 const columnEm = 3.9;
 const namesEm = 9;
 /** Rows shorter than this many em use the compact style. */
@@ -25,19 +30,19 @@ const compactRowEm = 2.55;
  * Shows each PBFT replica's sequence numbers in its own row, with their phases and their prepare and commit
  * counts.
  */
-export function SequencesPanel() {
+export function PbftSequencesPanel() {
   const screen = useScreen();
   const text = runStrings.value.sequences;
   const title = useProtocolTerms().stateTitle;
   const { ref, size } = useSize<HTMLDivElement>();
   const members = useClusterMembers();
-  const leader = leaderOf(screen.store.panels.value);
+  const leader = findCurrentLeader(screen.store.panels.value);
   // Ignore stopped nodes, so that their old watermarks do not hold back the displayed range.
   const slots = members.flatMap(({ node }) =>
     node?.nodeState === 'running' ? slotsOf(node.observation) : [],
   );
   const columns = useColumns(size.width, slots, namesEm);
-  const divergence = batchDivergence(columns, screen.store.panels.value.batches, members);
+  const divergence = findDivergentBatchesBySequence(columns, screen.store.panels.value.batches, members);
   const fontPx = rootFontPx();
   const rowPx = Math.min(
     4 * fontPx,
@@ -81,11 +86,11 @@ export function SequencesPanel() {
 }
 
 /** Shows one replica's sequence numbers, for the phone screen. */
-export function OwnSequences(props: { readonly slots: ObservedSlots }) {
+export function OwnPbftSequences(props: { readonly slots: ObservedSlots }) {
   const { profile } = useScreen();
   const { ref, size } = useSize<HTMLDivElement>();
   const columns = useColumns(size.width, [props.slots], 0);
-  const lacked = missingSequenceOf(props.slots);
+  const lacked = findMissingSequence(props.slots);
   return (
     <div class="strips own" ref={ref}>
       <table class="sequences">
@@ -109,8 +114,8 @@ function slotsOf(observation: Observation | null): readonly ObservedSlots[] {
 
 function useColumns(width: number, slots: readonly ObservedSlots[], names: number): readonly LogColumn[] {
   const room = Math.max(3, Math.floor(width / rootFontPx() / columnEm - names / columnEm));
-  const { first, last } = slotRange(slots, room);
-  return logColumnsOf(last, room, first);
+  const { first, last } = computeDisplayedSlotRange(slots, room);
+  return computeLogColumns(last, room, first);
 }
 
 function keyOf(column: LogColumn): string {
@@ -152,7 +157,7 @@ function BlockedReplicaLine(props: {
       </p>
     );
   }
-  return <DivergenceLine members={members} of="batches" otherwise={otherwise} />;
+  return <DivergenceSummary members={members} of="batches" otherwise={otherwise} />;
 }
 
 /** Shows the newest stable checkpoint among the replicas and its high watermark. */
@@ -200,7 +205,7 @@ function Row(props: {
   readonly columns: readonly LogColumn[];
   readonly divergence: DivergenceByColumn;
   readonly isLeader: boolean;
-  readonly profile: ProtocolProfile;
+  readonly profile: ProtocolDisplayProfile;
 }) {
   const { member, columns } = props;
   const slots = member.node?.observation?.slots;
@@ -227,7 +232,7 @@ function Row(props: {
 function CellView(props: {
   readonly column: LogColumn;
   readonly slots: ObservedSlots;
-  readonly profile: ProtocolProfile;
+  readonly profile: ProtocolDisplayProfile;
   /** True if the majority of replicas have a different batch at this sequence number. */
   readonly isDivergent?: boolean;
 }) {
@@ -241,7 +246,7 @@ function CellView(props: {
     );
   }
   const { index } = column;
-  const cell = slotCellAt(slots, index);
+  const cell = getSlotCell(slots, index);
   // Draw the low watermark after its checkpoint, and the high watermark after the last acceptable sequence
   // number.
   const mark =
@@ -266,7 +271,7 @@ function CellView(props: {
 function Slot(props: {
   readonly cell: SlotCell;
   readonly quorum: number;
-  readonly profile: ProtocolProfile;
+  readonly profile: ProtocolDisplayProfile;
   readonly isDivergent: boolean;
 }) {
   const text = runStrings.value.sequences;
@@ -297,7 +302,7 @@ function Slot(props: {
   return (
     <span
       class={`slot ${isSolid ? 'solid' : 'open'} ${isDivergent ? 'divergent' : ''}`}
-      style={{ '--epoch': epochColourVar(epochColourIndex(props.profile, epoch)) }}
+      style={{ '--epoch': getEpochColourCssVar(epochColourIndex(props.profile, epoch)) }}
       role="img"
       aria-label={description}
       title={description}

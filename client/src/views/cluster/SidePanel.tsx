@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { strings } from '../../strings/index.js';
-import { type Panel, useScreen } from '../screen.js';
+import { type SidePanelName, useScreen } from '../screen.js';
 import { CostsPanel } from './Costs.js';
 import { EventLogPanel } from './EventLogPanel.js';
 import { NodeInspector } from './Inspector.js';
@@ -11,7 +11,7 @@ import { MembershipPanel } from './Membership.js';
 import { useAvailablePanels } from './PanelButtons.js';
 import { SpaceTimePanel } from './SpaceTime.js';
 
-const contents: { readonly [P in Panel]: () => JSX.Element | null } = {
+const contents: { readonly [P in SidePanelName]: () => JSX.Element | null } = {
   messages: SpaceTimePanel,
   events: EventLogPanel,
   invariants: InvariantsPanel,
@@ -35,7 +35,7 @@ export function SidePanel() {
   );
 }
 
-function Drawer(props: { readonly panel: Panel; readonly children: JSX.Element }) {
+function Drawer(props: { readonly panel: SidePanelName; readonly children: JSX.Element }) {
   const screen = useScreen();
   const ref = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {

@@ -1,16 +1,16 @@
 import { useMemo, useRef, useState } from 'preact/hooks';
 import { type ProtocolText, runStrings } from '../../strings/index.js';
-import { CompletedLinesCache, lineThinningFor } from '../draw/lines.js';
-import { paintSpaceTimeDiagram, visibleWindowMs } from '../draw/space-time-diagram.js';
+import { CompletedLinesCache, computeLineThinning } from '../draw/lines.js';
+import { computeVisibleWindowMs, paintSpaceTimeDiagram } from '../draw/space-time-diagram.js';
 import type { TrackedMessage } from '../model/state.js';
 import { Canvas } from '../parts/Canvas.js';
 import { rootFontPx } from '../parts/font.js';
-import { protocolTermsOf } from '../parts/protocol-terms.js';
+import { getProtocolTerms } from '../parts/protocol-terms.js';
 import { formatSpeed } from '../parts/SpeedSlider.js';
 import { useSize } from '../parts/useSize.js';
 import { useScreen } from '../screen.js';
 import type { RenderFrame } from '../store.js';
-import { palette } from '../theme.js';
+import { getCurrentPalette } from '../theme.js';
 import { JumpBanner } from './JumpBanner.js';
 import { MissingEventsNote } from './MissingEventsNote.js';
 
@@ -24,12 +24,12 @@ export function SpaceTimePanel() {
   const [lines, setLines] = useState(0);
   const { clock } = screen.store.panels.value;
   const nodes = screen.nodes.value;
-  const terms = protocolTermsOf(screen.profile);
-  const { step } = lineThinningFor(lines);
+  const terms = getProtocolTerms(screen.profile);
+  const { step } = computeLineThinning(lines);
   const nameOf = (id: string): string => screen.nameOf(id);
   const paint = (context: CanvasRenderingContext2D, frame: RenderFrame): void => {
     const jump = screen.jumpedTo.peek();
-    const spanMs = visibleWindowMs(frame.view.clock.timeScale, size.height / rootFontPx());
+    const spanMs = computeVisibleWindowMs(frame.view.clock.timeScale, size.height / rootFontPx());
     // After a jump, centre the diagram on the event, so that its consequences appear below it.
     const clusterMs = jump === null ? frame.clusterMs : Math.min(frame.clusterMs, jump.atMs + spanMs / 2);
     const drawn = paintSpaceTimeDiagram(
@@ -40,7 +40,7 @@ export function SpaceTimePanel() {
         nodes,
         completedLines,
         nameOf,
-        colours: palette(),
+        colours: getCurrentPalette(),
         fontPx: rootFontPx(),
         nowText: clusterMs < frame.clusterMs ? '' : text.time.now,
         mark: jump,

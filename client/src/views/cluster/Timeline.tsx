@@ -1,25 +1,26 @@
 import {
+  computeLeadershipSpans,
+  convertTimelinePositionToTime,
+  convertTimeToTimelinePosition,
   type LeadershipSpan,
-  leadershipSpansOf,
   type TimelineEvent,
-  timeAtPosition,
-  timelinePositionAt,
 } from '../../narration/index.js';
 import { runStrings } from '../../strings/index.js';
-import { protocolStringsOf } from '../parts/protocol-terms.js';
+import { getProtocolStrings } from '../parts/protocol-terms.js';
 import { epochColourIndex } from '../protocol-profiles.js';
 import { redact } from '../redaction/redact.js';
 import { type Screen, useScreen } from '../screen.js';
-import { epochColourVar } from '../theme.js';
-import { partitionLabel } from './describe-partition.js';
+import { getEpochColourCssVar } from '../theme.js';
+import { getPartitionLabel } from './describe-partition.js';
 
 /** The number of timeline events to label on wide and narrow screens. */
 const maxLabels = { wide: 6, narrow: 2 } as const;
 const narrowPx = 720;
 
 /**
- * A timeline of the run's events at equal spacing, on which the user can go back to any time. `differsAt`
- * marks the position at which this branch first differs from its parent.
+ * A timeline of the run's events at equal spacing, on which the user can go back to any time. In the
+ * playground, `differsAt` marks where the displayed branch first differs from the one that it was copied
+ * from.
  */
 export function Timeline({ differsAt }: { readonly differsAt: number | null }) {
   const screen = useScreen();
@@ -32,7 +33,9 @@ export function Timeline({ differsAt }: { readonly differsAt: number | null }) {
   const nowMs = screen.store.liveMs();
   const now = screen.app.recorded === undefined ? text.now : runStrings.value.recordings.end;
   const position =
-    past === null ? timelineEvents.length : timelinePositionAt(timelineEvents, past.clusterMs, nowMs);
+    past === null
+      ? timelineEvents.length
+      : convertTimeToTimelinePosition(timelineEvents, past.clusterMs, nowMs);
   const at = Math.floor(position);
   // Keep the displayed event and the one before it among the labelled ones.
   const first = Math.max(0, Math.min(timelineEvents.length - maxShown, at - 1));
@@ -41,7 +44,7 @@ export function Timeline({ differsAt }: { readonly differsAt: number | null }) {
   const go = (to: number, isSearching = false): void =>
     to >= timelineEvents.length
       ? screen.goToNow()
-      : screen.showTime(timeAtPosition(timelineEvents, to, nowMs), isSearching);
+      : screen.showTime(convertTimelinePositionToTime(timelineEvents, to, nowMs), isSearching);
   const rest = timelineEvents.length - end;
   return (
     <div
@@ -49,7 +52,7 @@ export function Timeline({ differsAt }: { readonly differsAt: number | null }) {
       inert={screen.isProjector}
       style={{
         '--steps': shown.length,
-        ...lanesOf(screen, leadershipSpansOf(timelineEvents, nowMs, first, end)),
+        ...lanesOf(screen, computeLeadershipSpans(timelineEvents, nowMs, first, end)),
       }}
     >
       {first > 0 && <span class="timeline-earlier">{text.earlier(first)}</span>}
@@ -60,7 +63,7 @@ export function Timeline({ differsAt }: { readonly differsAt: number | null }) {
         step="any"
         value={position}
         aria-label={text.time}
-        aria-valuetext={past === null ? now : timelineEventLabel(screen, timelineEvents[at])}
+        aria-valuetext={past === null ? now : getTimelineEventLabel(screen, timelineEvents[at])}
         onInput={({ currentTarget }) => go(Number(currentTarget.value), true)}
       />
       {differsAt !== null && differsAt >= first && differsAt <= end && (
@@ -76,7 +79,7 @@ export function Timeline({ differsAt }: { readonly differsAt: number | null }) {
         {shown.map((timelineEvent, i) => (
           <li key={first + i} class={at === first + i ? 'shown' : ''}>
             <button type="button" onClick={() => go(first + i)}>
-              {timelineEventLabel(screen, timelineEvent)}
+              {getTimelineEventLabel(screen, timelineEvent)}
             </button>
           </li>
         ))}
@@ -91,8 +94,8 @@ export function Timeline({ differsAt }: { readonly differsAt: number | null }) {
 }
 
 /** Returns a label of two or three words for a timeline event. */
-export function timelineEventLabel(screen: Screen, timelineEvent: TimelineEvent | undefined): string {
-  const text = protocolStringsOf(screen.profile).narration.timeline;
+export function getTimelineEventLabel(screen: Screen, timelineEvent: TimelineEvent | undefined): string {
+  const text = getProtocolStrings(screen.profile).narration.timeline;
   const ofDecision = runStrings.value.paxosNarration.timeline;
   if (timelineEvent === undefined) return '';
   switch (timelineEvent.kind) {
@@ -115,7 +118,7 @@ export function timelineEventLabel(screen: Screen, timelineEvent: TimelineEvent 
     case 'crashed':
       return text.crashed(timelineEvent.nodes.map((node) => screen.nameOf(node)));
     case 'cut':
-      return partitionLabel(screen, timelineEvent.links);
+      return getPartitionLabel(screen, timelineEvent.links);
     case 'broadcast':
       return timelineEvent.count === 1 ? redact(timelineEvent.text) : text.commands(timelineEvent.count);
     case 'delivered-by-all':
@@ -126,8 +129,8 @@ export function timelineEventLabel(screen: Screen, timelineEvent: TimelineEvent 
 }
 
 /**
- * Returns CSS gradients that colour the timeline by leader. The two lanes differ while two nodes act as
- * leader.
+ * Returns CSS gradients that colour the timeline's two stripes by who was leader. The stripes differ only
+ * while two nodes act as leader.
  */
 function lanesOf(
   screen: Screen,
@@ -139,7 +142,7 @@ function lanesOf(
     const stops = spans.map(({ from, to, epochs }) => {
       const epoch = epochOf(epochs);
       const colour =
-        epoch === undefined ? 'var(--line)' : epochColourVar(epochColourIndex(screen.profile, epoch));
+        epoch === undefined ? 'var(--line)' : getEpochColourCssVar(epochColourIndex(screen.profile, epoch));
       return `${colour} ${percent(from)} ${percent(to)}`;
     });
     return `linear-gradient(to right, ${stops.join(', ')})`;

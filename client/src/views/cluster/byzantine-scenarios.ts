@@ -1,9 +1,9 @@
 import type { ByzantineStrategy } from '@quorate/shared/faults';
-import { minColludersToBreakSafety } from '../../narration/index.js';
-import { byzantineKnowledgeOf } from '../polls/byzantine-knowledge.js';
-import { submitPresets } from '../polls/close-poll.js';
+import { countColludersNeededToBreakSafety } from '../../narration/index.js';
+import { getByzantineKnowledge } from '../polls/byzantine-knowledge.js';
+import { submitPresetMessages } from '../polls/close-poll.js';
 import { waitForCondition } from '../polls/scenario-pauses.js';
-import { quorumOf } from '../quorum.js';
+import { getQuorumConfig } from '../quorum.js';
 import type { Screen } from '../screen.js';
 
 /** The scenarios with secret Byzantine nodes. Each name is also the key of its button's label. */
@@ -11,9 +11,9 @@ export const byzantineScenarios = ['equivocation', 'silent', 'collusion'] as con
 export type ByzantineScenario = (typeof byzantineScenarios)[number];
 
 /**
- * Secretly makes nodes Byzantine for a scenario, after restoring those of the previous one. Equivocation
- * needs the leader, because only it orders requests. Other nodes are chosen at random and never include this
- * tab's own.
+ * Makes nodes Byzantine for a scenario without telling the room, after making the previous scenario's nodes
+ * correct again. Equivocation uses the leader, because only it orders requests. Other nodes are chosen at
+ * random and never include this tab's own.
  */
 export async function startByzantineScenario(
   screen: Screen,
@@ -37,28 +37,31 @@ export async function startByzantineScenario(
       // Commands that one tab submits together form one request and cannot be reordered, so wait for the
       // first to commit before submitting the second.
       const { committed } = screen.store.now.value.narration;
-      submitPresets(screen, 1);
+      submitPresetMessages(screen, 1);
       await waitForCondition(screen, (context) => context.narration.committed !== committed);
-      return submitPresets(screen, 1, 1);
+      return submitPresetMessages(screen, 1, 1);
     }
     case 'silent':
       return makeByzantine(sample(others, 1), 'silent');
     case 'collusion': {
       const colluders = sample(
         others.filter((node) => node !== leader),
-        minColludersToBreakSafety(quorumOf(screen)) - 1,
+        countColludersNeededToBreakSafety(getQuorumConfig(screen)) - 1,
       );
       return makeByzantine([leader, ...colluders], 'colluding');
     }
   }
 }
 
-/** Returns the scenario started on this screen while its fault is active and still secret, or null. Reads signals. */
-export function activeSecretScenario(screen: Screen): 'silent' | 'collusion' | null {
+/**
+ * Returns the Byzantine scenario started from this tab, or null unless its nodes are still Byzantine and
+ * their identity is secret. Reads signals, so a calling component renders again on changes.
+ */
+export function getActiveSecretScenario(screen: Screen): 'silent' | 'collusion' | null {
   const scenario = screen.scenarioName.value;
   if ((scenario !== 'silent' && scenario !== 'collusion') || screen.store.past.shown.value !== null)
     return null;
-  const { secret, hasDiverged } = byzantineKnowledgeOf(screen);
+  const { secret, hasDiverged } = getByzantineKnowledge(screen);
   const strategy = scenario === 'silent' ? 'silent' : 'colluding';
   return !hasDiverged && [...secret.values()].flat().includes(strategy) ? scenario : null;
 }

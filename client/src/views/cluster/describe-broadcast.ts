@@ -1,11 +1,11 @@
-import { broadcastHeadline } from '../../narration/index.js';
+import { computeBroadcastHeadline } from '../../narration/index.js';
 import { markName, runStrings } from '../../strings/index.js';
 import { quoteUserText } from '../redaction/redact.js';
 import type { Screen } from '../screen.js';
 
 /**
- * Delay after the sender's crash before the headline explains what follows, in ms. A scenario pauses for its
- * poll within this time.
+ * Delay in ms between a broadcaster's crash and the headline that explains the consequences. It leaves time
+ * to pause and poll the class first.
  */
 const explanationDelayMs = 3_000;
 
@@ -16,7 +16,7 @@ export function describeBroadcast(screen: Screen): { readonly text: string; read
   const { protocol } = screen.app.status.value;
   const view = store.panels.value;
   const context = { protocol, inFlight: view.flights };
-  const headline = broadcastHeadline(view.narration, context, store.localNowMs());
+  const headline = computeBroadcastHeadline(view.narration, context, store.localNowMs());
   const name = (node: string): string => markName(screen.nameOf(node));
   switch (headline.kind) {
     case 'idle':

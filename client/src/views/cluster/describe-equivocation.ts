@@ -39,7 +39,8 @@ export function describeEquivocation(
  */
 function isPubliclyKnown(screen: Screen, node: string): boolean {
   const question = screen.poll.value;
-  const isAnswer = question?.topic === 'who-is-byzantine' && question.choices[question.correctChoice ?? -1] === node;
+  const isAnswer =
+    question?.topic === 'who-is-byzantine' && question.choices[question.correctChoice ?? -1] === node;
   const byzantineNodes = screen.app.room.value?.byzantineNodes ?? [];
   return (
     isAnswer || byzantineNodes.some((byzantineNode) => byzantineNode.node === node && byzantineNode.revealed)

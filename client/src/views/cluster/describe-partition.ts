@@ -1,6 +1,6 @@
 import { type CutLinks, classifyPartition } from '../../narration/index.js';
 import { markName, runStrings } from '../../strings/index.js';
-import { quorumOf } from '../quorum.js';
+import { getQuorumConfig } from '../quorum.js';
 import type { Screen } from '../screen.js';
 
 /**
@@ -12,7 +12,7 @@ export function describePartition(
   links: CutLinks,
 ): { readonly text: string; readonly why: string } | null {
   const text = runStrings.value.narration.cut;
-  const { voters } = quorumOf(screen);
+  const { voters } = getQuorumConfig(screen);
   const name = (node: string): string => markName(screen.nameOf(node));
   const shape = classifyPartition(links, voters);
   switch (shape.kind) {
@@ -40,9 +40,9 @@ export function describePartition(
 }
 
 /** Returns a label of two or three words for a set of cut links. */
-export function partitionLabel(screen: Screen, links: CutLinks): string {
+export function getPartitionLabel(screen: Screen, links: CutLinks): string {
   const text = runStrings.value.narration.timeline;
-  const shape = classifyPartition(links, quorumOf(screen).voters);
+  const shape = classifyPartition(links, getQuorumConfig(screen).voters);
   switch (shape.kind) {
     case 'none':
       return text.connected;

@@ -1,6 +1,6 @@
-import { paxosHeadline } from '../../narration/index.js';
+import { computePaxosHeadline } from '../../narration/index.js';
 import { markName, runStrings } from '../../strings/index.js';
-import { quorumOf } from '../quorum.js';
+import { getQuorumConfig } from '../quorum.js';
 import { quoteUserText } from '../redaction/redact.js';
 import type { Screen } from '../screen.js';
 
@@ -8,7 +8,11 @@ import type { Screen } from '../screen.js';
 export function describePaxos(screen: Screen): { readonly text: string; readonly why: string } {
   const { store } = screen;
   const { paxosNarration: text, narration } = runStrings.value;
-  const headline = paxosHeadline(store.panels.value.narration, quorumOf(screen), store.localNowMs());
+  const headline = computePaxosHeadline(
+    store.panels.value.narration,
+    getQuorumConfig(screen),
+    store.localNowMs(),
+  );
   const { of, needed } = headline;
   const name = (node: string): string => markName(screen.nameOf(node));
   switch (headline.kind) {

@@ -1,6 +1,6 @@
 import type { TimelineEvent } from '../../narration/index.js';
 import { markName } from '../../strings/index.js';
-import { protocolStringsOf } from '../parts/protocol-terms.js';
+import { getProtocolStrings } from '../parts/protocol-terms.js';
 import { quoteUserText } from '../redaction/redact.js';
 import type { Screen } from '../screen.js';
 import { describeEquivocation } from './describe-equivocation.js';
@@ -8,7 +8,7 @@ import { describePartition } from './describe-partition.js';
 
 /** Describes a timeline event in one sentence, in the same words as its headline. */
 export function describeTimelineEvent(screen: Screen, timelineEvent: TimelineEvent): string {
-  const { narration: text, paxosNarration, broadcastNarration } = protocolStringsOf(screen.profile);
+  const { narration: text, paxosNarration, broadcastNarration } = getProtocolStrings(screen.profile);
   const name = (node: string): string => markName(screen.nameOf(node));
   switch (timelineEvent.kind) {
     case 'elected':

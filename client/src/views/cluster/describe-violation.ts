@@ -1,19 +1,24 @@
 import type { TraceViolation } from '@quorate/shared/check';
-import { commandsOfProposal } from '../../narration/index.js';
+import { getProposalCommands } from '../../narration/index.js';
 import { markName, runStrings } from '../../strings/index.js';
 import { quoteUserText } from '../redaction/redact.js';
 import type { Screen } from '../screen.js';
 import { describeFirstConflict } from './InvariantsPanel.js';
-import { agreementViolationOf } from './violation.js';
+import { findAgreementViolation } from './violation.js';
 
-/** Returns the headline for an agreement violation: what conflicts, and which nodes are known to be Byzantine. Null without a violation. */
+/**
+ * Returns the headline for an agreement violation: what conflicts, and which nodes are known to be Byzantine.
+ * Null without a violation.
+ */
 export function describeViolation(screen: Screen): { readonly text: string; readonly why: string } | null {
-  const violation = agreementViolationOf(screen);
+  const violation = findAgreementViolation(screen);
   if (violation === null) return null;
   const text = runStrings.value.safety.violation;
   const { invariant, safety } = violation;
   const descriptions =
-    invariant.kind === 'prepared' ? invariant.violations.flatMap((each) => describeConflict(screen, each) ?? []) : [];
+    invariant.kind === 'prepared'
+      ? invariant.violations.flatMap((each) => describeConflict(screen, each) ?? [])
+      : [];
   const conflict = descriptions[0] ?? describeFirstConflict(invariant, screen);
   if (safety.excluded.length === 0) return { text: text.title, why: conflict };
   const byzantine = namesOf(screen, safety.excluded);
@@ -30,7 +35,7 @@ function describeConflict(screen: Screen, { subject, sides }: TraceViolation): s
   const { proposals } = screen.store.panels.value.narration;
   const [first, second] = sides
     .flatMap(({ nodes, value }) => {
-      const commands = commandsOfProposal(proposals, view, sequence, value);
+      const commands = getProposalCommands(proposals, view, sequence, value);
       return commands === null
         ? []
         : [{ nodes: namesOf(screen, nodes), commands: commands.map(quoteUserText) }];

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { QuorateApi } from '../../api/types.js';
-import { measureCostInRoom } from './measure-cost.js';
+import { measureCommandCostInRoom } from './measure-cost.js';
 
 test('abandons the cost measurement if other clients write to the log in the meantime', async () => {
   let index = 0;
@@ -12,5 +12,5 @@ test('abandons the cost measurement if other clients write to the log in the mea
       return { ok: true, op: 'put', path: '/cost', version: 1, index };
     },
   } as unknown as QuorateApi;
-  expect(await measureCostInRoom(quorate, false, () => undefined)).toBe('disturbed');
+  expect(await measureCommandCostInRoom(quorate, false, () => undefined)).toBe('disturbed');
 });

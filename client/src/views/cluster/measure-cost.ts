@@ -7,14 +7,17 @@ const gapMs = 20;
 /** How long to wait for all nodes' traces to arrive, in real-time ms. */
 const traceDelayMs = 1_500;
 
-/** Why a cost measurement failed: the traces were `incomplete`, or other clients' entries `disturbed` it. */
+/**
+ * Why measuring the cost of a command failed: `incomplete` if trace events were missing, or `disturbed` if
+ * other clients wrote to the log meanwhile.
+ */
 export type MeasurementFailure = 'incomplete' | 'disturbed';
 
 /**
  * Submits several commands one after another and computes the cost of one from the nodes' traces.
  * `isViaFollower` means that another node is the leader.
  */
-export async function measureCostInRoom(
+export async function measureCommandCostInRoom(
   quorate: QuorateApi,
   isViaFollower: boolean,
   onDone: (count: number) => void,

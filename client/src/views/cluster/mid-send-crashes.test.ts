@@ -2,7 +2,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { createSimulatedRoom } from '../../simulated-room/simulated-room.js';
 import { crashMidBroadcast } from './mid-send-crashes.js';
 
-test('a mid-broadcast crash that is pending at Stop does not crash the sender in the next run', async () => {
+test('stopping a run cancels a pending mid-broadcast crash, so the sender does not crash in the next run', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout'] });
   onTestFinished(() => void vi.useRealTimers());
   const lesson = createSimulatedRoom(3, 1);

@@ -2,9 +2,7 @@ import type { TraceEvent } from '@quorate/shared/trace';
 import { QuorateError } from '../../api/error.js';
 import type { QuorateApi } from '../../api/types.js';
 
-/**
- * The interval in real-time ms at which the trace is polled for an event, and the maximum number of polls.
- */
+/** The interval in real-time ms at which the trace is checked for an awaited event. */
 const pollIntervalMs = 100;
 const maxPolls = 600;
 
@@ -91,7 +89,10 @@ function isRunning(quorate: QuorateApi, run: string | null): boolean {
   return quorate.status().run === run || quorate.groups.list().some((group) => group.run === run);
 }
 
-/** Resolves to true once a matching event is in the trace, or to false if the run stops first. Rejects with `timeout`. */
+/**
+ * Resolves to true once a matching event is in the trace, or to false if the run stops first. Rejects with a
+ * `timeout` error if neither happens in time.
+ */
 async function waitForTraceEvent(
   quorate: QuorateApi,
   run: string | null,

@@ -1,11 +1,11 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { ClusterMember } from '../members.js';
-import { passiveViewOf } from '../model/overlay.js';
+import { getPassiveView } from '../model/overlay.js';
 import { useScreen } from '../screen.js';
 
 /**
- * Returns the name and passive view of the inspected node, or null if no node is inspected or its passive
- * view is empty.
+ * Returns the selected node's name and passive view (its backup gossip peers). Returns null if no node is
+ * selected or it has no such peers.
  */
 export function usePassiveView(
   members: readonly ClusterMember[],
@@ -13,6 +13,6 @@ export function usePassiveView(
   const screen = useScreen();
   const chosen = members.find(({ id }) => id === screen.inspectedNode.value);
   if (chosen === undefined) return null;
-  const nodes = passiveViewOf(chosen);
+  const nodes = getPassiveView(chosen);
   return nodes.size === 0 ? null : { name: chosen.name, nodes };
 }

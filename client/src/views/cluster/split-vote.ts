@@ -1,12 +1,12 @@
-import { leadersOf } from '../../narration/index.js';
-import { bidirectionalFaults } from '../model/node-faults.js';
-import { pollContextOf } from '../polls/poll-context.js';
+import { findLeaders } from '../../narration/index.js';
+import { createBidirectionalFaults } from '../model/node-faults.js';
+import { getPollContext } from '../polls/poll-context.js';
 import { pauseForScenarioPolls, waitForCondition } from '../polls/scenario-pauses.js';
 import type { Screen } from '../screen.js';
 
 /**
- * On a busy machine a node may become a candidate before the run pauses. The scenario then retries with the
- * next leader, up to this many times.
+ * Maximum number of attempts to cause a split vote. An attempt fails if, on a busy machine, a node becomes a
+ * candidate before the run pauses.
  */
 const maxAttempts = 5;
 
@@ -19,17 +19,17 @@ export async function startSplitVoteScenario(screen: Screen): Promise<void> {
   const { quorate } = screen.app;
   const { run } = screen;
   for (let i = 0; i < maxAttempts; i++) {
-    await waitForCondition(screen, ({ narration }) => leadersOf(narration).length > 0);
-    const [leader] = leadersOf(pollContextOf(screen).narration);
+    await waitForCondition(screen, ({ narration }) => findLeaders(narration).length > 0);
+    const [leader] = findLeaders(getPollContext(screen).narration);
     if (leader === undefined) return;
     await quorate.crash(leader);
     // Wait for the leader's last heartbeats, which reset the followers' election timeouts.
     await waitForCondition(screen, ({ narration, sendersInFlight }) => {
-      const [next] = leadersOf(narration);
+      const [next] = findLeaders(narration);
       return next === undefined ? !sendersInFlight.has(leader) : next !== leader;
     });
     await quorate.pause(run);
-    const { electionTimeouts, narration } = pollContextOf(screen);
+    const { electionTimeouts, narration } = getPollContext(screen);
     const followers = [...electionTimeouts].filter(
       ([node]) => narration.members.get(node)?.role === 'follower',
     );
@@ -40,7 +40,7 @@ export async function startSplitVoteScenario(screen: Screen): Promise<void> {
     if (isInTime && first !== undefined && second !== undefined) {
       const faults = [
         { kind: 'clock' as const, node: second[0], clockOffsetMs: second[1] - first[1] },
-        ...bidirectionalFaults('delay', first[0], second[0]),
+        ...createBidirectionalFaults('delay', first[0], second[0]),
       ];
       for (const fault of faults) await quorate.faults.add(fault, run);
       pauseForScenarioPolls(screen, 'split-vote');

@@ -1,7 +1,7 @@
-import { leadersOf, partitionFaults } from '../../narration/index.js';
+import { createPartitionFaults, findLeaders } from '../../narration/index.js';
 import { runStrings } from '../../strings/index.js';
-import { leaseBreakingClockFault } from '../model/node-faults.js';
-import { pickSubmitter } from '../polls/close-poll.js';
+import { createLeaseBreakingClockFault } from '../model/node-faults.js';
+import { pickSubmittingNode } from '../polls/close-poll.js';
 import { pauseForScenarioPolls, waitForCondition } from '../polls/scenario-pauses.js';
 import type { Screen } from '../screen.js';
 
@@ -17,16 +17,16 @@ export async function startStaleReadScenario(
   const { quorate } = screen.app;
   const { run } = screen;
   const { lunch, before, after } = runStrings.value.leases;
-  const writer = pickSubmitter(screen, others);
+  const writer = pickSubmittingNode(screen, others);
   if (writer === undefined) return;
   const write = (value: string): Promise<void> =>
     quorate.submitAt(writer, { op: 'put', path: `/${lunch}`, value }, run);
   // Resume first, because no write commits while the run is paused.
   await quorate.resume(run);
   await write(before);
-  const slow = leaseBreakingClockFault(leader, screen.app.status.value.pace);
-  await quorate.faults.set([slow, ...partitionFaults([leader], others, screen.clients)], run);
-  await waitForCondition(screen, ({ narration }) => leadersOf(narration).some((node) => node !== leader));
+  const slow = createLeaseBreakingClockFault(leader, screen.app.status.value.pace);
+  await quorate.faults.set([slow, ...createPartitionFaults([leader], others, screen.clients)], run);
+  await waitForCondition(screen, ({ narration }) => findLeaders(narration).some((node) => node !== leader));
   pauseForScenarioPolls(screen, 'stale-read');
   await write(after);
 }

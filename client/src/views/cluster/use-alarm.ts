@@ -2,11 +2,12 @@ import { useRef } from 'preact/hooks';
 import { runStrings } from '../../strings/index.js';
 import { useScreen } from '../screen.js';
 import { describeEquivocation } from './describe-equivocation.js';
-import { accusedAtDisplayedTime, describeAccusedNodes } from './Evidence.js';
+import { describeAccusedNodes, getAccusedNodesAtDisplayedTime } from './Evidence.js';
 import { explainViolation } from './InvariantsPanel.js';
 
 /**
- * How long an alarm takes priority in the headline, in ms. The invariants button keeps showing it afterwards.
+ * How long a new invariant violation or new evidence of equivocation replaces the normal headline, in ms. The
+ * invariants button keeps showing it afterwards.
  */
 const alarmMs = 20_000;
 
@@ -19,7 +20,7 @@ export function useAlarmHeadline(): { readonly text: string; readonly why: strin
   const safety = screen.safety.value;
   const last = useRef({ what: '', sinceMs: 0 });
   const violated = safety?.invariants.filter(({ verdict }) => verdict === 'violated') ?? [];
-  const accused = accusedAtDisplayedTime(screen).nodes;
+  const accused = getAccusedNodesAtDisplayedTime(screen).nodes;
   const what = [...violated.map(({ invariant }) => invariant), ...accused].join();
   if (last.current.what !== what) last.current = { what, sinceMs: performance.now() };
   const isRecent = what !== '' && performance.now() - last.current.sinceMs < alarmMs;
@@ -34,5 +35,8 @@ export function useAlarmHeadline(): { readonly text: string; readonly why: strin
     return describeEquivocation(screen, equivocation);
   if (first === undefined || safety === null)
     return { text: `${describeAccusedNodes(screen).description}.`, why: text.byzantineWhy };
-  return { text: text.isViolated(text.nameOf(first.invariant)), why: explainViolation(first, safety, screen) };
+  return {
+    text: text.isViolated(text.nameOf(first.invariant)),
+    why: explainViolation(first, safety, screen),
+  };
 }

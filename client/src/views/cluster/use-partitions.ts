@@ -2,7 +2,7 @@ import { useMemo, useRef, useState } from 'preact/hooks';
 import { findPartitions, type NetworkPartition } from '../../narration/index.js';
 import type { ClusterMember } from '../members.js';
 import { isUp } from '../model/node-appearance.js';
-import { quorumOf } from '../quorum.js';
+import { getQuorumConfig } from '../quorum.js';
 import { useScreen } from '../screen.js';
 
 /** Returns the network partitions among the given nodes, or an empty list if they are all connected. */
@@ -10,7 +10,7 @@ export function usePartitions(members: readonly ClusterMember[]): readonly Netwo
   const screen = useScreen();
   const faults = screen.faults.value;
   const { clients } = screen;
-  const quorum = quorumOf(screen);
+  const quorum = getQuorumConfig(screen);
   const nodes = members.map(({ id }) => id);
   const up = new Set(members.filter(({ look }) => isUp(look)).map(({ id }) => id));
   return useMemo(() => {

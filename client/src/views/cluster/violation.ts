@@ -1,18 +1,19 @@
 import type { InvariantVerdict } from '@quorate/shared/check';
 import type { SafetyReport } from '../../api/types.js';
 import type { Screen } from '../screen.js';
-import { displayedSafety } from './displayed-safety.js';
+import { getDisplayedSafetyReport } from './displayed-safety.js';
 
 /**
- * A violated invariant whose reports show that nodes have decided differently. Nothing later in the run can
- * undo it.
+ * An invariant violation in which nodes have decided different values. Nothing later in the run can undo it.
  */
 export type AgreementViolation = { readonly invariant: InvariantVerdict; readonly safety: SafetyReport };
 
 /** Returns the agreement violation that had occurred by the displayed time, or null. */
-export function agreementViolationOf(screen: Screen): AgreementViolation | null {
-  const safety = displayedSafety(screen);
-  const violated = safety?.invariants.filter((invariant) => invariant.verdict === 'violated' && isAgreement(invariant)) ?? [];
+export function findAgreementViolation(screen: Screen): AgreementViolation | null {
+  const safety = getDisplayedSafetyReport(screen);
+  const violated =
+    safety?.invariants.filter((invariant) => invariant.verdict === 'violated' && isAgreement(invariant)) ??
+    [];
   // Conflicting prepared certificates identify the requests. The other invariants only compare digests of
   // state.
   const invariant = violated.find(({ kind }) => kind === 'prepared') ?? violated[0];

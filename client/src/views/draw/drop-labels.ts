@@ -16,8 +16,8 @@ type Drawing = {
 };
 
 /**
- * Draws a short label beside `at`. Draws nothing if the label would overlap a node or another label on both
- * sides.
+ * Draws a short label that says why a message was dropped, to the right or left of the point `at`. Draws
+ * nothing if both places would overlap a node or another label.
  */
 export function paintDropLabel(
   context: CanvasRenderingContext2D,

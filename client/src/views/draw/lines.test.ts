@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { TrackedMessage } from '../model/state.js';
-import { profileOf } from '../protocol-profiles.js';
-import { CompletedLinesCache, isSampled, lineThinningFor } from './lines.js';
+import { getProtocolProfile } from '../protocol-profiles.js';
+import { CompletedLinesCache, computeLineThinning, isMessageSampled } from './lines.js';
 import type { SpaceTimeAxes, SpaceTimeScene } from './space-time-diagram.js';
 
 /** The number of calls to each canvas method, across all contexts. */
@@ -35,7 +35,7 @@ const flight = (id: number, endMs: number): TrackedMessage => ({
   ...{ end: 'delivered', reason: null, touched: [], seenMs: 0 },
 });
 
-/** Returns the axes of a 100 px diagram that shows the second before `toMs`. */
+/** Returns the axes of a 100 px space-time diagram that covers the 1,000 ms up to `toMs`. */
 function axesAt(toMs: number): SpaceTimeAxes {
   const fromMs = toMs - 1_000;
   const x = new Map([
@@ -45,20 +45,20 @@ function axesAt(toMs: number): SpaceTimeAxes {
   return { top: 0, bottom: 100, x, y: (clusterMs) => (clusterMs - fromMs) / 10, fromMs, toMs };
 }
 
-test('draws a completed message’s line once while scrolling, and redraws all lines when the layout changes', () => {
+test('draws a completed message’s line only once while the diagram scrolls, and again when the layout changes', () => {
   const lines = new CompletedLinesCache();
   const context = countingContext();
   const colours = { epochs: [], faint: '' };
   const scene = {
     width: 50,
     nodes: ['a', 'b'],
-    profile: profileOf('raft'),
+    profile: getProtocolProfile('raft'),
     colours,
   } as unknown as SpaceTimeScene;
   let completed = [flight(1, 900), flight(2, 950)];
   const paint = (toMs: number, look = scene): number => {
     const before = calls['stroke'] ?? 0;
-    lines.paint(context, completed, axesAt(toMs), look, lineThinningFor(completed.length));
+    lines.paint(context, completed, axesAt(toMs), look, computeLineThinning(completed.length));
     return (calls['stroke'] ?? 0) - before;
   };
   expect([1_000, 1_016, 1_033].map((toMs) => paint(toMs))).toEqual([2, 0, 0]);
@@ -71,12 +71,12 @@ test('draws a completed message’s line once while scrolling, and redraws all l
   expect(paint(500, { ...scene, nodes: ['b', 'a'] })).toBe(3);
 });
 
-test('draws a stable sample of the lines when there are too many', () => {
-  expect(lineThinningFor(400).step).toBe(1);
-  const { step } = lineThinningFor(1_900);
-  expect(lineThinningFor(1_800)).toEqual({ step, opacity: lineThinningFor(1_900).opacity });
+test('draws only a fixed subset of the message lines when there are too many', () => {
+  expect(computeLineThinning(400).step).toBe(1);
+  const { step } = computeLineThinning(1_900);
+  expect(computeLineThinning(1_800)).toEqual({ step, opacity: computeLineThinning(1_900).opacity });
   const drawn = Array.from({ length: 1_900 }, (_, id) => flight(id, 0)).filter((each) =>
-    isSampled(each, step),
+    isMessageSampled(each, step),
   );
   expect(drawn.length).toBeGreaterThan(400);
   expect(drawn.length).toBeLessThan(550);

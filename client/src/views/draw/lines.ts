@@ -1,5 +1,5 @@
 import type { TrackedMessage } from '../model/state.js';
-import { messageColourIndex, messageShapeOf } from '../protocol-profiles.js';
+import { getMessageShape, messageColourIndex } from '../protocol-profiles.js';
 import { epochColour } from '../theme.js';
 import type { SpaceTimeAxes, SpaceTimeScene } from './space-time-diagram.js';
 
@@ -16,12 +16,12 @@ const headPx = 8;
 const diagramsOnStrip = 3;
 
 /**
- * The sampling interval and opacity for message lines. Both change in discrete steps, so that cached lines
- * usually stay valid.
+ * How to thin out the message lines in a crowded diagram: draw one in `step`, with this opacity. Both change
+ * in discrete steps, so that cached lines usually stay valid.
  */
 export type LineThinning = { readonly step: number; readonly opacity: number };
 
-export function lineThinningFor(lines: number): LineThinning {
+export function computeLineThinning(lines: number): LineThinning {
   const many = maxOpaqueLines * 2 ** Math.max(0, Math.ceil(Math.log2(lines / maxOpaqueLines)));
   return {
     step: Math.max(1, many / maxLines),
@@ -33,7 +33,7 @@ export function lineThinningFor(lines: number): LineThinning {
  * Returns whether a message is in the sample of one in `step` messages, where `step` is a power of two. The
  * result is the same in every frame.
  */
-export function isSampled({ id }: TrackedMessage, step: number): boolean {
+export function isMessageSampled({ id }: TrackedMessage, step: number): boolean {
   let hash = 0;
   for (let i = 0; i < id.length; i++) hash = (hash * 31 + id.charCodeAt(i)) | 0;
   return (hash & (step - 1)) === 0;
@@ -90,7 +90,7 @@ export class CompletedLinesCache {
     const y = (clusterMs: number): number => (clusterMs - this.#fromMs) * pxPerMs;
     const stripAxes = { ...axes, y, toMs: Number.POSITIVE_INFINITY };
     for (const flight of completed.slice(drawn + 1)) {
-      if ((flight.endMs ?? 0) >= axes.fromMs && isSampled(flight, thinning.step))
+      if ((flight.endMs ?? 0) >= axes.fromMs && isMessageSampled(flight, thinning.step))
         paintMessageLine(strip, flight, stripAxes, scene, thinning.opacity);
     }
     this.#last = completed.at(-1);
@@ -133,7 +133,7 @@ export function paintMessageLine(
   // lines.
   const { profile } = scene;
   const { kind, entries } = flight.info;
-  const isQuiet = entries === 0 && messageShapeOf(profile, kind) === 'entries';
+  const isQuiet = entries === 0 && getMessageShape(profile, kind) === 'entries';
   context.strokeStyle = epochColour(scene.colours, messageColourIndex(profile, flight.info));
   context.globalAlpha = (isQuiet ? 0.42 : 0.95) * opacity;
   context.lineWidth = entries > 0 ? 2 : 1.2;

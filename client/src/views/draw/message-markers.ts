@@ -2,31 +2,28 @@ import { isAuxiliaryInstance } from '../model/auxiliary.js';
 import type { RingLayout } from '../model/geometry.js';
 import { type Box, type Point, pointAlongLink } from '../model/geometry.js';
 import { contributedToEvent } from '../model/message-relevance.js';
-import { nextTimer } from '../model/node-appearance.js';
+import { findNextTimer } from '../model/node-appearance.js';
 import type { TrackedMessage, ViewState } from '../model/state.js';
 import {
+  getMessageShape,
   type MessageShape,
   messageColourIndex,
-  messageShapeOf,
-  type ProtocolProfile,
+  type ProtocolDisplayProfile,
 } from '../protocol-profiles.js';
 import type { RenderFrame } from '../store.js';
 import { epochColour, type Palette } from '../theme.js';
 import { paintDropLabel } from './drop-labels.js';
-import { isSampled } from './lines.js';
+import { isMessageSampled } from './lines.js';
 
 /** Minimum time for which a message is animated, in ms, so that fast messages are still visible. */
 const minVisibleMs = 260;
 /** How long the cross that marks a dropped message stays visible, in ms. */
 const lostFadeMs = 1100;
 const maxMarkers = 140;
-/**
- * The marker limit and opacity for messages of auxiliary layers, such as the failure detector under a
- * protocol.
- */
+/** Maximum number of markers drawn for background messages, such as the failure detector's heartbeats. */
 const maxAuxiliaryMarkers = 60;
 const auxiliaryOpacity = 0.4;
-/** The opacity during a replay of messages that did not lead to the replayed event. */
+/** The opacity, while an event is replayed, of the messages that did not contribute to that event. */
 const unrelatedOpacity = 0.2;
 /** A message whose next trace event is overdue is no longer drawn after this many ms. */
 const staleAfterMs = 2000;
@@ -45,7 +42,7 @@ export type RingScene = {
   readonly isReducedMotion: boolean;
   readonly lostText: (reason: NonNullable<TrackedMessage['reason']>) => string;
   readonly fontPx: number;
-  readonly profile: ProtocolProfile;
+  readonly profile: ProtocolDisplayProfile;
 };
 
 /** A message and the position at which it was drawn. */
@@ -77,7 +74,7 @@ export function paintRingAnimations(
       if (directions.has(way) && flight.info.entries === 0) continue;
       directions.add(way);
     }
-    if (thinned && flight.reason === null && !isSampled(flight, denseSampleStep)) continue;
+    if (thinned && flight.reason === null && !isMessageSampled(flight, denseSampleStep)) continue;
     left[whose] -= 1;
     paintFlight(context, flight, share, {
       ...scene,
@@ -146,7 +143,7 @@ function paintTimers(context: CanvasRenderingContext2D, frame: RenderFrame, scen
   const timers = [...scene.places].flatMap(([id, at]) => {
     const node = frame.view.nodes.get(id);
     const isShown = node?.nodeState === 'running' && node.observation?.leader !== node.id;
-    const timer = isShown ? nextTimer(node, scene.profile.arcTimer) : null;
+    const timer = isShown ? findNextTimer(node, scene.profile.arcTimer) : null;
     return timer === null ? [] : [{ ...timer, at }];
   });
   // All arcs share one scale, so that the node with the shortest arc times out first.
@@ -167,8 +164,8 @@ function paintTimers(context: CanvasRenderingContext2D, frame: RenderFrame, scen
 }
 
 /**
- * The scene plus per-frame state. `tags` holds the boxes of the labels drawn so far, which later labels must
- * not overlap.
+ * What is needed to draw one frame of the cluster diagram. `tags` holds the boxes of the labels drawn so far,
+ * which later labels must not overlap.
  */
 type Drawing = RingScene & { readonly tags: Box[]; readonly drawn: DrawnMessage[]; readonly opacity: number };
 
@@ -204,7 +201,7 @@ function paintFlight(
   paintMessageMarker(
     context,
     flight.info,
-    messageShapeOf(scene.profile, flight.info.kind),
+    getMessageShape(scene.profile, flight.info.kind),
     { at, angle: Math.atan2(to.y - from.y, to.x - from.x), size },
     {
       colour,

@@ -1,14 +1,14 @@
-import { type ProtocolPhase, phasesOf } from '../model/phases.js';
+import { findPhasesInRange, type ProtocolPhase } from '../model/phases.js';
 import type { TrackedMessage, ViewState } from '../model/state.js';
 import { fontFamily } from '../parts/font.js';
-import { epochColourIndex, messageColourIndex, type ProtocolProfile } from '../protocol-profiles.js';
+import { epochColourIndex, messageColourIndex, type ProtocolDisplayProfile } from '../protocol-profiles.js';
 import type { RenderFrame } from '../store.js';
 import { epochColour, type Palette } from '../theme.js';
 import {
   type CompletedLinesCache,
+  computeLineThinning,
   findNearestMessage,
-  isSampled,
-  lineThinningFor,
+  isMessageSampled,
   paintCross,
   paintMessageLine,
   strokeLine,
@@ -40,7 +40,7 @@ export type SpaceTimeScene = {
   readonly pointer: { readonly x: number; readonly y: number } | null;
   readonly describeMessage: (flight: TrackedMessage) => string;
   readonly crashText: string;
-  readonly profile: ProtocolProfile;
+  readonly profile: ProtocolDisplayProfile;
   readonly phaseText: (kind: string) => string;
   /** An event to highlight, given by its node and cluster time. */
   readonly mark?: { readonly node: string; readonly atMs: number } | null;
@@ -56,7 +56,7 @@ export type SpaceTimeAxes = {
 };
 
 /** Returns the span of cluster time that the diagram shows at the given speed and height in em. */
-export function visibleWindowMs(timeScale: number, heightEm: number): number {
+export function computeVisibleWindowMs(timeScale: number, heightEm: number): number {
   const share = Math.min(1, Math.max(0.3, heightEm / fullHeightEm));
   return Math.max(20, Math.min(maxWindowMs, windowRealMs * timeScale) * share);
 }
@@ -75,14 +75,15 @@ export function paintSpaceTimeDiagram(
   paintPhases(context, phasesIn(frame.view, scene.profile, axes), axes, scene);
   paintColumns(context, frame.view, axes, scene);
   const flights = inWindow(frame.view, axes);
-  const thinning = lineThinningFor(flights.length);
+  const thinning = computeLineThinning(flights.length);
   context.save();
   context.beginPath();
   context.rect(0, axes.top - 4, scene.width, axes.bottom - axes.top + 8);
   context.clip();
   scene.completedLines.paint(context, frame.view.completed, axes, scene, thinning);
   for (const flight of frame.view.flights.values())
-    if (isSampled(flight, thinning.step)) paintMessageLine(context, flight, axes, scene, thinning.opacity);
+    if (isMessageSampled(flight, thinning.step))
+      paintMessageLine(context, flight, axes, scene, thinning.opacity);
   context.restore();
   paintEvents(context, frame.view, axes, scene);
   paintHighlight(context, axes, scene);
@@ -91,7 +92,7 @@ export function paintSpaceTimeDiagram(
     pointer === null
       ? null
       : findNearestMessage(
-          flights.filter((flight) => isSampled(flight, thinning.step)),
+          flights.filter((flight) => isMessageSampled(flight, thinning.step)),
           axes,
           pointer,
         );
@@ -120,7 +121,7 @@ function axesOf(frame: RenderFrame, scene: SpaceTimeScene): SpaceTimeAxes {
   const top = fontPx * 2;
   const bottom = height - fontPx * 1.5;
   const toMs = frame.clusterMs;
-  const fromMs = toMs - visibleWindowMs(frame.view.clock.timeScale, (bottom - top) / fontPx);
+  const fromMs = toMs - computeVisibleWindowMs(frame.view.clock.timeScale, (bottom - top) / fontPx);
   const gap = nodes.length > 1 ? (width - left - right - fontPx * 4) / (nodes.length - 1) : 0;
   const x = new Map(
     nodes.map((node, i) => [
@@ -170,12 +171,16 @@ function roundStep(ms: number): number {
   return power * (digit >= 7 ? 10 : digit >= 3.5 ? 5 : digit >= 1.5 ? 2 : 1);
 }
 
-function hasPhases({ phases }: ProtocolProfile): boolean {
+function hasPhases({ phases }: ProtocolDisplayProfile): boolean {
   return Object.keys(phases).length > 0;
 }
 
-function phasesIn(view: ViewState, profile: ProtocolProfile, axes: SpaceTimeAxes): readonly ProtocolPhase[] {
-  return hasPhases(profile) ? phasesOf(inWindow(view, axes), profile.phases, axes) : [];
+function phasesIn(
+  view: ViewState,
+  profile: ProtocolDisplayProfile,
+  axes: SpaceTimeAxes,
+): readonly ProtocolPhase[] {
+  return hasPhases(profile) ? findPhasesInRange(inWindow(view, axes), profile.phases, axes) : [];
 }
 
 /**

@@ -1,13 +1,13 @@
 import type { GroupInfo } from '../../api/types.js';
 import { strings } from '../../strings/index.js';
-import { eligibleTabs } from '../model/voters.js';
+import { getEligibleVoterTabs } from '../model/voters.js';
 import { Button } from '../parts/Button.js';
 import { BoltIcon, PauseIcon, PlayIcon } from '../parts/icons.js';
 import { useScreen } from '../screen.js';
 
 /**
- * The bar above the cluster view while groups are running. It switches between the overview and a single
- * group, and lets the host pause all groups.
+ * The bar above the cluster view while the room is split into groups that each run a cluster. It switches
+ * between the overview and a single group, and lets the host pause all groups.
  */
 export function GroupBar() {
   const screen = useScreen();
@@ -15,7 +15,7 @@ export function GroupBar() {
   const { groups } = screen;
   const isOverview = screen.isOverview.value;
   const members = new Set(groups.flatMap((group) => group.voters));
-  const watching = eligibleTabs(screen.tabs).filter((tab) => !members.has(tab.id)).length;
+  const watching = getEligibleVoterTabs(screen.tabs).filter((tab) => !members.has(tab.id)).length;
   return (
     <div class="group-bar">
       <nav class="views" aria-label={text.label}>

@@ -1,29 +1,29 @@
-import { affectsLink, type FaultEntry } from '@quorate/shared/faults';
+import { affectsLink, type FaultWithId } from '@quorate/shared/faults';
 import { useMemo } from 'preact/hooks';
-import { type ClusterMember, memberStateText } from '../members.js';
+import { type ClusterMember, describeMemberState } from '../members.js';
 import {
+  computeLabelOffset,
   labelAnchors,
-  labelOffset,
   layOutRing,
   type NodePlacement,
   pointTowards,
   type RingLayout,
 } from '../model/geometry.js';
-import { DiscFace } from '../parts/DiscFace.js';
+import { NodeCircleSymbols } from '../parts/DiscFace.js';
 import { fitTextParts } from '../parts/fit-text.js';
 import { rootFontPx } from '../parts/font.js';
 import { useSize } from '../parts/useSize.js';
-import { epochColourVar } from '../theme.js';
+import { getEpochColourCssVar } from '../theme.js';
 
 const nameEm = 0.95;
 /**
- * Below this height the diagram is scaled down, to at most `minScale`. Names shrink less, to stay legible.
+ * Height in px below which the diagram is scaled down. Node names shrink less than the rest, to stay legible.
  */
 const fullSizeHeightPx = 300;
 const minScale = 0.72;
 const minNameScale = 0.93;
 
-type Props = { readonly members: readonly ClusterMember[]; readonly faults: readonly FaultEntry[] };
+type Props = { readonly members: readonly ClusterMember[]; readonly faults: readonly FaultWithId[] };
 
 /** A small static diagram of a group that shows its running nodes, its leader and its cut links. */
 export function GroupRing(props: Props) {
@@ -34,7 +34,7 @@ export function GroupRing(props: Props) {
     () => layOutRing(members.length, size.width, size.height, fontPx),
     [members.length, size, fontPx],
   );
-  const description = members.map((member) => `${member.name}: ${memberStateText(member)}`).join(', ');
+  const description = members.map((member) => `${member.name}: ${describeMemberState(member)}`).join(', ');
   return (
     <div class="group-ring" ref={ref}>
       {size.width > 0 && (
@@ -85,7 +85,7 @@ function Disc({ member, ring, at }: DiscProps) {
   const { disc, fontPx } = ring;
   const isBeside = at.label === 'left' || at.label === 'right';
   const namePx = Math.max(fontPx, rootFontPx() * minNameScale) * nameEm;
-  const offset = labelOffset(disc) - (isBeside ? 0 : disc * 0.2);
+  const offset = computeLabelOffset(disc) - (isBeside ? 0 : disc * 0.2);
   const x = isBeside ? offset * (at.label === 'left' ? -1 : 1) : 0;
   const y = isBeside ? 0 : at.label === 'above' ? -offset : offset;
   const drop = isBeside ? '0.35em' : at.label === 'above' ? '0' : '0.8em';
@@ -94,8 +94,8 @@ function Disc({ member, ring, at }: DiscProps) {
       class={`disc ${member.look} voter ${member.byzantineStrategies === null ? '' : 'byzantine'}`}
       transform={`translate(${at.x} ${at.y})`}
     >
-      <circle class="fill" r={disc} style={{ '--epoch': epochColourVar(member.tint) }} />
-      <DiscFace member={member} disc={disc} />
+      <circle class="fill" r={disc} style={{ '--epoch': getEpochColourCssVar(member.tint) }} />
+      <NodeCircleSymbols member={member} disc={disc} />
       <g class="label" text-anchor={labelAnchors[at.label]}>
         <text class="name" x={x} y={y} dy={drop} style={{ fontSize: `${namePx}px` }}>
           {fitTextParts([member.name], at.labelWidth, namePx, 600)}

@@ -1,18 +1,18 @@
 import { findManifest } from '@quorate/shared/manifest';
 import type { GroupInfo } from '../../api/types.js';
-import { paxosStatesOf } from '../../narration/index.js';
+import { getPaxosNodeStates } from '../../narration/index.js';
 import { markName, runStrings } from '../../strings/index.js';
-import { type ClusterMember, groupMembersOf } from '../members.js';
+import { type ClusterMember, getGroupMembers } from '../members.js';
 import { findFirstDivergence } from '../model/digests.js';
 import { isUp } from '../model/node-appearance.js';
 import { Button } from '../parts/Button.js';
 import { BoltIcon, CrownIcon, PauseIcon, PlayIcon } from '../parts/icons.js';
 import { PaxosOutcome } from '../parts/PaxosOutcome.js';
 import { protocolName } from '../parts/protocol-names.js';
-import { protocolStringsOf, protocolTermsOf } from '../parts/protocol-terms.js';
+import { getProtocolStrings, getProtocolTerms } from '../parts/protocol-terms.js';
 import { Sentence } from '../parts/Sentence.js';
 import { formatSpeed } from '../parts/SpeedSlider.js';
-import { profileOf } from '../protocol-profiles.js';
+import { getProtocolProfile } from '../protocol-profiles.js';
 import { redact } from '../redaction/redact.js';
 import { type Screen, useScreen } from '../screen.js';
 import { GroupRing } from './GroupRing.js';
@@ -33,7 +33,7 @@ function GroupCard(props: { readonly group: GroupInfo }) {
   const screen = useScreen();
   const text = runStrings.value.groups;
   const { group } = props;
-  const members = groupMembersOf(screen, group);
+  const members = getGroupMembers(screen, group);
   return (
     <article class={group.own ? 'panel group-card own' : 'panel group-card'}>
       <header>
@@ -72,7 +72,7 @@ type Props = { readonly group: GroupInfo; readonly members: readonly ClusterMemb
  */
 function GroupState({ group, members }: Props) {
   const screen = useScreen();
-  const text = protocolStringsOf(profileOf(group.protocol)).groups;
+  const text = getProtocolStrings(getProtocolProfile(group.protocol)).groups;
   const pace = group.pace < 1 ? formatSpeed(group.pace) : '';
   const problems = <GroupFaults group={group} members={members} />;
   const kind = findManifest(group.protocol)?.kind;
@@ -87,7 +87,7 @@ function GroupState({ group, members }: Props) {
           </>
         ) : (
           <p class="outcome">
-            <PaxosOutcome nodeStates={paxosStatesOf(members)} />
+            <PaxosOutcome nodeStates={getPaxosNodeStates(members)} />
           </p>
         )}
         <p class="muted">
@@ -98,7 +98,7 @@ function GroupState({ group, members }: Props) {
   }
   const { leader, epoch, lastIndex, commitIndex } = stateOf(group, members);
   const progress = text.committed(commitIndex, lastIndex);
-  const labels = protocolTermsOf(profileOf(group.protocol)).myNode;
+  const labels = getProtocolTerms(getProtocolProfile(group.protocol)).myNode;
   return (
     <>
       <p>

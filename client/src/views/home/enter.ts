@@ -1,7 +1,7 @@
 import type { Screen } from '../screen.js';
 
 /** How a user enters a room: as its host, as a named participant or as a spectator. */
-export type RoomEntry =
+export type RoomEntryRequest =
   | { readonly host: string }
   | { readonly room: string; readonly key: string | null; readonly name: string }
   | { readonly room: string; readonly key: string | null; readonly watch: true };
@@ -10,7 +10,7 @@ export type RoomEntry =
  * Enters a room from the home page. It first pushes the room's URL to the browser history, so that Back
  * returns to the home page and a reload continues with the same code and name.
  */
-export function enterRoom(screen: Screen, entry: RoomEntry): void {
+export function enterRoom(screen: Screen, entry: RoomEntryRequest): void {
   history.pushState(null, '', searchOf(entry));
   screen.act(() => {
     if ('host' in entry) return screen.app.host(entry.host);
@@ -20,7 +20,7 @@ export function enterRoom(screen: Screen, entry: RoomEntry): void {
   });
 }
 
-function searchOf(entry: RoomEntry): string {
+function searchOf(entry: RoomEntryRequest): string {
   if ('host' in entry) return `?${new URLSearchParams({ host: '1', name: entry.host })}`;
   const asked = 'watch' in entry ? { watch: '1' } : { name: entry.name };
   const key = entry.key === null ? {} : { key: entry.key };

@@ -1,15 +1,15 @@
 import { strings } from '../../strings/index.js';
-import { eligibleTabs } from '../model/voters.js';
+import { getEligibleVoterTabs } from '../model/voters.js';
 import { Button } from '../parts/Button.js';
 import { useScreen } from '../screen.js';
 import { groupChoice, groupSizes } from './group-choice.js';
-import { voterChoice } from './voter-choice.js';
+import { getVoterChoice } from './voter-choice.js';
 
 /** Lets the host choose, before a run starts, between one cluster and groups of a given size. */
-export function GroupChoice() {
+export function GroupSizeSelector() {
   const screen = useScreen();
   const text = strings.value.groups;
-  const able = eligibleTabs(screen.tabs).length;
+  const able = getEligibleVoterTabs(screen.tabs).length;
   return (
     <fieldset class="group-choice" aria-label={text.howMany}>
       <span aria-hidden="true">{text.howMany}</span>
@@ -39,7 +39,7 @@ export function GroupChoice() {
 /** A preview of the planned groups, which replaces the mesh diagram while the host is choosing groups. */
 export function GroupPreview() {
   const text = strings.value.groups;
-  const { plan } = voterChoice(useScreen());
+  const { plan } = getVoterChoice(useScreen());
   if (plan === null) return null;
   const { groups, observers } = plan;
   return (

@@ -83,7 +83,10 @@ export function InvitePanel() {
   );
 }
 
-/** Offers the server's other addresses, if it is in several networks. */
+/**
+ * Lets the user choose which of the server's addresses the invitation shows, if the server is on several
+ * networks.
+ */
 function AddressChoice() {
   const { app } = useScreen();
   const addresses = app.addresses.value;

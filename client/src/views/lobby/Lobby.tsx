@@ -3,7 +3,7 @@ import { useScreen } from '../screen.js';
 import { InvitePanel } from './Invite.js';
 import { PermissionsPanel } from './PermissionsPanel.js';
 import { TabList } from './TabList.js';
-import { chooseVoters, voterChoice } from './voter-choice.js';
+import { chooseVoters, getVoterChoice } from './voter-choice.js';
 import { WaitingPanel } from './WaitingPanel.js';
 
 /**
@@ -12,7 +12,7 @@ import { WaitingPanel } from './WaitingPanel.js';
  */
 export function Lobby() {
   const screen = useScreen();
-  const { voters, plan } = voterChoice(screen);
+  const { voters, plan } = getVoterChoice(screen);
   const waits = !screen.isRunActive && !screen.canControlCluster && !screen.app.watching;
   return (
     <main class={plan === null ? 'lobby' : 'lobby planning'}>

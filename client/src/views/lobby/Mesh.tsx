@@ -1,15 +1,15 @@
 import { useMemo } from 'preact/hooks';
-import { isLinkPath, isReachable, pathBetween } from '../../api/link-path.js';
+import { getLinkPathBetween, isTabReachable, isWorkingLinkState } from '../../api/link-path.js';
 import type { TabInfo } from '../../api/types.js';
 import { strings } from '../../strings/index.js';
 import { layOutUnlabelledRing, type Point, pointTowards } from '../model/geometry.js';
-import { eligibleTabs } from '../model/voters.js';
+import { getEligibleVoterTabs } from '../model/voters.js';
 import { rootFontPx } from '../parts/font.js';
-import { initialOf } from '../parts/initial.js';
+import { getNameInitial } from '../parts/initial.js';
 import { useSize } from '../parts/useSize.js';
 import { useScreen } from '../screen.js';
-import { lobbyTextOf } from './protocol-choice.js';
-import { voterChoice } from './voter-choice.js';
+import { getLobbyText } from './protocol-choice.js';
+import { getVoterChoice } from './voter-choice.js';
 
 type LinkLook = 'up' | 'relayed' | 'forming' | 'none';
 
@@ -21,24 +21,24 @@ function linkBetween(a: TabInfo, b: TabInfo, isFull: boolean): LinkLook {
   const other = a.self ? b : b.self ? a : null;
   if (other !== null) {
     if (other.link === 'direct') return 'up';
-    if (isLinkPath(other.link)) return 'relayed';
+    if (isWorkingLinkState(other.link)) return 'relayed';
     return other.link === 'closed' || other.link === 'indirect' ? 'none' : 'forming';
   }
   if (a.links === undefined && b.links === undefined) return 'none';
   if (a.links?.includes(b.id) === true || b.links?.includes(a.id) === true)
-    return pathBetween(a, b) === 'direct' ? 'up' : 'relayed';
+    return getLinkPathBetween(a, b) === 'direct' ? 'up' : 'relayed';
   return isFull ? 'forming' : 'none';
 }
 
 /** Draws the room's tabs in a ring, with the state of the link between each pair. */
 export function MeshDiagram() {
   const screen = useScreen();
-  const { voters } = voterChoice(screen);
+  const { voters } = getVoterChoice(screen);
   const text = strings.value.lobby;
   const { ref, size } = useSize<HTMLDivElement>();
-  const tabs = eligibleTabs(screen.tabs);
+  const tabs = getEligibleVoterTabs(screen.tabs);
   const unreached = screen.app.room.value?.unreachable ?? [];
-  const there = tabs.filter(isReachable);
+  const there = tabs.filter(isTabReachable);
   const isFull = tabs.every((tab) => tab.link !== 'indirect');
   const fontPx = rootFontPx();
   const disc = Math.max(8, Math.min(1.36 * fontPx, (size.width + size.height) / (1.6 * tabs.length)));
@@ -82,7 +82,7 @@ export function MeshDiagram() {
                   transform={`translate(${at.x} ${at.y})`}
                 >
                   <circle r={disc} />
-                  <text style={{ fontSize: `${disc * 0.8}px` }}>{initialOf(tab.name)}</text>
+                  <text style={{ fontSize: `${disc * 0.8}px` }}>{getNameInitial(tab.name)}</text>
                   <title>{tab.name}</title>
                 </g>
               );
@@ -90,7 +90,7 @@ export function MeshDiagram() {
           </svg>
         )}
       </div>
-      <p class="hint legend-line">{lobbyTextOf(screen).meshLegend.join('  ·  ')}</p>
+      <p class="hint legend-line">{getLobbyText(screen).meshLegend.join('  ·  ')}</p>
     </section>
   );
 }

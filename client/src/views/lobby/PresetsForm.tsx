@@ -55,7 +55,9 @@ export function PresetsForm() {
   );
 }
 
-/** Lists the hidden words unredacted, so that they can be restored even if no screen shows them any more. */
+/**
+ * Lists the words that the host has redacted from all screens, in clear text, so that each can be restored.
+ */
 function HiddenWords() {
   const screen = useScreen();
   const hidden = screen.app.room.value?.hiddenWords ?? [];

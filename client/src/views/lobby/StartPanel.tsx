@@ -2,16 +2,21 @@ import { signal } from '@preact/signals';
 import { findManifest } from '@quorate/shared/manifest';
 import type { GroupPlan } from '../../api/plan-groups.js';
 import { strings } from '../../strings/index.js';
-import { faultToleranceOf, findVotersProblem, minVotersFor, withOwnTabLast } from '../model/voters.js';
+import {
+  computeFaultTolerance,
+  findVoterSelectionProblem,
+  getMinVoterCount,
+  withOwnTabLast,
+} from '../model/voters.js';
 import { Button } from '../parts/Button.js';
 import { protocolDescription, protocolName } from '../parts/protocol-names.js';
 import { SpeedSlider } from '../parts/SpeedSlider.js';
-import { offeredProtocols, profileOf } from '../protocol-profiles.js';
+import { getProtocolProfile, offeredProtocols } from '../protocol-profiles.js';
 import { type Screen, useScreen } from '../screen.js';
-import { GroupChoice, GroupMemberNames } from './GroupChoice.js';
-import { findPlanProblem } from './group-choice.js';
-import { chooseProtocol, chosenProtocol, lobbyTextOf } from './protocol-choice.js';
-import { chooseVoters, type VoterChoice, voterChoice } from './voter-choice.js';
+import { GroupMemberNames, GroupSizeSelector } from './GroupChoice.js';
+import { findGroupPlanProblem } from './group-choice.js';
+import { chooseProtocol, getChosenProtocol, getLobbyText } from './protocol-choice.js';
+import { chooseVoters, getVoterChoice, type VoterChoice } from './voter-choice.js';
 import { LeaveButton } from './WaitingPanel.js';
 
 /** The duration of a typical election in cluster ms: one timeout and one round of votes. */
@@ -26,8 +31,8 @@ const chosenTimeScale = signal(1 / 20);
 export function StartPanel() {
   const screen = useScreen();
   const text = strings.value;
-  const choice = voterChoice(screen);
-  const protocol = screen.app.status.value.protocol ?? chosenProtocol(screen);
+  const choice = getVoterChoice(screen);
+  const protocol = screen.app.status.value.protocol ?? getChosenProtocol(screen);
   // Before a run starts, only the tab that controls it knows the selected protocol.
   const isKnown = screen.isRunActive || screen.canControlCluster;
   const disabledReason =
@@ -40,7 +45,7 @@ export function StartPanel() {
         <h2>{text.lobby.chooseProtocol}</h2>
       </header>
       <Protocols chosen={isKnown ? protocol : null} />
-      {screen.canControlCluster && !screen.isRunActive && <GroupChoice />}
+      {screen.canControlCluster && !screen.isRunActive && <GroupSizeSelector />}
       {screen.groups.length > 0 && <RunningGroups />}
       {screen.groups.length === 0 && isKnown && <Choices {...choice} protocol={protocol} />}
       <div class="buttons">
@@ -93,12 +98,12 @@ function Protocols(props: { readonly chosen: string | null }) {
 /** Shows the number of voters, the faults that they tolerate and the speed control. */
 function Choices(props: VoterChoice & { readonly protocol: string }) {
   const screen = useScreen();
-  const text = { ...strings.value, lobby: lobbyTextOf(screen) };
+  const text = { ...strings.value, lobby: getLobbyText(screen) };
   const { voters, plan, next } = props;
   const pace = screen.isRunActive ? screen.app.status.value.pace : chosenTimeScale.value;
   const kind = findManifest(props.protocol)?.kind ?? 'log';
   const toleratesNoByzantine =
-    voters.length > 1 && faultToleranceOf(props.protocol, voters.length).byzantineNodes === 0;
+    voters.length > 1 && computeFaultTolerance(props.protocol, voters.length).byzantineNodes === 0;
   return (
     <div class="choices">
       <p>
@@ -130,7 +135,7 @@ function Choices(props: VoterChoice & { readonly protocol: string }) {
           }}
         />
       )}
-      {kind === 'log' && profileOf(props.protocol).hasElections && (
+      {kind === 'log' && getProtocolProfile(props.protocol).hasElections && (
         <p class="muted">{text.lobby.electionTakes(text.common.ms(electionMs / pace))}</p>
       )}
     </div>
@@ -145,7 +150,7 @@ function faultToleranceText(voters: readonly string[], plan: GroupPlan | null, p
   const text = strings.value;
   if (voters.length === 0) return text.lobby.crashTolerance(null);
   const least = plan === null ? voters.length : Math.min(...plan.groups.map((members) => members.length));
-  const { byzantineNodes, crashes } = faultToleranceOf(protocol, least);
+  const { byzantineNodes, crashes } = computeFaultTolerance(protocol, least);
   const description =
     byzantineNodes === null
       ? text.lobby.crashTolerance(crashes)
@@ -223,7 +228,7 @@ function StartButton({ plan, voters, protocol, disabledReason }: StartProps) {
   );
 }
 
-/** Guards against a second click while a run is starting. */
+/** True while a run is starting, so that a second click on Start is ignored. */
 let isStarting = false;
 
 function start(screen: Screen, begin: () => Promise<unknown>): void {
@@ -249,20 +254,20 @@ function runningText(screen: Screen): string {
 
 /** Returns why a run cannot start now, or null if it can. */
 function startDisabledReason(screen: Screen, voters: readonly string[], protocol: string): string | null {
-  const text = lobbyTextOf(screen);
+  const text = getLobbyText(screen);
   if (!screen.canControlCluster) return text.willStart(screen.hostName);
-  const problem = findVotersProblem(voters, protocol);
+  const problem = findVoterSelectionProblem(voters, protocol);
   if (problem === null) return null;
-  const few = text.votersFew(protocolName(protocol), minVotersFor(protocol));
+  const few = text.votersFew(protocolName(protocol), getMinVoterCount(protocol));
   return { none: text.votersNone, few, many: text.votersMany }[problem];
 }
 
 /** Returns why the planned groups cannot start, or null if they can. */
 function splitDisabledReason(plan: GroupPlan, protocol: string): string | null {
   const text = strings.value.groups;
-  const problem = findPlanProblem(plan, protocol);
+  const problem = findGroupPlanProblem(plan, protocol);
   if (problem === null) return null;
   const group = text.name(problem.group);
   if (problem.why === 'none') return text.none;
-  return problem.why === 'few' ? text.few(group, minVotersFor(protocol)) : text.many(group);
+  return problem.why === 'few' ? text.few(group, getMinVoterCount(protocol)) : text.many(group);
 }

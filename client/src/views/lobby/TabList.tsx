@@ -1,21 +1,24 @@
 import { useState } from 'preact/hooks';
-import { isReachable } from '../../api/link-path.js';
+import { isTabReachable } from '../../api/link-path.js';
 import type { GroupPlan } from '../../api/plan-groups.js';
 import type { TabInfo } from '../../api/types.js';
 import { strings } from '../../strings/index.js';
-import { countTabs, tabRoleOf } from '../model/tab-counts.js';
-import { eligibleTabs } from '../model/voters.js';
+import { countTabs, getTabRole } from '../model/tab-counts.js';
+import { getEligibleVoterTabs } from '../model/voters.js';
 import { Button } from '../parts/Button.js';
-import { initialOf } from '../parts/initial.js';
-import { browserText, tabName } from '../parts/tab-text.js';
+import { getNameInitial } from '../parts/initial.js';
+import { formatBrowserName, tabName } from '../parts/tab-text.js';
 import { useScreen } from '../screen.js';
 import { GroupSelect } from './GroupSelect.js';
-import { lobbyTextOf } from './protocol-choice.js';
+import { getLobbyText } from './protocol-choice.js';
 import { TabActions } from './TabActions.js';
 
 type Props = {
   readonly voters: readonly string[];
-  /** The groups being planned, or null if there are none or they are already running. */
+  /**
+   * The planned division of the tabs into groups, or null if none is planned or the groups are already
+   * running.
+   */
   readonly plan: GroupPlan | null;
   readonly choose: (id: string) => void;
 };
@@ -23,9 +26,9 @@ type Props = {
 /** Lists every tab with its name, browser and connection. The host selects the voters here. */
 export function TabList(props: Props) {
   const screen = useScreen();
-  const text = lobbyTextOf(screen);
+  const text = getLobbyText(screen);
   const { tabs } = screen;
-  const able = eligibleTabs(tabs);
+  const able = getEligibleVoterTabs(tabs);
   const { here, vote, watch, closed } = countTabs(tabs, props.voters);
   const isGrouped = props.plan !== null || screen.groups.length > 0;
   const kinds = [screen.canManageRoom ? 'managed' : '', isGrouped ? 'grouped' : ''];
@@ -69,16 +72,16 @@ function Removed() {
 
 function Row(props: Props & { readonly tab: TabInfo; readonly canVote: boolean }) {
   const screen = useScreen();
-  const text = { ...strings.value, lobby: lobbyTextOf(screen) };
+  const text = { ...strings.value, lobby: getLobbyText(screen) };
   const { tab } = props;
-  const part = tabRoleOf(tab, props.voters);
+  const part = getTabRole(tab, props.voters);
   const votes = part === 'votes';
   const group = screen.groups.find(({ voters }) => voters.includes(tab.id));
   const mayChoose = screen.canControlCluster && !screen.isRunActive && props.canVote;
   const connection = connectionOf(tab);
   const [isOpen, setOpen] = useState(false);
   const about = [
-    browserText(tab),
+    formatBrowserName(tab),
     tab.self && tab.host ? text.common.you : '',
     tab.host && !tab.self ? text.common.host : '',
     tab.coHost ? text.control.coHost : '',
@@ -86,7 +89,7 @@ function Row(props: Props & { readonly tab: TabInfo; readonly canVote: boolean }
   return (
     <li class={tab.presence === 'here' ? '' : 'gone'}>
       <span class={`avatar ${votes ? 'votes' : 'watches'} ${tab.link === 'connecting' ? 'forming' : ''}`}>
-        {initialOf(tabName(tab))}
+        {getNameInitial(tabName(tab))}
       </span>
       <div class="who">
         <strong>{tabName(tab)}</strong>
@@ -142,5 +145,5 @@ function connectionOf(tab: TabInfo): { readonly look: 'good' | 'solid' | 'hollow
   const own = tab.host ? strings.value.common.host : text.self;
   const description = [tab.self ? own : text[tab.link], ...extra].filter((part) => part !== '').join(' · ');
   if (tab.link === 'direct') return { look: 'good', text: description };
-  return { look: isReachable(tab) ? 'solid' : 'hollow', text: description };
+  return { look: isTabReachable(tab) ? 'solid' : 'hollow', text: description };
 }

@@ -1,7 +1,7 @@
 import { beforeEach, expect, test } from 'vitest';
 import { fakeTabInfo } from '../../api/testing/tab.js';
 import type { TabInfo } from '../../api/types.js';
-import { findPlanProblem, groupChoice } from './group-choice.js';
+import { findGroupPlanProblem, groupChoice } from './group-choice.js';
 
 const tabs = (...ids: string[]): TabInfo[] => ids.map((id) => fakeTabInfo(id));
 const seven = tabs('a', 'b', 'c', 'd', 'e', 'f', 'g');
@@ -20,7 +20,7 @@ test('plans a single cluster until a group size is chosen', () => {
   });
 });
 
-test('updates a suggested plan as tabs come and go, but keeps the assignments of a manual plan', () => {
+test('regroups the tabs as they join and leave, unless the host has assigned the groups by hand', () => {
   groupChoice.choose(3);
   expect(groupChoice.plan(tabs('b', 'c', 'd', 'e', 'f', 'g'))?.groups[0]).toEqual(['b', 'c', 'd']);
   const plan = groupChoice.plan(seven);
@@ -49,12 +49,15 @@ test('appends a new group at the end and removes a group that becomes empty', ()
 
 test('reports the first group that cannot start, with the reason', () => {
   const ten = Array.from({ length: 10 }, (_, i) => `t${i}`);
-  expect(findPlanProblem({ groups: [], observers: ['a'] }, 'raft')).toEqual({ why: 'none', group: 0 });
-  expect(findPlanProblem({ groups: [['a'], ['b', 'c'], ten], observers: [] }, 'raft')).toEqual({
+  expect(findGroupPlanProblem({ groups: [], observers: ['a'] }, 'raft')).toEqual({ why: 'none', group: 0 });
+  expect(findGroupPlanProblem({ groups: [['a'], ['b', 'c'], ten], observers: [] }, 'raft')).toEqual({
     why: 'few',
     group: 2,
   });
-  expect(findPlanProblem({ groups: [['a'], ten], observers: [] }, 'raft')).toEqual({ why: 'many', group: 2 });
+  expect(findGroupPlanProblem({ groups: [['a'], ten], observers: [] }, 'raft')).toEqual({
+    why: 'many',
+    group: 2,
+  });
   const three = { groups: [['a'], ['b', 'c', 'd']], observers: [] };
-  for (const protocol of ['raft', 'pbft']) expect(findPlanProblem(three, protocol)).toBeNull();
+  for (const protocol of ['raft', 'pbft']) expect(findGroupPlanProblem(three, protocol)).toBeNull();
 });

@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 import { type GroupPlan, moveToGroup, planGroups } from '../../api/plan-groups.js';
 import type { TabInfo } from '../../api/types.js';
-import { eligibleTabs, findVotersProblem } from '../model/voters.js';
+import { findVoterSelectionProblem, getEligibleVoterTabs } from '../model/voters.js';
 
 /** The group sizes that the host can choose. */
 export const groupSizes = [3, 4, 5, 7] as const;
@@ -46,7 +46,7 @@ export const groupChoice = {
 
 /** Updates a manual plan for the current tabs: absent tabs are removed and new tabs become spectators. */
 function restrictToPresentTabs({ groups }: GroupPlan, tabs: readonly TabInfo[]): GroupPlan {
-  const here = eligibleTabs(tabs).map((tab) => tab.id);
+  const here = getEligibleVoterTabs(tabs).map((tab) => tab.id);
   const present = groups.map((members) => members.filter((id) => here.includes(id)));
   const taken = new Set(present.flat());
   return {
@@ -59,13 +59,13 @@ function restrictToPresentTabs({ groups }: GroupPlan, tabs: readonly TabInfo[]):
  * Returns the first group that cannot start and the reason, or null if all can. The reason is `none` if there
  * are no groups.
  */
-export function findPlanProblem(
+export function findGroupPlanProblem(
   { groups }: GroupPlan,
   protocol: string,
 ): { readonly why: 'none' | 'few' | 'many'; readonly group: number } | null {
   if (groups.length === 0) return { why: 'none', group: 0 };
   for (const [i, members] of groups.entries()) {
-    const why = findVotersProblem(members, protocol);
+    const why = findVoterSelectionProblem(members, protocol);
     if (why !== null) return { why, group: i + 1 };
   }
   return null;

@@ -6,14 +6,17 @@ import type { Screen } from '../screen.js';
 const picked = signal<string | null>(null);
 
 /** The protocol to run next: the one picked since the page was opened, or else the one that ran last. */
-export function chosenProtocol({ app }: Screen): string {
+export function getChosenProtocol({ app }: Screen): string {
   return picked.value ?? app.room.value?.lastProtocol ?? 'raft';
 }
 
-/** Returns the lobby's text for the running or chosen protocol. Broadcasts have core nodes instead of voters. */
-export function lobbyTextOf(screen: Screen): typeof strings.value.lobby {
+/**
+ * Returns the lobby's text for the running or chosen protocol. For a broadcast protocol, the text says "core
+ * nodes" instead of "voters".
+ */
+export function getLobbyText(screen: Screen): typeof strings.value.lobby {
   const { lobby, broadcastLobby } = strings.value;
-  const kind = screen.isRunActive ? screen.kind : findManifest(chosenProtocol(screen))?.kind;
+  const kind = screen.isRunActive ? screen.kind : findManifest(getChosenProtocol(screen))?.kind;
   return kind === 'broadcast' ? { ...lobby, ...broadcastLobby } : lobby;
 }
 

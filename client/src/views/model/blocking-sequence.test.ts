@@ -4,7 +4,10 @@ import { findBlockingSequence } from './blocking-sequence.js';
 import { newNodeView } from './reduce.js';
 import { emptyViewState, type ViewState } from './state.js';
 
-/** Builds a view from each replica's last executed sequence number and its batch digest at number 7. */
+/**
+ * Builds a view state from each PBFT replica's last executed sequence number and its batch digest at sequence
+ * number 7.
+ */
 function view(replicas: Readonly<Record<string, readonly [executed: number, batch: string]>>): ViewState {
   const shown: readonly ObservedSlot[] = [];
   const slots = (executed: number) => ({ low: 0, high: 256, executed, last: 9, quorum: 3, shown });

@@ -1,12 +1,11 @@
 import type { NodeId } from '@quorate/shared/core';
-import { divergentNodesAt } from './digests.js';
-import { missingSequenceOf } from './slots.js';
+import { findDivergentNodes } from './digests.js';
+import { findMissingSequence } from './slots.js';
 import type { ViewState } from './state.js';
 
 /**
- * Returns the sequence number that blocks a PBFT replica from executing further, or null if it is not
- * blocked. A number blocks it if a later one is committed there, or if other replicas executed a different
- * batch at that number.
+ * Returns the sequence number at which a PBFT replica is stuck, or null. The replica is stuck if it has
+ * committed a later number but not this one, or if other replicas executed a different batch at this number.
  */
 export function findBlockingSequence(view: ViewState, nodes: readonly NodeId[], id: NodeId): number | null {
   const node = view.nodes.get(id);
@@ -15,6 +14,7 @@ export function findBlockingSequence(view: ViewState, nodes: readonly NodeId[], 
   const next = slots.executed + 1;
   const isDone = nodes.some((other) => (view.nodes.get(other)?.observation?.slots?.executed ?? 0) >= next);
   return (
-    missingSequenceOf(slots) ?? (isDone && divergentNodesAt(view.batches, nodes, next).has(id) ? next : null)
+    findMissingSequence(slots) ??
+    (isDone && findDivergentNodes(view.batches, nodes, next).has(id) ? next : null)
   );
 }

@@ -2,8 +2,8 @@ import type { NodeId } from '@quorate/shared/core';
 import type { MessageId, TraceEvent } from '@quorate/shared/trace';
 
 /**
- * From `localMs` on this tab's clock onwards, cluster time advances at `rate` times real time (0 while
- * paused).
+ * A period of constant speed: from `localMs` on this tab's clock onwards, cluster time advances from
+ * `clusterMs` at `rate` times real time (0 while paused).
  */
 type Segment = { readonly localMs: number; readonly clusterMs: number; readonly rate: number };
 
@@ -17,18 +17,18 @@ export type ViewClock = {
   readonly offsets: ReadonlyMap<NodeId, number>;
   readonly timeScale: number;
   readonly paused: boolean;
-  /** True until a node has reported the run's speed. */
+  /** True while the run's speed is only assumed, because no node has reported it yet. */
   readonly isGuessed: boolean;
 };
 
 /**
- * Maximum number of segments, enough for an hour with a pause or resume every second. Earlier times cannot be
- * converted without their segments.
+ * Maximum number of speed changes to remember, enough for an hour with a pause or resume every second. Times
+ * before the oldest one cannot be converted.
  */
 const maxSegments = 4_096;
 /**
- * Offset errors smaller than this are not corrected from message timings, because the estimate from live
- * events is better.
+ * The smallest error in a machine's clock offset, in ms, that is corrected from message send and receive
+ * times. Below it, the estimate from the arrival of trace events is more accurate.
  */
 const offsetToleranceMs = 300;
 /** If a machine's offset grows by more than this many ms, its clock is assumed to have been set back. */
@@ -39,7 +39,7 @@ export function newViewClock(): ViewClock {
 }
 
 /** Converts a time on this tab's clock to cluster time. Times before the first event are extrapolated. */
-export function clusterTimeAt(clock: ViewClock, localMs: number): number {
+export function localToClusterTime(clock: ViewClock, localMs: number): number {
   const { segments } = clock;
   for (let i = segments.length - 1; i >= 0; i--) {
     const segment = segments[i];
@@ -54,7 +54,7 @@ export function clusterTimeAt(clock: ViewClock, localMs: number): number {
  * Returns the earliest time on this tab's clock at which the given cluster time was reached. Times before the
  * first event are extrapolated.
  */
-export function localTimeOfClusterTime({ segments }: ViewClock, clusterMs: number): number {
+export function clusterToLocalTime({ segments }: ViewClock, clusterMs: number): number {
   const at = Math.max(
     0,
     segments.findLastIndex((segment) => segment.clusterMs < clusterMs),
@@ -65,7 +65,7 @@ export function localTimeOfClusterTime({ segments }: ViewClock, clusterMs: numbe
 }
 
 /** Converts the wall-clock time of an event from `node` to this tab's clock. */
-export function localTimeOfEvent(clock: ViewClock, node: NodeId, wallMs: number): number {
+export function eventToLocalTime(clock: ViewClock, node: NodeId, wallMs: number): number {
   return wallMs + (clock.offsets.get(node) ?? 0);
 }
 
@@ -73,7 +73,7 @@ export function localTimeOfEvent(clock: ViewClock, node: NodeId, wallMs: number)
  * Updates each machine's clock offset from a batch of events, by assuming that the fastest event arrived with
  * no delay.
  */
-export function estimateOffsets(
+export function estimateClockOffsets(
   clock: ViewClock,
   events: readonly { readonly node: NodeId; readonly wallMs: number }[],
   nowMs: number,
@@ -144,7 +144,7 @@ export function withTimeScale(
   const last = clock.segments.at(-1);
   if (!clock.isGuessed && clock.timeScale === timeScale && clock.paused === paused) return clock;
   if (!clock.isGuessed && last !== undefined && localMs < last.localMs) return clock;
-  const segment = { localMs, clusterMs: clusterTimeAt(clock, localMs), rate: paused ? 0 : timeScale };
+  const segment = { localMs, clusterMs: localToClusterTime(clock, localMs), rate: paused ? 0 : timeScale };
   const before = clock.isGuessed ? [] : clock.segments;
   return {
     ...clock,

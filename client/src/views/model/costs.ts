@@ -1,4 +1,4 @@
-import { clientInstance, type NodeId, serverInstance } from '@quorate/shared/core';
+import { clientInstanceName, type NodeId, serverInstanceName } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 
 /** The total cost of one command across all nodes. */
@@ -18,10 +18,7 @@ type Command = {
   readonly sent: Message[];
   /** The ids of the responses that reached the command's client. */
   readonly answers: Set<string>;
-  /**
-   * The number of message delays until the first node applied the command, and until the client received a
-   * response from another node.
-   */
+  /** The number of message delays until the first node applied the command, or null if none has yet. */
   appliedAfter: number | null;
   answeredAfter: number | null;
 };
@@ -34,9 +31,9 @@ type Step = { readonly atMs: number; readonly command: Command | null; readonly 
 const stepMs = 0.5;
 
 /**
- * Computes the median cost of `asked` commands that were submitted to `node` one after another.
- * `isViaFollower` means that another node is the leader. Only messages caused by a command count, which
- * excludes heartbeats. Returns null if the trace has gaps or the commands cannot be separated.
+ * Computes the median cost (messages, disk writes and message delays) of one of the `asked` commands that
+ * were submitted to `node` one after another. `isViaFollower` means that another node is the leader.
+ * Heartbeats do not count. Returns null if the trace has gaps or the commands cannot be separated.
  */
 export function measureCommandCost(
   events: readonly TraceEvent[],
@@ -45,13 +42,13 @@ export function measureCommandCost(
   isViaFollower: boolean,
 ): CommandCost | null {
   if (events.some(({ type }) => type === 'gap')) return null;
-  const askedAt = `${node} ${isViaFollower ? clientInstance : serverInstance}`;
+  const askedAt = `${node} ${isViaFollower ? clientInstanceName : serverInstanceName}`;
   const commands: Command[] = [];
   const messages = new Map<string, Step>();
   const steps = new Map<string, Step>();
   /**
-   * The last step of each instance that belonged to a command. Its disk writes are attributed to that
-   * command.
+   * For each protocol process, its latest processing step that a command caused. The process's disk writes
+   * are attributed to that command.
    */
   const busy = new Map<string, Step>();
   const begin = (at: string, step: Step): void => {
@@ -75,7 +72,7 @@ export function measureCommandCost(
       const before = busy.get(at);
       const deepest = before?.command === command ? Math.max(before?.depth ?? 0, depth) : depth;
       begin(at, { atMs, command, depth: deepest });
-      if (command !== null && instance === clientInstance) {
+      if (command !== null && instance === clientInstanceName) {
         command.answeredAfter ??= depth;
         command.answers.add(event.message);
       }

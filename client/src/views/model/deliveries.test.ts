@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
+  chooseReferenceOrder,
   compareDeliveryOrders,
   type DeliveredMessage,
   maxDeliveries,
-  referenceOrderOf,
   withDelivery,
 } from './deliveries.js';
 
@@ -28,7 +28,7 @@ function delivery(sequence: number, isRecovered = false) {
 }
 
 describe('compareDeliveryOrders', () => {
-  it('reports nothing moved or missing for equal orders', () => {
+  it('reports no reordered or missing messages when two nodes deliver in the same order', () => {
     expect(compareDeliveryOrders(column(1, 2, 3), column(1, 2, 3))).toEqual({
       moved: new Set(),
       missing: [],
@@ -37,12 +37,12 @@ describe('compareDeliveryOrders', () => {
 
   it('ignores messages that a node delivers again after a restart', () => {
     const [restarted, other] = [column(1, 2, 1, 2, 3), column(1, 2, 3)];
-    const reference = referenceOrderOf([restarted, other]);
+    const reference = chooseReferenceOrder([restarted, other]);
     for (const own of [restarted, other])
       expect(compareDeliveryOrders(own, reference)).toEqual({ moved: new Set(), missing: [] });
   });
 
-  it('marks the fewest messages that would have to move', () => {
+  it('marks as reordered only the fewest messages that would have to move for the orders to match', () => {
     const { moved } = compareDeliveryOrders(column(1, 2, 9, 3, 4), column(1, 2, 3, 4, 9));
     expect([...moved]).toEqual(['9']);
   });
@@ -53,7 +53,7 @@ describe('compareDeliveryOrders', () => {
     expect(missing.map(({ id }) => id)).toEqual(['2']);
   });
 
-  it('leaves both orders equal once the moved messages are removed', () => {
+  it('leaves two equal delivery orders once the messages marked as reordered are removed', () => {
     const orders = fc.uniqueArray(fc.nat(30), { maxLength: 20 });
     fc.assert(
       fc.property(orders, orders, (here, there) => {
@@ -66,18 +66,18 @@ describe('compareDeliveryOrders', () => {
     );
   });
 
-  it('uses the order that most nodes share as the reference', () => {
-    expect(referenceOrderOf([column(2, 1), column(1, 2), column(1, 2)])).toEqual(column(1, 2));
+  it('uses the delivery order that most nodes share as the reference for the comparison', () => {
+    expect(chooseReferenceOrder([column(2, 1), column(1, 2), column(1, 2)])).toEqual(column(1, 2));
   });
 
-  it('uses the longest order as the reference', () => {
-    expect(referenceOrderOf([column(1), column(2, 3), column(4, 5)])).toEqual(column(2, 3));
-    expect(referenceOrderOf([])).toEqual([]);
+  it('uses the longest list of deliveries as the reference for the comparison', () => {
+    expect(chooseReferenceOrder([column(1), column(2, 3), column(4, 5)])).toEqual(column(2, 3));
+    expect(chooseReferenceOrder([])).toEqual([]);
   });
 });
 
 describe('withDelivery', () => {
-  it('keeps deliveries in order and ignores duplicates recovered after a restart', () => {
+  it('keeps deliveries in order and ignores those that a restarted node reports again', () => {
     let all = withDelivery(new Map(), delivery(1));
     all = withDelivery(all, delivery(2));
     all = withDelivery(all, delivery(1, true));

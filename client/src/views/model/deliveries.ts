@@ -41,27 +41,33 @@ export function withDelivery(
 }
 
 /** The differences between a node's delivery order and a reference order. */
-export type OrderComparison = {
+export type DeliveryOrderComparison = {
   /** The smallest set of messages that would have to move to match the reference order. */
   readonly moved: ReadonlySet<string>;
   /** The messages in the reference that this node has not delivered, in the reference's order. */
   readonly missing: readonly DeliveredMessage[];
 };
 
-/** Returns the first delivery of each broadcast. A node that keeps no delivery log delivers a broadcast again after a restart. */
-export function firstDeliveries(column: readonly DeliveredMessage[]): readonly DeliveredMessage[] {
+/**
+ * Returns the first delivery of each broadcast. A node that keeps no delivery log delivers a broadcast again
+ * after a restart.
+ */
+export function dropRepeatedDeliveries(column: readonly DeliveredMessage[]): readonly DeliveredMessage[] {
   const first = new Map<string, DeliveredMessage>();
   for (const each of column) if (!first.has(each.id)) first.set(each.id, each);
   return [...first.values()];
 }
 
-/** Compares a node's first deliveries with those of `reference`. What only this node has is neither moved nor missing. */
+/**
+ * Compares a node's delivery order with `reference` and returns the reordered and the missing messages. It
+ * ignores repeated deliveries and messages that are not in `reference`.
+ */
 export function compareDeliveryOrders(
   own: readonly DeliveredMessage[],
   reference: readonly DeliveredMessage[],
-): OrderComparison {
+): DeliveryOrderComparison {
   const referencePositions = new Map(reference.map(({ id }, position) => [id, position]));
-  const common = firstDeliveries(own).flatMap(({ id }) => {
+  const common = dropRepeatedDeliveries(own).flatMap(({ id }) => {
     const position = referencePositions.get(id);
     return position === undefined ? [] : [{ id, position }];
   });
@@ -87,11 +93,14 @@ function longestIncreasingSubsequence(numbers: readonly number[]): ReadonlySet<n
   return kept;
 }
 
-/** Returns the column to compare the others with: the longest one and, among several, the order that most nodes share. */
-export function referenceOrderOf(
+/**
+ * Chooses the delivery order that all nodes are compared with: the longest one or, among equally long ones,
+ * the one that most nodes share.
+ */
+export function chooseReferenceOrder(
   columns: readonly (readonly DeliveredMessage[])[],
 ): readonly DeliveredMessage[] {
-  const orders = columns.map(firstDeliveries);
+  const orders = columns.map(dropRepeatedDeliveries);
   const keys = orders.map((order) => order.map(({ id }) => id).join());
   const ranked = orders
     .map((order, i) => ({ order, nodes: keys.filter((key) => key === keys[i]).length }))

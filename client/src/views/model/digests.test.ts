@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import {
-  divergentNodesAt,
-  divergentStoresAt,
+  findDivergentNodes,
   findFirstDivergence,
+  findNodesWithDivergentStore,
   maxDigestsPerNode,
   type NodeDigests,
   withDigests,
@@ -16,27 +16,27 @@ const held = (...digests: readonly string[]): NodeDigests =>
   }, new Map());
 
 test('reports the nodes whose digest differs from the majority and ignores nodes without a digest', () => {
-  expect([...divergentNodesAt(held('x', 'x', 'y', 'x'), nodes, 7)]).toEqual(['c']);
-  expect([...divergentNodesAt(held('y', 'x', 'x'), nodes, 7)]).toEqual(['a']);
-  expect(divergentNodesAt(held('x', 'x', 'x', 'x'), nodes, 7).size).toBe(0);
-  expect(divergentNodesAt(held('x', 'x', 'y', 'x'), nodes, 8).size).toBe(0);
+  expect([...findDivergentNodes(held('x', 'x', 'y', 'x'), nodes, 7)]).toEqual(['c']);
+  expect([...findDivergentNodes(held('y', 'x', 'x'), nodes, 7)]).toEqual(['a']);
+  expect(findDivergentNodes(held('x', 'x', 'x', 'x'), nodes, 7).size).toBe(0);
+  expect(findDivergentNodes(held('x', 'x', 'y', 'x'), nodes, 8).size).toBe(0);
 });
 
-test('breaks a tie between two equal groups in favour of the first node’s digest', () => {
-  expect([...divergentNodesAt(held('x', 'y', 'y', 'x'), nodes, 7)]).toEqual(['b', 'c']);
+test('treats the first node’s digest as the majority when two digests are equally common', () => {
+  expect([...findDivergentNodes(held('x', 'y', 'y', 'x'), nodes, 7)]).toEqual(['b', 'c']);
 });
 
 test('keeps reporting a divergent store at later indexes until the node reports a new digest', () => {
   const all = held('x', 'x', 'y', 'x');
-  expect([...divergentStoresAt(all, nodes, 9)]).toEqual(['c']);
+  expect([...findNodesWithDivergentStore(all, nodes, 9)]).toEqual(['c']);
   const others = ['a', 'b'].reduce((so, node) => withDigests(so, node, [[8, 'z']]), all);
-  expect([...divergentStoresAt(others, nodes, 8)]).toEqual(['c']);
+  expect([...findNodesWithDivergentStore(others, nodes, 8)]).toEqual(['c']);
   const later = nodes.reduce((so, node) => withDigests(so, node, [[8, 'same']]), all);
-  expect(divergentStoresAt(later, nodes, 9).size).toBe(0);
-  expect(divergentStoresAt(all, nodes, 6).size).toBe(0);
+  expect(findNodesWithDivergentStore(later, nodes, 9).size).toBe(0);
+  expect(findNodesWithDivergentStore(all, nodes, 6).size).toBe(0);
 });
 
-test('finds the first divergent position regardless of the order of reports', () => {
+test('finds the first position at which digests differ, in whichever order the digests arrive', () => {
   const later = withDigests(held('x', 'x', 'y', 'x'), 'b', [[3, 'p']]);
   expect(findFirstDivergence(later, nodes)).toEqual({ position: 7, nodes: ['c'] });
   expect(findFirstDivergence(withDigests(later, 'a', [[3, 'q']]), nodes)).toEqual({
@@ -46,7 +46,7 @@ test('finds the first divergent position regardless of the order of reports', ()
   expect(findFirstDivergence(held('x', 'x'), nodes)).toBeNull();
 });
 
-test('returns the same object for a repeated digest and evicts the oldest positions', () => {
+test('returns the same map when a known digest is added again, and keeps only the newest digests', () => {
   const all = held('x');
   expect(withDigests(all, 'a', [[7, 'x']])).toBe(all);
   const many = Array.from({ length: maxDigestsPerNode }, (_, i) => [100 + i, 'z'] as const);

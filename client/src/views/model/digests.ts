@@ -1,8 +1,8 @@
 import type { NodeId } from '@quorate/shared/core';
 
 /**
- * Each node's digest at each position: of its store after a log entry, or of its PBFT batch at a sequence
- * number.
+ * The hashes by which nodes' states are compared, keyed by node and position. A hash covers either the node's
+ * store after a log index or its PBFT batch at a sequence number.
  */
 export type NodeDigests = ReadonlyMap<NodeId, ReadonlyMap<number, string>>;
 
@@ -61,7 +61,7 @@ function minorityAt(
   return new Set(others.flat());
 }
 
-export function divergentNodesAt(
+export function findDivergentNodes(
   digests: NodeDigests,
   nodes: readonly NodeId[],
   position: number,
@@ -70,10 +70,10 @@ export function divergentNodesAt(
 }
 
 /**
- * Returns the nodes whose store differs from the majority's at a log index. A batch of entries reports only
- * its last digest, so the latest comparable digest at or before the index is used.
+ * Returns the nodes whose store differs from the majority's at a log index. Nodes do not report a digest for
+ * every index, so it uses the latest index, up to this one, at which digests can be compared.
  */
-export function divergentStoresAt(
+export function findNodesWithDivergentStore(
   digests: NodeDigests,
   nodes: readonly NodeId[],
   index: number,
@@ -99,7 +99,7 @@ export function findFirstDivergence(
 ): { readonly position: number; readonly nodes: readonly NodeId[] } | null {
   const positions = new Set(nodes.flatMap((node) => [...(digests.get(node)?.keys() ?? [])]));
   for (const position of [...positions].sort((a, b) => a - b)) {
-    const divergent = divergentNodesAt(digests, nodes, position);
+    const divergent = findDivergentNodes(digests, nodes, position);
     if (divergent.size > 0) return { position, nodes: [...divergent] };
   }
   return null;

@@ -1,27 +1,29 @@
-import { clientInstance, serverInstance } from '@quorate/shared/core';
+import { clientInstanceName, serverInstanceName } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { SlotProgress } from './slot-progress.js';
 import { type EventLogItem, maxEventLogItems, type ViewState } from './state.js';
 
-/** The event types that every process instance of a node emits separately. */
+/**
+ * The trace event types that a node emits once for each of its processes, such as its server and its client.
+ */
 const lifecycleEventTypes: ReadonlySet<TraceEvent['type']> = new Set(['role', 'started', 'stopped']);
 
 type EventLogInput = Omit<EventLogItem, 'key' | 'count' | 'lastMs'>;
 
-/**
- * A repeated event is merged only with one of the last few log items, and only within this much real time.
- */
+/** Number of recent event log items that are searched for one to merge a repeated event into. */
 const mergeLookback = 6;
 const mergeWindowMs = 1500;
 /** The largest amount by which a revised clock offset can move a node's events backwards, in cluster ms. */
 const clockErrorMs = 2_000;
 
-/** The roles of nodes that wait for a leader. The protocol explains the reason in a separate note. */
+/**
+ * The roles in which a node waits for a leader. The protocol emits a separate trace event that explains why.
+ */
 const waitingRoles: ReadonlySet<string> = new Set(['follower', 'view-change']);
 
 /**
- * Roles that get no log item. A broadcast node is a member from its start, and the notes of Paxos and ZAB are
- * more informative than their roles.
+ * Roles that the event log does not announce. A broadcast node's role never changes, and Paxos and ZAB emit
+ * more informative events of their own.
  */
 const unloggedRoles: ReadonlySet<string> = new Set([
   'member',
@@ -37,7 +39,10 @@ const unloggedRoles: ReadonlySet<string> = new Set([
   'observing',
 ]);
 
-/** The notes that answer a vote request. All responses in one election are merged into one log item. */
+/**
+ * The codes of the trace notes that record a response to a vote request. All responses in one election are
+ * merged into one event log item.
+ */
 const voteNoteCodes: ReadonlySet<string> = new Set([
   'vote-granted',
   'vote-refused',
@@ -45,9 +50,8 @@ const voteNoteCodes: ReadonlySet<string> = new Set([
   'pre-vote-refused',
 ]);
 /**
- * Events that several nodes report one after another, each with the data fields that identify its subject.
- * Reports about the same subject within `multiNodeMergeWindowMs` of cluster time are merged into one log
- * item.
+ * For each event code that several nodes report, the data fields that identify what the event is about.
+ * Events that match in these fields and are close in time are merged into one event log item.
  */
 const mergeKeysByCode: { readonly [code: string]: readonly string[] } = {
   'note:node-suspected': ['node', 'isReported'],
@@ -79,9 +83,9 @@ const retryCodes: ReadonlySet<string> = new Set(['role:pre-candidate', 'note:pre
 /** Converts a trace event to an item for the event log, or returns null if the event is not worth listing. */
 export function toEventLogItem(event: TraceEvent, atMs: number): EventLogInput | null {
   // Client events are omitted, because users see their results as responses.
-  if (event.instance === clientInstance) return null;
+  if (event.instance === clientInstanceName) return null;
   // Auxiliary instances start and stop together with the server instance.
-  if (lifecycleEventTypes.has(event.type) && event.instance !== serverInstance) return null;
+  if (lifecycleEventTypes.has(event.type) && event.instance !== serverInstanceName) return null;
   const base = { atMs, node: event.node, epoch: 0 };
   switch (event.type) {
     case 'role':
@@ -116,7 +120,7 @@ export function toEventLogItem(event: TraceEvent, atMs: number): EventLogInput |
 }
 
 /** Returns the event log item for a PBFT sequence number that has reached a new phase at `node`. */
-export function slotEventLogItem(
+export function createPbftPhaseLogItem(
   node: string,
   atMs: number,
   { phase, slot, quorum }: SlotProgress,

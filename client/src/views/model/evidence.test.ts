@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { SignedEvidence } from '../../api/types.js';
-import { accusedNodesOf, evidenceRowsOf, parseEvidenceSlot } from './evidence.js';
+import { buildEvidenceRows, getAccusedNodes, parseEvidenceSlot } from './evidence.js';
 
 const statement = (body: SignedEvidence['statements'][0]['decoded']['body']) => ({
   bytes: '',
@@ -20,31 +20,38 @@ test('compares two signed statements field by field and marks the differences', 
     foundBy: 'b',
     atMs: 0,
   } as const;
-  expect(evidenceRowsOf(both)).toEqual([
+  expect(buildEvidenceRows(both)).toEqual([
     { name: 'view', values: ['0', '0'], differs: false },
     { name: 'digest', values: ['x', 'y'], differs: true },
     { name: 'more', values: ['', '[1]'], differs: true },
   ]);
 });
 
-test('shows unsigned claims as one row with what each node received', () => {
+test('shows unsigned evidence of equivocation as one row with the value that each node says it received', () => {
   const claims = [
     { reportedBy: 'b', value: 'x' },
     { reportedBy: 'c', value: 'y' },
   ] as const;
-  const rows = evidenceRowsOf({ kind: 'unsigned', run: 'r', slot: 'vote 3', sender: 'a', claims, atMs: 0 });
+  const rows = buildEvidenceRows({
+    kind: 'unsigned',
+    run: 'r',
+    slot: 'vote 3',
+    sender: 'a',
+    claims,
+    atMs: 0,
+  });
   expect(rows).toEqual([{ name: '', values: ['x', 'y'], differs: true }]);
 });
 
-test('lists each accused node once and ignores unsigned claims when there is signed evidence', () => {
+test('lists each node accused of equivocation once, and ignores unsigned evidence when there is signed evidence', () => {
   const claim = { kind: 'unsigned', run: 'r', slot: 'vote 3', atMs: 0 } as const;
   const claims = [
     { reportedBy: 'b', value: 'x' },
     { reportedBy: 'c', value: 'y' },
   ] as const;
   const against = (sender: string) => ({ ...claim, sender, claims });
-  expect(accusedNodesOf([])).toEqual({ kind: 'unsigned', nodes: [] });
-  expect(accusedNodesOf([against('a'), against('a'), against('d')])).toEqual({
+  expect(getAccusedNodes([])).toEqual({ kind: 'unsigned', nodes: [] });
+  expect(getAccusedNodes([against('a'), against('a'), against('d')])).toEqual({
     kind: 'unsigned',
     nodes: ['a', 'd'],
   });
@@ -56,10 +63,10 @@ test('lists each accused node once and ignores unsigned claims when there is sig
     statements: [statement({}), statement({})],
     foundBy: 'b',
   } as const;
-  expect(accusedNodesOf([against('a'), signed, signed])).toEqual({ kind: 'signed', nodes: ['e'] });
+  expect(getAccusedNodes([against('a'), signed, signed])).toEqual({ kind: 'signed', nodes: ['e'] });
 });
 
-test('parses an evidence slot into its kind and numbers', () => {
+test('parses the label of an equivocation’s position, of the form `kind a/b`, into its kind and two numbers', () => {
   expect(parseEvidenceSlot('pre-prepare 2/17')).toEqual({ kind: 'pre-prepare', a: 2, b: 17 });
   expect(parseEvidenceSlot('vote 3')).toEqual({ kind: 'vote', a: 3, b: 0 });
 });

@@ -1,4 +1,4 @@
-import type { Evidence, Json } from '../../api/types.js';
+import type { EquivocationEvidence, Json } from '../../api/types.js';
 
 /**
  * One field of two conflicting messages, for display side by side. `differs` is true if the values are
@@ -11,11 +11,11 @@ export type EvidenceRow = {
 };
 
 /**
- * Returns the distinct nodes that the evidence accuses. If there is any signed evidence, unsigned claims are
- * ignored.
+ * Returns the distinct nodes that are accused of equivocation. If any evidence is signed, unsigned evidence
+ * is ignored.
  */
-export function accusedNodesOf(pieces: readonly Evidence[]): {
-  readonly kind: Evidence['kind'];
+export function getAccusedNodes(pieces: readonly EquivocationEvidence[]): {
+  readonly kind: EquivocationEvidence['kind'];
   readonly nodes: readonly string[];
 } {
   const kind = pieces.some((piece) => piece.kind === 'signed') ? 'signed' : 'unsigned';
@@ -23,8 +23,11 @@ export function accusedNodesOf(pieces: readonly Evidence[]): {
   return { kind, nodes: [...new Set(senders)] };
 }
 
-/** Compares two conflicting messages field by field. Unsigned claims yield a single row. */
-export function evidenceRowsOf(evidence: Evidence): readonly EvidenceRow[] {
+/**
+ * Builds the table rows that compare an equivocating node's two conflicting messages field by field. Unsigned
+ * evidence yields a single row.
+ */
+export function buildEvidenceRows(evidence: EquivocationEvidence): readonly EvidenceRow[] {
   if (evidence.kind === 'unsigned') {
     const [first, second] = evidence.claims;
     return [row('', first.value, second.value)];
@@ -34,7 +37,10 @@ export function evidenceRowsOf(evidence: Evidence): readonly EvidenceRow[] {
   return [...names].map((name) => row(name, textOf(first?.[name]), textOf(second?.[name])));
 }
 
-/** Parses an evidence slot of the form `kind a/b` into its kind and numbers. A missing number is 0. */
+/**
+ * Parses the label that says where in the protocol a node equivocated, of the form `kind a/b`, into its kind
+ * and two numbers. A missing number is 0.
+ */
 export function parseEvidenceSlot(slot: string): {
   readonly kind: string;
   readonly a: number;

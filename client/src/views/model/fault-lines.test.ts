@@ -1,6 +1,6 @@
 import { type FaultInput, parseFault } from '@quorate/shared/faults';
 import { expect, test } from 'vitest';
-import { partitionFaults } from '../../narration/index.js';
+import { createPartitionFaults } from '../../narration/index.js';
 import { groupFaultsForDisplay } from './fault-lines.js';
 
 const shown = (...faults: readonly FaultInput[]): readonly string[] =>
@@ -11,15 +11,15 @@ const shown = (...faults: readonly FaultInput[]): readonly string[] =>
         : `clock ${line.fault.node}`,
   );
 
-test('groups a partition into one line for the voters and one for each side’s clients', () => {
-  expect(shown(...partitionFaults(['a', 'b'], ['c', 'd', 'e'], ['v', 'w', 'x', 'y', 'z']))).toEqual([
+test('displays a partition’s cut links as one list item for the voters and one for each side’s clients', () => {
+  expect(shown(...createPartitionFaults(['a', 'b'], ['c', 'd', 'e'], ['v', 'w', 'x', 'y', 'z']))).toEqual([
     'cut ab ↔ cde 12',
     'cut vwy → ab 6',
     'cut xz → cde 6',
   ]);
 });
 
-test('keeps faults of a different kind, strength or direction on separate lines', () => {
+test('displays faults of a different kind, strength or direction as separate list items', () => {
   expect(
     shown(
       { kind: 'delay', from: 'a', to: '*', ms: 10 },

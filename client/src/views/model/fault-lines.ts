@@ -5,7 +5,7 @@ import type { ActiveFault } from '../app.js';
  * A set of identical link faults from every node in `from` to every node in `to`, and in reverse if
  * `isBidirectional`.
  */
-export type LinkFaultLine = {
+export type LinkFaultListItem = {
   readonly ids: readonly string[];
   readonly fault: LinkFault;
   readonly from: readonly string[];
@@ -13,7 +13,7 @@ export type LinkFaultLine = {
   readonly isBidirectional: boolean;
   readonly touched: number;
 };
-export type ClockFaultLine = { readonly ids: readonly string[]; readonly fault: ClockFault };
+export type ClockFaultListItem = { readonly ids: readonly string[]; readonly fault: ClockFault };
 
 /**
  * Groups the active faults into lines for display, so that a partition is one line although it cuts many
@@ -21,9 +21,9 @@ export type ClockFaultLine = { readonly ids: readonly string[]; readonly fault: 
  */
 export function groupFaultsForDisplay(
   faults: readonly ActiveFault[],
-): readonly (LinkFaultLine | ClockFaultLine)[] {
-  const clocks: ClockFaultLine[] = [];
-  let lines: readonly LinkFaultLine[] = [];
+): readonly (LinkFaultListItem | ClockFaultListItem)[] {
+  const clocks: ClockFaultListItem[] = [];
+  let lines: readonly LinkFaultListItem[] = [];
   for (const { id, fault, touched } of faults) {
     if (fault.kind === 'clock') clocks.push({ ids: [id], fault });
     else
@@ -42,12 +42,15 @@ export function groupFaultsForDisplay(
   return [...lines, ...clocks];
 }
 
-/** Merges each line into the first earlier line that is compatible with it. */
+/**
+ * Shortens the displayed list of faults by merging each item into the first earlier item that is compatible
+ * with it.
+ */
 function mergeLines(
-  lines: readonly LinkFaultLine[],
-  join: (a: LinkFaultLine, b: LinkFaultLine) => LinkFaultLine | null,
-): readonly LinkFaultLine[] {
-  const all: LinkFaultLine[] = [];
+  lines: readonly LinkFaultListItem[],
+  join: (a: LinkFaultListItem, b: LinkFaultListItem) => LinkFaultListItem | null,
+): readonly LinkFaultListItem[] {
+  const all: LinkFaultListItem[] = [];
   for (const line of lines) {
     const at = all.findIndex((other) => isAlike(other, line) && join(other, line) !== null);
     const other = all[at];
@@ -58,8 +61,8 @@ function mergeLines(
   return all;
 }
 
-function isAlike(a: LinkFaultLine, b: LinkFaultLine): boolean {
-  const strength = ({ fault }: LinkFaultLine): string => JSON.stringify({ ...fault, from: '', to: '' });
+function isAlike(a: LinkFaultListItem, b: LinkFaultListItem): boolean {
+  const strength = ({ fault }: LinkFaultListItem): string => JSON.stringify({ ...fault, from: '', to: '' });
   return a.isBidirectional === b.isBidirectional && strength(a) === strength(b);
 }
 

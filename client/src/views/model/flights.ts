@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
-import type { LossReason, MessageFaultKind, MessageId, TraceEvent } from '@quorate/shared/trace';
-import { maxCompleted, maxInFlight, type TrackedMessage, type ViewState } from './state.js';
+import type { MessageFaultKind, MessageId, MessageLossReason, TraceEvent } from '@quorate/shared/trace';
+import { maxCompletedMessages, maxInFlightMessages, type TrackedMessage, type ViewState } from './state.js';
 
 /**
  * A message with no trace events for this many ms is discarded, on the assumption that its final event was
@@ -23,11 +23,11 @@ type Of<T extends TraceEvent['type']> = TraceEvent & { readonly type: T };
  * Tracks the messages that are sent, queued, delivered or lost during one batch of trace events. It copies
  * the state's collections once per batch.
  */
-export class FlightTracker {
+export class InFlightMessageTracker {
   readonly #flights: Map<MessageId, TrackedMessage>;
   readonly #completed: TrackedMessage[] = [];
   readonly #before: readonly TrackedMessage[];
-  /** The ids of recently completed messages, computed on first use. */
+  /** The ids of the messages that were recently delivered or lost, computed on first use. */
   #ended: Set<MessageId> | null = null;
 
   constructor(state: ViewState) {
@@ -66,7 +66,7 @@ export class FlightTracker {
     return this.#ended.has(id);
   }
 
-  ended(id: MessageId, end: 'delivered' | 'lost', atMs: number, reason: LossReason | null): void {
+  ended(id: MessageId, end: 'delivered' | 'lost', atMs: number, reason: MessageLossReason | null): void {
     const flight = this.#flights.get(id);
     if (flight === undefined) return;
     this.#flights.delete(id);
@@ -91,7 +91,7 @@ export class FlightTracker {
   finish(nowMs: number, clusterMs: number, paused: boolean): Pick<ViewState, 'flights' | 'completed'> {
     for (const [id, flight] of this.#flights) if (isExpired(flight, nowMs)) this.#flights.delete(id);
     for (const [id, flight] of this.#flights) {
-      const tooMany = this.#flights.size > maxInFlight;
+      const tooMany = this.#flights.size > maxInFlightMessages;
       const isOld = !paused && nowMs - flight.seenMs > forgottenAfterMs;
       if (!tooMany && !isOld) break;
       // In slow motion a message can be queued for a long time, so discard it only once it is overdue.
@@ -101,13 +101,16 @@ export class FlightTracker {
     const completed =
       this.#completed.length === 0
         ? this.#before
-        : [...this.#before, ...this.#completed].slice(-maxCompleted);
+        : [...this.#before, ...this.#completed].slice(-maxCompletedMessages);
     return { flights: this.#flights, completed };
   }
 }
 
 /** Returns whether any in-flight message has exceeded `maxTransitMs` and should be discarded. */
-export function hasExpiredFlights(flights: ReadonlyMap<MessageId, TrackedMessage>, nowMs: number): boolean {
+export function hasExpiredInFlightMessages(
+  flights: ReadonlyMap<MessageId, TrackedMessage>,
+  nowMs: number,
+): boolean {
   for (const flight of flights.values()) if (isExpired(flight, nowMs)) return true;
   return false;
 }

@@ -10,7 +10,7 @@ export type RingLayout = {
   readonly width: number;
   readonly height: number;
   readonly fontPx: number;
-  /** The radius of a node's disc. */
+  /** The radius of the circle that represents a node. */
   readonly disc: number;
   /** True if there is room only for the nodes' names, without their states. */
   readonly isCrowded: boolean;
@@ -20,24 +20,21 @@ export type RingLayout = {
 
 /** Maximum number of nodes for which labels include the node's state. */
 const maxDetailedNodes = 9;
-/**
- * Sizes in em: the height of a two-line label, the minimum and maximum label widths, and the maximum disc
- * radius.
- */
+/** The height of a node's two-line label, in em. */
 const labelHeightEm = 2.7;
 export const labelWidthEm = 5.6;
 const maxLabelWidthEm = 18;
-export const maxDiscEm = 3.4;
+export const maxNodeRadiusEm = 3.4;
 const minDiscPx = 8;
 /**
- * The extent of the timer arc and selection ring, and of the leader's crown, as multiples of the disc's
- * radius.
+ * The outer radius of a node's timer arc and selection ring, as a multiple of the radius of the node's
+ * circle.
  */
 export const outerRadiusRatio = 1.34;
 export const crownHeightRatio = 1.85;
 /**
- * Minimum distance between neighbouring centres in disc radii, which leaves room for message markers. A
- * rotated ring needs more, because its labels sit between the discs.
+ * Minimum distance between the centres of neighbouring nodes, in node radii. It leaves room for message
+ * markers.
  */
 const spacingRatio = 2.9;
 const rotatedSpacingRatio = 3.8;
@@ -59,8 +56,9 @@ export const labelAnchors = { left: 'end', right: 'start', above: 'middle', belo
 const noNodes: ReadonlySet<number> = new Set();
 
 /**
- * Lays out `count` node discs on an ellipse, as large as their labels allow. Lengths are in CSS pixels. Every
- * disc gets space for a leader's crown, but only those in `crowned` limit the width of neighbouring labels.
+ * Lays out `count` node circles on an ellipse, as large as their labels allow. Lengths are in CSS pixels.
+ * Every node gets space for the crown icon that marks a leader, but only the nodes in `crowned` limit the
+ * width of neighbouring labels.
  */
 export function layOutRing(
   count: number,
@@ -71,7 +69,7 @@ export function layOutRing(
   labels: readonly Labels[] = ringLabels,
 ): RingLayout {
   if (count > maxDetailedNodes) return layOutCompactRing(count, width, height, fontPx);
-  const most = Math.min(maxDiscEm * fontPx, height / 5, width / 5);
+  const most = Math.min(maxNodeRadiusEm * fontPx, height / 5, width / 5);
   const area = { width, height, fontPx };
   for (let disc = most; disc > minDiscPx; disc *= 0.94) {
     const fitting = labels
@@ -152,7 +150,7 @@ function isClear(
   area: Area,
   crowned: ReadonlySet<number> | null = null,
 ): boolean {
-  const box = labelBox(place, disc, area.fontPx);
+  const box = computeLabelBox(place, disc, area.fontPx);
   if (box.left < 0 || box.right > area.width || box.top < 0 || box.bottom > area.height) return false;
   return places.every((other, i) => {
     if (other.x === place.x && other.y === place.y) return true;
@@ -167,13 +165,13 @@ function isClear(
     return (
       isFar &&
       (isUncrowned || !boxesOverlap(box, crown)) &&
-      !boxesOverlap(box, labelBox(other, disc, area.fontPx))
+      !boxesOverlap(box, computeLabelBox(other, disc, area.fontPx))
     );
   });
 }
 
 /** Returns the bounding box of a node's two-line label. */
-export function labelBox(place: NodePlacement, disc: number, fontPx: number): Box {
+export function computeLabelBox(place: NodePlacement, disc: number, fontPx: number): Box {
   const outer = disc * outerRadiusRatio + gapPx;
   const tall = labelHeightEm * fontPx;
   if (place.label === 'below' || place.label === 'above') {
@@ -193,7 +191,7 @@ export function labelBox(place: NodePlacement, disc: number, fontPx: number): Bo
 export function isClearOfNodes(ring: RingLayout, box: Box): boolean {
   const least = labelWidthEm * ring.fontPx;
   return ring.places.every((place) => {
-    const label = labelBox(
+    const label = computeLabelBox(
       { ...place, labelWidth: Math.min(place.labelWidth, least) },
       ring.disc,
       ring.fontPx,
@@ -203,7 +201,7 @@ export function isClearOfNodes(ring: RingLayout, box: Box): boolean {
 }
 
 /** Returns the distance from a disc's centre to the start of its label. */
-export function labelOffset(disc: number): number {
+export function computeLabelOffset(disc: number): number {
   return disc * outerRadiusRatio + gapPx;
 }
 
@@ -226,7 +224,7 @@ function widenLabels(
 /** Lays out a ring for many nodes, with only a name beside each disc. */
 export function layOutCompactRing(count: number, width: number, height: number, fontPx: number): RingLayout {
   const perNode = (Math.min(width, height * 1.5) * 1.25) / Math.max(5, count);
-  const most = Math.max(8, Math.min(maxDiscEm * fontPx, height * 0.105, perNode * 0.5));
+  const most = Math.max(8, Math.min(maxNodeRadiusEm * fontPx, height * 0.105, perNode * 0.5));
   const above = most * 1.1 + 1.6 * fontPx;
   const radiusY = Math.max(0, (height - above - 1.6 * fontPx) / 2 - most * 1.25);
   const outside = most * 1.5 + labelWidthEm * fontPx;

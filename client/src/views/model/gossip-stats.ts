@@ -8,11 +8,14 @@ export type GossipStats = {
   readonly copies: number;
   readonly hops: number;
   /**
-   * True if a message that carries unnamed broadcasts, such as a repair, has arrived since the first copy.
-   * `copies` may then be too low.
+   * True if `copies` may be too low, because a message that does not identify the broadcasts in it, such as a
+   * repair, has arrived since the first copy.
    */
   readonly isUnsure: boolean;
-  /** The number of the run's trace events that this tab was missing when the first copy arrived. */
+  /**
+   * The number of trace events that had not reached this tab when the broadcast's first copy arrived. If that
+   * number grows, copies may be uncounted.
+   */
   readonly missedBefore: number;
 };
 /** Gossip statistics keyed by broadcast name, oldest first. */
@@ -21,8 +24,9 @@ export type GossipStatsByMessage = ReadonlyMap<string, GossipStats>;
 const maxTrackedBroadcasts = 100;
 
 /**
- * Updates the statistics for a delivered message. Only payloads that name their broadcast and round are
- * counted. `missed` returns the number of trace events that this tab is missing.
+ * Adds a received gossip message to the copy and hop counts of its broadcast. A message that does not
+ * identify its broadcast marks all counts as uncertain. `missed` returns the number of trace events that this
+ * tab is missing.
  */
 export function countReceivedCopy(
   all: GossipStatsByMessage,

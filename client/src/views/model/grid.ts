@@ -2,7 +2,7 @@ import {
   crownHeightRatio,
   gapPx,
   labelWidthEm,
-  maxDiscEm,
+  maxNodeRadiusEm,
   type NodePlacement,
   outerRadiusRatio,
   type RingLayout,
@@ -19,7 +19,7 @@ export function layOutGrid(count: number, width: number, height: number, fontPx:
   const discIn = (columns: number): number => {
     const rows = Math.ceil(count / columns);
     const tall = (height / rows - nameEm * fontPx - gapPx) / (outerRadiusRatio + crownHeightRatio);
-    return Math.min(maxDiscEm * fontPx, width / columns / 2 / outerRadiusRatio, tall);
+    return Math.min(maxNodeRadiusEm * fontPx, width / columns / 2 / outerRadiusRatio, tall);
   };
   const most = Math.max(1, Math.min(count, Math.floor(width / (labelWidthEm * fontPx))));
   const [columns = 1] = Array.from({ length: most }, (_, i) => i + 1).sort((a, b) => discIn(b) - discIn(a));

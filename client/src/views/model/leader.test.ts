@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import { expect, test } from 'vitest';
-import { leaderOf } from './node-appearance.js';
+import { findCurrentLeader } from './node-appearance.js';
 import { emptyViewState, type NodeView, type ViewState } from './state.js';
 
 function viewOf(
@@ -34,15 +34,15 @@ function viewOf(
 }
 
 test('finds the node that claims leadership in the highest epoch, whatever its role is called', () => {
-  expect(leaderOf(viewOf(['a', 'primary', 0, 'a'], ['b', 'backup', 0, 'a']))).toBe('a');
-  expect(leaderOf(viewOf(['a', 'leader', 1, 'a'], ['b', 'leader', 2, 'b']))).toBe('b');
-  expect(leaderOf(viewOf(['b', 'follower', 1, 'a']))).toBeNull();
+  expect(findCurrentLeader(viewOf(['a', 'primary', 0, 'a'], ['b', 'backup', 0, 'a']))).toBe('a');
+  expect(findCurrentLeader(viewOf(['a', 'leader', 1, 'a'], ['b', 'leader', 2, 'b']))).toBe('b');
+  expect(findCurrentLeader(viewOf(['b', 'follower', 1, 'a']))).toBeNull();
   // The old leader in a minority does not know that the others have moved to a newer epoch.
-  expect(leaderOf(viewOf(['a', 'leader', 1, 'a'], ['b', 'follower', 2, 'c']))).toBeNull();
+  expect(findCurrentLeader(viewOf(['a', 'leader', 1, 'a'], ['b', 'follower', 2, 'c']))).toBeNull();
 });
 
 test('identifies a new leader from its followers before its own report arrives', () => {
-  expect(leaderOf(viewOf(['a', 'follower', 1, 'c'], ['b', 'follower', 2, 'a']))).toBe('a');
+  expect(findCurrentLeader(viewOf(['a', 'follower', 1, 'c'], ['b', 'follower', 2, 'a']))).toBe('a');
   // Here the node has reported that epoch itself and is not its leader.
-  expect(leaderOf(viewOf(['a', 'follower', 2, 'b'], ['b', 'follower', 2, 'a']))).toBeNull();
+  expect(findCurrentLeader(viewOf(['a', 'follower', 2, 'b'], ['b', 'follower', 2, 'a']))).toBeNull();
 });

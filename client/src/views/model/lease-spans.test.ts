@@ -3,7 +3,7 @@ import { endLeases, findLeaseOverlaps, noLeases, withLease } from './lease-spans
 
 const held = (heldUntilMs: number | null) => ({ heldUntilMs, grantedUntilMs: null });
 
-test('extends the span of a lease that is renewed in time, and starts a new span after expiry', () => {
+test('extends a lease’s interval when the lease is renewed in time, and starts a new interval after it has expired', () => {
   let spans = withLease(noLeases, 100, held(200), 0);
   spans = withLease(spans, 150, held(250), 0);
   expect(spans.held).toEqual([{ fromMs: 100, untilMs: 250 }]);

@@ -7,7 +7,7 @@ export type LeaseSpans = { readonly held: readonly TimeSpan[]; readonly granted:
 
 export const noLeases: LeaseSpans = { held: [], granted: [] };
 
-/** Maximum number of spans to keep, a few more than a screen shows at once. */
+/** Maximum number of lease intervals to keep, a few more than a screen shows at once. */
 const maxSpans = 40;
 
 /**
@@ -33,7 +33,10 @@ export function endLeases(spans: LeaseSpans, atMs: number): LeaseSpans {
   return withLease(spans, atMs, { heldUntilMs: null, grantedUntilMs: null }, 0);
 }
 
-/** Extends or shortens the last span if it has not expired. Otherwise starts a new one. */
+/**
+ * Returns the lease intervals after a renewal at `atMs`: the last one now ends at `untilMs` or, if it had
+ * expired, a new one is added.
+ */
 function renewed(spans: readonly TimeSpan[], atMs: number, untilMs: number): readonly TimeSpan[] {
   const last = spans.at(-1);
   if (last !== undefined && last.untilMs >= atMs)

@@ -1,20 +1,21 @@
-import { epochAt, type Index, type Observation } from '@quorate/shared/core';
+import { getEpochAtIndex, type Index, type Observation } from '@quorate/shared/core';
 
 /**
- * A column of the log display: either one index, or a fold that replaces the indexes from `first` to `last`.
+ * A column of the log display: either one log index, or a placeholder for the hidden indexes from `first` to
+ * `last`.
  */
 export type LogColumn =
   | { readonly kind: 'index'; readonly index: Index }
   | { readonly kind: 'fold'; readonly first: Index; readonly last: Index };
 
-/** The number of entries shown before the fold. */
+/** The number of entries shown at the start of a long log, before its collapsed middle. */
 const headShown = 2;
 
 /**
- * Returns at most `maxColumns` columns for the indexes from `start` to `last`. If they do not fit, it keeps
- * the first and the newest entries and folds the middle.
+ * Returns at most `maxColumns` columns for the log indexes from `start` to `last`. If they do not fit, it
+ * keeps the first and the newest entries and collapses the middle into one column.
  */
-export function logColumnsOf(last: Index, maxColumns: number, start: Index = 1): readonly LogColumn[] {
+export function computeLogColumns(last: Index, maxColumns: number, start: Index = 1): readonly LogColumn[] {
   const index = (from: Index, to: Index): LogColumn[] =>
     Array.from({ length: Math.max(0, to - from + 1) }, (_, i) => ({ kind: 'index', index: from + i }));
   if (last - start < maxColumns) return index(start, last);
@@ -36,7 +37,7 @@ export type LogCell =
     };
 
 /** Returns the highest index at which a node has a log entry or an accepted value. */
-export function lastReportedIndex({ lastIndex, accepted }: Observation): Index {
+export function getLastReportedIndex({ lastIndex, accepted }: Observation): Index {
   return Math.max(lastIndex, accepted?.at(-1)?.[0] ?? 0);
 }
 
@@ -44,14 +45,14 @@ export function lastReportedIndex({ lastIndex, accepted }: Observation): Index {
  * Returns the cell for one index of a node's log. It includes Multi-Paxos values accepted beyond the end of
  * the log, which may have gaps before them.
  */
-export function logCellAt(observation: Observation, index: Index): LogCell {
+export function getLogCell(observation: Observation, index: Index): LogCell {
   const accepted = observation.accepted?.find(([slot]) => slot === index);
   if (accepted !== undefined) return { kind: 'entry', epoch: accepted[1], committed: false, applied: false };
   if (index > observation.lastIndex || index < 1) return { kind: 'none' };
   if (index < observation.firstIndex) return { kind: 'compacted' };
   return {
     kind: 'entry',
-    epoch: epochAt(observation, index),
+    epoch: getEpochAtIndex(observation, index),
     committed: index <= observation.commitIndex,
     applied: index <= observation.appliedIndex,
   };

@@ -1,14 +1,14 @@
 import type { NodeId } from '@quorate/shared/core';
-import type { Status } from '../../api/types.js';
+import type { ClusterStatus } from '../../api/types.js';
 
 /**
  * PBFT: if this replica has started a view change while a quorum still follows the old primary, returns that
  * primary. Otherwise returns null. The replica cannot return to the old view (section 4.4), because the next
  * view could miss what it accepted afterwards. It takes part again once the others change view too.
  */
-export function primaryAbandonedBy(
+export function findPrimaryDuringLoneViewChange(
   voters: readonly NodeId[],
-  nodes: Status['nodes'],
+  nodes: ClusterStatus['nodes'],
   id: NodeId,
 ): NodeId | null {
   const own = nodes[id]?.observation;

@@ -1,7 +1,7 @@
-import { findSimulatedProtocol, runSeed } from '@quorate/shared/sim';
+import { findSimulatedProtocol, runSeedSimulation } from '@quorate/shared/sim';
 import { expect, test } from 'vitest';
 import type { TimelineEvent } from '../../narration/index.js';
-import { profileOf } from '../protocol-profiles.js';
+import { getProtocolProfile } from '../protocol-profiles.js';
 import { contributedToEvent } from './message-relevance.js';
 import { reduceView } from './reduce.js';
 import { emptyViewState, type TrackedMessage } from './state.js';
@@ -18,7 +18,7 @@ function contributingKinds(
   if (protocol === null) throw new Error(`The simulator has no protocol named ${name}.`);
   let view = emptyViewState(null);
   const found = new Map<TimelineEvent['kind'], readonly string[]>();
-  runSeed({
+  runSeedSimulation({
     ...{ protocol, nodes: 5, seed: 1, steps: 100, faults: new Set() },
     onTrace: (events, { scheduler }) => {
       if (found.size === kinds.length) return;
@@ -27,7 +27,7 @@ function contributingKinds(
       for (const timelineEvent of narration.events) {
         if (!kinds.includes(timelineEvent.kind) || found.has(timelineEvent.kind)) continue;
         const led = [...completed, ...flights.values()].filter((flight) =>
-          contributedToEvent(timelineEvent, flight, completed, profileOf(name)),
+          contributedToEvent(timelineEvent, flight, completed, getProtocolProfile(name)),
         );
         found.set(timelineEvent.kind, [...new Set(led.map(({ info }) => info.kind))].sort());
       }
@@ -42,7 +42,11 @@ test.each([
     { elected: ['RequestVote', 'RequestVoteResponse'] },
     { committed: ['AppendEntries', 'AppendEntriesResponse', 'ClientRequests'] },
   ],
-  ['multi-paxos', { elected: ['Prepare', 'Promise'] }, { committed: ['Accept', 'Accepted', 'ClientRequests'] }],
+  [
+    'multi-paxos',
+    { elected: ['Prepare', 'Promise'] },
+    { committed: ['Accept', 'Accepted', 'ClientRequests'] },
+  ],
   [
     'zab',
     {
@@ -82,16 +86,15 @@ test('counts a response to new entries as contributing to a commit, but not a re
   const committed: TimelineEvent = { ...when, kind: 'committed', entry, count: 1 };
   const completed = [flight('AppendEntries', 'ab', 0), flight('AppendEntries', 'ab', 20, { entries: 1 })];
   const answers = [5, 25].map((sentMs) => flight('AppendEntriesResponse', 'ba', sentMs, { answer: 'yes' }));
-  expect(answers.map((each) => contributedToEvent(committed, each, completed, profileOf('raft')))).toEqual([
-    false,
-    true,
-  ]);
+  expect(
+    answers.map((each) => contributedToEvent(committed, each, completed, getProtocolProfile('raft'))),
+  ).toEqual([false, true]);
 });
 
 test('counts only the ViewChange messages sent to the new PBFT primary as contributing to its election', () => {
   const leads: TimelineEvent = { ...when, kind: 'elected', node: 'b', epoch: 1, untilMs: null };
   const messages = [flight('ViewChange', 'cb', 0), flight('ViewChange', 'cd', 0), flight('Status', 'cb', 0)];
-  expect(messages.map((each) => contributedToEvent(leads, each, [], profileOf('pbft')))).toEqual([
+  expect(messages.map((each) => contributedToEvent(leads, each, [], getProtocolProfile('pbft')))).toEqual([
     true,
     false,
     false,

@@ -2,12 +2,18 @@ import type { Observation } from '@quorate/shared/core';
 import { describe, expect, it } from 'vitest';
 import { fakeTabInfo } from '../../api/testing/tab.js';
 import { parseRoomCode } from '../home/invitation.js';
-import { labelBox, layOutRing } from './geometry.js';
-import { logCellAt, logColumnsOf } from './log-strip.js';
-import { appearanceOf, isIsolated } from './node-appearance.js';
+import { computeLabelBox, layOutRing } from './geometry.js';
+import { computeLogColumns, getLogCell } from './log-strip.js';
+import { getNodeAppearance, isIsolated } from './node-appearance.js';
 import { newNodeView } from './reduce.js';
-import { sliderPositionOfSpeed, slowdownFactor, speedAtSliderPosition, speedSteps } from './speed.js';
-import { faultToleranceOf, findVotersProblem, nextVoters, suggestVoters, withOwnTabLast } from './voters.js';
+import { sliderPositionToSpeed, slowdownFactor, speedSteps, speedToSliderPosition } from './speed.js';
+import {
+  computeFaultTolerance,
+  findVoterSelectionProblem,
+  rotateVoters,
+  suggestVoters,
+  withOwnTabLast,
+} from './voters.js';
 
 const observation: Observation = {
   role: 'follower',
@@ -25,9 +31,14 @@ const observation: Observation = {
 };
 
 describe('log strip layout', () => {
-  it('shows a short log in full and folds the middle of a long one', () => {
-    expect(logColumnsOf(4, 12).map((column) => column.kind)).toEqual(['index', 'index', 'index', 'index']);
-    const columns = logColumnsOf(1_000_000, 12);
+  it('shows a short log in full and collapses the middle of a long one', () => {
+    expect(computeLogColumns(4, 12).map((column) => column.kind)).toEqual([
+      'index',
+      'index',
+      'index',
+      'index',
+    ]);
+    const columns = computeLogColumns(1_000_000, 12);
     expect(columns).toHaveLength(12);
     expect(columns[0]).toEqual({ kind: 'index', index: 1 });
     expect(columns[2]).toEqual({ kind: 'fold', first: 3, last: 999_991 });
@@ -35,11 +46,11 @@ describe('log strip layout', () => {
   });
 
   it('distinguishes compacted, applied, committed and uncommitted entries and gives their epochs', () => {
-    expect(logCellAt(observation, 2)).toEqual({ kind: 'compacted' });
-    expect(logCellAt(observation, 5)).toEqual({ kind: 'entry', epoch: 1, committed: true, applied: true });
-    expect(logCellAt(observation, 7)).toEqual({ kind: 'entry', epoch: 3, committed: true, applied: false });
-    expect(logCellAt(observation, 8)).toEqual({ kind: 'entry', epoch: 3, committed: false, applied: false });
-    expect(logCellAt(observation, 10)).toEqual({ kind: 'none' });
+    expect(getLogCell(observation, 2)).toEqual({ kind: 'compacted' });
+    expect(getLogCell(observation, 5)).toEqual({ kind: 'entry', epoch: 1, committed: true, applied: true });
+    expect(getLogCell(observation, 7)).toEqual({ kind: 'entry', epoch: 3, committed: true, applied: false });
+    expect(getLogCell(observation, 8)).toEqual({ kind: 'entry', epoch: 3, committed: false, applied: false });
+    expect(getLogCell(observation, 10)).toEqual({ kind: 'none' });
   });
 });
 
@@ -51,29 +62,29 @@ describe('node appearance', () => {
   const known = { tab: undefined, isCut: false, leader: null };
 
   it('shows a leader as stale once the others have moved to a newer epoch', () => {
-    expect(appearanceOf({ ...known, leader: 'a', node: node('leader', 3) })).toBe('leader');
-    expect(appearanceOf({ ...known, node: node('leader', 2) })).toBe('stale-leader');
+    expect(getNodeAppearance({ ...known, leader: 'a', node: node('leader', 3) })).toBe('leader');
+    expect(getNodeAppearance({ ...known, node: node('leader', 2) })).toBe('stale-leader');
   });
 
   it('distinguishes crashed, departed, silent and partitioned nodes', () => {
     const follower = node('follower', 3);
-    expect(appearanceOf({ ...known, node: follower, tab: fakeTabInfo('a', { presence: 'crashed' }) })).toBe(
-      'crashed',
-    );
-    expect(appearanceOf({ ...known, node: follower, tab: fakeTabInfo('a', { nodeState: 'crashed' }) })).toBe(
-      'crashed',
-    );
-    expect(appearanceOf({ ...known, node: follower, tab: fakeTabInfo('a', { presence: 'left' }) })).toBe(
+    expect(
+      getNodeAppearance({ ...known, node: follower, tab: fakeTabInfo('a', { presence: 'crashed' }) }),
+    ).toBe('crashed');
+    expect(
+      getNodeAppearance({ ...known, node: follower, tab: fakeTabInfo('a', { nodeState: 'crashed' }) }),
+    ).toBe('crashed');
+    expect(getNodeAppearance({ ...known, node: follower, tab: fakeTabInfo('a', { presence: 'left' }) })).toBe(
       'left',
     );
-    expect(appearanceOf({ ...known, node: follower, tab: fakeTabInfo('a', { link: 'silent' }) })).toBe(
+    expect(getNodeAppearance({ ...known, node: follower, tab: fakeTabInfo('a', { link: 'silent' }) })).toBe(
       'silent',
     );
-    expect(appearanceOf({ ...known, node: follower, tab: fakeTabInfo('a', { link: 'indirect' }) })).toBe(
+    expect(getNodeAppearance({ ...known, node: follower, tab: fakeTabInfo('a', { link: 'indirect' }) })).toBe(
       'running',
     );
-    expect(appearanceOf({ ...known, node: follower, isCut: true })).toBe('cut');
-    expect(appearanceOf({ ...known, node: follower })).toBe('running');
+    expect(getNodeAppearance({ ...known, node: follower, isCut: true })).toBe('cut');
+    expect(getNodeAppearance({ ...known, node: follower })).toBe('running');
   });
 
   it('treats a node as isolated only if all of its links are cut', () => {
@@ -89,12 +100,12 @@ describe('node appearance', () => {
 });
 
 describe('voter selection', () => {
-  it('puts the tab that starts the run last in the order of leaders', () => {
+  it('moves the tab that starts the run to the end of the voters, so that it is the last to become leader', () => {
     expect(withOwnTabLast(['a', 'b', 'c'], 'a')).toEqual(['b', 'c', 'a']);
     expect(withOwnTabLast(['a', 'b'], undefined)).toEqual(['a', 'b']);
   });
 
-  it('suggests an odd number of the earliest well-connected tabs, whichever tab is in the foreground', () => {
+  it('suggests an odd number of voters, preferring well-connected tabs that joined first', () => {
     const tabs = [
       fakeTabInfo('a', { link: 'self' }),
       fakeTabInfo('b'),
@@ -111,7 +122,7 @@ describe('voter selection', () => {
     expect(suggestVoters([...tabs, fakeTabInfo('g')], 'raft')).toEqual(['a', 'b', 'c', 'e', 'f']);
   });
 
-  it('suggests tabs that are reachable only indirectly', () => {
+  it('can suggest a tab as a voter even if it has no direct link', () => {
     const tabs = [
       fakeTabInfo('a', { link: 'self' }),
       fakeTabInfo('b', { link: 'indirect' }),
@@ -123,16 +134,16 @@ describe('voter selection', () => {
   it('rotates the voters so that every tab gets a turn', () => {
     const tabs = Array.from({ length: 8 }, (_, i) => fakeTabInfo(`t${i}`));
     const turns = [['t0', 't1', 't2']];
-    for (let turn = 0; turn < 3; turn++) turns.push([...(nextVoters(tabs, turns.at(-1) ?? []) ?? [])]);
+    for (let turn = 0; turn < 3; turn++) turns.push([...(rotateVoters(tabs, turns.at(-1) ?? []) ?? [])]);
     expect(turns.slice(1)).toEqual([
       ['t3', 't4', 't5'],
       ['t6', 't7', 't0'],
       ['t1', 't2', 't3'],
     ]);
-    expect(nextVoters(tabs.slice(0, 3), ['t0', 't1', 't2'])).toBeNull();
+    expect(rotateVoters(tabs.slice(0, 3), ['t0', 't1', 't2'])).toBeNull();
   });
 
-  it('excludes spectators and absent tabs, and suggests one voter when only two tabs remain', () => {
+  it('never suggests a spectator or an absent tab as a voter, and suggests one voter if only two tabs remain', () => {
     const gone = [
       fakeTabInfo('w', { watching: true }),
       fakeTabInfo('x', { presence: 'left' }),
@@ -141,8 +152,8 @@ describe('voter selection', () => {
     expect(suggestVoters([fakeTabInfo('a', { link: 'self' }), fakeTabInfo('b'), ...gone], 'raft')).toEqual([
       'a',
     ]);
-    expect(findVotersProblem(['a', 'b'], 'raft')).toBe('few');
-    expect(findVotersProblem(['a'], 'raft')).toBeNull();
+    expect(findVoterSelectionProblem(['a', 'b'], 'raft')).toBe('few');
+    expect(findVoterSelectionProblem(['a'], 'raft')).toBeNull();
   });
 
   it.each([
@@ -155,29 +166,29 @@ describe('voter selection', () => {
     const tabs = Array.from({ length: here }, (_, i) => fakeTabInfo(`t${i}`));
     const suggested = suggestVoters(tabs, 'pbft');
     expect(suggested).toHaveLength(voters);
-    expect(findVotersProblem(suggested, 'pbft')).toBeNull();
-    expect(findVotersProblem(['a', 'b'], 'pbft')).toBe('few');
+    expect(findVoterSelectionProblem(suggested, 'pbft')).toBeNull();
+    expect(findVoterSelectionProblem(['a', 'b'], 'pbft')).toBe('few');
   });
 
   it('reports the numbers of crashed and Byzantine nodes that each protocol tolerates', () => {
-    expect(faultToleranceOf('raft', 5)).toEqual({ crashes: 2, byzantineNodes: null });
-    expect(faultToleranceOf('pbft', 3)).toEqual({ crashes: 1, byzantineNodes: 0 });
-    expect(faultToleranceOf('pbft', 4)).toEqual({ crashes: 1, byzantineNodes: 1 });
-    expect(faultToleranceOf('pbft', 6)).toEqual({ crashes: 2, byzantineNodes: 1 });
-    expect(faultToleranceOf('pbft', 1)).toEqual({ crashes: 0, byzantineNodes: 0 });
+    expect(computeFaultTolerance('raft', 5)).toEqual({ crashes: 2, byzantineNodes: null });
+    expect(computeFaultTolerance('pbft', 3)).toEqual({ crashes: 1, byzantineNodes: 0 });
+    expect(computeFaultTolerance('pbft', 4)).toEqual({ crashes: 1, byzantineNodes: 1 });
+    expect(computeFaultTolerance('pbft', 6)).toEqual({ crashes: 2, byzantineNodes: 1 });
+    expect(computeFaultTolerance('pbft', 1)).toEqual({ crashes: 0, byzantineNodes: 0 });
   });
 });
 
 describe('speed slider', () => {
   it('steps through the preset speeds from real time to 1/1000', () => {
-    expect(speedAtSliderPosition(0)).toBe(1);
-    expect(slowdownFactor(speedAtSliderPosition(speedSteps.length - 1))).toBe(1000);
-    for (const pace of speedSteps) expect(speedAtSliderPosition(sliderPositionOfSpeed(pace))).toBe(pace);
+    expect(sliderPositionToSpeed(0)).toBe(1);
+    expect(slowdownFactor(sliderPositionToSpeed(speedSteps.length - 1))).toBe(1000);
+    for (const pace of speedSteps) expect(sliderPositionToSpeed(speedToSliderPosition(pace))).toBe(pace);
   });
 
   it('snaps a speed between two steps to the nearest step', () => {
-    expect(speedAtSliderPosition(sliderPositionOfSpeed(1 / 18))).toBe(1 / 20);
-    expect(speedAtSliderPosition(sliderPositionOfSpeed(1 / 900))).toBe(1 / 1000);
+    expect(sliderPositionToSpeed(speedToSliderPosition(1 / 18))).toBe(1 / 20);
+    expect(sliderPositionToSpeed(speedToSliderPosition(1 / 900))).toBe(1 / 1000);
   });
 });
 
@@ -217,7 +228,7 @@ describe('ring labels', () => {
         const { places, disc, isCrowded } = layOutRing(count, width, height, fontPx);
         if (isCrowded) continue;
         for (const place of places) {
-          const box = labelBox(place, disc, fontPx);
+          const box = computeLabelBox(place, disc, fontPx);
           expect(box.left).toBeGreaterThanOrEqual(-0.001);
           expect(box.right).toBeLessThanOrEqual(width + 0.001);
           expect(box.bottom).toBeLessThanOrEqual(height + 0.001);
@@ -231,7 +242,7 @@ describe('ring labels', () => {
     }
   });
 
-  it('narrows a label only where a neighbouring node has a leader’s crown', () => {
+  it('narrows a node’s label only if it is next to the crown icon that marks the leader', () => {
     const roomOfFirst = (...crowned: readonly number[]): number =>
       layOutRing(4, 452, 290, 14, new Set(crowned)).places[0]?.labelWidth ?? 0;
     expect(roomOfFirst(0)).toBeGreaterThan(roomOfFirst(1));

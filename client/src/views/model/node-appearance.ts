@@ -19,7 +19,7 @@ export type NodeAppearance =
   | 'left'
   | 'stopped';
 
-export type AppearanceInput = {
+export type NodeAppearanceInput = {
   readonly node: NodeView | undefined;
   readonly tab: TabInfo | undefined;
   readonly isCut: boolean;
@@ -28,10 +28,10 @@ export type AppearanceInput = {
 };
 
 /**
- * Returns a node's display state. The most basic condition wins, so a crashed node is never shown as
- * partitioned.
+ * Returns a node's display state. If several states apply, the most severe wins, so a crashed node is never
+ * shown as partitioned.
  */
-export function appearanceOf(known: AppearanceInput): NodeAppearance {
+export function getNodeAppearance(known: NodeAppearanceInput): NodeAppearance {
   const { node, tab } = known;
   if (tab?.presence === 'left') return 'left';
   if (tab?.presence === 'crashed' || tab?.nodeState === 'crashed' || node?.nodeState === 'crashed')
@@ -53,7 +53,7 @@ export function isUp(look: NodeAppearance): boolean {
 }
 
 /** Returns the current leader according to the running nodes, or null if there is none. */
-export function leaderOf({ nodes }: ViewState): NodeId | null {
+export function findCurrentLeader({ nodes }: ViewState): NodeId | null {
   return findLeader(
     [...nodes.values()].flatMap(({ id, nodeState, observation }) =>
       nodeState === 'running' && observation !== null ? [[id, observation]] : [],
@@ -75,7 +75,7 @@ export function isIsolated(id: NodeId, nodes: readonly NodeId[], faults: readonl
  * Returns the node's timer named `only` or, if that is null, the timer that expires next. Returns null if
  * there is no such timer.
  */
-export function nextTimer(
+export function findNextTimer(
   node: NodeView | undefined,
   only: string | null,
 ): { readonly name: string; readonly setMs: number; readonly dueMs: number } | null {

@@ -1,10 +1,7 @@
 import type { Fault } from '../../api/types.js';
 import type { ActiveFault } from '../app.js';
 
-/**
- * The delay that the "Slow" button adds to each message, in cluster ms, and the fraction of messages that
- * "Drop" loses.
- */
+/** The delay that the "Slow" button adds to each message, in ms of cluster time. */
 export const presetDelayMs = 120;
 export const presetDropRate = 0.3;
 
@@ -16,16 +13,16 @@ type ClockInput = Extract<Fault, { readonly kind: 'clock' }>;
 export type ClockFaultPreset = 'slow' | 'fast' | 'ahead' | 'back';
 const clockRates = { slow: 0.5, fast: 2 } as const;
 /**
- * The size of a clock jump, in real-time ms. It exceeds an election at classroom speed, so another leader can
- * be elected while the clock is stalled.
+ * The size of an injected clock jump, in real-time ms. It is longer than an election in slow motion, so that
+ * a new leader can be elected while the old leader's clock is behind.
  */
 const clockJumpMs = 8_000;
 
 /**
- * Returns the clock fault for a preset. `timeScale` is the run's speed, which converts a jump from real time
- * to cluster time.
+ * Returns the clock fault for a preset. The last argument is the run's speed, which converts a jump from real
+ * time to cluster time.
  */
-export function clockFault(preset: ClockFaultPreset, node: string, pace: number): ClockInput {
+export function createClockFault(preset: ClockFaultPreset, node: string, pace: number): ClockInput {
   if (preset === 'slow' || preset === 'fast') return { kind: 'clock', node, rate: clockRates[preset] };
   return { kind: 'clock', node, clockOffsetMs: (preset === 'ahead' ? 1 : -1) * clockJumpMs * pace };
 }
@@ -35,7 +32,7 @@ export function clockFault(preset: ClockFaultPreset, node: string, pace: number)
  * time. That is long enough for the others to elect a leader and change a value, and for the old leader to
  * serve a stale read.
  */
-export function leaseBreakingClockFault(node: string, pace: number): ClockInput {
+export function createLeaseBreakingClockFault(node: string, pace: number): ClockInput {
   // The lowest rate that still counts as clock skew.
   const slowest = 0.001;
   return { kind: 'clock', node, rate: Math.max(slowest, Math.min(0.1, 0.0004 / pace)) };
@@ -45,7 +42,11 @@ export function leaseBreakingClockFault(node: string, pace: number): ClockInput 
  * Returns the two faults that affect messages in both directions between `node` and `other`, which may be
  * `'*'` for all other nodes.
  */
-export function bidirectionalFaults(kind: LinkFaultKind, node: string, other: string): readonly Fault[] {
+export function createBidirectionalFaults(
+  kind: LinkFaultKind,
+  node: string,
+  other: string,
+): readonly Fault[] {
   const one = (from: string, to: string): Fault => {
     if (kind === 'delay') return { kind, from, to, ms: presetDelayMs };
     return kind === 'drop' ? { kind, from, to, rate: presetDropRate } : { kind, from, to };
@@ -54,7 +55,7 @@ export function bidirectionalFaults(kind: LinkFaultKind, node: string, other: st
 }
 
 /** Returns the active faults of this kind between two nodes, in either direction. */
-export function activeFaultsBetween(
+export function findActiveFaultsBetween(
   faults: readonly ActiveFault[],
   kind: LinkFaultKind,
   node: string,

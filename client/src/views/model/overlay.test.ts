@@ -2,7 +2,7 @@ import type { TraceEvent } from '@quorate/shared/trace';
 import { describe, expect, it } from 'vitest';
 import type { ClusterMember } from '../members.js';
 import { countReceivedCopy, type GossipStatsByMessage, relativeMessageRedundancy } from './gossip-stats.js';
-import { linkKey, overlayLinksOf, passiveViewOf } from './overlay.js';
+import { getOverlayLinks, getPassiveView, linkKey } from './overlay.js';
 
 const none = (): number => 0;
 
@@ -15,8 +15,8 @@ function member(
 }
 
 describe('gossip overlay', () => {
-  it('includes a link that either end reports, prefers eager to lazy, and ignores crashed nodes', () => {
-    const links = overlayLinksOf([
+  it('draws a link that either end reports, as eager if either end says so, and ignores crashed nodes', () => {
+    const links = getOverlayLinks([
       member('a', { eager: 'b', lazy: 'c' }),
       member('b', { eager: '', lazy: 'a' }),
       member('c', { eager: '', lazy: 'a' }),
@@ -30,15 +30,15 @@ describe('gossip overlay', () => {
 
   it('returns a node’s passive view, which is empty for a crashed node', () => {
     const views = { eager: 'b', lazy: '', passive: 'c d' };
-    expect([...passiveViewOf(member('a', views))]).toEqual(['c', 'd']);
-    expect([...passiveViewOf(member('a', { ...views, passive: '' }))]).toEqual([]);
-    expect([...passiveViewOf(member('a', views, 'crashed'))]).toEqual([]);
-    expect([...passiveViewOf(member('a', { pending: '1' }))]).toEqual([]);
+    expect([...getPassiveView(member('a', views))]).toEqual(['c', 'd']);
+    expect([...getPassiveView(member('a', { ...views, passive: '' }))]).toEqual([]);
+    expect([...getPassiveView(member('a', views, 'crashed'))]).toEqual([]);
+    expect([...getPassiveView(member('a', { pending: '1' }))]).toEqual([]);
   });
 
   it('returns no overlay if no node reports eager and lazy peers', () => {
-    expect(overlayLinksOf([member('a', { pending: '1' })])).toBeNull();
-    expect(overlayLinksOf([])).toBeNull();
+    expect(getOverlayLinks([member('a', { pending: '1' })])).toBeNull();
+    expect(getOverlayLinks([])).toBeNull();
   });
 });
 
@@ -49,7 +49,7 @@ describe('gossip statistics', () => {
       info: { kind: 'Gossip', epoch: 0, entries, summary: { message, round } },
     }) as unknown as TraceEvent & { type: 'delivered' };
 
-  it('counts the copies and hops of a broadcast and ignores announcements', () => {
+  it('counts the received copies and the hops of a broadcast, ignoring messages that only announce it', () => {
     let all: GossipStatsByMessage = new Map();
     for (const event of [copy('m', 0), copy('m', 2), copy('m', 1), copy('m', 9, 0), copy('n', 0)])
       all = countReceivedCopy(all, event, none);
@@ -57,7 +57,7 @@ describe('gossip statistics', () => {
     expect(all.get('n')?.hops).toBe(1);
   });
 
-  it('computes the redundancy only when all copies are known, so that it is never negative', () => {
+  it('computes a broadcast’s message redundancy only if no copy can have gone uncounted', () => {
     const spread = { copies: 3, hops: 3, isUnsure: false, missedBefore: 0 };
     expect(relativeMessageRedundancy(spread, 3, 0)).toBe(0.5);
     expect(relativeMessageRedundancy(spread, 4, 0)).toBe(0);
@@ -68,7 +68,7 @@ describe('gossip statistics', () => {
     expect(relativeMessageRedundancy({ ...spread, copies: 0 }, 1, 0)).toBeNull();
   });
 
-  it('reports no redundancy after a repair message that may have carried the broadcast', () => {
+  it('gives no redundancy figure after a repair message that may have carried an uncounted copy of the broadcast', () => {
     const repair = {
       type: 'delivered',
       info: { kind: 'Repair', epoch: 0, entries: 2, summary: { messages: 2, more: false } },

@@ -11,7 +11,7 @@ export type OverlayLink = 'eager' | 'lazy';
  * Returns the overlay's links, keyed by `linkKey`. A link is eager if either end reports it as eager. Returns
  * null if the protocol has no overlay.
  */
-export function overlayLinksOf(members: readonly ClusterMember[]): ReadonlyMap<string, OverlayLink> | null {
+export function getOverlayLinks(members: readonly ClusterMember[]): ReadonlyMap<string, OverlayLink> | null {
   const views = members.flatMap(({ id, node, look }) => {
     const eager = node?.observation?.detail['eager'];
     const lazy = node?.observation?.detail['lazy'];
@@ -31,7 +31,7 @@ export function overlayLinksOf(members: readonly ClusterMember[]): ReadonlyMap<s
  * Returns a node's passive view: the backup peers that it knows but has no link to. Empty if the protocol has
  * no passive view.
  */
-export function passiveViewOf({ node, look }: ClusterMember): ReadonlySet<NodeId> {
+export function getPassiveView({ node, look }: ClusterMember): ReadonlySet<NodeId> {
   const passive = node?.observation?.detail['passive'];
   return new Set(
     typeof passive !== 'string' || look === 'crashed' || look === 'left' ? [] : splitIds(passive),

@@ -1,4 +1,4 @@
-import { commandText, valueText } from '@quorate/shared/store';
+import { formatCommandText, formatValueText } from '@quorate/shared/store';
 import { describe, expect, it } from 'vitest';
 import { parseCommand } from './parse-command.js';
 
@@ -51,10 +51,10 @@ describe('parseCommand', () => {
     for (const typed of kept) expect(commandOf(`put /a ${typed}`), typed).toMatchObject({ op: 'put' });
   });
 
-  it('formats values so that parsing them returns the same value', () => {
+  it('parses a formatted value back to the original value', () => {
     for (const value of ['text', '42', '', null, true, 3.5, [1, 'x'], { a: 1 }]) {
-      expect(commandOf(`put /a ${valueText(value)}`)).toEqual({ op: 'put', path: '/a', value });
+      expect(commandOf(`put /a ${formatValueText(value)}`)).toEqual({ op: 'put', path: '/a', value });
     }
-    expect(commandText({ op: 'cas', path: '/a', from: 1, to: 'x' })).toBe('cas /a 1 x');
+    expect(formatCommandText({ op: 'cas', path: '/a', from: 1, to: 'x' })).toBe('cas /a 1 x');
   });
 });

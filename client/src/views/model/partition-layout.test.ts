@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { boxesOverlap, labelBox } from './geometry.js';
+import { boxesOverlap, computeLabelBox } from './geometry.js';
 import { layOutPartitions } from './partition-layout.js';
 
 const areas = [
@@ -42,7 +42,7 @@ test.each([
         for (const node of partition) {
           const place = ring.places[node];
           if (place === undefined) throw new Error('The layout has no position for a node.');
-          const label = labelBox(place, ring.disc, fontPx);
+          const label = computeLabelBox(place, ring.disc, fontPx);
           expect(Math.min(place.x - ring.disc, label.left)).toBeGreaterThanOrEqual(box.left);
           expect(Math.max(place.x + ring.disc, label.right)).toBeLessThanOrEqual(box.right);
           expect(place.y - ring.disc).toBeGreaterThanOrEqual(box.top);

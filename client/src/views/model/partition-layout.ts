@@ -9,10 +9,7 @@ export type PartitionLayout = { readonly ring: RingLayout; readonly boxes: reado
 
 export type LayoutArea = { readonly width: number; readonly height: number; readonly fontPx: number };
 
-/**
- * Sizes in em: the gap between boxes, a box's padding, the minimum disc radius, and the heights of the title
- * and footer.
- */
+/** The gap between the boxes that enclose network partitions, in em. */
 const gapEm = 1;
 const paddingEm = 0.5;
 const minDiscEm = 0.9;
@@ -20,9 +17,9 @@ const titleEm = 2.4;
 /** The width of a title line such as `no quorum`, with margins. */
 const titleWidthEm = 8.6;
 const footEm = 1.9;
-/** The width in em below which a box's title wraps, and the height of its second line. */
+/** The width in em below which the title of a partition's box wraps onto a second line. */
 const oneLineTitleEm = 13;
-export const titleLineEm = 1.3;
+export const titleLineHeightEm = 1.3;
 
 /** Returns whether the box is too narrow for its number of voters and its quorum status on one line. */
 export function hasTwoLineTitle({ left, right }: Box, fontPx: number): boolean {
@@ -93,7 +90,7 @@ function ringIn(
   crowned: ReadonlySet<number>,
 ): RingLayout {
   const left = box.left + paddingEm * fontPx;
-  const top = box.top + (titleEm + (hasTwoLineTitle(box, fontPx) ? titleLineEm : 0)) * fontPx;
+  const top = box.top + (titleEm + (hasTwoLineTitle(box, fontPx) ? titleLineHeightEm : 0)) * fontPx;
   const width = box.right - left - paddingEm * fontPx;
   const height = box.bottom - top - footEm * fontPx;
   const own = new Set(partition.flatMap((node, i) => (crowned.has(node) ? [i] : [])));

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { phasesOf } from './phases.js';
+import { findPhasesInRange } from './phases.js';
 import type { TrackedMessage } from './state.js';
 
 const kinds = { Prepare: 'sequence', Commit: 'sequence', ViewChange: 'epoch' } as const;
@@ -12,7 +12,7 @@ function flight(kind: string, sentMs: number, endMs: number, sequence = 5): Trac
   return { id: String(messages), from: 'a', to: 'b', instance: 'server', info, sentMs, ...ends };
 }
 
-describe('phasesOf', () => {
+describe('findPhasesInRange', () => {
   it('spans each phase from its first to its last message and orders phases by their start', () => {
     const flights = [
       flight('Commit', 30, 45),
@@ -20,21 +20,21 @@ describe('phasesOf', () => {
       flight('Prepare', 14, 33),
       flight('Status', 1, 2),
     ];
-    expect(phasesOf(flights, kinds, { fromMs: 0, toMs: 100 })).toEqual([
+    expect(findPhasesInRange(flights, kinds, { fromMs: 0, toMs: 100 })).toEqual([
       { kind: 'Prepare', about: 5, atMs: 10, endMs: 33, isOdd: false },
       { kind: 'Commit', about: 5, atMs: 30, endMs: 45, isOdd: true },
     ]);
   });
 
-  it('identifies a view change phase by its epoch', () => {
-    expect(phasesOf([flight('ViewChange', 1, 2)], kinds, { fromMs: 0, toMs: 9 })).toMatchObject([
+  it('labels a view change phase with its epoch instead of a sequence number', () => {
+    expect(findPhasesInRange([flight('ViewChange', 1, 2)], kinds, { fromMs: 0, toMs: 9 })).toMatchObject([
       { about: 3 },
     ]);
   });
 
-  it('omits phases that ended before the range, and all phases if there are too many', () => {
-    expect(phasesOf([flight('Prepare', 1, 2)], kinds, { fromMs: 5, toMs: 9 })).toEqual([]);
+  it('omits phases that ended before the displayed time range, and returns none if there are too many to label', () => {
+    expect(findPhasesInRange([flight('Prepare', 1, 2)], kinds, { fromMs: 5, toMs: 9 })).toEqual([]);
     const many = Array.from({ length: 25 }, (_, i) => flight('Prepare', i, i + 1, i));
-    expect(phasesOf(many, kinds, { fromMs: 0, toMs: 99 })).toEqual([]);
+    expect(findPhasesInRange(many, kinds, { fromMs: 0, toMs: 99 })).toEqual([]);
   });
 });

@@ -18,7 +18,7 @@ export type ProtocolPhase = {
 const maxPhases = 24;
 
 /** Returns the phases that overlap a range of cluster time, ordered by their start. */
-export function phasesOf(
+export function findPhasesInRange(
   flights: readonly TrackedMessage[],
   kinds: { readonly [kind: string]: 'sequence' | 'epoch' },
   range: { readonly fromMs: number; readonly toMs: number },

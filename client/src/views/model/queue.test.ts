@@ -68,7 +68,7 @@ test('keeps a single watch on the queue however many clients join', async () => 
   expect(queue.own.value?.number).toBe(1);
 });
 
-test('shows a follower of the queue each new entry without creating one of its own', async () => {
+test('shows each new queue entry to a tab that only watches the queue, without adding an entry for that tab', async () => {
   const { quorate, settle } = slowStore();
   const [screen, queue] = [new DistributedQueue(quorate, '/q'), new DistributedQueue(quorate, '/q')];
   const [followed, joined] = [screen.follow(), queue.join(ada)];
@@ -78,7 +78,7 @@ test('shows a follower of the queue each new entry without creating one of its o
   expect(screen.own.value).toBeNull();
 });
 
-test('can follow the queue again after the first attempt fails for lack of a leader', async () => {
+test('can start watching the queue again after the first attempt failed because there was no leader', async () => {
   const { quorate, settle } = slowStore();
   const { watch } = quorate;
   const queue = new DistributedQueue(quorate, '/q');

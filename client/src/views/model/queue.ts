@@ -1,10 +1,10 @@
 import { type ReadonlySignal, type Signal, signal } from '@preact/signals';
-import { queueEntryPrefix } from '@quorate/shared/store';
+import { getQueueEntryPrefix } from '@quorate/shared/store';
 import type { QuorateApi, TabInfo, WatchEvent } from '../../api/types.js';
 
 /**
- * One user's entry in a queue. `number` increases with every join, even after the queue has been empty.
- * `owner` is the node id that the store recorded.
+ * One user's entry in a queue in the replicated store. `number` is its sequence number, which is never
+ * reused. `owner` is the id of the node that created it.
  */
 export type QueueEntry = { readonly path: string; readonly number: number; readonly owner: string };
 
@@ -44,11 +44,11 @@ export class DistributedQueue {
   /** The run in which this tab joined the queue. */
   #run: string | null = null;
   #isJoining = false;
-  /** Path of the last place that this tab gave up deliberately. */
+  /** Path of the last queue entry that this tab deleted deliberately. */
   #released: string | null = null;
-  /** True while a watch is being set or is set and has not fired. */
+  /** True from when this tab requests a watch on the queue until that watch fires. */
   #isFollowing = false;
-  /** Numbers the current watch, so that events from earlier watches are ignored. */
+  /** The serial number of the current watch, so that events from earlier watches are ignored. */
   #watch = 0;
 
   constructor(quorate: Pick<QuorateApi, 'submit' | 'watch' | 'status'>, parent: string) {
@@ -71,7 +71,7 @@ export class DistributedQueue {
       const given = { value: self.name, sequential: true, ephemeral: true, sessionMs: this.#sessionMs() };
       const joined = await this.#quorate.submit({
         op: 'create',
-        path: queueEntryPrefix(this.#parent),
+        path: getQueueEntryPrefix(this.#parent),
         ...given,
       });
       if (!joined.ok) return;
@@ -85,8 +85,8 @@ export class DistributedQueue {
   }
 
   /**
-   * Starts watching the queue, whether or not this tab has an entry. Each watcher adds one log entry per
-   * change.
+   * Starts watching the queue, whether or not this tab has an entry in it. Every watching tab adds one entry
+   * to the replicated log each time the queue changes.
    */
   async follow(): Promise<void> {
     if (this.#isFollowing) return;

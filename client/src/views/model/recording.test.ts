@@ -1,5 +1,5 @@
-import { serverInstance } from '@quorate/shared/core';
-import { faultKinds, findSimulatedProtocol, runSeed, simulatedRun } from '@quorate/shared/sim';
+import { serverInstanceName } from '@quorate/shared/core';
+import { faultKinds, findSimulatedProtocol, runSeedSimulation, simulatedRunId } from '@quorate/shared/sim';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { beforeAll, expect, test } from 'vitest';
 import { refineOffsetsFromMessages } from './clock.js';
@@ -22,7 +22,14 @@ beforeAll(() => {
   if (protocol === null) throw new Error('The simulator has no protocol named raft.');
   const traced: TraceEvent[] = [];
   const faults = new Set(faultKinds);
-  runSeed({ protocol, nodes: 5, seed: 7, steps: 1_500, faults, onTrace: (batch) => traced.push(...batch) });
+  runSeedSimulation({
+    protocol,
+    nodes: 5,
+    seed: 7,
+    steps: 1_500,
+    faults,
+    onTrace: (batch) => traced.push(...batch),
+  });
   events = traced.toSorted((a, b) => a.wallMs - b.wallMs);
 });
 
@@ -30,14 +37,14 @@ beforeAll(() => {
 function live(): readonly { readonly atMs: number; readonly view: ViewState }[] {
   const endMs = events.at(-1)?.wallMs ?? 0;
   const shown: { atMs: number; view: ViewState }[] = [];
-  let view = emptyViewState(simulatedRun);
+  let view = emptyViewState(simulatedRunId);
   let taken = 0;
   for (let tenth = 1; tenth <= 10; tenth++) {
     const atMs = (endMs * tenth) / 10;
     for (; (events[taken]?.wallMs ?? Number.POSITIVE_INFINITY) <= atMs; taken++) {
       const event = events[taken];
       if (event !== undefined)
-        view = reduceView(view, { run: simulatedRun, events: [event], nowMs: event.wallMs });
+        view = reduceView(view, { run: simulatedRunId, events: [event], nowMs: event.wallMs });
     }
     shown.push({ atMs, view });
   }
@@ -47,7 +54,7 @@ function live(): readonly { readonly atMs: number; readonly view: ViewState }[] 
 test('rebuilds the same view state as was shown live, in whichever order the nodes’ traces arrive', () => {
   const shown = live();
   const { clock } = shown.at(-1)?.view ?? emptyViewState(null);
-  const recording = new TraceRecording(simulatedRun);
+  const recording = new TraceRecording(simulatedRunId);
   // Add the events as a late joiner receives them: one node's whole history after another's.
   for (const node of new Set(events.map((event) => event.node)))
     recording.add(
@@ -60,7 +67,7 @@ test('rebuilds the same view state as was shown live, in whichever order the nod
 
 test('shows a node as running before it went down and as crashed afterwards', () => {
   const { clock } = live().at(-1)?.view ?? emptyViewState(null);
-  const recording = new TraceRecording(simulatedRun);
+  const recording = new TraceRecording(simulatedRunId);
   recording.add(clock, events);
   const endMs = events.at(-1)?.wallMs ?? 0;
   const node = events.at(-1)?.node ?? '';
@@ -71,9 +78,9 @@ test('shows a node as running before it went down and as crashed afterwards', ()
   expect(recording.viewAt(clock, endMs + 6).down.size).toBe(0);
 });
 
-test('dates a crash at the node’s last event even if the crash is reported before the events', () => {
+test('timestamps a crash at the node’s last trace event, even if that event arrives after the news of the crash', () => {
   const { clock } = live().at(-1)?.view ?? emptyViewState(null);
-  const recording = new TraceRecording(simulatedRun);
+  const recording = new TraceRecording(simulatedRunId);
   const endMs = events.at(-1)?.wallMs ?? 0;
   const node = events[0]?.node ?? '';
   const isBefore = (event: TraceEvent): boolean => event.node !== node || event.wallMs < endMs / 2;
@@ -90,9 +97,9 @@ test('dates a crash at the node’s last event even if the crash is reported bef
   expect(gone?.seenMs).toBeLessThanOrEqual(endMs / 2);
 });
 
-test('records no second crash when a node’s restart arrives before the room reports its return', () => {
+test('records only one crash when a node’s restart event arrives while the room still lists the node as down', () => {
   const { clock } = live().at(-1)?.view ?? emptyViewState(null);
-  const recording = new TraceRecording(simulatedRun);
+  const recording = new TraceRecording(simulatedRunId);
   recording.add(clock, events);
   const last = events.at(-1);
   if (last === undefined) throw new Error('The simulation produced no events.');
@@ -103,7 +110,7 @@ test('records no second crash when a node’s restart arrives before the room re
       ...last,
       type: 'started',
       recovered: true,
-      instance: serverInstance,
+      instance: serverInstanceName,
       incarnation: incarnation + 1,
       wallMs: wallMs + 50,
     },
@@ -114,9 +121,9 @@ test('records no second crash when a node’s restart arrives before the room re
   expect(timelineEvents.slice(-2).map(({ kind }) => kind)).toEqual(['crashed', 'restarted']);
 });
 
-test('dates the crash of a quiet node at the time a peer lost its link, not at its last event', () => {
+test('timestamps the crash of a node with few trace events at the moment a peer lost its link to it', () => {
   const { clock } = live().at(-1)?.view ?? emptyViewState(null);
-  const recording = new TraceRecording(simulatedRun);
+  const recording = new TraceRecording(simulatedRunId);
   recording.add(clock, events);
   const last = events.at(-1);
   const other = events.findLast((event) => event.node !== last?.node);
@@ -133,7 +140,7 @@ test('dates the crash of a quiet node at the time a peer lost its link, not at i
 });
 
 test('estimates a departed node’s clock offset from message timings when its events arrive late', () => {
-  const recording = new TraceRecording(simulatedRun);
+  const recording = new TraceRecording(simulatedRunId);
   const endMs = events.at(-1)?.wallMs ?? 0;
   const gone = events[0]?.node ?? '';
   const theirs = events.filter(({ node, wallMs }) => node === gone && wallMs < endMs / 2);
@@ -148,7 +155,7 @@ test('estimates a departed node’s clock offset from message timings when its e
   expect(clock?.offsets.get(gone)).toBeLessThan(50);
 });
 
-test('keeps the other nodes’ offsets stable when one node’s clock was adjusted during the run', () => {
+test('keeps the other nodes’ clock offsets stable when one node’s clock was adjusted during the run', () => {
   const { clock } = live().at(-1)?.view ?? emptyViewState(null);
   const halfMs = (events.at(-1)?.wallMs ?? 0) / 2;
   const node = events[0]?.node ?? '';

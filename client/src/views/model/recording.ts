@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
-import { localTimeOfEvent, refineOffsetsFromMessages, type ViewClock } from './clock.js';
+import { eventToLocalTime, refineOffsetsFromMessages, type ViewClock } from './clock.js';
 import { reduceView } from './reduce.js';
 import { emptyViewState, maxRecordedItems, type ViewState } from './state.js';
 
@@ -13,14 +13,17 @@ export type RecordedItem = {
   readonly what: { readonly event: TraceEvent } | { readonly node: NodeId; readonly isGone: boolean };
 };
 
-/** The view state after the first `count` items. */
+/** A cached view state, computed from the first `count` recorded events. */
 type ViewCheckpoint = { readonly count: number; readonly view: ViewState };
 
-/** Number of items between checkpoints. It bounds the work needed to show any time to a few ms. */
+/**
+ * Number of recorded events between cached view states. It bounds the work needed to show any time to a few
+ * ms.
+ */
 const checkpointInterval = 1_000;
 /**
- * Number of recent items that get no checkpoint, because late events from other nodes may still be inserted
- * among them.
+ * Number of most recent events for which no view state is cached, because late events from other nodes may
+ * still be inserted among them.
  */
 const unsettledTailLength = 500;
 const lateMs = 300;
@@ -31,7 +34,7 @@ const lateMs = 300;
  */
 export class TraceRecording {
   #items: RecordedItem[];
-  /** The checkpoints in ascending order of `count`. The first marks the start of the recording. */
+  /** The cached view states, oldest first. The first is the state at the start of the recording. */
   #checkpoints: ViewCheckpoint[];
   readonly #gone = new Map<NodeId, RecordedItem>();
   /** The clock offset of each machine that was used to timestamp the stored items. */
@@ -42,15 +45,15 @@ export class TraceRecording {
     return this.#items;
   }
 
-  /** `items` is the initial content, in chronological order. */
+  /** Creates a recording of `run` that initially contains `items`, which must be in chronological order. */
   constructor(run: string, items: readonly RecordedItem[] = []) {
     this.#items = [...items];
     this.#checkpoints = [{ count: 0, view: emptyViewState(run) }];
   }
 
   /**
-   * Adds a batch of events. If some arrived late or the clock offsets changed, a live view has processed them
-   * in the wrong order, and this returns a corrected clock. Otherwise it returns null.
+   * Adds a batch of events. Returns a corrected clock if late events or changed clock offsets mean that the
+   * live view has processed events in the wrong order, and null otherwise.
    */
   add(currentClock: ViewClock, events: readonly TraceEvent[]): ViewClock | null {
     const isLate = this.#add(currentClock, events);
@@ -73,7 +76,7 @@ export class TraceRecording {
     this.#items = this.#items
       .map((items) =>
         'event' in items.what
-          ? { ...items, localMs: localTimeOfEvent(clock, items.what.event.node, items.what.event.wallMs) }
+          ? { ...items, localMs: eventToLocalTime(clock, items.what.event.node, items.what.event.wallMs) }
           : items,
       )
       .sort((a, b) => a.localMs - b.localMs);
@@ -82,7 +85,7 @@ export class TraceRecording {
 
   #add(clock: ViewClock, events: readonly TraceEvent[]): boolean {
     const added = events.map((event) => ({
-      localMs: localTimeOfEvent(clock, event.node, event.wallMs),
+      localMs: eventToLocalTime(clock, event.node, event.wallMs),
       what: { event },
     }));
     const isLate = this.#insert(clock, added);
@@ -115,8 +118,8 @@ export class TraceRecording {
   }
 
   /**
-   * Records that a node went down, at the time when a peer lost its link or else at its last event. The time
-   * can be revised, because a late joiner learns of a crash before it receives the node's last events.
+   * Records that a node went down, at the time when a peer lost its link to it or else at its last event. A
+   * later call can revise that time, because the node's last events may arrive after the news of its crash.
    * Returns whether the recording changed.
    */
   #addGone(clock: ViewClock, node: NodeId, otherwiseMs: number): boolean {
@@ -241,7 +244,10 @@ export class TraceRecording {
   }
 }
 
-/** Applies recorded items to a view state. The events between two up/down items are reduced as one batch. */
+/**
+ * Applies recorded items to a view state. Consecutive trace events are applied as one batch, up to the next
+ * item that says a node went down or returned.
+ */
 function replay(clock: ViewClock, before: ViewState, items: readonly RecordedItem[]): ViewState {
   let view = before;
   let events: TraceEvent[] = [];

@@ -2,7 +2,7 @@ import type { TraceEvent } from '@quorate/shared/trace';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { reduceView } from './reduce.js';
-import { maxUnlistedRuns, type RunViews, reduceRuns } from './reduce-runs.js';
+import { maxUnlistedRuns, reduceRunViews, type ViewStatesByRun } from './reduce-runs.js';
 import { emptyViewState } from './state.js';
 
 /** Builds a trace event for a node of `run`. `step` selects the type of event. */
@@ -44,17 +44,17 @@ const arbitrarySteps = fc.array(
 );
 const cut = fc.array(fc.nat({ max: 5 }), { maxLength: 20 });
 
-describe('reduceRuns', () => {
+describe('reduceRunViews', () => {
   it('gives each run the state that its own events produce, however the events are interleaved', () => {
     fc.assert(
       fc.property(arbitrarySteps, cut, (steps, sizes) => {
         const events = steps.map(({ run, node, step }, i) => event(run, node, step, i + 1));
         const batches = [...sizes.map((size) => events.splice(0, size)), events];
-        let views: RunViews = new Map();
+        let views: ViewStatesByRun = new Map();
         const alone = { one: emptyViewState('one'), two: emptyViewState('two') };
         for (const [i, batch] of batches.entries()) {
           const at = { nowMs: 2000 + i, down: [] };
-          views = reduceRuns(views, { ...at, activeRuns: ['one', 'two'], events: batch });
+          views = reduceRunViews(views, { ...at, activeRuns: ['one', 'two'], events: batch });
           for (const run of ['one', 'two'] as const)
             alone[run] = reduceView(alone[run], {
               ...at,
@@ -70,23 +70,23 @@ describe('reduceRuns', () => {
 
   it('reuses the state objects of runs that have not changed', () => {
     const input = { activeRuns: ['one', 'two'], nowMs: 2000, down: [] };
-    const before = reduceRuns(new Map(), {
+    const before = reduceRunViews(new Map(), {
       ...input,
       events: [event('one', 'a', 0, 1), event('two', 'b', 0, 1)],
     });
-    expect(reduceRuns(before, { ...input, events: [] })).toBe(before);
-    const after = reduceRuns(before, { ...input, events: [event('one', 'a', 2, 2)] });
+    expect(reduceRunViews(before, { ...input, events: [] })).toBe(before);
+    const after = reduceRunViews(before, { ...input, events: [event('one', 'a', 2, 2)] });
     expect(after.get('one')).not.toBe(before.get('one'));
     expect(after.get('two')).toBe(before.get('two'));
   });
 
-  it('keeps events that arrive before their run is announced, but only for the latest unlisted runs', () => {
+  it('keeps the events of a run that the room has not announced yet, but only for the few newest such runs', () => {
     const input = { nowMs: 2000, down: [] };
-    const early = reduceRuns(new Map(), { ...input, activeRuns: [], events: [event('one', 'a', 0, 1)] });
-    const known = reduceRuns(early, { ...input, activeRuns: ['one'], events: [] });
+    const early = reduceRunViews(new Map(), { ...input, activeRuns: [], events: [event('one', 'a', 0, 1)] });
+    const known = reduceRunViews(early, { ...input, activeRuns: ['one'], events: [] });
     expect(known.get('one')?.nodes.get('a')).toMatchObject({ nodeState: 'running' });
     const strange = Array.from({ length: 50 }, (_, i) => event(`made up ${i}`, 'x', 0, i + 1));
-    const after = reduceRuns(known, { ...input, activeRuns: ['one'], events: strange });
+    const after = reduceRunViews(known, { ...input, activeRuns: ['one'], events: strange });
     expect(after.size).toBe(1 + maxUnlistedRuns);
     expect(after.get('one')).toBe(known.get('one'));
     expect(after.has('made up 49')).toBe(true);

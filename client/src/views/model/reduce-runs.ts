@@ -10,7 +10,7 @@ import { emptyViewState, type ViewState } from './state.js';
 export const maxUnlistedRuns = 4;
 
 /** The view state of each run, keyed by run id. */
-export type RunViews = ReadonlyMap<RunId, ViewState>;
+export type ViewStatesByRun = ReadonlyMap<RunId, ViewState>;
 
 /**
  * A batch of trace events from any number of runs. `activeRuns` lists the runs that the room has announced.
@@ -22,7 +22,10 @@ export type ReduceRunsInput = Required<Pick<ReduceInput, 'events' | 'nowMs' | 'd
  * Applies each run's events to that run's view state. It is pure and returns the same map if nothing has
  * changed.
  */
-export function reduceRuns(before: RunViews, { activeRuns, events, ...input }: ReduceRunsInput): RunViews {
+export function reduceRunViews(
+  before: ViewStatesByRun,
+  { activeRuns, events, ...input }: ReduceRunsInput,
+): ViewStatesByRun {
   const eventsByRun = byRun(events);
   const ids = evictUnlistedRuns(
     [...new Set([...before.keys(), ...activeRuns, ...eventsByRun.keys()])],
@@ -47,7 +50,10 @@ function byRun(events: readonly TraceEvent[]): ReadonlyMap<RunId, readonly Trace
   return eventsByRun;
 }
 
-/** Returns the run ids without the oldest unlisted runs that exceed `maxUnlistedRuns`. */
+/**
+ * Returns `ids` without the oldest runs that are not in `activeRuns`, keeping at most `maxUnlistedRuns` of
+ * those.
+ */
 function evictUnlistedRuns(ids: readonly RunId[], activeRuns: readonly RunId[]): readonly RunId[] {
   const others = ids.filter((run) => !activeRuns.includes(run));
   const forgotten = new Set(others.slice(0, Math.max(0, others.length - maxUnlistedRuns)));

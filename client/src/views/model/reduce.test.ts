@@ -1,10 +1,16 @@
 import type { Observation, ObservedSlot } from '@quorate/shared/core';
-import type { TraceBody, TraceEvent } from '@quorate/shared/trace';
+import type { TraceEvent, TraceEventBody } from '@quorate/shared/trace';
 import { describe, expect, it, test } from 'vitest';
-import { clusterTimeAt } from './clock.js';
+import { localToClusterTime } from './clock.js';
 import { findFirstDivergence } from './digests.js';
-import { inboxOf, reduceView } from './reduce.js';
-import { emptyViewState, maxCompleted, maxEventLogItems, maxInFlight, type ViewState } from './state.js';
+import { getInboxMessages, reduceView } from './reduce.js';
+import {
+  emptyViewState,
+  maxCompletedMessages,
+  maxEventLogItems,
+  maxInFlightMessages,
+  type ViewState,
+} from './state.js';
 import { countMissingEvents } from './trace-counts.js';
 
 const observation: Observation = {
@@ -21,7 +27,7 @@ const observation: Observation = {
 const info = { kind: 'AppendEntries', epoch: 3, entries: 1, summary: {} };
 
 let seq = 0;
-function event(node: string, body: TraceBody, at: Partial<TraceEvent> = {}): TraceEvent {
+function event(node: string, body: TraceEventBody, at: Partial<TraceEvent> = {}): TraceEvent {
   seq += 1;
   const where = {
     node,
@@ -41,7 +47,7 @@ function feed(state: ViewState, events: readonly TraceEvent[], nowMs = 1000): Vi
   return reduceView(state, { run: 'r1', events, nowMs });
 }
 
-const keyframe = (timeScale: number, paused = false): TraceBody => ({
+const keyframe = (timeScale: number, paused = false): TraceEventBody => ({
   type: 'keyframe',
   observation,
   digest: 'd',
@@ -72,12 +78,12 @@ describe('reduceView', () => {
     expect(reduceView(start, { run: 'r2', events: [], nowMs: 1 }).nodes.size).toBe(0);
   });
 
-  it('tracks a message from sent through queued to delivered', () => {
+  it('tracks a message as it is sent, queued at its receiver and delivered', () => {
     const sent = event('a', { type: 'sent', message: 'm', to: 'b', info, bytes: 9 });
     const arrived = event('b', { type: 'arrived', message: 'm', from: 'a', info, dueAtMs: 40 }, { atMs: 10 });
     const delivered = event('b', { type: 'delivered', message: 'm', from: 'a', info }, { wallMs: 1040 });
     const waiting = feed(feed(emptyViewState('r1'), [event('a', keyframe(1)), sent]), [arrived]);
-    expect(inboxOf(waiting, 'b').map((flight) => flight.id)).toEqual(['m']);
+    expect(getInboxMessages(waiting, 'b').map((flight) => flight.id)).toEqual(['m']);
     expect(waiting.flights.get('m')?.endMs).toBe(30);
     const done = feed(waiting, [delivered]);
     expect(done.flights.size).toBe(0);
@@ -109,7 +115,7 @@ describe('reduceView', () => {
   it('marks the messages queued at a node as lost when it crashes', () => {
     const arrived = event('b', { type: 'arrived', message: 'm', from: 'a', info, dueAtMs: 40 });
     const view = feed(emptyViewState('r1'), [arrived, event('b', { type: 'crashed', why: 'closed' })]);
-    expect(inboxOf(view, 'b')).toEqual([]);
+    expect(getInboxMessages(view, 'b')).toEqual([]);
     expect(view.completed[0]?.reason).toBe('crashed');
     expect(view.nodes.get('b')?.nodeState).toBe('crashed');
   });
@@ -124,7 +130,7 @@ describe('reduceView', () => {
 
   it('logs a crash once when both the room and the node’s trace report it', () => {
     const timers = { election: { setAtMs: 0, dueAtMs: 200 } };
-    const start = feed(emptyViewState('r1'), [event('a', { ...keyframe(1), timers } as TraceBody)]);
+    const start = feed(emptyViewState('r1'), [event('a', { ...keyframe(1), timers } as TraceEventBody)]);
     const gone = reduceView(start, { run: 'r1', events: [], nowMs: 1500, down: ['a'] });
     expect(gone.nodes.get('a')).toMatchObject({ nodeState: 'crashed', timers: {}, sinceMs: 500 });
     const reported = event('a', { type: 'crashed', why: 'closed' }, { wallMs: 1600 });
@@ -135,7 +141,7 @@ describe('reduceView', () => {
     expect(up.nodes.get('a')?.nodeState).toBe('running');
   });
 
-  it('records a node’s return once, even if a new incarnation also reports its start', () => {
+  it('records one restart when both the room and the node’s own trace report that the node is back', () => {
     const start = feed(emptyViewState('r1'), [event('a', keyframe(1))]);
     const reported = ({ narration }: ViewState) => narration.events.map(({ kind }) => kind);
     const gone = reduceView(start, { run: 'r1', events: [], nowMs: 1500, down: ['a'] });
@@ -147,24 +153,24 @@ describe('reduceView', () => {
     expect(reported(feed(again, [begun], 1700))).toEqual(['crashed', 'restarted']);
   });
 
-  it('ignores observations from instances other than the server', () => {
+  it('takes a node’s displayed state only from its server process, not from its client process', () => {
     const client = event('a', keyframe(1), { instance: 'client' });
     expect(feed(emptyViewState('r1'), [client]).nodes.get('a')?.observation ?? null).toBeNull();
   });
 
   it('scales cluster time by the speed and stops it while paused', () => {
     const slow = feed(emptyViewState('r1'), [event('a', keyframe(0.1))]);
-    expect(clusterTimeAt(slow.clock, 1500) - clusterTimeAt(slow.clock, 1000)).toBeCloseTo(50);
+    expect(localToClusterTime(slow.clock, 1500) - localToClusterTime(slow.clock, 1000)).toBeCloseTo(50);
     const pause = event('a', { type: 'pace', timeScale: 0.1, paused: true }, { wallMs: 2000 });
     const paused = feed(slow, [pause], 2000);
-    expect(clusterTimeAt(paused.clock, 9000)).toBe(clusterTimeAt(paused.clock, 2000));
+    expect(localToClusterTime(paused.clock, 9000)).toBe(localToClusterTime(paused.clock, 2000));
   });
 
   it('converts a node’s timers to the shared view clock', () => {
     const timers = { election: { setAtMs: 500, dueAtMs: 700 } };
     const state = event('a', { type: 'state', observation, timers }, { atMs: 600, wallMs: 1000 });
     const view = feed(feed(emptyViewState('r1'), [event('a', keyframe(1))]), [state]);
-    const now = clusterTimeAt(view.clock, 1000);
+    const now = localToClusterTime(view.clock, 1000);
     expect(view.nodes.get('a')?.timers['election']).toEqual({ setMs: now - 100, dueMs: now + 100 });
   });
 
@@ -180,9 +186,9 @@ describe('reduceView', () => {
     expect(after.nodes.get('a')?.sinceMs).toBe(after.nodes.get('b')?.sinceMs);
   });
 
-  it('merges the followers of one leader into one log item and counts repeated notes', () => {
-    const follows: TraceBody = { type: 'role', role: 'follower', epoch: 3, leader: 'c' };
-    const note: TraceBody = { type: 'note', code: 'vote-refused', data: { to: 'c' } };
+  it('logs all nodes that follow one leader as one item, and repeated events as one item with a count', () => {
+    const follows: TraceEventBody = { type: 'role', role: 'follower', epoch: 3, leader: 'c' };
+    const note: TraceEventBody = { type: 'note', code: 'vote-refused', data: { to: 'c' } };
     const view = feed(emptyViewState('r1'), [
       event('a', follows),
       event('b', follows),
@@ -212,13 +218,13 @@ describe('reduceView', () => {
   });
 
   it('merges the vote refusals of one election, and a candidate’s repeated attempts, into single log items', () => {
-    const refused = (reason: string): TraceBody => ({
+    const refused = (reason: string): TraceEventBody => ({
       type: 'note',
       code: 'pre-vote-refused',
       data: { to: 'c', term: 4, reason },
     });
-    const tries: TraceBody = { type: 'role', role: 'pre-candidate', epoch: 3, leader: null };
-    const lost: TraceBody = { type: 'note', code: 'pre-vote-not-won', data: { term: 3, yes: 1, no: 2 } };
+    const tries: TraceEventBody = { type: 'role', role: 'pre-candidate', epoch: 3, leader: null };
+    const lost: TraceEventBody = { type: 'note', code: 'pre-vote-not-won', data: { term: 3, yes: 1, no: 2 } };
     const round = (wallMs: number) => [
       event('c', tries, { wallMs }),
       event('a', refused('log-older'), { wallMs }),
@@ -236,7 +242,7 @@ describe('reduceView', () => {
   });
 
   it('merges nearby suspicions of one node into one log item and logs later ones separately', () => {
-    const suspects: TraceBody = {
+    const suspects: TraceEventBody = {
       type: 'note',
       code: 'node-suspected',
       data: { node: 'd', incarnation: 1, isReported: false },
@@ -262,9 +268,13 @@ describe('reduceView', () => {
     ]);
   });
 
-  it('does not log the start, role or stop of an auxiliary instance', () => {
-    const role: TraceBody = { type: 'role', role: 'detector', epoch: 0, leader: null };
-    const bodies: readonly TraceBody[] = [{ type: 'started', recovered: false }, role, { type: 'stopped' }];
+  it('does not log the start, role or stop of a helper process such as the failure detector', () => {
+    const role: TraceEventBody = { type: 'role', role: 'detector', epoch: 0, leader: null };
+    const bodies: readonly TraceEventBody[] = [
+      { type: 'started', recovered: false },
+      role,
+      { type: 'stopped' },
+    ];
     const events = bodies.map((body) => event('a', body, { instance: 'detector' }));
     expect(feed(emptyViewState('r1'), events).eventLog).toEqual([]);
   });
@@ -276,15 +286,15 @@ describe('reduceView', () => {
     expect(feed(emptyViewState('r1'), all, 1_000).traffic.perSecond).toBe(1);
   });
 
-  it('assigns a queued message to the inbox of the receiving instance', () => {
+  it('assigns a queued message to the inbox of the process that receives it', () => {
     const sent = event('a', { type: 'sent', message: 'm', to: 'b', info, bytes: 9 }, { instance: 'client' });
     const arrived = event('b', { type: 'arrived', message: 'm', from: 'a', info, dueAtMs: 30 });
     const view = feed(emptyViewState('r1'), [sent, arrived]);
-    expect(inboxOf(view, 'b').map(({ instance }) => instance)).toEqual(['server']);
+    expect(getInboxMessages(view, 'b').map(({ instance }) => instance)).toEqual(['server']);
   });
 
   it('does not log the role changes of clients', () => {
-    const role: TraceBody = { type: 'role', role: 'client', epoch: 0, leader: 'b' };
+    const role: TraceEventBody = { type: 'role', role: 'client', epoch: 0, leader: 'b' };
     expect(feed(emptyViewState('r1'), [event('a', role, { instance: 'client' })]).eventLog).toEqual([]);
   });
 
@@ -296,13 +306,13 @@ describe('reduceView', () => {
       event('a', { type: 'note', code: `code-${i}`, data: {} }),
     ]).flat();
     const view = feed(emptyViewState('r1'), many);
-    expect(view.flights.size).toBe(maxInFlight);
-    expect(view.completed.length).toBe(maxCompleted);
+    expect(view.flights.size).toBe(maxInFlightMessages);
+    expect(view.completed.length).toBe(maxCompletedMessages);
     expect(view.eventLog.length).toBe(maxEventLogItems);
   });
 
   it('expires an in-flight message whose end was never reported, even while paused, but keeps queued ones', () => {
-    const arrived: TraceBody = { type: 'arrived', message: 'm2', from: 'a', info, dueAtMs: 50 };
+    const arrived: TraceEventBody = { type: 'arrived', message: 'm2', from: 'a', info, dueAtMs: 50 };
     const view = feed(emptyViewState('r1'), [
       event('a', keyframe(1, true)),
       event('a', { type: 'sent', message: 'm1', to: 'b', info, bytes: 1 }),
@@ -312,8 +322,8 @@ describe('reduceView', () => {
     expect([...feed(view, [], 9000).flights.keys()]).toEqual(['m2']);
   });
 
-  it('counts the missing events of each incarnation, and lowers the count when they arrive late', () => {
-    const role: TraceBody = { type: 'role', role: 'leader', epoch: 1, leader: 'a' };
+  it('counts the trace events missing from each node incarnation, and lowers the count when they arrive late', () => {
+    const role: TraceEventBody = { type: 'role', role: 'leader', epoch: 1, leader: 'a' };
     const view = feed(emptyViewState('r1'), [
       // The keyframe's count shows a late joiner how many events it has missed.
       event('a', keyframe(1), { count: 40 }),
@@ -330,8 +340,8 @@ describe('reduceView', () => {
     expect(countMissingEvents(later.tallies)).toEqual({ events: 50, reports: 0 });
   });
 
-  it('counts the invariant reports that were lost in transit or dropped by their node', () => {
-    const applied: TraceBody = { type: 'applied', first: 1, last: 1, digest: 'd' };
+  it('counts the trace events needed for invariant checks that were lost in transit or dropped by their node', () => {
+    const applied: TraceEventBody = { type: 'applied', first: 1, last: 1, digest: 'd' };
     const view = feed(emptyViewState('r1'), [
       event('a', applied, { count: 1, report: 1 }),
       event('a', applied, { count: 5, report: 5 }),
@@ -340,9 +350,9 @@ describe('reduceView', () => {
     expect(countMissingEvents(view.tallies)).toEqual({ events: 5, reports: 5 });
   });
 
-  it('orders late deliveries from an earlier incarnation correctly and ignores that incarnation’s crash', () => {
+  it('puts late delivery events from before a restart in order, without showing the restarted node as crashed', () => {
     const delivery = { type: 'delivery', origin: 'b', originIncarnation: 1, bytes: 1, digest: 'd' } as const;
-    const reported = (sequence: number, isRecovered: boolean): TraceBody => ({
+    const reported = (sequence: number, isRecovered: boolean): TraceEventBody => ({
       ...delivery,
       sequence,
       preview: `${sequence}`,
@@ -368,7 +378,7 @@ describe('reduceView', () => {
   });
 
   it('inserts a late log item at its chronological position', () => {
-    const role = (epoch: number): TraceBody => ({ type: 'role', role: 'leader', epoch, leader: 'a' });
+    const role = (epoch: number): TraceEventBody => ({ type: 'role', role: 'leader', epoch, leader: 'a' });
     const view = feed(emptyViewState('r1'), [
       event('a', role(3), { wallMs: 60_000 }),
       event('a', role(4), { wallMs: 90_000 }),
@@ -379,13 +389,13 @@ describe('reduceView', () => {
     expect(new Set(view.eventLog.map(({ key }) => key)).size).toBe(4);
   });
 
-  it('keeps log items in time order and extends a commit range only while no other event intervenes', () => {
-    const committed = (first: number, last: number): TraceBody => ({
+  it('merges consecutive commits into one event log item only if no other event lies between them in time', () => {
+    const committed = (first: number, last: number): TraceEventBody => ({
       type: 'note',
       code: 'committed',
       data: { first, last, term: 1, holders: 'a b' },
     });
-    const crashed: TraceBody = { type: 'crashed', why: 'closed' };
+    const crashed: TraceEventBody = { type: 'crashed', why: 'closed' };
     const clocks = ['a', 'b', 'c'].map((node) => event(node, keyframe(1)));
     const notes = [
       event('a', committed(1, 1), { wallMs: 1_000 }),
@@ -410,7 +420,11 @@ describe('reduceView', () => {
  * Builds a PBFT state event for a replica that has executed up to `executed` and holds `batches`, each with
  * `commits` commits.
  */
-const replica = (executed: number, batches: Readonly<Record<number, string>>, commits = 3): TraceBody => {
+const replica = (
+  executed: number,
+  batches: Readonly<Record<number, string>>,
+  commits = 3,
+): TraceEventBody => {
   const shown = Object.entries(batches).map(([position, digest]): ObservedSlot => {
     const sequence = Number(position);
     const phase = sequence > executed ? 'pre-prepared' : 'executed';

@@ -3,23 +3,23 @@ import {
   type Observation,
   type ObservedSlot,
   type RunId,
-  serverInstance,
+  serverInstanceName,
 } from '@quorate/shared/core';
 import type { RunningTimer, TraceEvent } from '@quorate/shared/trace';
 import { applyNodeDown, applyNodeReturn, applyTraceEvent } from '../../narration/index.js';
 import { isAuxiliaryInstance } from './auxiliary.js';
 import {
-  clusterTimeAt,
-  estimateOffsets,
-  localTimeOfEvent,
+  estimateClockOffsets,
+  eventToLocalTime,
+  localToClusterTime,
   startClock,
   type ViewClock,
   withTimeScale,
 } from './clock.js';
 import { withDelivery } from './deliveries.js';
 import { withDigests, withoutDigests } from './digests.js';
-import { addEventLogItem, slotEventLogItem, toEventLogItem } from './event-log.js';
-import { FlightTracker, hasExpiredFlights } from './flights.js';
+import { addEventLogItem, createPbftPhaseLogItem, toEventLogItem } from './event-log.js';
+import { hasExpiredInFlightMessages, InFlightMessageTracker } from './flights.js';
 import { countReceivedCopy } from './gossip-stats.js';
 import { endLeases, noLeases, withLease } from './lease-spans.js';
 import { detectSlotProgress } from './slot-progress.js';
@@ -62,20 +62,27 @@ export function reduceView(before: ViewState, input: ReduceInput): ViewState {
   const events = input.events.filter((event) => event.run === run);
   const down = input.down ?? [];
   const isSame = down.length === start.down.size && down.every((node) => start.down.has(node));
-  if (events.length === 0 && isSame && !hasExpiredFlights(start.flights, input.nowMs))
+  if (events.length === 0 && isSame && !hasExpiredInFlightMessages(start.flights, input.nowMs))
     return start.run === run ? start : { ...start, run };
   const clock =
-    input.clock ?? (input.hasSharedClock ? start.clock : estimateOffsets(start.clock, events, input.nowMs));
+    input.clock ??
+    (input.hasSharedClock ? start.clock : estimateClockOffsets(start.clock, events, input.nowMs));
   const draft = new ViewStateDraft({ ...start, run, clock }, input.nowMs, historyBeforeMs(input));
   for (const event of sortByTime(clock, events)) draft.takeEvent(event);
   if (!isSame) draft.takeDown(down);
   return draft.finish();
 }
 
-/** An event that is this old when it arrives is history, such as the setup of a challenge. */
+/**
+ * Age in ms above which an arriving trace event counts as past history and is not animated, such as the setup
+ * of a simulated challenge.
+ */
 const historyAgeMs = 1_000;
 
-/** Returns the local time up to which messages count as seen when they happened, so that they are not animated as new. */
+/**
+ * Returns the time on this tab's clock before which messages count as past history and are not animated as
+ * new.
+ */
 function historyBeforeMs({ clock, hasSharedClock, nowMs }: ReduceInput): number {
   if (clock !== undefined) return Number.POSITIVE_INFINITY;
   // Across machines an event may only seem old, because of clock skew or a slow link.
@@ -84,7 +91,7 @@ function historyBeforeMs({ clock, hasSharedClock, nowMs }: ReduceInput): number 
 
 /** Sorts a batch by time, because it arrives grouped by node. Events with equal times keep their order. */
 function sortByTime(clock: ViewClock, events: readonly TraceEvent[]): readonly TraceEvent[] {
-  const timed = events.map((event) => ({ event, atMs: localTimeOfEvent(clock, event.node, event.wallMs) }));
+  const timed = events.map((event) => ({ event, atMs: eventToLocalTime(clock, event.node, event.wallMs) }));
   return timed.sort((a, b) => a.atMs - b.atMs).map(({ event }) => event);
 }
 
@@ -95,7 +102,7 @@ type NodeIncarnation = { readonly node: NodeId; readonly incarnation: number };
 class ViewStateDraft {
   #state: ViewState;
   #nodes: Map<NodeId, NodeView> | null = null;
-  readonly #flights: FlightTracker;
+  readonly #flights: InFlightMessageTracker;
   readonly #nowMs: number;
   readonly #historyBeforeMs: number;
   #sent = 0;
@@ -105,15 +112,15 @@ class ViewStateDraft {
     this.#state = state;
     this.#nowMs = nowMs;
     this.#historyBeforeMs = historyBeforeMs;
-    this.#flights = new FlightTracker(state);
+    this.#flights = new InFlightMessageTracker(state);
   }
 
   takeEvent(event: TraceEvent): void {
     this.#tallies ??= new Map(this.#state.tallies);
     countTraceEvent(this.#tallies, event);
-    const localMs = localTimeOfEvent(this.#state.clock, event.node, event.wallMs);
+    const localMs = eventToLocalTime(this.#state.clock, event.node, event.wallMs);
     this.#takeTimeScale(event, localMs);
-    const atMs = clusterTimeAt(this.#state.clock, localMs);
+    const atMs = localToClusterTime(this.#state.clock, localMs);
     if (this.#takeMessage(event, atMs, localMs <= this.#historyBeforeMs ? localMs : this.#nowMs)) return;
     // The room may have reported the crash before the trace did.
     const wasDown = event.type === 'crashed' && this.#node(event.node)?.nodeState === 'crashed';
@@ -129,7 +136,7 @@ class ViewStateDraft {
    * longer listed as returned.
    */
   takeDown(down: readonly NodeId[]): void {
-    const atMs = clusterTimeAt(this.#state.clock, this.#nowMs);
+    const atMs = localToClusterTime(this.#state.clock, this.#nowMs);
     for (const id of down) {
       const node = this.#node(id);
       if (this.#state.down.has(id) || node === undefined || node.nodeState !== 'running') continue;
@@ -150,7 +157,7 @@ class ViewStateDraft {
     const state = this.#state;
     return {
       ...state,
-      ...this.#flights.finish(this.#nowMs, clusterTimeAt(state.clock, this.#nowMs), state.clock.paused),
+      ...this.#flights.finish(this.#nowMs, localToClusterTime(state.clock, this.#nowMs), state.clock.paused),
       nodes: this.#nodes ?? state.nodes,
       traffic: countTraffic(state.traffic, this.#sent, this.#nowMs),
       tallies: this.#tallies ?? state.tallies,
@@ -201,7 +208,7 @@ class ViewStateDraft {
   #takeNode(event: TraceEvent, atMs: number): void {
     switch (event.type) {
       case 'keyframe':
-        if (event.observation !== null && event.instance === serverInstance) {
+        if (event.observation !== null && event.instance === serverInstanceName) {
           const { observation, digest } = event;
           this.#takeBatches(event.node, observation);
           this.#observe(event, atMs, {
@@ -212,7 +219,7 @@ class ViewStateDraft {
         }
         return;
       case 'state':
-        if (event.instance !== serverInstance) return;
+        if (event.instance !== serverInstanceName) return;
         this.#takeSlots(event, atMs);
         this.#takeBatches(event.node, event.observation);
         this.#observe(event, atMs, {
@@ -221,10 +228,10 @@ class ViewStateDraft {
         });
         return;
       case 'role':
-        if (event.instance === serverInstance) this.#takeRole(event, atMs);
+        if (event.instance === serverInstanceName) this.#takeRole(event, atMs);
         return;
       case 'snapshot':
-        if (event.phase === 'installed' && event.instance === serverInstance)
+        if (event.phase === 'installed' && event.instance === serverInstanceName)
           this.#discardSkippedBatches(event.node);
         return;
       case 'delivery':
@@ -246,8 +253,8 @@ class ViewStateDraft {
   }
 
   /**
-   * Applies a role change immediately. The full state follows slightly later, but jumping to an election must
-   * already show the new leader.
+   * Applies a node's role change without waiting for its next full state report, so that jumping to an
+   * election already shows the new leader.
    */
   #takeRole(event: TraceEvent & { readonly type: 'role' }, atMs: number): void {
     const node = this.#node(event.node);
@@ -265,7 +272,7 @@ class ViewStateDraft {
     const before = node?.incarnation === event.incarnation ? node.observation : null;
     const progress = detectSlotProgress(before, event.observation);
     if (progress !== null)
-      this.#state = addEventLogItem(this.#state, slotEventLogItem(event.node, atMs, progress));
+      this.#state = addEventLogItem(this.#state, createPbftPhaseLogItem(event.node, atMs, progress));
   }
 
   #takeStore({ node, last, digest, earlier = [] }: TraceEvent & { readonly type: 'applied' }): void {
@@ -274,8 +281,8 @@ class ViewStateDraft {
   }
 
   /**
-   * Accumulates a node's batch digests, because each observation covers only its most recent sequence
-   * numbers.
+   * Stores the PBFT batch digests from a node's state report. They must be accumulated, because each report
+   * covers only the latest sequence numbers.
    */
   #takeBatches(node: NodeId, { slots }: Observation): void {
     if (slots === undefined) return;
@@ -392,7 +399,7 @@ function countTraffic(traffic: TrafficRate, sent: number, nowMs: number): Traffi
 }
 
 /** Returns the messages queued at `node`, ordered by due time. */
-export function inboxOf(state: ViewState, node: NodeId): readonly TrackedMessage[] {
+export function getInboxMessages(state: ViewState, node: NodeId): readonly TrackedMessage[] {
   const waiting = [...state.flights.values()].filter(
     (flight) => flight.to === node && flight.end === 'waiting',
   );
@@ -404,6 +411,8 @@ export function inboxOf(state: ViewState, node: NodeId): readonly TrackedMessage
  * order.
  */
 export function isNextOnLink(state: ViewState, { id, from, to, instance }: TrackedMessage): boolean {
-  const first = inboxOf(state, to).find((other) => other.from === from && other.instance === instance);
+  const first = getInboxMessages(state, to).find(
+    (other) => other.from === from && other.instance === instance,
+  );
   return first === undefined || first.id === id;
 }

@@ -1,4 +1,4 @@
-import { votersWithoutMajority } from '../../api/majorities.js';
+import { findVoterSetWithoutMajority } from '../../api/majorities.js';
 import type { QuorateApi, TabInfo } from '../../api/types.js';
 
 /**
@@ -31,7 +31,7 @@ export async function restoreRejoinedVoters(quorate: QuorateApi, run: string | u
   const rejoined = findRejoinedVoters(tabs, status.voters);
   const isHere = (id: string): boolean => tabs.some((tab) => tab.id === id && tab.presence === 'here');
   const next = status.voters.map((id) => rejoined.get(id)?.id ?? id);
-  if (votersWithoutMajority(status, isHere) === null) return quorate.reconfigure(next, run);
+  if (findVoterSetWithoutMajority(status, isHere) === null) return quorate.reconfigure(next, run);
   const { node } = await quorate.unsafeRecovery(run);
   // Unsafe recovery starts a new run. With groups, find the one that replaced this group's run.
   const recoveredGroup = quorate.groups.list().find(({ voters }) => voters.includes(node));

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { fakeTabInfo } from '../../api/testing/tab.js';
-import type { Status, TabInfo } from '../../api/types.js';
-import { closedVoters } from './closed-voters.js';
+import type { ClusterStatus, TabInfo } from '../../api/types.js';
+import { findVotersWithClosedTabs } from './closed-voters.js';
 import { countTabs } from './tab-counts.js';
-import { commandWaitReason } from './waiting.js';
+import { getCommandWaitReason } from './waiting.js';
 
-const status: Status = {
+const status: ClusterStatus = {
   protocol: 'raft',
   options: {},
   run: 'r1',
@@ -36,11 +36,11 @@ const closed = (id: string): TabInfo => fakeTabInfo(id, { presence: 'crashed', n
 
 it('lists voters whose tab is closed, but not those crashed with the Crash button', () => {
   const tabs = [a, fakeTabInfo('b', { nodeState: 'crashed' }), closed('c'), closed('d')];
-  expect(closedVoters(status, tabs).map(({ id }) => id)).toEqual(['c']);
+  expect(findVotersWithClosedTabs(status, tabs).map(({ id }) => id)).toEqual(['c']);
 });
 
 describe('countTabs', () => {
-  it('counts absent voters as voters and does not count departed tabs as present', () => {
+  it('includes absent voters in the voter count, and excludes departed tabs from the count of present tabs', () => {
     const tabs = [
       a,
       closed('b'),
@@ -52,23 +52,23 @@ describe('countTabs', () => {
   });
 });
 
-describe('commandWaitReason', () => {
-  it('reports a missing majority in preference to a missing leader', () => {
+describe('getCommandWaitReason', () => {
+  it('blames a waiting command on the missing majority when there is neither a majority nor a leader', () => {
     expect(
-      commandWaitReason({ ...status, leader: null }, [
+      getCommandWaitReason({ ...status, leader: null }, [
         a,
         closed('b'),
         fakeTabInfo('c', { nodeState: 'crashed' }),
       ]),
     ).toBe('no-majority');
-    expect(commandWaitReason({ ...status, leader: null }, [closed('a'), b, c])).toBe('no-leader');
-    expect(commandWaitReason({ ...status, leader: 'a' }, [closed('a'), b, c])).toBe('no-leader');
-    expect(commandWaitReason({ ...status, leader: 'a' }, [a, b, closed('c')])).toBe('on-its-way');
-    expect(commandWaitReason({ ...status, paused: true }, [a, b, c])).toBe('paused');
+    expect(getCommandWaitReason({ ...status, leader: null }, [closed('a'), b, c])).toBe('no-leader');
+    expect(getCommandWaitReason({ ...status, leader: 'a' }, [closed('a'), b, c])).toBe('no-leader');
+    expect(getCommandWaitReason({ ...status, leader: 'a' }, [a, b, closed('c')])).toBe('on-its-way');
+    expect(getCommandWaitReason({ ...status, paused: true }, [a, b, c])).toBe('paused');
   });
 
-  it('also requires a majority of the incoming voters during a membership change', () => {
+  it('reports a missing majority during a membership change unless a majority of the new voters is running too', () => {
     const changing = { ...status, incoming: ['a', 'd', 'e'] };
-    expect(commandWaitReason(changing, [a, b, c])).toBe('no-majority');
+    expect(getCommandWaitReason(changing, [a, b, c])).toBe('no-majority');
   });
 });

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { SafetyReport } from '../../api/types.js';
 import { newViewClock } from './clock.js';
-import { safetyAtTime } from './safety-at-time.js';
+import { getSafetyReportAtTime } from './safety-at-time.js';
 
-test('shows an invariant as holding until the second of two conflicting reports, and as violated afterwards', () => {
+test('shows an invariant as holding before the second of two conflicting trace events, and as violated afterwards', () => {
   const side = (node: string, wallMs: number) => ({
     value: node,
     nodes: [node],
@@ -19,6 +19,6 @@ test('shows an invariant as holding until the second of two conflicting reports,
   };
   // The clock of b's machine is 500 ms behind.
   const clock = { ...newViewClock(), offsets: new Map([['b', 500]]) };
-  const at = (localMs: number) => safetyAtTime(safety, clock, localMs).invariants[0]?.verdict;
+  const at = (localMs: number) => getSafetyReportAtTime(safety, clock, localMs).invariants[0]?.verdict;
   expect([at(500), at(2_200), at(2_500)]).toEqual(['holds', 'holds', 'violated']);
 });

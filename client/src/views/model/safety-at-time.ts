@@ -1,26 +1,34 @@
 import type { InvariantVerdict } from '@quorate/shared/check';
 import type { SafetyReport } from '../../api/types.js';
-import { localTimeOfEvent, type ViewClock } from './clock.js';
+import { eventToLocalTime, type ViewClock } from './clock.js';
 
 /** Tolerance for comparing event times, which are rounded to a fraction of a millisecond. */
 const toleranceMs = 1;
 
 /**
- * Returns the status of the invariants as of a time on this tab's clock. An invariant counts as violated once
- * two conflicting reports have occurred.
+ * Returns the status of the invariants as of a time on this tab's clock. An invariant counts as violated from
+ * the second of two conflicting trace events onwards.
  */
-export function safetyAtTime(safety: SafetyReport, clock: ViewClock, localMs: number): SafetyReport {
-  return { ...safety, invariants: safety.invariants.map((invariant) => invariantAtTime(invariant, clock, localMs)) };
+export function getSafetyReportAtTime(safety: SafetyReport, clock: ViewClock, localMs: number): SafetyReport {
+  return {
+    ...safety,
+    invariants: safety.invariants.map((invariant) => invariantAtTime(invariant, clock, localMs)),
+  };
 }
 
 function invariantAtTime(invariant: InvariantVerdict, clock: ViewClock, localMs: number): InvariantVerdict {
   if (invariant.verdict !== 'violated') return invariant;
   const violations = invariant.violations.filter(({ sides }) => {
     const then = sides.filter(
-      ({ event }) => localTimeOfEvent(clock, event.node, event.wallMs) <= localMs + toleranceMs,
+      ({ event }) => eventToLocalTime(clock, event.node, event.wallMs) <= localMs + toleranceMs,
     );
     return then.length > 1;
   });
   if (violations.length === invariant.violations.length) return invariant;
-  return { ...invariant, violations, count: violations.length, verdict: violations.length > 0 ? 'violated' : 'holds' };
+  return {
+    ...invariant,
+    violations,
+    count: violations.length,
+    verdict: violations.length > 0 ? 'violated' : 'holds',
+  };
 }

@@ -1,12 +1,12 @@
-import { runnableProtocols } from '@quorate/shared/manifest';
-import { measureCost } from '@quorate/shared/sim';
+import { listProtocolNames } from '@quorate/shared/manifest';
+import { measureSingleCommandCost } from '@quorate/shared/sim';
 import { describe, expect, test } from 'vitest';
-import { simulatedCost } from './simulated-costs.js';
+import { getSimulatedCommandCost } from './simulated-costs.js';
 
 /** Relative tolerance for message sizes, which grow as a cluster's counters gain digits. */
 const byteTolerance = 0.03;
 
-describe.each(runnableProtocols('log'))('the table of simulated costs for %s', (protocol) => {
+describe.each(listProtocolNames('log'))('the table of simulated costs for %s', (protocol) => {
   test.each([
     [4, 'leader'],
     [4, 'other'],
@@ -15,8 +15,8 @@ describe.each(runnableProtocols('log'))('the table of simulated costs for %s', (
   ] as const)(
     'matches the simulator’s measurement with %i nodes and the client at the %s node',
     async (nodes, client) => {
-      const { messages, bytes, writes, delays } = await measureCost(protocol, nodes, client);
-      const tabulated = simulatedCost(protocol, nodes, client === 'other');
+      const { messages, bytes, writes, delays } = await measureSingleCommandCost(protocol, nodes, client);
+      const tabulated = getSimulatedCommandCost(protocol, nodes, client === 'other');
       expect(tabulated).toMatchObject({ messages, writes, delays });
       expect(Math.abs((tabulated?.bytes ?? 0) / bytes - 1)).toBeLessThan(byteTolerance);
     },

@@ -57,7 +57,7 @@ const counted: {
  * Returns the simulator's cost of one command, for comparison with a room's measurement. Returns undefined if
  * there is no data for the configuration.
  */
-export function simulatedCost(
+export function getSimulatedCommandCost(
   protocol: string,
   voters: number,
   isViaFollower: boolean,

@@ -38,7 +38,7 @@ describe('detectSlotProgress', () => {
     expect(detectSlotProgress(seen(2, { 2: 'executed' }), seen(2, { 2: 'executed' }, 1))).toBeNull();
   });
 
-  it('reports nothing when several sequence numbers advance at once, or on a node’s first observation', () => {
+  it('reports no progress when several sequence numbers advance at once, or when a node’s previous state is unknown', () => {
     expect(detectSlotProgress(seen(1, {}), seen(1, { 2: 'prepared', 3: 'prepared' }))).toBeNull();
     expect(detectSlotProgress(null, seen(1, { 2: 'prepared' }))).toBeNull();
   });

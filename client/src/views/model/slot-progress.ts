@@ -13,8 +13,8 @@ export type SlotProgress = {
 };
 
 /**
- * Returns the sequence number that has advanced a phase between two observations of a node. Returns null if
- * none or several have, because the log strips show bulk progress more legibly.
+ * Compares two states of a PBFT replica and returns the sequence number that has reached a new phase. Returns
+ * null if none has, or if several have, which would flood the event log.
  */
 export function detectSlotProgress(before: Observation | null, after: Observation): SlotProgress | null {
   const { slots } = after;

@@ -1,6 +1,6 @@
 import type { ObservedSlot, ObservedSlots } from '@quorate/shared/core';
 import { describe, expect, it } from 'vitest';
-import { missingSequenceOf, slotCellAt, slotRange } from './slots.js';
+import { computeDisplayedSlotRange, findMissingSequence, getSlotCell } from './slots.js';
 
 const slot = (
   sequence: number,
@@ -26,15 +26,15 @@ const slots: ObservedSlots = {
   shown: [slot(12, 'executed', 4, 4), slot(13, 'committed', 4, 3), slot(14, 'prepared', 3, 2)],
 };
 
-describe('slotCellAt', () => {
+describe('getSlotCell', () => {
   it('caps the prepare and commit counts at the quorum size', () => {
-    expect(slotCellAt(slots, 13)).toMatchObject({ prepares: 3, commits: 3, isSolid: true });
-    expect(slotCellAt(slots, 14)).toMatchObject({ prepares: 3, commits: 2, isSolid: false });
+    expect(getSlotCell(slots, 13)).toMatchObject({ prepares: 3, commits: 3, isSolid: true });
+    expect(getSlotCell(slots, 14)).toMatchObject({ prepares: 3, commits: 2, isSolid: false });
   });
 
-  it('does not draw a tentatively executed slot as solid', () => {
+  it('does not draw a tentatively executed sequence number in the solid style of a committed one', () => {
     const tentative = { ...slots, shown: [slot(13, 'tentative', 3, 1)] };
-    expect(slotCellAt(tentative, 13)).toMatchObject({ isSolid: false });
+    expect(getSlotCell(tentative, 13)).toMatchObject({ isSolid: false });
   });
 
   it.each([
@@ -48,35 +48,38 @@ describe('slotCellAt', () => {
     [24, 'free'],
     [25, 'outside'],
   ])('classifies sequence number %i as %s', (sequence, kind) => {
-    expect(slotCellAt(slots, sequence).kind).toBe(kind);
+    expect(getSlotCell(slots, sequence).kind).toBe(kind);
   });
 });
 
-describe('missingSequenceOf', () => {
-  const after = (...shown: readonly ObservedSlot[]) => missingSequenceOf({ ...slots, shown });
+describe('findMissingSequence', () => {
+  const after = (...shown: readonly ObservedSlot[]) => findMissingSequence({ ...slots, shown });
 
-  it('returns the next sequence number if it is uncommitted while a later one is committed', () => {
+  it('returns the next sequence number to execute if it is uncommitted while a later one is committed', () => {
     expect(after(slot(13, 'pre-prepared', 2, 0), slot(14, 'committed', 4, 4))).toBe(13);
     expect(after(slot(15, 'committed', 4, 4))).toBe(13);
   });
 
   it('returns null while sequence numbers commit in order', () => {
-    expect(missingSequenceOf(slots)).toBeNull();
+    expect(findMissingSequence(slots)).toBeNull();
     expect(after(slot(13, 'prepared', 3, 1), slot(14, 'pre-prepared', 1, 0))).toBeNull();
     expect(after(slot(12, 'executed', 4, 4))).toBeNull();
   });
 });
 
-describe('slotRange', () => {
+describe('computeDisplayedSlotRange', () => {
   it('spans from the lowest checkpoint to just past the highest proposal, within the high watermark', () => {
-    expect(slotRange([slots, { ...slots, low: 4, last: 11 }], 12)).toEqual({ first: 3, last: 23 });
-    expect(slotRange([{ ...slots, last: 23 }], 12)).toEqual({ first: 7, last: 24 });
-    expect(slotRange([slots], 5)).toEqual({ first: 7, last: 21 });
+    expect(computeDisplayedSlotRange([slots, { ...slots, low: 4, last: 11 }], 12)).toEqual({
+      first: 3,
+      last: 23,
+    });
+    expect(computeDisplayedSlotRange([{ ...slots, last: 23 }], 12)).toEqual({ first: 7, last: 24 });
+    expect(computeDisplayedSlotRange([slots], 5)).toEqual({ first: 7, last: 21 });
   });
 
   it('returns an empty range before the first proposal', () => {
-    expect(slotRange([], 12)).toEqual({ first: 1, last: 0 });
-    expect(slotRange([{ ...slots, low: 0, executed: 0, last: 0, shown: [] }], 12)).toEqual({
+    expect(computeDisplayedSlotRange([], 12)).toEqual({ first: 1, last: 0 });
+    expect(computeDisplayedSlotRange([{ ...slots, low: 0, executed: 0, last: 0, shown: [] }], 12)).toEqual({
       first: 1,
       last: 0,
     });

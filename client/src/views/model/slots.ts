@@ -2,22 +2,25 @@ import type { ObservedSlot, ObservedSlots, SlotPhase } from '@quorate/shared/cor
 
 /** The display state of one PBFT sequence number at one replica. */
 export type SlotCell =
-  /** At or below the low watermark, and therefore covered by the last stable checkpoint. */
+  /** The sequence number is at or below the low watermark, so the last stable checkpoint covers it. */
   | { readonly kind: 'stable' }
-  /** Executed but above the checkpoint. The replica no longer reports its vote counts. */
+  /**
+   * The sequence number is executed but above the last stable checkpoint. The replica no longer reports its
+   * vote counts.
+   */
   | { readonly kind: 'executed' }
-  /** Between the watermarks, with no known proposal. */
+  /** The sequence number is between the watermarks and has no known proposal. */
   | { readonly kind: 'free' }
-  /** Above the high watermark, where the replica accepts no proposals. */
+  /** The sequence number is above the high watermark, where the replica accepts no proposals. */
   | { readonly kind: 'outside' }
-  /** Proposed, but beyond the slots that the replica reports individually. */
+  /** The sequence number has a proposal, but the replica's state report has no details about it. */
   | { readonly kind: 'unreported' }
   | {
       readonly kind: 'slot';
       readonly slot: ObservedSlot;
       /**
-       * The numbers of prepares and commits, capped at the quorum size. They set the lengths of the upper and
-       * lower bars.
+       * The number of PREPARE messages received, capped at the quorum size. It sets the length of the cell's
+       * upper progress bar.
        */
       readonly prepares: number;
       readonly commits: number;
@@ -26,7 +29,7 @@ export type SlotCell =
 
 const solid: ReadonlySet<SlotPhase> = new Set(['committed', 'executed']);
 
-export function slotCellAt(slots: ObservedSlots, sequence: number): SlotCell {
+export function getSlotCell(slots: ObservedSlots, sequence: number): SlotCell {
   if (sequence > slots.high) return { kind: 'outside' };
   if (sequence <= slots.low) return { kind: 'stable' };
   const slot = slots.shown.find((each) => each.sequence === sequence);
@@ -46,23 +49,21 @@ export function slotCellAt(slots: ObservedSlots, sequence: number): SlotCell {
  * otherwise. A replica that received a different batch from a Byzantine primary is blocked there until a
  * checkpoint or view change.
  */
-export function missingSequenceOf({ executed, shown }: ObservedSlots): number | null {
+export function findMissingSequence({ executed, shown }: ObservedSlots): number | null {
   const next = executed + 1;
   const isReady = (sequence: number): boolean =>
     shown.some((slot) => slot.sequence === sequence && solid.has(slot.phase));
   return !isReady(next) && shown.some(({ sequence }) => sequence > next && isReady(sequence)) ? next : null;
 }
 
-/**
- * One in this many columns shows a free sequence number after the last proposal, up to the high watermark.
- */
+/** Limits the columns that show unused sequence numbers after the last proposal to one in this many. */
 const columnsPerFree = 4;
 
 /**
  * Returns the range of sequence numbers to display for a set of replicas: from just below the lowest
  * watermark to a few after the highest proposal. The range is empty before the first proposal.
  */
-export function slotRange(
+export function computeDisplayedSlotRange(
   all: readonly ObservedSlots[],
   maxColumns: number,
 ): { readonly first: number; readonly last: number } {

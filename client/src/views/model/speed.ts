@@ -7,7 +7,7 @@ export const speedSteps: readonly number[] = [1, 2, 5, 10, 20, 40, 80, 160, 320,
  * Returns the slider position whose speed is nearest by ratio, because a script may set a speed between two
  * steps.
  */
-export function sliderPositionOfSpeed(pace: number): number {
+export function speedToSliderPosition(pace: number): number {
   let nearest = 0;
   for (const [i, each] of speedSteps.entries()) {
     if (Math.abs(Math.log(each / pace)) < Math.abs(Math.log((speedSteps[nearest] ?? 1) / pace))) nearest = i;
@@ -15,7 +15,7 @@ export function sliderPositionOfSpeed(pace: number): number {
   return nearest;
 }
 
-export function speedAtSliderPosition(position: number): number {
+export function sliderPositionToSpeed(position: number): number {
   return speedSteps[Math.min(speedSteps.length - 1, Math.max(0, Math.round(position)))] ?? 1;
 }
 

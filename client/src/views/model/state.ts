@@ -1,5 +1,5 @@
-import type { InstanceName, MessageInfo, NodeId, Observation, RunId } from '@quorate/shared/core';
-import type { LossReason, MessageFaultKind, MessageId } from '@quorate/shared/trace';
+import type { InstanceName, MessageDisplayInfo, NodeId, Observation, RunId } from '@quorate/shared/core';
+import type { MessageFaultKind, MessageId, MessageLossReason } from '@quorate/shared/trace';
 import { emptyNarration, type Narration } from '../../narration/index.js';
 import { newViewClock, type ViewClock } from './clock.js';
 import type { DeliveriesByNode } from './deliveries.js';
@@ -32,8 +32,8 @@ export type NodeView = {
 };
 
 /**
- * One protocol message and its progress. It is `in-transit` from sending until its arrival is reported, and then
- * `waiting` in the receiver's inbox until `endMs`. `seenMs` is when this tab first learned of it, on the
+ * One protocol message and its progress. It is `in-transit` from sending until its arrival is reported, and
+ * then `waiting` in the receiver's inbox until `endMs`. `seenMs` is when this tab first learned of it, on the
  * tab's own clock.
  */
 export type TrackedMessage = {
@@ -45,11 +45,11 @@ export type TrackedMessage = {
    * Each instance has its own inbox.
    */
   readonly instance: InstanceName;
-  readonly info: MessageInfo;
+  readonly info: MessageDisplayInfo;
   readonly sentMs: number;
   readonly endMs: number | null;
   readonly end: 'in-transit' | 'waiting' | 'delivered' | 'lost';
-  readonly reason: LossReason | null;
+  readonly reason: MessageLossReason | null;
   readonly touched: readonly MessageFaultKind[];
   readonly seenMs: number;
 };
@@ -57,12 +57,12 @@ export type TrackedMessage = {
 type Scalars = { readonly [key: string]: string | number | boolean | null };
 
 /**
- * One line of the event log. `code` is `note:CODE` for a protocol's note, and `count` is the number of merged
- * repetitions.
+ * One line of the event log. `code` identifies the event, with the prefix `note:` if a protocol emitted it as
+ * an explanatory note. `count` is the number of merged repetitions.
  */
 export type EventLogItem = {
   readonly key: number;
-  /** The cluster times of the first and the last repetition. */
+  /** The cluster time of the event's first occurrence. */
   readonly atMs: number;
   readonly lastMs: number;
   readonly node: NodeId;
@@ -88,7 +88,7 @@ export type ViewState = {
   /** The messages that were delivered or lost, oldest first. */
   readonly completed: readonly TrackedMessage[];
   readonly deliveries: DeliveriesByNode;
-  /** Each node's store digest after each log entry, and its batch digest at each PBFT sequence number. */
+  /** The digest of each node's store after each log entry. */
   readonly stores: NodeDigests;
   readonly batches: NodeDigests;
   readonly gossipStats: GossipStatsByMessage;
@@ -102,9 +102,9 @@ export type ViewState = {
   readonly tallies: TraceCounts;
 };
 
-/** Limits on the size of the view state's collections. */
-export const maxInFlight = 2000;
-export const maxCompleted = 1500;
+/** Maximum number of in-flight messages that the view state tracks. */
+export const maxInFlightMessages = 2000;
+export const maxCompletedMessages = 1500;
 export const maxEventLogItems = 120;
 export const maxEpochSpans = 40;
 /**

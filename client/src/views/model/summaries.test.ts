@@ -1,7 +1,7 @@
 import type { Observation } from '@quorate/shared/core';
 import { expect, test } from 'vitest';
 import type { NodeSummary } from '../../api/types.js';
-import { countVotersWithEntry, latestTallyOf } from './summaries.js';
+import { countVotersWithEntry, getLatestMessageCounts } from './summaries.js';
 
 function summary(observation: Partial<Observation>, tally: NodeSummary['tally'] = []): NodeSummary {
   const seen: Observation = {
@@ -21,7 +21,7 @@ function summary(observation: Partial<Observation>, tally: NodeSummary['tally'] 
 
 const voters = ['a', 'b', 'c', 'd', 'e'];
 
-test('counts the voters that have committed an index or store its entry from the same epoch', () => {
+test('counts a voter as having a log entry if it has committed that index or stores an entry of the same epoch there', () => {
   const of2: Observation['logEpochs'] = [
     [1, 1],
     [5, 2],
@@ -39,11 +39,13 @@ test('counts the voters that have committed an index or store its entry from the
   expect(countVotersWithEntry(nodes, voters, 9)).toBe(0);
 });
 
-test('takes the tally from the node with the highest commit index, preferring a running node', () => {
+test('takes the per-message user counts from the node with the highest commit index, preferring a running node', () => {
   const old = summary({ commitIndex: 3 }, [['tea', 1]]);
   const newest = summary({ commitIndex: 7 }, [['bulgogi', 2]]);
-  expect(latestTallyOf({ a: old, b: newest })).toEqual({ reporter: 'b', tally: [['bulgogi', 2]] });
-  expect(latestTallyOf({ a: old, b: newest, c: newest }, (node) => node !== 'b')?.reporter).toBe('c');
-  expect(latestTallyOf({ a: old })).toEqual({ reporter: 'a', tally: [['tea', 1]] });
-  expect(latestTallyOf({})).toBeNull();
+  expect(getLatestMessageCounts({ a: old, b: newest })).toEqual({ reporter: 'b', tally: [['bulgogi', 2]] });
+  expect(getLatestMessageCounts({ a: old, b: newest, c: newest }, (node) => node !== 'b')?.reporter).toBe(
+    'c',
+  );
+  expect(getLatestMessageCounts({ a: old })).toEqual({ reporter: 'a', tally: [['tea', 1]] });
+  expect(getLatestMessageCounts({})).toBeNull();
 });

@@ -1,15 +1,16 @@
-import { epochAt, type Index } from '@quorate/shared/core';
+import { getEpochAtIndex, type Index } from '@quorate/shared/core';
 import type { NodeSummary } from '../../api/types.js';
-import { hasEntry } from '../../narration/index.js';
+import { hasLogEntry } from '../../narration/index.js';
 
-/** The latest summary that each node has sent to the room. */
+/** The latest status summary that each node has sent to all tabs, keyed by node id. */
 type Summaries = { readonly [node: string]: NodeSummary };
 
 /**
- * Returns how many users last submitted each message, according to `reporter`, the node with the highest
- * commit index. On a tie a running node wins, because a stopped one may still count a removed tab.
+ * Returns, for each message text, the number of users whose latest submission it is. The counts come from
+ * `reporter`, the node with the highest commit index. On a tie a running node wins, because a stopped one may
+ * still count a removed tab.
  */
-export function latestTallyOf(
+export function getLatestMessageCounts(
   nodes: Summaries,
   isRunning: (node: string) => boolean = () => true,
 ): { readonly reporter: string; readonly tally: NodeSummary['tally'] } | null {
@@ -24,10 +25,10 @@ export function latestTallyOf(
 export function countVotersWithEntry(nodes: Summaries, voters: readonly string[], index: Index): number {
   const newest = nodes[byCommitIndex(nodes)[0] ?? '']?.observation;
   if (newest === undefined || newest.commitIndex < index) return 0;
-  const epoch = epochAt(newest, index);
+  const epoch = getEpochAtIndex(newest, index);
   return voters.filter((voter) => {
     const seen = nodes[voter]?.observation;
-    return seen !== undefined && (seen.commitIndex >= index || hasEntry(seen, { index, epoch }) === true);
+    return seen !== undefined && (seen.commitIndex >= index || hasLogEntry(seen, { index, epoch }) === true);
   }).length;
 }
 

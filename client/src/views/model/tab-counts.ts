@@ -3,7 +3,7 @@ import type { TabInfo } from '../../api/types.js';
 /** A tab's role as shown in the lobby's list. A non-voting tab that is closed or has left has no role. */
 export type TabRole = 'votes' | 'watches' | 'none';
 
-export function tabRoleOf(tab: TabInfo, voters: readonly string[]): TabRole {
+export function getTabRole(tab: TabInfo, voters: readonly string[]): TabRole {
   if (voters.includes(tab.id)) return 'votes';
   return tab.presence === 'here' ? 'watches' : 'none';
 }
@@ -20,8 +20,8 @@ export function countTabs(tabs: readonly TabInfo[], voters: readonly string[]): 
   const count = (is: (tab: TabInfo) => boolean): number => tabs.filter(is).length;
   return {
     here: count((tab) => tab.presence === 'here'),
-    vote: count((tab) => tabRoleOf(tab, voters) === 'votes'),
-    watch: count((tab) => tabRoleOf(tab, voters) === 'watches'),
+    vote: count((tab) => getTabRole(tab, voters) === 'votes'),
+    watch: count((tab) => getTabRole(tab, voters) === 'watches'),
     closed: count((tab) => tab.presence === 'crashed'),
   };
 }

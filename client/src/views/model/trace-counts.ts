@@ -1,4 +1,4 @@
-import { isCountedEvent, type TraceEvent } from '@quorate/shared/trace';
+import { countsTowardsEventTotal, type TraceEvent } from '@quorate/shared/trace';
 
 /** Counts of the trace events that one incarnation of a node emitted and that this tab received. */
 type TraceCount = {
@@ -6,12 +6,12 @@ type TraceCount = {
   readonly emitted: number;
   readonly received: number;
   /**
-   * The number of reports (events that can prove an invariant violation) that the node emitted, according to
-   * their serial numbers.
+   * The number of trace events needed for invariant checks that the node emitted, according to their serial
+   * numbers.
    */
   readonly reports: number;
   readonly reportsReceived: number;
-  /** The number of reports that the node itself declared lost. */
+  /** The number of trace events needed for invariant checks that the node says it has dropped. */
   readonly reportsLost: number;
 };
 
@@ -31,7 +31,7 @@ export function countTraceEvent(tallies: Map<string, TraceCount>, event: TraceEv
   const known = tallies.get(key) ?? emptyCount;
   tallies.set(key, {
     emitted: Math.max(known.emitted, event.count),
-    received: known.received + (isCountedEvent(event) ? 1 : 0),
+    received: known.received + (countsTowardsEventTotal(event) ? 1 : 0),
     reports: Math.max(known.reports, event.report ?? 0),
     reportsReceived: known.reportsReceived + (event.report === undefined ? 0 : 1),
     reportsLost: known.reportsLost + (event.type === 'gap' ? event.reports : 0),
@@ -44,8 +44,8 @@ export function countTraceEvent(tallies: Map<string, TraceCount>, event: TraceEv
 }
 
 /**
- * Returns how many trace events never reached this tab, and how many of those were reports that could prove
- * an invariant violation.
+ * Returns how many trace events never reached this tab, and how many of those were needed for invariant
+ * checks.
  */
 export function countMissingEvents(tallies: TraceCounts): MissingEvents {
   let events = 0;

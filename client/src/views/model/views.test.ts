@@ -1,8 +1,8 @@
 import { emptyLogObservation, type Observation, type SlotPhase } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { describe, expect, it } from 'vitest';
-import { epochColourIndex, messageColourIndex, profileOf } from '../protocol-profiles.js';
-import { appearanceOf, leaderOf, nextTimer } from './node-appearance.js';
+import { epochColourIndex, getProtocolProfile, messageColourIndex } from '../protocol-profiles.js';
+import { findCurrentLeader, findNextTimer, getNodeAppearance } from './node-appearance.js';
 import { newNodeView, reduceView } from './reduce.js';
 import { emptyViewState } from './state.js';
 
@@ -46,29 +46,29 @@ describe('display of PBFT views', () => {
       votes: { b: 'yes' },
     } as const;
     const view = viewOf(state('a', { role: 'primary' }), state('b', asks), state('c', {}));
-    expect(leaderOf(view)).toBe('a');
-    const known = { tab: undefined, isCut: false, leader: leaderOf(view) };
-    expect(appearanceOf({ ...known, node: view.nodes.get('a') })).toBe('leader');
-    expect(appearanceOf({ ...known, node: view.nodes.get('b') })).toBe('candidate');
+    expect(findCurrentLeader(view)).toBe('a');
+    const known = { tab: undefined, isCut: false, leader: findCurrentLeader(view) };
+    expect(getNodeAppearance({ ...known, node: view.nodes.get('a') })).toBe('leader');
+    expect(getNodeAppearance({ ...known, node: view.nodes.get('b') })).toBe('candidate');
   });
 
   it('gives view 0 the first colour and gives no colour to messages without a view', () => {
-    const pbft = profileOf('pbft');
+    const pbft = getProtocolProfile('pbft');
     const message = { epoch: 0, entries: 0, summary: {} };
     expect([
       epochColourIndex(pbft, 0),
-      epochColourIndex(profileOf('raft'), 0),
-      epochColourIndex(profileOf('raft'), 1),
+      epochColourIndex(getProtocolProfile('raft'), 0),
+      epochColourIndex(getProtocolProfile('raft'), 1),
     ]).toEqual([1, 0, 1]);
     expect(messageColourIndex(pbft, { ...message, kind: 'Prepare' })).toBe(1);
     expect(messageColourIndex(pbft, { ...message, kind: 'Checkpoint' })).toBe(0);
   });
 
-  it('draws the view timer as the arc even if another timer expires sooner', () => {
+  it('draws the view-change timer as the countdown arc around a node, even if another timer expires sooner', () => {
     const timers = { status: { setMs: 0, dueMs: 5 }, view: { setMs: 0, dueMs: 9 } };
     const node = { ...newNodeView('a', 1), timers };
-    expect(nextTimer(node, profileOf('pbft').arcTimer)?.name).toBe('view');
-    expect(nextTimer(node, profileOf('raft').arcTimer)?.name).toBe('status');
+    expect(findNextTimer(node, getProtocolProfile('pbft').arcTimer)?.name).toBe('view');
+    expect(findNextTimer(node, getProtocolProfile('raft').arcTimer)?.name).toBe('status');
   });
 });
 
@@ -85,8 +85,8 @@ describe('event log for PBFT sequence numbers', () => {
   });
 });
 
-describe('a batch that contains the history of a simulated cluster', () => {
-  it('does not present old messages as just seen, which would animate their loss again', () => {
+describe('a batch of trace events from a simulated cluster’s past', () => {
+  it('does not animate its old lost messages as if they had just been lost', () => {
     const info = { kind: 'ping', epoch: 1, entries: 0, summary: {} };
     const sentAt = (wallMs: number): TraceEvent => {
       const envelope = {

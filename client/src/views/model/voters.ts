@@ -1,4 +1,4 @@
-import { crashesTolerated } from '@quorate/shared/core';
+import { maxToleratedCrashes } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
 import type { TabInfo } from '../../api/types.js';
 
@@ -13,22 +13,22 @@ const maxSuggestedVoters = 5;
  */
 export type FaultTolerance = { readonly crashes: number; readonly byzantineNodes: number | null };
 
-export function faultToleranceOf(protocol: string, voters: number): FaultTolerance {
+export function computeFaultTolerance(protocol: string, voters: number): FaultTolerance {
   const found = findManifest(protocol);
   const options = found?.parseOptions({});
   return {
-    crashes: found?.faultModel.maxCrashes?.(voters, options) ?? crashesTolerated(voters),
+    crashes: found?.faultModel.maxCrashes?.(voters, options) ?? maxToleratedCrashes(voters),
     byzantineNodes: found?.faultModel.maxByzantineNodes?.(voters, options) ?? null,
   };
 }
 
 /** Returns the minimum number of voters for a protocol. A single-node run is allowed as an exception. */
-export function minVotersFor(protocol: string): number {
+export function getMinVoterCount(protocol: string): number {
   return Math.max(minVoters, findManifest(protocol)?.voters.min ?? minVoters);
 }
 
 /** Returns the tabs that can become voters: those that are present and are not spectators. */
-export function eligibleTabs(tabs: readonly TabInfo[]): readonly TabInfo[] {
+export function getEligibleVoterTabs(tabs: readonly TabInfo[]): readonly TabInfo[] {
   return tabs.filter((tab) => !tab.watching && tab.presence === 'here');
 }
 
@@ -40,11 +40,11 @@ const hardToReach: ReadonlySet<TabInfo['link']> = new Set(['backoff', 'silent'] 
  * there are too few tabs for the protocol.
  */
 export function suggestVoters(tabs: readonly TabInfo[], protocol: string): readonly string[] {
-  const all = eligibleTabs(tabs);
+  const all = getEligibleVoterTabs(tabs);
   const good = all.filter((tab) => !hardToReach.has(tab.link));
-  const fewest = minVotersFor(protocol);
+  const fewest = getMinVoterCount(protocol);
   // For a Byzantine protocol, prefer a size that tolerates at least one Byzantine node.
-  const wanted = faultToleranceOf(protocol, fewest).byzantineNodes === 0 ? fewest + 1 : fewest;
+  const wanted = computeFaultTolerance(protocol, fewest).byzantineNodes === 0 ? fewest + 1 : fewest;
   const isEnough = good.length >= wanted;
   const pool = isEnough ? good : [...good, ...all.filter((tab) => !good.includes(tab))];
   let count = Math.min(pool.length, isEnough ? maxSuggestedVoters : wanted);
@@ -56,8 +56,8 @@ export function suggestVoters(tabs: readonly TabInfo[], protocol: string): reado
  * Returns an equally large set of voters for the next run, rotating through the tabs in order of joining so
  * that every tab gets a turn. Returns null if every tab already votes.
  */
-export function nextVoters(tabs: readonly TabInfo[], voters: readonly string[]): readonly string[] | null {
-  const ids = eligibleTabs(tabs).map(({ id }) => id);
+export function rotateVoters(tabs: readonly TabInfo[], voters: readonly string[]): readonly string[] | null {
+  const ids = getEligibleVoterTabs(tabs).map(({ id }) => id);
   const votes = (at: number): boolean => voters.includes(ids[at % ids.length] ?? '');
   const first = ids.findIndex((_, at) => !votes(at) && votes(at + ids.length - 1));
   if (first < 0) return null;
@@ -66,23 +66,23 @@ export function nextVoters(tabs: readonly TabInfo[], voters: readonly string[]):
 
 /** Returns whether one voter fewer would tolerate the same faults. */
 function isOneTooMany(protocol: string, voters: number): boolean {
-  const [all, less] = [faultToleranceOf(protocol, voters), faultToleranceOf(protocol, voters - 1)];
+  const [all, less] = [computeFaultTolerance(protocol, voters), computeFaultTolerance(protocol, voters - 1)];
   return all.crashes === less.crashes && all.byzantineNodes === less.byzantineNodes;
 }
 
 /** Returns why a run cannot start with these voters, or null if it can. A single voter is always allowed. */
-export function findVotersProblem(
+export function findVoterSelectionProblem(
   voters: readonly string[],
   protocol: string,
 ): 'none' | 'few' | 'many' | null {
   if (voters.length === 0) return 'none';
-  if (voters.length > 1 && voters.length < minVotersFor(protocol)) return 'few';
+  if (voters.length > 1 && voters.length < getMinVoterCount(protocol)) return 'few';
   return voters.length > maxVoters ? 'many' : null;
 }
 
 /**
- * Moves this tab to the end of the voters. Where leadership rotates, the secret Byzantine node is the leader,
- * which would otherwise usually be the host's own tab.
+ * Moves this tab to the end of the voter list, so that it is not PBFT's first primary. Some scenarios
+ * secretly make the leader Byzantine, and that should not be the host's own tab.
  */
 export function withOwnTabLast(voters: readonly string[], own: string | undefined): readonly string[] {
   return [...voters.filter((id) => id !== own), ...voters.filter((id) => id === own)];

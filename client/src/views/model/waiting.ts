@@ -1,5 +1,5 @@
-import { votersWithoutMajority } from '../../api/majorities.js';
-import type { Status, TabInfo } from '../../api/types.js';
+import { findVoterSetWithoutMajority } from '../../api/majorities.js';
+import type { ClusterStatus, TabInfo } from '../../api/types.js';
 
 /** The reason why a command has no response yet, as far as this tab knows. */
 export type CommandWaitReason = 'paused' | 'no-majority' | 'no-leader' | 'on-its-way';
@@ -13,9 +13,9 @@ export function isTabRunning(tab: TabInfo): boolean {
  * Returns the most fundamental reason why a command has no response yet. For example, a missing majority
  * takes priority over a missing leader.
  */
-export function commandWaitReason(status: Status, tabs: readonly TabInfo[]): CommandWaitReason {
+export function getCommandWaitReason(status: ClusterStatus, tabs: readonly TabInfo[]): CommandWaitReason {
   if (status.paused) return 'paused';
   const there = new Set(tabs.filter(isTabRunning).map((tab) => tab.id));
-  if (votersWithoutMajority(status, (id) => there.has(id)) !== null) return 'no-majority';
+  if (findVoterSetWithoutMajority(status, (id) => there.has(id)) !== null) return 'no-majority';
   return status.leader === null || !there.has(status.leader) ? 'no-leader' : 'on-its-way';
 }

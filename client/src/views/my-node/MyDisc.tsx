@@ -5,12 +5,12 @@ import { layOutRing } from '../model/geometry.js';
 import { Canvas } from '../parts/Canvas.js';
 import { reducedMotion } from '../parts/motion.js';
 import { useScreen } from '../screen.js';
-import { palette } from '../theme.js';
+import { getCurrentPalette } from '../theme.js';
 
 const size = { width: 124, height: 140 };
 
 /** Draws the user's own node as it appears in the cluster view. */
-export function MyDisc(props: { readonly member: ClusterMember }) {
+export function OwnNodeCircle(props: { readonly member: ClusterMember }) {
   const screen = useScreen();
   const { member } = props;
   const place = { x: size.width / 2, y: 82 };
@@ -29,7 +29,7 @@ export function MyDisc(props: { readonly member: ClusterMember }) {
           paintRingAnimations(context, frame, {
             ring,
             places: new Map([[member.id, place]]),
-            colours: palette(),
+            colours: getCurrentPalette(),
             profile: screen.profile,
             isReducedMotion: reducedMotion.value,
             lostText: () => '',

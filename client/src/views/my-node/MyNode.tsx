@@ -1,18 +1,18 @@
 import type { Observation } from '@quorate/shared/core';
 import { runStrings } from '../../strings/index.js';
-import { OwnBallots } from '../cluster/Ballots.js';
+import { OwnPaxosState } from '../cluster/Ballots.js';
 import { DeliveriesPanel } from '../cluster/Deliveries.js';
 import { PendingEventsList } from '../cluster/PendingEvents.js';
 import { PlaybackIndicator } from '../cluster/PlaybackIndicator.js';
-import { OwnSequences } from '../cluster/Sequences.js';
+import { OwnPbftSequences } from '../cluster/Sequences.js';
 import { GroupRing } from '../groups/GroupRing.js';
-import { type ClusterMember, groupMembersOf, useClusterMembers } from '../members.js';
+import { type ClusterMember, getGroupMembers, useClusterMembers } from '../members.js';
 import { Button } from '../parts/Button.js';
 import { CoordinationPanel } from '../parts/CoordinationPanel.js';
 import { KeepScreenOnHint } from '../parts/KeepScreenOnHint.js';
-import { MessageStatusPanel, MessageTally, PresetButtons } from '../parts/MessageControls.js';
+import { CommittedMessageCounts, MessageStatusPanel, PresetButtons } from '../parts/MessageControls.js';
 import { NodeFaultControls } from '../parts/NodeFaults.js';
-import { OwnPhase } from '../parts/PhaseIndicator.js';
+import { OwnPhaseIndicator } from '../parts/PhaseIndicator.js';
 import { ProtocolInput } from '../parts/ProtocolInput.js';
 import { useProtocolTerms } from '../parts/protocol-terms.js';
 import { useTransientText } from '../parts/useTransientText.js';
@@ -22,7 +22,7 @@ import { RoleCard } from './RoleCard.js';
 import { SecretRoleButton } from './SecretRoleButton.js';
 
 /** The screen for a student's phone. It shows their own role, whether or not their node is a voter. */
-export function MyNode() {
+export function MyNodeScreen() {
   const screen = useScreen();
   const members = useClusterMembers();
   const { self } = screen;
@@ -44,7 +44,7 @@ export function MyNode() {
       </div>
       <PlaybackIndicator />
       <RoleCard member={member} />
-      {member !== undefined && !isCrashed && <OwnPhase member={member} />}
+      {member !== undefined && !isCrashed && <OwnPhaseIndicator member={member} />}
       {member !== undefined && isCrashed && <OwnFaults member={member} />}
       {takesPart && member === undefined && <Voters />}
       {takesPart && <MessageSection />}
@@ -67,7 +67,8 @@ function OwnFaults(props: { readonly member: ClusterMember }) {
 }
 
 /**
- * Draws the voters from the summaries that every tab receives, so that a non-voting phone needs no traces.
+ * Draws the voters from the status summaries that all nodes send to every tab, so that a non-voting phone
+ * does not have to download their traces.
  */
 function Voters() {
   const screen = useScreen();
@@ -76,7 +77,10 @@ function Voters() {
   const faults = screen.faults.value;
   return (
     <section class="voter-diagram" aria-label={runStrings.value.myNode.voters}>
-      <GroupRing members={groupMembersOf(screen, { run, protocol, voters, nodes, faults })} faults={faults} />
+      <GroupRing
+        members={getGroupMembers(screen, { run, protocol, voters, nodes, faults })}
+        faults={faults}
+      />
     </section>
   );
 }
@@ -90,7 +94,7 @@ function MessageSection() {
       <h2>{screen.presets.topic}</h2>
       <PresetButtons />
       <MessageStatusPanel />
-      {screen.kind === 'log' && <MessageTally />}
+      {screen.kind === 'log' && <CommittedMessageCounts />}
       {screen.canTypeFreely && (
         <details>
           <summary>{text.submit.typed}</summary>
@@ -130,9 +134,13 @@ function OwnState(props: { readonly node: string; readonly observation: Observat
   const text = runStrings.value;
   const { profile } = useScreen();
   const { slots, lastIndex } = props.observation;
-  if (profile.stateKind === 'ballots') return <OwnBallots observation={props.observation} />;
+  if (profile.stateKind === 'ballots') return <OwnPaxosState observation={props.observation} />;
   if (slots !== undefined)
-    return slots.last === 0 ? <p class="empty">{text.sequences.empty}</p> : <OwnSequences slots={slots} />;
+    return slots.last === 0 ? (
+      <p class="empty">{text.sequences.empty}</p>
+    ) : (
+      <OwnPbftSequences slots={slots} />
+    );
   if (lastIndex === 0) return <p class="empty">{text.logs.empty}</p>;
   return <OwnCommands node={props.node} observation={props.observation} />;
 }

@@ -1,6 +1,6 @@
 import type { Observation } from '@quorate/shared/core';
 import { CheckIcon } from '../parts/icons.js';
-import { protocolStringsOf } from '../parts/protocol-terms.js';
+import { getProtocolStrings } from '../parts/protocol-terms.js';
 import { UserText } from '../redaction/UserText.js';
 import { useScreen } from '../screen.js';
 
@@ -16,7 +16,7 @@ export function OwnCommands({
   readonly observation: Observation;
 }) {
   const { decided = [] } = useScreen().app.status.value.nodes[node] ?? {};
-  const { narration } = protocolStringsOf(useScreen().profile);
+  const { narration } = getProtocolStrings(useScreen().profile);
   const open = observation.lastIndex - observation.commitIndex;
   if (decided.length === 0 && open <= 0) return <p class="empty">{narration.noCommands}</p>;
   return (

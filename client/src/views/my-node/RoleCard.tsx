@@ -1,25 +1,25 @@
 import { findLeader, majority, type Observation } from '@quorate/shared/core';
 import { markName, runStrings } from '../../strings/index.js';
 import type { ClusterMember } from '../members.js';
-import { primaryAbandonedBy } from '../model/lone-view-change.js';
-import { nextTimer } from '../model/node-appearance.js';
+import { findPrimaryDuringLoneViewChange } from '../model/lone-view-change.js';
+import { findNextTimer } from '../model/node-appearance.js';
 import { findRejoinedVoters } from '../model/rejoined-voters.js';
 import { isTabRunning } from '../model/waiting.js';
-import { ownPartition } from '../parts/own-partition.js';
-import { protocolStringsOf, protocolTermsOf } from '../parts/protocol-terms.js';
+import { findOwnPartition } from '../parts/own-partition.js';
+import { getProtocolStrings, getProtocolTerms } from '../parts/protocol-terms.js';
 import { Sentence } from '../parts/Sentence.js';
-import { useTick } from '../parts/useTick.js';
+import { usePeriodicRerender } from '../parts/useTick.js';
 import { type Screen, useScreen } from '../screen.js';
-import { MyDisc } from './MyDisc.js';
+import { OwnNodeCircle } from './MyDisc.js';
 
 /** Shows the role of the user's node, what that role does, and what happens when its next timer expires. */
 export function RoleCard(props: { readonly member: ClusterMember | undefined }) {
   const screen = useScreen();
-  useTick(200);
+  usePeriodicRerender(200);
   const { title, of, part, next } = roleTextOf(screen, props.member);
   return (
     <section class="panel role">
-      {props.member !== undefined && <MyDisc member={props.member} />}
+      {props.member !== undefined && <OwnNodeCircle member={props.member} />}
       <div>
         <h2>{title}</h2>
         {of !== '' && (
@@ -58,22 +58,26 @@ function roleTextOf(screen: Screen, member: ClusterMember | undefined): RoleText
 
 /** Describes the leader that this tab's commands reach and, during a partition, which side this tab is on. */
 function describeLeader(screen: Screen): string {
-  const { submit, narration } = protocolStringsOf(screen.profile);
+  const { submit, narration } = getProtocolStrings(screen.profile);
   const { leader, nodes, voters } = screen.app.status.value;
   const isUp = (id: string): boolean => screen.tabs.some((tab) => tab.id === id && isTabRunning(tab));
-  const own = ownPartition(screen);
+  const own = findOwnPartition(screen);
   const name = (id: string): string => markName(screen.nameOf(id));
   if (own === undefined) return leader === null ? submit.noLeader : narration.elected(name(leader));
   const there = own.nodes.filter(isUp);
   const led = findLeader(there.flatMap((id) => (nodes[id] ? [[id, nodes[id].observation]] : [])));
-  const side = submit.partition(led === null ? submit.leaderless : submit.ledBy(name(led)), own.up, voters.length);
+  const side = submit.partition(
+    led === null ? submit.leaderless : submit.ledBy(name(led)),
+    own.up,
+    voters.length,
+  );
   return own.hasQuorum ? side : `${side} ${submit.noQuorum}`;
 }
 
 /** Says which side of a network partition the user's own node is on. Renders nothing without a partition. */
 function OwnPartitionNote() {
   const screen = useScreen();
-  const own = ownPartition(screen);
+  const own = findOwnPartition(screen);
   if (own === undefined || screen.kind === 'broadcast') return null;
   const { length } = screen.app.status.value.voters;
   return <p class="own-partition">{runStrings.value.partitions.own(own.up, length, own.hasQuorum)}</p>;
@@ -83,13 +87,13 @@ function OwnPartitionNote() {
 function nonVoterRoleText(screen: Screen): RoleText {
   const text = runStrings.value.myNode;
   const { nodes } = screen.app.status.value;
-  const { electionTitles, roleDescriptions } = protocolTermsOf(screen.profile).myNode;
+  const { electionTitles, roleDescriptions } = getProtocolTerms(screen.profile).myNode;
   const role = nodes[screen.self?.id ?? '']?.observation.role ?? '';
   return {
     title: electionTitles[role] ?? text.client,
     of: describeLeader(screen),
     // Omit the description of a client when its partition has no quorum, because it would not be true.
-    part: roleDescriptions[role] ?? (ownPartition(screen)?.hasQuorum === false ? '' : text.clientText),
+    part: roleDescriptions[role] ?? (findOwnPartition(screen)?.hasQuorum === false ? '' : text.clientText),
     next: lostVote(screen) ? runStrings.value.offline.youVoted : '',
   };
 }
@@ -102,9 +106,9 @@ function lostVote(screen: Screen): boolean {
 
 function serverRoleText(screen: Screen, member: ClusterMember, observation: Observation): RoleText {
   const { myNode: text, common } = runStrings.value;
-  const terms = protocolTermsOf(screen.profile).myNode;
+  const terms = getProtocolTerms(screen.profile).myNode;
   const { role, epoch, leader, votes, votesNeeded } = observation;
-  const timer = nextTimer(member.node, screen.profile.arcTimer);
+  const timer = findNextTimer(member.node, screen.profile.arcTimer);
   // Use a non-breaking space between the number and its unit.
   const left = timer === null ? null : common.ms(realMs(screen, timer.dueMs)).replace(' ', '\u00a0');
   const isLed = leader !== null && leader !== member.id;
@@ -117,7 +121,7 @@ function serverRoleText(screen: Screen, member: ClusterMember, observation: Obse
     const { yes, needed } = voteTallyOf(observation, member.id, screen.app.status.value.voters.length);
     const then = votesNeeded === undefined || left === null ? undefined : terms.ifNoLeader?.(left);
     const { voters, nodes } = screen.app.status.value;
-    const primary = primaryAbandonedBy(voters, nodes, member.id);
+    const primary = findPrimaryDuringLoneViewChange(voters, nodes, member.id);
     const alone =
       primary === null
         ? null
@@ -125,7 +129,8 @@ function serverRoleText(screen: Screen, member: ClusterMember, observation: Obse
     const next = [terms.votesSoFar(yes, needed), alone ?? then ?? []].flat().join(' ');
     return { title: terms.electionTitles[role] ?? role, of: terms.epoch(epoch), part: '', next };
   }
-  const title = leader === member.id ? terms.lead : isLed ? terms.follow : (terms.electionTitles[role] ?? terms.follow);
+  const title =
+    leader === member.id ? terms.lead : isLed ? terms.follow : (terms.electionTitles[role] ?? terms.follow);
   if (left === null) return { title, of, part, next: '' };
   const next =
     leader === member.id
@@ -137,8 +142,8 @@ function serverRoleText(screen: Screen, member: ClusterMember, observation: Obse
 }
 
 /**
- * Returns the votes that a node has and the number that it needs. A candidate's own vote is counted even if
- * unreported. A protocol that reports its `quorum` lists every vote itself.
+ * Returns how many votes a node has and how many it needs. The node's own vote is added, unless its state
+ * includes a `quorum` field, in which case that vote is already listed.
  */
 function voteTallyOf(
   { votes = {}, votesNeeded, detail }: Observation,

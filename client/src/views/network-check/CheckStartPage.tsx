@@ -2,7 +2,7 @@ import { networkCheckStrings, strings } from '../../strings/index.js';
 import { Button } from '../parts/Button.js';
 
 /** The start page of the network check, which offers to join a check by code or to host a new one. */
-export function CheckStartPage() {
+export function NetworkCheckStartPage() {
   const { title, what, entry } = networkCheckStrings.value;
   const { codeHint } = strings.value.home;
   return (

@@ -1,8 +1,8 @@
 import {
   type HostNetworkCheck,
   isLoopback,
-  type OpenCheckSession,
-  requiredFirewallRules,
+  listRequiredFirewallRules,
+  type RunningNetworkCheck,
   summariseChecks,
 } from '../../network-check/index.js';
 import { networkCheckStrings, strings } from '../../strings/index.js';
@@ -18,7 +18,7 @@ import { CheckSummary, TextWithCode } from './parts.js';
  * The teacher's page of the network check: a QR code, every phone's results, and advice. Printing it produces
  * a report for network administrators.
  */
-export function CheckHostPage({ check }: { readonly check: HostNetworkCheck }) {
+export function NetworkCheckHostPage({ check }: { readonly check: HostNetworkCheck }) {
   const text = networkCheckStrings.value.host;
   const opened = check.opened.value;
   const phones = check.phones.value;
@@ -68,7 +68,7 @@ function HostSummary({ check }: { readonly check: HostNetworkCheck }) {
   return <CheckSummary headline={headline} advice={text.waitingText} isBad={false} />;
 }
 
-function Invitation({ opened: { code, addresses } }: { readonly opened: OpenCheckSession }) {
+function Invitation({ opened: { code, addresses } }: { readonly opened: RunningNetworkCheck }) {
   const text = networkCheckStrings.value.host;
   const { orOpen, andType, certificateWarning } = strings.value.lobby;
   const link = new URL(`?${new URLSearchParams({ room: code })}`, addresses.page).href;
@@ -90,9 +90,9 @@ function Invitation({ opened: { code, addresses } }: { readonly opened: OpenChec
   );
 }
 
-function Help({ opened: { addresses } }: { readonly opened: OpenCheckSession }) {
+function Help({ opened: { addresses } }: { readonly opened: RunningNetworkCheck }) {
   const text = networkCheckStrings.value.host;
-  const port = requiredFirewallRules(addresses, [])[0]?.ports.join() ?? '';
+  const port = listRequiredFirewallRules(addresses, [])[0]?.ports.join() ?? '';
   const steps = [
     text.sameWifi,
     ...(addresses.isLaptop ? [text.firewall(port)] : []),

@@ -1,9 +1,9 @@
 import {
-  checkNames,
-  checkStatus,
+  computePhoneVerdict,
+  getNetworkCheckStatus,
   isBlockingFailure,
+  networkCheckNames,
   type PhoneNetworkCheck,
-  phoneVerdict,
 } from '../../network-check/index.js';
 import { networkCheckStrings } from '../../strings/index.js';
 import { Button } from '../parts/Button.js';
@@ -11,10 +11,10 @@ import { describeOutcome } from './check-text.js';
 import { CheckSummary, StatusIcon } from './parts.js';
 
 /** Shows one phone's network check results, with advice. */
-export function CheckPhonePage({ check }: { readonly check: PhoneNetworkCheck }) {
+export function NetworkCheckPhonePage({ check }: { readonly check: PhoneNetworkCheck }) {
   const { phone: text, names, errors } = networkCheckStrings.value;
   const found = check.found.value;
-  const verdict = phoneVerdict(found);
+  const verdict = computePhoneVerdict(found);
   // A finished result stays valid after the teacher closes the check, so ignore later errors.
   const error = verdict === null ? check.error.value : null;
   const [headline, advice] =
@@ -29,10 +29,13 @@ export function CheckPhonePage({ check }: { readonly check: PhoneNetworkCheck })
       <CheckSummary headline={headline} advice={advice} isBad={isOut || error !== null} />
       {error === null && (
         <dl class="panel">
-          {checkNames.map((each) => (
+          {networkCheckNames.map((each) => (
             <div key={each}>
               <dt>
-                <StatusIcon mark={checkStatus(each, found)} isFault={isBlockingFailure(each, found)} />
+                <StatusIcon
+                  mark={getNetworkCheckStatus(each, found)}
+                  isFault={isBlockingFailure(each, found)}
+                />
                 {names[each]}
               </dt>
               <dd>{describeOutcome(each, found)[1]}</dd>

@@ -1,22 +1,25 @@
 import {
-  checkNames,
-  checkStatus,
+  computePhoneVerdict,
+  getNetworkCheckStatus,
   isBlockingFailure,
+  networkCheckNames,
   type PhoneStatus,
-  phoneVerdict,
 } from '../../network-check/index.js';
 import { networkCheckStrings } from '../../strings/index.js';
-import { browserText } from '../parts/tab-text.js';
+import { formatBrowserName } from '../parts/tab-text.js';
 import { describeOutcome } from './check-text.js';
 import { StatusIcon } from './parts.js';
 
-/** The table's columns. The page check is omitted, because every listed phone has loaded the page. */
-const columns = checkNames.filter((check) => check !== 'page');
+/**
+ * The checks that get a column in the table. The check that the page loads is omitted, because every listed
+ * phone has passed it.
+ */
+const columns = networkCheckNames.filter((check) => check !== 'page');
 
 /** A table of every phone's network check results, with the phones that cannot take part first. */
 export function PhoneResultsTable({ phones }: { readonly phones: readonly PhoneStatus[] }) {
   const { host: text, names } = networkCheckStrings.value;
-  const isOut = (phone: PhoneStatus): number => Number(phoneVerdict(phone.found)?.path === 'out');
+  const isOut = (phone: PhoneStatus): number => Number(computePhoneVerdict(phone.found)?.path === 'out');
   return (
     <div class="panel">
       <table class="check-table" aria-label={text.list}>
@@ -45,15 +48,15 @@ export function PhoneResultsTable({ phones }: { readonly phones: readonly PhoneS
 function Row({ phone }: { readonly phone: PhoneStatus }) {
   const { host: text, names, trying } = networkCheckStrings.value;
   const { found, isHere } = phone;
-  const verdict = phoneVerdict(found);
+  const verdict = computePhoneVerdict(found);
   return (
     <tr class={verdict?.path === 'out' ? 'out' : ''}>
       <th scope="row">
-        {phone.number}. {browserText(phone)}
+        {phone.number}. {formatBrowserName(phone)}
         <small>{verdict !== null ? text.ways[verdict.path] : isHere ? trying : text.left}</small>
       </th>
       {columns.map((check) => {
-        const mark = checkStatus(check, found);
+        const mark = getNetworkCheckStatus(check, found);
         const isLeft = mark === 'trying' && !isHere;
         return (
           <td key={check} data-name={names[check]}>

@@ -1,13 +1,13 @@
 import {
-  checkStatus,
-  type OpenCheckSession,
-  type PartialCheckResults,
-  phoneVerdict,
-  requiredFirewallRules,
+  computePhoneVerdict,
+  getNetworkCheckStatus,
+  listRequiredFirewallRules,
+  type PartialNetworkCheckResults,
+  type RunningNetworkCheck,
 } from '../../network-check/index.js';
 import { formatDateTime, networkCheckStrings } from '../../strings/index.js';
 
-type Props = { readonly opened: OpenCheckSession; readonly all: readonly PartialCheckResults[] };
+type Props = { readonly opened: RunningNetworkCheck; readonly all: readonly PartialNetworkCheckResults[] };
 
 /**
  * A one-page report for the school's network administrators, visible only in print. It shows counts instead
@@ -15,7 +15,7 @@ type Props = { readonly opened: OpenCheckSession; readonly all: readonly Partial
  */
 export function PrintableReport({ opened, all }: Props) {
   const text = networkCheckStrings.value.sheet;
-  const checked = all.filter((found) => phoneVerdict(found) !== null);
+  const checked = all.filter((found) => computePhoneVerdict(found) !== null);
   return (
     <article class="check-report">
       <h1>{text.title}</h1>
@@ -25,7 +25,7 @@ export function PrintableReport({ opened, all }: Props) {
       </h2>
       <p>
         {checked.length === 0 ? text.noDevices : text.checked(checked.length)}{' '}
-        {checked.some((found) => checkStatus('direct', found) === 'failed') && (
+        {checked.some((found) => getNetworkCheckStatus('direct', found) === 'failed') && (
           <strong>{text.someIsolated}</strong>
         )}
       </p>
@@ -75,7 +75,7 @@ function Counts({ all }: Pick<Props, 'all'>) {
 
 function FirewallRules({ opened }: Pick<Props, 'opened'>) {
   const text = networkCheckStrings.value.sheet;
-  const rules = requiredFirewallRules(opened.addresses, opened.iceServers);
+  const rules = listRequiredFirewallRules(opened.addresses, opened.iceServers);
   const needed = rules.flatMap(({ purpose }, at) =>
     purpose === 'server' || purpose === 'page' ? at + 1 : [],
   );

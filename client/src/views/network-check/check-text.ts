@@ -1,4 +1,8 @@
-import { type CheckName, checkStatus, type PartialCheckResults } from '../../network-check/index.js';
+import {
+  getNetworkCheckStatus,
+  type NetworkCheckName,
+  type PartialNetworkCheckResults,
+} from '../../network-check/index.js';
 import { language, networkCheckStrings } from '../../strings/index.js';
 
 const units = [
@@ -18,12 +22,12 @@ function formatDuration(ms: number): string {
 
 /** Returns the outcome of one check as a short label and a full sentence. */
 export function describeOutcome(
-  check: CheckName,
-  found: PartialCheckResults,
+  check: NetworkCheckName,
+  found: PartialNetworkCheckResults,
 ): readonly [label: string, line: string] {
   const text = networkCheckStrings.value;
   const { outcomes } = text;
-  const mark = checkStatus(check, found);
+  const mark = getNetworkCheckStatus(check, found);
   const trying = [text.trying, text.trying] as const;
   if (mark === 'trying') return trying;
   switch (check) {

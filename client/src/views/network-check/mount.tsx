@@ -4,11 +4,11 @@ import { render } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { HostNetworkCheck, PhoneNetworkCheck } from '../../network-check/index.js';
 import { language, networkCheckStrings, restoreLanguage } from '../../strings/index.js';
-import { LanguageAndTheme } from '../parts/TopBar.js';
+import { LanguageAndThemeButtons } from '../parts/TopBar.js';
 import { applyTheme, theme } from '../theme.js';
-import { CheckStartPage } from './CheckStartPage.js';
-import { CheckHostPage } from './HostPage.js';
-import { CheckPhonePage } from './PhonePage.js';
+import { NetworkCheckStartPage } from './CheckStartPage.js';
+import { NetworkCheckHostPage } from './HostPage.js';
+import { NetworkCheckPhonePage } from './PhonePage.js';
 
 export type NetworkCheckPage =
   | { readonly page: 'start' }
@@ -49,7 +49,7 @@ function Frame({ shown }: { readonly shown: NetworkCheckPage }) {
         <span class="muted">{title}</span>
         <span class="space" />
         <div class="preferences">
-          <LanguageAndTheme act={act} />
+          <LanguageAndThemeButtons act={act} />
         </div>
       </header>
       {error !== null && (
@@ -57,9 +57,9 @@ function Frame({ shown }: { readonly shown: NetworkCheckPage }) {
           {error}
         </p>
       )}
-      {shown.page === 'start' && <CheckStartPage />}
-      {shown.page === 'host' && <CheckHostPage check={shown.check} />}
-      {shown.page === 'phone' && <CheckPhonePage check={shown.check} />}
+      {shown.page === 'start' && <NetworkCheckStartPage />}
+      {shown.page === 'host' && <NetworkCheckHostPage check={shown.check} />}
+      {shown.page === 'phone' && <NetworkCheckPhonePage check={shown.check} />}
     </>
   );
 }

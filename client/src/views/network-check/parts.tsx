@@ -1,6 +1,6 @@
-import type { CheckStatus } from '../../network-check/index.js';
+import type { NetworkCheckStatus } from '../../network-check/index.js';
 
-const glyphs: { readonly [mark in CheckStatus]: string } = {
+const glyphs: { readonly [mark in NetworkCheckStatus]: string } = {
   ok: 'M3 8.5l3.5 3.5 6.5-8',
   failed: 'M4 4l8 8M12 4l-8 8',
   warning: 'M8 3v6M8 12.9v.1',
@@ -9,7 +9,13 @@ const glyphs: { readonly [mark in CheckStatus]: string } = {
 };
 
 /** The icon for a check's outcome. It is decorative, because a text label accompanies it. */
-export function StatusIcon({ mark, isFault }: { readonly mark: CheckStatus; readonly isFault: boolean }) {
+export function StatusIcon({
+  mark,
+  isFault,
+}: {
+  readonly mark: NetworkCheckStatus;
+  readonly isFault: boolean;
+}) {
   return (
     <svg class={`check-glyph ${isFault ? 'fault' : mark}`} viewBox="0 0 16 16" aria-hidden="true">
       <path d={glyphs[mark]} />

@@ -2,7 +2,10 @@ import { strings } from '../../strings/index.js';
 import { useScreen } from '../screen.js';
 import { Button } from './Button.js';
 
-/** Shows why the last action failed, above whichever screen is open, until it is dismissed or another action starts. */
+/**
+ * Shows why the last action failed, above whichever screen is open, until it is dismissed or another action
+ * starts.
+ */
 export function ActionError() {
   const screen = useScreen();
   const message = screen.actionError.value;

@@ -1,5 +1,5 @@
 import { runStrings } from '../../strings/index.js';
-import { useTick } from './useTick.js';
+import { usePeriodicRerender } from './useTick.js';
 
 const checkIntervalMs = 2_000;
 
@@ -8,7 +8,7 @@ const checkIntervalMs = 2_000;
  * `font` element, after which the text no longer updates.
  */
 export function AutoTranslationWarning() {
-  useTick(checkIntervalMs);
+  usePeriodicRerender(checkIntervalMs);
   if (document.querySelector('#app font') === null) return null;
   return (
     <p class="error notice" role="alert">

@@ -1,7 +1,7 @@
 import { runStrings } from '../../strings/index.js';
 import { useScreen } from '../screen.js';
 import { Button } from './Button.js';
-import { broadcastNumbers, numberedMessageCount } from './broadcast-numbers.js';
+import { broadcastNumberedMessages, numberedMessageCount } from './broadcast-numbers.js';
 
 /**
  * A button that broadcasts a burst of numbered messages. If two users press it together, the result shows
@@ -12,7 +12,7 @@ export function BroadcastNumbersButton() {
   const text = runStrings.value.chat;
   const broadcast = (): void => {
     screen.showResults('deliveries');
-    screen.act(() => broadcastNumbers(screen.app.quorate, screen.self?.name ?? ''));
+    screen.act(() => broadcastNumberedMessages(screen.app.quorate, screen.self?.name ?? ''));
   };
   return (
     <Button

@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { useId } from 'preact/hooks';
 
 type Props = {
-  /** Omit this to make a submit button for the enclosing form. */
+  /** The click handler. Without one, the button submits the enclosing form. */
   readonly onClick?: () => void;
   readonly children: ComponentChildren;
   readonly kind?: 'plain' | 'main' | 'fault' | 'quiet';

@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import type { ByzantineNodeInfo, RoomInfo } from '../../api/types.js';
 import { runStrings } from '../../strings/index.js';
 import type { ClusterMember } from '../members.js';
-import { byzantineStrategyChoices } from '../model/byzantine-strategies.js';
+import { getByzantineStrategyChoices } from '../model/byzantine-strategies.js';
 import { type Screen, useScreen } from '../screen.js';
 import { Button } from './Button.js';
 
@@ -51,7 +51,7 @@ function StrategyChoices(props: { readonly member: ClusterMember; readonly disab
   const text = runStrings.value.byzantine;
   const { member, disabledReason } = props;
   const behaviours = byzantineBehavioursOf(screen, member).filter(({ ended }) => !ended);
-  const { featured, others } = byzantineStrategyChoices(
+  const { featured, others } = getByzantineStrategyChoices(
     findManifest(screen.app.status.value.protocol ?? '')?.mutator,
   );
   const isOn = (strategy: ByzantineStrategy): boolean =>
@@ -95,8 +95,8 @@ function StrategyCheckbox(props: {
   const node = member.id;
   const { room } = screen.app;
   /**
-   * The optimistic state of the checkbox. It lasts until the first room update after the request completes.
-   * `roomAtCompletion` is null while the request is in progress.
+   * The state that the checkbox shows optimistically after a click, until the first room update after the
+   * request completes. `roomAtCompletion` is null while the request is in progress.
    */
   const [pending, setPending] = useState<{
     readonly isOn: boolean;
@@ -133,7 +133,10 @@ function StrategyCheckbox(props: {
   );
 }
 
-/** Shows a node's current Byzantine behaviour and whether it is secret, with buttons to stop or reveal it. */
+/**
+ * Shows a node's current Byzantine behaviour and whether it is secret, with buttons to stop the behaviour or
+ * announce it to the room.
+ */
 function Outcome(props: {
   readonly member: ClusterMember;
   readonly disabledReason: string | null;
@@ -188,8 +191,8 @@ function outcomeText(
 }
 
 /**
- * Describes the evidence against a node that this tab does not know to be Byzantine. Returns null if there is
- * none or the node is this tab's own.
+ * Describes the evidence that a node has equivocated. Returns null if there is none, if the node is this
+ * tab's own, or if it is already publicly known to have been Byzantine.
  */
 function suspicion(screen: Screen, { id, isSelf, pastStrategies }: ClusterMember): string | null {
   const text = runStrings.value.byzantine;

@@ -1,14 +1,14 @@
-import { valueText } from '@quorate/shared/store';
+import { formatValueText } from '@quorate/shared/store';
 import { useState } from 'preact/hooks';
 import { runStrings } from '../../strings/index.js';
 import { commandFieldId } from '../keyboard-shortcuts.js';
 import { type CommandParseError, parseCommand } from '../model/parse-command.js';
-import { commandWaitReason } from '../model/waiting.js';
+import { getCommandWaitReason } from '../model/waiting.js';
 import { redact } from '../redaction/redact.js';
 import { type Screen, type SentCommand, useScreen } from '../screen.js';
 import { Button } from './Button.js';
 import { CheckIcon } from './icons.js';
-import { protocolTermsOf } from './protocol-terms.js';
+import { getProtocolTerms } from './protocol-terms.js';
 
 /**
  * Matches `say hello`, which broadcasts a message through the log instead of sending a command to the store.
@@ -89,17 +89,17 @@ function Result(props: { readonly sent: SentCommand }) {
 function outcomeText(outcome: SentCommand['outcome'], screen: Screen): string {
   const text = runStrings.value.command;
   if (outcome.type === 'waiting') {
-    const waitReason = commandWaitReason(screen.app.status.value, screen.tabs);
+    const waitReason = getCommandWaitReason(screen.app.status.value, screen.tabs);
     return waitReason === 'no-leader'
-      ? protocolTermsOf(screen.profile).waitsForLeader
+      ? getProtocolTerms(screen.profile).waitsForLeader
       : text.pending[waitReason];
   }
   if (outcome.type === 'error') return outcome.message;
   const { result } = outcome;
-  if (!result.ok) return text.mismatch(redact(valueText(result.value)));
+  if (!result.ok) return text.mismatch(redact(formatValueText(result.value)));
   switch (result.op) {
     case 'get':
-      return result.version === 0 ? text.notFound : redact(valueText(result.value));
+      return result.version === 0 ? text.notFound : redact(formatValueText(result.value));
     case 'list':
       return result.paths.length === 0 ? text.empty : redact(result.paths.join(', '));
     case 'sync':

@@ -1,5 +1,5 @@
 import { computed } from '@preact/signals';
-import { queuePaths } from '@quorate/shared/store';
+import { reservedQueuePaths } from '@quorate/shared/store';
 import { useEffect } from 'preact/hooks';
 import { runStrings } from '../../strings/index.js';
 import { DistributedQueue, type QueueEntry } from '../model/queue.js';
@@ -11,16 +11,16 @@ type Queues = { readonly attendance: DistributedQueue; readonly lock: Distribute
 const queues = new WeakMap<Screen, Queues>();
 
 /**
- * Returns a screen's queues. They are cached per screen, so that its entries survive switching to another
- * view.
+ * Returns the replicated queues behind the attendance list and the lock. They are cached per `Screen`, so
+ * that this tab's entries survive switching to another view.
  */
 function queuesOf(screen: Screen): Queues {
   const known = queues.get(screen);
   if (known !== undefined) return known;
   const { quorate, status } = screen.app;
   const made = {
-    attendance: new DistributedQueue(quorate, queuePaths.attendance),
-    lock: new DistributedQueue(quorate, queuePaths.lock),
+    attendance: new DistributedQueue(quorate, reservedQueuePaths.attendance),
+    lock: new DistributedQueue(quorate, reservedQueuePaths.lock),
   };
   queues.set(screen, made);
   computed(() => status.value.pace).subscribe(() => {
@@ -55,8 +55,8 @@ export function CoordinationPanel() {
 }
 
 /**
- * Follows a queue while the cluster view is shown, even if this tab has no entry. Following from every
- * student's screen would add too many log entries.
+ * Watches a queue for changes while the cluster view is shown, even if this tab has no entry in it. Watching
+ * from every student's screen would add too many log entries.
  */
 function useFollowed(queue: DistributedQueue): void {
   const screen = useScreen();
@@ -68,7 +68,10 @@ function useFollowed(queue: DistributedQueue): void {
   }, [screen, queue, follows, isLoaded]);
 }
 
-/** Leaves out removed tabs at once: their entries stay in the store until the cluster has expired their sessions. */
+/**
+ * Returns a queue's entries without those of tabs that were removed from the room. Such entries stay in the
+ * store until their sessions expire.
+ */
 function visibleEntriesOf(screen: Screen, queue: DistributedQueue): readonly QueueEntry[] | null {
   const removed = screen.app.room.value?.removed ?? [];
   return queue.entries.value?.filter(({ owner }) => !removed.some(({ id }) => id === owner)) ?? null;

@@ -1,14 +1,14 @@
 import type { ClusterMember } from '../members.js';
-import { epochColourVar } from '../theme.js';
-import { ByzantineDiscMarks } from './byzantine-marks.js';
+import { getEpochColourCssVar } from '../theme.js';
+import { ByzantineNodeMarks } from './byzantine-marks.js';
 import { rootFontPx } from './font.js';
 import { crownPath } from './icons.js';
 
 type Props = { readonly member: ClusterMember; readonly disc: number };
 
 /**
- * The largest font size for a disc's number, in disc radii. The number uses the normal text size if that
- * fits.
+ * The largest font size for the number inside a node's circle, as a multiple of the circle's radius. The
+ * number uses the normal text size if that fits.
  */
 const maxFontToRadiusRatio = 1.6;
 
@@ -16,21 +16,21 @@ const maxFontToRadiusRatio = 1.6;
  * Draws the symbols on a node's disc of radius `disc`: its number and the leader's crown, or a mark if the
  * node is down.
  */
-export function DiscFace({ member, disc }: Props) {
+export function NodeCircleSymbols({ member, disc }: Props) {
   const { look, number, tint } = member;
   if (isMemberDown(member)) {
     const arm = disc * 0.28;
     const cross = `M${-arm} ${-arm}L${arm} ${arm}M${arm} ${-arm}L${-arm} ${arm}`;
     return (
       <>
-        {member.byzantineStrategies !== null && <ByzantineDiscMarks disc={disc} />}
+        {member.byzantineStrategies !== null && <ByzantineNodeMarks disc={disc} />}
         <path class="gone" d={look === 'crashed' ? cross : `M${-arm} 0H${arm}`} />
       </>
     );
   }
   return (
     <>
-      {member.byzantineStrategies !== null && <ByzantineDiscMarks disc={disc} />}
+      {member.byzantineStrategies !== null && <ByzantineNodeMarks disc={disc} />}
       <text
         class="epoch"
         style={{
@@ -41,10 +41,10 @@ export function DiscFace({ member, disc }: Props) {
       </text>
       {(look === 'leader' || look === 'stale-leader') && (
         <>
-          <circle class="leader-ring" r={disc * 1.19} style={{ '--epoch': epochColourVar(tint) }} />
+          <circle class="leader-ring" r={disc * 1.19} style={{ '--epoch': getEpochColourCssVar(tint) }} />
           <path
             class="crown"
-            style={{ '--epoch': epochColourVar(tint) }}
+            style={{ '--epoch': getEpochColourCssVar(tint) }}
             transform={`translate(0 ${-disc * 1.38}) scale(${disc / 40}) translate(-12 -18)`}
             d={crownPath}
           />

@@ -1,8 +1,8 @@
 import { useSignal } from '@preact/signals';
-import type { Evidence as Piece } from '../../api/types.js';
-import { commandsOfProposal } from '../../narration/index.js';
+import type { EquivocationEvidence as Piece } from '../../api/types.js';
+import { getProposalCommands } from '../../narration/index.js';
 import { runStrings } from '../../strings/index.js';
-import { type EvidenceRow, evidenceRowsOf, parseEvidenceSlot } from '../model/evidence.js';
+import { buildEvidenceRows, type EvidenceRow, parseEvidenceSlot } from '../model/evidence.js';
 import { redact } from '../redaction/redact.js';
 import { useScreen } from '../screen.js';
 import { Button } from './Button.js';
@@ -104,7 +104,7 @@ function Contradiction({ piece }: { readonly piece: Piece }) {
         </thead>
         <tbody>
           <RequestRow piece={piece} />
-          {evidenceRowsOf(piece).map((row) => (
+          {buildEvidenceRows(piece).map((row) => (
             <Row key={row.name} row={row} />
           ))}
           {piece.kind === 'signed' && (
@@ -131,9 +131,9 @@ function RequestRow({ piece }: { readonly piece: Piece }) {
   const { proposals } = useScreen().store.panels.value.narration;
   const text = runStrings.value.evidence;
   const { a: view, b: sequence } = parseEvidenceSlot(piece.slot);
-  const digests = evidenceRowsOf(piece).find(({ name }) => name === 'digest')?.values ?? [];
+  const digests = buildEvidenceRows(piece).find(({ name }) => name === 'digest')?.values ?? [];
   const requests = digests.flatMap((digest) => {
-    const commands = commandsOfProposal(proposals, view, sequence, digest);
+    const commands = getProposalCommands(proposals, view, sequence, digest);
     return commands === null ? [] : [text.commands(commands.map(redact))];
   });
   if (requests.length < 2) return null;

@@ -2,20 +2,20 @@ import { markName, runStrings, strings } from '../../strings/index.js';
 import { useScreen } from '../screen.js';
 import { Button } from './Button.js';
 import { Sentence } from './Sentence.js';
-import { useSustained } from './useSustained.js';
+import { useSustainedCondition } from './useSustained.js';
 
 /** How long to wait before showing the notice, which is enough for the host's page to reload. */
 const reloadGraceMs = 10_000;
 
 /**
- * A notice that the host is absent. If this tab appears to be the host with a lost identity, it names the
- * co-hosts or offers to open a new room.
+ * A notice that the room's host is absent. If this tab's user appears to be that host, whose browser has lost
+ * its identity, it names the co-hosts or offers to open a new room.
  */
 export function HostAbsentNotice() {
   const screen = useScreen();
   const { tabs, self } = screen;
   const host = tabs.find((tab) => tab.host && tab.presence !== 'here');
-  const isLong = useSustained(host !== undefined, reloadGraceMs);
+  const isLong = useSustainedCondition(host !== undefined, reloadGraceMs);
   const text = runStrings.value.offline;
   const coHosts = tabs.filter((tab) => tab.coHost && tab.presence === 'here');
   const wasHost = host !== undefined && self?.chosenName === host.name;

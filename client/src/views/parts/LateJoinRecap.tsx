@@ -1,5 +1,5 @@
 import { useEffect } from 'preact/hooks';
-import { recapForLateJoiner } from '../../narration/index.js';
+import { createRecapForLateJoiner } from '../../narration/index.js';
 import { runStrings } from '../../strings/index.js';
 import { describeTimelineEvent } from '../cluster/describe-timeline-event.js';
 import { useScreen } from '../screen.js';
@@ -18,7 +18,7 @@ export function LateJoinRecap() {
 function Headlines(props: { readonly joinedMs: number }) {
   const screen = useScreen();
   const text = runStrings.value.narration;
-  const timelineEvents = recapForLateJoiner(screen.store.now.value.narration, props.joinedMs);
+  const timelineEvents = createRecapForLateJoiner(screen.store.now.value.narration, props.joinedMs);
   const dismiss = (): void => {
     screen.lateJoin.value = null;
   };

@@ -1,19 +1,19 @@
-import { valueText } from '@quorate/shared/store';
+import { formatValueText } from '@quorate/shared/store';
 import { useEffect, useState } from 'preact/hooks';
 import type { ChosenValue } from '../../api/types.js';
 import { markName, runStrings } from '../../strings/index.js';
 import { explainCommit } from '../cluster/explain-commit.js';
-import { countVotersWithEntry, latestTallyOf } from '../model/summaries.js';
-import { commandWaitReason } from '../model/waiting.js';
+import { countVotersWithEntry, getLatestMessageCounts } from '../model/summaries.js';
+import { getCommandWaitReason } from '../model/waiting.js';
 import { isPollPending } from '../polls/pending.js';
-import { quorumOf } from '../quorum.js';
+import { getQuorumConfig } from '../quorum.js';
 import { redact } from '../redaction/redact.js';
 import { UserText } from '../redaction/UserText.js';
 import { type Screen, type SentMessage, useScreen } from '../screen.js';
 import { Button } from './Button.js';
 import { CheckIcon } from './icons.js';
-import { ownPartition } from './own-partition.js';
-import { protocolStringsOf } from './protocol-terms.js';
+import { findOwnPartition } from './own-partition.js';
+import { getProtocolStrings } from './protocol-terms.js';
 import { Sentence } from './Sentence.js';
 
 /**
@@ -48,8 +48,8 @@ export function PresetButtons() {
 }
 
 /**
- * Opens a client session in advance. A minority partition could not open one, so this tab's commands would
- * then never appear in a log.
+ * Opens a client session before the first command. Inside a minority partition that would be impossible, so
+ * this tab's commands could not even appear as uncommitted log entries.
  */
 function useSession(screen: Screen): void {
   const run = screen.kind === 'log' && screen.sendDisabledReason() === null ? screen.run : undefined;
@@ -137,7 +137,7 @@ function emptyStatus(screen: Screen): MessageStatus {
 
 /** Describes the outcome of a submitted message, or why it is still waiting. */
 export function describeMessageStatus(screen: Screen, { text: sent, outcome }: SentMessage): MessageStatus {
-  const { submit: text, propose } = protocolStringsOf(screen.profile);
+  const { submit: text, propose } = getProtocolStrings(screen.profile);
   const status = screen.app.status.value;
   const message = markName(redact(sent));
   switch (outcome.type) {
@@ -154,7 +154,7 @@ export function describeMessageStatus(screen: Screen, { text: sent, outcome }: S
         const why = isPollPending(screen) ? '' : (text.guarantees[status.protocol ?? ''] ?? '');
         return { title: text.broadcast(message), why, isDone: false };
       }
-      const { voters, needed } = quorumOf(screen);
+      const { voters, needed } = getQuorumConfig(screen);
       // A quorum has stored every committed entry, even if the nodes' latest summaries are older.
       const holders = Math.max(needed, countVotersWithEntry(status.nodes, voters, outcome.sequence));
       return { title: text.committed(message), why: explainCommit(screen, holders), isDone: true };
@@ -163,32 +163,35 @@ export function describeMessageStatus(screen: Screen, { text: sent, outcome }: S
 }
 
 function waitsWhy(screen: Screen, sent: string): string {
-  const { pendingWhy, noReply, replyPending } = protocolStringsOf(screen.profile).submit;
+  const { pendingWhy, noReply, replyPending } = getProtocolStrings(screen.profile).submit;
   const last = screen.store.now.value.narration.events.at(-1);
   const isCommitted =
     last?.kind === 'committed' && last.entry.author === screen.self?.id && last.entry.text === sent;
   if (isCommitted && screen.app.status.value.stoppedAt === 'commit') return replyPending;
-  const { voters, needed } = quorumOf(screen);
-  const waitReason = commandWaitReason(screen.app.status.value, screen.tabs);
+  const { voters, needed } = getQuorumConfig(screen);
+  const waitReason = getCommandWaitReason(screen.app.status.value, screen.tabs);
   return waitReason === 'on-its-way' ? noReply(needed, voters.length) : pendingWhy[waitReason];
 }
 
 /** Describes the chosen value and its proposer to a user who proposed `own`. */
 function choiceText(screen: Screen, own: string, choice: ChosenValue): string {
   const text = runStrings.value.propose;
-  const value = valueText(choice.value);
+  const value = formatValueText(choice.value);
   if (choice.by === screen.self?.id) return text.own(redact(value));
   const by = markName(screen.nameOf(choice.by));
   return value === own ? text.same(redact(value), by) : text.another(redact(own), redact(value), by);
 }
 
-/** Lists the committed messages, each with the number of users whose latest message it is. */
-export function MessageTally() {
+/**
+ * Lists the committed message texts. Beside each is the number of users for whom it is their most recent
+ * message.
+ */
+export function CommittedMessageCounts() {
   const screen = useScreen();
   const { submit } = runStrings.value;
   const { nodes, voters } = screen.app.status.value;
   // During a partition, use only the summaries from this tab's side.
-  const own = ownPartition(screen)?.nodes ?? Object.keys(nodes);
+  const own = findOwnPartition(screen)?.nodes ?? Object.keys(nodes);
   // Any tab can be an observer and report any tally, so only voters count.
   const reports = Object.entries(nodes).filter(([id]) => own.includes(id) && voters.includes(id));
   const isRunning = (node: string): boolean =>
@@ -196,7 +199,7 @@ export function MessageTally() {
       ({ id, presence, nodeState: playground }) =>
         id === node && presence === 'here' && playground !== 'crashed',
     );
-  const latest = latestTallyOf(Object.fromEntries(reports), isRunning);
+  const latest = getLatestMessageCounts(Object.fromEntries(reports), isRunning);
   const tally = latest?.tally ?? [];
   return (
     <section class="panel message-tally" aria-label={submit.latestChoices}>

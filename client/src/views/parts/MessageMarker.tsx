@@ -1,17 +1,17 @@
-import type { MessageInfo } from '@quorate/shared/core';
+import type { MessageDisplayInfo } from '@quorate/shared/core';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { paintMessageMarker } from '../draw/message-markers.js';
-import { messageColourIndex, messageShapeOf } from '../protocol-profiles.js';
+import { getMessageShape, messageColourIndex } from '../protocol-profiles.js';
 import { useScreen } from '../screen.js';
-import { epochColour, palette, theme } from '../theme.js';
+import { epochColour, getCurrentPalette, theme } from '../theme.js';
 
 const box = { width: 30, height: 20 };
 
 /**
- * Draws a message's marker from the ring diagram inline, for lists. Legend examples and messages without an
- * epoch use the text colour.
+ * Draws the symbol that represents a message in the cluster diagram as an inline icon, for lists. Legend
+ * examples and messages without an epoch use the text colour.
  */
-export function MessageMarker(props: { readonly info: MessageInfo; readonly isExample?: boolean }) {
+export function MessageMarker(props: { readonly info: MessageDisplayInfo; readonly isExample?: boolean }) {
   const { profile } = useScreen();
   const tint = props.isExample === true ? 0 : messageColourIndex(profile, props.info);
   const ref = useRef<HTMLCanvasElement>(null);
@@ -20,7 +20,7 @@ export function MessageMarker(props: { readonly info: MessageInfo; readonly isEx
   useLayoutEffect(() => {
     const context = ref.current?.getContext('2d') ?? null;
     if (context === null) return;
-    const colours = palette();
+    const colours = getCurrentPalette();
     context.setTransform(2, 0, 0, 2, 0, 0);
     context.clearRect(0, 0, box.width, box.height);
     const ink = {
@@ -28,14 +28,14 @@ export function MessageMarker(props: { readonly info: MessageInfo; readonly isEx
       back: colours.panel,
       on: tint === 0 ? colours.panel : colours.onEpoch,
     };
-    const info: MessageInfo = {
+    const info: MessageDisplayInfo = {
       kind,
       epoch,
       entries,
       summary: {},
       ...(answer === undefined ? {} : { answer }),
     };
-    const shape = messageShapeOf(profile, kind);
+    const shape = getMessageShape(profile, kind);
     paintMessageMarker(
       context,
       info,

@@ -3,10 +3,10 @@ import { runStrings } from '../../strings/index.js';
 import type { ClusterMember } from '../members.js';
 import { isIsolated, isUp } from '../model/node-appearance.js';
 import {
-  activeFaultsBetween,
-  bidirectionalFaults,
   type ClockFaultPreset,
-  clockFault,
+  createBidirectionalFaults,
+  createClockFault,
+  findActiveFaultsBetween,
   type LinkFaultKind,
   presetDelayMs,
   presetDropRate,
@@ -128,8 +128,8 @@ function LinkChoice(props: { readonly member: ClusterMember; readonly disabledRe
 const clockPresets: readonly ClockFaultPreset[] = ['slow', 'fast', 'back', 'ahead'];
 
 /**
- * The clock fault buttons. A changed rate lasts until its button is pressed again, whereas a jump is
- * permanent.
+ * The buttons that inject clock faults. A changed clock rate lasts until its button is pressed again, whereas
+ * a clock jump is permanent.
  */
 function ClockChoice(props: { readonly node: string; readonly disabledReason: string | null }) {
   const screen = useScreen();
@@ -139,7 +139,7 @@ function ClockChoice(props: { readonly node: string; readonly disabledReason: st
   return (
     <fieldset class="buttons" aria-label={text.choices}>
       {clockPresets.map((preset) => {
-        const fault = clockFault(preset, node, screen.app.status.value.pace);
+        const fault = createClockFault(preset, node, screen.app.status.value.pace);
         const on = screen.app.faults.value.filter(
           ({ fault: active }) =>
             active.kind === 'clock' &&
@@ -179,13 +179,13 @@ function FaultToggle(props: ToggleProps) {
   const screen = useScreen();
   const { kind, node, other } = props;
   const { faults } = screen.app.quorate;
-  const on = activeFaultsBetween(screen.app.faults.value, kind, node, other);
+  const on = findActiveFaultsBetween(screen.app.faults.value, kind, node, other);
   const isOn = on.length > 0;
   const toggle = (): Promise<unknown> =>
     Promise.all(
       isOn
         ? on.map(({ id }) => faults.remove(id))
-        : bidirectionalFaults(kind, node, other).map((fault) => faults.add(fault, screen.run)),
+        : createBidirectionalFaults(kind, node, other).map((fault) => faults.add(fault, screen.run)),
     );
   return (
     <Button

@@ -1,4 +1,4 @@
-import { type PaxosNodeState, paxosProgressOf } from '../../narration/index.js';
+import { computePaxosProgress, type PaxosNodeState } from '../../narration/index.js';
 import { markName, runStrings } from '../../strings/index.js';
 import { redact } from '../redaction/redact.js';
 import { useScreen } from '../screen.js';
@@ -12,7 +12,7 @@ export function PaxosOutcome(props: { readonly nodeStates: readonly PaxosNodeSta
 
 function outcomeOf(nodeStates: readonly PaxosNodeState[], name: (id: string) => string): string {
   const text = runStrings.value.ballots;
-  const progress = paxosProgressOf(nodeStates);
+  const progress = computePaxosProgress(nodeStates);
   switch (progress.kind) {
     case 'nothing':
       return text.nothing;

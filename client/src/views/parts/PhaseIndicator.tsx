@@ -1,4 +1,4 @@
-import { clusterPhaseOf, nodePhaseOf, protocolPhases } from '../../narration/index.js';
+import { getClusterPhase, getNodePhase, protocolPhases } from '../../narration/index.js';
 import { runStrings } from '../../strings/index.js';
 import { type ClusterMember, useClusterMembers } from '../members.js';
 import { isUp } from '../model/node-appearance.js';
@@ -6,24 +6,25 @@ import { isTabRunning } from '../model/waiting.js';
 import { useScreen } from '../screen.js';
 
 /** Lists the protocol's phases and marks the one that the cluster is in. */
-export function ClusterPhase() {
+export function ClusterPhaseIndicator() {
   const protocol = useScreen().app.status.value.protocol ?? '';
   const running = useClusterMembers().flatMap(({ look, node }) =>
     isUp(look) ? (node?.observation ?? []) : [],
   );
-  return <PhaseList protocol={protocol} current={clusterPhaseOf(protocol, running)} />;
+  return <PhaseList protocol={protocol} current={getClusterPhase(protocol, running)} />;
 }
 
 /** Lists the protocol's phases and marks the one that the user's own node is in. */
-export function OwnPhase({ member }: { readonly member: ClusterMember }) {
+export function OwnPhaseIndicator({ member }: { readonly member: ClusterMember }) {
   const screen = useScreen();
   const { protocol, nodes } = screen.app.status.value;
   const own = member.node?.observation ?? null;
   if (protocol === null || own === null) return null;
-  if (screen.kind !== 'decision') return <PhaseList protocol={protocol} current={nodePhaseOf(protocol, own)} />;
+  if (screen.kind !== 'decision')
+    return <PhaseList protocol={protocol} current={getNodePhase(protocol, own)} />;
   // A Paxos acceptor has no phase of its own, so show the proposer's.
   const running = screen.tabs.filter(isTabRunning).flatMap(({ id }) => nodes[id]?.observation ?? []);
-  return <PhaseList protocol={protocol} current={clusterPhaseOf(protocol, [own, ...running])} />;
+  return <PhaseList protocol={protocol} current={getClusterPhase(protocol, [own, ...running])} />;
 }
 
 function PhaseList({ protocol, current }: { readonly protocol: string; readonly current: string | null }) {

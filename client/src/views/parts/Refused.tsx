@@ -2,13 +2,13 @@ import { strings } from '../../strings/index.js';
 import { useScreen } from '../screen.js';
 
 /**
- * A badge that counts refused updates to the room document and opens their list. It is hidden if there are
- * none.
+ * A badge that counts the rejected updates to the room's shared settings and opens their list. It is hidden
+ * if there are none.
  */
-export function RefusedChip() {
+export function RejectedUpdatesBadge() {
   const screen = useScreen();
   const text = strings.value.control;
-  const count = useRefusedChanges().reduce((sum, entry) => sum + entry.count, 0);
+  const count = useRejectedRoomUpdates().reduce((sum, entry) => sum + entry.count, 0);
   if (count === 0) return null;
   const hasUnseen = count > screen.refusedSeen.value;
   return (
@@ -25,7 +25,7 @@ export function RefusedChip() {
   );
 }
 
-/** Returns the refused versions and changes of the room document, oldest first. */
-export function useRefusedChanges() {
+/** Returns the rejected updates to the room's shared settings, oldest first. */
+export function useRejectedRoomUpdates() {
   return useScreen().app.room.value?.rejectedUpdates ?? [];
 }

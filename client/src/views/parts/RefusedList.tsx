@@ -1,14 +1,14 @@
 import { useEffect } from 'preact/hooks';
 import { formatTimeOfDay, markName, runStrings } from '../../strings/index.js';
 import { useScreen } from '../screen.js';
-import { useRefusedChanges } from './Refused.js';
+import { useRejectedRoomUpdates } from './Refused.js';
 import { Sentence } from './Sentence.js';
 
-/** Lists the refused versions and changes of the room document, newest first. */
-export function RefusedList() {
+/** Lists the rejected updates to the room's shared settings, newest first. */
+export function RejectedUpdatesList() {
   const screen = useScreen();
   const text = runStrings.value.overlay;
-  const entries = useRefusedChanges();
+  const entries = useRejectedRoomUpdates();
   const count = entries.reduce((sum, entry) => sum + entry.count, 0);
   useEffect(() => {
     screen.refusedSeen.value = count;

@@ -1,10 +1,10 @@
-import { isIsolated } from '../../api/link-path.js';
+import { isTabIsolated } from '../../api/link-path.js';
 import { useScreen } from '../screen.js';
 import { AuthenticationWarning } from './AuthenticationWarning.js';
 import { AutoTranslationWarning } from './AutoTranslationWarning.js';
 import { HostAbsentNotice } from './HostAbsentNotice.js';
 import { LateJoinRecap } from './LateJoinRecap.js';
-import { ServerOffline } from './ServerOffline.js';
+import { ServerOfflineNotice } from './ServerOffline.js';
 
 /** The notices above every screen of a room: warnings about the room, and the recap for late joiners. */
 export function RoomNotices() {
@@ -13,9 +13,9 @@ export function RoomNotices() {
     <>
       <AutoTranslationWarning />
       <AuthenticationWarning />
-      {playground === null && <ServerOffline />}
+      {playground === null && <ServerOfflineNotice />}
       {/* A tab that is cut off from all others cannot know whether the host has left. */}
-      {!isIsolated(room.value) && <HostAbsentNotice />}
+      {!isTabIsolated(room.value) && <HostAbsentNotice />}
       <LateJoinRecap />
     </>
   );

@@ -1,21 +1,27 @@
 import { useState } from 'preact/hooks';
-import { isIsolated } from '../../api/link-path.js';
+import { isTabIsolated } from '../../api/link-path.js';
 import { runStrings, strings } from '../../strings/index.js';
 import { useScreen } from '../screen.js';
 import { Button } from './Button.js';
-import { useSustained } from './useSustained.js';
+import { useSustainedCondition } from './useSustained.js';
 
-/** Shorter outages, such as a server restart, are not reported. */
+/**
+ * How long the signaling server must be unreachable before the notice appears, in ms. This hides short
+ * outages such as a restart.
+ */
 const graceMs = 4_000;
 
 /** Reports that the signaling server is unreachable. */
-export function ServerOffline() {
+export function ServerOfflineNotice() {
   const screen = useScreen();
   const room = screen.app.room.value;
-  const isOffline = useSustained(room?.server !== 'online' && room?.signalingEnabled === true, graceMs);
+  const isOffline = useSustainedCondition(
+    room?.server !== 'online' && room?.signalingEnabled === true,
+    graceMs,
+  );
   // An upgraded server that rejects this page is not offline, and has a notice of its own.
   const isRejected = screen.app.notice.value === 'server-upgraded';
-  return isOffline && !isRejected && !screen.isProjector ? <Banner isIsolated={isIsolated(room)} /> : null;
+  return isOffline && !isRejected && !screen.isProjector ? <Banner isIsolated={isTabIsolated(room)} /> : null;
 }
 
 function Banner({ isIsolated }: { readonly isIsolated: boolean }) {

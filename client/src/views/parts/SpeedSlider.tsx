@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import { strings } from '../../strings/index.js';
-import { sliderPositionOfSpeed, slowdownFactor, speedAtSliderPosition, speedSteps } from '../model/speed.js';
+import { sliderPositionToSpeed, slowdownFactor, speedSteps, speedToSliderPosition } from '../model/speed.js';
 
 /**
  * How long the slider shows a requested speed that has not taken effect, for example because it was rejected.
@@ -19,7 +19,7 @@ export function SpeedSlider(props: Props) {
   const text = strings.value.bar;
   const { pace, disabledReason } = props;
   const [requested, setRequested] = useState<number | null>(null);
-  const isOn = requested !== null && sliderPositionOfSpeed(pace) === requested;
+  const isOn = requested !== null && speedToSliderPosition(pace) === requested;
   useEffect(() => {
     if (requested === null) return undefined;
     // Keep a newer request that another key press has made in the meantime.
@@ -31,8 +31,8 @@ export function SpeedSlider(props: Props) {
     const timer = setTimeout(forget, pendingTimeoutMs);
     return () => clearTimeout(timer);
   }, [requested, isOn]);
-  const position = requested ?? sliderPositionOfSpeed(pace);
-  const shown = formatSpeed(requested === null ? pace : speedAtSliderPosition(requested));
+  const position = requested ?? speedToSliderPosition(pace);
+  const shown = formatSpeed(requested === null ? pace : sliderPositionToSpeed(requested));
   return (
     <label class="speed" title={disabledReason ?? undefined}>
       <span>{text.speed}</span>
@@ -45,7 +45,7 @@ export function SpeedSlider(props: Props) {
         aria-label={text.speed}
         aria-valuetext={shown}
         onInput={(event) => setRequested(Number(event.currentTarget.value))}
-        onChange={(event) => props.set(speedAtSliderPosition(Number(event.currentTarget.value)))}
+        onChange={(event) => props.set(sliderPositionToSpeed(Number(event.currentTarget.value)))}
       />
       <output>{shown}</output>
     </label>

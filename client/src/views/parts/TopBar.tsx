@@ -1,6 +1,6 @@
 import { language, setLanguage, strings } from '../../strings/index.js';
-import { closedVoters } from '../model/closed-voters.js';
-import { eligibleTabs } from '../model/voters.js';
+import { findVotersWithClosedTabs } from '../model/closed-voters.js';
+import { getEligibleVoterTabs } from '../model/voters.js';
 import { type Screen, useScreen, type ViewName } from '../screen.js';
 import { setTheme, theme } from '../theme.js';
 import { Button } from './Button.js';
@@ -8,7 +8,7 @@ import { PauseIcon, PlayIcon } from './icons.js';
 import { useInvite } from './invite.js';
 import { Menu } from './Menu.js';
 import { protocolName } from './protocol-names.js';
-import { RefusedChip } from './Refused.js';
+import { RejectedUpdatesBadge } from './Refused.js';
 import { SpeedSlider } from './SpeedSlider.js';
 import { Tabs } from './Tabs.js';
 import { useTransientText } from './useTransientText.js';
@@ -37,13 +37,13 @@ export function TopBar() {
         </button>
       )}
       <RunChip />
-      <RefusedChip />
+      <RejectedUpdatesBadge />
       {!screen.isPollFullScreen && <ViewTabs />}
       <span class="space" />
       {room !== null && <RunControls />}
       {screen.canManageRoom && screen.app.playground === null && <ProjectorButton />}
       <Menu title="⋯" label={text.bar.more}>
-        <Preferences />
+        <PreferenceButtons />
       </Menu>
     </header>
   );
@@ -74,7 +74,7 @@ function RunChip() {
   const { groups } = screen;
   if (!screen.isRunActive || status.protocol === null) return null;
   const voters = groups.length === 0 ? status.voters : groups.flatMap((group) => group.voters);
-  const watching = eligibleTabs(screen.tabs).filter((tab) => !voters.includes(tab.id)).length;
+  const watching = getEligibleVoterTabs(screen.tabs).filter((tab) => !voters.includes(tab.id)).length;
   const isAll = groups.length > 0 && showsAllGroups(screen);
   const shown = groups.find((group) => group.shown);
   // Under a broadcast protocol, every tab is a node and none votes.
@@ -128,7 +128,7 @@ function RunControls() {
   const status = screen.app.status.value;
   const { quorate } = screen.app;
   const hostOnly = screen.hostOnlyReason();
-  const closed = closedVoters(status, screen.tabs).map((tab) => tab.name);
+  const closed = findVotersWithClosedTabs(status, screen.tabs).map((tab) => tab.name);
   const openAgain = closed.length === 0 ? null : text.offlineHint(closed.join(', '));
   // These controls apply to one run, so hide them while all groups are shown.
   if (!screen.isRunActive || (screen.groups.length > 0 && showsAllGroups(screen))) return null;
@@ -160,7 +160,7 @@ function RunControls() {
 }
 
 /** The buttons that switch the language and theme. `act` runs an action and displays any error. */
-export function LanguageAndTheme({ act }: Pick<Screen, 'act'>) {
+export function LanguageAndThemeButtons({ act }: Pick<Screen, 'act'>) {
   const text = strings.value;
   return (
     <>
@@ -183,12 +183,12 @@ export function LanguageAndTheme({ act }: Pick<Screen, 'act'>) {
 }
 
 /** The buttons for the language, the theme and the keyboard shortcuts. */
-export function Preferences() {
+export function PreferenceButtons() {
   const screen = useScreen();
   const text = strings.value;
   return (
     <div class="preferences">
-      <LanguageAndTheme act={(action) => screen.act(action)} />
+      <LanguageAndThemeButtons act={(action) => screen.act(action)} />
       <button
         type="button"
         class="wide-only"

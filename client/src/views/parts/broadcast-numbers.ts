@@ -7,7 +7,7 @@ export const numberedMessageCount = 5;
  * Broadcasts a burst of numbered messages concurrently, which makes reordered or missing deliveries easy to
  * see.
  */
-export async function broadcastNumbers(quorate: QuorateApi, name: string): Promise<void> {
+export async function broadcastNumberedMessages(quorate: QuorateApi, name: string): Promise<void> {
   const numbers = Array.from({ length: numberedMessageCount }, (_, i) => i + 1);
   await Promise.all(numbers.map((number) => quorate.broadcast(`${name} ${number}`)));
 }

@@ -1,7 +1,7 @@
 /**
  * Marks a Byzantine node's disc with a jagged ring and stripes, so that it is recognisable without colour.
  */
-export function ByzantineDiscMarks(props: { readonly disc: number }) {
+export function ByzantineNodeMarks(props: { readonly disc: number }) {
   return (
     <>
       <path class="byzantine-stripes" d={stripes(props.disc)} />

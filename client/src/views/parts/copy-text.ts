@@ -1,4 +1,7 @@
-/** Copies text to the clipboard. Resolves to false if the browser refuses, in which case the caller must show the text for copying by hand. */
+/**
+ * Copies text to the clipboard. Resolves to false if the browser refuses, in which case the caller must show
+ * the text for copying by hand.
+ */
 export async function copyText(text: string): Promise<boolean> {
   try {
     await navigator.clipboard.writeText(text);

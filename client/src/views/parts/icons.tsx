@@ -1,11 +1,11 @@
-import { epochColourVar } from '../theme.js';
+import { getEpochColourCssVar } from '../theme.js';
 
 type Props = { readonly class?: string };
 
 export function CrownIcon(props: Props & { readonly epoch: number }) {
   return (
     <svg class={`icon ${props.class ?? ''}`} viewBox="0 0 24 18" aria-hidden="true">
-      <path d={crownPath} style={{ fill: epochColourVar(props.epoch) }} />
+      <path d={crownPath} style={{ fill: getEpochColourCssVar(props.epoch) }} />
     </svg>
   );
 }

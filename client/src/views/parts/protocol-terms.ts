@@ -1,14 +1,17 @@
 import { type ProtocolText, runStrings } from '../../strings/index.js';
-import type { ProtocolProfile } from '../protocol-profiles.js';
+import type { ProtocolDisplayProfile } from '../protocol-profiles.js';
 import { useScreen } from '../screen.js';
 
 /** Returns the UI strings that are specific to a protocol, in the current language. */
-export function protocolTermsOf(profile: ProtocolProfile): ProtocolText {
+export function getProtocolTerms(profile: ProtocolDisplayProfile): ProtocolText {
   return runStrings.value.protocolText[profile.terminology];
 }
 
-/** Returns `runStrings` in the protocol's own terms: PBFT has a primary, and Multi-Paxos chooses values. */
-export function protocolStringsOf({ terminology }: ProtocolProfile): typeof runStrings.value {
+/**
+ * Returns the UI text for a run, with the protocol's own terms substituted, such as "primary" for "leader" in
+ * PBFT and "chosen" for "committed" in Multi-Paxos.
+ */
+export function getProtocolStrings({ terminology }: ProtocolDisplayProfile): typeof runStrings.value {
   const text = runStrings.value;
   const variant = text.variants[terminology];
   if (variant === undefined) return text;
@@ -27,5 +30,5 @@ export function protocolStringsOf({ terminology }: ProtocolProfile): typeof runS
 
 /** Returns the protocol-specific UI strings for the displayed run. */
 export function useProtocolTerms(): ProtocolText {
-  return protocolTermsOf(useScreen().profile);
+  return getProtocolTerms(useScreen().profile);
 }

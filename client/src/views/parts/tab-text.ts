@@ -7,7 +7,7 @@ export function tabName(tab: TabInfo): string {
 }
 
 /** Formats a tab's browser and device for display: `Chrome/phone` becomes `Chrome, phone`. */
-export function browserText(tab: Pick<TabInfo, 'browser'>): string {
+export function formatBrowserName(tab: Pick<TabInfo, 'browser'>): string {
   const [brand = '', device = ''] = tab.browser.split('/');
   const { devices, otherBrowser } = strings.value;
   const words = [brand === 'other' ? otherBrowser : brand, devices[device] ?? device];

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 
 /** Returns true once a condition has held continuously for `durationMs`. */
-export function useSustained(condition: boolean, durationMs: number): boolean {
+export function useSustainedCondition(condition: boolean, durationMs: number): boolean {
   const [isLong, setLong] = useState(false);
   useEffect(() => {
     if (!condition) return undefined;

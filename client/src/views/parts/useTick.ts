@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 
 /** Renders the component again every `everyMs`, for content that depends on the current time. */
-export function useTick(everyMs: number): void {
+export function usePeriodicRerender(everyMs: number): void {
   const [, setTick] = useState(0);
   useEffect(() => {
     const timer = setInterval(() => setTick((tick) => tick + 1), everyMs);

@@ -5,8 +5,8 @@ import { runStrings } from '../../strings/index.js';
 import { Button } from '../parts/Button.js';
 import { Sentence } from '../parts/Sentence.js';
 import { useScreen } from '../screen.js';
-import { pollContextOf } from './poll-context.js';
-import { choiceLetter, pollTextOf } from './poll-text.js';
+import { getPollContext } from './poll-context.js';
+import { getChoiceLetter, getPollText } from './poll-text.js';
 
 /** Maximum number of choices in a custom poll. */
 const maxChoices = 6;
@@ -45,14 +45,14 @@ export function NewPollForm() {
         {!screen.isRunActive && (
           <li>
             <Button onClick={() => ask(warmUp(screen.presets.values))}>
-              {pollTextOf(screen, warmUp(screen.presets.values)).ask}
+              {getPollText(screen, warmUp(screen.presets.values)).ask}
             </Button>
           </li>
         )}
-        {suggestPolls(pollContextOf(screen)).map((question) => (
+        {suggestPolls(getPollContext(screen)).map((question) => (
           <li key={question.topic}>
             <Button onClick={() => ask(question)}>
-              <Sentence text={pollTextOf(screen, question).ask} />
+              <Sentence text={getPollText(screen, question).ask} />
             </Button>
           </li>
         ))}
@@ -62,8 +62,8 @@ export function NewPollForm() {
         <input value={about} maxLength={200} onInput={(event) => setAbout(event.currentTarget.value)} />
       </label>
       {choices.map((choice, i) => (
-        <label key={choiceLetter(i)}>
-          {text.ownChoice(choiceLetter(i))}
+        <label key={getChoiceLetter(i)}>
+          {text.ownChoice(getChoiceLetter(i))}
           <input
             value={choice}
             maxLength={80}

@@ -2,9 +2,9 @@ import { runStrings } from '../../strings/index.js';
 import { Sentence } from '../parts/Sentence.js';
 import { useScreen } from '../screen.js';
 import { PollControls } from './PollControls.js';
-import { pollTextOf } from './poll-text.js';
+import { getPollText } from './poll-text.js';
 
-/** Shows this tab's own poll and its controls on screens other than the cluster view. */
+/** Shows the poll that this tab started, with its controls, on screens other than the cluster view. */
 export function PollBar() {
   const screen = useScreen();
   const question = screen.poll.value;
@@ -13,7 +13,7 @@ export function PollBar() {
     <section class="poll-bar">
       <div>
         <h2>
-          <Sentence text={pollTextOf(screen, question).ask} />
+          <Sentence text={getPollText(screen, question).ask} />
         </h2>
         <p>{runStrings.value.polls.answered(question.answered, question.participants)}</p>
       </div>

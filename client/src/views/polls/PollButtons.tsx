@@ -1,21 +1,21 @@
 import { suggestPolls } from '../../narration/index.js';
 import { runStrings, splitSentence } from '../../strings/index.js';
 import { Button } from '../parts/Button.js';
-import { useTick } from '../parts/useTick.js';
+import { usePeriodicRerender } from '../parts/useTick.js';
 import { useScreen } from '../screen.js';
-import { pollContextOf } from './poll-context.js';
-import { pollTextOf } from './poll-text.js';
+import { getPollContext } from './poll-context.js';
+import { getPollText } from './poll-text.js';
 
 /** A button that starts the built-in poll that best fits the current state of the run. */
 export function SuggestedPollButton() {
   const screen = useScreen();
   const text = runStrings.value.polls;
-  useTick(500);
+  usePeriodicRerender(500);
   if (!screen.canManageRoom || screen.poll.value !== null) return null;
   // The playground has no class to poll.
-  const [best] = screen.app.playground === null ? suggestPolls(pollContextOf(screen)) : [];
+  const [best] = screen.app.playground === null ? suggestPolls(getPollContext(screen)) : [];
   if (best === undefined) return <ResumeButton />;
-  const ask = splitSentence(pollTextOf(screen, best).ask)
+  const ask = splitSentence(getPollText(screen, best).ask)
     .map((piece) => piece.text)
     .join('');
   return (

@@ -4,12 +4,12 @@ import { runStrings } from '../../strings/index.js';
 import { Button } from '../parts/Button.js';
 import { useScreen } from '../screen.js';
 import { closePollAndResume } from './close-poll.js';
-import { pollTextOf } from './poll-text.js';
-import { unresponsiveNodesOf } from './poll-validity.js';
+import { getPollText } from './poll-text.js';
+import { findUnresponsiveNodes } from './poll-validity.js';
 
 /**
- * The buttons with which a poll's owner advances it. Response counts are hidden by default, because this
- * screen may be projected.
+ * The buttons with which the user who started a poll moves it to its next stage. Response counts are hidden
+ * by default, because this screen may be projected.
  */
 export function PollControls(props: { readonly question: PollInfo }) {
   const { question } = props;
@@ -19,8 +19,8 @@ export function PollControls(props: { readonly question: PollInfo }) {
   const [isOpen, setIsOpen] = useState(false);
   const takesAnswers = question.phase === 'open' || question.phase === 'discuss';
   /**
-   * Closes the poll. The run resolves a built-in poll, whereas a custom poll only publishes the response
-   * counts.
+   * Closes the poll. For a built-in poll the run then continues and shows the correct answer, whereas a
+   * custom poll only publishes the response counts.
    */
   const close = async (): Promise<void> => {
     if (question.topic === 'own') return polls.reveal(null);
@@ -28,7 +28,7 @@ export function PollControls(props: { readonly question: PollInfo }) {
     return closePollAndResume(screen, question);
   };
   const isOver = question.phase === 'revealed';
-  const asleep = takesAnswers ? unresponsiveNodesOf(question, screen.tabs) : [];
+  const asleep = takesAnswers ? findUnresponsiveNodes(question, screen.tabs) : [];
   return (
     <div class="buttons time-controls">
       {asleep.length > 0 && (
@@ -64,7 +64,7 @@ export function PollControls(props: { readonly question: PollInfo }) {
 /** Shows how many students picked each choice, before and after the discussion. */
 function Counts({ question }: { readonly question: PollInfo }) {
   const screen = useScreen();
-  const { choices } = pollTextOf(screen, question);
+  const { choices } = getPollText(screen, question);
   const { first, last } = question.counts ?? { first: null, last: [] };
   const most = Math.max(1, ...last, ...(first ?? []));
   return (

@@ -1,6 +1,6 @@
 import type { PollInfo } from '../../api/types.js';
 import { runStrings } from '../../strings/index.js';
-import { labelAnchors, labelOffset, layOutRing } from '../model/geometry.js';
+import { computeLabelOffset, labelAnchors, layOutRing } from '../model/geometry.js';
 import { fitTextParts } from '../parts/fit-text.js';
 import { rootFontPx } from '../parts/font.js';
 import { useSize } from '../parts/useSize.js';
@@ -38,8 +38,8 @@ export function PollDiagram({ question, texts }: Props) {
             if (at === undefined) return null;
             const choice = texts.choices.find(({ node }) => node === fact.node);
             const isBeside = at.label === 'left' || at.label === 'right';
-            const x = isBeside ? labelOffset(disc) * (at.label === 'left' ? -1 : 1) : 0;
-            const y = isBeside ? 0 : labelOffset(disc);
+            const x = isBeside ? computeLabelOffset(disc) * (at.label === 'left' ? -1 : 1) : 0;
+            const y = isBeside ? 0 : computeLabelOffset(disc);
             const more = fact.isUp
               ? fact.missingCommand === null
                 ? ''

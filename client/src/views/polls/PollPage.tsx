@@ -2,13 +2,13 @@ import type { PollInfo } from '../../api/types.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../parts/Button.js';
 import { Sentence } from '../parts/Sentence.js';
-import { useSustained } from '../parts/useSustained.js';
+import { useSustainedCondition } from '../parts/useSustained.js';
 import { useScreen } from '../screen.js';
 import { PollDiagram } from './PollDiagram.js';
 import { ProjectorPoll } from './ProjectorPoll.js';
-import { explainPollResult, type PollText, pollTextOf } from './poll-text.js';
+import { explainPollResult, getPollText, type PollText } from './poll-text.js';
 
-/** An answer normally arrives at once; only a longer delay is worth a message. */
+/** How long a student's poll answer may stay unconfirmed before the page says that it is delayed, in ms. */
 const delayNoticeMs = 1_000;
 
 /** The full-screen page that students and projector views see during a poll. */
@@ -16,7 +16,7 @@ export function PollPage() {
   const screen = useScreen();
   const question = screen.poll.value;
   if (question === null) return null;
-  const texts = pollTextOf(screen, question);
+  const texts = getPollText(screen, question);
   if (screen.isProjector) return <ProjectorPoll question={question} texts={texts} />;
   return (
     <>
@@ -50,7 +50,7 @@ function OpenPoll({ question, texts }: Props) {
   const text = runStrings.value.polls;
   const { pending } = question;
   const chosen = pending ?? question.ownAnswer;
-  const isDelayed = useSustained(pending !== null, delayNoticeMs);
+  const isDelayed = useSustainedCondition(pending !== null, delayNoticeMs);
   const answer = (choice: number): void => screen.act(() => screen.app.quorate.polls.answer(choice));
   return (
     <main class="my-node poll-page">

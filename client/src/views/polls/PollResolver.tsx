@@ -1,14 +1,14 @@
 import { useEffect, useRef } from 'preact/hooks';
-import { resolvePoll } from '../../narration/index.js';
-import { useTick } from '../parts/useTick.js';
+import { findCorrectPollChoice } from '../../narration/index.js';
+import { usePeriodicRerender } from '../parts/useTick.js';
 import { type Screen, useScreen } from '../screen.js';
-import { pollContextOf } from './poll-context.js';
+import { getPollContext } from './poll-context.js';
 import { isPollVoid } from './poll-validity.js';
 import { secretPollTopics } from './scenario-pauses.js';
 
 /**
- * Watches the run after this tab's poll has closed, and publishes the correct answer once the run shows it.
- * Renders nothing.
+ * After a poll that this tab started has closed, watches the run until the outcome is known and publishes it
+ * as the correct answer. Renders nothing.
  */
 export function PollResolver() {
   const screen = useScreen();
@@ -18,9 +18,9 @@ export function PollResolver() {
     atMs: number;
     isPublished: boolean;
   } | null>(null);
-  useTick(500);
+  usePeriodicRerender(500);
   const question = screen.poll.value;
-  const context = pollContextOf(screen);
+  const context = getPollContext(screen);
   useEffect(() => {
     // Events in another group's run cannot resolve the poll.
     if (question?.phase !== 'closed' || question.run !== (screen.run ?? null)) return;
@@ -31,7 +31,7 @@ export function PollResolver() {
     // Time spent paused does not count as watching.
     if (!screen.app.status.value.paused) current.watchedMs += atMs - current.atMs;
     current.atMs = atMs;
-    const right = resolvePoll(question, { ...context, watchedMs: current.watchedMs });
+    const right = findCorrectPollChoice(question, { ...context, watchedMs: current.watchedMs });
     if (right === null || current.isPublished) return;
     current.isPublished = true;
     screen.act(async () => {

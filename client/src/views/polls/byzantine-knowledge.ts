@@ -1,17 +1,20 @@
 import type { NodeId } from '@quorate/shared/core';
-import type { ByzantineKnowledge } from '../../narration/index.js';
-import { agreementViolationOf } from '../cluster/violation.js';
+import type { KnownByzantineNodes } from '../../narration/index.js';
+import { findAgreementViolation } from '../cluster/violation.js';
 import { findFirstDivergence } from '../model/digests.js';
 import type { Screen } from '../screen.js';
 
 /**
- * The scenarios that start with secret Byzantine nodes. Outside them, no button may hint at a secret node,
- * because the cluster view may be projected.
+ * The scenarios that start by secretly making nodes Byzantine. In any other situation, no button may hint
+ * that a node is secretly Byzantine, because the screen may be projected.
  */
 const secretByzantineScenarios: ReadonlySet<string | null> = new Set(['silent', 'collusion']);
 
-/** Returns this tab's knowledge of the Byzantine nodes in the displayed run. Reads signals. */
-export function byzantineKnowledgeOf(screen: Screen): ByzantineKnowledge {
+/**
+ * Returns what this tab knows about the Byzantine nodes in the displayed run. It reads signals, so a calling
+ * component renders again on changes.
+ */
+export function getByzantineKnowledge(screen: Screen): KnownByzantineNodes {
   const { run } = screen.app.status.value;
   const byzantineNodes = screen.app.room.value?.byzantineNodes ?? [];
   const secret = new Map<NodeId, readonly string[]>();
@@ -30,6 +33,6 @@ export function byzantineKnowledgeOf(screen: Screen): ByzantineKnowledge {
     }),
     hasDiverged:
       findFirstDivergence(screen.store.now.value.stores, screen.nodes.value) !== null ||
-      agreementViolationOf(screen) !== null,
+      findAgreementViolation(screen) !== null,
   };
 }

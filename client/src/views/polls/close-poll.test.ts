@@ -2,11 +2,11 @@ import { signal } from '@preact/signals';
 import { expect, test } from 'vitest';
 import { emptyNarration } from '../../narration/index.js';
 import type { Screen } from '../screen.js';
-import { submitPresets } from './close-poll.js';
+import { submitPresetMessages } from './close-poll.js';
 
 /**
- * Submits two presets from a host's screen on which Ada is Byzantine and Jun is down. Returns each message
- * with the node that submitted it.
+ * Submits two preset messages from the host's screen, in a cluster where the node Ada is Byzantine and Jun is
+ * down. Returns each message with the node that submitted it.
  */
 function submittedPresets(own: { readonly running: boolean }): readonly string[] {
   const submitted: string[] = [];
@@ -31,11 +31,11 @@ function submittedPresets(own: { readonly running: boolean }): readonly string[]
     sendMessage: (message: string) => submitted.push(`host: ${message}`),
     act: (action: () => unknown) => action(),
   };
-  submitPresets(screen as Screen, 2);
+  submitPresetMessages(screen as Screen, 2);
   return submitted;
 }
 
-test('submits presets from the host’s node, or from a running correct node if the host’s node is down', () => {
+test('submits preset messages from the host’s node, or from a running non-Byzantine node if the host’s node is down', () => {
   expect(submittedPresets({ running: true })).toEqual(['host: kimbap', 'host: tea']);
   expect(submittedPresets({ running: false })).toEqual(['mia: kimbap', 'mia: tea']);
 });

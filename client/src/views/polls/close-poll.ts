@@ -1,18 +1,22 @@
 import type { PollInfo } from '../../api/types.js';
-import { hasNoRelaying } from '../../narration/index.js';
+import { isNonRelayingProtocol } from '../../narration/index.js';
 import type { Screen } from '../screen.js';
 
-/** For each poll topic, the action that produces the answer after the poll has closed. */
+/**
+ * For each kind of poll, the action to perform on the cluster after the poll has closed, so that the run
+ * shows the correct answer.
+ */
 const followUpActions: { readonly [topic: string]: (screen: Screen, about: readonly string[]) => void } = {
   // This poll asks what happens once the partition heals.
   'is-overwritten': (screen) => screen.act(() => screen.app.quorate.faults.clear(screen.run)),
   'stale-read': (screen, [reader = '', path = '']) =>
     screen.act(() => screen.app.quorate.submitAt(reader, { op: 'get', path: `/${path}` }, screen.run)),
-  'next-commits': (screen) => submitPresets(screen, 1),
-  'agreement-holds': (screen) => submitPresets(screen, 2),
+  'next-commits': (screen) => submitPresetMessages(screen, 1),
+  'agreement-holds': (screen) => submitPresetMessages(screen, 2),
   // Without relaying, the only remaining event that matters is the sender's restart.
   'will-deliver': (screen, [sender]) => {
-    if (hasNoRelaying(screen.app.status.value.protocol)) screen.act(() => screen.app.quorate.restart(sender));
+    if (isNonRelayingProtocol(screen.app.status.value.protocol))
+      screen.act(() => screen.app.quorate.restart(sender));
   },
 };
 
@@ -31,7 +35,7 @@ export async function closePollAndResume(
  * Submits `count` preset messages, starting after the first `skipped`. If this tab's node is down or not in
  * the run, a running correct node submits them instead.
  */
-export function submitPresets(screen: Screen, count: number, skipped = 0): void {
+export function submitPresetMessages(screen: Screen, count: number, skipped = 0): void {
   const { quorate } = screen.app;
   const { run } = screen;
   const messages = screen.presets.values.slice(skipped, skipped + count);
@@ -45,7 +49,7 @@ export function submitPresets(screen: Screen, count: number, skipped = 0): void 
     screen.self?.id,
     ...(screen.app.room.value?.byzantineNodes ?? []).map(({ node }) => node),
   ]);
-  const submitter = pickSubmitter(
+  const submitter = pickSubmittingNode(
     screen,
     voters.filter((node) => !unfit.has(node)),
   );
@@ -58,7 +62,7 @@ export function submitPresets(screen: Screen, count: number, skipped = 0): void 
  * Picks a running node to submit a command. It prefers this tab's own node, to avoid attributing the command
  * to another user.
  */
-export function pickSubmitter(screen: Screen, nodes: readonly string[]): string | undefined {
+export function pickSubmittingNode(screen: Screen, nodes: readonly string[]): string | undefined {
   const { members } = screen.store.now.value.narration;
   const running = nodes.filter((node) => members.get(node)?.isUp === true);
   return running.find((node) => node === screen.self?.id) ?? running[0];

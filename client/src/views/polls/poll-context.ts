@@ -1,23 +1,26 @@
 import type { NodeId } from '@quorate/shared/core';
-import { findPartitions, type PollContext } from '../../narration/index.js';
-import { nextTimer } from '../model/node-appearance.js';
-import { quorumOf } from '../quorum.js';
+import { findPartitions, type PollSuggestionInput } from '../../narration/index.js';
+import { findNextTimer } from '../model/node-appearance.js';
+import { getQuorumConfig } from '../quorum.js';
 import type { Screen } from '../screen.js';
-import { byzantineKnowledgeOf } from './byzantine-knowledge.js';
+import { getByzantineKnowledge } from './byzantine-knowledge.js';
 
-/** Collects the live state of the displayed run that polls depend on. Reads signals. */
-export function pollContextOf(screen: Screen): PollContext {
+/**
+ * Collects the live state of the displayed run that classroom polls depend on. It reads signals, so a calling
+ * component renders again on changes.
+ */
+export function getPollContext(screen: Screen): PollSuggestionInput {
   const view = screen.store.now.value;
   const nowMs = screen.store.displayedClusterMs();
   const electionTimeouts = new Map<NodeId, number>();
   for (const [id, node] of view.nodes) {
-    const timer = nextTimer(node, screen.profile.arcTimer);
+    const timer = findNextTimer(node, screen.profile.arcTimer);
     // Only in log-based protocols do the timers predict the next leader.
     if (timer !== null && screen.kind === 'log') electionTimeouts.set(id, Math.max(0, timer.dueMs - nowMs));
   }
   const sendersInFlight = new Set([...view.flights.values()].map(({ from }) => from));
   const { narration } = view;
-  const quorum = quorumOf(screen);
+  const quorum = getQuorumConfig(screen);
   const topology = {
     nodes: screen.nodes.value,
     clients: [],
@@ -38,6 +41,6 @@ export function pollContextOf(screen: Screen): PollContext {
     sendersInFlight,
     slow,
     isStuck,
-    byzantine: byzantineKnowledgeOf(screen),
+    byzantine: getByzantineKnowledge(screen),
   };
 }

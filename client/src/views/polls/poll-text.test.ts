@@ -2,20 +2,20 @@ import { expect, test } from 'vitest';
 import type { PollInfo } from '../../api/types.js';
 import { splitSentence } from '../../strings/index.js';
 import type { Screen } from '../screen.js';
-import { explainPollResult, pollTextOf } from './poll-text.js';
+import { explainPollResult, getPollText } from './poll-text.js';
 
-test('shows a poll with an unknown topic verbatim, even if the topic is named like an Object property', () => {
+test('shows a poll’s own text when its topic is not built in, even if the topic is an inherited key such as `constructor`', () => {
   const screen = {
     profile: { terminology: 'raft' },
     tab: () => undefined,
     nameOf: (id: string) => id,
   } as unknown as Screen;
   for (const topic of ['own', 'constructor', 'toString']) {
-    const pollText = pollTextOf(screen, { topic, about: ['Why?'], choices: ['constructor', 'tea'] });
+    const pollText = getPollText(screen, { topic, about: ['Why?'], choices: ['constructor', 'tea'] });
     expect(pollText).toMatchObject({ ask: 'Why?', before: '', hint: '' });
     expect(pollText.choices.map(({ text }) => text)).toEqual(['constructor', 'tea']);
   }
-  const ready = pollTextOf(screen, { topic: 'next-leader', about: ['a'], choices: ['constructor', 'b'] });
+  const ready = getPollText(screen, { topic: 'next-leader', about: ['a'], choices: ['constructor', 'b'] });
   expect(ready.choices.map(({ text }) => text)).toEqual(['constructor', 'b']);
 });
 

@@ -17,7 +17,7 @@ export type PollText = {
 };
 
 /** Returns the localised text of a poll. Commands and names in it may carry markup for `Sentence`. */
-export function pollTextOf(
+export function getPollText(
   screen: Screen,
   { topic, about, choices }: Pick<PollInput, 'topic' | 'about' | 'choices'>,
 ): PollText {
@@ -36,7 +36,7 @@ export function pollTextOf(
     ask: words?.ask(named) ?? redact(about[0] ?? ''),
     hint: words?.hint?.(screen.profile.terminology) ?? '',
     choices: choices.map((choice, i) => ({
-      letter: choiceLetter(i),
+      letter: getChoiceLetter(i),
       text: textOf(choice),
       node: screen.tab(choice) === undefined ? null : choice,
     })),
@@ -61,8 +61,9 @@ export function explainPollResult(screen: Screen, poll: PollInfo): string {
 }
 
 /**
- * Picks a running node that lacked an entry that the winning node had. It prefers the node that this tab
- * chose, and otherwise the one with the shortest election timeout.
+ * Picks a running node whose log lacked a command that the election's winner had, to explain why it lost. It
+ * prefers the node that this user answered in the poll, and otherwise the one with the shortest election
+ * timeout.
  */
 function lackingOf(
   screen: Screen,
@@ -88,6 +89,6 @@ function topicOf({ profile }: Screen, topic: string): PollTopicText | undefined 
 }
 
 /** Returns the letter of the choice at an index: A for 0, B for 1, and so on. */
-export function choiceLetter(index: number): string {
+export function getChoiceLetter(index: number): string {
   return String.fromCharCode(65 + index);
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { fakeTabInfo } from '../../api/testing/tab.js';
 import type { TabInfo } from '../../api/types.js';
 import { emptyNarration } from '../../narration/index.js';
-import { isPollVoid, unresponsiveNodesOf } from './poll-validity.js';
+import { findUnresponsiveNodes, isPollVoid } from './poll-validity.js';
 
 const awake = fakeTabInfo('ada', { browser: 'Safari/phone' });
 const fact = { isUp: true, timeoutRemaining: null, missingCommand: null };
@@ -13,8 +13,8 @@ const nodeStates = [
 ];
 const tomas = (change: Partial<TabInfo>): readonly TabInfo[] => [awake, { ...awake, id: 'tomas', ...change }];
 
-test('treats a hidden tab on a phone or a tab with a silent link as unresponsive', () => {
-  const asleep = (change: Partial<TabInfo>) => unresponsiveNodesOf({ nodeStates }, tomas(change));
+test('treats a node as unresponsive if it is a background tab on a phone or nothing arrives on its link', () => {
+  const asleep = (change: Partial<TabInfo>) => findUnresponsiveNodes({ nodeStates }, tomas(change));
   expect(asleep({})).toEqual([]);
   expect(asleep({ hidden: true })).toEqual(['tomas']);
   expect(asleep({ hidden: true, browser: 'Chrome/laptop' })).toEqual([]);
@@ -27,7 +27,7 @@ test('treats a hidden tab on a phone or a tab with a silent link as unresponsive
   expect(asleep({ id: 'jun', hidden: true })).toEqual([]);
 });
 
-test('voids a poll if a node has crashed or restarted since it started and no student chose the outcome', () => {
+test('voids a poll if no student predicted the outcome and a node crashed or restarted after the poll started', () => {
   const member = { incarnation: 1, role: '', epoch: 1, observation: null };
   const after = (
     up: readonly string[],

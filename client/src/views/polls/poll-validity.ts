@@ -15,7 +15,7 @@ const livenessDependentTopics: ReadonlySet<string> = new Set<PollTopic>([
  * Returns the nodes that were running when the poll started but may be suspended now, because their link is
  * silent or they are a hidden tab on a phone.
  */
-export function unresponsiveNodesOf(
+export function findUnresponsiveNodes(
   { nodeStates }: Pick<PollInfo, 'nodeStates'>,
   tabs: readonly TabInfo[],
 ): readonly string[] {
@@ -37,7 +37,7 @@ export function isPollVoid(
   tabs: readonly TabInfo[],
 ): boolean {
   if (!livenessDependentTopics.has(question.topic) || question.counts?.last[right] !== 0) return false;
-  const asleep = unresponsiveNodesOf(question, tabs);
+  const asleep = findUnresponsiveNodes(question, tabs);
   return question.nodeStates.some(
     ({ node, isUp }) => asleep.includes(node) || isUp !== (members.get(node)?.isUp ?? false),
   );

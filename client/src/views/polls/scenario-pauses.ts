@@ -1,9 +1,9 @@
 import { effect, untracked } from '@preact/signals';
-import { type PollContext, type PollTopic, suggestPolls } from '../../narration/index.js';
+import { type PollSuggestionInput, type PollTopic, suggestPolls } from '../../narration/index.js';
 import type { Screen } from '../screen.js';
-import { pollContextOf } from './poll-context.js';
+import { getPollContext } from './poll-context.js';
 
-/** The poll topics for which each scenario pauses the run. */
+/** For each scripted scenario, the kinds of classroom poll for which it pauses the run. */
 const topicsByScenario = {
   crash: ['next-leader'],
   'split-vote': ['split-vote-winner'],
@@ -19,8 +19,8 @@ const topicsByScenario = {
 const maxSeenPolls = 64;
 
 /**
- * The poll topics about Byzantine nodes that only this tab knows of. Each is asked once, and its answer ends
- * the scenario.
+ * The kinds of poll that ask about secretly Byzantine nodes. Each is asked once, and its answer ends the
+ * scenario.
  */
 export const secretPollTopics: ReadonlySet<string> = new Set(['next-commits', 'agreement-holds']);
 
@@ -53,7 +53,7 @@ export function pauseForScenarioPolls(screen: Screen, scenario: keyof typeof top
     // A poll whose result is still displayed does not block the next one.
     const isOpen = screen.poll.value !== null && screen.poll.value.phase !== 'revealed';
     if (run !== screen.run || paused || isOpen) return;
-    const found = suggestPolls(untracked(() => pollContextOf(screen))).find(({ topic }) =>
+    const found = suggestPolls(untracked(() => getPollContext(screen))).find(({ topic }) =>
       topics.includes(topic),
     );
     // The playground has no class to poll.
@@ -72,13 +72,13 @@ export function pauseForScenarioPolls(screen: Screen, scenario: keyof typeof top
  */
 export function waitForCondition(
   screen: Screen,
-  condition: (context: PollContext) => boolean,
+  condition: (context: PollSuggestionInput) => boolean,
 ): Promise<void> {
   const { run } = screen;
   return new Promise((resolve) => {
     const end = effect(() => {
       screen.store.now.value;
-      if (run === screen.run && condition(untracked(() => pollContextOf(screen)))) resolve();
+      if (run === screen.run && condition(untracked(() => getPollContext(screen)))) resolve();
     });
     screen.setScenario(end);
   });

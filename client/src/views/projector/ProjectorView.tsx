@@ -6,7 +6,7 @@ import { PlaybackIndicator } from '../cluster/PlaybackIndicator.js';
 import { ProtocolResults } from '../cluster/ResultsPane.js';
 import { GroupOverview } from '../groups/Overview.js';
 import { formatRoomCode, useInvite } from '../parts/invite.js';
-import { ClusterPhase } from '../parts/PhaseIndicator.js';
+import { ClusterPhaseIndicator } from '../parts/PhaseIndicator.js';
 import { protocolName } from '../parts/protocol-names.js';
 import { useScreen } from '../screen.js';
 import { ProjectorLobby } from './ProjectorLobby.js';
@@ -30,7 +30,11 @@ export function ProjectorView() {
           <div class="projector-panes" inert>
             <ClusterPanel />
             <div class="panel results-pane">
-              {protocol === 'raft' ? <h2>{runStrings.value.narration.history}</h2> : <ClusterPhase />}
+              {protocol === 'raft' ? (
+                <h2>{runStrings.value.narration.history}</h2>
+              ) : (
+                <ClusterPhaseIndicator />
+              )}
               <ProtocolResults />
               <Legend />
             </div>

@@ -1,12 +1,15 @@
 import { computed, effect, untracked } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { timeAtPosition } from '../../narration/index.js';
+import { convertTimelinePositionToTime } from '../../narration/index.js';
 import { type Screen, useScreen } from '../screen.js';
 
-/** Makes this page follow the host's replays for as long as it is a projector view. Renders nothing. */
-export function ReplayFollower() {
+/**
+ * While this page is a projector view, makes it show the same earlier time or replay that the host is
+ * viewing. Renders nothing.
+ */
+export function ProjectorReplaySync() {
   const screen = useScreen();
-  useEffect(() => followReplays(screen), [screen]);
+  useEffect(() => mirrorHostReplays(screen), [screen]);
   return null;
 }
 
@@ -14,7 +17,7 @@ export function ReplayFollower() {
  * Makes this projector view show the earlier time that the host or a co-host is viewing in another tab.
  * Returns a function that stops following.
  */
-export function followReplays(screen: Screen): () => void {
+export function mirrorHostReplays(screen: Screen): () => void {
   const { store, app, self } = screen;
   const replayed = computed(() => {
     const request = app.room.value?.projectorReplay ?? null;
@@ -34,7 +37,8 @@ export function followReplays(screen: Screen): () => void {
       const request = replayed.value;
       if (request === null) return store.past.show(null);
       const { events: timelineEvents } = store.timelineView.peek().narration;
-      const time = (position: number): number => timeAtPosition(timelineEvents, position, store.liveMs());
+      const time = (position: number): number =>
+        convertTimelinePositionToTime(timelineEvents, position, store.liveMs());
       store.past.replay(time(request.from), time(request.to), request.durationMs);
     });
   });

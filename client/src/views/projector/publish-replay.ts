@@ -1,4 +1,4 @@
-import { type ReplayRange, timelinePositionAt } from '../../narration/index.js';
+import { convertTimeToTimelinePosition, type ReplayRange } from '../../narration/index.js';
 import type { Screen } from '../screen.js';
 
 /**
@@ -12,7 +12,7 @@ export function publishReplayToProjectors(
   if (replay === null || run === undefined) return app.replay(null);
   const { events: timelineEvents } = store.timelineView.peek().narration;
   const positionOf = (clusterMs: number): number =>
-    timelinePositionAt(timelineEvents, clusterMs, store.liveMs());
+    convertTimeToTimelinePosition(timelineEvents, clusterMs, store.liveMs());
   app.replay({
     run,
     from: positionOf(replay.fromMs),

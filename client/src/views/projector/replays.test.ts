@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 import { expect, test } from 'vitest';
 import type { Screen } from '../screen.js';
-import { followReplays } from './ReplayFollower.js';
+import { mirrorHostReplays } from './ReplayFollower.js';
 
 test('corrects the replayed time when an earlier timeline event reaches the projector view late', () => {
   const viewOf = (...times: number[]) => ({
@@ -15,7 +15,7 @@ test('corrects the replayed time when an earlier timeline event reaches the proj
     projectorReplay: { run: 'r', from: 1, to: 1, durationMs: 0, serial: 1, by: 'host' },
   });
   const store = { now, timelineView: now, past, liveMs: () => 20_000 };
-  const stop = followReplays({ app: { room }, store } as unknown as Screen);
+  const stop = mirrorHostReplays({ app: { room }, store } as unknown as Screen);
   now.value = viewOf(1_000, 5_000, 9_000);
   now.value = viewOf(1_000, 5_000, 9_000, 12_000);
   stop();

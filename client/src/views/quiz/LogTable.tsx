@@ -1,14 +1,14 @@
 import type { RaftQuestion } from '../../quiz/index.js';
 import { runStrings } from '../../strings/index.js';
 import { Sentence } from '../parts/Sentence.js';
-import { epochColourVar } from '../theme.js';
+import { getEpochColourCssVar } from '../theme.js';
 import { quizNodeName } from './quiz-text.js';
 
 const maxColumns = 5;
 
 /**
- * A table that aligns the learner's log, index by index, with the part of the sender's log that the message
- * describes.
+ * A quiz table that aligns the log of the student's node, index by index, with the part of the sender's log
+ * that the incoming message describes.
  */
 export function LogComparisonTable({ stop: { known, asked } }: { readonly stop: RaftQuestion }) {
   const { you, raft: text } = runStrings.value.quiz;
@@ -62,7 +62,7 @@ function Cell({
 }: Pick<RaftQuestion['asked']['entries'][number], 'term' | 'value'> & { readonly isNew?: boolean }) {
   const text = runStrings.value.quiz.raft;
   return (
-    <span class={isNew ? 'log-entry new' : 'log-entry'} style={{ '--epoch': epochColourVar(term) }}>
+    <span class={isNew ? 'log-entry new' : 'log-entry'} style={{ '--epoch': getEpochColourCssVar(term) }}>
       {value ?? <i>{text.newLeader}</i>}
       <small>{text.term(term)}</small>
     </span>

@@ -3,7 +3,7 @@ import type { QuizProtocol, QuizQuestion } from '../../quiz/index.js';
 import { language, runStrings } from '../../strings/index.js';
 import { protocolName } from '../parts/protocol-names.js';
 import { Tabs } from '../parts/Tabs.js';
-import { LanguageAndTheme } from '../parts/TopBar.js';
+import { LanguageAndThemeButtons } from '../parts/TopBar.js';
 import { QuizRunner } from './QuizRunner.js';
 
 /** The protocol and seed of a quiz, with the answers given so far. */
@@ -23,7 +23,7 @@ export type QuizSource = {
 
 const protocols: readonly QuizProtocol[] = ['raft', 'paxos'];
 
-/** The quiz page, on which the learner responds to protocol messages in a node's place. */
+/** The quiz page, on which a student plays one node and chooses its response to each protocol message. */
 export function QuizPage({ first, play, updateUrl }: QuizSource) {
   const text = runStrings.value.quiz;
   const [run, setRun] = useState(first);
@@ -53,7 +53,7 @@ export function QuizPage({ first, play, updateUrl }: QuizSource) {
           {text.toChallenges}
         </a>
         <div class="preferences">
-          <LanguageAndTheme act={act} />
+          <LanguageAndThemeButtons act={act} />
         </div>
       </header>
       {error !== null && (

@@ -13,7 +13,7 @@ type Props = {
   readonly playNext: () => void;
 };
 
-/** Leads the learner through the steps of a quiz and then shows the result. */
+/** Leads the student through the questions of a quiz and then shows the result. */
 export function QuizRunner({ play, answers, onAnswer, playNext }: Props) {
   const text = runStrings.value.quiz;
   const [stops, setStops] = useState<readonly QuizQuestion[]>([]);

@@ -4,18 +4,18 @@ import { Button } from '../parts/Button.js';
 import { Sentence } from '../parts/Sentence.js';
 import { LogComparisonTable } from './LogTable.js';
 import {
-  choiceLabelsOf,
   describeCorrectAnswer,
   describeIncomingMessage,
   describeNodeState,
   describeProtocolRule,
   explainAnswer,
+  getChoiceLabels,
 } from './quiz-text.js';
 
 type Props = {
   readonly stop: QuizQuestion;
   readonly isFirst: boolean;
-  /** The learner's answer, or null if there is none yet. */
+  /** The student's answer, or null if there is none yet. */
   readonly given: QuizQuestion['answer'] | null;
   readonly onAnswer: (answer: QuizQuestion['answer']) => void;
   readonly onNext: () => void;
@@ -36,7 +36,7 @@ export function QuizStepView({ stop, isFirst, given, onAnswer, onNext }: Props) 
       </p>
       {stop.protocol === 'raft' && <LogComparisonTable stop={stop} />}
       <div class="quiz-choices">
-        {Object.entries(choiceLabelsOf(stop)).map(([choice, label]) => (
+        {Object.entries(getChoiceLabels(stop)).map(([choice, label]) => (
           <Button
             key={choice}
             pressed={given === choice}

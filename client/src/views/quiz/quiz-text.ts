@@ -2,7 +2,7 @@ import type { QuizQuestion } from '../../quiz/index.js';
 import { markName, runStrings } from '../../strings/index.js';
 import { protocolName } from '../parts/protocol-names.js';
 
-/** The display names of the other nodes, keyed by id. The learner's own node has none. */
+/** The display names of the quiz's nodes, keyed by id. The node that the student plays has none. */
 const names: { readonly [node: string]: string } = { n2: 'Ada', n3: 'Jun', n4: 'Minji', n5: 'Lea' };
 
 /** Returns a node's name for use in a sentence. */
@@ -27,7 +27,7 @@ export function describeIncomingMessage(stop: QuizQuestion): string {
   return values.length === 0 ? raft.leads(who, term) : raft.sends(who, term, values.join(', '));
 }
 
-/** Returns a sentence that describes what the learner's node has promised, accepted or voted for. */
+/** Returns a sentence that describes what the student's node has promised, accepted or voted for. */
 export function describeNodeState(stop: QuizQuestion): string {
   const { raft, paxos } = runStrings.value.quiz;
   if (stop.rule === 'propose')
@@ -46,7 +46,7 @@ export function describeNodeState(stop: QuizQuestion): string {
 }
 
 /** Returns the label of each possible answer. */
-export function choiceLabelsOf(stop: QuizQuestion): { readonly [answer: string]: string } {
+export function getChoiceLabels(stop: QuizQuestion): { readonly [answer: string]: string } {
   const { accept, reject, raft, paxos } = runStrings.value.quiz;
   if (stop.rule === 'propose') {
     const values = [stop.wanted, ...stop.priorAccepts.map(({ value }) => value)];
@@ -58,7 +58,7 @@ export function choiceLabelsOf(stop: QuizQuestion): { readonly [answer: string]:
   return { yes: accept, no: reject };
 }
 
-/** Returns feedback that states the protocol's answer and whether the learner matched it. */
+/** Returns feedback that states the protocol's correct response and whether the student chose it. */
 export function describeCorrectAnswer(stop: QuizQuestion, isRight: boolean): string {
   const feedback = runStrings.value.quiz[isRight ? 'right' : 'wrong'];
   const name = protocolName(stop.protocol);

@@ -7,14 +7,14 @@ import { Button } from '../parts/Button.js';
 import { onFileDropped } from '../parts/file-drop.js';
 import { Overlay } from '../parts/Overlay.js';
 import { protocolName } from '../parts/protocol-names.js';
-import { Preferences } from '../parts/TopBar.js';
+import { PreferenceButtons } from '../parts/TopBar.js';
 import { ScreenProvider } from '../screen.js';
 import type { RecordedScreen } from './recorded-screen.js';
 
-/** Opens recordings and scenarios of finished runs for display. */
+/** Loads a finished run for display, either from a saved trace or by simulating a scenario again. */
 export interface RecordingLoader {
   readonly screen: ReadonlySignal<RecordedScreen>;
-  /** True while a run is being simulated again. */
+  /** True while a scenario is being simulated to reproduce its run. */
   readonly isPlaying: ReadonlySignal<boolean>;
   /** Why the requested run could not be opened or differs from what was requested, or null. */
   readonly error: ReadonlySignal<string | null>;
@@ -55,7 +55,7 @@ export function RecordedPage({ runs }: Props) {
         <a class="button" href="?tabs">
           {text.toPlayground}
         </a>
-        <Preferences />
+        <PreferenceButtons />
       </header>
       {error !== null && (
         <p class="error notice" role="alert">
@@ -101,7 +101,8 @@ function FailureBanner({
   const { safety } = runStrings.value;
   const { invariant, description, reason, atMs } = failure;
   const isUnreported =
-    invariant !== null && screen.safety.value?.invariants.every(({ verdict }) => verdict !== 'violated') === true;
+    invariant !== null &&
+    screen.safety.value?.invariants.every(({ verdict }) => verdict !== 'violated') === true;
   return (
     <section class="failure-banner" role="alert">
       <div>

@@ -1,12 +1,12 @@
 import { isTraceEvent, type RecordedRun } from '../../recordings/index.js';
-import { clusterTimeAt, newViewClock } from '../model/clock.js';
+import { localToClusterTime, newViewClock } from '../model/clock.js';
 import { TraceRecording } from '../model/recording.js';
 import { reduceView } from '../model/reduce.js';
 import { emptyViewState } from '../model/state.js';
 import type { FinishedRun } from '../time-travel.js';
 
 /** Reduces a recording's events to the view state that the screens draw. */
-export function finishedRunOf({ run, events }: RecordedRun): FinishedRun {
+export function buildFinishedRun({ run, events }: RecordedRun): FinishedRun {
   const localMs = events.at(-1)?.wallMs ?? 0;
   // Reconstructing the clock needs only the first event and the changes of speed.
   const clockEvents = events
@@ -25,5 +25,5 @@ export function finishedRunOf({ run, events }: RecordedRun): FinishedRun {
       what: isTraceEvent(each) ? { event: each } : { node: each.node, isGone: each.type === 'gone' },
     })),
   );
-  return { view: recording.viewAt(clock, localMs), endMs: clusterTimeAt(clock, localMs), recording };
+  return { view: recording.viewAt(clock, localMs), endMs: localToClusterTime(clock, localMs), recording };
 }

@@ -1,16 +1,16 @@
 import { signal } from '@preact/signals';
 import type { App } from '../app.js';
-import { clusterTimeAt } from '../model/clock.js';
+import { localToClusterTime } from '../model/clock.js';
 import { reducers } from '../reducers.js';
 import { Screen } from '../screen.js';
-import { finishedRunOf } from './finished-run.js';
+import { buildFinishedRun } from './finished-run.js';
 
 /** Minimum window width at which the event log fits beside the cluster diagram. */
 const minWidePx = 1_000;
 
 /**
- * A replay covers enough cluster time for an election or a commit, and stretches it over several seconds of
- * real time.
+ * The span of cluster time, in ms, that a slow-motion replay covers. It is enough for an election or a
+ * commit.
  */
 const replaySpanMs = 300;
 const replayDurationMs = 12_000;
@@ -24,9 +24,10 @@ export class RecordedScreen extends Screen {
     super(app, signal(reducers));
     const { recorded = null } = app;
     this.chosenView.value = 'cluster';
-    const finished = recorded === null ? null : finishedRunOf(recorded);
+    const finished = recorded === null ? null : buildFinishedRun(recorded);
     const atMs = recorded?.failure?.atMs ?? null;
-    this.#failureMs = finished === null || atMs === null ? null : clusterTimeAt(finished.view.clock, atMs);
+    this.#failureMs =
+      finished === null || atMs === null ? null : localToClusterTime(finished.view.clock, atMs);
     this.store.past.finished.value = finished;
     if (finished !== null) this.showFailure();
   }

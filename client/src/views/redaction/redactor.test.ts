@@ -1,4 +1,4 @@
-import { maxCommandTextLength, maxPreviewLength } from '@quorate/shared/trace';
+import { maxCommandTextLength, maxPayloadPreviewLength } from '@quorate/shared/trace';
 import { truncateText } from '@quorate/shared/wire';
 import { expect, test } from 'vitest';
 import { createRedactor } from './redactor.js';
@@ -15,13 +15,13 @@ test.each([
   expect(createRedactor(['pizza'])(text)).toBe(shown);
 });
 
-test('gives two hidden words different placeholders and redacts the longer one in full', () => {
+test('gives two hidden words different placeholders, and fully redacts the longer word when it contains the shorter', () => {
   const redact = createRedactor(['tea', 'green tea']);
   expect(redact('tea, green tea')).toBe('***, ***²');
 });
 
-test.each([maxPreviewLength, maxCommandTextLength])(
-  'redacts the full text when the hidden word was truncated to %i characters',
+test.each([maxPayloadPreviewLength, maxCommandTextLength])(
+  'redacts a whole long text when only its first %i characters were stored as the hidden word',
   (most) => {
     const long = 'what a long story '.repeat(5);
     const truncated = truncateText(long, most);
@@ -29,7 +29,7 @@ test.each([maxPreviewLength, maxCommandTextLength])(
   },
 );
 
-test('does not treat a word that the user ended with dots as a truncated prefix', () => {
+test('does not treat a hidden word that ends in typed dots as the truncated start of a longer text', () => {
   for (const word of ['no...', 'no…'])
     expect(['Nobody leads.', 'no', 'No... '].map(createRedactor([word]))).toEqual([
       'Nobody leads.',
@@ -45,7 +45,7 @@ test('ignores invisible characters in both the hidden word and the displayed tex
   expect(createRedactor(['piz\u2069za'])('Ada’s pizza')).toBe('Ada’s ***');
 });
 
-test('redacts a numeric value both as `count = 18` and in its put command', () => {
+test('with “count = 18” hidden, also redacts the command `put /class/count 18` but not an unrelated 18', () => {
   const redact = createRedactor(['count = 18']);
   expect(['count = 18', 'put /class/count 18', '18 are here'].map(redact)).toEqual([
     '***',

@@ -1,4 +1,4 @@
-import { maxCommandTextLength, maxPreviewLength } from '@quorate/shared/trace';
+import { maxCommandTextLength, maxPayloadPreviewLength } from '@quorate/shared/trace';
 
 /**
  * Returns the placeholder for the hidden word at an index. Each word gets a different one, so that two values
@@ -17,7 +17,7 @@ const wordCharacter = '[\\p{Lu}\\p{Ll}\\p{N}]';
 /** Marks the end of a truncated text. Normalisation turns it into three full stops. */
 const ellipsis = '…';
 /** The lengths, in characters, at which nodes truncate text in their traces. */
-const truncationLengths = [maxPreviewLength, maxCommandTextLength];
+const truncationLengths = [maxPayloadPreviewLength, maxCommandTextLength];
 
 /** A function that replaces the hidden words in a text with placeholders. */
 export type Redactor = (text: string) => string;
@@ -44,8 +44,8 @@ function normalise(text: string): string {
 }
 
 /**
- * Returns whether a node truncated this word. Truncation stops one character early to avoid splitting a
- * surrogate pair.
+ * Returns whether this word is a longer text that a node truncated for its trace. It may be one character
+ * short of the limit, because truncation never splits a surrogate pair.
  */
 function isTruncated(word: string): boolean {
   return (

@@ -1,5 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { bytes, deliveredBroadcasts, ProcessHarness, sentMessages } from '../../testing/index.js';
+import {
+  encodeTestPayload,
+  extractDeliveredBroadcasts,
+  extractSentMessages,
+  ProcessHarness,
+} from '../../testing/index.js';
 import { decodeBroadcastReply } from '../common/accepted.js';
 import { bestEffortServer } from './best-effort.js';
 import type { BestEffortMessage } from './messages.js';
@@ -17,7 +22,7 @@ const message = (sequence: number, base = 1, originIncarnation = 1): BestEffortM
   originIncarnation,
   sequence,
   base,
-  payload: bytes(`${sequence}`),
+  payload: encodeTestPayload(`${sequence}`),
 });
 
 describe('broadcasting', () => {
@@ -25,23 +30,23 @@ describe('broadcasting', () => {
     const a = solo();
     a.start('b', 'c');
     const effects = a.propose(7, 'hi');
-    expect(sentMessages(effects).map(([to]) => to)).toEqual(['b', 'c']);
-    expect(deliveredBroadcasts(effects)).toEqual(['a/1 hi']);
+    expect(extractSentMessages(effects).map(([to]) => to)).toEqual(['b', 'c']);
+    expect(extractDeliveredBroadcasts(effects)).toEqual(['a/1 hi']);
     const [result] = effects.flatMap((effect) => (effect.type === 'reply' ? [effect.result] : []));
-    expect(decodeBroadcastReply(result ?? bytes(''))).toEqual({
+    expect(decodeBroadcastReply(result ?? encodeTestPayload(''))).toEqual({
       origin: 'a',
       originIncarnation: 1,
       sequence: 1,
     });
   });
 
-  test('holds a broadcast until the incarnation number is durable, so that a restart cannot reuse its id', () => {
+  test("delays a broadcast until the node's incarnation number is on disk, so that a restart cannot reuse a broadcast id", () => {
     const a = solo();
     a.step({ type: 'start', disk: { values: {}, log: [], snapshot: null } });
     expect(a.propose(1, 'early')).toEqual([]);
-    expect(deliveredBroadcasts(a.flush())).toEqual(['a/1 early']);
+    expect(extractDeliveredBroadcasts(a.flush())).toEqual(['a/1 early']);
     a.restart('b');
-    const [[, again] = []] = sentMessages(a.propose(1, 'late'));
+    const [[, again] = []] = extractSentMessages(a.propose(1, 'late'));
     expect(again).toMatchObject({ originIncarnation: 2, sequence: 1 });
   });
 
@@ -49,8 +54,8 @@ describe('broadcasting', () => {
     const a = solo({ retransmitMs: 100 });
     a.start('b');
     a.propose(1, 'x');
-    expect(sentMessages(a.fire('retransmit', 99))).toEqual([]);
-    expect(sentMessages(a.fire('retransmit', 1))).toHaveLength(1);
+    expect(extractSentMessages(a.fire('retransmit', 99))).toEqual([]);
+    expect(extractSentMessages(a.fire('retransmit', 1))).toHaveLength(1);
     a.deliver('b', { type: 'acknowledge', originIncarnation: 1, sequence: 1 });
     expect(a.fire('retransmit', 100)).toEqual([]);
   });
@@ -59,7 +64,7 @@ describe('broadcasting', () => {
     const a = solo({ retransmitMs: 0 });
     a.start('b');
     const effects = a.propose(1, 'x');
-    expect(sentMessages(effects)).toHaveLength(1);
+    expect(extractSentMessages(effects)).toHaveLength(1);
     expect(effects.some(({ type }) => type === 'setTimer')).toBe(false);
   });
 
@@ -68,12 +73,12 @@ describe('broadcasting', () => {
     a.start('b');
     for (const text of ['1', '2', '3']) a.propose(1, text);
     expect(bestEffortServer.observe(a.state).detail).toMatchObject({ pending: 4, givenUp: 2 });
-    const late = sentMessages(a.step({ type: 'peerUp', peer: 'c' }));
+    const late = extractSentMessages(a.step({ type: 'peerUp', peer: 'c' }));
     expect(late.map(([, { sequence }]) => sequence)).toEqual([2, 3]);
     expect(late[0]?.[1]).toMatchObject({ base: 2 });
   });
 
-  test('connects and sends to nodes listed by a voter, and ignores lists from non-voters', () => {
+  test('connects and sends to the peers that a voter lists in its acknowledgement, but ignores such lists from non-voters', () => {
     const a = solo();
     a.start('b', 'n');
     a.propose(1, 'x');
@@ -83,10 +88,12 @@ describe('broadcasting', () => {
       type: 'connect',
       peer: 'm',
     });
-    expect(sentMessages(a.step({ type: 'peerUp', peer: 'm' }))).toMatchObject([['m', { sequence: 1 }]]);
+    expect(extractSentMessages(a.step({ type: 'peerUp', peer: 'm' }))).toMatchObject([
+      ['m', { sequence: 1 }],
+    ]);
   });
 
-  test('requests at most 64 links however many nodes a voter lists, and releases them on eviction', () => {
+  test('requests at most 64 links however many peers a voter lists, and releases a link when its peer is evicted', () => {
     const a = solo();
     a.start('b');
     a.propose(1, 'x');
@@ -105,11 +112,11 @@ describe('broadcasting', () => {
     expect(Object.keys(a.state.peers)).toHaveLength(256);
   });
 
-  test('refuses an oversized payload and any read', () => {
+  test('refuses an oversized payload with `too-large`, and a read request with `unsupported`', () => {
     const a = solo({ payloadBytesMax: 256 });
     a.start();
     expect(a.propose(1, 'x'.repeat(257))).toEqual([{ type: 'refuse', request: 1, error: 'too-large' }]);
-    expect(a.step({ type: 'read', request: 2, operation: bytes('') })).toEqual([
+    expect(a.step({ type: 'read', request: 2, operation: encodeTestPayload('') })).toEqual([
       { type: 'refuse', request: 2, error: 'unsupported' },
     ]);
   });
@@ -119,17 +126,19 @@ describe('exactly-once delivery', () => {
   test('acknowledges a duplicate again but does not deliver it again', () => {
     const a = solo();
     a.start('b');
-    expect(deliveredBroadcasts(a.deliver('b', message(1)))).toEqual(['b/1 1']);
+    expect(extractDeliveredBroadcasts(a.deliver('b', message(1)))).toEqual(['b/1 1']);
     const again = a.deliver('b', message(1));
-    expect(deliveredBroadcasts(again)).toEqual([]);
-    expect(sentMessages(again)).toEqual([['b', { type: 'acknowledge', originIncarnation: 1, sequence: 1 }]]);
+    expect(extractDeliveredBroadcasts(again)).toEqual([]);
+    expect(extractSentMessages(again)).toEqual([
+      ['b', { type: 'acknowledge', originIncarnation: 1, sequence: 1 }],
+    ]);
   });
 
-  test('delivers messages in arrival order without waiting for gaps', () => {
+  test('delivers messages in arrival order without waiting for missing earlier ones', () => {
     const a = solo();
     a.start('b');
     const effects = [3, 1, 2, 3, 1].flatMap((sequence) => a.deliver('b', message(sequence)));
-    expect(deliveredBroadcasts(effects)).toEqual(['b/3 3', 'b/1 1', 'b/2 2']);
+    expect(extractDeliveredBroadcasts(effects)).toEqual(['b/3 3', 'b/1 1', 'b/2 2']);
   });
 
   test('ignores messages from an earlier incarnation of the sender', () => {
@@ -137,27 +146,27 @@ describe('exactly-once delivery', () => {
     a.start('b');
     a.deliver('b', message(1, 1, 2));
     expect(a.deliver('b', message(5, 1, 1))).toEqual([]);
-    expect(deliveredBroadcasts(a.deliver('b', message(2, 1, 2)))).toEqual(['b/2 2']);
+    expect(extractDeliveredBroadcasts(a.deliver('b', message(2, 1, 2)))).toEqual(['b/2 2']);
   });
 
-  test('advances the watermark to the sender’s base and ignores messages below it', () => {
+  test('ignores messages numbered below `base`, the lowest sequence number that the sender may still send', () => {
     const a = solo();
     a.start('b');
     a.deliver('b', message(500, 500));
     expect(a.state.origins['b']?.received).toEqual({ upTo: 500, ahead: [] });
-    expect(deliveredBroadcasts(a.deliver('b', message(499, 499)))).toEqual([]);
+    expect(extractDeliveredBroadcasts(a.deliver('b', message(499, 499)))).toEqual([]);
   });
 
-  test('ignores a sequence number far beyond the maximum window', () => {
+  test('ignores a message whose sequence number is far beyond the receive window', () => {
     const a = solo();
     a.start('b');
     expect(a.deliver('b', message(2_000))).toEqual([]);
   });
 });
 
-describe('links', () => {
-  const sequences = (effects: Parameters<typeof sentMessages<BestEffortMessage>>[0]): number[] =>
-    sentMessages(effects).map(([, { sequence }]) => sequence);
+describe('links to peers', () => {
+  const sequences = (effects: Parameters<typeof extractSentMessages<BestEffortMessage>>[0]): number[] =>
+    extractSentMessages(effects).map(([, { sequence }]) => sequence);
 
   test('requests links to all voters at start-up', () => {
     const effects = solo().start();
@@ -166,7 +175,7 @@ describe('links', () => {
     );
   });
 
-  test('limits unacknowledged messages to the window and retransmits only overdue ones', () => {
+  test('limits the unacknowledged messages in flight to the window size, and retransmits only those that have timed out', () => {
     const a = solo({ windowMax: 2, retransmitMs: 100 });
     a.nowMs = 0;
     a.start('b');
@@ -176,7 +185,7 @@ describe('links', () => {
       3,
     ]);
     const late = a.fire('retransmit', 50);
-    expect(sentMessages(late)).toEqual([['b', { ...message(2, 2), payload: bytes('2') }]]);
+    expect(extractSentMessages(late)).toEqual([['b', { ...message(2, 2), payload: encodeTestPayload('2') }]]);
     expect(late).toContainEqual({ type: 'setTimer', timer: 'retransmit', afterMs: 100 });
   });
 
@@ -208,20 +217,22 @@ describe('links', () => {
 });
 
 describe('without retransmission', () => {
-  test('sends every message with base 1 and does not acknowledge received ones', () => {
+  test('neither acknowledges received messages nor advances the `base` sequence number of sent ones', () => {
     const a = solo({ retransmitMs: 0 });
     a.start('b');
     a.propose(1, '1');
-    expect(sentMessages(a.propose(1, '2'))).toEqual([['b', { ...message(2), payload: bytes('2') }]]);
-    expect(sentMessages(a.deliver('b', message(1)))).toEqual([]);
+    expect(extractSentMessages(a.propose(1, '2'))).toEqual([
+      ['b', { ...message(2), payload: encodeTestPayload('2') }],
+    ]);
+    expect(extractSentMessages(a.deliver('b', message(1)))).toEqual([]);
   });
 
   test('ignores a message that arrives 256 or more sequence numbers late', () => {
     const a = solo({ retransmitMs: 0 });
     a.start('b');
     a.deliver('b', message(300));
-    expect(deliveredBroadcasts(a.deliver('b', message(45)))).toEqual(['b/45 45']);
-    expect(deliveredBroadcasts(a.deliver('b', message(44)))).toEqual([]);
+    expect(extractDeliveredBroadcasts(a.deliver('b', message(45)))).toEqual(['b/45 45']);
+    expect(extractDeliveredBroadcasts(a.deliver('b', message(44)))).toEqual([]);
   });
 });
 
@@ -231,10 +242,10 @@ describe('limits', () => {
     a.step({ type: 'start', disk: { values: {}, log: [], snapshot: null } });
     for (let i = 1; i <= 256; i++) expect(a.propose(i, 'x'.repeat(256))).toEqual([]);
     expect(a.propose(257, 'xy')).toEqual([{ type: 'refuse', request: 257, error: 'busy' }]);
-    expect(deliveredBroadcasts(a.flush())).toHaveLength(256);
+    expect(extractDeliveredBroadcasts(a.flush())).toHaveLength(256);
   });
 
-  test('emits a note when it drops a message for a peer that does not acknowledge', () => {
+  test("emits a `broadcast-dropped` note when a peer's queue of unacknowledged messages overflows", () => {
     const a = solo({ pendingMax: 1 });
     a.start();
     a.propose(1, 'x');
@@ -245,28 +256,28 @@ describe('limits', () => {
     });
   });
 
-  test('accepts a sequence number up to one maximum window ahead, but none beyond', () => {
+  test('accepts a sequence number that is ahead by up to the maximum window size, but none further ahead', () => {
     const a = solo();
     a.start('b');
-    expect(deliveredBroadcasts(a.deliver('b', message(1_025)))).toEqual([]);
-    expect(deliveredBroadcasts(a.deliver('b', message(1_024)))).toEqual(['b/1024 1024']);
+    expect(extractDeliveredBroadcasts(a.deliver('b', message(1_025)))).toEqual([]);
+    expect(extractDeliveredBroadcasts(a.deliver('b', message(1_024)))).toEqual(['b/1024 1024']);
   });
 
-  test('evicts a disconnected origin when the origin table is full', () => {
+  test('forgets a disconnected sender when the table of tracked senders is full', () => {
     const a = solo();
     a.start('b');
     a.deliver('b', message(1));
     for (let i = 0; i < 256; i++) a.deliver(`n${i}`, message(1));
     expect(Object.keys(a.state.origins)).toHaveLength(256);
-    expect(deliveredBroadcasts(a.deliver('b', message(1)))).toEqual([]);
-    expect(deliveredBroadcasts(a.deliver('n0', message(1)))).toEqual(['n0/1 1']);
+    expect(extractDeliveredBroadcasts(a.deliver('b', message(1)))).toEqual([]);
+    expect(extractDeliveredBroadcasts(a.deliver('n0', message(1)))).toEqual(['n0/1 1']);
     const before = Object.keys(a.state.origins);
     a.deliver('n0', message(1, 1, 2));
     expect(Object.keys(a.state.origins)).toEqual(before);
   });
 });
 
-test('reports the number of deliveries per origin across its incarnations', () => {
+test("reports the number of messages delivered from each sender, summed over that sender's restarts", () => {
   const a = solo();
   a.start('b');
   a.propose(1, 'x');

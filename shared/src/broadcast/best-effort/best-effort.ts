@@ -11,32 +11,32 @@ import {
 import { encodeBroadcastReply } from '../common/accepted.js';
 import { readIncarnation, writeIncarnation } from '../common/incarnation.js';
 import { summariseDeliveries } from '../common/observe.js';
-import { addSequence, advanceWatermark, createSequenceSet } from '../common/sequence-set.js';
+import { addSequenceNumber, addSequenceNumbersUpTo, createSequenceSet } from '../common/sequence-set.js';
 import {
   type AcknowledgeMessage,
   type BestEffortMessage,
   type BroadcastMessage,
-  maxNodes,
+  maxTrackedNodes,
 } from './messages.js';
 import type { BestEffortOptions } from './options.js';
 import {
   addDiscoveredPeers,
+  buildReachablePeersField,
   evictPeerIfFull,
   onLinkFailed,
-  reachablePeersFor,
   releaseIdleLinks,
-  releaseLinksTimer,
+  releaseLinksTimerName,
   requestLinks,
 } from './receivers.js';
 import {
   type BestEffortState,
   createPeer,
   createState,
-  type OriginState,
+  type OriginReceiveState,
   type PeerState,
   type PendingMessage,
 } from './state.js';
-import type { Step } from './step.js';
+import type { BestEffortStepContext } from './step.js';
 
 /**
  * Maximum number of broadcasts that wait for the incarnation number to become durable. Further ones are
@@ -58,12 +58,12 @@ export const bestEffortServer: Process<BestEffortState, BestEffortMessage, BestE
 };
 
 function step(state: BestEffortState, event: ProcessEvent<BestEffortMessage>): Effect<BestEffortMessage>[] {
-  const current: Step = { state, now: event.now, effects: [] };
+  const current: BestEffortStepContext = { state, now: event.now, effects: [] };
   handle(current, event);
   return current.effects;
 }
 
-function handle(step: Step, event: ProcessEvent<BestEffortMessage>): void {
+function handle(step: BestEffortStepContext, event: ProcessEvent<BestEffortMessage>): void {
   const { state, effects } = step;
   switch (event.type) {
     case 'start':
@@ -89,7 +89,7 @@ function handle(step: Step, event: ProcessEvent<BestEffortMessage>): void {
     case 'connectFailed':
       return onLinkFailed(step, event.peer);
     case 'timeout':
-      if (event.timer === releaseLinksTimer) return releaseIdleLinks(step);
+      if (event.timer === releaseLinksTimerName) return releaseIdleLinks(step);
       state.isTimerSet = false;
       for (const node of Object.keys(state.peers)) sendPending(step, node);
       return setTimer(step);
@@ -99,13 +99,13 @@ function handle(step: Step, event: ProcessEvent<BestEffortMessage>): void {
   }
 }
 
-function onIncarnationDurable(step: Step): void {
+function onIncarnationDurable(step: BestEffortStepContext): void {
   const { state } = step;
   state.isIncarnationDurable = true;
   for (const { request, payload } of state.waiting.splice(0)) broadcast(step, request, payload);
 }
 
-function onPropose(step: Step, request: RequestId, payload: Uint8Array): void {
+function onPropose(step: BestEffortStepContext, request: RequestId, payload: Uint8Array): void {
   const { state, effects } = step;
   const { waiting, options } = state;
   if (payload.length > options.payloadBytesMax) {
@@ -120,7 +120,7 @@ function onPropose(step: Step, request: RequestId, payload: Uint8Array): void {
 }
 
 /** Delivers a message locally and sends it to all peers (algorithm 3.1). */
-function broadcast(step: Step, request: RequestId, payload: Uint8Array): void {
+function broadcast(step: BestEffortStepContext, request: RequestId, payload: Uint8Array): void {
   const { state, effects } = step;
   state.lastSequence += 1;
   const id = { origin: state.self, originIncarnation: state.incarnation, sequence: state.lastSequence };
@@ -140,13 +140,19 @@ function broadcast(step: Step, request: RequestId, payload: Uint8Array): void {
 }
 
 /** Sends a message without retransmission, so that it is lost if the network drops it. */
-function sendOnce(step: Step, to: NodeId, { isUp }: PeerState, sequence: number, payload: Uint8Array): void {
+function sendOnce(
+  step: BestEffortStepContext,
+  to: NodeId,
+  { isUp }: PeerState,
+  sequence: number,
+  payload: Uint8Array,
+): void {
   const { incarnation: originIncarnation } = step.state;
   const message: BroadcastMessage = { type: 'broadcast', originIncarnation, sequence, base: 1, payload };
   if (isUp) step.effects.push({ type: 'send', to, message });
 }
 
-function dropExcessPending(step: Step, node: NodeId, { pending }: PeerState): void {
+function dropExcessPending(step: BestEffortStepContext, node: NodeId, { pending }: PeerState): void {
   const { options } = step.state;
   while (pending.length > options.pendingMax) {
     const oldest = pending.shift();
@@ -161,7 +167,7 @@ function dropExcessPending(step: Step, node: NodeId, { pending }: PeerState): vo
  * Sends new messages within the window and retransmits those not acknowledged in time (algorithm 2.1, with a
  * window).
  */
-function sendPending(step: Step, to: NodeId): void {
+function sendPending(step: BestEffortStepContext, to: NodeId): void {
   const { peers, options } = step.state;
   const peer = peers[to];
   if (peer?.isUp !== true) return;
@@ -171,7 +177,12 @@ function sendPending(step: Step, to: NodeId): void {
   }
 }
 
-function transmit(step: Step, to: NodeId, { pending }: PeerState, message: PendingMessage): void {
+function transmit(
+  step: BestEffortStepContext,
+  to: NodeId,
+  { pending }: PeerState,
+  message: PendingMessage,
+): void {
   const { incarnation: originIncarnation } = step.state;
   const { sequence, payload } = message;
   const base = pending[0]?.sequence ?? sequence;
@@ -184,7 +195,7 @@ function transmit(step: Step, to: NodeId, { pending }: PeerState, message: Pendi
 }
 
 /** Sets the retransmission timer if any connected peer has unacknowledged messages. */
-function setTimer(step: Step): void {
+function setTimer(step: BestEffortStepContext): void {
   const { state } = step;
   if (state.isTimerSet || !Object.values(state.peers).some(({ isUp, pending }) => isUp && pending.length > 0))
     return;
@@ -192,27 +203,27 @@ function setTimer(step: Step): void {
   step.effects.push({ type: 'setTimer', timer: retransmitTimer, afterMs: state.options.retransmitMs });
 }
 
-function onBroadcast(step: Step, from: NodeId, message: BroadcastMessage): void {
+function onBroadcast(step: BestEffortStepContext, from: NodeId, message: BroadcastMessage): void {
   const { state, effects } = step;
   const { originIncarnation, sequence, base, payload } = message;
-  const origin = originOf(state, from, originIncarnation);
+  const origin = getOrCreateOriginState(state, from, originIncarnation);
   // The message is from an earlier incarnation, which needs no acknowledgement and whose state has been
   // discarded.
   if (origin === null) return;
   const isOnce = state.options.retransmitMs === 0;
-  if (isOnce) advanceWatermark(origin.received, sequence - reorderWindow);
-  else advanceWatermark(origin.received, base - 1);
+  if (isOnce) addSequenceNumbersUpTo(origin.received, sequence - reorderWindow);
+  else addSequenceNumbersUpTo(origin.received, base - 1);
   if (sequence > origin.received.upTo + windowLimit) return;
   if (!isOnce) {
     const acknowledge: AcknowledgeMessage = {
       type: 'acknowledge',
       originIncarnation,
       sequence,
-      ...reachablePeersFor(step, from),
+      ...buildReachablePeersField(step, from),
     };
     effects.push({ type: 'send', to: from, message: acknowledge });
   }
-  if (!addSequence(origin.received, sequence)) return;
+  if (!addSequenceNumber(origin.received, sequence)) return;
   origin.delivered += 1;
   effects.push({
     type: 'indicate',
@@ -221,23 +232,28 @@ function onBroadcast(step: Step, from: NodeId, message: BroadcastMessage): void 
 }
 
 /**
- * The largest window that the options allow. A correct sender is never further ahead of its acknowledgements.
+ * The largest send window, in messages, that the options allow. A correct sender never has more
+ * unacknowledged messages in flight.
  */
 const windowLimit = 1_024;
 /** Without retransmission, a message is assumed never to arrive more than this many sequence numbers late. */
 const reorderWindow = 256;
 
 /**
- * Returns the receive state for this incarnation of an origin, creating it if necessary. Returns null if a
- * later incarnation has been seen.
+ * Returns the record of messages received from this incarnation of a sender, creating it if necessary.
+ * Returns null if a later incarnation of the sender has been seen.
  */
-function originOf(state: BestEffortState, node: NodeId, incarnation: number): OriginState | null {
+function getOrCreateOriginState(
+  state: BestEffortState,
+  node: NodeId,
+  incarnation: number,
+): OriginReceiveState | null {
   const { origins } = state;
   const known = Object.hasOwn(origins, node) ? origins[node] : undefined;
   if (known !== undefined && known.incarnation > incarnation) return null;
   if (known?.incarnation === incarnation) return known;
   if (known === undefined) evictOriginIfFull(state);
-  const origin: OriginState = {
+  const origin: OriginReceiveState = {
     incarnation,
     received: createSequenceSet(),
     delivered: known?.delivered ?? 0,
@@ -247,7 +263,7 @@ function originOf(state: BestEffortState, node: NodeId, incarnation: number): Or
 }
 
 function onAcknowledge(
-  step: Step,
+  step: BestEffortStepContext,
   from: NodeId,
   { originIncarnation, sequence, reaches }: AcknowledgeMessage,
 ): void {
@@ -265,7 +281,7 @@ function onAcknowledge(
   sendPending(step, from);
 }
 
-function onPeerUp(step: Step, node: NodeId): void {
+function onPeerUp(step: BestEffortStepContext, node: NodeId): void {
   const { peers } = step.state;
   if (!Object.hasOwn(peers, node)) evictPeerIfFull(step);
   const peer = peers[node] ?? createPeer();
@@ -278,17 +294,17 @@ function onPeerUp(step: Step, node: NodeId): void {
   setTimer(step);
 }
 
-function onPeerDown(step: Step, node: NodeId): void {
+function onPeerDown(step: BestEffortStepContext, node: NodeId): void {
   const { peers } = step.state;
   const peer = Object.hasOwn(peers, node) ? peers[node] : undefined;
   if (peer !== undefined) peer.isUp = false;
   onLinkFailed(step, node);
 }
 
-/** Evicts one origin if the origin table is full, preferring a disconnected one. */
+/** Forgets one sender if the table of tracked senders is full, preferring a disconnected one. */
 function evictOriginIfFull({ origins, peers }: BestEffortState): void {
   const nodes = Object.keys(origins);
-  if (nodes.length < maxNodes) return;
+  if (nodes.length < maxTrackedNodes) return;
   const oldest = nodes.find((node) => peers[node]?.isUp !== true) ?? nodes[0];
   if (oldest !== undefined) delete origins[oldest];
 }

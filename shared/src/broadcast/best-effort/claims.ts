@@ -1,11 +1,11 @@
 import type { LazyClaim } from '../../core/index.js';
-import { broadcastClaim } from '../common/claims.js';
+import { createBroadcastClaim } from '../common/claims.js';
 import type { BestEffortMessage } from './messages.js';
 
 /**
- * Returns the claims in a message that a correct sender makes identically to all receivers, for equivocation
- * detection.
+ * Returns what a message asserts, namely that a broadcast id has a certain payload. Receivers compare these
+ * claims to detect a sender that equivocates.
  */
-export function claimsOf(message: BestEffortMessage): readonly LazyClaim[] {
-  return message.type === 'broadcast' ? [broadcastClaim(message)] : [];
+export function extractEquivocationClaims(message: BestEffortMessage): readonly LazyClaim[] {
+  return message.type === 'broadcast' ? [createBroadcastClaim(message)] : [];
 }

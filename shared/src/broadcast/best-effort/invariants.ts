@@ -2,7 +2,7 @@ import {
   defineInvariants,
   type Effect,
   formatBroadcastId,
-  isDelivery,
+  isDeliveredBroadcast,
   type NodeId,
   type ProcessEvent,
   type Violation,
@@ -28,8 +28,8 @@ export class BestEffortChecker extends BroadcastChecker<BestEffortState, BestEff
   readonly #options: BestEffortOptions;
   readonly #givenUp = new Set<string>();
   /**
-   * For each broadcast, the nodes that its origin knew when it was accepted, with their incarnations at that
-   * time.
+   * For each broadcast, the nodes that should deliver it: those that its sender knew of at the time, each
+   * with its incarnation.
    */
   readonly #receivers = new Map<string, ReadonlyMap<NodeId, number>>();
 
@@ -49,7 +49,11 @@ export class BestEffortChecker extends BroadcastChecker<BestEffortState, BestEff
         const { to, incarnation, sequence } = effect.data;
         this.#givenUp.add(`${node}/${incarnation}/${sequence} to ${to}`);
       }
-      if (effect.type === 'indicate' && isDelivery(effect.output) && effect.output.origin === node) {
+      if (
+        effect.type === 'indicate' &&
+        isDeliveredBroadcast(effect.output) &&
+        effect.output.origin === node
+      ) {
         const known = [node, ...Object.keys(state.peers)];
         const incarnations = known.map((other) => [other, this.memberOf(other).crashCount] as const);
         this.#receivers.set(formatBroadcastId(effect.output), new Map(incarnations));

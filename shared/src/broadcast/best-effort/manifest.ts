@@ -1,13 +1,13 @@
 import type { ProtocolManifest } from '../../core/index.js';
-import { deliveryInvariants } from '../common/trace-invariants.js';
-import { claimsOf } from './claims.js';
+import { createDeliveryInvariants } from '../common/trace-invariants.js';
+import { extractEquivocationClaims } from './claims.js';
 import type { BestEffortMessage } from './messages.js';
 import { type BestEffortOptions, parseOptions } from './options.js';
 
 /**
  * The manifest of best-effort broadcast: the metadata that the UI needs without loading the implementation.
  */
-export const manifest = {
+export const bestEffortManifest = {
   name: 'best-effort',
   kind: 'broadcast',
   instances: { server: { runsAt: 'all' } },
@@ -21,5 +21,5 @@ export const manifest = {
   mutator: { strategies: ['equivocating', 'corrupt-digest', 'colluding'] },
   // Any number of remaining nodes can continue.
   faultModel: { maxCrashes: (voters) => voters - 1 },
-  invariants: { traceInvariants: () => deliveryInvariants(null), claims: claimsOf },
+  invariants: { traceInvariants: () => createDeliveryInvariants(null), claims: extractEquivocationClaims },
 } satisfies ProtocolManifest<BestEffortMessage, BestEffortOptions>;

@@ -1,21 +1,24 @@
 import { expect, describe as group, test } from 'vitest';
-import { bytes } from '../../testing/index.js';
-import { type BestEffortMessage, describe, parseMessage } from './messages.js';
+import { encodeTestPayload } from '../../testing/index.js';
+import { type BestEffortMessage, describeMessage, parseMessage } from './messages.js';
 
 const broadcast: BestEffortMessage = {
   type: 'broadcast',
   originIncarnation: 2,
   sequence: 3,
   base: 1,
-  payload: bytes('xy'),
+  payload: encodeTestPayload('xy'),
 };
 const acknowledge: BestEffortMessage = { type: 'acknowledge', originIncarnation: 2, sequence: 3 };
 const naming: BestEffortMessage = { ...acknowledge, reaches: ['b', 'c'] };
 
 group('best-effort broadcast messages', () => {
-  test.each([broadcast, acknowledge, naming])('parses a $type message unchanged', (message) => {
-    expect(parseMessage(message)).toEqual(message);
-  });
+  test.each([broadcast, acknowledge, naming])(
+    'parsing a valid $type message returns it unchanged',
+    (message) => {
+      expect(parseMessage(message)).toEqual(message);
+    },
+  );
 
   test.each([
     ['sequence number 0', { ...broadcast, sequence: 0 }],
@@ -29,8 +32,8 @@ group('best-effort broadcast messages', () => {
     expect(() => parseMessage(given)).toThrow();
   });
 
-  test('describes a message by its id, and a broadcast also by its size', () => {
-    expect([broadcast, naming].map(describe)).toEqual([
+  test('the display summary of a message contains its id, and for a broadcast also the payload size', () => {
+    expect([broadcast, naming].map(describeMessage)).toEqual([
       { kind: 'Broadcast', epoch: 0, entries: 1, summary: { originIncarnation: 2, sequence: 3, bytes: 2 } },
       {
         kind: 'Acknowledge',

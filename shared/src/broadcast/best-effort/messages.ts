@@ -1,11 +1,17 @@
 import * as v from 'valibot';
-import { createMessageParser, type MessageInfo, type NodeId } from '../../core/index.js';
+import { createMessageParser, type MessageDisplayInfo, type NodeId } from '../../core/index.js';
 import { nodeIdSchema, payloadSchema, positiveIntegerSchema } from '../common/schemas.js';
 
-/** Maximum number of peers, and of origins, that a node tracks. A tab cannot have more links than this. */
-export const maxNodes = 256;
+/**
+ * Maximum number of peers that a node tracks, and also of broadcast senders. A tab cannot have more links
+ * than this.
+ */
+export const maxTrackedNodes = 256;
 
-/** Carries one broadcast. Its origin is the sender, which the runtime has authenticated. */
+/**
+ * A message that carries one broadcast. It has no origin field, because the origin is always the
+ * authenticated sender.
+ */
 export type BroadcastMessage = {
   readonly type: 'broadcast';
   readonly originIncarnation: number;
@@ -22,7 +28,10 @@ export type AcknowledgeMessage = {
   readonly type: 'acknowledge';
   readonly originIncarnation: number;
   readonly sequence: number;
-  /** The sender's other connected peers. Only a voter includes this, in an acknowledgement to a non-voter. */
+  /**
+   * The other peers that the acknowledging node is connected to. Only a voter includes this list, so that a
+   * non-voter can discover more receivers.
+   */
   readonly reaches?: readonly NodeId[];
 };
 export type BestEffortMessage = BroadcastMessage | AcknowledgeMessage;
@@ -39,12 +48,12 @@ export const parseMessage = createMessageParser<BestEffortMessage>('best-effort 
     type: v.literal('acknowledge'),
     originIncarnation: positiveIntegerSchema,
     sequence: positiveIntegerSchema,
-    reaches: v.exactOptional(v.pipe(v.array(nodeIdSchema), v.maxLength(maxNodes))),
+    reaches: v.exactOptional(v.pipe(v.array(nodeIdSchema), v.maxLength(maxTrackedNodes))),
   }),
 });
 
 /** Summarises a message for display in the UI. */
-export function describe(message: BestEffortMessage): MessageInfo {
+export function describeMessage(message: BestEffortMessage): MessageDisplayInfo {
   const { originIncarnation, sequence } = message;
   if (message.type === 'acknowledge') {
     return {

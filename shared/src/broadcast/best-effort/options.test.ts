@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { seedRandom } from '../../core/index.js';
 import { parseOptions, sampleOptions } from './options.js';
 
-test('samples each option over its full range, including both ends', () => {
+test('randomly sampled options cover the full range of each option, including both ends', () => {
   const sampled = Array.from({ length: 500 }, (_, seed) => sampleOptions(seedRandom(seed)));
   const span = (name: keyof ReturnType<typeof parseOptions>): readonly number[] => {
     const values = sampled.map((options) => options[name]);

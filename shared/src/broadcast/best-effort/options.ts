@@ -1,5 +1,5 @@
 import {
-  nextChance,
+  nextBoolean,
   nextLogUniformInt,
   OptionsError,
   parseNamedOptions,
@@ -49,7 +49,7 @@ export function sampleOptions(random: RandomState): BestEffortOptions {
     nextLogUniformInt(random, optionSpecs[name].min, optionSpecs[name].max);
   return parseOptions({
     // Without retransmission messages may be lost, so few properties can be checked.
-    retransmitMs: nextChance(random, 0.3)
+    retransmitMs: nextBoolean(random, 0.3)
       ? 0
       : nextLogUniformInt(random, minRetransmitMs, optionSpecs.retransmitMs.max),
     windowMax: sample('windowMax'),

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Effect } from '../../core/index.js';
-import { ProcessHarness, sentMessages } from '../../testing/index.js';
+import { extractSentMessages, ProcessHarness } from '../../testing/index.js';
 import { bestEffortServer } from './best-effort.js';
 import type { BestEffortMessage } from './messages.js';
 import { parseOptions } from './options.js';
@@ -41,36 +41,40 @@ describe('a voter', () => {
   test('lists its other connected peers when it acknowledges a non-voter’s broadcast', () => {
     const a = started('b', 'guest', 'other', 'gone');
     a.step({ type: 'peerDown', peer: 'gone' });
-    expect(sentMessages(a.deliver('guest', broadcast))).toEqual([['guest', acknowledge(1, ['b', 'other'])]]);
-    expect(sentMessages(a.deliver('b', broadcast))).toEqual([['b', acknowledge(1)]]);
+    expect(extractSentMessages(a.deliver('guest', broadcast))).toEqual([
+      ['guest', acknowledge(1, ['b', 'other'])],
+    ]);
+    expect(extractSentMessages(a.deliver('b', broadcast))).toEqual([['b', acknowledge(1)]]);
   });
 
-  test('omits the peer list if it has no other peers, and a non-voter never sends one', () => {
-    expect(sentMessages(started('guest').deliver('guest', broadcast))).toEqual([['guest', acknowledge(1)]]);
+  test('omits the peer list from its acknowledgement if it has no other peers, as a non-voter always does', () => {
+    expect(extractSentMessages(started('guest').deliver('guest', broadcast))).toEqual([
+      ['guest', acknowledge(1)],
+    ]);
     const guest: Server = new ProcessHarness(bestEffortServer, {
       options: parseOptions({}),
       voters: ['b', 'c'],
     });
     guest.start('b', 'other');
-    expect(sentMessages(guest.deliver('other', broadcast))).toEqual([['other', acknowledge(1)]]);
+    expect(extractSentMessages(guest.deliver('other', broadcast))).toEqual([['other', acknowledge(1)]]);
   });
 });
 
 describe('a sender', () => {
-  test('queues the acknowledged message and all later ones for unknown nodes that a voter lists', () => {
+  test("sends a node that it discovers in a voter's acknowledgement the acknowledged message and all later ones", () => {
     const a = started('b');
     for (const text of ['1', '2', '3']) a.propose(1, text);
     const effects = a.deliver('b', acknowledge(2, ['a', 'b', 'c', 'new']));
     expect(linkRequests(effects)).toEqual(['+new']);
-    expect(sentMessages(a.step({ type: 'peerUp', peer: 'new' })).map(([, { sequence }]) => sequence)).toEqual(
-      [2, 3],
-    );
-    expect(sentMessages(a.step({ type: 'peerUp', peer: 'c' })).map(([, { sequence }]) => sequence)).toEqual([
-      1, 2, 3,
-    ]);
+    expect(
+      extractSentMessages(a.step({ type: 'peerUp', peer: 'new' })).map(([, { sequence }]) => sequence),
+    ).toEqual([2, 3]);
+    expect(
+      extractSentMessages(a.step({ type: 'peerUp', peer: 'c' })).map(([, { sequence }]) => sequence),
+    ).toEqual([1, 2, 3]);
   });
 
-  test('requests at most 64 links at a time, and releases a finished one when another is needed', () => {
+  test('requests at most 64 links at a time, and releases a link with no pending messages when another is needed', () => {
     const a = started('b');
     a.propose(1, 'x');
     const named = names(66);
@@ -87,7 +91,7 @@ describe('a sender', () => {
   });
 
   test.each(['connectFailed', 'peerDown'] as const)(
-    'gives the slot of an unreachable node to one that is waiting (%s)',
+    'releases the link request for an unreachable node so that a waiting node can get a link (%s)',
     (type) => {
       const a = started('b');
       a.propose(1, 'x');
@@ -101,7 +105,7 @@ describe('a sender', () => {
     },
   );
 
-  test('keeps the slot of a node that is connected despite a failed attempt', () => {
+  test('keeps the link to a node that is connected even though a connection attempt failed', () => {
     const a = started('b');
     a.propose(1, 'x');
     a.deliver('b', acknowledge(1, names(64)));
@@ -112,7 +116,7 @@ describe('a sender', () => {
     expect(linkRequests(a.deliver('b', acknowledge(2, ['new'])))).toEqual([]);
   });
 
-  test('evicts an unreachable node to make space for a newly listed one', () => {
+  test('forgets an unreachable peer to make space for a newly discovered one', () => {
     const a = started('b');
     a.propose(1, 'x');
     a.deliver('b', acknowledge(1, names(254)));

@@ -1,15 +1,15 @@
 import type { NodeId } from '../../core/index.js';
-import { maxNodes } from './messages.js';
+import { maxTrackedNodes } from './messages.js';
 import { createPeer, type PendingMessage } from './state.js';
-import type { Step } from './step.js';
+import type { BestEffortStepContext } from './step.js';
 
-/**
+/*
  * Tracks the receivers of a broadcast. In a large room, nodes are not all linked to each other, but every
  * node is linked to the voters. Voters list their peers for a sender, which then requests the links that it
  * lacks.
  */
 
-export const releaseLinksTimer = 'release-links';
+export const releaseLinksTimerName = 'release-links';
 /** How long links to non-voters stay open after the last broadcast, in milliseconds of cluster time. */
 const linkIdleTimeoutMs = 60_000;
 
@@ -23,7 +23,10 @@ const maxRequestedLinks = 64;
  * Returns the `reaches` field of a voter's acknowledgement to a non-voter: the voter's other connected peers.
  * The field is omitted if there are none.
  */
-export function reachablePeersFor({ state }: Step, sender: NodeId): { readonly reaches?: readonly NodeId[] } {
+export function buildReachablePeersField(
+  { state }: BestEffortStepContext,
+  sender: NodeId,
+): { readonly reaches?: readonly NodeId[] } {
   const { self, voters, peers } = state;
   if (!voters.includes(self) || voters.includes(sender)) return {};
   const reaches = Object.keys(peers).filter((node) => node !== sender && peers[node]?.isUp === true);
@@ -31,11 +34,11 @@ export function reachablePeersFor({ state }: Step, sender: NodeId): { readonly r
 }
 
 /**
- * Adds the nodes that a voter has listed. Each new node is queued the message that was just acknowledged and
- * all later ones.
+ * Adds the peers that a voter listed in its acknowledgement. For each new peer, queues the acknowledged
+ * message and all later ones.
  */
 export function addDiscoveredPeers(
-  step: Step,
+  step: BestEffortStepContext,
   nodes: readonly NodeId[],
   owed: readonly PendingMessage[],
 ): void {
@@ -45,7 +48,7 @@ export function addDiscoveredPeers(
     // A voter reaches it, so it is worth requesting the link again.
     if (known?.isLinkRequested === false) known.isUnreachable = false;
     if (node === self || known !== undefined) continue;
-    if (Object.keys(peers).length >= maxNodes) {
+    if (Object.keys(peers).length >= maxTrackedNodes) {
       const unreachable = Object.keys(peers).find((other) => peers[other]?.isUnreachable);
       if (unreachable === undefined) continue;
       forgetPeer(step, unreachable);
@@ -55,11 +58,11 @@ export function addDiscoveredPeers(
 }
 
 /**
- * Requests links to the nodes that have pending messages, `maxRequestedLinks` at a time. A waiting node takes
- * the slot of an unreachable node, or else of one that has acknowledged everything. Links to voters are
- * requested at start-up.
+ * Requests links to the peers that have pending messages, at most `maxRequestedLinks` at a time. At that
+ * limit, it first releases the link of an unreachable peer, or else of one that has acknowledged everything.
+ * Links to voters are requested at start-up instead.
  */
-export function requestLinks(step: Step): void {
+export function requestLinks(step: BestEffortStepContext): void {
   const { state, effects } = step;
   const holders = Object.entries(state.peers).filter(([, { isLinkRequested }]) => isLinkRequested);
   const done = holders.filter(([, { pending }]) => pending.length === 0);
@@ -85,14 +88,14 @@ export function requestLinks(step: Step): void {
 }
 
 /** Marks a node as unreachable if the link that was requested for it has failed or ended. */
-export function onLinkFailed(step: Step, node: NodeId): void {
+export function onLinkFailed(step: BestEffortStepContext, node: NodeId): void {
   const peer = step.state.peers[node];
   if (peer?.isLinkRequested === true && !peer.isUp) peer.isUnreachable = true;
   requestLinks(step);
 }
 
 /** Closes the requested links that have no pending messages. */
-export function releaseIdleLinks(step: Step): void {
+export function releaseIdleLinks(step: BestEffortStepContext): void {
   const { state, effects } = step;
   for (const [node, peer] of Object.entries(state.peers)) {
     if (!peer.isLinkRequested || peer.pending.length > 0) continue;
@@ -103,10 +106,10 @@ export function releaseIdleLinks(step: Step): void {
 }
 
 /** Evicts one peer if the peer table is full, preferring disconnected peers and then non-voters. */
-export function evictPeerIfFull(step: Step): void {
+export function evictPeerIfFull(step: BestEffortStepContext): void {
   const { peers, voters } = step.state;
   const nodes = Object.keys(peers);
-  if (nodes.length < maxNodes) return;
+  if (nodes.length < maxTrackedNodes) return;
   const isDown = (node: NodeId): boolean => peers[node]?.isUp !== true;
   const isGuest = (node: NodeId): boolean => !voters.includes(node);
   const oldest =
@@ -114,12 +117,12 @@ export function evictPeerIfFull(step: Step): void {
   if (oldest !== undefined) forgetPeer(step, oldest);
 }
 
-function forgetPeer({ state: { peers }, effects }: Step, node: NodeId): void {
+function forgetPeer({ state: { peers }, effects }: BestEffortStepContext, node: NodeId): void {
   if (peers[node]?.isLinkRequested === true) effects.push({ type: 'disconnect', peer: node });
   delete peers[node];
 }
 
-function restartIdleTimer({ state, effects }: Step): void {
+function restartIdleTimer({ state, effects }: BestEffortStepContext): void {
   if (Object.values(state.peers).some(({ isLinkRequested }) => isLinkRequested))
-    effects.push({ type: 'setTimer', timer: releaseLinksTimer, afterMs: linkIdleTimeoutMs });
+    effects.push({ type: 'setTimer', timer: releaseLinksTimerName, afterMs: linkIdleTimeoutMs });
 }

@@ -1,5 +1,5 @@
 import type { NodeId, ProcessInit, RequestId } from '../../core/index.js';
-import type { SequenceSet } from '../common/sequence-set.js';
+import type { SequenceNumberSet } from '../common/sequence-set.js';
 import type { BestEffortOptions } from './options.js';
 
 /**
@@ -24,7 +24,7 @@ export type PeerState = {
 };
 
 /** The messages received from one origin in its latest known incarnation. */
-export type OriginState = { incarnation: number; received: SequenceSet; delivered: number };
+export type OriginReceiveState = { incarnation: number; received: SequenceNumberSet; delivered: number };
 
 export type BestEffortState = {
   readonly self: NodeId;
@@ -33,8 +33,8 @@ export type BestEffortState = {
   /** This node's incarnation number, or 0 before the disk has been read. */
   incarnation: number;
   /**
-   * True once the incarnation number is on disk. Only then may it be used, because a restart will then choose
-   * a higher one.
+   * True once this node's incarnation number is on disk. Broadcasts must wait until then, or a restart could
+   * reuse the number.
    */
   isIncarnationDurable: boolean;
   /** The sequence number of the last broadcast in this incarnation. */
@@ -42,7 +42,7 @@ export type BestEffortState = {
   /** Broadcasts requested before the incarnation number was durable, oldest first. */
   readonly waiting: { readonly request: RequestId; readonly payload: Uint8Array }[];
   readonly peers: { [node: NodeId]: PeerState };
-  readonly origins: { [node: NodeId]: OriginState };
+  readonly origins: { [node: NodeId]: OriginReceiveState };
   /** Number of messages dropped because a peer's queue of unacknowledged messages was full. */
   givenUp: number;
   isTimerSet: boolean;

@@ -2,4 +2,4 @@ import type { StepContext } from '../../core/index.js';
 import type { BestEffortMessage } from './messages.js';
 import type { BestEffortState } from './state.js';
 
-export type Step = StepContext<BestEffortState, BestEffortMessage>;
+export type BestEffortStepContext = StepContext<BestEffortState, BestEffortMessage>;

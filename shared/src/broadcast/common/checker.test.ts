@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import {
   type BroadcastId,
-  type Delivery,
+  type DeliveredBroadcast,
   defineInvariants,
   type Effect,
   type ProcessEvent,
   type Violation,
 } from '../../core/index.js';
-import { bytes } from '../../testing/index.js';
+import { encodeTestPayload } from '../../testing/index.js';
 import { encodeBroadcastReply } from './accepted.js';
 import { BroadcastChecker, commonInvariantDescriptions } from './checker.js';
 
@@ -27,7 +27,12 @@ class Checker extends BroadcastChecker<null, never> {
   }
 
   propose(node: string, request: number, text: string): Violation | null {
-    const event: ProcessEvent<never> = { type: 'propose', now: 0, request, operation: bytes(text) };
+    const event: ProcessEvent<never> = {
+      type: 'propose',
+      now: 0,
+      request,
+      operation: encodeTestPayload(text),
+    };
     return this.afterStep(node, null, event, []);
   }
 
@@ -43,7 +48,11 @@ const id = (sequence: number, originIncarnation = 1): BroadcastId => ({
 });
 const deliver = (sequence: number, text: string, incarnation = 1): Effect<never> => ({
   type: 'indicate',
-  output: { type: 'delivery', ...id(sequence, incarnation), payload: bytes(text) } satisfies Delivery,
+  output: {
+    type: 'delivery',
+    ...id(sequence, incarnation),
+    payload: encodeTestPayload(text),
+  } satisfies DeliveredBroadcast,
 });
 const reply = (request: number, sequence: number, incarnation = 1): Effect<never> => ({
   type: 'reply',
@@ -91,7 +100,7 @@ describe('the no-duplication invariant', () => {
     expect(checkerAfterOneBroadcast().does('b', deliver(1, 'x'))?.invariant).toBe('no-duplication');
   });
 
-  test('is violated by a redelivery after a restart only if the protocol guarantees it across restarts', () => {
+  test('is violated by a redelivery after a restart only if the protocol promises no duplicates across restarts', () => {
     const logged = checkerAfterOneBroadcast();
     logged.afterCrash('b');
     expect(logged.does('b', deliver(1, 'x'))?.invariant).toBe('no-duplication');

@@ -1,11 +1,11 @@
 import {
   type BroadcastId,
-  type Delivery,
+  type DeliveredBroadcast,
   type Effect,
   formatBroadcastId,
   type Invariant,
   type InvariantChecker,
-  isDelivery,
+  isDeliveredBroadcast,
   type NodeId,
   type ProcessEvent,
   type RequestId,
@@ -21,15 +21,18 @@ export const commonInvariantDescriptions = {
 } as const;
 
 /** A broadcast that the checker has seen accepted by its origin or delivered by any node. */
-export type KnownBroadcast = {
+export type ObservedBroadcast = {
   readonly id: BroadcastId;
   readonly payload: string;
-  /** The origin's crash count when it accepted the broadcast, or null if it has not replied yet. */
+  /**
+   * How many times the sender had crashed when it accepted this broadcast request, or null if it has not
+   * replied to the request yet.
+   */
   acceptedIn: number | null;
 };
 
-/** The checker's record of one node. */
-export type MemberHistory = {
+/** What the invariant checker has observed about one node: its crashes, broadcast requests and deliveries. */
+export type NodeBroadcastHistory = {
   /** Number of times the node has crashed. */
   crashCount: number;
   /**
@@ -54,14 +57,14 @@ type PayloadRecord = { requestCount: number; readonly names: Set<string> };
  */
 export abstract class BroadcastChecker<State, Message> implements InvariantChecker<State, Message> {
   abstract readonly invariants: readonly Invariant[];
-  protected readonly members = new Map<NodeId, MemberHistory>();
-  protected readonly known = new Map<string, KnownBroadcast>();
+  protected readonly members = new Map<NodeId, NodeBroadcastHistory>();
+  protected readonly known = new Map<string, ObservedBroadcast>();
   readonly #broadcasts = new Map<string, PayloadRecord>();
   readonly #acrossRestarts: boolean;
 
   /**
-   * If `acrossRestarts` is true, a restarted node must not redeliver anything that it delivered before its
-   * crash.
+   * Creates a checker for these nodes. If `acrossRestarts` is true, a restarted node must not redeliver
+   * anything that it delivered before its crash.
    */
   constructor(nodes: readonly NodeId[], acrossRestarts: boolean) {
     for (const node of nodes) this.memberOf(node);
@@ -80,7 +83,7 @@ export abstract class BroadcastChecker<State, Message> implements InvariantCheck
       const violation =
         effect.type === 'reply'
           ? this.#accept(node, effect.request, effect.result)
-          : effect.type === 'indicate' && isDelivery(effect.output)
+          : effect.type === 'indicate' && isDeliveredBroadcast(effect.output)
             ? this.#deliver(node, effect.output)
             : null;
       first ??= violation;
@@ -106,7 +109,7 @@ export abstract class BroadcastChecker<State, Message> implements InvariantCheck
     return this.memberOf(node).crashCount === crashCount;
   }
 
-  protected memberOf(node: NodeId): MemberHistory {
+  protected memberOf(node: NodeId): NodeBroadcastHistory {
     let member = this.members.get(node);
     if (member === undefined) {
       member = {
@@ -120,8 +123,11 @@ export abstract class BroadcastChecker<State, Message> implements InvariantCheck
     return member;
   }
 
-  /** Records a delivery that the node recovered from its log after a restart without indicating it. */
-  protected recordRecoveredDelivery(node: NodeId, delivery: Delivery): Violation | null {
+  /**
+   * Records a delivery that a restarted node found in its log, as opposed to one that it has just passed to
+   * the application.
+   */
+  protected recordRecoveredDelivery(node: NodeId, delivery: DeliveredBroadcast): Violation | null {
     const { delivered, crashCount } = this.memberOf(node);
     const name = formatBroadcastId(delivery);
     if (!delivered.has(name)) delivered.set(name, crashCount);
@@ -138,7 +144,7 @@ export abstract class BroadcastChecker<State, Message> implements InvariantCheck
   protected abstract checkAtQuiescence(remaining: readonly NodeId[]): Violation | null;
 
   #recordRequest(node: NodeId, request: RequestId, payload: Uint8Array): void {
-    const key = textOf(payload);
+    const key = bytesToMapKey(payload);
     this.memberOf(node).requested.set(request, key);
     const broadcasts = this.#broadcastsOf(node, key);
     broadcasts.requestCount += 1;
@@ -169,7 +175,7 @@ export abstract class BroadcastChecker<State, Message> implements InvariantCheck
     return violation;
   }
 
-  #deliver(node: NodeId, delivery: Delivery): Violation | null {
+  #deliver(node: NodeId, delivery: DeliveredBroadcast): Violation | null {
     const { delivered, crashCount } = this.memberOf(node);
     const name = formatBroadcastId(delivery);
     const before = delivered.get(name);
@@ -182,10 +188,11 @@ export abstract class BroadcastChecker<State, Message> implements InvariantCheck
   }
 
   /**
-   * Checks that a delivered message was requested at its origin and has the same id and payload everywhere.
+   * Checks the integrity of a delivery: its origin was really asked to broadcast the payload, and all nodes
+   * deliver the same payload for its id.
    */
-  #checkIntegrity(node: NodeId, delivery: Delivery): Violation | null {
-    return this.#checkIdAndPayload(node, delivery, textOf(delivery.payload));
+  #checkIntegrity(node: NodeId, delivery: DeliveredBroadcast): Violation | null {
+    return this.#checkIdAndPayload(node, delivery, bytesToMapKey(delivery.payload));
   }
 
   #checkIdAndPayload(
@@ -198,7 +205,11 @@ export abstract class BroadcastChecker<State, Message> implements InvariantCheck
     const known = this.known.get(name);
     if (known !== undefined) {
       if (known.payload === payload) return null;
-      return { invariant: 'integrity', node, reason: `${name} has a different payload here than at another node` };
+      return {
+        invariant: 'integrity',
+        node,
+        reason: `${name} has a different payload here than at another node`,
+      };
     }
     const broadcasts = this.#broadcastsOf(origin, payload);
     broadcasts.names.add(name);
@@ -222,7 +233,7 @@ export abstract class BroadcastChecker<State, Message> implements InvariantCheck
 }
 
 /** Converts bytes to a string that can serve as a map key. */
-function textOf(bytes: Uint8Array): string {
+function bytesToMapKey(bytes: Uint8Array): string {
   let text = '';
   for (const byte of bytes) text += String.fromCharCode(byte);
   return text;

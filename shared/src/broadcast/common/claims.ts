@@ -6,10 +6,10 @@ import type { BroadcastId, LazyClaim } from '../../core/index.js';
 const digestBytes = 8;
 
 /**
- * Returns the claim that a broadcast makes: this id has this payload. A correct origin never reuses an id, so
- * two different claims reveal equivocation.
+ * Returns the statement that a broadcast id has a certain payload, for equivocation detection. A correct
+ * sender never reuses an id, so two payloads for one id show that it equivocated.
  */
-export function broadcastClaim({
+export function createBroadcastClaim({
   originIncarnation,
   sequence,
   payload,

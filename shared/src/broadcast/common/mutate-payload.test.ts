@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type AnyProtocol, type MutationContext, type MutationKind, seedRandom } from '../../core/index.js';
 import { decodeValue, encodeValue } from '../../wire/index.js';
-import { bestEffort, gossip, reliable } from '../index.js';
+import { bestEffortProtocol, gossipProtocol, reliableBroadcastProtocol } from '../index.js';
 import { mutateBroadcast } from './mutate-payload.js';
 
 const context = (seed = 1): MutationContext => ({
@@ -19,18 +19,18 @@ const id = { origin: 'b', originIncarnation: 1, sequence: 5 };
 const changed: readonly MutationKind[] = ['reorder', 'alter-digest', 'alter-sequence'];
 type OriginalMessage = { readonly type: string; readonly [field: string]: unknown };
 const cases: readonly (readonly [AnyProtocol, OriginalMessage, readonly MutationKind[]])[] = [
-  [bestEffort, { type: 'broadcast', base: 1, ...named }, changed],
-  [bestEffort, { type: 'acknowledge', originIncarnation: 1, sequence: 5 }, []],
-  [reliable, { type: 'broadcast', messages: [message] }, changed],
-  [reliable, { type: 'relay', messages: [{ ...message, origin: 'b' }] }, changed],
-  [reliable, { type: 'acknowledge', holdings }, ['alter-state']],
-  [reliable, { type: 'digest', holdings, asks: true }, ['alter-state']],
-  [reliable, { type: 'dropped', holdings }, ['alter-state']],
-  [gossip, { type: 'gossip', message, round: 0, isRepair: false }, changed],
-  [gossip, { type: 'repair', messages: [{ message, round: 2 }], more: false }, changed],
-  [gossip, { type: 'ihave', announcements: [{ ...id, round: 2 }] }, ['alter-sequence']],
+  [bestEffortProtocol, { type: 'broadcast', base: 1, ...named }, changed],
+  [bestEffortProtocol, { type: 'acknowledge', originIncarnation: 1, sequence: 5 }, []],
+  [reliableBroadcastProtocol, { type: 'broadcast', messages: [message] }, changed],
+  [reliableBroadcastProtocol, { type: 'relay', messages: [{ ...message, origin: 'b' }] }, changed],
+  [reliableBroadcastProtocol, { type: 'acknowledge', holdings }, ['alter-state']],
+  [reliableBroadcastProtocol, { type: 'digest', holdings, asks: true }, ['alter-state']],
+  [reliableBroadcastProtocol, { type: 'dropped', holdings }, ['alter-state']],
+  [gossipProtocol, { type: 'gossip', message, round: 0, isRepair: false }, changed],
+  [gossipProtocol, { type: 'repair', messages: [{ message, round: 2 }], more: false }, changed],
+  [gossipProtocol, { type: 'ihave', announcements: [{ ...id, round: 2 }] }, ['alter-sequence']],
   [
-    gossip,
+    gossipProtocol,
     {
       type: 'digest',
       after: null,
@@ -40,7 +40,7 @@ const cases: readonly (readonly [AnyProtocol, OriginalMessage, readonly Mutation
     },
     ['alter-state'],
   ],
-  [gossip, { type: 'keepalive' }, []],
+  [gossipProtocol, { type: 'keepalive' }, []],
 ];
 const mutations: readonly MutationKind[] = [...changed, 'omit', 'alter-state', 'alter-result'];
 
@@ -67,7 +67,7 @@ describe('broadcast message mutators', () => {
     },
   );
 
-  it('produces the same conflicting payload regardless of the random seed', () => {
+  it('mutates a payload in the same way regardless of the random seed', () => {
     const applicable = [1, 2, 3].map((seed) => mutateBroadcast(message, 'reorder', seedRandom(seed)));
     expect(applicable.map((mutated) => decodeValue(mutated?.payload ?? new Uint8Array()))).toEqual(
       Array(3).fill('meet at 4'),

@@ -20,14 +20,14 @@ export function mutateBroadcast<Message extends SequencedPayload>(
     case 'alter-digest':
       return { ...message, payload: flipBit(payload, nextInt(random, 0, Math.max(0, payload.length - 1))) };
     case 'alter-sequence':
-      return { ...message, sequence: inflateSequence(sequence, random) };
+      return { ...message, sequence: increaseSequenceRandomly(sequence, random) };
     default:
       return null;
   }
 }
 
 /** Returns the sequence number increased by a random amount from 1 to 3. */
-export function inflateSequence(sequence: number, random: RandomState): number {
+export function increaseSequenceRandomly(sequence: number, random: RandomState): number {
   return sequence + nextInt(random, 1, 3);
 }
 

@@ -1,16 +1,17 @@
 import * as v from 'valibot';
-import { CounterSchema, NodeNameSchema } from '../../core/index.js';
+import { CounterSchema, ReceivedNodeIdSchema } from '../../core/index.js';
 
 /** The largest payload that any option allows, well below the frame size. */
 export const payloadBytesLimit = 64 * 1024;
 /**
- * The largest window that any option allows. A correct sender is never further ahead of its acknowledgements.
+ * The largest send window, in messages, that the options allow. A correct sender never has more
+ * unacknowledged messages in flight.
  */
-export const windowLimit = 1_024;
+export const maxWindowSize = 1_024;
 
 export const nonNegativeIntegerSchema = CounterSchema;
 export const positiveIntegerSchema = v.pipe(CounterSchema, v.minValue(1));
-export const nodeIdSchema = NodeNameSchema;
+export const nodeIdSchema = ReceivedNodeIdSchema;
 export const payloadSchema = v.pipe(
   v.instance(Uint8Array),
   v.check((bytes) => bytes.length <= payloadBytesLimit, 'a payload is too large'),

@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
-  addSequence,
-  advanceWatermark,
-  countSequences,
+  addSequenceNumber,
+  addSequenceNumbersUpTo,
   createSequenceSet,
-  findMissingSequences,
-  hasSequence,
+  findMissingSequenceNumbers,
+  getSequenceSetSize,
+  hasSequenceNumber,
 } from './sequence-set.js';
 
 const last = 30;
@@ -22,21 +22,21 @@ test('a sequence set behaves like a plain set of numbers and stays compact', () 
       const model = new Set<number>();
       for (const { type, sequence } of moves) {
         if (type === 'add') {
-          expect(addSequence(received, sequence)).toBe(!model.has(sequence));
+          expect(addSequenceNumber(received, sequence)).toBe(!model.has(sequence));
           model.add(sequence);
         } else {
-          advanceWatermark(received, sequence);
+          addSequenceNumbersUpTo(received, sequence);
           for (let each = 1; each <= sequence; each++) model.add(each);
         }
       }
       const all = Array.from({ length: last }, (_, i) => i + 1);
-      expect(all.filter((sequence) => hasSequence(received, sequence))).toEqual(
+      expect(all.filter((sequence) => hasSequenceNumber(received, sequence))).toEqual(
         all.filter((sequence) => model.has(sequence)),
       );
-      expect(findMissingSequences(received, last, last)).toEqual(
+      expect(findMissingSequenceNumbers(received, last, last)).toEqual(
         all.filter((sequence) => !model.has(sequence)),
       );
-      expect(countSequences(received)).toBe(model.size);
+      expect(getSequenceSetSize(received)).toBe(model.size);
       expect(received.ahead).toEqual([...received.ahead].sort((a, b) => a - b));
       expect(received.ahead).not.toContain(received.upTo + 1);
     }),

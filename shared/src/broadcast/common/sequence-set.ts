@@ -2,19 +2,19 @@
  * A set of sequence numbers from one sender: all numbers up to the watermark `upTo`, plus the sorted numbers
  * in `ahead`, which never contains `upTo + 1`.
  */
-export type SequenceSet = { upTo: number; ahead: number[] };
+export type SequenceNumberSet = { upTo: number; ahead: number[] };
 
-export function createSequenceSet(upTo = 0): SequenceSet {
+export function createSequenceSet(upTo = 0): SequenceNumberSet {
   return { upTo, ahead: [] };
 }
 
-export function hasSequence({ upTo, ahead }: Readonly<SequenceSet>, sequence: number): boolean {
+export function hasSequenceNumber({ upTo, ahead }: Readonly<SequenceNumberSet>, sequence: number): boolean {
   return sequence <= upTo || ahead.includes(sequence);
 }
 
 /** Adds a sequence number to the set. Returns false if it was already present. */
-export function addSequence(received: SequenceSet, sequence: number): boolean {
-  if (hasSequence(received, sequence)) return false;
+export function addSequenceNumber(received: SequenceNumberSet, sequence: number): boolean {
+  if (hasSequenceNumber(received, sequence)) return false;
   const at = received.ahead.findIndex((other) => other > sequence);
   received.ahead.splice(at < 0 ? received.ahead.length : at, 0, sequence);
   compact(received);
@@ -22,7 +22,7 @@ export function addSequence(received: SequenceSet, sequence: number): boolean {
 }
 
 /** Adds all sequence numbers up to `upTo` to the set. */
-export function advanceWatermark(received: SequenceSet, upTo: number): void {
+export function addSequenceNumbersUpTo(received: SequenceNumberSet, upTo: number): void {
   if (upTo <= received.upTo) return;
   received.upTo = upTo;
   received.ahead = received.ahead.filter((sequence) => sequence > upTo);
@@ -30,13 +30,16 @@ export function advanceWatermark(received: SequenceSet, upTo: number): void {
 }
 
 /** Returns the size of the set. */
-export function countSequences({ upTo, ahead }: Readonly<SequenceSet>): number {
+export function getSequenceSetSize({ upTo, ahead }: Readonly<SequenceNumberSet>): number {
   return upTo + ahead.length;
 }
 
-/** Returns up to `max` sequence numbers, at most `last`, that are not in the set, lowest first. */
-export function findMissingSequences(
-  { upTo, ahead }: Readonly<SequenceSet>,
+/**
+ * Returns the sequence numbers up to `last` that are missing from the set, lowest first. Returns at most
+ * `max` of them.
+ */
+export function findMissingSequenceNumbers(
+  { upTo, ahead }: Readonly<SequenceNumberSet>,
   last: number,
   max: number,
 ): number[] {
@@ -48,7 +51,7 @@ export function findMissingSequences(
   return found;
 }
 
-function compact(received: SequenceSet): void {
+function compact(received: SequenceNumberSet): void {
   let run = 0;
   while (received.ahead[run] === received.upTo + run + 1) run += 1;
   received.upTo += run;

@@ -4,7 +4,7 @@ import type { TraceInvariant } from '../../core/index.js';
  * Returns the invariants that can be checked from the deliveries in a trace. `fifo` is the name of the
  * ordering invariant, or null if the options guarantee no order.
  */
-export function deliveryInvariants(fifo: string | null): readonly TraceInvariant[] {
+export function createDeliveryInvariants(fifo: string | null): readonly TraceInvariant[] {
   const order: readonly TraceInvariant[] =
     fifo === null
       ? []

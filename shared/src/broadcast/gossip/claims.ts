@@ -1,18 +1,19 @@
 import type { LazyClaim } from '../../core/index.js';
-import { broadcastClaim } from '../common/claims.js';
+import { createBroadcastClaim } from '../common/claims.js';
 import type { GossipMessage } from './messages.js';
 
 /**
- * Returns the claims in a message for equivocation detection. Only broadcasts with hop count 0 count, because
- * only those come directly from their origin.
+ * Returns what a message asserts, namely that a broadcast id has a certain payload, for equivocation
+ * detection. Only broadcasts with hop count 0 are included, because only those come directly from their
+ * origin.
  */
-export function claimsOf(message: GossipMessage): readonly LazyClaim[] {
+export function extractEquivocationClaims(message: GossipMessage): readonly LazyClaim[] {
   switch (message.type) {
     case 'gossip':
-      return message.round === 0 ? [broadcastClaim(message.message)] : [];
+      return message.round === 0 ? [createBroadcastClaim(message.message)] : [];
     case 'repair':
       return message.messages.flatMap((missed) =>
-        missed.round === 0 ? [broadcastClaim(missed.message)] : [],
+        missed.round === 0 ? [createBroadcastClaim(missed.message)] : [],
       );
     default:
       return [];

@@ -3,15 +3,15 @@ import { emptyDisk, type NodeId, OptionsError } from '../../core/index.js';
 import { decodeBroadcastReply } from '../common/accepted.js';
 import { gossipServer } from './gossip.js';
 import { parseOptions } from './options.js';
-import { gossip } from './protocol.js';
-import type { FanOutState } from './state.js';
+import { gossipProtocol } from './protocol.js';
+import type { FanOutNodeState } from './state.js';
 import {
-  deliveriesIn,
+  GossipTestNode,
+  getDeliveries,
+  getRecipients,
+  getSentGossipMessages,
   makeBroadcast,
-  makeGossip,
-  receiversOf,
-  sentMessages,
-  TestNode,
+  makeGossipMessage,
   textToBytes,
 } from './testing/node.js';
 
@@ -25,7 +25,7 @@ describe('broadcasting', () => {
   const ask = (request: number) =>
     ({ type: 'propose', now: 0, request, operation: textToBytes('m') }) as const;
 
-  it('holds a broadcast until the incremented incarnation number is durable', () => {
+  it("delays a broadcast until the node's new incarnation number is on disk", () => {
     const init = { self: 'a', run: 'run', voters: ['a'], options: parseOptions({}), seed: 1 };
     const state = gossipServer.create(init);
     expect(gossipServer.step(state, start(4))).toContainEqual({
@@ -35,7 +35,7 @@ describe('broadcasting', () => {
     });
     expect(gossipServer.step(state, ask(7))).toEqual([]);
     const effects = gossipServer.step(state, { type: 'persisted', now: 0, write: 1 });
-    expect(deliveriesIn(effects)).toMatchObject([{ origin: 'a', originIncarnation: 5, sequence: 1 }]);
+    expect(getDeliveries(effects)).toMatchObject([{ origin: 'a', originIncarnation: 5, sequence: 1 }]);
     const reply = effects.find((effect) => effect.type === 'reply');
     expect(reply?.type === 'reply' && decodeBroadcastReply(reply.result)).toEqual({
       origin: 'a',
@@ -44,15 +44,15 @@ describe('broadcasting', () => {
     });
   });
 
-  it('refuses an oversized payload and any read', () => {
-    const node = new TestNode({ payloadBytesMax: 1_024 });
-    expect(deliveriesIn(node.propose('.'.repeat(1_024)))).toHaveLength(1);
+  it('refuses an oversized payload and every read request', () => {
+    const node = new GossipTestNode({ payloadBytesMax: 1_024 });
+    expect(getDeliveries(node.propose('.'.repeat(1_024)))).toHaveLength(1);
     expect(node.propose('.'.repeat(1_025))).toEqual([{ type: 'refuse', request: 1, error: 'too-large' }]);
     const read = { type: 'read', now: 0, request: 2, operation: textToBytes('m') } as const;
     expect(node.step(read)).toEqual([{ type: 'refuse', request: 2, error: 'unsupported' }]);
   });
 
-  it('refuses a broadcast with busy when 256 are already waiting for the disk', () => {
+  it('refuses a broadcast with a `busy` error when 256 others are already waiting for a disk write', () => {
     const init = { self: 'a', run: 'run', voters: ['a'], options: parseOptions({}), seed: 1 };
     const state = gossipServer.create(init);
     gossipServer.step(state, start(0));
@@ -63,16 +63,16 @@ describe('broadcasting', () => {
 
 describe('fan-out gossip', () => {
   const ids = Array.from({ length: 100 }, (_, i) => `n${i}`);
-  const fanOut = (options = {}, voters: readonly NodeId[] = ids): TestNode<FanOutState> =>
-    new TestNode<FanOutState>({ variant: 'fan-out', ...options }, voters, 'n0');
+  const fanOut = (options = {}, voters: readonly NodeId[] = ids): GossipTestNode<FanOutNodeState> =>
+    new GossipTestNode<FanOutNodeState>({ variant: 'fan-out', ...options }, voters, 'n0');
 
   it('sends each message to ln N + c distinct random peers', () => {
     const node = fanOut({ fanOutAmong: 'voters', fanOutExtra: 2 });
-    const chosen = receiversOf(node.propose('m'), 'gossip');
+    const chosen = getRecipients(node.propose('m'), 'gossip');
     expect(chosen).toHaveLength(Math.ceil(Math.log(100) + 2));
     expect(new Set(chosen).size).toBe(chosen.length);
     expect(chosen).not.toContain('n0');
-    expect(receiversOf(node.propose('m'), 'gossip')).not.toEqual(chosen);
+    expect(getRecipients(node.propose('m'), 'gossip')).not.toEqual(chosen);
   });
 
   it('neither delivers nor forwards a duplicate', () => {
@@ -80,41 +80,41 @@ describe('fan-out gossip', () => {
     const message = makeBroadcast('n5', 1);
     // Fan-out nodes handle only gossip messages and ignore the rest.
     expect(node.deliver('n5', { type: 'ihave', announcements: [{ ...message, round: 1 }] })).toEqual([]);
-    const effects = node.deliver('n5', makeGossip(message));
-    expect(deliveriesIn(effects)).toHaveLength(1);
-    expect(sentMessages(effects)[0]?.message).toEqual(makeGossip(message, 1));
-    expect(node.deliver('n6', makeGossip(message))).toEqual([]);
+    const effects = node.deliver('n5', makeGossipMessage(message));
+    expect(getDeliveries(effects)).toHaveLength(1);
+    expect(getSentGossipMessages(effects)[0]?.message).toEqual(makeGossipMessage(message, 1));
+    expect(node.deliver('n6', makeGossipMessage(message))).toEqual([]);
   });
 
-  it('sends to at most the available peers and never to itself', () => {
+  it('never sends to itself, or to more peers than are available', () => {
     const node = fanOut({ fanOutAmong: 'links', fanOutExtra: 0 }, ['n0']);
     for (const peer of ids.slice(1, 9)) node.peer(peer, true);
     // ln 9 is about 2.2.
-    expect(receiversOf(node.propose('m'), 'gossip')).toHaveLength(3);
+    expect(getRecipients(node.propose('m'), 'gossip')).toHaveLength(3);
     const few = fanOut({ fanOutAmong: 'voters', fanOutExtra: 32 }, ids.slice(0, 5));
     few.peer('stranger', true);
     few.peer('stranger', false);
-    expect(receiversOf(few.propose('m'), 'gossip').toSorted()).toEqual(['n1', 'n2', 'n3', 'n4']);
-    expect(receiversOf(fanOut({}, ['n0']).propose('m'), 'gossip')).toEqual([]);
+    expect(getRecipients(few.propose('m'), 'gossip').toSorted()).toEqual(['n1', 'n2', 'n3', 'n4']);
+    expect(getRecipients(fanOut({}, ['n0']).propose('m'), 'gossip')).toEqual([]);
     const left = fanOut({}, ids.slice(0, 5));
     for (const peer of ['n1', 'n2', 'n3', 'n4']) left.peer(peer, true);
     left.peer('n4', false);
-    expect(receiversOf(left.propose('m'), 'gossip').toSorted()).toEqual(['n1', 'n2', 'n3']);
+    expect(getRecipients(left.propose('m'), 'gossip').toSorted()).toEqual(['n1', 'n2', 'n3']);
   });
 
-  it('picks only connected peers when fanOutAmong is links', () => {
+  it('picks only connected peers when the `fanOutAmong` option is `links`', () => {
     const node = fanOut({}, ['n0', 'x']);
     for (const peer of ['p', 'q', 'r']) node.peer(peer, true);
     node.peer('q', false);
-    expect(receiversOf(node.propose('m'), 'gossip').toSorted()).toEqual(['p', 'r']);
+    expect(getRecipients(node.propose('m'), 'gossip').toSorted()).toEqual(['p', 'r']);
   });
 
-  it('skips disconnected voters when fanOutAmong is voters', () => {
+  it('skips disconnected voters when the `fanOutAmong` option is `voters`', () => {
     const node = fanOut({ fanOutAmong: 'voters' }, ['n0', 'n1', 'n2', 'n3']);
     node.peer('n2', false);
-    expect(receiversOf(node.propose('m'), 'gossip').toSorted()).toEqual(['n1', 'n3']);
+    expect(getRecipients(node.propose('m'), 'gossip').toSorted()).toEqual(['n1', 'n3']);
     node.peer('n2', true);
-    expect(receiversOf(node.propose('m'), 'gossip')).toHaveLength(3);
+    expect(getRecipients(node.propose('m'), 'gossip')).toHaveLength(3);
   });
 });
 
@@ -154,11 +154,11 @@ describe('gossip messages', () => {
     { type: 'repair', messages: [{ message: { ...id, payload: textToBytes('m') }, round: 1 }], more: false },
   ];
 
-  it.each(good)('parses and describes a $type message', (message) => {
-    const parsed = gossip.parseMessage(message, 'server');
+  it.each(good)('parses a $type message and summarises it for display', (message) => {
+    const parsed = gossipProtocol.parseMessage(message, 'server');
     expect(parsed).toEqual(message);
-    expect(gossip.describe(parsed).kind).toMatch(/^[A-Z]/);
-    expect(() => gossip.parseMessage({ ...message, more2: 1 }, 'server')).toThrow();
+    expect(gossipProtocol.describe(parsed).kind).toMatch(/^[A-Z]/);
+    expect(() => gossipProtocol.parseMessage({ ...message, more2: 1 }, 'server')).toThrow();
   });
 
   const nodes = (count: number): string[] => Array.from({ length: count }, (_, i) => `n${i}`);
@@ -203,6 +203,6 @@ describe('gossip messages', () => {
     ['a range that ends before it begins', stream([[5, 1]])],
     ['too many ranges', stream(Array.from({ length: 4_097 }, (_, i) => [3 * i + 1, 3 * i + 1]))],
   ])('rejects a message with %s', (_name, message) => {
-    expect(() => gossip.parseMessage(message, 'server')).toThrow();
+    expect(() => gossipProtocol.parseMessage(message, 'server')).toThrow();
   });
 });

@@ -9,22 +9,27 @@ import {
   startMembership,
 } from './hyparview/hyparview.js';
 import { markNeighbourAlive } from './hyparview/keepalives.js';
-import type { BroadcastMessage, GossipMessage, MembershipMessage, TreeMessage } from './messages.js';
-import { observe } from './observe.js';
+import type { BroadcastMessage, GossipMessage, MembershipMessage, PlumtreeMessage } from './messages.js';
+import { summariseStateForDisplay } from './observe.js';
 import type { GossipOptions } from './options.js';
 import { setAntiEntropyTimer } from './plumtree/anti-entropy.js';
-import { applyMembershipChanges, onTreeMessage, onTreeTimeout } from './plumtree/plumtree.js';
+import { applyMembershipChanges, onPlumtreeMessage, onPlumtreeTimeout } from './plumtree/plumtree.js';
 import { broadcast } from './plumtree/push.js';
-import { acceptLocalBroadcast, claimIncarnation, onIncarnationDurable } from './receipt/origin.js';
-import { onGapsTimeout } from './receipt/receive.js';
-import { createState, type FanOutState, type GossipState, type OverlayState } from './state.js';
-import { type FanOutStep, type OverlayStep, type Step, timers } from './step.js';
+import { acceptLocalBroadcast, onIncarnationDurable, persistNextIncarnation } from './receipt/origin.js';
+import { onFifoGapTimeout } from './receipt/receive.js';
+import { createState, type FanOutNodeState, type GossipState, type OverlayNodeState } from './state.js';
+import {
+  type FanOutStepContext,
+  type GossipStepContext,
+  gossipTimerNames,
+  type OverlayStepContext,
+} from './step.js';
 
 /** The gossip broadcast process, which runs on every node of the run. */
 export const gossipServer: Process<GossipState, GossipMessage, GossipOptions> = {
   create: createState,
   step,
-  observe,
+  observe: summariseStateForDisplay,
 };
 
 function step(state: GossipState, event: ProcessEvent<GossipMessage>): Effect<GossipMessage>[] {
@@ -34,7 +39,7 @@ function step(state: GossipState, event: ProcessEvent<GossipMessage>): Effect<Go
   return effects;
 }
 
-function handleOverlay(step: OverlayStep, event: ProcessEvent<GossipMessage>): void {
+function handleOverlay(step: OverlayStepContext, event: ProcessEvent<GossipMessage>): void {
   for (const message of handleCommonEvent(step, event)) broadcast(step, message);
   switch (event.type) {
     case 'start':
@@ -46,7 +51,7 @@ function handleOverlay(step: OverlayStep, event: ProcessEvent<GossipMessage>): v
       break;
     case 'timeout':
       onMembershipTimeout(step, event.timer);
-      onTreeTimeout(step, event.timer);
+      onPlumtreeTimeout(step, event.timer);
       break;
     case 'peerUp':
       onPeerUp(step, event.peer);
@@ -63,14 +68,14 @@ function handleOverlay(step: OverlayStep, event: ProcessEvent<GossipMessage>): v
   applyMembershipChanges(step);
 }
 
-function onDeliver(step: OverlayStep, from: string, message: GossipMessage): void {
+function onDeliver(step: OverlayStepContext, from: string, message: GossipMessage): void {
   if (from === step.state.self) return;
   markNeighbourAlive(step, from);
   if (isMembershipMessage(message)) onMembershipMessage(step, from, message);
-  else onTreeMessage(step, from, message);
+  else onPlumtreeMessage(step, from, message);
 }
 
-function isMembershipMessage(message: GossipMessage): message is Exclude<GossipMessage, TreeMessage> {
+function isMembershipMessage(message: GossipMessage): message is Exclude<GossipMessage, PlumtreeMessage> {
   return membershipTypes.has(message.type);
 }
 
@@ -85,7 +90,7 @@ const membershipTypes: ReadonlySet<string> = new Set<MembershipMessage['type']>(
   'shuffleReply',
 ]);
 
-function handleFanOut(step: FanOutStep, event: ProcessEvent<GossipMessage>): void {
+function handleFanOut(step: FanOutStepContext, event: ProcessEvent<GossipMessage>): void {
   for (const message of handleCommonEvent(step, event)) spreadToRandomPeers(step, message, 0);
   switch (event.type) {
     case 'deliver':
@@ -100,16 +105,16 @@ function handleFanOut(step: FanOutStep, event: ProcessEvent<GossipMessage>): voi
 }
 
 /**
- * Handles the events that all variants treat alike: incarnations, user requests and FIFO timeouts. Returns
- * the local broadcasts that are ready to send.
+ * Handles the events that are the same for Plumtree, flooding and fan-out gossip: persisting the incarnation
+ * number, user requests and FIFO timeouts. Returns this node's broadcasts that are now ready to send.
  */
 function handleCommonEvent(
-  step: Step<OverlayState> | Step<FanOutState>,
+  step: GossipStepContext<OverlayNodeState> | GossipStepContext<FanOutNodeState>,
   event: ProcessEvent<GossipMessage>,
 ): readonly BroadcastMessage[] {
   switch (event.type) {
     case 'start':
-      claimIncarnation(step, event.disk);
+      persistNextIncarnation(step, event.disk);
       return [];
     case 'persisted':
       return onIncarnationDurable(step, event.write);
@@ -122,7 +127,7 @@ function handleCommonEvent(
       step.effects.push({ type: 'refuse', request: event.request, error: 'unsupported' });
       return [];
     case 'timeout':
-      if (event.timer === timers.gaps) onGapsTimeout(step);
+      if (event.timer === gossipTimerNames.gaps) onFifoGapTimeout(step);
       return [];
     default:
       return [];

@@ -5,9 +5,9 @@ import { GossipChecker } from './invariants.js';
 import { maxMissingMessages } from './limits.js';
 import type { BroadcastMessage, GossipMessage } from './messages.js';
 import { type GossipOptions, parseOptions } from './options.js';
-import { createState, type OverlayState } from './state.js';
-import { timers } from './step.js';
-import { makeGossip, textToBytes } from './testing/node.js';
+import { createState, type OverlayNodeState } from './state.js';
+import { gossipTimerNames } from './step.js';
+import { makeGossipMessage, textToBytes } from './testing/node.js';
 
 type Event = ProcessEvent<GossipMessage>;
 const tick: Event = { type: 'timeout', now: 0, timer: 'repair' };
@@ -23,7 +23,7 @@ const persist: Effect<GossipMessage> = {
  */
 class CheckerHarness {
   readonly checker: GossipChecker;
-  readonly #states = new Map<string, OverlayState>();
+  readonly #states = new Map<string, OverlayNodeState>();
 
   constructor(given: Partial<GossipOptions> = {}) {
     const options = parseOptions(given);
@@ -37,7 +37,7 @@ class CheckerHarness {
     }
   }
 
-  state(node: string): OverlayState {
+  state(node: string): OverlayNodeState {
     const state = this.#states.get(node);
     if (state === undefined) throw new Error(`unknown node ${node}`);
     return state;
@@ -134,11 +134,11 @@ describe('invariants checked after each step', () => {
   it('reports a broadcast that is sent before its incarnation number is durable', () => {
     harness.checker.afterCrash('a');
     harness.checkStep('a', { type: 'start', now: 0, disk: emptyDisk }, [persist]);
-    const send = { type: 'send', to: 'b', message: makeGossip(harness.message('a', 1)) } as const;
+    const send = { type: 'send', to: 'b', message: makeGossipMessage(harness.message('a', 1)) } as const;
     expect(harness.checkStep('a', tick, [send])).toBe('durable-incarnation');
   });
 
-  it('reports a FIFO violation when a message is skipped without abandoning the gap', () => {
+  it('reports a FIFO violation when a node skips a message without having declared it lost', () => {
     harness = new CheckerHarness({ fifo: true });
     for (const sequence of [1, 2, 3, 4]) harness.broadcast('a', sequence);
     expect(harness.deliver('b', harness.message('a', 1))).toBeNull();
@@ -173,7 +173,7 @@ describe('invariants checked after each step', () => {
     expect(harness.checkStep('a')).toBe('tree-on-active-view');
   });
 
-  it('reports too many missing messages or stored bytes', () => {
+  it('reports a node that exceeds its limit on tracked missing messages or on stored bytes', () => {
     harness.state('a').tree.missingCount = maxMissingMessages + 1;
     expect(harness.checkStep('a')).toBe('stores-bounded');
     harness.state('b').store.storedBytes = 9 * 1024 * 1024;
@@ -190,7 +190,7 @@ describe('invariants checked after each step', () => {
 
 describe('invariants checked at quiescence', () => {
   it.each([false, true])(
-    'reports an undelivered message that a neighbour stores, unless abandoned under FIFO (fifo: %s)',
+    'reports a node that has not delivered a message that its neighbour stores, unless FIFO delivery gave up on it (fifo: %s)',
     (fifo) => {
       harness = new CheckerHarness({ fifo });
       harness.linkAll();
@@ -203,7 +203,7 @@ describe('invariants checked at quiescence', () => {
     },
   );
 
-  it('does not count deliveries from before a crash towards agreement', () => {
+  it('ignores deliveries made before a node crashed when checking agreement', () => {
     harness.linkAll();
     harness.broadcast('a');
     for (const node of ['b', 'c']) harness.deliver(node, harness.message('a', 1));
@@ -226,7 +226,7 @@ describe('invariants checked at quiescence', () => {
     harness.link('a', 'c');
     harness.checkStep('c', tick, [{ type: 'send', to: 'a', message: { type: 'disconnect' } }]);
     expect(harness.checkAtQuiescence()).toBeNull();
-    const keepalive: Event = { type: 'timeout', now: 0, timer: timers.keepalive };
+    const keepalive: Event = { type: 'timeout', now: 0, timer: gossipTimerNames.keepalive };
     for (let i = 0; i < 3; i++) harness.checkStep('a', keepalive);
     expect(harness.checkAtQuiescence()).toBe('symmetry');
   });
@@ -239,7 +239,7 @@ describe('invariants checked at quiescence', () => {
     expect(harness.checkAtQuiescence()).toBeNull();
   });
 
-  it('reports a node that the active views do not connect to the others', () => {
+  it('reports a node that is unreachable from the others through active views', () => {
     harness.link('a', 'b');
     harness.link('b', 'a');
     harness.checkStep('c');
@@ -247,7 +247,7 @@ describe('invariants checked at quiescence', () => {
     expect(harness.checkAtQuiescence(['a', 'b'])).toBeNull();
   });
 
-  describe('the spanning-tree invariant after a broadcast that started at quiescence', () => {
+  describe('the spanning-tree invariant, checked after a single broadcast in an idle network', () => {
     const spread = (sequence: number): void => {
       harness.broadcast('a', sequence);
       for (const node of ['b', 'c']) harness.deliver(node, harness.message('a', sequence));
@@ -277,7 +277,7 @@ describe('invariants checked at quiescence', () => {
       expect(harness.checkAtQuiescence()).toBe('spanning-tree');
     });
 
-    it('skips the check after concurrent broadcasts, an optimisation, an old GRAFT or a membership change', () => {
+    it('is not checked after concurrent broadcasts, a tree optimisation, a GRAFT for an earlier message or a membership change', () => {
       spread(2);
       expect(harness.checkAtQuiescence()).toBeNull();
       spread(3);
@@ -302,7 +302,7 @@ describe('invariants checked at quiescence', () => {
     });
   });
 
-  it('checks nothing at quiescence for fan-out gossip', () => {
+  it('is not checked for fan-out gossip, which builds no tree', () => {
     harness = new CheckerHarness();
     const checker = new GossipChecker(['a', 'b'], parseOptions({ variant: 'fan-out' }));
     expect(checker.atQuiescence(['a', 'b'])).toBeNull();

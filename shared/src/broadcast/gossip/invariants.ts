@@ -2,27 +2,27 @@ import {
   defineInvariants,
   type Effect,
   formatBroadcastId,
-  isDelivery,
+  isDeliveredBroadcast,
   type NodeId,
   type ProcessEvent,
   type Violation,
 } from '../../core/index.js';
 import { BroadcastChecker, commonInvariantDescriptions } from '../common/checker.js';
 import {
-  maxHeldMessages,
   maxIncarnationsPerOrigin,
   maxJoinAttempts,
-  maxLostPeers,
   maxMissingMessages,
   maxNeighbourRequests,
+  maxOutOfOrderMessages,
   maxRangesPerStream,
+  maxRememberedFailedPeers,
 } from './limits.js';
-import { type GossipMessage, streamKey } from './messages.js';
+import { type GossipMessage, getStreamKey } from './messages.js';
 import type { GossipOptions } from './options.js';
 import { OverlayChecker } from './overlay-checker.js';
-import { type ReadonlyRanges, rangesContain } from './receipt/ranges.js';
-import type { GossipState, OverlayState } from './state.js';
-import { TreeChecker } from './tree-checker.js';
+import { type ReadonlyIntegerRangeSet, rangesContain } from './receipt/ranges.js';
+import type { GossipState, OverlayNodeState } from './state.js';
+import { SpanningTreeChecker } from './tree-checker.js';
 
 const descriptions = {
   ...commonInvariantDescriptions,
@@ -54,12 +54,15 @@ const maxConnectAttempts = 512;
 
 /** The checker's record of a node since its last start. */
 type IncarnationRecord = {
-  /** The incarnation number that is being written. `durable` is the one already on disk. */
+  /** The incarnation number that the node is currently writing to disk. */
   claimed: number;
   durable: number;
-  /** With the `fifo` option, the last delivered sequence number of each stream. */
+  /** With the `fifo` option, the last sequence number delivered from each incarnation of each sender. */
   readonly last: Map<string, number>;
-  /** The abandoned ranges of sequence numbers, by stream. */
+  /**
+   * The ranges of sequence numbers that the node has given up waiting for, for each incarnation of each
+   * sender.
+   */
   readonly givenUp: Map<string, [number, number][]>;
   /** The keys of the messages that the node stores. */
   storedKeys: readonly string[];
@@ -68,15 +71,15 @@ type IncarnationRecord = {
 };
 
 /**
- * Checks the invariants of each gossip variant. Fan-out gossip reaches other nodes only with some
- * probability, so agreement is not checked for it.
+ * Checks the invariants of gossip broadcast for Plumtree, flooding and fan-out gossip. Fan-out gossip reaches
+ * other nodes only with some probability, so agreement is not checked for it.
  */
 export class GossipChecker extends BroadcastChecker<GossipState, GossipMessage> {
   readonly invariants = defineInvariants(descriptions);
   readonly #options: GossipOptions;
   readonly #records = new Map<NodeId, IncarnationRecord>();
   readonly #overlay = new OverlayChecker();
-  readonly #tree = new TreeChecker();
+  readonly #tree = new SpanningTreeChecker();
 
   constructor(nodes: readonly NodeId[], options: GossipOptions) {
     super(nodes, false);
@@ -162,7 +165,7 @@ export class GossipChecker extends BroadcastChecker<GossipState, GossipMessage> 
             `it sends a broadcast before incarnation ${originIncarnation} is durable`,
           );
       }
-      if (effect.type !== 'indicate' || !isDelivery(effect.output)) continue;
+      if (effect.type !== 'indicate' || !isDeliveredBroadcast(effect.output)) continue;
       const { output } = effect;
       if (output.origin === node && output.originIncarnation === record.claimed) {
         own += 1;
@@ -181,9 +184,9 @@ export class GossipChecker extends BroadcastChecker<GossipState, GossipMessage> 
   }
 
   /**
-   * Checks that each node has delivered every message that a neighbour stores, unless it abandoned the gap
-   * under the `fifo` option. The check is skipped without anti-entropy, because nothing else recovers a
-   * message that both push and announcements missed.
+   * Checks agreement: each node has delivered every message that one of its neighbours stores, unless FIFO
+   * delivery gave up waiting for it. The check is skipped if anti-entropy is off, because missed messages may
+   * then never be recovered.
    */
   #checkAgreement(remaining: readonly NodeId[]): Violation | null {
     if (this.#options.antiEntropyMs === 0) return null;
@@ -207,7 +210,7 @@ export class GossipChecker extends BroadcastChecker<GossipState, GossipMessage> 
   #hasGivenUp(node: NodeId, key: string): boolean {
     if (!this.#options.fifo) return false;
     const [origin = '', incarnation, sequence] = key.split(' ');
-    const stream = streamKey({ origin, originIncarnation: Number(incarnation) });
+    const stream = getStreamKey({ origin, originIncarnation: Number(incarnation) });
     return rangesContain(this.#recordOf(node).givenUp.get(stream) ?? [], Number(sequence));
   }
 }
@@ -220,7 +223,7 @@ function finding(invariant: InvariantName, reason: string): InvariantFinding {
 
 function recordSkippedGap(record: IncarnationRecord, data: { readonly [key: string]: unknown }): void {
   const { origin, originIncarnation, from, to } = data;
-  const stream = streamKey({ origin: String(origin), originIncarnation: Number(originIncarnation) });
+  const stream = getStreamKey({ origin: String(origin), originIncarnation: Number(originIncarnation) });
   const ranges = record.givenUp.get(stream) ?? [];
   ranges.push([Number(from), Number(to)]);
   ranges.sort(([a], [b]) => a - b);
@@ -243,10 +246,10 @@ function checkFifo(
   record: IncarnationRecord,
   { origin, originIncarnation, sequence }: { origin: NodeId; originIncarnation: number; sequence: number },
 ): InvariantFinding | null {
-  const stream = streamKey({ origin, originIncarnation });
+  const stream = getStreamKey({ origin, originIncarnation });
   const last = record.last.get(stream) ?? 0;
   record.last.set(stream, sequence);
-  const givenUp: ReadonlyRanges = record.givenUp.get(stream) ?? [];
+  const givenUp: ReadonlyIntegerRangeSet = record.givenUp.get(stream) ?? [];
   let next = last + 1;
   while (next < sequence && rangesContain(givenUp, next)) next += 1;
   if (next === sequence) return null;
@@ -257,7 +260,7 @@ function checkBounds({ store, options }: GossipState): InvariantFinding | null {
   const sizes: readonly (readonly [what: string, size: number, max: number])[] = [
     ['stored messages', store.order.length, options.storedMessagesMax],
     ['stored bytes', store.storedBytes, options.storedBytesMax],
-    ['held messages', store.heldCount, maxHeldMessages],
+    ['held messages', store.heldCount, maxOutOfOrderMessages],
     [
       'incarnations of an origin',
       Math.max(0, ...Object.values(store.incarnations).map((incarnations) => incarnations.length)),
@@ -283,7 +286,7 @@ function checkSizes(
 }
 
 /** Checks the overlay invariants that must hold at a node after every step. */
-function checkOverlay({ self, membership, tree, options }: OverlayState): InvariantFinding | null {
+function checkOverlay({ self, membership, tree, options }: OverlayNodeState): InvariantFinding | null {
   const active = membership.active.map(({ node }) => node);
   const { passive, lost, requests } = membership;
   const both = [...active, ...passive];
@@ -302,7 +305,7 @@ function checkOverlay({ self, membership, tree, options }: OverlayState): Invari
       ['in its passive view', passive.length, options.passiveViewMax],
     ]) ??
     checkSizes('stores-bounded', [
-      ['lost peers', lost.length, maxLostPeers],
+      ['lost peers', lost.length, maxRememberedFailedPeers],
       ['contacts tried', membership.tried.length, maxJoinAttempts],
       ['requests', requests.length, maxNeighbourRequests],
       ['missing messages', tree.missingCount, maxMissingMessages],

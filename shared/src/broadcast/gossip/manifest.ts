@@ -1,11 +1,11 @@
 import type { ProtocolManifest } from '../../core/index.js';
-import { deliveryInvariants } from '../common/trace-invariants.js';
-import { claimsOf } from './claims.js';
+import { createDeliveryInvariants } from '../common/trace-invariants.js';
+import { extractEquivocationClaims } from './claims.js';
 import type { GossipMessage } from './messages.js';
 import { type GossipOptions, parseOptions } from './options.js';
 
 /** The manifest of gossip broadcast: the metadata that the UI needs without loading the implementation. */
-export const manifest = {
+export const gossipManifest = {
   name: 'gossip',
   kind: 'broadcast',
   instances: { server: { runsAt: 'all' } },
@@ -27,5 +27,8 @@ export const manifest = {
   },
   // Any number of remaining nodes can continue.
   faultModel: { maxCrashes: (voters) => voters - 1 },
-  invariants: { traceInvariants: ({ fifo }) => deliveryInvariants(fifo ? 'fifo' : null), claims: claimsOf },
+  invariants: {
+    traceInvariants: ({ fifo }) => createDeliveryInvariants(fifo ? 'fifo' : null),
+    claims: extractEquivocationClaims,
+  },
 } satisfies ProtocolManifest<GossipMessage, GossipOptions>;

@@ -1,6 +1,6 @@
 import type { BroadcastId, NodeId } from '../../core/index.js';
 
-/**
+/*
  * Gossip messages have no sender field, because the runtime supplies the authenticated sender with each
  * message.
  */
@@ -8,7 +8,7 @@ import type { BroadcastId, NodeId } from '../../core/index.js';
 export type MessageId = BroadcastId;
 export type BroadcastMessage = MessageId & { readonly payload: Uint8Array };
 /** Identifies a stream: the broadcasts of one origin in one incarnation. */
-export type StreamId = Pick<MessageId, 'origin' | 'originIncarnation'>;
+export type SenderStreamId = Pick<MessageId, 'origin' | 'originIncarnation'>;
 
 /**
  * HyParView's JOIN, which asks a contact to add the sender to the overlay (Algorithm 1). The answer is a
@@ -31,8 +31,8 @@ export type NeighborReplyMessage = { readonly type: 'neighborReply'; readonly ac
 /** HyParView's DISCONNECT, which states that the receiver is not in the sender's active view. */
 export type DisconnectMessage = { readonly type: 'disconnect' };
 /**
- * States that the receiver is in the sender's active view. Nodes send it to each neighbour periodically to
- * detect broken links.
+ * A keepalive, which confirms that the receiver is in the sender's active view. Nodes send it to each
+ * neighbour periodically to detect broken links.
  */
 export type KeepaliveMessage = { readonly type: 'keepalive' };
 /**
@@ -61,14 +61,14 @@ export type ShuffleReplyMessage = {
  * Plumtree's GOSSIP, which carries a broadcast that is `round` hops from its origin (Algorithm 1). `isRepair`
  * marks a message recovered by anti-entropy, which follows the tree but does not change it.
  */
-export type GossipPush = {
+export type PlumtreeGossipMessage = {
   readonly type: 'gossip';
   readonly message: BroadcastMessage;
   readonly round: number;
   readonly isRepair: boolean;
 };
-export type Announcement = MessageId & { readonly round: number };
-export type IHaveMessage = { readonly type: 'ihave'; readonly announcements: readonly Announcement[] };
+export type IHaveAnnouncement = MessageId & { readonly round: number };
+export type IHaveMessage = { readonly type: 'ihave'; readonly announcements: readonly IHaveAnnouncement[] };
 /**
  * Plumtree's GRAFT, which makes the link eager and requests a message. `message` is null when the GRAFT only
  * optimises the tree (Algorithm 4).
@@ -80,16 +80,20 @@ export type GraftMessage = {
 };
 export type PruneMessage = { readonly type: 'prune' };
 
-/** The sequence numbers received from one stream, as disjoint ascending `[first, last]` ranges. */
+/**
+ * The sequence numbers received from one incarnation of one sender, as disjoint ascending `[first, last]`
+ * ranges.
+ */
 export type StreamDigest = {
   readonly origin: NodeId;
   readonly originIncarnation: number;
   readonly ranges: readonly (readonly [number, number])[];
 };
 /**
- * Lists what the sender has received in the streams whose keys are above `after` and at most `upTo` (null
- * means unbounded). The receiver replies with a `repair` of the messages that the sender lacks, and with its
- * own digest if it lacks any itself.
+ * An anti-entropy message that lists the broadcasts that its sender has received. It covers the streams (one
+ * per incarnation of an origin) whose keys are above `after` and at most `upTo`, where null means unbounded.
+ * The receiver replies with the broadcasts that the sender lacks, and with its own digest if it lacks any
+ * itself.
  */
 export type AntiEntropyDigest = {
   readonly type: 'digest';
@@ -98,11 +102,14 @@ export type AntiEntropyDigest = {
   readonly streams: readonly StreamDigest[];
   readonly isReply: boolean;
 };
-/** The range of stream keys that a digest covers: above `after` and up to and including `upTo`. */
-export type DigestRange = Pick<AntiEntropyDigest, 'after' | 'upTo'>;
+/**
+ * The part of a node's sorted stream keys that one anti-entropy digest covers: above `after` and up to and
+ * including `upTo`. A stream is the broadcasts of one origin in one incarnation.
+ */
+export type DigestKeyRange = Pick<AntiEntropyDigest, 'after' | 'upTo'>;
 export type MissedMessage = { readonly message: BroadcastMessage; readonly round: number };
 /** Carries messages that the receiver's digest showed to be missing. `more` is true if some did not fit. */
-export type RepairMessage = {
+export type AntiEntropyRepairMessage = {
   readonly type: 'repair';
   readonly messages: readonly MissedMessage[];
   readonly more: boolean;
@@ -117,26 +124,26 @@ export type MembershipMessage =
   | KeepaliveMessage
   | ShuffleMessage
   | ShuffleReplyMessage;
-export type TreeMessage =
-  | GossipPush
+export type PlumtreeMessage =
+  | PlumtreeGossipMessage
   | IHaveMessage
   | GraftMessage
   | PruneMessage
   | AntiEntropyDigest
-  | RepairMessage;
-export type GossipMessage = MembershipMessage | TreeMessage;
+  | AntiEntropyRepairMessage;
+export type GossipMessage = MembershipMessage | PlumtreeMessage;
 
 /** Returns the key under which a stream (one incarnation of an origin) is stored and sorted. */
-export function streamKey({ origin, originIncarnation }: StreamId): string {
+export function getStreamKey({ origin, originIncarnation }: SenderStreamId): string {
   return `${origin} ${originIncarnation}`;
 }
 
-export function isInStream(message: MessageId, { origin, originIncarnation }: StreamId): boolean {
+export function isInStream(message: MessageId, { origin, originIncarnation }: SenderStreamId): boolean {
   return message.origin === origin && message.originIncarnation === originIncarnation;
 }
 
 /** Returns the key under which a message is stored. */
-export function messageKey({ origin, originIncarnation, sequence }: MessageId): string {
+export function getMessageKey({ origin, originIncarnation, sequence }: MessageId): string {
   return `${origin} ${originIncarnation} ${sequence}`;
 }
 

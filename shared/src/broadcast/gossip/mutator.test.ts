@@ -1,9 +1,15 @@
 import { expect, it } from 'vitest';
 import { type MutationContext, seedRandom } from '../../core/index.js';
-import { claimsOf } from './claims.js';
+import { extractEquivocationClaims } from './claims.js';
 import type { GossipMessage } from './messages.js';
 import { gossipMutator } from './mutator.js';
-import { deliveriesIn, makeBroadcast, makeGossip, receiversOf, TestNode } from './testing/node.js';
+import {
+  GossipTestNode,
+  getDeliveries,
+  getRecipients,
+  makeBroadcast,
+  makeGossipMessage,
+} from './testing/node.js';
 
 const context: MutationContext = {
   self: 'b',
@@ -13,32 +19,32 @@ const context: MutationContext = {
   savedMessages: new Map<string, never>(),
 };
 
-it('delivers an impersonated broadcast and then ignores the real one with the same id', () => {
-  const own = makeGossip(makeBroadcast('b', 1));
+it('a node that delivers a broadcast with a forged origin then ignores the real broadcast with the same id', () => {
+  const own = makeGossipMessage(makeBroadcast('b', 1));
   const forged = gossipMutator.impersonate(own, 'c', context);
   if (forged === null) throw new Error('impersonation failed');
-  const node = TestNode.withNeighbours(['b', 'c']);
-  expect(deliveriesIn(node.deliver('b', forged))).toHaveLength(1);
-  expect(deliveriesIn(node.deliver('c', makeGossip(makeBroadcast('c', 1))))).toEqual([]);
-  expect(gossipMutator.impersonate(makeGossip(makeBroadcast('x', 1)), 'c', context)).toBeNull();
+  const node = GossipTestNode.withNeighbours(['b', 'c']);
+  expect(getDeliveries(node.deliver('b', forged))).toHaveLength(1);
+  expect(getDeliveries(node.deliver('c', makeGossipMessage(makeBroadcast('c', 1))))).toEqual([]);
+  expect(gossipMutator.impersonate(makeGossipMessage(makeBroadcast('x', 1)), 'c', context)).toBeNull();
 });
 
-it('sends GRAFT to a vote-for-all node that announced a message it does not have', () => {
+it('a node sends GRAFT to a Byzantine neighbour that falsely announced a message with IHAVE', () => {
   const announced: GossipMessage = {
     type: 'ihave',
     announcements: [{ origin: 'c', originIncarnation: 1, sequence: 1, round: 1 }],
   };
   const [vote] = gossipMutator.voteFor(announced, context);
   if (vote === undefined) throw new Error('it votes');
-  const node = TestNode.withNeighbours(['b', 'c']);
+  const node = GossipTestNode.withNeighbours(['b', 'c']);
   node.deliver('b', vote);
   node.now += 300;
-  expect(receiversOf(node.timeout('missing'), 'graft')).toEqual(['b']);
+  expect(getRecipients(node.timeout('missing'), 'graft')).toEqual(['b']);
 });
 
-it('makes a claim only for a broadcast received directly from its origin', () => {
-  const own = makeGossip(makeBroadcast('b', 1));
+it('only a broadcast received directly from its origin is used for equivocation detection', () => {
+  const own = makeGossipMessage(makeBroadcast('b', 1));
   if (own.type !== 'gossip') throw new Error('expected a gossip message');
-  expect(claimsOf({ ...own, round: 0 }).map(({ slot }) => slot)).toEqual(['broadcast 1/1']);
-  expect(claimsOf({ ...own, round: 1 })).toEqual([]);
+  expect(extractEquivocationClaims({ ...own, round: 0 }).map(({ slot }) => slot)).toEqual(['broadcast 1/1']);
+  expect(extractEquivocationClaims({ ...own, round: 1 })).toEqual([]);
 });

@@ -1,11 +1,11 @@
 import type {
-  MessageClass,
+  MessageClassification,
   MessageMutator,
   MutationContext,
   MutationKind,
   NodeId,
 } from '../../core/index.js';
-import { inflateSequence, mutateBroadcast } from '../common/mutate-payload.js';
+import { increaseSequenceRandomly, mutateBroadcast } from '../common/mutate-payload.js';
 import type { GossipMessage, StreamDigest } from './messages.js';
 
 /**
@@ -20,7 +20,7 @@ export const gossipMutator: MessageMutator<GossipMessage> = {
   impersonate,
 };
 
-function classify({ type }: GossipMessage): MessageClass {
+function classify({ type }: GossipMessage): MessageClassification {
   switch (type) {
     case 'gossip':
     case 'repair':
@@ -55,7 +55,7 @@ function mutate(
       if (mutation !== 'alter-sequence') return null;
       const announcements = message.announcements.map((each) => ({
         ...each,
-        sequence: inflateSequence(each.sequence, random),
+        sequence: increaseSequenceRandomly(each.sequence, random),
       }));
       return { ...message, announcements };
     }
@@ -64,7 +64,7 @@ function mutate(
       const streams = message.streams.map(
         (stream): StreamDigest => ({
           ...stream,
-          ranges: [[1, inflateSequence(stream.ranges.at(-1)?.[1] ?? 0, random)]],
+          ranges: [[1, increaseSequenceRandomly(stream.ranges.at(-1)?.[1] ?? 0, random)]],
         }),
       );
       return { ...message, streams };

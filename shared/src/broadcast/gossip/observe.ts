@@ -6,7 +6,7 @@ import type { GossipState } from './state.js';
  * Returns the summary of a node that the UI displays: its views, its tree links and its message counts per
  * origin.
  */
-export function observe(state: GossipState): Observation {
+export function summariseStateForDisplay(state: GossipState): Observation {
   const { origin, store } = state;
   const counts = new Map<string, number>();
   for (const { origin: from, ranges } of Object.values(store.streams)) {

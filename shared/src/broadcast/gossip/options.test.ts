@@ -17,7 +17,7 @@ test('the README lists each option with its default and its range', () => {
       );
 });
 
-test('samples the minimum, default and maximum of every option', () => {
+test('randomly sampled options include the minimum, default and maximum of every option', () => {
   const sampled = Array.from({ length: 400 }, (_, seed) => sampleOptions(seedRandom(seed, 'options')));
   for (const [name, option] of Object.entries(optionSpecs)) {
     const values = new Set(sampled.map((options) => options[name as keyof typeof optionSpecs]));

@@ -8,8 +8,8 @@ import { payloadBytesLimit } from '../common/schemas.js';
 export const gossipVariants = ['plumtree', 'flooding', 'fan-out'] as const;
 export type GossipVariant = (typeof gossipVariants)[number];
 /** The sets from which fan-out gossip can pick peers: the connected peers, or all voters of the run. */
-export const fanOutPeers = ['links', 'voters'] as const;
-export type FanOutPeers = (typeof fanOutPeers)[number];
+export const fanOutPeerSources = ['links', 'voters'] as const;
+export type FanOutPeerSource = (typeof fanOutPeerSources)[number];
 
 /**
  * Options of gossip broadcast. Durations are in milliseconds of cluster time, and each field's name includes
@@ -19,7 +19,7 @@ export type GossipOptions = {
   readonly variant: GossipVariant;
   /** Delivers the messages from each incarnation of an origin in the order in which they were sent. */
   readonly fifo: boolean;
-  readonly fanOutAmong: FanOutPeers;
+  readonly fanOutAmong: FanOutPeerSource;
   readonly activeViewMax: number;
   readonly passiveViewMax: number;
   /** HyParView's active random walk length (ARWL): the number of hops of a FORWARDJOIN or a SHUFFLE. */
@@ -46,12 +46,9 @@ export type GossipOptions = {
   readonly neighborTimeoutMs: number;
   /** Interval between attempts to fill the active view. It doubles while the attempts fail. */
   readonly repairMs: number;
-  /** How long announcements are delayed so that they can be sent together. */
+  /** How long IHAVE announcements are delayed so that they can be sent in one batch. */
   readonly lazyPushMs: number;
-  /**
-   * Plumtree's two timeouts: how long to wait for a message after its IHAVE, and after requesting it with
-   * GRAFT.
-   */
+  /** How long to wait for a message that was announced with IHAVE before requesting it with GRAFT. */
   readonly ihaveTimeoutMs: number;
   readonly graftTimeoutMs: number;
   /**
@@ -66,12 +63,15 @@ export type GossipOptions = {
   readonly storedMessagesMax: number;
   readonly storedBytesMax: number;
   readonly payloadBytesMax: number;
-  /** With the `fifo` option, how long a message waits for an earlier one before the gap is abandoned. */
+  /**
+   * With the `fifo` option, how long an out-of-order message waits for the missing earlier ones before they
+   * are skipped for good.
+   */
   readonly fifoGapMs: number;
 };
 
 /** Minimum anti-entropy interval. At shorter intervals, digests would make up most of the traffic. */
-export const minAntiEntropyMs = 100;
+export const minAntiEntropyIntervalMs = 100;
 
 /**
  * The defaults and ranges of the options. The overlay must form, heal and deliver everything across these
@@ -79,7 +79,10 @@ export const minAntiEntropyMs = 100;
  */
 export const optionSpecs = {
   fifo: false,
-  /** With only two neighbours per node, the overlay can split into separate rings. */
+  /**
+   * Maximum size of the active view. It must be at least 3, because with only two neighbours per node the
+   * overlay can split into separate rings.
+   */
   activeViewMax: { defaultValue: 5, min: 3, max: 32 },
   passiveViewMax: { defaultValue: 30, min: 4, max: 128 },
   activeWalkLength: { defaultValue: 6, min: 1, max: 16 },
@@ -111,7 +114,7 @@ export function parseOptions(given: unknown): GossipOptions {
   const { enums, rest } = splitEnumOptions(given);
   const options: GossipOptions = {
     variant: oneOf('variant', gossipVariants, enums['variant'] ?? 'plumtree'),
-    fanOutAmong: oneOf('fanOutAmong', fanOutPeers, enums['fanOutAmong'] ?? 'links'),
+    fanOutAmong: oneOf('fanOutAmong', fanOutPeerSources, enums['fanOutAmong'] ?? 'links'),
     ...parseNamedOptions('gossip', optionSpecs, rest),
   };
   if (options.passiveWalkLength > options.activeWalkLength) {
@@ -119,8 +122,8 @@ export function parseOptions(given: unknown): GossipOptions {
       'passiveWalkLength must not be above activeWalkLength, because no walk would reach it.',
     );
   }
-  if (options.antiEntropyMs > 0 && options.antiEntropyMs < minAntiEntropyMs) {
-    throw new OptionsError(`antiEntropyMs must be 0, for none, or at least ${minAntiEntropyMs}.`);
+  if (options.antiEntropyMs > 0 && options.antiEntropyMs < minAntiEntropyIntervalMs) {
+    throw new OptionsError(`antiEntropyMs must be 0, for none, or at least ${minAntiEntropyIntervalMs}.`);
   }
   if (options.payloadBytesMax > options.storedBytesMax) {
     throw new OptionsError(

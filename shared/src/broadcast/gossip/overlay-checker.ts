@@ -1,11 +1,11 @@
 import type { Effect, NodeId, ProcessEvent, Violation } from '../../core/index.js';
 import type { GossipMessage } from './messages.js';
-import type { OverlayState } from './state.js';
-import { timers } from './step.js';
+import type { OverlayNodeState } from './state.js';
+import { gossipTimerNames } from './step.js';
 
 /**
- * Number of keepalive rounds after which a dropped neighbour must have noticed. By then it has been sent
- * DISCONNECT twice.
+ * Number of keepalive rounds within which a node must notice that a neighbour has removed it from its active
+ * view. By then it has been sent DISCONNECT twice.
  */
 const maxGraceTicks = 3;
 
@@ -22,7 +22,7 @@ export class OverlayChecker {
 
   afterStep(
     node: NodeId,
-    { membership }: OverlayState,
+    { membership }: OverlayNodeState,
     event: ProcessEvent<GossipMessage>,
     effects: readonly Effect<GossipMessage>[],
   ): void {
@@ -36,7 +36,7 @@ export class OverlayChecker {
     );
     if (event.type === 'deliver' && event.message.type === 'disconnect')
       this.#leaving.delete(`${event.from} ${node}`);
-    if (event.type === 'timeout' && event.timer === timers.keepalive) this.#tick(node);
+    if (event.type === 'timeout' && event.timer === gossipTimerNames.keepalive) this.#tick(node);
     for (const effect of effects) {
       if (effect.type !== 'send' || effect.message.type !== 'disconnect') continue;
       const pair = `${node} ${effect.to}`;
@@ -75,7 +75,11 @@ export class OverlayChecker {
         // The asymmetry is temporary, because a reply or a DISCONNECT is in flight.
         if (this.#asked.get(other)?.includes(node) === true || this.#leaving.has(`${other} ${node}`))
           continue;
-        return { invariant: 'symmetry', node, reason: `it is not in the active view of its neighbour ${other}` };
+        return {
+          invariant: 'symmetry',
+          node,
+          reason: `it is not in the active view of its neighbour ${other}`,
+        };
       }
     }
     return null;

@@ -1,6 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { benchNetworkConditions, measureOverlayShape } from './bench/experiment.js';
-import { GossipNetwork, type GossipNetworkNode, type GossipNetworkOptions } from './bench/gossip-network.js';
+import { benchNetworkConditions, measureOverlayTopology } from './bench/experiment.js';
+import {
+  type GossipNetworkOptions,
+  SimulatedGossipNetwork,
+  type SimulatedGossipNode,
+} from './bench/gossip-network.js';
 import { parseOptions } from './options.js';
 
 const fullyConnected = { connected: 1, asymmetric: 0 };
@@ -12,8 +16,8 @@ function createNetwork(
   nodes: number,
   options: object = {},
   more: Partial<GossipNetworkOptions> = {},
-): GossipNetwork {
-  return new GossipNetwork({
+): SimulatedGossipNetwork {
+  return new SimulatedGossipNetwork({
     nodes,
     seed: nodes,
     options: parseOptions(options),
@@ -27,20 +31,23 @@ function createNetwork(
 
 /** Drops all messages between the two sides while leaving the links up. */
 function cut(
-  network: GossipNetwork,
-  left: readonly GossipNetworkNode[],
-  right: readonly GossipNetworkNode[],
+  network: SimulatedGossipNetwork,
+  left: readonly SimulatedGossipNode[],
+  right: readonly SimulatedGossipNode[],
 ): void {
   for (const { id: a } of left) for (const { id: b } of right) network.cuts.add(`${a} ${b}`).add(`${b} ${a}`);
 }
 
-function neighboursOf(network: GossipNetwork, { state }: GossipNetworkNode): readonly GossipNetworkNode[] {
+function neighboursOf(
+  network: SimulatedGossipNetwork,
+  { state }: SimulatedGossipNode,
+): readonly SimulatedGossipNode[] {
   const active = state.kind === 'overlay' ? state.membership.active.map(({ node }) => node) : [];
   return network.nodes.filter(({ id }) => active.includes(id));
 }
 
 /** Broadcasts one message and expects every running node to deliver it within five seconds. */
-function expectToReachAll(network: GossipNetwork, from?: GossipNetworkNode): void {
+function expectToReachAll(network: SimulatedGossipNetwork, from?: SimulatedGossipNode): void {
   const result = network.broadcast(from);
   network.runFor(5_000);
   expect(result.delivered).toBe(network.up.length);
@@ -52,7 +59,7 @@ describe('the HyParView overlay', () => {
     (knowsAll) => {
       const network = createNetwork(40, {}, { knowsAll });
       network.runFor(5_000);
-      expect(measureOverlayShape(network)).toMatchObject(fullyConnected);
+      expect(measureOverlayTopology(network)).toMatchObject(fullyConnected);
       expectToReachAll(network);
     },
   );
@@ -66,14 +73,15 @@ describe('the HyParView overlay', () => {
       network.crash(newcomer);
       network.runFor(10_000);
       network.restart(newcomer);
-      const asked = (): GossipNetworkNode | undefined => network.up.find(({ id }) => newcomer.wants.has(id));
+      const asked = (): SimulatedGossipNode | undefined =>
+        network.up.find(({ id }) => newcomer.wants.has(id));
       for (let ms = 0; asked() === undefined && ms < 1_000; ms++) network.runFor(1);
       const contact = asked();
       if (contact === undefined) expect.fail();
       network.runFor(afterMs);
       network.crash(contact);
       network.runFor(5_000);
-      expect(measureOverlayShape(network)).toMatchObject(fullyConnected);
+      expect(measureOverlayTopology(network)).toMatchObject(fullyConnected);
       expectToReachAll(network, newcomer);
     }
   });
@@ -85,7 +93,7 @@ describe('the HyParView overlay', () => {
     network.runFor(3_000);
     for (const node of network.nodes) network.restart(node);
     network.runFor(5_000);
-    expect(measureOverlayShape(network)).toMatchObject(fullyConnected);
+    expect(measureOverlayTopology(network)).toMatchObject(fullyConnected);
     expectToReachAll(network);
   });
 
@@ -98,7 +106,7 @@ describe('the HyParView overlay', () => {
     expect(results.map(({ delivered }) => delivered)).toEqual([12, 12]);
     network.cuts.clear();
     network.runFor(60_000);
-    expect(measureOverlayShape(network)).toMatchObject(fullyConnected);
+    expect(measureOverlayTopology(network)).toMatchObject(fullyConnected);
     expect(results.map(({ delivered }) => delivered)).toEqual([24, 24]);
   });
 
@@ -128,7 +136,7 @@ describe('the HyParView overlay', () => {
       antiEntropyMs: 10_000,
     });
     network.runFor(2 * 3_600_000);
-    expect(measureOverlayShape(network)).toMatchObject(fullyConnected);
+    expect(measureOverlayTopology(network)).toMatchObject(fullyConnected);
     const result = network.broadcast();
     network.runFor(1_000);
     expect(result.delivered).toBe(8);

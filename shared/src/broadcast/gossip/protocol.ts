@@ -1,29 +1,29 @@
 import type { Protocol } from '../../core/index.js';
 import { gossipServer } from './gossip.js';
 import { GossipChecker } from './invariants.js';
-import { manifest } from './manifest.js';
+import { gossipManifest } from './manifest.js';
 import type { GossipMessage } from './messages.js';
 import { gossipMutator } from './mutator.js';
 import type { GossipOptions } from './options.js';
 import { sampleOptions } from './sample-options.js';
-import { describe, parseMessage } from './schemas.js';
+import { describeMessage, parseMessage } from './schemas.js';
 import type { GossipState } from './state.js';
 
 /** The protocol definition of gossip broadcast that the runtime and the simulator use. */
-export const gossip: Protocol<GossipState, never, GossipMessage, GossipOptions> = {
-  ...manifest,
-  instances: { server: { ...manifest.instances.server, process: gossipServer } },
+export const gossipProtocol: Protocol<GossipState, never, GossipMessage, GossipOptions> = {
+  ...gossipManifest,
+  instances: { server: { ...gossipManifest.instances.server, process: gossipServer } },
   parseMessage,
   // Every participant delivers and relays broadcasts, whether or not it is a voter.
   senderOf: () => 'participant',
-  mutator: { ...manifest.mutator, ...gossipMutator },
-  describe,
+  mutator: { ...gossipManifest.mutator, ...gossipMutator },
+  describe: describeMessage,
   faultModel: {
-    ...manifest.faultModel,
+    ...gossipManifest.faultModel,
     sampleOptions,
   },
   invariants: {
-    ...manifest.invariants,
+    ...gossipManifest.invariants,
     createChecker: (nodes, options) => new GossipChecker(nodes, options),
   },
 };

@@ -1,18 +1,31 @@
-import { type NumberOption, nextChance, nextFloat, pick, power, type RandomState } from '../../core/index.js';
-import { fanOutPeers, type GossipOptions, minAntiEntropyMs, optionSpecs, parseOptions } from './options.js';
+import {
+  type IntegerOptionSpec,
+  nextBoolean,
+  nextFloat,
+  pickRandom,
+  power,
+  type RandomState,
+} from '../../core/index.js';
+import {
+  fanOutPeerSources,
+  type GossipOptions,
+  minAntiEntropyIntervalMs,
+  optionSpecs,
+  parseOptions,
+} from './options.js';
 
 /** Samples random gossip options for one simulation from their full ranges. */
 export function sampleOptions(random: RandomState): GossipOptions {
   const sampled: { [name: string]: unknown } = {};
-  for (const [name, option] of Object.entries<NumberOption | boolean>(optionSpecs))
-    sampled[name] = typeof option === 'boolean' ? nextChance(random, 0.4) : sampleNumber(random, option);
+  for (const [name, option] of Object.entries<IntegerOptionSpec | boolean>(optionSpecs))
+    sampled[name] = typeof option === 'boolean' ? nextBoolean(random, 0.4) : sampleNumber(random, option);
   const antiEntropyMs = Number(sampled['antiEntropyMs']);
   return parseOptions({
     ...sampled,
-    variant: pick(random, ['plumtree', 'plumtree', 'plumtree', 'plumtree', 'flooding', 'fan-out']),
-    fanOutAmong: pick(random, fanOutPeers),
+    variant: pickRandom(random, ['plumtree', 'plumtree', 'plumtree', 'plumtree', 'flooding', 'fan-out']),
+    fanOutAmong: pickRandom(random, fanOutPeerSources),
     passiveWalkLength: Math.min(Number(sampled['passiveWalkLength']), Number(sampled['activeWalkLength'])),
-    antiEntropyMs: antiEntropyMs === 0 ? 0 : Math.max(antiEntropyMs, minAntiEntropyMs),
+    antiEntropyMs: antiEntropyMs === 0 ? 0 : Math.max(antiEntropyMs, minAntiEntropyIntervalMs),
     storedBytesMax: Math.max(Number(sampled['storedBytesMax']), Number(sampled['payloadBytesMax'])),
   });
 }
@@ -21,9 +34,9 @@ export function sampleOptions(random: RandomState): GossipOptions {
  * Returns the default half of the time. Otherwise returns one end of the range or a log-uniform value within
  * it.
  */
-function sampleNumber(random: RandomState, { defaultValue, min, max }: NumberOption): number {
-  if (nextChance(random, 0.5)) return defaultValue;
-  if (nextChance(random, 0.4)) return pick(random, [min, max]);
+function sampleNumber(random: RandomState, { defaultValue, min, max }: IntegerOptionSpec): number {
+  if (nextBoolean(random, 0.5)) return defaultValue;
+  if (nextBoolean(random, 0.4)) return pickRandom(random, [min, max]);
   const lowest = Math.max(1, min);
   return Math.round(lowest * power(max / lowest, nextFloat(random)));
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { describe, parseMessage } from './schemas.js';
+import { describeMessage, parseMessage } from './schemas.js';
 
 const ids = (count: number): string[] => Array.from({ length: count }, (_, i) => `n${i}`);
 const digestOf = (ranges: unknown): object => ({
@@ -28,7 +28,10 @@ test.each([
   ],
   ['an incomplete range', digestOf([[1]])],
   ['a stream without an origin', { ...digestOf([]), streams: [{ originIncarnation: 1, ranges: [] }] }],
-  ['an invalid origin id', { ...digestOf([]), streams: [{ origin: 'a b', originIncarnation: 1, ranges: [] }] }],
+  [
+    'an invalid origin id',
+    { ...digestOf([]), streams: [{ origin: 'a b', originIncarnation: 1, ranges: [] }] },
+  ],
   ['a cursor that is too long', { ...digestOf([]), after: 'x'.repeat(200) }],
   ['a path that is too long', { ...shuffle, path: ids(18) }],
   ['an empty path', { ...shuffle, path: [] }],
@@ -51,11 +54,7 @@ const message = { origin: 'a', originIncarnation: 1, sequence: 2, payload: 'hi' 
 const { payload: _, ...id } = message;
 
 test.each([
-  [
-    { type: 'forwardJoin', newNode: 'b', timeToLive: 3 },
-    'ForwardJoin',
-    { newNode: 'b', timeToLive: 3 },
-  ],
+  [{ type: 'forwardJoin', newNode: 'b', timeToLive: 3 }, 'ForwardJoin', { newNode: 'b', timeToLive: 3 }],
   [{ type: 'neighbor', priority: 'high' }, 'Neighbor', { priority: 'high' }],
   [shuffle, 'Shuffle', { origin: 'n0', timeToLive: 16, nodes: 49 }],
   [
@@ -67,6 +66,6 @@ test.each([
   [{ type: 'graft', message: id, round: 1 }, 'Graft', { message: 'a/1/2' }],
   [{ type: 'graft', message: null, round: 1 }, 'Graft', { message: null }],
   [digestOf([]), 'Digest', { streams: 1, isReply: false }],
-])('describes %o with its kind and summary', (given, kind, summary) => {
-  expect(describe(parseMessage(given, 'server'))).toMatchObject({ kind, summary });
+])('summarises the message %o for display', (given, kind, summary) => {
+  expect(describeMessage(parseMessage(given, 'server'))).toMatchObject({ kind, summary });
 });

@@ -3,22 +3,24 @@ import {
   createMessageParser,
   formatBroadcastId,
   type InstanceName,
-  type MessageInfo,
+  type MessageDisplayInfo,
 } from '../../core/index.js';
 import { nonNegativeIntegerSchema, payloadSchema, positiveIntegerSchema } from '../common/schemas.js';
 import {
-  maxAnnouncements,
-  maxDigestStreams,
+  maxAnnouncementsPerIHave,
+  maxBroadcastsPerRepair,
   maxHops,
-  maxIdLength,
+  maxNodeIdLength,
   maxRangesPerStream,
-  maxRepairMessages,
+  maxStreamsPerDigest,
 } from './limits.js';
 import type { GossipMessage } from './messages.js';
 import { areValidRanges } from './receipt/ranges.js';
 
-/** Node ids are used as keys of plain objects, so names such as `__proto__` must be rejected. */
-const nodeId = v.pipe(v.string(), v.maxLength(maxIdLength), v.regex(/^[A-Za-z0-9][A-Za-z0-9._:-]*$/));
+/**
+ * Schema for a node id. Ids are used as keys of plain objects, so names such as `__proto__` must be rejected.
+ */
+const nodeId = v.pipe(v.string(), v.maxLength(maxNodeIdLength), v.regex(/^[A-Za-z0-9][A-Za-z0-9._:-]*$/));
 const round = v.pipe(nonNegativeIntegerSchema, v.maxValue(maxHops));
 const messageId = {
   origin: nodeId,
@@ -26,16 +28,19 @@ const messageId = {
   sequence: positiveIntegerSchema,
 };
 const broadcast = v.strictObject({ ...messageId, payload: payloadSchema });
-/** The longest random walk that the options allow. A path also includes its initiator. */
+/**
+ * Maximum number of hops in a HyParView random walk that the options allow. A walk's path has one more entry,
+ * for the node that started it.
+ */
 const maxWalkLength = 16;
 const timeToLive = v.pipe(nonNegativeIntegerSchema, v.maxValue(maxWalkLength));
 const path = v.pipe(v.array(nodeId), v.minLength(1), v.maxLength(maxWalkLength + 1));
 /**
- * The largest shuffle that the options allow: the sender, 16 nodes from its active view and 32 from its
- * passive view.
+ * Schema for the node list of a SHUFFLE, which holds at most the sender, 16 nodes from its active view and 32
+ * from its passive view.
  */
 const nodes = v.pipe(v.array(nodeId), v.maxLength(1 + 16 + 32));
-const cursor = v.nullable(v.pipe(v.string(), v.minLength(1), v.maxLength(maxIdLength + 17)));
+const cursor = v.nullable(v.pipe(v.string(), v.minLength(1), v.maxLength(maxNodeIdLength + 17)));
 const range = v.tuple([positiveIntegerSchema, positiveIntegerSchema]);
 const ranges = v.pipe(
   v.array(range),
@@ -69,7 +74,7 @@ const parse = createMessageParser<GossipMessage>('gossip', {
     announcements: v.pipe(
       v.array(v.strictObject({ ...messageId, round })),
       v.minLength(1),
-      v.maxLength(maxAnnouncements),
+      v.maxLength(maxAnnouncementsPerIHave),
     ),
   }),
   graft: v.strictObject({ type: v.literal('graft'), message: v.nullable(v.strictObject(messageId)), round }),
@@ -80,7 +85,7 @@ const parse = createMessageParser<GossipMessage>('gossip', {
     upTo: cursor,
     streams: v.pipe(
       v.array(v.strictObject({ origin: nodeId, originIncarnation: positiveIntegerSchema, ranges })),
-      v.maxLength(maxDigestStreams),
+      v.maxLength(maxStreamsPerDigest),
     ),
     isReply: v.boolean(),
   }),
@@ -89,21 +94,22 @@ const parse = createMessageParser<GossipMessage>('gossip', {
     messages: v.pipe(
       v.array(v.strictObject({ message: broadcast, round })),
       v.minLength(1),
-      v.maxLength(maxRepairMessages),
+      v.maxLength(maxBroadcastsPerRepair),
     ),
     more: v.boolean(),
   }),
 });
 
 /**
- * Validates a decoded message. Throws a `MessageError` with the reason if it is not a valid gossip message.
+ * Validates a decoded message. Throws a `InvalidMessageError` with the reason if it is not a valid gossip
+ * message.
  */
 export function parseMessage(body: unknown, _to: InstanceName): GossipMessage {
   return parse(body);
 }
 
 /** Summarises a gossip message for display in the UI. */
-export function describe(message: GossipMessage): MessageInfo {
+export function describeMessage(message: GossipMessage): MessageDisplayInfo {
   const { type } = message;
   const kind = type === 'ihave' ? 'IHave' : type.charAt(0).toUpperCase() + type.slice(1);
   const shown = { kind, epoch: 0, entries: 0 } as const;

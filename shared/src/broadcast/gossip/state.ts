@@ -5,11 +5,20 @@ import {
   type RequestId,
   seedRandom,
 } from '../../core/index.js';
-import type { Announcement, BroadcastMessage, DigestRange, MessageId, NeighborPriority } from './messages.js';
+import type {
+  BroadcastMessage,
+  DigestKeyRange,
+  IHaveAnnouncement,
+  MessageId,
+  NeighborPriority,
+} from './messages.js';
 import type { GossipOptions } from './options.js';
 
-/** The receive state of one stream, which is one incarnation of an origin. */
-export type StreamState = {
+/**
+ * Tracks which broadcasts have been received from one incarnation of one sender. Those broadcasts are called
+ * a stream.
+ */
+export type StreamReceiveState = {
   readonly origin: NodeId;
   readonly originIncarnation: number;
   /**
@@ -20,8 +29,8 @@ export type StreamState = {
   /** With the `fifo` option, the next sequence number to deliver. */
   nextDelivery: number;
   /**
-   * With the `fifo` option, the number of messages held back for `nextDelivery`. `waitsSince` is when the
-   * first of them arrived, or null.
+   * With the `fifo` option, the number of out-of-order messages that are buffered until the next expected one
+   * arrives.
    */
   held: number;
   waitsSince: number | null;
@@ -29,7 +38,7 @@ export type StreamState = {
 
 /** Records which messages have been received, and stores recent ones for peers that request them. */
 export type MessageStore = {
-  readonly streams: { [streamKey: string]: StreamState };
+  readonly streams: { [streamKey: string]: StreamReceiveState };
   /**
    * The tracked incarnations of each known origin, ascending. Only the newest `maxIncarnationsPerOrigin` are
    * kept.
@@ -37,20 +46,20 @@ export type MessageStore = {
   readonly incarnations: { [origin: NodeId]: number[] };
   originCount: number;
   readonly stored: { [messageKey: string]: StoredMessage };
-  /** The keys of `stored`, oldest first. */
+  /** The keys of the stored messages, oldest first, which is the order of eviction. */
   order: string[];
   storedBytes: number;
   /** With the `fifo` option, the messages held back until earlier ones arrive. */
-  readonly held: { [messageKey: string]: HeldMessage };
+  readonly held: { [messageKey: string]: OutOfOrderMessage };
   heldCount: number;
   gapsTimerSet: boolean;
 };
-export type HeldMessage = { readonly message: BroadcastMessage; readonly since: number };
+export type OutOfOrderMessage = { readonly message: BroadcastMessage; readonly since: number };
 /** A stored message, with the hop count to use when forwarding it. */
 export type StoredMessage = { readonly message: BroadcastMessage; readonly round: number };
 
 /** The state for this node's own broadcasts. */
-export type LocalOriginState = {
+export type OwnBroadcastState = {
   /** This node's incarnation number. It is 0, and nothing is broadcast, until the number is durable. */
   incarnation: number;
   /** The incarnation number that is being written to disk. */
@@ -75,7 +84,7 @@ export type NeighbourRequest = {
 };
 
 /** The state of the HyParView membership protocol. */
-export type MembershipState = {
+export type HyParViewState = {
   readonly random: RandomState;
   /** The run's initial nodes, which serve as contacts when this node has no neighbours. */
   readonly contacts: readonly NodeId[];
@@ -87,7 +96,7 @@ export type MembershipState = {
   readonly passive: NodeId[];
   /**
    * Failed peers, oldest first, which may be behind a partition that will heal. There are at most
-   * `maxLostPeers`.
+   * `maxRememberedFailedPeers`.
    */
   readonly lost: NodeId[];
   readonly requests: NeighbourRequest[];
@@ -95,17 +104,20 @@ export type MembershipState = {
   hasJoined: boolean;
   /**
    * The peers that have refused since the last attempt to fill the active view. There are at most
-   * `maxRefusals`.
+   * `maxNeighbourRefusals`.
    */
   readonly refused: NodeId[];
   /** The contacts that were sent JOIN since the last attempt to fill the active view. */
   readonly tried: NodeId[];
-  /** The shuffle in progress and the nodes that it carried. */
+  /**
+   * The SHUFFLE that this node has sent and that awaits a reply, with the node ids that it contained. Null if
+   * there is none.
+   */
   shuffle: { readonly id: number; readonly nodes: readonly NodeId[] } | null;
   nextShuffle: number;
   /**
-   * Backoff state, in repair intervals: the time until the next attempt to fill the active view, and the time
-   * between attempts. `probeIn` and `probeEvery` do the same for probing failed peers.
+   * Number of repair intervals until the next attempt to fill the active view. `fillEvery` is the current
+   * backoff between attempts, and `probeIn` and `probeEvery` do the same for retrying failed peers.
    */
   fillIn: number;
   fillEvery: number;
@@ -122,7 +134,7 @@ export type MissingMessage = {
 };
 
 /** The state of the Plumtree broadcast protocol. */
-export type TreeState = {
+export type PlumtreeState = {
   readonly random: RandomState;
   /** If true, the node sends every message to all neighbours and leaves the tree unchanged. */
   floods: boolean;
@@ -133,34 +145,37 @@ export type TreeState = {
   /** The time at which the timer for missing messages fires, or null if it is not set. */
   missingDueAt: number | null;
   /**
-   * Announcements waiting to be sent together, each with the peers that were lazy when its message was
-   * pushed.
+   * IHAVE announcements waiting to be sent in a batch. `owedTo` lists the recipients: the peers that were
+   * lazy when the message was forwarded.
    */
-  readonly lazyQueue: { readonly announcement: Announcement; readonly owedTo: readonly NodeId[] }[];
+  readonly lazyQueue: { readonly announcement: IHaveAnnouncement; readonly owedTo: readonly NodeId[] }[];
   /**
    * For each neighbour, the number of GRAFT and digest messages answered in the current rate limit window.
    */
   readonly answers: { [node: NodeId]: { since: number; grafts: number; digests: number } };
-  /** The range of streams that the last digest covered. */
-  lastDigestRange: DigestRange;
+  /**
+   * The range of stream keys that the last anti-entropy digest covered, so that the next digest can continue
+   * after it.
+   */
+  lastDigestRange: DigestKeyRange;
 };
 
 /** The state that overlay nodes and fan-out nodes have in common. */
 type CommonState = {
   readonly self: NodeId;
   readonly options: GossipOptions;
-  readonly origin: LocalOriginState;
+  readonly origin: OwnBroadcastState;
   readonly store: MessageStore;
 };
 
 /** The state of a node that runs Plumtree or flooding over HyParView. */
-export type OverlayState = CommonState & {
+export type OverlayNodeState = CommonState & {
   readonly kind: 'overlay';
-  readonly membership: MembershipState;
-  readonly tree: TreeState;
+  readonly membership: HyParViewState;
+  readonly tree: PlumtreeState;
 };
 /** The state of a fan-out gossip node, which has no neighbours and picks random peers for each message. */
-export type FanOutState = CommonState & {
+export type FanOutNodeState = CommonState & {
   readonly kind: 'fan-out';
   readonly random: RandomState;
   readonly contacts: readonly NodeId[];
@@ -169,7 +184,7 @@ export type FanOutState = CommonState & {
   readonly down: NodeId[];
 };
 /** The state of a gossip node, as plain serializable data. */
-export type GossipState = OverlayState | FanOutState;
+export type GossipState = OverlayNodeState | FanOutNodeState;
 
 export function createState(init: ProcessInit<GossipOptions>): GossipState {
   const { self, options, seed } = init;
@@ -202,7 +217,7 @@ export function createState(init: ProcessInit<GossipOptions>): GossipState {
   };
 }
 
-function createMembership(random: RandomState, contacts: readonly NodeId[]): MembershipState {
+function createMembership(random: RandomState, contacts: readonly NodeId[]): HyParViewState {
   return {
     random,
     contacts,
@@ -224,7 +239,7 @@ function createMembership(random: RandomState, contacts: readonly NodeId[]): Mem
   };
 }
 
-function createTree(random: RandomState, floods: boolean): TreeState {
+function createTree(random: RandomState, floods: boolean): PlumtreeState {
   return {
     random,
     floods,
@@ -239,6 +254,6 @@ function createTree(random: RandomState, floods: boolean): TreeState {
   };
 }
 
-export function isInActiveView({ active }: MembershipState, node: NodeId): boolean {
+export function isInActiveView({ active }: HyParViewState, node: NodeId): boolean {
   return active.some((neighbour) => neighbour.node === node);
 }

@@ -1,19 +1,19 @@
 import { type NodeId, nextInt, type RandomState, type StepContext } from '../../core/index.js';
 import type { GossipMessage } from './messages.js';
-import type { FanOutState, GossipState, OverlayState } from './state.js';
+import type { FanOutNodeState, GossipState, OverlayNodeState } from './state.js';
 
-export type Step<State extends GossipState = GossipState> = StepContext<State, GossipMessage> & {
+export type GossipStepContext<State extends GossipState = GossipState> = StepContext<State, GossipMessage> & {
   /**
-   * The changes to the active view in this step, in order. They are applied to the tree when the step ends
-   * (Plumtree's Algorithm 3).
+   * The neighbours added to or removed from the active view while handling the current event, in order.
+   * Plumtree's eager and lazy peers are updated from them afterwards (Algorithm 3).
    */
   readonly changes: NeighbourChange[];
 };
 export type NeighbourChange = { readonly node: NodeId; readonly up: boolean };
-export type OverlayStep = Step<OverlayState>;
-export type FanOutStep = Step<FanOutState>;
+export type OverlayStepContext = GossipStepContext<OverlayNodeState>;
+export type FanOutStepContext = GossipStepContext<FanOutNodeState>;
 
-export const timers = {
+export const gossipTimerNames = {
   keepalive: 'keepalive',
   repair: 'repair',
   shuffle: 'shuffle',
@@ -23,11 +23,11 @@ export const timers = {
   gaps: 'gaps',
 } as const;
 
-export function send(step: Step, to: NodeId, message: GossipMessage): void {
+export function send(step: GossipStepContext, to: NodeId, message: GossipMessage): void {
   step.effects.push({ type: 'send', to, message });
 }
 
-export function setTimer(step: Step, timer: string, afterMs: number): void {
+export function setTimer(step: GossipStepContext, timer: string, afterMs: number): void {
   step.effects.push({ type: 'setTimer', timer, afterMs });
 }
 
@@ -35,12 +35,12 @@ export function setTimer(step: Step, timer: string, afterMs: number): void {
  * Returns a random interval within 25% of `everyMs`, so that nodes that started together do not stay
  * synchronised.
  */
-export function jittered(random: RandomState, everyMs: number): number {
+export function addJitter(random: RandomState, everyMs: number): number {
   return nextInt(random, Math.ceil(everyMs * 0.75), Math.ceil(everyMs * 1.25));
 }
 
 /** Removes the first occurrence of `item` from the list. Returns whether there was one. */
-export function removeFirst<T>(list: T[], item: T): boolean {
+export function removeFirstOccurrence<T>(list: T[], item: T): boolean {
   const at = list.indexOf(item);
   if (at < 0) return false;
   list.splice(at, 1);
@@ -48,7 +48,7 @@ export function removeFirst<T>(list: T[], item: T): boolean {
 }
 
 /** Returns up to `count` random items, sampled without replacement. */
-export function sample<T>(random: RandomState, items: readonly T[], count: number): T[] {
+export function sampleWithoutReplacement<T>(random: RandomState, items: readonly T[], count: number): T[] {
   const left = [...items];
   const sampled: T[] = [];
   while (sampled.length < count && left.length > 0) {
@@ -58,6 +58,6 @@ export function sample<T>(random: RandomState, items: readonly T[], count: numbe
 }
 
 /** Returns a random item, or null if the list is empty. */
-export function pickOrNull<T>(random: RandomState, items: readonly T[]): T | null {
+export function pickRandomOrNull<T>(random: RandomState, items: readonly T[]): T | null {
   return items.length === 0 ? null : (items[nextInt(random, 0, items.length - 1)] ?? null);
 }

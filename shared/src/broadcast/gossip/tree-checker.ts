@@ -1,6 +1,12 @@
-import { type Effect, isDelivery, type NodeId, type ProcessEvent, type Violation } from '../../core/index.js';
-import { type GossipMessage, messageKey } from './messages.js';
-import type { OverlayState } from './state.js';
+import {
+  type Effect,
+  isDeliveredBroadcast,
+  type NodeId,
+  type ProcessEvent,
+  type Violation,
+} from '../../core/index.js';
+import { type GossipMessage, getMessageKey } from './messages.js';
+import type { OverlayNodeState } from './state.js';
 
 /**
  * Checks that the eager links of all nodes form a spanning tree. Plumtree guarantees this only after an
@@ -11,18 +17,21 @@ import type { OverlayState } from './state.js';
  * - a GRAFT for an earlier message, which creates a redundant link
  * - an optimisation, whose GRAFT may cross a PRUNE
  */
-export class TreeChecker {
+export class SpanningTreeChecker {
   readonly #eager = new Map<NodeId, readonly NodeId[]>();
   readonly #neighbours = new Map<NodeId, string>();
-  /** True if there has been no broadcast since the last quiescence. */
+  /** True if no broadcast has started since the network was last idle. */
   #isQuiet = false;
-  /** True if the last broadcast started at quiescence and nothing has disturbed it. */
+  /**
+   * True if the last broadcast started in an idle network and nothing else has changed the spanning tree
+   * since.
+   */
   #isUndisturbed = false;
   #last = '';
 
   afterStep(
     node: NodeId,
-    { membership, tree }: OverlayState,
+    { membership, tree }: OverlayNodeState,
     event: ProcessEvent<GossipMessage>,
     effects: readonly Effect<GossipMessage>[],
   ): void {
@@ -62,7 +71,11 @@ export class TreeChecker {
     for (const node of reached) {
       for (const other of this.#eager.get(node) ?? []) {
         if (this.#eager.get(other)?.includes(node) !== true)
-          return { invariant: 'spanning-tree', node, reason: `its link to ${other} is eager only at this end` };
+          return {
+            invariant: 'spanning-tree',
+            node,
+            reason: `its link to ${other} is eager only at this end`,
+          };
         reached.add(other);
         ends += 1;
       }
@@ -76,7 +89,11 @@ export class TreeChecker {
       };
     const links = ends / 2;
     if (links === remaining.length - 1) return null;
-    return { invariant: 'spanning-tree', node: first, reason: `${links} eager links join ${remaining.length} nodes` };
+    return {
+      invariant: 'spanning-tree',
+      node: first,
+      reason: `${links} eager links join ${remaining.length} nodes`,
+    };
   }
 }
 
@@ -89,8 +106,8 @@ function isRepair(event: ProcessEvent<GossipMessage>): boolean {
 /** Returns the key of the node's own broadcast that these effects deliver, or an empty string. */
 function ownBroadcastKey(node: NodeId, effects: readonly Effect<GossipMessage>[]): string {
   for (const effect of effects)
-    if (effect.type === 'indicate' && isDelivery(effect.output) && effect.output.origin === node)
-      return messageKey(effect.output);
+    if (effect.type === 'indicate' && isDeliveredBroadcast(effect.output) && effect.output.origin === node)
+      return getMessageKey(effect.output);
   return '';
 }
 
@@ -101,5 +118,5 @@ function ownBroadcastKey(node: NodeId, effects: readonly Effect<GossipMessage>[]
 function isUnrelatedTreeChange(effect: Effect<GossipMessage>, last: string): boolean {
   if (effect.type === 'note') return effect.code === 'tree-optimized';
   if (effect.type !== 'send' || effect.message.type !== 'graft') return false;
-  return effect.message.message !== null && messageKey(effect.message.message) !== last;
+  return effect.message.message !== null && getMessageKey(effect.message.message) !== last;
 }

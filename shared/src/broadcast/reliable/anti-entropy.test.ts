@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
-import { deliveredBroadcasts, sentMessages } from '../../testing/index.js';
+import { extractDeliveredBroadcasts, extractSentMessages } from '../../testing/index.js';
 import type { ReliableMessage } from './messages.js';
-import { reliableServer } from './reliable.js';
+import { reliableBroadcastServer } from './reliable.js';
 import {
   createStartedServer,
   createTestServer,
-  describeSent,
+  deliverEmptyDigests,
+  describeSentMessages,
   makeAcknowledgement,
   makeBroadcastMessage,
-  makeRecord,
-  syncWithEmptyPeers,
+  makeBroadcastRecord,
   type TestServer,
 } from './testing/index.js';
 
@@ -20,28 +20,30 @@ describe('anti-entropy', () => {
     asks: false,
   });
 
-  test('sends a digest to a reconnected peer and relays the messages that it lacks from any origin', () => {
+  test('sends a digest to a reconnected peer and relays all the messages that the peer lacks, whoever broadcast them', () => {
     const a = createStartedServer();
-    a.deliver('b', makeBroadcastMessage(makeRecord('b', 1), makeRecord('b', 2)));
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1), makeBroadcastRecord('b', 2)));
     a.flush();
     a.step({ type: 'peerDown', peer: 'c' });
     const holdings = ['a', 'b'].map((origin) => ({ origin, upTo: origin === 'b' ? 2 : 0, ahead: [] }));
-    expect(sentMessages(a.step({ type: 'peerUp', peer: 'c' }))).toEqual([
+    expect(extractSentMessages(a.step({ type: 'peerUp', peer: 'c' }))).toEqual([
       ['c', { type: 'digest', holdings, asks: true }],
     ]);
-    expect(sentMessages(a.deliver('c', digest('b', 1)))).toEqual([
-      ['c', { type: 'relay', messages: [makeRecord('b', 2)] }],
+    expect(extractSentMessages(a.deliver('c', digest('b', 1)))).toEqual([
+      ['c', { type: 'relay', messages: [makeBroadcastRecord('b', 2)] }],
     ]);
   });
 
   test('retransmits an unanswered digest, and replies to a digest that asks for one', () => {
     const a = createTestServer({ retransmitMs: 100 });
     a.start('b');
-    expect(sentMessages(a.fire('retransmit', 100))).toMatchObject([['b', { type: 'digest', asks: true }]]);
+    expect(extractSentMessages(a.fire('retransmit', 100))).toMatchObject([
+      ['b', { type: 'digest', asks: true }],
+    ]);
     const answer = a.deliver('b', { type: 'digest', holdings: [], asks: true });
-    const [[, reply] = []] = sentMessages(answer);
+    const [[, reply] = []] = extractSentMessages(answer);
     expect(reply).toMatchObject({ type: 'digest', asks: false });
-    expect(describeSent(a.fire('retransmit', 100))).toEqual([]);
+    expect(describeSentMessages(a.fire('retransmit', 100))).toEqual([]);
   });
 
   test('runs at the configured interval, or never if that is 0', () => {
@@ -66,32 +68,32 @@ describe('anti-entropy', () => {
     expect(a.state.entries.length).toBeLessThanOrEqual(4);
     a.step({ type: 'peerUp', peer: 'c' });
     const effects = a.deliver('c', { type: 'digest', holdings: [], asks: false });
-    const dropped = sentMessages(effects).find(([, { type }]) => type === 'dropped');
+    const dropped = extractSentMessages(effects).find(([, { type }]) => type === 'dropped');
     expect(dropped).toEqual(['c', { type: 'dropped', holdings: [{ origin: 'a', upTo: 2, ahead: [] }] }]);
   });
 
-  test('lists dropped messages beyond a gap individually, omitting those that the peer has', () => {
+  test('tells a peer which evicted messages it lacks, listing those after a gap in the sequence numbers individually', () => {
     const a = createStartedServer({ storeMax: 4 });
     a.step({ type: 'peerDown', peer: 'c' });
     for (let sequence = 2; sequence <= 8; sequence++) {
-      a.deliver('b', makeBroadcastMessage(makeRecord('b', sequence)));
+      a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', sequence)));
       a.flush();
     }
     a.step({ type: 'peerUp', peer: 'c' });
     const holdings = [{ origin: 'b', upTo: 0, ahead: [3] }];
     const effects = a.deliver('c', { type: 'digest', holdings, asks: false });
-    expect(sentMessages(effects)).toContainEqual([
+    expect(extractSentMessages(effects)).toContainEqual([
       'c',
       { type: 'dropped', holdings: [{ origin: 'b', upTo: 0, ahead: [2, 4, 5] }] },
     ]);
     a.restart('b', 'c');
-    a.deliver('b', makeBroadcastMessage(makeRecord('b', 2)));
-    expect(deliveredBroadcasts(a.flush())).toEqual([]);
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 2)));
+    expect(extractDeliveredBroadcasts(a.flush())).toEqual([]);
   });
 
-  test('durably abandons messages that their origin dropped, and delivers the later ones', () => {
+  test('records on disk that messages evicted by their original sender are lost, and delivers the later ones', () => {
     const a = createStartedServer({ fifo: true });
-    a.deliver('b', makeBroadcastMessage(makeRecord('b', 3)));
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 3)));
     a.deliver('b', { type: 'dropped', holdings: [{ origin: 'b', upTo: 2, ahead: [] }] });
     const effects = a.flush();
     expect(effects).toContainEqual({
@@ -99,67 +101,68 @@ describe('anti-entropy', () => {
       code: 'broadcast-missed',
       data: { origin: 'b', first: 1, last: 2 },
     });
-    expect(deliveredBroadcasts(effects)).toEqual(['b/3 3']);
+    expect(extractDeliveredBroadcasts(effects)).toEqual(['b/3 3']);
     a.restart('b');
-    expect(reliableServer.observe(a.state).detail).toMatchObject({ missed: 2, delivered: 1 });
+    expect(reliableBroadcastServer.observe(a.state).detail).toMatchObject({ missed: 2, delivered: 1 });
   });
 
-  test('delivers a buffered message that lies between two abandoned ones', () => {
+  test('delivers a buffered message whose predecessor and successor are both declared lost', () => {
     const a = createStartedServer({ fifo: true });
-    a.deliver('b', makeBroadcastMessage(makeRecord('b', 2), makeRecord('b', 4)));
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 2), makeBroadcastRecord('b', 4)));
     a.deliver('b', { type: 'dropped', holdings: [{ origin: 'b', upTo: 3, ahead: [] }] });
-    expect(deliveredBroadcasts(a.flush())).toEqual(['b/2 2', 'b/4 4']);
+    expect(extractDeliveredBroadcasts(a.flush())).toEqual(['b/2 2', 'b/4 4']);
   });
 
   const dropped: ReliableMessage = { type: 'dropped', holdings: [{ origin: 'b', upTo: 2, ahead: [] }] };
-  const missed = (server: TestServer): unknown => reliableServer.observe(server.state).detail['missed'];
+  const missed = (server: TestServer): unknown =>
+    reliableBroadcastServer.observe(server.state).detail['missed'];
 
-  test('abandons a disconnected origin’s messages only once a majority is reachable', () => {
+  test("declares a disconnected sender's messages lost only once a majority of the voters is reachable", () => {
     const a = createTestServer({}, ['a', 'b', 'c', 'd', 'e']);
     a.start('c');
-    syncWithEmptyPeers(a, 'c');
+    deliverEmptyDigests(a, 'c');
     a.deliver('c', dropped);
     a.flush();
     expect(missed(a)).toBe(0);
     a.step({ type: 'peerUp', peer: 'd' });
-    syncWithEmptyPeers(a, 'd');
+    deliverEmptyDigests(a, 'd');
     a.deliver('c', dropped);
     a.flush();
     expect(missed(a)).toBe(2);
   });
 
-  test('ignores a report that its own broadcasts were dropped', () => {
+  test("ignores a peer's `dropped` notice about this node's own broadcasts", () => {
     const a = createStartedServer();
     a.deliver('b', { type: 'dropped', holdings: [{ origin: 'a', upTo: 5, ahead: [] }] });
     a.flush();
     expect(missed(a)).toBe(0);
   });
 
-  test('abandons a single dropped message', () => {
+  test('declares a message lost when a `dropped` notice lists only that message', () => {
     const a = createStartedServer();
     a.deliver('b', { type: 'dropped', holdings: [{ origin: 'b', upTo: 1, ahead: [] }] });
     a.flush();
     expect(missed(a)).toBe(1);
   });
 
-  test('does not abandon messages until every connected peer has sent its digest', () => {
+  test('does not declare messages lost until every connected peer has sent its digest', () => {
     const a = createStartedServer();
     a.step({ type: 'peerDown', peer: 'b' });
     a.step({ type: 'peerUp', peer: 'guest' });
     a.deliver('c', dropped);
     a.flush();
     expect(missed(a)).toBe(0);
-    syncWithEmptyPeers(a, 'guest');
+    deliverEmptyDigests(a, 'guest');
     a.deliver('c', dropped);
     a.flush();
     expect(missed(a)).toBe(2);
   });
 
-  test('lets a minority abandon messages after its links have been stable, except with uniform delivery', () => {
+  test('declares messages lost without a majority once its links have been stable for a while, unless delivery is uniform', () => {
     for (const uniform of [false, true]) {
       const a = createTestServer({ uniform, retransmitMs: 100 }, ['a', 'b', 'c', 'd', 'e']);
       a.start('c');
-      syncWithEmptyPeers(a, 'c');
+      deliverEmptyDigests(a, 'c');
       a.nowMs += 1_599;
       a.deliver('c', dropped);
       a.flush();
@@ -171,11 +174,11 @@ describe('anti-entropy', () => {
     }
   });
 
-  test('requests a message that its origin dropped from a peer that still has it', () => {
+  test('asks a peer that still stores a message for it after the original sender has evicted it', () => {
     const a = createStartedServer();
     a.deliver('c', makeAcknowledgement('b', 2));
     const effects = a.deliver('b', dropped);
-    const asked = sentMessages(effects).find(([to]) => to === 'c');
+    const asked = extractSentMessages(effects).find(([to]) => to === 'c');
     expect(asked?.[1]).toMatchObject({ type: 'digest', asks: false });
     a.flush();
     expect(missed(a)).toBe(0);
@@ -185,55 +188,56 @@ describe('anti-entropy', () => {
     expect(missed(a)).toBe(2);
   });
 
-  test('rate-limits requests to a peer for dropped messages', () => {
+  test('rate-limits its requests to a peer for messages that another node has evicted', () => {
     const a = createStartedServer({ retransmitMs: 100 });
     a.deliver('c', makeAcknowledgement('b', 2));
-    expect(describeSent(a.deliver('b', dropped))).toContain('digest to c');
-    expect(describeSent(a.deliver('b', dropped))).not.toContain('digest to c');
+    expect(describeSentMessages(a.deliver('b', dropped))).toContain('digest to c');
+    expect(describeSentMessages(a.deliver('b', dropped))).not.toContain('digest to c');
     a.nowMs += 100;
-    expect(describeSent(a.deliver('b', dropped))).toContain('digest to c');
+    expect(describeSentMessages(a.deliver('b', dropped))).toContain('digest to c');
   });
 
-  test('reports abandoned messages as dropped to other peers, even after a restart', () => {
+  test('tells other peers that it cannot supply the messages that it has declared lost, even after a restart', () => {
     const a = createStartedServer();
     a.deliver('b', dropped);
     a.flush();
     const reply = { type: 'dropped', holdings: [{ origin: 'b', upTo: 2, ahead: [] }] };
-    expect(sentMessages(a.deliver('c', { type: 'digest', holdings: [], asks: false }))).toContainEqual([
-      'c',
-      reply,
-    ]);
+    expect(extractSentMessages(a.deliver('c', { type: 'digest', holdings: [], asks: false }))).toContainEqual(
+      ['c', reply],
+    );
     a.restart('b', 'c');
-    expect(sentMessages(a.deliver('c', { type: 'digest', holdings: [], asks: false }))).toContainEqual([
-      'c',
-      reply,
-    ]);
+    expect(extractSentMessages(a.deliver('c', { type: 'digest', holdings: [], asks: false }))).toContainEqual(
+      ['c', reply],
+    );
   });
 
-  test('abandons at most one window of messages beyond a gap that may still be filled', () => {
+  test('declares at most one receive window of messages lost while an earlier missing message may still arrive', () => {
     const a = createStartedServer({ windowMax: 4 });
     a.deliver('c', makeAcknowledgement('b', 1));
     a.deliver('b', { type: 'dropped', holdings: [{ origin: 'b', upTo: 2_000, ahead: [] }] });
     a.flush();
     expect(a.state.origins['b']?.have).toEqual({ upTo: 0, ahead: [2, 3, 4] });
-    a.deliver('c', { type: 'relay', messages: [makeRecord('b', 1)] });
+    a.deliver('c', { type: 'relay', messages: [makeBroadcastRecord('b', 1)] });
     a.flush();
     a.deliver('b', { type: 'dropped', holdings: [{ origin: 'b', upTo: 2_000, ahead: [] }] });
     a.flush();
     expect(a.state.origins['b']?.have).toEqual({ upTo: 2_000, ahead: [] });
   });
 
-  test.each([true, false])('abandons at most 4,096 messages per dropped message (fifo: %s)', (fifo) => {
-    const a = createStartedServer({ fifo });
-    const all: ReliableMessage = { type: 'dropped', holdings: [{ origin: 'b', upTo: 2 ** 48, ahead: [] }] };
-    for (const given of [4_096, 8_192]) {
-      a.deliver('b', all);
-      a.flush();
-      expect(missed(a)).toBe(given);
-    }
-  });
+  test.each([true, false])(
+    'declares at most 4,096 messages lost for each `dropped` notice that it receives (fifo: %s)',
+    (fifo) => {
+      const a = createStartedServer({ fifo });
+      const all: ReliableMessage = { type: 'dropped', holdings: [{ origin: 'b', upTo: 2 ** 48, ahead: [] }] };
+      for (const given of [4_096, 8_192]) {
+        a.deliver('b', all);
+        a.flush();
+        expect(missed(a)).toBe(given);
+      }
+    },
+  );
 
-  test('keeps waiting for a message that a relay dropped while its origin is reachable', () => {
+  test('keeps waiting for a message that a relaying node has evicted, as long as the original sender is reachable', () => {
     const a = createStartedServer();
     expect(a.deliver('c', { type: 'dropped', holdings: [{ origin: 'b', upTo: 2, ahead: [] }] })).toEqual(
       [['c', makeAcknowledgement('b', 0)]].map(([to, message]) => ({ type: 'send', to, message })),

@@ -1,39 +1,50 @@
 import { majority, type NodeId } from '../../core/index.js';
-import { windowLimit } from '../common/schemas.js';
+import { maxWindowSize } from '../common/schemas.js';
 import {
   createSequenceSet,
-  findMissingSequences,
-  hasSequence,
-  type SequenceSet,
+  findMissingSequenceNumbers,
+  hasSequenceNumber,
+  type SequenceNumberSet,
 } from '../common/sequence-set.js';
-import { acceptBufferedMessages, nextSequenceToWrite } from './delivery.js';
+import { acceptBufferedMessages, getNextSequenceToWrite } from './delivery.js';
 import {
-  isResponsible,
-  learnHoldings,
+  getLastRelayableIndex,
+  isResponsibleForSending,
   maxBackoffFactor,
-  mergeSequences,
-  relayableUpTo,
-  resetCursor,
+  mergeSequenceNumbers,
+  recordMessagesHeldByPeer,
+  resetPeerLogCursor,
   scheduleAcknowledgement,
-  sendMissing,
-  toHolding,
+  sendMissingMessages,
+  toOriginSequenceNumbers,
 } from './links.js';
-import type { DigestMessage, DroppedMessage } from './messages.js';
-import { getOwn, isSuspected, type OriginState, type PeerState, type ReliableState } from './state.js';
-import { appendEntry, getOrCreateOrigin, type Step, send } from './step.js';
+import type { DigestMessage, DroppedNoticeMessage } from './messages.js';
+import {
+  getOwnProperty,
+  isSuspected,
+  type OriginState,
+  type PeerState,
+  type ReliableBroadcastState,
+} from './state.js';
+import { appendEntry, getOrCreateOrigin, type ReliableBroadcastStepContext, send } from './step.js';
 
-/**
+/*
  * Anti-entropy: a node that was down or partitioned recovers missed messages from any peer that has them, or
  * learns that no peer has them any more.
  */
 
-export const syncTimer = 'sync';
-/** Maximum number of sequence numbers that are examined or abandoned in one pass. */
+export const antiEntropyTimerName = 'sync';
+/**
+ * Maximum number of sequence numbers that are examined or declared lost at a time, which bounds the work that
+ * one message can cause.
+ */
 const maxSequencesPerPass = 4_096;
 
 /** Sends a peer a digest of all the messages that this node has. */
-export function sendDigest(step: Step, to: NodeId, asks: boolean): void {
-  const holdings = Object.entries(step.state.origins).map(([name, { have }]) => toHolding(name, have));
+export function sendDigest(step: ReliableBroadcastStepContext, to: NodeId, asks: boolean): void {
+  const holdings = Object.entries(step.state.origins).map(([name, { have }]) =>
+    toOriginSequenceNumbers(name, have),
+  );
   send(step, to, { type: 'digest', holdings, asks });
 }
 
@@ -41,44 +52,56 @@ export function sendDigest(step: Step, to: NodeId, asks: boolean): void {
  * Starts an anti-entropy round by sending a digest to every connected peer. Each peer responds with the
  * messages that this node lacks.
  */
-export function onSyncTimeout(step: Step): void {
+export function onAntiEntropyTimeout(step: ReliableBroadcastStepContext): void {
   const { state } = step;
   state.settledIndex = state.roundIndex;
   state.roundIndex = state.durableIndex;
   for (const [node, { isUp }] of Object.entries(state.peers)) if (isUp) sendDigest(step, node, false);
-  setSyncTimer(step);
+  setAntiEntropyTimer(step);
 }
 
-export function setSyncTimer(step: Step): void {
+export function setAntiEntropyTimer(step: ReliableBroadcastStepContext): void {
   const { syncEveryMs } = step.state.options;
-  if (syncEveryMs > 0) step.effects.push({ type: 'setTimer', timer: syncTimer, afterMs: syncEveryMs });
+  if (syncEveryMs > 0)
+    step.effects.push({ type: 'setTimer', timer: antiEntropyTimerName, afterMs: syncEveryMs });
 }
 
-export function onDigest(step: Step, from: NodeId, peer: PeerState, { holdings, asks }: DigestMessage): void {
+export function onDigest(
+  step: ReliableBroadcastStepContext,
+  from: NodeId,
+  peer: PeerState,
+  { holdings, asks }: DigestMessage,
+): void {
   const { state } = step;
-  learnHoldings(state, peer, holdings);
+  recordMessagesHeldByPeer(state, peer, holdings);
   if (asks) sendDigest(step, from, false);
   const isFirst = !peer.isSynced;
   peer.isSynced = true;
-  peer.serveUpTo = Math.max(peer.serveUpTo, isFirst ? state.durableIndex : relayableUpTo(state));
-  resetCursor(peer);
-  sendMissing(step, from, peer);
-  sendDropped(step, from, peer);
+  peer.serveUpTo = Math.max(peer.serveUpTo, isFirst ? state.durableIndex : getLastRelayableIndex(state));
+  resetPeerLogCursor(peer);
+  sendMissingMessages(step, from, peer);
+  sendDroppedNotice(step, from, peer);
 }
 
-/** Notifies a peer of the messages that it lacks and that this node has dropped or abandoned. */
-export function sendDropped(step: Step, to: NodeId, peer: PeerState): void {
+/**
+ * Tells a peer which of the messages that it lacks this node cannot supply, because it has evicted them or
+ * declared them lost.
+ */
+export function sendDroppedNotice(step: ReliableBroadcastStepContext, to: NodeId, peer: PeerState): void {
   const holdings = Object.entries(step.state.origins).flatMap(([name, origin]) => {
     const lost = findUnavailable(peer, name, origin);
-    return lost === null ? [] : [toHolding(name, lost)];
+    return lost === null ? [] : [toOriginSequenceNumbers(name, lost)];
   });
   if (holdings.length > 0) send(step, to, { type: 'dropped', holdings });
 }
 
-/** Returns whether a peer lacks messages that this node is responsible for but no longer stores. */
-export function awaitsDroppedMessages(state: ReliableState, peer: PeerState): boolean {
+/**
+ * Returns whether a peer lacks messages that this node should send to it but has already evicted from its
+ * store.
+ */
+export function peerLacksEvictedMessages(state: ReliableBroadcastState, peer: PeerState): boolean {
   return Object.entries(state.origins).some(
-    ([name, origin]) => isResponsible(state, name) && findUnavailable(peer, name, origin) !== null,
+    ([name, origin]) => isResponsibleForSending(state, name) && findUnavailable(peer, name, origin) !== null,
   );
 }
 
@@ -86,34 +109,42 @@ export function awaitsDroppedMessages(state: ReliableState, peer: PeerState): bo
  * Returns the earliest of an origin's messages that the peer lacks and this node no longer stores, or null if
  * there are none.
  */
-function findUnavailable(peer: PeerState, name: NodeId, { have, messages }: OriginState): SequenceSet | null {
-  const has = getOwn(peer.has, name) ?? createSequenceSet();
+function findUnavailable(
+  peer: PeerState,
+  name: NodeId,
+  { have, messages }: OriginState,
+): SequenceNumberSet | null {
+  const has = getOwnProperty(peer.has, name) ?? createSequenceSet();
   const lost = createSequenceSet();
   const last = Math.min(have.upTo, has.upTo + maxSequencesPerPass);
-  for (let sequence = has.upTo + 1; sequence <= last && lost.ahead.length < windowLimit; sequence++) {
-    if (messages[sequence] !== undefined || hasSequence(has, sequence)) continue;
+  for (let sequence = has.upTo + 1; sequence <= last && lost.ahead.length < maxWindowSize; sequence++) {
+    if (messages[sequence] !== undefined || hasSequenceNumber(has, sequence)) continue;
     // A run that directly follows the peer's watermark is represented by a single number.
     if (sequence === Math.max(has.upTo, lost.upTo) + 1) lost.upTo = sequence;
     else lost.ahead.push(sequence);
   }
   for (const sequence of have.ahead) {
-    const isLost = messages[sequence] === undefined && !hasSequence(has, sequence);
-    if (isLost && lost.ahead.length < windowLimit) lost.ahead.push(sequence);
+    const isLost = messages[sequence] === undefined && !hasSequenceNumber(has, sequence);
+    if (isLost && lost.ahead.length < maxWindowSize) lost.ahead.push(sequence);
   }
   return lost.upTo === 0 && lost.ahead.length === 0 ? null : lost;
 }
 
-export function onDropped(step: Step, peer: PeerState, { holdings }: DroppedMessage): void {
+export function onDroppedNotice(
+  step: ReliableBroadcastStepContext,
+  peer: PeerState,
+  { holdings }: DroppedNoticeMessage,
+): void {
   for (const { origin, upTo, ahead } of holdings) {
     delete peer.dropped[origin];
-    mergeSequences(peer.dropped, origin, { upTo, ahead });
+    mergeSequenceNumbers(peer.dropped, origin, { upTo, ahead });
     scheduleAcknowledgement(peer, origin);
     abandonLostMessages(step, origin);
   }
 }
 
 /** Records in the log which of an origin's broadcasts can no longer be recovered. */
-function abandonLostMessages(step: Step, name: NodeId): void {
+function abandonLostMessages(step: ReliableBroadcastStepContext, name: NodeId): void {
   const { state } = step;
   const origin = getOrCreateOrigin(state, name);
   if (origin === null) return;
@@ -124,7 +155,7 @@ function abandonLostMessages(step: Step, name: NodeId): void {
     sequence <= last && isMissing(origin, sequence) && isMessageLost(step, name, sequence);
   requestFromHolders(step, name, origin, last);
   if (state.options.fifo) return abandonInOrder(step, name, origin, isLost);
-  for (const first of findMissingSequences(origin.have, last, maxSequencesPerPass)) {
+  for (const first of findMissingSequenceNumbers(origin.have, last, maxSequencesPerPass)) {
     // Beyond a gap that may still be filled, abandon at most one window, so that the `ahead` list stays
     // small.
     const end = first === origin.have.upTo + 1 ? last : origin.have.upTo + state.options.windowMax;
@@ -137,9 +168,14 @@ function abandonLostMessages(step: Step, name: NodeId): void {
  * Sends a digest to the peers that still have a message that another node dropped, so that they relay it.
  * Each peer is rate-limited, because it might answer every digest with another `dropped` message.
  */
-function requestFromHolders(step: Step, name: NodeId, origin: OriginState, last: number): void {
+function requestFromHolders(
+  step: ReliableBroadcastStepContext,
+  name: NodeId,
+  origin: OriginState,
+  last: number,
+): void {
   const { state } = step;
-  const first = findMissingSequences(origin.have, last, maxSequencesPerPass).find((sequence) =>
+  const first = findMissingSequenceNumbers(origin.have, last, maxSequencesPerPass).find((sequence) =>
     isMissing(origin, sequence),
   );
   if (first === undefined) return;
@@ -151,26 +187,29 @@ function requestFromHolders(step: Step, name: NodeId, origin: OriginState, last:
 }
 
 /**
- * Abandons lost messages in FIFO order, one run at a time, and accepts the buffered messages between the
- * runs.
+ * Records one sender's lost messages in FIFO order, one consecutive range at a time, and accepts the buffered
+ * messages that lie between those ranges.
  */
 function abandonInOrder(
-  step: Step,
+  step: ReliableBroadcastStepContext,
   name: NodeId,
   origin: OriginState,
   isLost: (sequence: number) => boolean,
 ): void {
   for (;;) {
     acceptBufferedMessages(step, origin);
-    const next = nextSequenceToWrite(origin);
+    const next = getNextSequenceToWrite(origin);
     if (!isLost(next)) return;
     writeMissed(step, name, origin, next, isLost);
   }
 }
 
-/** Appends one `missed` entry for the consecutive lost messages that start at `first`. */
+/**
+ * Appends one `missed` entry to the log, which marks the consecutive messages starting at `first` as
+ * permanently lost.
+ */
 function writeMissed(
-  step: Step,
+  step: ReliableBroadcastStepContext,
   name: NodeId,
   origin: OriginState,
   first: number,
@@ -191,21 +230,24 @@ function isMissing({ writing, early }: OriginState, sequence: number): boolean {
  * origin is suspected and another peer has dropped it. The decision is final even if a node that has the
  * message returns later.
  */
-function isMessageLost(step: Step, name: NodeId, sequence: number): boolean {
+function isMessageLost(step: ReliableBroadcastStepContext, name: NodeId, sequence: number): boolean {
   const { state } = step;
   const reached = Object.entries(state.peers).filter(([node]) => !isSuspected(state, node));
   if (reached.some(([, peer]) => peerHolds(peer, name, sequence))) return false;
-  if (hasDropped(getOwn(state.peers, name), name, sequence)) return true;
+  if (hasDropped(getOwnProperty(state.peers, name), name, sequence)) return true;
   if (!isSuspected(state, name) || !canDeclareLost(step, reached)) return false;
   return reached.some(([, peer]) => hasDropped(peer, name, sequence));
 }
 
 /**
- * Returns whether enough synced peers are reachable to declare a message lost, normally a majority of the
- * voters. Without uniform delivery fewer suffice once the set of reachable peers has been stable for a while,
- * since links come up one by one after a restart.
+ * Returns whether enough peers are reachable and have sent their digests to declare a message lost. This
+ * normally takes a majority of the voters. Without uniform delivery, fewer suffice once the set of reachable
+ * peers has been stable for a while. The wait is needed because links come up one by one after a restart.
  */
-function canDeclareLost({ state, now }: Step, reached: readonly (readonly [NodeId, PeerState])[]): boolean {
+function canDeclareLost(
+  { state, now }: ReliableBroadcastStepContext,
+  reached: readonly (readonly [NodeId, PeerState])[],
+): boolean {
   const { self, voters, options, changedAtMs } = state;
   if (reached.some(([, { isSynced }]) => !isSynced)) return false;
   const present = voters.filter((voter) => voter === self || reached.some(([node]) => node === voter));
@@ -214,21 +256,21 @@ function canDeclareLost({ state, now }: Step, reached: readonly (readonly [NodeI
 }
 
 function hasDropped(peer: PeerState | undefined, name: NodeId, sequence: number): boolean {
-  const dropped = getOwn(peer?.dropped ?? {}, name);
-  return dropped !== undefined && hasSequence(dropped, sequence);
+  const dropped = getOwnProperty(peer?.dropped ?? {}, name);
+  return dropped !== undefined && hasSequenceNumber(dropped, sequence);
 }
 
 /** Returns whether a peer has reported having a message and has not reported dropping it. */
 function peerHolds(peer: PeerState, name: NodeId, sequence: number): boolean {
-  const has = getOwn(peer.has, name);
-  return has !== undefined && hasSequence(has, sequence) && !hasDropped(peer, name, sequence);
+  const has = getOwnProperty(peer.has, name);
+  return has !== undefined && hasSequenceNumber(has, sequence) && !hasDropped(peer, name, sequence);
 }
 
-function lastDropped({ peers }: ReliableState, name: NodeId): number {
-  const ends = Object.values(peers).map(({ dropped }) => endOf(getOwn(dropped, name)));
+function lastDropped({ peers }: ReliableBroadcastState, name: NodeId): number {
+  const ends = Object.values(peers).map(({ dropped }) => endOf(getOwnProperty(dropped, name)));
   return Math.max(0, ...ends);
 }
 
-function endOf(received: Readonly<SequenceSet> | undefined): number {
+function endOf(received: Readonly<SequenceNumberSet> | undefined): number {
   return received === undefined ? 0 : (received.ahead.at(-1) ?? received.upTo);
 }

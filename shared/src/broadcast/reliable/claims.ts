@@ -1,11 +1,11 @@
 import type { LazyClaim } from '../../core/index.js';
-import { broadcastClaim } from '../common/claims.js';
+import { createBroadcastClaim } from '../common/claims.js';
 import type { ReliableMessage } from './messages.js';
 
 /**
- * Returns the claims in a message for equivocation detection. Relayed messages make none, because they do not
- * come from their origin.
+ * Returns what a message asserts, namely that a broadcast id has a certain payload, for equivocation
+ * detection. Relayed broadcasts are excluded, because they do not come directly from their origin.
  */
-export function claimsOf(message: ReliableMessage): readonly LazyClaim[] {
-  return message.type === 'broadcast' ? message.messages.map(broadcastClaim) : [];
+export function extractEquivocationClaims(message: ReliableMessage): readonly LazyClaim[] {
+  return message.type === 'broadcast' ? message.messages.map(createBroadcastClaim) : [];
 }

@@ -1,20 +1,42 @@
-import { assert, majority, type NodeId, note, type RequestId, type WriteId } from '../../core/index.js';
+import {
+  addTraceNote,
+  assert,
+  majority,
+  type NodeId,
+  type RequestId,
+  type WriteId,
+} from '../../core/index.js';
 import { encodeBroadcastReply } from '../common/accepted.js';
-import { windowLimit } from '../common/schemas.js';
-import { addSequence, hasSequence } from '../common/sequence-set.js';
-import { mergeSequences, scheduleAcknowledgement, sendAcknowledgements, sendMissingToAll } from './links.js';
+import { maxWindowSize } from '../common/schemas.js';
+import { addSequenceNumber, hasSequenceNumber } from '../common/sequence-set.js';
+import {
+  mergeSequenceNumbers,
+  scheduleAcknowledgement,
+  sendAcknowledgements,
+  sendMissingMessagesToAll,
+} from './links.js';
 import type { BroadcastRecord } from './messages.js';
-import { getOwn, type LogEntry, type OriginState, type PeerState, type ReliableState } from './state.js';
-import { appendEntry, entryAt, getOrCreateOrigin, type Step } from './step.js';
-import { applyEntryToSummary, compactIfFull, storeMessage } from './store.js';
+import {
+  getOwnProperty,
+  type LogEntry,
+  type OriginState,
+  type PeerState,
+  type ReliableBroadcastState,
+} from './state.js';
+import { appendEntry, getLogEntry, getOrCreateOrigin, type ReliableBroadcastStepContext } from './step.js';
+import { applyEntryToSummary, compactLogIfFull, storeMessage } from './store.js';
 
-/**
+/*
  * The path of a broadcast from request to delivery: it is accepted, written to disk, acknowledged and
  * delivered.
  */
 
 /** Accepts a local broadcast. It is written to disk before it is sent, delivered or confirmed to the user. */
-export function startBroadcast(step: Step, request: RequestId, payload: Uint8Array): void {
+export function startBroadcast(
+  step: ReliableBroadcastStepContext,
+  request: RequestId,
+  payload: Uint8Array,
+): void {
   const { state } = step;
   const origin = getOrCreateOrigin(state, state.self);
   assert(origin !== null, 'a node must have an origin record for itself');
@@ -25,7 +47,11 @@ export function startBroadcast(step: Step, request: RequestId, payload: Uint8Arr
 }
 
 /** Accepts the messages that a peer has sent, and schedules an acknowledgement. */
-export function receiveMessages(step: Step, from: PeerState, messages: readonly BroadcastRecord[]): void {
+export function receiveMessages(
+  step: ReliableBroadcastStepContext,
+  from: PeerState,
+  messages: readonly BroadcastRecord[],
+): void {
   for (const message of messages) {
     const origin = getOrCreateOrigin(step.state, message.origin);
     markHeldBySender(from, message);
@@ -37,15 +63,22 @@ export function receiveMessages(step: Step, from: PeerState, messages: readonly 
 
 /** Records that the peer has this message, because nodes only send messages that are on their disk. */
 function markHeldBySender(peer: PeerState, { origin, sequence }: BroadcastRecord): void {
-  const upTo = getOwn(peer.has, origin)?.upTo ?? 0;
-  if (sequence <= upTo + windowLimit) mergeSequences(peer.has, origin, { upTo, ahead: [sequence] });
+  const upTo = getOwnProperty(peer.has, origin)?.upTo ?? 0;
+  if (sequence <= upTo + maxWindowSize) mergeSequenceNumbers(peer.has, origin, { upTo, ahead: [sequence] });
 }
 
-/** Accepts a message if it is within the window. Returns whether this node has it or will have it. */
-function acceptMessage(step: Step, origin: OriginState, message: BroadcastRecord): boolean {
+/**
+ * Accepts a received message if its sequence number is within the receive window. Returns whether this node
+ * now stores the message or is about to.
+ */
+function acceptMessage(
+  step: ReliableBroadcastStepContext,
+  origin: OriginState,
+  message: BroadcastRecord,
+): boolean {
   const { state } = step;
   const { sequence } = message;
-  if (hasSequence(origin.have, sequence) || origin.writing.includes(sequence)) return true;
+  if (hasSequenceNumber(origin.have, sequence) || origin.writing.includes(sequence)) return true;
   // A node cannot be missing its own broadcasts: it has either stored or dropped them.
   if (message.origin === state.self || !isInWindow(state, origin, sequence)) return false;
   if (!state.options.fifo) {
@@ -58,18 +91,23 @@ function acceptMessage(step: Step, origin: OriginState, message: BroadcastRecord
 }
 
 /**
- * Returns whether a sequence number is within the receive window. The window bounds the messages beyond a gap
- * and the undelivered messages, of which an origin creates at most `pendingMax`.
+ * Returns whether a sequence number is within the receive window. The window limits how many messages from
+ * one sender are kept after a missing one, and how many are kept undelivered. A correct sender has at most
+ * `pendingMax` undelivered messages.
  */
-function isInWindow({ options }: ReliableState, { have, delivered }: OriginState, sequence: number): boolean {
+function isInWindow(
+  { options }: ReliableBroadcastState,
+  { have, delivered }: OriginState,
+  sequence: number,
+): boolean {
   const { windowMax, pendingMax } = options;
   return sequence <= have.upTo + windowMax && sequence <= delivered.upTo + pendingMax + windowMax;
 }
 
 /** Writes the buffered out-of-order messages that are now next in FIFO order (algorithm 3.12). */
-export function acceptBufferedMessages(step: Step, origin: OriginState): void {
+export function acceptBufferedMessages(step: ReliableBroadcastStepContext, origin: OriginState): void {
   for (;;) {
-    const sequence = nextSequenceToWrite(origin);
+    const sequence = getNextSequenceToWrite(origin);
     const message = origin.early[sequence];
     if (message === undefined) break;
     delete origin.early[sequence];
@@ -78,26 +116,26 @@ export function acceptBufferedMessages(step: Step, origin: OriginState): void {
 }
 
 /** Returns the next sequence number to write in FIFO order. */
-export function nextSequenceToWrite({ have, writing }: OriginState): number {
+export function getNextSequenceToWrite({ have, writing }: OriginState): number {
   return Math.max(have.upTo, ...writing) + 1;
 }
 
 /** Handles a completed write by acknowledging, forwarding and delivering the entries that are now durable. */
-export function onPersisted(step: Step, write: WriteId): void {
+export function onPersisted(step: ReliableBroadcastStepContext, write: WriteId): void {
   const { state } = step;
   const from = state.durableIndex;
   while (state.writes[0] !== undefined && state.writes[0].write <= write) {
     state.durableIndex = Math.max(state.durableIndex, state.writes.shift()?.lastIndex ?? 0);
   }
   for (let index = from + 1; index <= state.durableIndex; index++)
-    onDurable(step, entryAt(state, index), index);
-  markDeliverable(step);
-  sendMissingToAll(step);
+    onDurable(step, getLogEntry(state, index), index);
+  persistUniformDeliveries(step);
+  sendMissingMessagesToAll(step);
   sendAcknowledgements(step, true);
-  compactIfFull(step);
+  compactLogIfFull(step);
 }
 
-function onDurable(step: Step, entry: LogEntry, index: number): void {
+function onDurable(step: ReliableBroadcastStepContext, entry: LogEntry, index: number): void {
   switch (entry.kind) {
     case 'message':
       return onMessageDurable(step, entry.message, index);
@@ -113,13 +151,13 @@ function onDurable(step: Step, entry: LogEntry, index: number): void {
   }
 }
 
-function onMessageDurable(step: Step, message: BroadcastRecord, index: number): void {
+function onMessageDurable(step: ReliableBroadcastStepContext, message: BroadcastRecord, index: number): void {
   const { state, effects } = step;
   const { origin: name, sequence } = message;
   const origin = getOrCreateOrigin(state, name);
   assert(origin !== null, 'a stored message must have an origin record');
   origin.writing = origin.writing.filter((other) => other !== sequence);
-  addSequence(origin.have, sequence);
+  addSequenceNumber(origin.have, sequence);
   const [request] = state.requests;
   if (request?.index === index) {
     state.requests.shift();
@@ -131,19 +169,19 @@ function onMessageDurable(step: Step, message: BroadcastRecord, index: number): 
 }
 
 /** Delivers a message. The log already records the delivery, so a crash cannot repeat it. */
-function deliver(step: Step, origin: OriginState, message: BroadcastRecord): void {
-  addSequence(origin.delivered, message.sequence);
+function deliver(step: ReliableBroadcastStepContext, origin: OriginState, message: BroadcastRecord): void {
+  addSequenceNumber(origin.delivered, message.sequence);
   step.effects.push({ type: 'indicate', output: { type: 'delivery', ...message } });
 }
 
-function onMissed(step: Step, entry: Extract<LogEntry, { kind: 'missed' }>): void {
+function onMissed(step: ReliableBroadcastStepContext, entry: Extract<LogEntry, { kind: 'missed' }>): void {
   const { state } = step;
   const { origin: name, first, last } = entry;
   const origin = getOrCreateOrigin(state, name);
   assert(origin !== null, 'a missed range must have an origin record');
   origin.writing = origin.writing.filter((sequence) => sequence < first || sequence > last);
   applyEntryToSummary(entry, state.options.uniform, origin);
-  note(step, 'broadcast-missed', { origin: name, first, last });
+  addTraceNote(step, 'broadcast-missed', { origin: name, first, last });
   if (state.options.fifo) acceptBufferedMessages(step, origin);
 }
 
@@ -151,11 +189,11 @@ function onMissed(step: Step, entry: Extract<LogEntry, { kind: 'missed' }>): voi
  * Writes a `delivered` entry for each message that a majority has on disk. The message is delivered once that
  * entry is durable (algorithm 3.8).
  */
-export function markDeliverable(step: Step): void {
+export function persistUniformDeliveries(step: ReliableBroadcastStepContext): void {
   const { state } = step;
   if (!state.options.uniform) return;
   for (const [name, origin] of Object.entries(state.origins)) {
-    for (const sequence of undeliveredSequences(origin)) {
+    for (const sequence of getUndeliveredSequenceNumbers(origin)) {
       const isNext = sequence === Math.max(origin.delivered.upTo, ...origin.marking) + 1;
       if (state.options.fifo && !isNext) break;
       if (!isHeldByMajority(state, name, sequence)) continue;
@@ -166,22 +204,25 @@ export function markDeliverable(step: Step): void {
 }
 
 /** Returns the sequence numbers that are on disk but not marked as delivered, in ascending order. */
-export function undeliveredSequences({ have, delivered, marking }: OriginState): number[] {
+export function getUndeliveredSequenceNumbers({ have, delivered, marking }: OriginState): number[] {
   const open: number[] = [];
   for (let sequence = delivered.upTo + 1; sequence <= have.upTo; sequence++) open.push(sequence);
   return [...open, ...have.ahead].filter(
-    (sequence) => !hasSequence(delivered, sequence) && !marking.includes(sequence),
+    (sequence) => !hasSequenceNumber(delivered, sequence) && !marking.includes(sequence),
   );
 }
 
 function isHeldByMajority(
-  { self, voters, peers, origins }: ReliableState,
+  { self, voters, peers, origins }: ReliableBroadcastState,
   name: NodeId,
   sequence: number,
 ): boolean {
   const holders = voters.filter((voter) => {
-    const has = voter === self ? getOwn(origins, name)?.have : getOwn(getOwn(peers, voter)?.has ?? {}, name);
-    return has !== undefined && hasSequence(has, sequence);
+    const has =
+      voter === self
+        ? getOwnProperty(origins, name)?.have
+        : getOwnProperty(getOwnProperty(peers, voter)?.has ?? {}, name);
+    return has !== undefined && hasSequenceNumber(has, sequence);
   });
   return holders.length >= majority(voters.length);
 }

@@ -1,24 +1,24 @@
 import type { DiskContents, DiskOp, Effect, NodeId, ProcessEvent, WriteId } from '../../core/index.js';
 import { emptyDisk } from '../../core/index.js';
-import { hasSequence, type SequenceSet } from '../common/sequence-set.js';
-import { readDisk } from './recovery.js';
-import { createOrigin, getOwn, type LogEntry, type OriginState } from './state.js';
-import { applyEntryToSummary, originOfEntry } from './store.js';
+import { hasSequenceNumber, type SequenceNumberSet } from '../common/sequence-set.js';
+import { parsePersistedState } from './recovery.js';
+import { createOriginState, getOwnProperty, type LogEntry, type OriginState } from './state.js';
+import { applyEntryToSummary, getEntryOrigin } from './store.js';
 
 /** The checker's model of one node's disk, built from the node's writes and their completion events. */
-export type ReliableDiskMirror = {
+export type NodeDiskModel = {
   readonly isUniform: boolean;
   origins: { [origin: NodeId]: OriginState };
   /** The writes that have been issued but have not completed. */
   readonly pending: { readonly write: WriteId; readonly ops: readonly DiskOp[] }[];
 };
 
-export function createMirror(isUniform: boolean): ReliableDiskMirror {
-  return { isUniform, origins: readDisk(emptyDisk, isUniform).origins, pending: [] };
+export function createNodeDiskModel(isUniform: boolean): NodeDiskModel {
+  return { isUniform, origins: parsePersistedState(emptyDisk, isUniform).origins, pending: [] };
 }
 
 /** Applies the writes that this event reports as durable. Call it before checking the step's effects. */
-export function completeWrites(mirror: ReliableDiskMirror, event: ProcessEvent<unknown>): void {
+export function applyCompletedWrites(mirror: NodeDiskModel, event: ProcessEvent<unknown>): void {
   if (event.type === 'start') return restart(mirror, event.disk);
   if (event.type !== 'persisted') return;
   while (mirror.pending[0] !== undefined && mirror.pending[0].write <= event.write) {
@@ -27,35 +27,40 @@ export function completeWrites(mirror: ReliableDiskMirror, event: ProcessEvent<u
   }
 }
 
-export function beginWrites(mirror: ReliableDiskMirror, effects: readonly Effect<unknown>[]): void {
+export function recordPendingWrites(mirror: NodeDiskModel, effects: readonly Effect<unknown>[]): void {
   for (const effect of effects) {
     if (effect.type === 'persist') mirror.pending.push({ write: effect.write, ops: effect.ops });
   }
 }
 
-/** Returns whether the node has persisted or abandoned all of these messages at some time. */
-export function hasAllOnDisk(
-  { origins }: ReliableDiskMirror,
+/**
+ * Returns whether each of these messages has at some time been written to the node's disk, or recorded there
+ * as lost.
+ */
+export function hasAllMessagesOnDisk(
+  { origins }: NodeDiskModel,
   name: NodeId,
-  { upTo, ahead }: Readonly<SequenceSet>,
+  { upTo, ahead }: Readonly<SequenceNumberSet>,
 ): boolean {
-  const have = getOwn(origins, name)?.have ?? { upTo: 0, ahead: [] };
-  return upTo <= have.upTo && ahead.every((sequence) => hasSequence(have, sequence));
+  const have = getOwnProperty(origins, name)?.have ?? { upTo: 0, ahead: [] };
+  return upTo <= have.upTo && ahead.every((sequence) => hasSequenceNumber(have, sequence));
 }
 
-/** Returns whether the node has persisted or abandoned this message at some time. */
-export function hasMessageOnDisk({ origins }: ReliableDiskMirror, name: NodeId, sequence: number): boolean {
-  const have = getOwn(origins, name)?.have;
-  return have !== undefined && hasSequence(have, sequence);
+/**
+ * Returns whether this message has at some time been written to the node's disk, or recorded there as lost.
+ */
+export function hasMessageOnDisk({ origins }: NodeDiskModel, name: NodeId, sequence: number): boolean {
+  const have = getOwnProperty(origins, name)?.have;
+  return have !== undefined && hasSequenceNumber(have, sequence);
 }
 
-function restart(mirror: ReliableDiskMirror, disk: DiskContents): void {
+function restart(mirror: NodeDiskModel, disk: DiskContents): void {
   mirror.pending.length = 0;
-  mirror.origins = readDisk(disk, mirror.isUniform).origins;
+  mirror.origins = parsePersistedState(disk, mirror.isUniform).origins;
 }
 
-function apply(mirror: ReliableDiskMirror, entry: LogEntry): void {
-  const origin = getOwn(mirror.origins, originOfEntry(entry)) ?? createOrigin();
-  mirror.origins[originOfEntry(entry)] = origin;
+function apply(mirror: NodeDiskModel, entry: LogEntry): void {
+  const origin = getOwnProperty(mirror.origins, getEntryOrigin(entry)) ?? createOriginState();
+  mirror.origins[getEntryOrigin(entry)] = origin;
   applyEntryToSummary(entry, mirror.isUniform, origin);
 }

@@ -1,5 +1,5 @@
-export { manifest as reliableFacts } from './manifest.js';
+export { reliableBroadcastManifest as reliableManifest } from './manifest.js';
 export type { ReliableMessage } from './messages.js';
-export type { ReliableOptions } from './options.js';
-export { reliable } from './protocol.js';
-export type { ReliableState } from './state.js';
+export type { ReliableBroadcastOptions } from './options.js';
+export { reliableBroadcastProtocol } from './protocol.js';
+export type { ReliableBroadcastState } from './state.js';

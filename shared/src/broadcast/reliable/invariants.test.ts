@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Effect, ProcessEvent, Violation } from '../../core/index.js';
-import { bytes } from '../../testing/index.js';
+import { encodeTestPayload } from '../../testing/index.js';
 import { encodeBroadcastReply } from '../common/accepted.js';
 import { ReliableChecker } from './invariants.js';
 import type { BroadcastRecord, ReliableMessage } from './messages.js';
@@ -8,14 +8,22 @@ import { parseOptions } from './options.js';
 import { createState, type LogEntry } from './state.js';
 
 const voters = ['a', 'b', 'c'];
-const x: BroadcastRecord = { origin: 'a', originIncarnation: 1, sequence: 1, payload: bytes('x') };
-const y: BroadcastRecord = { ...x, sequence: 2, payload: bytes('y') };
+const x: BroadcastRecord = {
+  origin: 'a',
+  originIncarnation: 1,
+  sequence: 1,
+  payload: encodeTestPayload('x'),
+};
+const y: BroadcastRecord = { ...x, sequence: 2, payload: encodeTestPayload('y') };
 const delivery = (message: BroadcastRecord): Effect<ReliableMessage> => ({
   type: 'indicate',
   output: { type: 'delivery', ...message },
 });
 
-/** Wraps a checker that has seen `a` receive requests to broadcast x and y. */
+/**
+ * A test harness around an invariant checker that has already seen node `a` receive requests to broadcast x
+ * and y.
+ */
 class CheckerHarness {
   readonly checker: ReliableChecker;
   readonly #options;
@@ -77,7 +85,7 @@ describe('the durable-before-send invariant', () => {
   });
 });
 
-test('reports a delivery that is indicated before it is on disk', () => {
+test('reports a message that is delivered to the application before it is on disk', () => {
   expect(new CheckerHarness().does('a', delivery(x))?.invariant).toBe('delivery-needs-disk');
   expect(new CheckerHarness().delivers('a', x)).toBeNull();
   const uniform = new CheckerHarness({ uniform: true });
@@ -99,7 +107,7 @@ test('reports an out-of-order delivery only when FIFO order is enabled', () => {
   expect(new CheckerHarness().delivers('b', y)).toBeNull();
 });
 
-test('reports a node that abandons a message that no node has dropped', () => {
+test('reports a node that declares a message lost although no node has evicted it', () => {
   const data = { origin: 'a', first: 1, last: 1 };
   expect(new CheckerHarness().does('b', { type: 'note', code: 'broadcast-missed', data })?.invariant).toBe(
     'missed-needs-dropped',
@@ -111,7 +119,10 @@ describe('checks at quiescence', () => {
     const harness = new CheckerHarness();
     harness.delivers('a', x);
     harness.delivers('b', x);
-    expect(harness.checker.atQuiescence(['a', 'b', 'c'])).toMatchObject({ invariant: 'agreement', node: 'c' });
+    expect(harness.checker.atQuiescence(['a', 'b', 'c'])).toMatchObject({
+      invariant: 'agreement',
+      node: 'c',
+    });
     expect(harness.checker.atQuiescence(['a', 'b'])).toBeNull();
     // The nodes that delivered the message have crashed permanently, and no other node has it.
     expect(harness.checker.atQuiescence(['c'])).toBeNull();

@@ -1,10 +1,10 @@
 import {
-  type Delivery,
+  type DeliveredBroadcast,
   type DiskContents,
   defineInvariants,
   type Effect,
   formatBroadcastId,
-  isDelivery,
+  isDeliveredBroadcast,
   isRecoveredDeliveries,
   majority,
   type NodeId,
@@ -13,17 +13,17 @@ import {
 } from '../../core/index.js';
 import { BroadcastChecker, commonInvariantDescriptions } from '../common/checker.js';
 import {
-  beginWrites,
-  completeWrites,
-  createMirror,
-  hasAllOnDisk,
+  applyCompletedWrites,
+  createNodeDiskModel,
+  hasAllMessagesOnDisk,
   hasMessageOnDisk,
-  type ReliableDiskMirror,
+  type NodeDiskModel,
+  recordPendingWrites,
 } from './disk-mirror.js';
-import type { OriginHolding, ReliableMessage } from './messages.js';
-import type { ReliableOptions } from './options.js';
-import { readDisk } from './recovery.js';
-import type { ReliableState } from './state.js';
+import type { OriginSequenceNumbers, ReliableMessage } from './messages.js';
+import type { ReliableBroadcastOptions } from './options.js';
+import { parsePersistedState } from './recovery.js';
+import type { ReliableBroadcastState } from './state.js';
 
 const descriptions = {
   ...commonInvariantDescriptions,
@@ -46,21 +46,24 @@ const descriptions = {
  * Checks the properties of reliable and uniform reliable broadcast (modules 3.2 and 3.3) in their
  * crash-recovery form (3.6), and FIFO order (3.8) if it is enabled.
  */
-export class ReliableChecker extends BroadcastChecker<ReliableState, ReliableMessage> {
+export class ReliableChecker extends BroadcastChecker<ReliableBroadcastState, ReliableMessage> {
   readonly invariants = defineInvariants(descriptions);
-  readonly #options: ReliableOptions;
+  readonly #options: ReliableBroadcastOptions;
   readonly #voters: readonly NodeId[];
-  readonly #mirrors = new Map<NodeId, ReliableDiskMirror>();
-  /** The sequence numbers that any node has dropped, by origin. */
+  readonly #mirrors = new Map<NodeId, NodeDiskModel>();
+  /** The sequence numbers of the messages that any node has evicted from its store, by original sender. */
   readonly #dropped = new Map<NodeId, Set<number>>();
-  /** For each node and origin, the watermark up to which its drops have been added to `#dropped`. */
+  /**
+   * For each node and sender, the sequence number up to which the node's evicted messages have already been
+   * recorded, so that they are not scanned again.
+   */
   readonly #notedUpTo = new Map<string, number>();
-  /** The messages that each node has abandoned, as `origin/sequence`. */
+  /** The messages that each node has declared permanently lost, as `origin/sequence`. */
   readonly #missed = new Map<NodeId, Set<string>>();
   /** For each node, the last sequence number that it delivered from each origin. */
   readonly #last = new Map<NodeId, Map<NodeId, number>>();
 
-  constructor(voters: readonly NodeId[], options: ReliableOptions) {
+  constructor(voters: readonly NodeId[], options: ReliableBroadcastOptions) {
     super(voters, true);
     this.#voters = voters;
     this.#options = options;
@@ -68,17 +71,17 @@ export class ReliableChecker extends BroadcastChecker<ReliableState, ReliableMes
 
   protected checkStep(
     node: NodeId,
-    state: ReliableState,
+    state: ReliableBroadcastState,
     event: ProcessEvent<ReliableMessage>,
     effects: readonly Effect<ReliableMessage>[],
   ): Violation | null {
     const mirror = this.#mirrorOf(node);
-    completeWrites(mirror, event);
+    applyCompletedWrites(mirror, event);
     this.#noteDropped(node, state, effects);
     const violation =
       (event.type === 'start' ? this.#checkMissedOnDisk(node, event.disk) : null) ??
       this.#checkEffects(node, mirror, effects);
-    beginWrites(mirror, effects);
+    recordPendingWrites(mirror, effects);
     return violation;
   }
 
@@ -111,7 +114,7 @@ export class ReliableChecker extends BroadcastChecker<ReliableState, ReliableMes
 
   #checkEffects(
     node: NodeId,
-    mirror: ReliableDiskMirror,
+    mirror: NodeDiskModel,
     effects: readonly Effect<ReliableMessage>[],
   ): Violation | null {
     for (const effect of effects) {
@@ -121,12 +124,12 @@ export class ReliableChecker extends BroadcastChecker<ReliableState, ReliableMes
     return null;
   }
 
-  #checkEffect(node: NodeId, mirror: ReliableDiskMirror, effect: Effect<ReliableMessage>): Violation | null {
+  #checkEffect(node: NodeId, mirror: NodeDiskModel, effect: Effect<ReliableMessage>): Violation | null {
     switch (effect.type) {
       case 'send':
         return checkSentIsDurable(node, mirror, effect.message);
       case 'indicate':
-        if (isDelivery(effect.output)) return this.#checkDelivery(node, mirror, effect.output);
+        if (isDeliveredBroadcast(effect.output)) return this.#checkDelivery(node, mirror, effect.output);
         return isRecoveredDeliveries(effect.output) ? this.#recover(node, effect.output.deliveries) : null;
       case 'note':
         return effect.code === 'broadcast-missed' ? this.#checkMissed(node, effect.data) : null;
@@ -135,12 +138,16 @@ export class ReliableChecker extends BroadcastChecker<ReliableState, ReliableMes
     }
   }
 
-  #checkDelivery(node: NodeId, mirror: ReliableDiskMirror, delivery: Delivery): Violation | null {
+  #checkDelivery(node: NodeId, mirror: NodeDiskModel, delivery: DeliveredBroadcast): Violation | null {
     const { origin, sequence } = delivery;
     const name = formatBroadcastId(delivery);
     const delivered = mirror.origins[origin]?.delivered;
     if (delivered === undefined || !(sequence <= delivered.upTo || delivered.ahead.includes(sequence))) {
-      return { invariant: 'delivery-needs-disk', node, reason: `it delivers ${name} before the delivery is on disk` };
+      return {
+        invariant: 'delivery-needs-disk',
+        node,
+        reason: `it delivers ${name} before the delivery is on disk`,
+      };
     }
     const holders = this.#voters.filter((voter) => hasMessageOnDisk(this.#mirrorOf(voter), origin, sequence));
     if (this.#options.uniform && holders.length < majority(this.#voters.length)) {
@@ -150,20 +157,24 @@ export class ReliableChecker extends BroadcastChecker<ReliableState, ReliableMes
     return this.#checkOrder(node, delivery);
   }
 
-  #checkOrder(node: NodeId, { origin, sequence }: Delivery): Violation | null {
+  #checkOrder(node: NodeId, { origin, sequence }: DeliveredBroadcast): Violation | null {
     const last = this.#lastOf(node);
     const before = last.get(origin) ?? 0;
     last.set(origin, sequence);
     if (!this.#options.fifo) return null;
     for (let between = before + 1; between < sequence; between++) {
       if (this.#missed.get(node)?.has(`${origin}/${between}`)) continue;
-      return { invariant: 'fifo-order', node, reason: `it delivers ${sequence} of ${origin} before ${between}` };
+      return {
+        invariant: 'fifo-order',
+        node,
+        reason: `it delivers ${sequence} of ${origin} before ${between}`,
+      };
     }
     if (sequence > before) return null;
     return { invariant: 'fifo-order', node, reason: `it delivers ${sequence} of ${origin} after ${before}` };
   }
 
-  #recover(node: NodeId, deliveries: readonly Delivery[]): Violation | null {
+  #recover(node: NodeId, deliveries: readonly DeliveredBroadcast[]): Violation | null {
     const last = this.#lastOf(node);
     for (const delivery of deliveries) {
       const violation = this.recordRecoveredDelivery(node, delivery);
@@ -174,11 +185,11 @@ export class ReliableChecker extends BroadcastChecker<ReliableState, ReliableMes
   }
 
   /**
-   * Checks the abandoned ranges on a restarted node's disk, because it may have crashed before emitting their
-   * notes.
+   * Checks the messages that a restarted node's disk records as lost. The node may have crashed before it
+   * reported them in the trace.
    */
   #checkMissedOnDisk(node: NodeId, disk: DiskContents): Violation | null {
-    for (const entry of readDisk(disk, this.#options.uniform).entries) {
+    for (const entry of parsePersistedState(disk, this.#options.uniform).entries) {
       const violation = entry.kind === 'missed' ? this.#checkMissed(node, entry) : null;
       if (violation !== null) return violation;
     }
@@ -201,7 +212,11 @@ export class ReliableChecker extends BroadcastChecker<ReliableState, ReliableMes
   }
 
   /** Records the messages that a node drops when it compacts its log. */
-  #noteDropped(node: NodeId, state: ReliableState, effects: readonly Effect<ReliableMessage>[]): void {
+  #noteDropped(
+    node: NodeId,
+    state: ReliableBroadcastState,
+    effects: readonly Effect<ReliableMessage>[],
+  ): void {
     const drops = effects.some(
       (effect) => effect.type === 'persist' && effect.ops.some(({ kind }) => kind === 'compactTo'),
     );
@@ -216,8 +231,8 @@ export class ReliableChecker extends BroadcastChecker<ReliableState, ReliableMes
     }
   }
 
-  #mirrorOf(node: NodeId): ReliableDiskMirror {
-    const mirror = this.#mirrors.get(node) ?? createMirror(this.#options.uniform);
+  #mirrorOf(node: NodeId): NodeDiskModel {
+    const mirror = this.#mirrors.get(node) ?? createNodeDiskModel(this.#options.uniform);
     this.#mirrors.set(node, mirror);
     return mirror;
   }
@@ -229,11 +244,7 @@ export class ReliableChecker extends BroadcastChecker<ReliableState, ReliableMes
   }
 }
 
-function checkSentIsDurable(
-  node: NodeId,
-  mirror: ReliableDiskMirror,
-  message: ReliableMessage,
-): Violation | null {
+function checkSentIsDurable(node: NodeId, mirror: NodeDiskModel, message: ReliableMessage): Violation | null {
   const broken = (what: string): Violation => ({
     invariant: 'durable-before-send',
     node,
@@ -251,7 +262,7 @@ function checkSentIsDurable(
     case 'digest':
     case 'dropped': {
       const early = message.holdings.find(
-        (holding: OriginHolding) => !hasAllOnDisk(mirror, holding.origin, holding),
+        (holding: OriginSequenceNumbers) => !hasAllMessagesOnDisk(mirror, holding.origin, holding),
       );
       return early === undefined
         ? null

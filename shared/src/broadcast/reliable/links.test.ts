@@ -1,23 +1,23 @@
 import { describe, expect, test } from 'vitest';
-import { sentMessages } from '../../testing/index.js';
+import { extractSentMessages } from '../../testing/index.js';
 import type { ReliableMessage } from './messages.js';
 import {
   createStartedServer,
   createTestServer,
-  describeSent,
+  deliverEmptyDigests,
+  describeSentMessages,
   makeAcknowledgement,
   makeBroadcastMessage,
-  makeRecord,
-  syncWithEmptyPeers,
+  makeBroadcastRecord,
   type TestServer,
 } from './testing/index.js';
 
 /** Returns the type and broadcast count of each message that the effects send to `to`. */
 function frames(
-  effects: Parameters<typeof sentMessages<ReliableMessage>>[0],
+  effects: Parameters<typeof extractSentMessages<ReliableMessage>>[0],
   to: string,
 ): [string, number][] {
-  return sentMessages(effects).flatMap(([node, message]) =>
+  return extractSentMessages(effects).flatMap(([node, message]) =>
     node === to && 'messages' in message ? [[message.type, message.messages.length] as [string, number]] : [],
   );
 }
@@ -37,10 +37,10 @@ describe('sending missing messages to a peer', () => {
     }
   });
 
-  test('sends its own messages as broadcasts and other origins’ messages as relays', () => {
+  test('sends its own broadcasts in `broadcast` messages and those of other nodes in `relay` messages', () => {
     const a = createStartedServer({ eager: true });
     a.step({ type: 'peerDown', peer: 'c' });
-    a.deliver('b', makeBroadcastMessage(makeRecord('b', 1)));
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1)));
     a.propose(1, 'x');
     a.flush();
     a.step({ type: 'peerUp', peer: 'c' });
@@ -50,7 +50,7 @@ describe('sending missing messages to a peer', () => {
     ]);
   });
 
-  test('fills the window and sends more after each acknowledgement', () => {
+  test('sends messages until the send window is full, and sends more after each acknowledgement', () => {
     const a = createStartedServer({ windowMax: 2 });
     for (let i = 1; i <= 5; i++) a.propose(i, 'x');
     expect(frames(a.flush(), 'b')).toEqual([
@@ -66,10 +66,10 @@ describe('sending missing messages to a peer', () => {
     const a = createStartedServer();
     a.propose(1, 'x');
     a.flush();
-    expect(describeSent(a.step({ type: 'suspect', node: 'c' }))).toEqual([]);
+    expect(describeSentMessages(a.step({ type: 'suspect', node: 'c' }))).toEqual([]);
   });
 
-  test('sends skipped messages once the peer’s window has advanced', () => {
+  test("sends the messages that were beyond the peer's receive window once that window has advanced", () => {
     const a = createStartedServer({ windowMax: 2 });
     for (let i = 1; i <= 4; i++) a.propose(i, 'x');
     a.flush();
@@ -81,7 +81,7 @@ describe('sending missing messages to a peer', () => {
     const a = createTestServer();
     a.start('b');
     a.propose(1, 'x');
-    expect(describeSent(a.flush())).toEqual([]);
+    expect(describeSentMessages(a.flush())).toEqual([]);
   });
 
   test('resends unacknowledged messages after a reconnection', () => {
@@ -99,9 +99,9 @@ describe('sending missing messages to a peer', () => {
     const relays = (syncEveryMs: number, origin: string, voters: readonly string[]): string[] => {
       const a = createTestServer({ syncEveryMs }, voters);
       a.start(origin, 'other');
-      syncWithEmptyPeers(a, origin, 'other');
-      a.deliver(origin, makeBroadcastMessage(makeRecord(origin, 1)));
-      return describeSent(a.flush()).filter((what) => what.startsWith('relay'));
+      deliverEmptyDigests(a, origin, 'other');
+      a.deliver(origin, makeBroadcastMessage(makeBroadcastRecord(origin, 1)));
+      return describeSentMessages(a.flush()).filter((what) => what.startsWith('relay'));
     };
     expect(relays(0, 'guest', ['a', 'b'])).toEqual(['relay to other']);
     expect(relays(2_000, 'guest', ['a', 'b'])).toEqual([]);
@@ -110,7 +110,7 @@ describe('sending missing messages to a peer', () => {
   });
 });
 
-describe('messages that another node is responsible for', () => {
+describe('messages that another node is expected to send', () => {
   const digest = (upTo: number): ReliableMessage => ({
     type: 'digest',
     holdings: [{ origin: 'b', upTo, ahead: [] }],
@@ -119,30 +119,30 @@ describe('messages that another node is responsible for', () => {
 
   test('relays a message that a peer still lacks after a full anti-entropy round', () => {
     const a = createStartedServer({ syncEveryMs: 1_000 });
-    a.deliver('b', makeBroadcastMessage(makeRecord('b', 1)));
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1)));
     a.flush();
     const given = [digest(0), 'round', digest(0), 'round', digest(0)].map((what) =>
       typeof what === 'string'
-        ? describeSent(a.fire('sync', 1_000))
-        : describeSent(a.deliver('c', what)).filter((kind) => kind.startsWith('relay')),
+        ? describeSentMessages(a.fire('sync', 1_000))
+        : describeSentMessages(a.deliver('c', what)).filter((kind) => kind.startsWith('relay')),
     );
     const round = ['digest to b', 'digest to c'];
     expect(given).toEqual([[], round, [], round, ['relay to c']]);
   });
 });
 
-describe('a peer’s reported holdings', () => {
+describe('the messages that a peer reports having', () => {
   const heldBy = (a: TestServer, node: string): unknown => a.state.peers[node]?.has;
 
-  test('ignores sequence numbers more than the maximum window ahead', () => {
+  test('are ignored if their sequence numbers are ahead by more than the maximum window size', () => {
     const a = createStartedServer();
     a.deliver('b', makeAcknowledgement('b', 2, [5, 1_026, 1_027]));
     expect(heldBy(a, 'b')).toEqual({ b: { upTo: 2, ahead: [5, 1_026] } });
-    a.deliver('b', makeBroadcastMessage(makeRecord('c', 1_024), makeRecord('c', 1_025)));
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('c', 1_024), makeBroadcastRecord('c', 1_025)));
     expect(heldBy(a, 'b')).toMatchObject({ c: { upTo: 0, ahead: [1_024] } });
   });
 
-  test('keeps holdings only for the last 4096 origins that the peer reported', () => {
+  test('are remembered only for the last 4096 senders that the peer listed', () => {
     const a = createStartedServer();
     for (let first = 0; first < 4_352; first += 256) {
       const holdings = Array.from({ length: 256 }, (_, i) => ({
@@ -157,7 +157,7 @@ describe('a peer’s reported holdings', () => {
   });
 });
 
-test('resets the retransmission backoff when the peer answers', () => {
+test("reset the retransmission backoff when the peer's report arrives", () => {
   const a = createStartedServer({ retransmitMs: 100, syncEveryMs: 0 });
   a.step({ type: 'peerDown', peer: 'c' });
   for (const request of [1, 2]) a.propose(request, 'x');

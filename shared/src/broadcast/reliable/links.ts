@@ -1,40 +1,40 @@
 import type { Index, NodeId } from '../../core/index.js';
-import { windowLimit } from '../common/schemas.js';
+import { maxWindowSize } from '../common/schemas.js';
 import {
-  addSequence,
-  advanceWatermark,
+  addSequenceNumber,
+  addSequenceNumbersUpTo,
   createSequenceSet,
-  hasSequence,
-  type SequenceSet,
+  hasSequenceNumber,
+  type SequenceNumberSet,
 } from '../common/sequence-set.js';
 import {
   type BroadcastRecord,
   maxBytesPerFrame,
   maxMessagesPerFrame,
-  maxRetiredOrigins,
-  type OriginHolding,
+  maxRememberedEvictedOrigins,
+  type OriginSequenceNumbers,
 } from './messages.js';
-import { getOwn, isSuspected, type PeerState, type ReliableState } from './state.js';
-import { entryAt, type Step, send } from './step.js';
-import { isInStore } from './store.js';
+import { getOwnProperty, isSuspected, type PeerState, type ReliableBroadcastState } from './state.js';
+import { getLogEntry, type ReliableBroadcastStepContext, send } from './step.js';
+import { isIndexInLog } from './store.js';
 
-/** Reliable links: the responsible node retransmits each message to a peer until the peer acknowledges it. */
+/* Reliable links: the responsible node retransmits each message to a peer until the peer acknowledges it. */
 
-export const retransmitTimer = 'retransmit';
+export const retransmitTimerName = 'retransmit';
 /** Maximum factor by which the retransmission interval grows for a peer that does not answer. */
 export const maxBackoffFactor = 16;
 
 /** Sends a peer the messages that it lacks, until its window is full. */
-export function sendMissing(step: Step, to: NodeId, peer: PeerState): void {
+export function sendMissingMessages(step: ReliableBroadcastStepContext, to: NodeId, peer: PeerState): void {
   const { state } = step;
   if (!peer.isUp || !peer.isSynced) return;
   const given: BroadcastRecord[] = [];
   peer.cursor = Math.max(peer.cursor, state.offset);
   while (peer.unacknowledged.length < state.options.windowMax && peer.cursor < state.durableIndex) {
     peer.cursor += 1;
-    const entry = entryAt(state, peer.cursor);
-    if (entry.kind !== 'message' || !peerLacks(peer, entry.message)) continue;
-    if (!isResponsible(state, entry.message.origin) && peer.cursor > peer.serveUpTo) continue;
+    const entry = getLogEntry(state, peer.cursor);
+    if (entry.kind !== 'message' || !peerLacksMessage(peer, entry.message)) continue;
+    if (!isResponsibleForSending(state, entry.message.origin) && peer.cursor > peer.serveUpTo) continue;
     if (peer.unacknowledged.some(({ index }) => index === peer.cursor)) continue;
     if (!isInPeerWindow(peer, entry.message, state.options.windowMax)) {
       peer.hasSkipped = true;
@@ -51,19 +51,19 @@ export function sendMissing(step: Step, to: NodeId, peer: PeerState): void {
  * which would then block the send window.
  */
 function isInPeerWindow(peer: PeerState, { origin, sequence }: BroadcastRecord, windowMax: number): boolean {
-  return sequence <= (getOwn(peer.has, origin)?.upTo ?? 0) + windowMax;
+  return sequence <= (getOwnProperty(peer.has, origin)?.upTo ?? 0) + windowMax;
 }
 
 /** Sends every connected peer the messages that it lacks. */
-export function sendMissingToAll(step: Step): void {
-  for (const [node, peer] of Object.entries(step.state.peers)) sendMissing(step, node, peer);
+export function sendMissingMessagesToAll(step: ReliableBroadcastStepContext): void {
+  for (const [node, peer] of Object.entries(step.state.peers)) sendMissingMessages(step, node, peer);
 }
 
 /**
- * Makes the next send rescan the whole log for this peer, because its holdings or the responsibility for
- * relaying have changed.
+ * Makes the next send to this peer rescan the whole log. Call it when the messages that the peer has, or the
+ * senders that this node relays for, have changed.
  */
-export function resetCursor(peer: PeerState): void {
+export function resetPeerLogCursor(peer: PeerState): void {
   peer.cursor = 0;
   peer.hasSkipped = false;
 }
@@ -74,20 +74,20 @@ export function resetCursor(peer: PeerState): void {
  * broadcast (3.3) every node always is. Without periodic digests, voters also relay for non-voters, which
  * have few links in a large room.
  */
-export function isResponsible(state: ReliableState, origin: NodeId): boolean {
+export function isResponsibleForSending(state: ReliableBroadcastState, origin: NodeId): boolean {
   const { self, voters, options } = state;
   const relaysForNonVoter = options.syncEveryMs === 0 && voters.includes(self) && !voters.includes(origin);
   return options.eager || relaysForNonVoter || origin === state.self || isSuspected(state, origin);
 }
 
 /** Retransmits the messages that the peer has not acknowledged in time, with exponential backoff. */
-export function retransmit(step: Step, to: NodeId, peer: PeerState): void {
+export function retransmit(step: ReliableBroadcastStepContext, to: NodeId, peer: PeerState): void {
   const { state, now } = step;
   const waitMs = state.options.retransmitMs * Math.min(maxBackoffFactor, 2 ** peer.tries);
-  peer.unacknowledged = peer.unacknowledged.filter(({ index }) => isInStore(state, index));
+  peer.unacknowledged = peer.unacknowledged.filter(({ index }) => isIndexInLog(state, index));
   const late: BroadcastRecord[] = [];
   for (const sent of peer.unacknowledged) {
-    const entry = entryAt(state, sent.index);
+    const entry = getLogEntry(state, sent.index);
     if (entry.kind !== 'message' || now - sent.sentAtMs < waitMs) continue;
     sent.sentAtMs = now;
     late.push(entry.message);
@@ -97,40 +97,40 @@ export function retransmit(step: Step, to: NodeId, peer: PeerState): void {
 }
 
 /** Records the messages that a peer reports having, and removes them from its unacknowledged list. */
-export function learnHoldings(
-  state: ReliableState,
+export function recordMessagesHeldByPeer(
+  state: ReliableBroadcastState,
   peer: PeerState,
-  holdings: readonly OriginHolding[],
+  holdings: readonly OriginSequenceNumbers[],
 ): void {
   for (const { origin, upTo, ahead } of holdings) {
     // A correct node is never more than a window ahead. Larger numbers from a Byzantine peer would exhaust
     // memory.
-    const near = ahead.filter((sequence) => sequence <= upTo + windowLimit);
-    mergeSequences(peer.has, origin, { upTo, ahead: near });
+    const near = ahead.filter((sequence) => sequence <= upTo + maxWindowSize);
+    mergeSequenceNumbers(peer.has, origin, { upTo, ahead: near });
   }
   peer.tries = 0;
-  if (peer.hasSkipped) resetCursor(peer);
+  if (peer.hasSkipped) resetPeerLogCursor(peer);
   peer.unacknowledged = peer.unacknowledged.filter(({ index }) => {
-    if (!isInStore(state, index)) return false;
-    const entry = entryAt(state, index);
-    return entry.kind === 'message' && peerLacks(peer, entry.message);
+    if (!isIndexInLog(state, index)) return false;
+    const entry = getLogEntry(state, index);
+    return entry.kind === 'message' && peerLacksMessage(peer, entry.message);
   });
 }
 
 /**
- * Merges sequence numbers into the record's set for an origin. If the record has too many origins, the oldest
- * is removed.
+ * Adds sequence numbers to the set that `record` holds for `origin`. If `record` then has too many origins,
+ * the oldest is removed.
  */
-export function mergeSequences(
-  record: { [origin: NodeId]: SequenceSet },
+export function mergeSequenceNumbers(
+  record: { [origin: NodeId]: SequenceNumberSet },
   origin: NodeId,
-  { upTo, ahead }: Readonly<SequenceSet>,
+  { upTo, ahead }: Readonly<SequenceNumberSet>,
 ): void {
-  const received = getOwn(record, origin) ?? createSequenceSet();
+  const received = getOwnProperty(record, origin) ?? createSequenceSet();
   record[origin] = received;
-  for (const first of Object.keys(record).slice(0, -maxRetiredOrigins)) delete record[first];
-  advanceWatermark(received, upTo);
-  for (const sequence of ahead) addSequence(received, sequence);
+  for (const first of Object.keys(record).slice(0, -maxRememberedEvictedOrigins)) delete record[first];
+  addSequenceNumbersUpTo(received, upTo);
+  for (const sequence of ahead) addSequenceNumber(received, sequence);
 }
 
 /** Schedules an acknowledgement to the peer for this origin's messages. */
@@ -139,37 +139,44 @@ export function scheduleAcknowledgement(peer: PeerState, origin: NodeId): void {
 }
 
 /**
- * Sends the scheduled acknowledgements for messages on disk. Unless `all` is true, an origin with writes in
- * progress is postponed.
+ * Sends the scheduled acknowledgements for messages that are on disk. Unless `all` is true, it postpones
+ * those for a sender whose messages are still being written.
  */
-export function sendAcknowledgements(step: Step, all: boolean): void {
+export function sendAcknowledgements(step: ReliableBroadcastStepContext, all: boolean): void {
   const { state } = step;
   for (const [node, peer] of Object.entries(state.peers)) {
-    const holdings: OriginHolding[] = [];
+    const holdings: OriginSequenceNumbers[] = [];
     for (const name of Object.keys(peer.pendingAcks)) {
-      const origin = getOwn(state.origins, name);
+      const origin = getOwnProperty(state.origins, name);
       if (origin !== undefined && origin.writing.length > 0 && !all) continue;
-      if (origin !== undefined) holdings.push(toHolding(name, origin.have));
+      if (origin !== undefined) holdings.push(toOriginSequenceNumbers(name, origin.have));
       delete peer.pendingAcks[name];
     }
     if (holdings.length > 0) send(step, node, { type: 'acknowledge', holdings });
   }
 }
 
-export function toHolding(origin: NodeId, { upTo, ahead }: Readonly<SequenceSet>): OriginHolding {
+export function toOriginSequenceNumbers(
+  origin: NodeId,
+  { upTo, ahead }: Readonly<SequenceNumberSet>,
+): OriginSequenceNumbers {
   return { origin, upTo, ahead: [...ahead] };
 }
 
-export function peerLacks(
+export function peerLacksMessage(
   peer: PeerState,
   { origin, sequence }: { readonly origin: NodeId; readonly sequence: number },
 ): boolean {
-  const has = getOwn(peer.has, origin);
-  return has === undefined || !hasSequence(has, sequence);
+  const has = getOwnProperty(peer.has, origin);
+  return has === undefined || !hasSequenceNumber(has, sequence);
 }
 
 /** Sends this node's own messages as `broadcast` and all others as `relay`, split to fit into frames. */
-function transmit(step: Step, to: NodeId, messages: readonly BroadcastRecord[]): void {
+function transmit(
+  step: ReliableBroadcastStepContext,
+  to: NodeId,
+  messages: readonly BroadcastRecord[],
+): void {
   const { self } = step.state;
   sendParts(
     step,
@@ -186,7 +193,7 @@ function transmit(step: Step, to: NodeId, messages: readonly BroadcastRecord[]):
 }
 
 function sendParts(
-  step: Step,
+  step: ReliableBroadcastStepContext,
   to: NodeId,
   type: 'broadcast' | 'relay',
   messages: readonly BroadcastRecord[],
@@ -206,9 +213,13 @@ function sendParts(
 }
 
 /**
- * Returns the last log index that this node relays even when it is not responsible, because the responsible
- * nodes have had a full anti-entropy round to do so.
+ * Returns the log index up to which this node relays messages that other nodes should have sent. Those nodes
+ * have had a full anti-entropy round to send these entries.
  */
-export function relayableUpTo({ options, durableIndex, settledIndex }: ReliableState): Index {
+export function getLastRelayableIndex({
+  options,
+  durableIndex,
+  settledIndex,
+}: ReliableBroadcastState): Index {
   return options.syncEveryMs === 0 ? durableIndex : settledIndex;
 }

@@ -1,15 +1,15 @@
-import { crashesTolerated, type ProtocolManifest } from '../../core/index.js';
-import { type DetectorMessage, detectorName } from '../../detector/index.js';
-import { deliveryInvariants } from '../common/trace-invariants.js';
-import { claimsOf } from './claims.js';
+import { maxToleratedCrashes, type ProtocolManifest } from '../../core/index.js';
+import { type DetectorMessage, detectorInstanceName } from '../../detector/index.js';
+import { createDeliveryInvariants } from '../common/trace-invariants.js';
+import { extractEquivocationClaims } from './claims.js';
 import type { ReliableMessage } from './messages.js';
-import { parseOptions, type ReliableOptions } from './options.js';
+import { parseOptions, type ReliableBroadcastOptions } from './options.js';
 
 /** The manifest of reliable broadcast: the metadata that the UI needs without loading the implementation. */
-export const manifest = {
+export const reliableBroadcastManifest = {
   name: 'reliable',
   kind: 'broadcast',
-  instances: { server: { runsAt: 'all' }, [detectorName]: { runsAt: 'all' } },
+  instances: { server: { runsAt: 'all' }, [detectorInstanceName]: { runsAt: 'all' } },
   voters: {
     min: 2,
     // The room document lists at most nine voters. All other tabs take part as non-voters.
@@ -29,10 +29,10 @@ export const manifest = {
   },
   faultModel: {
     // Uniform delivery needs a majority. Otherwise any number of remaining nodes can continue.
-    maxCrashes: (voters, { uniform }) => (uniform ? crashesTolerated(voters) : voters - 1),
+    maxCrashes: (voters, { uniform }) => (uniform ? maxToleratedCrashes(voters) : voters - 1),
   },
   invariants: {
-    traceInvariants: ({ fifo }) => deliveryInvariants(fifo ? 'fifo-order' : null),
-    claims: claimsOf,
+    traceInvariants: ({ fifo }) => createDeliveryInvariants(fifo ? 'fifo-order' : null),
+    claims: extractEquivocationClaims,
   },
-} satisfies ProtocolManifest<ReliableMessage | DetectorMessage, ReliableOptions>;
+} satisfies ProtocolManifest<ReliableMessage | DetectorMessage, ReliableBroadcastOptions>;

@@ -1,8 +1,8 @@
 import { expect, describe as group, test } from 'vitest';
-import { bytes } from '../../testing/index.js';
-import { describe, parseMessage, type ReliableMessage } from './messages.js';
+import { encodeTestPayload } from '../../testing/index.js';
+import { describeMessage, parseMessage, type ReliableMessage } from './messages.js';
 
-const payload = bytes('x');
+const payload = encodeTestPayload('x');
 const message = { origin: 'b', originIncarnation: 2, sequence: 3, payload };
 const holding = { origin: 'b', upTo: 2, ahead: [4] };
 const messages: readonly ReliableMessage[] = [
@@ -16,7 +16,7 @@ const holdings = (one: object): object => ({ type: 'acknowledge', holdings: [{ .
 const many = <T>(count: number, one: T): T[] => Array.from({ length: count }, () => one);
 
 group('reliable broadcast messages', () => {
-  test.each(messages)('parses a $type message unchanged', (one) => {
+  test.each(messages)('parsing a valid $type message returns it unchanged', (one) => {
     expect(parseMessage(one)).toEqual(one);
   });
 
@@ -38,8 +38,8 @@ group('reliable broadcast messages', () => {
     expect(() => parseMessage(given)).toThrow();
   });
 
-  test('describes a message by its first broadcast or holding', () => {
-    expect(messages.map(describe)).toEqual([
+  test('the display summary of a message gives its kind and the first broadcast or sender that it lists', () => {
+    expect(messages.map(describeMessage)).toEqual([
       { kind: 'Broadcast', epoch: 0, entries: 2, summary: { origin: 'b', sequence: 3 } },
       { kind: 'Relay', epoch: 0, entries: 1, summary: { origin: 'b', sequence: 3 } },
       { kind: 'Acknowledge', epoch: 0, entries: 0, answer: 'yes', summary: { origin: 'b', upTo: 2 } },
@@ -47,6 +47,6 @@ group('reliable broadcast messages', () => {
       { kind: 'Dropped', epoch: 0, entries: 0, answer: 'no', summary: { origins: 1 } },
     ]);
     const empty: ReliableMessage = { type: 'acknowledge', holdings: [] };
-    expect(describe(empty).summary).toEqual({ origin: null, upTo: null });
+    expect(describeMessage(empty).summary).toEqual({ origin: null, upTo: null });
   });
 });

@@ -1,28 +1,36 @@
 import * as v from 'valibot';
-import { type BroadcastId, createMessageParser, type MessageInfo, type NodeId } from '../../core/index.js';
 import {
+  type BroadcastId,
+  createMessageParser,
+  type MessageDisplayInfo,
+  type NodeId,
+} from '../../core/index.js';
+import {
+  maxWindowSize,
   nodeIdSchema,
   nonNegativeIntegerSchema,
   payloadSchema,
   positiveIntegerSchema,
-  windowLimit,
 } from '../common/schemas.js';
-import type { SequenceSet } from '../common/sequence-set.js';
+import type { SequenceNumberSet } from '../common/sequence-set.js';
 
 /** One broadcast with its id and payload, as it is sent and stored. */
 export type BroadcastRecord = BroadcastId & { readonly payload: Uint8Array };
 
-/** The sequence numbers from one origin that the sender has on disk or has abandoned. */
-export type OriginHolding = { readonly origin: NodeId } & Readonly<SequenceSet>;
+/** The sequence numbers of one origin's broadcasts that a node has on disk or has declared lost. */
+export type OriginSequenceNumbers = { readonly origin: NodeId } & Readonly<SequenceNumberSet>;
 
 /** Carries broadcasts sent directly by their origin. */
 export type BroadcastMessage = { readonly type: 'broadcast'; readonly messages: readonly BroadcastRecord[] };
 /** Carries broadcasts forwarded by a node other than their origin. */
 export type RelayMessage = { readonly type: 'relay'; readonly messages: readonly BroadcastRecord[] };
-/** Acknowledges the messages that the sender has on disk, for some origins. */
+/**
+ * An acknowledgement, which lists for one or more origins the broadcasts that the acknowledging node has on
+ * disk.
+ */
 export type AcknowledgeMessage = {
   readonly type: 'acknowledge';
-  readonly holdings: readonly OriginHolding[];
+  readonly holdings: readonly OriginSequenceNumbers[];
 };
 /**
  * Lists all the messages that the sender has, so that the receiver can send any that are missing. If `asks`
@@ -30,37 +38,37 @@ export type AcknowledgeMessage = {
  */
 export type DigestMessage = {
   readonly type: 'digest';
-  readonly holdings: readonly OriginHolding[];
+  readonly holdings: readonly OriginSequenceNumbers[];
   readonly asks: boolean;
 };
 /**
- * Lists messages that the receiver lacks and that the sender cannot supply, because it has dropped them from
- * a full store or abandoned them.
+ * A notice that lists broadcasts that the receiver lacks and the sender cannot supply, because it has evicted
+ * them from its full store or declared them lost.
  */
-export type DroppedMessage = { readonly type: 'dropped'; readonly holdings: readonly OriginHolding[] };
+export type DroppedNoticeMessage = {
+  readonly type: 'dropped';
+  readonly holdings: readonly OriginSequenceNumbers[];
+};
 export type ReliableMessage =
   | BroadcastMessage
   | RelayMessage
   | AcknowledgeMessage
   | DigestMessage
-  | DroppedMessage;
+  | DroppedNoticeMessage;
 
-/**
- * Maximum number of broadcasts and of payload bytes in one message. Two of the largest payloads fit, well
- * below the frame limit.
- */
+/** Maximum number of broadcasts that are sent together in one network message. */
 export const maxMessagesPerFrame = 64;
 export const maxBytesPerFrame = 128 * 1024;
 /**
- * Maximum number of active origins, and of peers, that a node tracks. Beyond this, departed nodes are
- * evicted.
+ * Maximum number of peers that a node tracks, and also of active broadcast senders. Beyond this, nodes that
+ * have left are evicted.
  */
-export const maxNodes = 256;
+export const maxTrackedNodes = 256;
 /**
  * Maximum number of evicted origins whose received sequence numbers are still remembered, so that their
  * messages are not delivered again.
  */
-export const maxRetiredOrigins = 4_096;
+export const maxRememberedEvictedOrigins = 4_096;
 
 const messages = v.pipe(
   v.array(
@@ -79,10 +87,10 @@ const holdings = v.pipe(
     v.strictObject({
       origin: nodeIdSchema,
       upTo: nonNegativeIntegerSchema,
-      ahead: v.pipe(v.array(positiveIntegerSchema), v.maxLength(windowLimit)),
+      ahead: v.pipe(v.array(positiveIntegerSchema), v.maxLength(maxWindowSize)),
     }),
   ),
-  v.maxLength(maxNodes),
+  v.maxLength(maxTrackedNodes),
 );
 
 export const parseMessage = createMessageParser<ReliableMessage>('reliable broadcast', {
@@ -94,7 +102,7 @@ export const parseMessage = createMessageParser<ReliableMessage>('reliable broad
 });
 
 /** Summarises a message for display in the UI. */
-export function describe(message: ReliableMessage): MessageInfo {
+export function describeMessage(message: ReliableMessage): MessageDisplayInfo {
   const kind = message.type.charAt(0).toUpperCase() + message.type.slice(1);
   switch (message.type) {
     case 'broadcast':

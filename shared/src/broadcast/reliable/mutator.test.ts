@@ -1,11 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { type MutationContext, seedRandom } from '../../core/index.js';
-import { bytes, deliveredBroadcasts, ProcessHarness, sentMessages } from '../../testing/index.js';
+import {
+  encodeTestPayload,
+  extractDeliveredBroadcasts,
+  extractSentMessages,
+  ProcessHarness,
+} from '../../testing/index.js';
 import type { ReliableMessage } from './messages.js';
 import { reliableMutator } from './mutator.js';
 import { parseOptions } from './options.js';
-import { reliableServer } from './reliable.js';
-import type { ReliableState } from './state.js';
+import { reliableBroadcastServer } from './reliable.js';
+import type { ReliableBroadcastState } from './state.js';
 
 const context: MutationContext = {
   self: 'byzantine',
@@ -16,11 +21,11 @@ const context: MutationContext = {
 };
 const broadcast = (origin: string, text: string): ReliableMessage => ({
   type: 'broadcast',
-  messages: [{ origin, originIncarnation: 1, sequence: 1, payload: bytes(text) }],
+  messages: [{ origin, originIncarnation: 1, sequence: 1, payload: encodeTestPayload(text) }],
 });
 
-function solo(options: object): ProcessHarness<ReliableState, ReliableMessage> {
-  const a = new ProcessHarness<ReliableState, ReliableMessage>(reliableServer, {
+function solo(options: object): ProcessHarness<ReliableBroadcastState, ReliableMessage> {
+  const a = new ProcessHarness<ReliableBroadcastState, ReliableMessage>(reliableBroadcastServer, {
     options: parseOptions(options),
     voters: context.voters,
   });
@@ -28,19 +33,19 @@ function solo(options: object): ProcessHarness<ReliableState, ReliableMessage> {
   return a;
 }
 
-describe('a Byzantine node with the vote-for-all strategy', () => {
+describe('a Byzantine node that acknowledges everything (the `vote-for-all` strategy)', () => {
   it('causes a uniform delivery without a real majority by acknowledging falsely', () => {
     const a = solo({ uniform: true });
     a.propose(1, 'x');
     const onDisk = a.flush();
-    expect(deliveredBroadcasts(onDisk)).toEqual([]);
+    expect(extractDeliveredBroadcasts(onDisk)).toEqual([]);
     const [vote] = reliableMutator.voteFor(broadcast('a', 'x'), context);
     if (vote === undefined) throw new Error('it votes');
     a.deliver('byzantine', vote);
-    expect(deliveredBroadcasts(a.flush())).toEqual(['a/1 x']);
+    expect(extractDeliveredBroadcasts(a.flush())).toEqual(['a/1 x']);
   });
 
-  it('echoes the holdings in acknowledgements and digests, but not empty or dropped ones', () => {
+  it("falsely acknowledges the messages listed in other nodes' acknowledgements and digests, but not those in `dropped` notices", () => {
     const holdings = [{ origin: 'a', upTo: 3, ahead: [] }];
     const claimed = [{ type: 'acknowledge', holdings }];
     expect(reliableMutator.voteFor({ type: 'acknowledge', holdings }, context)).toEqual(claimed);
@@ -56,9 +61,9 @@ describe('a Byzantine node that impersonates others', () => {
     const forged = reliableMutator.impersonate(broadcast('byzantine', 'forged'), 'b', context);
     if (forged === null) throw new Error('impersonation failed');
     a.deliver('byzantine', forged);
-    expect(deliveredBroadcasts(a.flush())).toEqual(['b/1 forged']);
+    expect(extractDeliveredBroadcasts(a.flush())).toEqual(['b/1 forged']);
     a.deliver('b', broadcast('b', 'genuine'));
-    expect(deliveredBroadcasts(a.flush())).toEqual([]);
+    expect(extractDeliveredBroadcasts(a.flush())).toEqual([]);
   });
 
   it('cannot forge another node’s acknowledgement', () => {
@@ -67,7 +72,7 @@ describe('a Byzantine node that impersonates others', () => {
   });
 });
 
-it('does not send messages to a peer whose digest falsely claims to have them', () => {
+it('makes a correct node withhold messages by falsely claiming in a digest to have them', () => {
   const a = solo({});
   const digest: ReliableMessage = {
     type: 'digest',
@@ -79,6 +84,6 @@ it('does not send messages to a peer whose digest falsely claims to have them', 
   a.deliver('b', digest);
   a.deliver('byzantine', mutated);
   a.propose(1, 'x');
-  const given = sentMessages(a.flush()).filter(([, { type }]) => type === 'broadcast');
+  const given = extractSentMessages(a.flush()).filter(([, { type }]) => type === 'broadcast');
   expect(given.map(([to]) => to)).toEqual(['b']);
 });

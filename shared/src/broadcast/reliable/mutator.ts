@@ -1,12 +1,12 @@
 import type {
-  MessageClass,
+  MessageClassification,
   MessageMutator,
   MutationContext,
   MutationKind,
   NodeId,
 } from '../../core/index.js';
-import { inflateSequence, mutateBroadcast } from '../common/mutate-payload.js';
-import type { OriginHolding, ReliableMessage } from './messages.js';
+import { increaseSequenceRandomly, mutateBroadcast } from '../common/mutate-payload.js';
+import type { OriginSequenceNumbers, ReliableMessage } from './messages.js';
 
 /**
  * The message mutator for reliable broadcast. The protocol tolerates only crashes: a node keeps the first
@@ -20,7 +20,7 @@ export const reliableMutator: MessageMutator<ReliableMessage> = {
   impersonate,
 };
 
-function classify({ type }: ReliableMessage): MessageClass {
+function classify({ type }: ReliableMessage): MessageClassification {
   switch (type) {
     case 'broadcast':
     case 'relay':
@@ -44,7 +44,7 @@ function mutate(
   if (mutation !== 'alter-state' || message.holdings.length === 0) return null;
   const holdings = message.holdings.map((holding) => ({
     ...holding,
-    upTo: inflateSequence(holding.upTo, random),
+    upTo: increaseSequenceRandomly(holding.upTo, random),
   }));
   return { ...message, holdings };
 }
@@ -58,7 +58,7 @@ function voteFor(message: ReliableMessage): readonly ReliableMessage[] {
   return holdings.length === 0 ? [] : [{ type: 'acknowledge', holdings }];
 }
 
-function claimed(message: ReliableMessage): readonly OriginHolding[] {
+function claimed(message: ReliableMessage): readonly OriginSequenceNumbers[] {
   switch (message.type) {
     case 'broadcast':
     case 'relay':

@@ -3,7 +3,7 @@ import { seedRandom } from '../../core/index.js';
 import { parseOptions } from './options.js';
 import { sampleOptions } from './sample-options.js';
 
-test('samples each option over its full range, including both ends', () => {
+test('randomly sampled options cover the full range of each option, including both ends', () => {
   const sampled = Array.from({ length: 500 }, (_, seed) => sampleOptions(seedRandom(seed)));
   const span = (of: (options: ReturnType<typeof parseOptions>) => number): readonly number[] => [
     Math.min(...sampled.map(of)),
@@ -27,7 +27,7 @@ test.each([
   expect(() => parseOptions(given)).toThrow(message);
 });
 
-test('accepts a store of exactly two payloads and a digest interval of 50 ms', () => {
+test('accepts the smallest valid options: a store that fits exactly two payloads, and a digest interval of 50 ms', () => {
   const given = { storeBytesMax: 1_024, payloadBytesMax: 512, syncEveryMs: 50 };
   expect(parseOptions(given)).toMatchObject(given);
 });

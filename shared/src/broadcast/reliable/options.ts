@@ -1,9 +1,9 @@
 import { OptionsError, parseNamedOptions } from '../../core/index.js';
 import { type DetectorOptions, parseDetectorOptions } from '../../detector/index.js';
-import { payloadBytesLimit, windowLimit } from '../common/schemas.js';
+import { maxWindowSize, payloadBytesLimit } from '../common/schemas.js';
 
 /** Options of reliable broadcast. Durations are in milliseconds of cluster time. */
-export type ReliableOptions = {
+export type ReliableBroadcastOptions = {
   /**
    * Delivers a message only once a majority of the voters has it on disk, so that all nodes get it even if a
    * node that delivered it crashes permanently.
@@ -22,7 +22,10 @@ export type ReliableOptions = {
    * when a link opens.
    */
   readonly syncEveryMs: number;
-  /** Maximum number of unacknowledged messages per peer, and of messages accepted beyond a gap. */
+  /**
+   * Maximum number of unacknowledged messages in flight to one peer. It also limits how many messages a
+   * receiver accepts after a missing one.
+   */
   readonly windowMax: number;
   /**
    * Maximum number of this node's broadcasts that a reachable peer has not acknowledged. Further ones are
@@ -38,9 +41,9 @@ export type ReliableOptions = {
 };
 
 /**
- * Default detector options. Watching a node requires a link to it, and a few watched nodes suffice because
- * suspicions spread. They rotate rarely, because losing the link to an origin makes a node relay for it as if
- * it had crashed.
+ * Default options of the failure detector. Each node monitors only a few others, because monitoring needs a
+ * link and suspicions are gossiped anyway. The monitored set changes rarely, because closing the link to a
+ * sender makes a node relay that sender's messages as if it had crashed.
  */
 const detectorDefaults = { watchedMax: 8, rotateMs: 600_000 } as const;
 
@@ -50,7 +53,7 @@ export const optionSpecs = {
   eager: false,
   retransmitMs: { defaultValue: 200, min: 10, max: 5_000 },
   syncEveryMs: { defaultValue: 2_000, min: 0, max: 30_000 },
-  windowMax: { defaultValue: 64, min: 1, max: windowLimit },
+  windowMax: { defaultValue: 64, min: 1, max: maxWindowSize },
   pendingMax: { defaultValue: 128, min: 1, max: 4_096 },
   storeMax: { defaultValue: 8_192, min: 4, max: 65_536 },
   storeBytesMax: { defaultValue: 16 * 1024 * 1024, min: 1_024, max: 64 * 1024 * 1024 },
@@ -58,23 +61,23 @@ export const optionSpecs = {
   detector: (given: unknown): DetectorOptions => parseDetectorOptions(given, detectorDefaults),
 } as const;
 
-export const minSyncEveryMs = 50;
+export const minDigestIntervalMs = 50;
 
 /**
  * Validates user-supplied options and fills in defaults. Throws an `OptionsError` that explains how to fix
  * invalid ones.
  */
-export function parseOptions(given: unknown): ReliableOptions {
+export function parseOptions(given: unknown): ReliableBroadcastOptions {
   const options = parseNamedOptions('reliable', optionSpecs, given);
   if (options.storeBytesMax < 2 * options.payloadBytesMax) {
     throw new OptionsError('storeBytesMax must be at least twice payloadBytesMax.');
   }
-  if (options.syncEveryMs > 0 && options.syncEveryMs < minSyncEveryMs) {
+  if (options.syncEveryMs > 0 && options.syncEveryMs < minDigestIntervalMs) {
     throw new OptionsError(
-      `syncEveryMs must be 0, or at least ${minSyncEveryMs}, because each round sends a digest to every peer.`,
+      `syncEveryMs must be 0, or at least ${minDigestIntervalMs}, because each round sends a digest to every peer.`,
     );
   }
   return options;
 }
 
-export const defaultOptions: ReliableOptions = parseOptions({});
+export const defaultOptions: ReliableBroadcastOptions = parseOptions({});

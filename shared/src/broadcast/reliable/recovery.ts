@@ -1,5 +1,11 @@
 import * as v from 'valibot';
-import { assert, type Delivery, type DiskContents, type Index, type NodeId } from '../../core/index.js';
+import {
+  assert,
+  type DeliveredBroadcast,
+  type DiskContents,
+  type Index,
+  type NodeId,
+} from '../../core/index.js';
 import { readIncarnation } from '../common/incarnation.js';
 import {
   nodeIdSchema,
@@ -7,10 +13,16 @@ import {
   payloadSchema,
   positiveIntegerSchema,
 } from '../common/schemas.js';
-import { advanceWatermark, hasSequence, type SequenceSet } from '../common/sequence-set.js';
-import { createOrigin, getOwn, type LogEntry, type OriginState, type ReliableState } from './state.js';
-import { getOrCreateOrigin, retireOriginsIfFull } from './step.js';
-import { applyEntryToSummary, droppedKey, originOfEntry } from './store.js';
+import { addSequenceNumbersUpTo, hasSequenceNumber, type SequenceNumberSet } from '../common/sequence-set.js';
+import {
+  createOriginState,
+  getOwnProperty,
+  type LogEntry,
+  type OriginState,
+  type ReliableBroadcastState,
+} from './state.js';
+import { evictOriginsIfFull, getOrCreateOrigin } from './step.js';
+import { applyEntryToSummary, compactedSummaryDiskKey, getEntryOrigin } from './store.js';
 
 const receivedSchema = v.strictObject({
   upTo: nonNegativeIntegerSchema,
@@ -52,10 +64,16 @@ export type PersistedState = {
 };
 
 /** Parses a node's disk contents. Throws if they are invalid. */
-export function readDisk({ values, log, ...rest }: DiskContents, isUniform: boolean): PersistedState {
+export function parsePersistedState(
+  { values, log, ...rest }: DiskContents,
+  isUniform: boolean,
+): PersistedState {
   const origins: { [origin: NodeId]: OriginState } = {};
-  for (const { origin, have, delivered, missed } of v.parse(droppedSchema, values[droppedKey] ?? [])) {
-    const created = createOrigin();
+  for (const { origin, have, delivered, missed } of v.parse(
+    droppedSchema,
+    values[compactedSummaryDiskKey] ?? [],
+  )) {
+    const created = createOriginState();
     for (const logged of [created, created.dropped]) {
       fill(logged.have, have);
       fill(logged.delivered, delivered);
@@ -69,8 +87,8 @@ export function readDisk({ values, log, ...rest }: DiskContents, isUniform: bool
     if (v.is(outdatedEntrySchema, value))
       throw new Error('an older version of this page wrote this log: start a new run');
     const entry = v.parse(entrySchema, value);
-    const origin = getOwn(origins, originOfEntry(entry)) ?? createOrigin();
-    origins[originOfEntry(entry)] = origin;
+    const origin = getOwnProperty(origins, getEntryOrigin(entry)) ?? createOriginState();
+    origins[getEntryOrigin(entry)] = origin;
     applyEntryToSummary(entry, isUniform, origin);
     if (entry.kind === 'message') origin.messages[entry.message.sequence] = entry.message;
     return entry;
@@ -79,11 +97,11 @@ export function readDisk({ values, log, ...rest }: DiskContents, isUniform: bool
 }
 
 /** Restores a restarted node's stored and delivered messages from its disk. */
-export function recoverFromDisk(state: ReliableState, disk: DiskContents): void {
-  const { incarnation, origins, offset, entries } = readDisk(disk, state.options.uniform);
+export function recoverFromDisk(state: ReliableBroadcastState, disk: DiskContents): void {
+  const { incarnation, origins, offset, entries } = parsePersistedState(disk, state.options.uniform);
   state.incarnation = incarnation;
   Object.assign(state.origins, origins);
-  retireOriginsIfFull(state);
+  evictOriginsIfFull(state);
   state.offset = offset;
   state.entries.push(...entries);
   state.durableIndex = offset + entries.length;
@@ -97,21 +115,30 @@ export function recoverFromDisk(state: ReliableState, disk: DiskContents): void 
  * Returns the messages that the node delivered before its restart and that are still in the log, in delivery
  * order.
  */
-export function recoveredDeliveries({ entries, origins, options }: ReliableState): Delivery[] {
-  return entries.flatMap((entry): Delivery[] => {
+export function getRecoveredDeliveries({
+  entries,
+  origins,
+  options,
+}: ReliableBroadcastState): DeliveredBroadcast[] {
+  return entries.flatMap((entry): DeliveredBroadcast[] => {
     if (entry.kind === 'missed' || (entry.kind === 'message') === options.uniform) return [];
     const message =
-      entry.kind === 'message' ? entry.message : getOwn(origins, entry.origin)?.messages[entry.sequence];
+      entry.kind === 'message'
+        ? entry.message
+        : getOwnProperty(origins, entry.origin)?.messages[entry.sequence];
     if (message === undefined) return [];
     assert(
-      hasSequence(getOwn(origins, message.origin)?.delivered ?? { upTo: 0, ahead: [] }, message.sequence),
+      hasSequenceNumber(
+        getOwnProperty(origins, message.origin)?.delivered ?? { upTo: 0, ahead: [] },
+        message.sequence,
+      ),
       'a message that the log marks as delivered is not in the delivered set',
     );
     return [{ type: 'delivery', ...message }];
   });
 }
 
-function fill(received: SequenceSet, { upTo, ahead }: Readonly<SequenceSet>): void {
-  advanceWatermark(received, upTo);
+function fill(received: SequenceNumberSet, { upTo, ahead }: Readonly<SequenceNumberSet>): void {
+  addSequenceNumbersUpTo(received, upTo);
   received.ahead.push(...ahead);
 }

@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
-import { bytes, deliveredBroadcasts, sentMessages } from '../../testing/index.js';
+import { encodeTestPayload, extractDeliveredBroadcasts, extractSentMessages } from '../../testing/index.js';
 import type { ReliableMessage } from './messages.js';
 import { parseOptions } from './options.js';
-import { reliableServer } from './reliable.js';
+import { reliableBroadcastServer } from './reliable.js';
 import {
   createStartedServer,
-  describeSent,
+  deliverEmptyDigests,
+  describeSentMessages,
   makeAcknowledgement,
   makeBroadcastMessage,
-  makeRecord,
-  syncWithEmptyPeers,
+  makeBroadcastRecord,
   type TestServer,
 } from './testing/index.js';
 
@@ -27,26 +27,31 @@ describe('broadcasting', () => {
     expect(a.propose(1, 'x').map(({ type }) => type)).toEqual(['persist']);
     const effects = a.flush();
     expect(effects.map(({ type }) => type)).toContain('reply');
-    expect(describeSent(effects)).toEqual(['broadcast to b', 'broadcast to c']);
-    expect(deliveredBroadcasts(effects)).toEqual(['a/1 x']);
+    expect(describeSentMessages(effects)).toEqual(['broadcast to b', 'broadcast to c']);
+    expect(extractDeliveredBroadcasts(effects)).toEqual(['a/1 x']);
   });
 
-  test('resends a broadcast with its original id after a restart, and uses a new incarnation for the next', () => {
+  test('resends a broadcast with its original id after a restart, and gives later broadcasts a new incarnation number', () => {
     const a = createStartedServer();
     a.propose(1, 'x');
     a.flush();
     a.restart('b');
     const again = a.deliver('b', { type: 'digest', holdings: [], asks: false });
-    expect(sentMessages(again)).toEqual([
-      ['b', makeBroadcastMessage({ ...makeRecord('a', 1), payload: bytes('x') })],
+    expect(extractSentMessages(again)).toEqual([
+      ['b', makeBroadcastMessage({ ...makeBroadcastRecord('a', 1), payload: encodeTestPayload('x') })],
     ]);
     a.propose(2, 'y');
-    expect(sentMessages(a.flush()).map(([, message]) => message)).toEqual([
-      makeBroadcastMessage({ origin: 'a', originIncarnation: 2, sequence: 2, payload: bytes('y') }),
+    expect(extractSentMessages(a.flush()).map(([, message]) => message)).toEqual([
+      makeBroadcastMessage({
+        origin: 'a',
+        originIncarnation: 2,
+        sequence: 2,
+        payload: encodeTestPayload('y'),
+      }),
     ]);
   });
 
-  test('refuses a broadcast while a reachable peer has too many unacknowledged ones', () => {
+  test('refuses a new broadcast while a reachable peer has left too many earlier ones unacknowledged', () => {
     const a = createStartedServer({ pendingMax: 2 });
     for (const text of ['x', 'y']) a.propose(1, text);
     a.flush();
@@ -62,54 +67,57 @@ describe('broadcasting', () => {
 describe('receiving a message', () => {
   test('acknowledges and delivers a message only once it is on disk', () => {
     const a = createStartedServer();
-    const effects = a.deliver('b', makeBroadcastMessage(makeRecord('b', 1)));
-    expect(sentMessages(effects)).toEqual([]);
-    expect(deliveredBroadcasts(effects)).toEqual([]);
+    const effects = a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1)));
+    expect(extractSentMessages(effects)).toEqual([]);
+    expect(extractDeliveredBroadcasts(effects)).toEqual([]);
     const durable = a.flush();
-    expect(sentMessages(durable)).toEqual([['b', makeAcknowledgement('b', 1)]]);
-    expect(deliveredBroadcasts(durable)).toEqual(['b/1 1']);
+    expect(extractSentMessages(durable)).toEqual([['b', makeAcknowledgement('b', 1)]]);
+    expect(extractDeliveredBroadcasts(durable)).toEqual(['b/1 1']);
   });
 
   test('does not redeliver a duplicate during or after its write, but acknowledges it again', () => {
     const a = createStartedServer();
-    a.deliver('b', makeBroadcastMessage(makeRecord('b', 1)));
-    expect(a.deliver('b', makeBroadcastMessage(makeRecord('b', 1)))).toEqual([]);
-    expect(deliveredBroadcasts(a.flush())).toEqual(['b/1 1']);
-    const again = a.deliver('b', makeBroadcastMessage(makeRecord('b', 1)));
-    expect(sentMessages(again)).toEqual([['b', makeAcknowledgement('b', 1)]]);
-    expect(deliveredBroadcasts([...again, ...a.flush()])).toEqual([]);
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1)));
+    expect(a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1)))).toEqual([]);
+    expect(extractDeliveredBroadcasts(a.flush())).toEqual(['b/1 1']);
+    const again = a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1)));
+    expect(extractSentMessages(again)).toEqual([['b', makeAcknowledgement('b', 1)]]);
+    expect(extractDeliveredBroadcasts([...again, ...a.flush()])).toEqual([]);
   });
 
-  test('ignores a duplicate whose write is still pending after an earlier write completes', () => {
+  test('ignores a duplicate of a message that is still being written to disk, even after an earlier write completes', () => {
     const missed: ReliableMessage = { type: 'dropped', holdings: [{ origin: 'b', upTo: 0, ahead: [3] }] };
-    for (const earlier of [makeBroadcastMessage(makeRecord('b', 1)), missed]) {
+    for (const earlier of [makeBroadcastMessage(makeBroadcastRecord('b', 1)), missed]) {
       const a = createStartedServer();
       a.deliver('b', earlier);
       const { lastWrite } = a.state;
-      a.deliver('b', makeBroadcastMessage(makeRecord('b', 2)));
+      a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 2)));
       a.step({ type: 'persisted', write: lastWrite });
-      expect(a.deliver('b', makeBroadcastMessage(makeRecord('b', 2)))).toEqual([]);
+      expect(a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 2)))).toEqual([]);
     }
   });
 
-  test('reports earlier deliveries as recovered after a restart and does not redeliver them', () => {
+  test('after a restart, lists earlier deliveries as recovered from disk instead of delivering them again', () => {
     const a = createStartedServer();
-    a.deliver('b', makeBroadcastMessage(makeRecord('b', 1)));
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1)));
     a.flush();
     const effects = a.restart('b');
     expect(effects.flatMap((effect) => (effect.type === 'indicate' ? [effect.output] : []))).toEqual([
-      { type: 'recovery', deliveries: [{ type: 'delivery', ...makeRecord('b', 1) }] },
+      { type: 'recovery', deliveries: [{ type: 'delivery', ...makeBroadcastRecord('b', 1) }] },
     ]);
     expect(
-      deliveredBroadcasts([...a.deliver('b', makeBroadcastMessage(makeRecord('b', 1))), ...a.flush()]),
+      extractDeliveredBroadcasts([
+        ...a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1))),
+        ...a.flush(),
+      ]),
     ).toEqual([]);
   });
 
-  test('ignores a message more than one window beyond a gap', () => {
+  test('ignores a message that is ahead of a missing one by more than the window size', () => {
     const a = createStartedServer({ windowMax: 4 });
-    expect(a.deliver('b', makeBroadcastMessage(makeRecord('b', 5)))).toEqual([]);
-    a.deliver('b', makeBroadcastMessage(makeRecord('b', 4)));
-    expect(deliveredBroadcasts(a.flush())).toEqual(['b/4 4']);
+    expect(a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 5)))).toEqual([]);
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 4)));
+    expect(extractDeliveredBroadcasts(a.flush())).toEqual(['b/4 4']);
   });
 
   test('retransmits an unacknowledged message with exponential backoff', () => {
@@ -119,15 +127,15 @@ describe('receiving a message', () => {
     a.deliver('b', makeAcknowledgement('a', 1));
     const at: number[] = [];
     for (let time = 100; time <= 1_600; time += 100) {
-      if (describeSent(a.fire('retransmit', 100)).includes('broadcast to c')) at.push(time);
+      if (describeSentMessages(a.fire('retransmit', 100)).includes('broadcast to c')) at.push(time);
     }
     expect(at).toEqual([100, 300, 700, 1_500]);
     a.deliver('c', makeAcknowledgement('a', 1));
-    expect(sentMessages(a.fire('retransmit', 5_000))).toEqual([]);
+    expect(extractSentMessages(a.fire('retransmit', 5_000))).toEqual([]);
   });
 });
 
-test('frees the window slot of an in-flight message that the full store has dropped', () => {
+test('frees space in the send window when an unacknowledged message is evicted from the full store', () => {
   const a = createStartedServer({
     windowMax: 1,
     storeMax: 4,
@@ -136,34 +144,34 @@ test('frees the window slot of an in-flight message that the full store has drop
     syncEveryMs: 0,
   });
   for (let sequence = 1; sequence <= 4; sequence++) {
-    a.deliver('b', makeBroadcastMessage(makeRecord('b', sequence)));
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', sequence)));
     a.flush();
   }
   a.propose(1, 'x');
-  expect(describeSent(a.flush())).not.toContain('broadcast to c');
+  expect(describeSentMessages(a.flush())).not.toContain('broadcast to c');
   const again = structuredClone(a.state);
-  expect(describeSent(a.fire('retransmit', 100))).toContain('broadcast to c');
+  expect(describeSentMessages(a.fire('retransmit', 100))).toContain('broadcast to c');
   a.state = again;
-  expect(describeSent(a.deliver('c', makeAcknowledgement('b', 0)))).toContain('broadcast to c');
+  expect(describeSentMessages(a.deliver('c', makeAcknowledgement('b', 0)))).toContain('broadcast to c');
 });
 
 test('does not send a message that is beyond the peer’s receive window', () => {
   const a = createStartedServer({ windowMax: 2, pendingMax: 16, syncEveryMs: 0 });
-  a.deliver('b', makeBroadcastMessage(makeRecord('b', 1)));
+  a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1)));
   a.flush();
   for (let i = 1; i <= 4; i++) a.propose(i, `${i}`);
-  const given = sentMessages(a.flush()).filter(([to]) => to === 'c');
+  const given = extractSentMessages(a.flush()).filter(([to]) => to === 'c');
   expect(given.flatMap(([, message]) => ('messages' in message ? message.messages : []))).toMatchObject([
     { sequence: 1 },
     { sequence: 2 },
   ]);
-  const next = sentMessages(a.deliver('c', makeAcknowledgement('a', 1)));
+  const next = extractSentMessages(a.deliver('c', makeAcknowledgement('a', 1)));
   expect(next.flatMap(([, message]) => ('messages' in message ? message.messages : []))).toMatchObject([
     { sequence: 3 },
   ]);
 });
 
-test('stops counting a peer towards the pending limit after it has not answered for a long time', () => {
+test('accepts new broadcasts again once the peer that is not acknowledging them has been silent for a long time', () => {
   const a = createStartedServer({ pendingMax: 1, retransmitMs: 100, syncEveryMs: 0 });
   a.propose(1, 'x');
   a.flush();
@@ -178,39 +186,41 @@ test('stops counting a peer towards the pending limit after it has not answered 
 });
 
 describe('lazy relaying', () => {
-  test('relays an origin’s messages only after its link goes down', () => {
+  test("relays another node's broadcasts only after the link to that node goes down", () => {
     const a = createStartedServer();
-    a.deliver('b', makeBroadcastMessage(makeRecord('b', 1)));
-    expect(describeSent(a.flush())).toEqual(['acknowledge to b']);
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1)));
+    expect(describeSentMessages(a.flush())).toEqual(['acknowledge to b']);
     const effects = a.step({ type: 'peerDown', peer: 'b' });
-    expect(sentMessages(effects)).toEqual([['c', { type: 'relay', messages: [makeRecord('b', 1)] }]]);
+    expect(extractSentMessages(effects)).toEqual([
+      ['c', { type: 'relay', messages: [makeBroadcastRecord('b', 1)] }],
+    ]);
   });
 
-  test('relays an origin’s messages while the failure detector suspects it', () => {
+  test("relays another node's broadcasts while the failure detector suspects that node", () => {
     const a = createStartedServer();
-    a.deliver('b', makeBroadcastMessage(makeRecord('b', 1)));
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1)));
     a.flush();
-    expect(describeSent(a.step({ type: 'suspect', node: 'b' }))).toEqual(['relay to c']);
+    expect(describeSentMessages(a.step({ type: 'suspect', node: 'b' }))).toEqual(['relay to c']);
     a.step({ type: 'trust', node: 'b' });
-    a.deliver('b', makeBroadcastMessage(makeRecord('b', 2)));
-    expect(describeSent(a.flush())).toEqual(['acknowledge to b']);
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 2)));
+    expect(describeSentMessages(a.flush())).toEqual(['acknowledge to b']);
   });
 
   test('immediately relays a message whose origin is already suspected', () => {
     const a = createStartedServer();
     a.step({ type: 'peerDown', peer: 'b' });
-    a.deliver('c', { type: 'relay', messages: [makeRecord('b', 1)] });
-    expect(describeSent(a.flush())).toEqual(['acknowledge to c']);
+    a.deliver('c', { type: 'relay', messages: [makeBroadcastRecord('b', 1)] });
+    expect(describeSentMessages(a.flush())).toEqual(['acknowledge to c']);
     const d = createStartedServer({}, ['a', 'b', 'c', 'd']);
     d.step({ type: 'peerDown', peer: 'b' });
-    d.deliver('c', { type: 'relay', messages: [makeRecord('b', 1)] });
-    expect(describeSent(d.flush())).toEqual(['relay to d', 'acknowledge to c']);
+    d.deliver('c', { type: 'relay', messages: [makeBroadcastRecord('b', 1)] });
+    expect(describeSentMessages(d.flush())).toEqual(['relay to d', 'acknowledge to c']);
   });
 
   test('relays every message immediately in eager mode', () => {
     const a = createStartedServer({ eager: true });
-    a.deliver('b', makeBroadcastMessage(makeRecord('b', 1)));
-    expect(describeSent(a.flush())).toEqual(['relay to c', 'acknowledge to b']);
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1)));
+    expect(describeSentMessages(a.flush())).toEqual(['relay to c', 'acknowledge to b']);
   });
 });
 
@@ -219,49 +229,53 @@ describe('uniform delivery', () => {
 
   test('delivers only after a majority has the message and the delivery is recorded on disk', () => {
     const a = createStartedServer({ uniform: true }, five);
-    a.deliver('b', makeBroadcastMessage(makeRecord('b', 1)));
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1)));
     // Only the origin and this node have the message: two of five.
-    expect(deliveredBroadcasts(a.flush())).toEqual([]);
+    expect(extractDeliveredBroadcasts(a.flush())).toEqual([]);
     const third = a.deliver('c', makeAcknowledgement('b', 1));
     expect(third.map(({ type }) => type)).toContain('persist');
-    expect(deliveredBroadcasts(third)).toEqual([]);
-    expect(deliveredBroadcasts(a.flush())).toEqual(['b/1 1']);
+    expect(extractDeliveredBroadcasts(third)).toEqual([]);
+    expect(extractDeliveredBroadcasts(a.flush())).toEqual(['b/1 1']);
   });
 
   test('acknowledges a message to all connected peers', () => {
     const a = createStartedServer({ uniform: true }, five);
-    a.deliver('b', makeBroadcastMessage(makeRecord('b', 1)));
-    expect(describeSent(a.flush())).toEqual(['b', 'c', 'd', 'e'].map((node) => `acknowledge to ${node}`));
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1)));
+    expect(describeSentMessages(a.flush())).toEqual(
+      ['b', 'c', 'd', 'e'].map((node) => `acknowledge to ${node}`),
+    );
     a.step({ type: 'peerDown', peer: 'd' });
-    a.deliver('b', makeBroadcastMessage(makeRecord('b', 2)));
-    expect(describeSent(a.flush())).toEqual(['b', 'c', 'e'].map((node) => `acknowledge to ${node}`));
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 2)));
+    expect(describeSentMessages(a.flush())).toEqual(['b', 'c', 'e'].map((node) => `acknowledge to ${node}`));
   });
 
-  test('writes one delivered entry per message even while an earlier entry is still being written', () => {
+  test('writes only one `delivered` log entry per message, even while an earlier entry is still being written', () => {
     const a = createStartedServer({ uniform: true }, five);
-    a.deliver('b', makeBroadcastMessage(makeRecord('b', 1), makeRecord('b', 2)));
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1), makeBroadcastRecord('b', 2)));
     a.flush();
     a.deliver('c', makeAcknowledgement('b', 1));
     const { lastWrite } = a.state;
     a.deliver('c', makeAcknowledgement('b', 2));
     const effects = a.step({ type: 'persisted', write: lastWrite });
-    expect(deliveredBroadcasts(effects)).toEqual(['b/1 1']);
+    expect(extractDeliveredBroadcasts(effects)).toEqual(['b/1 1']);
     expect(effects.map(({ type }) => type)).not.toContain('persist');
   });
 
   test('does not redeliver a message whose delivery was persisted before a crash', () => {
     const a = createStartedServer({ uniform: true });
-    a.deliver('b', makeBroadcastMessage(makeRecord('b', 1)));
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1)));
     a.flush();
     a.deliver('c', makeAcknowledgement('b', 1));
     a.flush();
     const effects = a.restart('b', 'c');
-    expect(deliveredBroadcasts(effects)).toEqual([]);
+    expect(extractDeliveredBroadcasts(effects)).toEqual([]);
     expect(effects).toContainEqual({
       type: 'indicate',
-      output: { type: 'recovery', deliveries: [{ type: 'delivery', ...makeRecord('b', 1) }] },
+      output: { type: 'recovery', deliveries: [{ type: 'delivery', ...makeBroadcastRecord('b', 1) }] },
     });
-    expect(deliveredBroadcasts([...a.deliver('c', makeAcknowledgement('b', 1)), ...a.flush()])).toEqual([]);
+    expect(
+      extractDeliveredBroadcasts([...a.deliver('c', makeAcknowledgement('b', 1)), ...a.flush()]),
+    ).toEqual([]);
   });
 
   test('delays delivery while no majority is reachable, and delivers once one is', () => {
@@ -271,41 +285,41 @@ describe('uniform delivery', () => {
     a.flush();
     a.deliver('b', makeAcknowledgement('a', 1));
     a.fire('retransmit', 60_000);
-    expect(deliveredBroadcasts(a.flush())).toEqual([]);
+    expect(extractDeliveredBroadcasts(a.flush())).toEqual([]);
     a.step({ type: 'peerUp', peer: 'd' });
-    expect(describeSent(a.deliver('d', { type: 'digest', holdings: [], asks: true }))).toContain(
+    expect(describeSentMessages(a.deliver('d', { type: 'digest', holdings: [], asks: true }))).toContain(
       'broadcast to d',
     );
     a.deliver('d', makeAcknowledgement('a', 1));
-    expect(deliveredBroadcasts(a.flush())).toEqual(['a/1 x']);
+    expect(extractDeliveredBroadcasts(a.flush())).toEqual(['a/1 x']);
   });
 
   test('does not count a non-voter towards the majority', () => {
     const a = createStartedServer({ uniform: true }, five);
     a.step({ type: 'peerUp', peer: 'guest' });
-    a.deliver('b', makeBroadcastMessage(makeRecord('b', 1)));
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1)));
     a.flush();
     a.deliver('guest', makeAcknowledgement('b', 1));
-    expect(deliveredBroadcasts(a.flush())).toEqual([]);
+    expect(extractDeliveredBroadcasts(a.flush())).toEqual([]);
   });
 });
 
 describe('FIFO order', () => {
   test('buffers an out-of-order message in memory without acknowledging it', () => {
     const a = createStartedServer({ fifo: true });
-    expect(sentMessages(a.deliver('b', makeBroadcastMessage(makeRecord('b', 2))))).toEqual([
+    expect(extractSentMessages(a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 2))))).toEqual([
       ['b', makeAcknowledgement('b', 0)],
     ]);
-    expect(deliveredBroadcasts(a.flush())).toEqual([]);
-    a.deliver('b', makeBroadcastMessage(makeRecord('b', 1)));
-    expect(deliveredBroadcasts(a.flush())).toEqual(['b/1 1', 'b/2 2']);
+    expect(extractDeliveredBroadcasts(a.flush())).toEqual([]);
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1)));
+    expect(extractDeliveredBroadcasts(a.flush())).toEqual(['b/1 1', 'b/2 2']);
   });
 
   test('orders the messages of each origin independently', () => {
     const a = createStartedServer({ fifo: true });
-    a.deliver('b', makeBroadcastMessage(makeRecord('b', 2)));
-    a.deliver('c', makeBroadcastMessage(makeRecord('c', 1)));
-    expect(deliveredBroadcasts(a.flush())).toEqual(['c/1 1']);
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 2)));
+    a.deliver('c', makeBroadcastMessage(makeBroadcastRecord('c', 1)));
+    expect(extractDeliveredBroadcasts(a.flush())).toEqual(['c/1 1']);
   });
 });
 
@@ -316,21 +330,23 @@ test('ignores a new peer or origin when 256 are already tracked and connected', 
   expect(a.step({ type: 'peerUp', peer: 'late' })).toEqual([]);
   expect(a.deliver('late', makeAcknowledgement('late', 1))).toEqual([]);
   const came = ['b', 'c', ...others].map((other) => {
-    a.deliver(other, makeBroadcastMessage(makeRecord(other, 1)));
-    return deliveredBroadcasts(a.flush()).length;
+    a.deliver(other, makeBroadcastMessage(makeBroadcastRecord(other, 1)));
+    return extractDeliveredBroadcasts(a.flush()).length;
   });
   // One entry of the origin table is the node's own.
   expect(came).toEqual([...Array.from({ length: 255 }, () => 1), 0]);
 });
 
 describe('after more nodes have joined and left than the tables can hold', () => {
-  /** Creates a node that 300 others have each connected to, sent one broadcast and left. */
+  /**
+   * Creates a test node to which 300 other nodes have each connected, sent one broadcast and disconnected.
+   */
   function visited(options: object = {}): TestServer {
     const a = createStartedServer(options);
     for (let i = 0; i < 300; i++) {
       a.step({ type: 'peerUp', peer: `n${i}` });
       a.step({ type: 'suspect', node: `n${i}` });
-      a.deliver(`n${i}`, makeBroadcastMessage(makeRecord(`n${i}`, 1)));
+      a.deliver(`n${i}`, makeBroadcastMessage(makeBroadcastRecord(`n${i}`, 1)));
       a.flush();
       a.step({ type: 'peerDown', peer: `n${i}` });
       a.step({ type: 'trust', node: `n${i}` });
@@ -338,27 +354,27 @@ describe('after more nodes have joined and left than the tables can hold', () =>
     return a;
   }
 
-  test('still exchanges messages with a new node and relays for it after it leaves', () => {
+  test("still exchanges messages with a new node, and relays that node's broadcasts after it leaves", () => {
     const a = visited({ windowMax: 1_024 });
     a.step({ type: 'peerUp', peer: 'late' });
-    syncWithEmptyPeers(a, 'late');
-    a.deliver('late', makeBroadcastMessage(makeRecord('late', 1)));
-    expect(deliveredBroadcasts(a.flush())).toEqual(['late/1 1']);
+    deliverEmptyDigests(a, 'late');
+    a.deliver('late', makeBroadcastMessage(makeBroadcastRecord('late', 1)));
+    expect(extractDeliveredBroadcasts(a.flush())).toEqual(['late/1 1']);
     a.propose(1, 'x');
-    expect(describeSent(a.flush())).toContain('broadcast to late');
-    expect(describeSent(a.step({ type: 'peerDown', peer: 'late' }))).toContain('relay to b');
+    expect(describeSentMessages(a.flush())).toContain('broadcast to late');
+    expect(describeSentMessages(a.step({ type: 'peerDown', peer: 'late' }))).toContain('relay to b');
     expect(Object.keys(a.state.peers).length).toBeLessThanOrEqual(256);
     expect(Object.keys(a.state.origins).length).toBeLessThanOrEqual(256);
   });
 
-  test('evicts only as many departed origins without stored messages as needed, and keeps voters', () => {
+  test('evicts as few senders as possible, and only non-voters that have left and have no stored messages', () => {
     const a = createStartedServer();
-    a.deliver('b', makeBroadcastMessage(makeRecord('b', 1)));
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1)));
     a.flush();
     a.step({ type: 'peerDown', peer: 'c' });
     for (let i = 0; i < 300; i++) {
       a.step({ type: 'peerUp', peer: `n${i}` });
-      a.deliver(`n${i}`, makeBroadcastMessage(makeRecord(`n${i}`, 1)));
+      a.deliver(`n${i}`, makeBroadcastMessage(makeBroadcastRecord(`n${i}`, 1)));
       a.flush();
       a.step({ type: 'peerDown', peer: `n${i}` });
     }
@@ -377,10 +393,10 @@ describe('after more nodes have joined and left than the tables can hold', () =>
       again();
       const effects = a.deliver('c', {
         type: 'relay',
-        messages: [makeRecord('n0', 1), makeRecord('n299', 1)],
+        messages: [makeBroadcastRecord('n0', 1), makeBroadcastRecord('n299', 1)],
       });
-      expect(deliveredBroadcasts([...effects, ...a.flush()])).toEqual([]);
-      const acknowledged = sentMessages(effects).flatMap(([, message]) =>
+      expect(extractDeliveredBroadcasts([...effects, ...a.flush()])).toEqual([]);
+      const acknowledged = extractSentMessages(effects).flatMap(([, message]) =>
         'holdings' in message ? message.holdings : [],
       );
       expect(acknowledged).toEqual(['n0', 'n299'].map((origin) => ({ origin, upTo: 1, ahead: [] })));
@@ -388,6 +404,9 @@ describe('after more nodes have joined and left than the tables can hold', () =>
   });
 
   test('still counts the deliveries from evicted origins', () => {
-    expect(reliableServer.observe(visited().state).detail).toMatchObject({ delivered: 300, suspects: null });
+    expect(reliableBroadcastServer.observe(visited().state).detail).toMatchObject({
+      delivered: 300,
+      suspects: null,
+    });
   });
 });

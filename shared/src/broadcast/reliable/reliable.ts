@@ -1,60 +1,67 @@
 import {
+  addTraceNote,
   type Effect,
   type NodeId,
-  note,
   type Process,
   type ProcessEvent,
   type RequestId,
 } from '../../core/index.js';
 import {
-  awaitsDroppedMessages,
+  antiEntropyTimerName,
+  onAntiEntropyTimeout,
   onDigest,
-  onDropped,
-  onSyncTimeout,
+  onDroppedNotice,
+  peerLacksEvictedMessages,
   sendDigest,
-  sendDropped,
-  setSyncTimer,
-  syncTimer,
+  sendDroppedNotice,
+  setAntiEntropyTimer,
 } from './anti-entropy.js';
 import {
-  markDeliverable,
+  getUndeliveredSequenceNumbers,
   onPersisted,
+  persistUniformDeliveries,
   receiveMessages,
   startBroadcast,
-  undeliveredSequences,
 } from './delivery.js';
 import {
-  learnHoldings,
   maxBackoffFactor,
-  resetCursor,
+  recordMessagesHeldByPeer,
+  resetPeerLogCursor,
   retransmit,
-  retransmitTimer,
+  retransmitTimerName,
   sendAcknowledgements,
-  sendMissing,
-  sendMissingToAll,
+  sendMissingMessages,
+  sendMissingMessagesToAll,
 } from './links.js';
 import type { ReliableMessage } from './messages.js';
-import { observe } from './observe.js';
-import type { ReliableOptions } from './options.js';
-import { recoveredDeliveries, recoverFromDisk } from './recovery.js';
-import { createState, getOwn, isSuspected, type ReliableState } from './state.js';
-import { getOrCreatePeer, recordDiskOp, type Step } from './step.js';
+import { summariseStateForDisplay } from './observe.js';
+import type { ReliableBroadcastOptions } from './options.js';
+import { getRecoveredDeliveries, recoverFromDisk } from './recovery.js';
+import { createState, getOwnProperty, isSuspected, type ReliableBroadcastState } from './state.js';
+import { getOrCreatePeer, type ReliableBroadcastStepContext, recordDiskOp } from './step.js';
 
 /** The reliable broadcast process, regular or uniform, which runs on every node of the run. */
-export const reliableServer: Process<ReliableState, ReliableMessage, ReliableOptions> = {
+export const reliableBroadcastServer: Process<
+  ReliableBroadcastState,
+  ReliableMessage,
+  ReliableBroadcastOptions
+> = {
   create: createState,
   step,
-  observe,
+  observe: summariseStateForDisplay,
 };
 
-function step(state: ReliableState, event: ProcessEvent<ReliableMessage>): Effect<ReliableMessage>[] {
-  const current: Step = { state, now: event.now, effects: [], ops: null };
+function step(
+  state: ReliableBroadcastState,
+  event: ProcessEvent<ReliableMessage>,
+): Effect<ReliableMessage>[] {
+  const current: ReliableBroadcastStepContext = { state, now: event.now, effects: [], ops: null };
   handle(current, event);
   setRetransmitTimer(current);
   return current.effects;
 }
 
-function handle(step: Step, event: ProcessEvent<ReliableMessage>): void {
+function handle(step: ReliableBroadcastStepContext, event: ProcessEvent<ReliableMessage>): void {
   const { state, effects } = step;
   switch (event.type) {
     case 'start':
@@ -77,8 +84,8 @@ function handle(step: Step, event: ProcessEvent<ReliableMessage>): void {
     case 'trust':
       return onSuspicion(step, event.node, event.type === 'suspect');
     case 'timeout':
-      if (event.timer === syncTimer) return onSyncTimeout(step);
-      if (event.timer === retransmitTimer) onRetransmitTimeout(step);
+      if (event.timer === antiEntropyTimerName) return onAntiEntropyTimeout(step);
+      if (event.timer === retransmitTimerName) onRetransmitTimeout(step);
       return;
     default:
       // This protocol has no replicated store, and its timers catch up after a pause.
@@ -87,18 +94,18 @@ function handle(step: Step, event: ProcessEvent<ReliableMessage>): void {
 }
 
 /** Starts a new incarnation and reports the deliveries recovered from disk. */
-function onStart(step: Step): void {
+function onStart(step: ReliableBroadcastStepContext): void {
   const { state, effects } = step;
   state.incarnation += 1;
   state.changedAtMs = step.now;
   recordDiskOp(step, { kind: 'set', key: 'incarnation', value: state.incarnation });
-  const deliveries = recoveredDeliveries(state);
+  const deliveries = getRecoveredDeliveries(state);
   if (deliveries.length > 0) effects.push({ type: 'indicate', output: { type: 'recovery', deliveries } });
   for (const peer of Object.keys(state.peers)) effects.push({ type: 'connect', peer });
-  setSyncTimer(step);
+  setAntiEntropyTimer(step);
 }
 
-function onPropose(step: Step, request: RequestId, payload: Uint8Array): void {
+function onPropose(step: ReliableBroadcastStepContext, request: RequestId, payload: Uint8Array): void {
   const { state, effects } = step;
   if (payload.length > state.options.payloadBytesMax) {
     effects.push({ type: 'refuse', request, error: 'too-large' });
@@ -110,23 +117,23 @@ function onPropose(step: Step, request: RequestId, payload: Uint8Array): void {
 }
 
 /**
- * Counts this node's broadcasts that a reachable peer has not acknowledged, or that are not yet durable (or
- * delivered, with uniform delivery). A peer that has not answered for a long time, such as across a one-way
- * link failure, is ignored here but still gets retransmissions.
+ * Counts this node's unfinished broadcasts: those not yet on disk, not yet delivered (with uniform delivery),
+ * or not yet acknowledged by a reachable peer. A peer that has been silent for a long time is ignored here,
+ * but still gets retransmissions.
  */
-function countPendingBroadcasts(state: ReliableState): number {
+function countPendingBroadcasts(state: ReliableBroadcastState): number {
   const { self, peers, options, lastSequence, origins } = state;
   let slowest = lastSequence;
   for (const [node, { has, tries }] of Object.entries(peers)) {
     if (!isSuspected(state, node) && 2 ** tries < maxBackoffFactor)
-      slowest = Math.min(slowest, getOwn(has, self)?.upTo ?? 0);
+      slowest = Math.min(slowest, getOwnProperty(has, self)?.upTo ?? 0);
   }
-  const delivered = getOwn(origins, self)?.delivered.upTo ?? 0;
-  const written = getOwn(origins, self)?.have.upTo ?? 0;
+  const delivered = getOwnProperty(origins, self)?.delivered.upTo ?? 0;
+  const written = getOwnProperty(origins, self)?.have.upTo ?? 0;
   return lastSequence - Math.min(slowest, options.uniform ? delivered : written);
 }
 
-function onDeliver(step: Step, from: NodeId, message: ReliableMessage): void {
+function onDeliver(step: ReliableBroadcastStepContext, from: NodeId, message: ReliableMessage): void {
   const { state } = step;
   const peer = getOrCreatePeer(state, from);
   if (peer === null) return;
@@ -136,14 +143,14 @@ function onDeliver(step: Step, from: NodeId, message: ReliableMessage): void {
       receiveMessages(step, peer, message.messages);
       return sendAcknowledgements(step, false);
     case 'acknowledge':
-      learnHoldings(state, peer, message.holdings);
-      sendMissing(step, from, peer);
-      return markDeliverable(step);
+      recordMessagesHeldByPeer(state, peer, message.holdings);
+      sendMissingMessages(step, from, peer);
+      return persistUniformDeliveries(step);
     case 'digest':
       onDigest(step, from, peer, message);
-      return markDeliverable(step);
+      return persistUniformDeliveries(step);
     case 'dropped':
-      onDropped(step, peer, message);
+      onDroppedNotice(step, peer, message);
       return sendAcknowledgements(step, false);
   }
 }
@@ -152,7 +159,7 @@ function onDeliver(step: Step, from: NodeId, message: ReliableMessage): void {
  * Handles a link change. A peer that connects is asked for its digest, and one that disconnects is treated as
  * suspected.
  */
-function onLink(step: Step, node: NodeId, isUp: boolean): void {
+function onLink(step: ReliableBroadcastStepContext, node: NodeId, isUp: boolean): void {
   const peer = getOrCreatePeer(step.state, node);
   if (peer === null) return;
   step.state.changedAtMs = step.now;
@@ -160,32 +167,32 @@ function onLink(step: Step, node: NodeId, isUp: boolean): void {
   peer.isSynced = false;
   peer.unacknowledged = [];
   peer.tries = 0;
-  resetCursor(peer);
+  resetPeerLogCursor(peer);
   if (isUp) sendDigest(step, node, true);
   else if (!Object.hasOwn(step.state.suspected, node)) onSuspected(step, node);
 }
 
-function onSuspicion(step: Step, node: NodeId, isSuspect: boolean): void {
+function onSuspicion(step: ReliableBroadcastStepContext, node: NodeId, isSuspect: boolean): void {
   const { state, now } = step;
   if (Object.hasOwn(state.suspected, node) === isSuspect) return;
   state.changedAtMs = now;
   if (!isSuspect) delete state.suspected[node];
   else {
     state.suspected[node] = true;
-    if (getOwn(state.peers, node)?.isUp === true) onSuspected(step, node);
+    if (getOwnProperty(state.peers, node)?.isUp === true) onSuspected(step, node);
   }
 }
 
 /** Relays the messages of a suspected node to the peers that lack them (algorithm 3.2). */
-function onSuspected(step: Step, node: NodeId): void {
+function onSuspected(step: ReliableBroadcastStepContext, node: NodeId): void {
   const { state } = step;
-  const messages = Object.keys(getOwn(state.origins, node)?.messages ?? {}).length;
-  if (messages > 0) note(step, 'relays-for-suspected', { origin: node, messages });
-  for (const peer of Object.values(state.peers)) resetCursor(peer);
-  sendMissingToAll(step);
+  const messages = Object.keys(getOwnProperty(state.origins, node)?.messages ?? {}).length;
+  if (messages > 0) addTraceNote(step, 'relays-for-suspected', { origin: node, messages });
+  for (const peer of Object.values(state.peers)) resetPeerLogCursor(peer);
+  sendMissingMessagesToAll(step);
 }
 
-function onRetransmitTimeout(step: Step): void {
+function onRetransmitTimeout(step: ReliableBroadcastStepContext): void {
   const { state } = step;
   state.isTimerSet = false;
   const waits = isWaitingForMajority(state);
@@ -193,28 +200,29 @@ function onRetransmitTimeout(step: Step): void {
     retransmit(step, node, peer);
     // Dropping messages from the store frees window slots, and no acknowledgement will trigger a send for
     // them.
-    sendMissing(step, node, peer);
+    sendMissingMessages(step, node, peer);
     // The peer's digest may have been lost, or an acknowledgement that a uniform delivery needs.
     const isAsked = !peer.isSynced || (waits && state.voters.includes(node));
     if (peer.isUp && isAsked) sendDigest(step, node, true);
-    if (peer.isUp && awaitsDroppedMessages(state, peer)) sendDropped(step, node, peer);
+    if (peer.isUp && peerLacksEvictedMessages(state, peer)) sendDroppedNotice(step, node, peer);
   }
 }
 
 /** Returns whether any stored message is waiting for a majority. This happens only with uniform delivery. */
-function isWaitingForMajority({ origins }: ReliableState): boolean {
-  return Object.values(origins).some((origin) => undeliveredSequences(origin).length > 0);
+function isWaitingForMajority({ origins }: ReliableBroadcastState): boolean {
+  return Object.values(origins).some((origin) => getUndeliveredSequenceNumbers(origin).length > 0);
 }
 
 /** Sets the retransmission timer if a connected peer has not answered or a uniform delivery is pending. */
-function setRetransmitTimer(step: Step): void {
+function setRetransmitTimer(step: ReliableBroadcastStepContext): void {
   const { state } = step;
   if (state.isTimerSet) return;
   const isOwed = Object.values(state.peers).some(
     (peer) =>
-      peer.isUp && (!peer.isSynced || peer.unacknowledged.length > 0 || awaitsDroppedMessages(state, peer)),
+      peer.isUp &&
+      (!peer.isSynced || peer.unacknowledged.length > 0 || peerLacksEvictedMessages(state, peer)),
   );
   if (!isOwed && !isWaitingForMajority(state)) return;
   state.isTimerSet = true;
-  step.effects.push({ type: 'setTimer', timer: retransmitTimer, afterMs: state.options.retransmitMs });
+  step.effects.push({ type: 'setTimer', timer: retransmitTimerName, afterMs: state.options.retransmitMs });
 }

@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import type { Effect } from '../../core/index.js';
-import { bytes, sentMessages } from '../../testing/index.js';
+import { encodeTestPayload, extractSentMessages } from '../../testing/index.js';
 import type { ReliableMessage } from './messages.js';
 import {
   createStartedServer,
   createTestServer,
-  describeSent,
+  deliverEmptyDigests,
+  describeSentMessages,
   makeAcknowledgement,
   makeBroadcastMessage,
-  makeRecord,
-  syncWithEmptyPeers,
+  makeBroadcastRecord,
 } from './testing/index.js';
 
 type Effects = readonly Effect<ReliableMessage>[];
@@ -23,7 +23,7 @@ describe('user requests', () => {
     const a = createStartedServer({ payloadBytesMax: 256 });
     expect(a.propose(1, 'x'.repeat(257))).toEqual([{ type: 'refuse', request: 1, error: 'too-large' }]);
     expect(types(a.propose(2, 'x'.repeat(256)))).toEqual(['persist']);
-    expect(a.step({ type: 'read', request: 3, operation: bytes('x') })).toEqual([
+    expect(a.step({ type: 'read', request: 3, operation: encodeTestPayload('x') })).toEqual([
       { type: 'refuse', request: 3, error: 'unsupported' },
     ]);
   });
@@ -55,10 +55,10 @@ test('connects to the voters and reports no recovered deliveries on first start'
   for (const peer of ['b', 'c']) expect(effects).toContainEqual({ type: 'connect', peer });
 });
 
-describe('suspicion', () => {
-  test('emits one relay note for a suspected origin, even if its link also goes down', () => {
+describe('when a sender is suspected of having crashed', () => {
+  test("logs only once that it starts relaying the sender's messages, even if the link to the sender also goes down", () => {
     const a = createStartedServer();
-    a.deliver('b', makeBroadcastMessage(makeRecord('b', 1), makeRecord('b', 2)));
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1), makeBroadcastRecord('b', 2)));
     a.flush();
     const relays = [['relays-for-suspected', { origin: 'b', messages: 2 }]];
     expect(notes(a.step({ type: 'suspect', node: 'b' }))).toEqual(relays);
@@ -105,17 +105,17 @@ describe('the retransmission timer', () => {
     for (const peer of ['b', 'guest']) a.deliver(peer, makeAcknowledgement('a', 1));
     for (let times = 0; times < 2; times++) {
       const effects = a.fire('retransmit', 100);
-      expect(describeSent(effects)).toEqual(['digest to b']);
+      expect(describeSentMessages(effects)).toEqual(['digest to b']);
       expect(isSet(effects)).toBe(true);
     }
     a.step({ type: 'peerUp', peer: 'c' });
-    syncWithEmptyPeers(a, 'c');
+    deliverEmptyDigests(a, 'c');
     a.deliver('c', makeAcknowledgement('a', 1));
     a.flush();
     expect(a.fire('retransmit', 100)).toEqual([]);
   });
 
-  test('runs while a peer lacks dropped messages, and repeats the dropped notification', () => {
+  test('runs while a peer lacks messages that this node has evicted, and resends the `dropped` notice', () => {
     const a = createStartedServer({ storeMax: 4, pendingMax: 16, retransmitMs: 100, syncEveryMs: 0 });
     a.step({ type: 'peerDown', peer: 'c' });
     for (let i = 1; i <= 5; i++) {
@@ -128,20 +128,20 @@ describe('the retransmission timer', () => {
     a.deliver('c', { type: 'digest', holdings: [], asks: false });
     a.deliver('c', makeAcknowledgement('a', 0, [3, 4, 5]));
     const effects = a.fire('retransmit', 100);
-    expect(sentMessages(effects)).toEqual([
+    expect(extractSentMessages(effects)).toEqual([
       ['c', { type: 'dropped', holdings: [{ origin: 'a', upTo: 2, ahead: [] }] }],
     ]);
     expect(isSet(effects)).toBe(true);
   });
 });
 
-test('handles node ids such as constructor that are also Object properties', () => {
+test('handles node ids that are also `Object.prototype` properties, such as `constructor`', () => {
   const a = createStartedServer();
   a.step({ type: 'peerUp', peer: 'constructor' });
-  expect(describeSent(a.deliver('constructor', { type: 'digest', holdings: [], asks: true }))).toEqual([
-    'digest to constructor',
-  ]);
-  a.deliver('b', { type: 'relay', messages: [makeRecord('constructor', 1)] });
+  expect(
+    describeSentMessages(a.deliver('constructor', { type: 'digest', holdings: [], asks: true })),
+  ).toEqual(['digest to constructor']);
+  a.deliver('b', { type: 'relay', messages: [makeBroadcastRecord('constructor', 1)] });
   expect(types(a.flush())).toContain('indicate');
   a.step({ type: 'peerDown', peer: 'constructor' });
   expect(a.deliver('toString', makeAcknowledgement('toString', 1))).toEqual([]);

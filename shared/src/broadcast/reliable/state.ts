@@ -1,7 +1,7 @@
 import type { Index, NodeId, ProcessInit, RequestId, WriteId } from '../../core/index.js';
-import { createSequenceSet, type SequenceSet } from '../common/sequence-set.js';
+import { createSequenceSet, type SequenceNumberSet } from '../common/sequence-set.js';
 import type { BroadcastRecord } from './messages.js';
-import type { ReliableOptions } from './options.js';
+import type { ReliableBroadcastOptions } from './options.js';
 
 /**
  * One entry of the log on disk:
@@ -18,23 +18,22 @@ export type LogEntry =
  * A summary of the log entries for one origin, by sequence number. An origin's sequence numbers continue
  * across its restarts.
  */
-export type LogSummary = {
-  /** The sequence numbers that this node has persisted or abandoned. */
-  readonly have: SequenceSet;
-  readonly delivered: SequenceSet;
-  /** The number of abandoned messages. */
+export type OriginLogSummary = {
+  /** The sequence numbers that this node has written to disk or declared lost. */
+  readonly have: SequenceNumberSet;
+  readonly delivered: SequenceNumberSet;
+  /**
+   * The number of messages that this node has declared permanently lost, because no reachable node has them.
+   */
   missed: number;
 };
 
-export type OriginState = LogSummary & {
-  /** The part of this summary that comes from entries already dropped from the log. */
-  readonly dropped: LogSummary;
+export type OriginState = OriginLogSummary & {
+  /** The summary of only those log entries that compaction has already removed. */
+  readonly dropped: OriginLogSummary;
   /** The stored messages, including those still being written to disk. */
   readonly messages: { [sequence: number]: BroadcastRecord };
-  /**
-   * The sequence numbers whose `message` or `missed` entry is being written. `marking` is the same for
-   * `delivered` entries.
-   */
+  /** The sequence numbers whose `message` or `missed` log entry is currently being written to disk. */
   writing: number[];
   marking: number[];
   /**
@@ -52,9 +51,9 @@ export type PeerState = {
   isUp: boolean;
   /** True once the peer has sent a digest since the link came up. */
   isSynced: boolean;
-  readonly has: { [origin: NodeId]: SequenceSet };
+  readonly has: { [origin: NodeId]: SequenceNumberSet };
   /** The messages that this node lacks and that the peer last reported it cannot supply. */
-  readonly dropped: { [origin: NodeId]: SequenceSet };
+  readonly dropped: { [origin: NodeId]: SequenceNumberSet };
   /** The log index up to which entries have been considered for sending to this peer. */
   cursor: Index;
   /**
@@ -63,8 +62,8 @@ export type PeerState = {
    */
   hasSkipped: boolean;
   /**
-   * The log index up to which this node sends the peer any missing message, regardless of which node is
-   * responsible.
+   * The log index up to which this node sends the peer every message that it lacks, even those that another
+   * node should send.
    */
   serveUpTo: Index;
   /** The log entries that were sent but not acknowledged, each with the time it was last sent. */
@@ -77,10 +76,10 @@ export type PeerState = {
   readonly pendingAcks: { [origin: NodeId]: true };
 };
 
-export type ReliableState = {
+export type ReliableBroadcastState = {
   readonly self: NodeId;
   readonly voters: readonly NodeId[];
-  readonly options: ReliableOptions;
+  readonly options: ReliableBroadcastOptions;
   incarnation: number;
   lastSequence: number;
   /** The log, including entries still being written. The first entry has index `offset` + 1. */
@@ -100,21 +99,22 @@ export type ReliableState = {
   readonly peers: { [node: NodeId]: PeerState };
   /** The nodes that the failure detector suspects. The detector's member limit bounds this set. */
   readonly suspected: { [node: NodeId]: true };
-  /**
-   * The durable end of the log at the last anti-entropy round. `settledIndex` is the same for the round
-   * before.
-   */
+  /** The last log index that was on disk when the most recent anti-entropy round started. */
   roundIndex: Index;
   settledIndex: Index;
   isTimerSet: boolean;
-  /** The time of the last change to any link or suspicion. */
+  /** The time at which a link last went up or down, or the set of suspected nodes last changed. */
   changedAtMs: number;
 };
 
 /** Creates the initial state, in which only the voters are known. Other nodes are added when they connect. */
-export function createState({ self, voters, options }: ProcessInit<ReliableOptions>): ReliableState {
+export function createState({
+  self,
+  voters,
+  options,
+}: ProcessInit<ReliableBroadcastOptions>): ReliableBroadcastState {
   const peers: { [node: NodeId]: PeerState } = {};
-  for (const node of voters) if (node !== self) peers[node] = createPeer();
+  for (const node of voters) if (node !== self) peers[node] = createPeerState();
   return {
     self,
     voters,
@@ -139,7 +139,7 @@ export function createState({ self, voters, options }: ProcessInit<ReliableOptio
   };
 }
 
-export function createPeer(): PeerState {
+export function createPeerState(): PeerState {
   return {
     isUp: false,
     isSynced: false,
@@ -155,7 +155,7 @@ export function createPeer(): PeerState {
   };
 }
 
-export function createOrigin(): OriginState {
+export function createOriginState(): OriginState {
   return {
     ...createLogSummary(),
     dropped: createLogSummary(),
@@ -166,17 +166,20 @@ export function createOrigin(): OriginState {
   };
 }
 
-function createLogSummary(): LogSummary {
+function createLogSummary(): OriginLogSummary {
   return { have: createSequenceSet(), delivered: createSequenceSet(), missed: 0 };
 }
 
 /** Returns a record's own property, or undefined. It is safe for untrusted keys such as `constructor`. */
-export function getOwn<Value>(record: { readonly [name: string]: Value }, name: string): Value | undefined {
+export function getOwnProperty<Value>(
+  record: { readonly [name: string]: Value },
+  name: string,
+): Value | undefined {
   return Object.hasOwn(record, name) ? record[name] : undefined;
 }
 
 /** Returns whether a node may have crashed: it is disconnected, or the failure detector suspects it. */
-export function isSuspected({ self, peers, suspected }: ReliableState, node: NodeId): boolean {
+export function isSuspected({ self, peers, suspected }: ReliableBroadcastState, node: NodeId): boolean {
   if (node === self) return false;
-  return getOwn(peers, node)?.isUp !== true || Object.hasOwn(suspected, node);
+  return getOwnProperty(peers, node)?.isUp !== true || Object.hasOwn(suspected, node);
 }

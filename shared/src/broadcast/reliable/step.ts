@@ -1,24 +1,30 @@
-import { assert, type DiskOp, type Index, type NodeId, type WritingStepContext } from '../../core/index.js';
-import { maxNodes, maxRetiredOrigins, type ReliableMessage } from './messages.js';
 import {
-  createOrigin,
-  createPeer,
-  getOwn,
+  assert,
+  type DiskOp,
+  type DiskWritingStepContext,
+  type Index,
+  type NodeId,
+} from '../../core/index.js';
+import { maxRememberedEvictedOrigins, maxTrackedNodes, type ReliableMessage } from './messages.js';
+import {
+  createOriginState,
+  createPeerState,
+  getOwnProperty,
   isSuspected,
   type LogEntry,
   type OriginState,
   type PeerState,
-  type ReliableState,
+  type ReliableBroadcastState,
 } from './state.js';
 
-export type Step = WritingStepContext<ReliableState, ReliableMessage>;
+export type ReliableBroadcastStepContext = DiskWritingStepContext<ReliableBroadcastState, ReliableMessage>;
 
-export function send(step: Step, to: NodeId, message: ReliableMessage): void {
+export function send(step: ReliableBroadcastStepContext, to: NodeId, message: ReliableMessage): void {
   step.effects.push({ type: 'send', to, message });
 }
 
-/** Adds an operation to this step's disk write. */
-export function recordDiskOp(step: Step, op: DiskOp): void {
+/** Adds an operation to the single disk write that is issued for the event being handled. */
+export function recordDiskOp(step: ReliableBroadcastStepContext, op: DiskOp): void {
   const { state } = step;
   if (step.ops === null) {
     step.ops = [];
@@ -29,8 +35,8 @@ export function recordDiskOp(step: Step, op: DiskOp): void {
   step.ops.push(op);
 }
 
-/** Appends an entry to the in-memory log and to this step's disk write. Returns its index. */
-export function appendEntry(step: Step, entry: LogEntry): Index {
+/** Appends an entry to the in-memory log and queues it for writing to disk. Returns its index. */
+export function appendEntry(step: ReliableBroadcastStepContext, entry: LogEntry): Index {
   const { state } = step;
   state.entries.push(entry);
   const index = lastIndex(state);
@@ -41,11 +47,11 @@ export function appendEntry(step: Step, entry: LogEntry): Index {
   return index;
 }
 
-export function lastIndex({ offset, entries }: ReliableState): Index {
+export function lastIndex({ offset, entries }: ReliableBroadcastState): Index {
   return offset + entries.length;
 }
 
-export function entryAt({ offset, entries }: ReliableState, index: Index): LogEntry {
+export function getLogEntry({ offset, entries }: ReliableBroadcastState, index: Index): LogEntry {
   const entry = entries[index - offset - 1];
   assert(entry !== undefined, 'the index is not in the log');
   return entry;
@@ -55,13 +61,13 @@ export function entryAt({ offset, entries }: ReliableState, index: Index): LogEn
  * Returns the state for an origin, creating it if necessary. Returns null if the origin table is full and no
  * origin can be evicted.
  */
-export function getOrCreateOrigin(state: ReliableState, node: NodeId): OriginState | null {
+export function getOrCreateOrigin(state: ReliableBroadcastState, node: NodeId): OriginState | null {
   const { origins, retiredOrigins } = state;
-  const origin = getOwn(origins, node);
+  const origin = getOwnProperty(origins, node);
   if (origin !== undefined) return origin;
-  retireOriginsIfFull(state);
-  if (Object.keys(origins).length >= maxNodes) return null;
-  const created = getOwn(retiredOrigins, node) ?? createOrigin();
+  evictOriginsIfFull(state);
+  if (Object.keys(origins).length >= maxTrackedNodes) return null;
+  const created = getOwnProperty(retiredOrigins, node) ?? createOriginState();
   delete retiredOrigins[node];
   origins[node] = created;
   return created;
@@ -71,9 +77,9 @@ export function getOrCreateOrigin(state: ReliableState, node: NodeId): OriginSta
  * Evicts origins until there is space for one more. Only suspected origins with no stored messages are
  * evicted.
  */
-export function retireOriginsIfFull(state: ReliableState): void {
+export function evictOriginsIfFull(state: ReliableBroadcastState): void {
   const { origins, retiredOrigins } = state;
-  let beyond = Object.keys(origins).length + 1 - maxNodes;
+  let beyond = Object.keys(origins).length + 1 - maxTrackedNodes;
   if (beyond <= 0) return;
   for (const [node, origin] of Object.entries(origins)) {
     if (beyond === 0) break;
@@ -82,14 +88,15 @@ export function retireOriginsIfFull(state: ReliableState): void {
     retiredOrigins[node] = origin;
     beyond -= 1;
   }
-  for (const node of Object.keys(retiredOrigins).slice(0, -maxRetiredOrigins)) delete retiredOrigins[node];
+  for (const node of Object.keys(retiredOrigins).slice(0, -maxRememberedEvictedOrigins))
+    delete retiredOrigins[node];
 }
 
 function isInUse({ messages, writing, early }: OriginState): boolean {
-  return writing.length > 0 || !isEmpty(messages) || !isEmpty(early);
+  return writing.length > 0 || !isEmptyRecord(messages) || !isEmptyRecord(early);
 }
 
-export function isEmpty(record: object): boolean {
+export function isEmptyRecord(record: object): boolean {
   for (const _ in record) return false;
   return true;
 }
@@ -98,15 +105,15 @@ export function isEmpty(record: object): boolean {
  * Returns the state for a peer, creating it if necessary. Returns null if the peer table is full and no
  * disconnected non-voter can be evicted.
  */
-export function getOrCreatePeer({ peers, voters }: ReliableState, node: NodeId): PeerState | null {
-  const peer = getOwn(peers, node);
+export function getOrCreatePeer({ peers, voters }: ReliableBroadcastState, node: NodeId): PeerState | null {
+  const peer = getOwnProperty(peers, node);
   if (peer !== undefined) return peer;
-  if (Object.keys(peers).length >= maxNodes) {
+  if (Object.keys(peers).length >= maxTrackedNodes) {
     const away = Object.keys(peers).find((other) => peers[other]?.isUp === false && !voters.includes(other));
     if (away === undefined) return null;
     delete peers[away];
   }
-  const created = createPeer();
+  const created = createPeerState();
   peers[node] = created;
   return created;
 }

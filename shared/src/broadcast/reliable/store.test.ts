@@ -3,11 +3,14 @@ import {
   createStartedServer,
   makeAcknowledgement,
   makeBroadcastMessage,
-  makeRecord,
+  makeBroadcastRecord,
   type TestServer,
 } from './testing/index.js';
 
-/** Makes `broadcasts` fully acknowledged broadcasts, and returns the length of the log after each. */
+/**
+ * Broadcasts the given number of messages, has the peers acknowledge each, and returns the length of the log
+ * after each one.
+ */
 function lengths(a: TestServer, broadcasts: number, bytes = 1): number[] {
   return Array.from({ length: broadcasts }, (_, i) => {
     a.propose(i, 'x'.repeat(bytes));
@@ -26,10 +29,10 @@ describe('a full store', () => {
     expect(small.state.bytes).toBe(1_024);
   });
 
-  test('keeps an undelivered message and all entries after it', () => {
+  test('is not compacted past the first undelivered message', () => {
     const a = createStartedServer({ storeMax: 4, uniform: true }, ['a', 'b', 'c', 'd', 'e']);
     for (let sequence = 1; sequence <= 6; sequence++) {
-      a.deliver('b', makeBroadcastMessage(makeRecord('b', sequence)));
+      a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', sequence)));
       a.flush();
     }
     expect(a.state.entries).toHaveLength(6);
@@ -47,7 +50,10 @@ test.each([{}, { uniform: true }, { fifo: true }, { uniform: true, fifo: true }]
     for (let sequence = 1; sequence <= 9; sequence++) {
       a.propose(sequence, `${sequence}`);
       // One in every three messages is delayed.
-      a.deliver('b', makeBroadcastMessage(makeRecord('b', sequence % 3 === 2 ? sequence + 1 : sequence)));
+      a.deliver(
+        'b',
+        makeBroadcastMessage(makeBroadcastRecord('b', sequence % 3 === 2 ? sequence + 1 : sequence)),
+      );
       a.flush();
       for (const peer of ['b', 'c']) a.deliver(peer, makeAcknowledgement('a', sequence));
       a.flush();

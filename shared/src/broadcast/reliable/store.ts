@@ -1,20 +1,44 @@
 import { assert, type Index } from '../../core/index.js';
-import { addSequence, advanceWatermark, hasSequence, type SequenceSet } from '../common/sequence-set.js';
-import { type BroadcastRecord, maxNodes } from './messages.js';
-import { getOwn, type LogEntry, type LogSummary, type OriginState, type ReliableState } from './state.js';
-import { appendEntry, entryAt, isEmpty, recordDiskOp, type Step } from './step.js';
+import {
+  addSequenceNumber,
+  addSequenceNumbersUpTo,
+  hasSequenceNumber,
+  type SequenceNumberSet,
+} from '../common/sequence-set.js';
+import { type BroadcastRecord, maxTrackedNodes } from './messages.js';
+import {
+  getOwnProperty,
+  type LogEntry,
+  type OriginLogSummary,
+  type OriginState,
+  type ReliableBroadcastState,
+} from './state.js';
+import {
+  appendEntry,
+  getLogEntry,
+  isEmptyRecord,
+  type ReliableBroadcastStepContext,
+  recordDiskOp,
+} from './step.js';
 
-export const droppedKey = 'dropped';
+export const compactedSummaryDiskKey = 'dropped';
 /**
  * Fraction of its capacity to which a full store is compacted. Compacting in bulk matters, because each
  * compaction rewrites the summary of all origins.
  */
 const compactionTarget = 3 / 4;
-/** The store also counts as full with messages from this many origins, which leaves space for new origins. */
-const maxStoredOrigins = (maxNodes * 3) / 4;
+/**
+ * Number of distinct senders at which the store counts as full and is compacted. It is below the limit on
+ * tracked senders, to leave space for new ones.
+ */
+const maxStoredOrigins = (maxTrackedNodes * 3) / 4;
 
 /** Stores a message and starts writing it to disk. Returns its log index. */
-export function storeMessage(step: Step, origin: OriginState, message: BroadcastRecord): Index {
+export function storeMessage(
+  step: ReliableBroadcastStepContext,
+  origin: OriginState,
+  message: BroadcastRecord,
+): Index {
   origin.messages[message.sequence] = message;
   origin.writing.push(message.sequence);
   step.state.bytes += message.payload.length;
@@ -22,30 +46,31 @@ export function storeMessage(step: Step, origin: OriginState, message: Broadcast
 }
 
 /**
- * Drops the oldest entries from a full store, stopping at the first undelivered message. Each origin's window
- * bounds the number of those.
+ * Compacts a full log by dropping its oldest entries, stopping at the first undelivered message. The receive
+ * window limits how many undelivered messages each sender can have.
  */
-export function compactIfFull(step: Step): void {
+export function compactLogIfFull(step: ReliableBroadcastStepContext): void {
   const { state } = step;
   if (!exceedsShare(state, 1)) return;
   const before = state.offset;
   while (exceedsShare(state, compactionTarget)) {
     const index = state.offset + 1;
-    if (index > state.durableIndex || !canDrop(state, entryAt(state, index))) break;
+    if (index > state.durableIndex || !canDrop(state, getLogEntry(state, index))) break;
     const entry = state.entries.shift();
     assert(entry !== undefined, 'the log must not be empty');
     state.offset = index;
     drop(state, entry);
   }
   if (state.offset === before) return;
-  recordDiskOp(step, { kind: 'set', key: droppedKey, value: droppedOf(state) });
+  recordDiskOp(step, { kind: 'set', key: compactedSummaryDiskKey, value: droppedOf(state) });
   recordDiskOp(step, { kind: 'compactTo', index: state.offset });
 }
 
-function exceedsShare({ options, entries, bytes, origins }: ReliableState, share: number): boolean {
+function exceedsShare({ options, entries, bytes, origins }: ReliableBroadcastState, share: number): boolean {
   if (entries.length > options.storeMax * share || bytes > options.storeBytesMax * share) return true;
   return (
-    Object.values(origins).filter(({ messages }) => !isEmpty(messages)).length > maxStoredOrigins * share
+    Object.values(origins).filter(({ messages }) => !isEmptyRecord(messages)).length >
+    maxStoredOrigins * share
   );
 }
 
@@ -53,15 +78,15 @@ function exceedsShare({ options, entries, bytes, origins }: ReliableState, share
  * Updates an origin's summary with one log entry. Without uniform delivery, a stored message also counts as
  * delivered.
  */
-export function applyEntryToSummary(entry: LogEntry, isUniform: boolean, logged: LogSummary): void {
+export function applyEntryToSummary(entry: LogEntry, isUniform: boolean, logged: OriginLogSummary): void {
   const { have, delivered } = logged;
   switch (entry.kind) {
     case 'message':
-      addSequence(have, entry.message.sequence);
-      if (!isUniform) addSequence(delivered, entry.message.sequence);
+      addSequenceNumber(have, entry.message.sequence);
+      if (!isUniform) addSequenceNumber(delivered, entry.message.sequence);
       return;
     case 'delivered':
-      addSequence(delivered, entry.sequence);
+      addSequenceNumber(delivered, entry.sequence);
       return;
     case 'missed':
       addRange(have, entry.first, entry.last);
@@ -70,25 +95,25 @@ export function applyEntryToSummary(entry: LogEntry, isUniform: boolean, logged:
   }
 }
 
-export function originOfEntry(entry: LogEntry): string {
+export function getEntryOrigin(entry: LogEntry): string {
   return entry.kind === 'message' ? entry.message.origin : entry.origin;
 }
 
-function addRange(received: SequenceSet, first: number, last: number): void {
-  if (first <= received.upTo + 1) return advanceWatermark(received, last);
-  for (let sequence = first; sequence <= last; sequence++) addSequence(received, sequence);
+function addRange(received: SequenceNumberSet, first: number, last: number): void {
+  if (first <= received.upTo + 1) return addSequenceNumbersUpTo(received, last);
+  for (let sequence = first; sequence <= last; sequence++) addSequenceNumber(received, sequence);
 }
 
-function canDrop(state: ReliableState, entry: LogEntry): boolean {
+function canDrop(state: ReliableBroadcastState, entry: LogEntry): boolean {
   if (entry.kind !== 'message') return true;
   const { origin, sequence } = entry.message;
-  const delivered = getOwn(state.origins, origin)?.delivered;
-  return delivered !== undefined && hasSequence(delivered, sequence);
+  const delivered = getOwnProperty(state.origins, origin)?.delivered;
+  return delivered !== undefined && hasSequenceNumber(delivered, sequence);
 }
 
-function drop(state: ReliableState, entry: LogEntry): void {
-  const name = originOfEntry(entry);
-  const origin = getOwn(state.origins, name) ?? getOwn(state.retiredOrigins, name);
+function drop(state: ReliableBroadcastState, entry: LogEntry): void {
+  const name = getEntryOrigin(entry);
+  const origin = getOwnProperty(state.origins, name) ?? getOwnProperty(state.retiredOrigins, name);
   // The origin has been evicted even from the retired origins.
   if (origin === undefined) return;
   applyEntryToSummary(entry, state.options.uniform, origin.dropped);
@@ -97,7 +122,7 @@ function drop(state: ReliableState, entry: LogEntry): void {
   state.bytes -= entry.message.payload.length;
 }
 
-function droppedOf({ origins, retiredOrigins }: ReliableState): unknown {
+function droppedOf({ origins, retiredOrigins }: ReliableBroadcastState): unknown {
   return Object.entries({ ...retiredOrigins, ...origins })
     .filter(([, { dropped }]) => dropped.have.upTo > 0 || dropped.have.ahead.length > 0)
     .map(([origin, { dropped }]) => ({
@@ -109,6 +134,6 @@ function droppedOf({ origins, retiredOrigins }: ReliableState): unknown {
 }
 
 /** Returns whether the entry at this index has not been dropped from the log. */
-export function isInStore({ offset }: ReliableState, index: Index): boolean {
+export function isIndexInLog({ offset }: ReliableBroadcastState, index: Index): boolean {
   return index > offset;
 }

@@ -1,1 +1,1 @@
-export { SparseRoom } from './sparse-room.js';
+export { PartiallyConnectedRoom } from './sparse-room.js';

@@ -1,13 +1,13 @@
 import {
   type Effect,
   emptyDisk,
-  isDelivery,
+  isDeliveredBroadcast,
   type NodeId,
   type Process,
   type ProcessEvent,
   TimerQueue,
 } from '../../core/index.js';
-import { bytes } from '../../testing/index.js';
+import { encodeTestPayload } from '../../testing/index.js';
 
 type Body<Message> =
   ProcessEvent<Message> extends infer E ? (E extends { now: number } ? Omit<E, 'now'> : never) : never;
@@ -27,7 +27,7 @@ const flushMs = 1;
  * Simulates a room that is too large for a full mesh. Two nodes have a link only while at least one of them
  * requests it.
  */
-export class SparseRoom<State, Message> {
+export class PartiallyConnectedRoom<State, Message> {
   readonly #process: Process<State, Message, unknown>;
   readonly #members = new Map<NodeId, Member<State>>();
   readonly #links = new Set<string>();
@@ -57,7 +57,7 @@ export class SparseRoom<State, Message> {
   }
 
   broadcast(node: NodeId, text: string): void {
-    this.#step(node, { type: 'propose', request: 1, operation: bytes(text) });
+    this.#step(node, { type: 'propose', request: 1, operation: encodeTestPayload(text) });
   }
 
   advanceTime(forMs: number): void {
@@ -114,7 +114,8 @@ export class SparseRoom<State, Message> {
         this.#later(linkMs, () => this.#updateLink(node, effect.peer));
         return;
       case 'indicate':
-        if (isDelivery(effect.output)) delivered.push(String.fromCharCode(...effect.output.payload));
+        if (isDeliveredBroadcast(effect.output))
+          delivered.push(String.fromCharCode(...effect.output.payload));
         return;
       default:
         return;

@@ -1,30 +1,38 @@
 import { expect, test } from 'vitest';
-import { ClaimStore, maxClaims, maxClaimsPerSubject, maxContestedSubjects } from './claims.js';
+import {
+  ConflictingReportStore,
+  maxReportsPerSubject,
+  maxRetainedConflicts,
+  maxStoredReports,
+} from './claims.js';
 
 const claim = (...nodes: string[]) => ({
   nodes,
   event: { node: nodes[0] ?? '', incarnation: 1, seq: 1, wallMs: 1 },
 });
-/** Counts the stored claims about contested subjects. */
-const disputed = (claims: ClaimStore): number =>
+/**
+ * Counts the stored claims (values reported by nodes) about subjects, such as log indexes, on which nodes
+ * disagree.
+ */
+const disputed = (claims: ConflictingReportStore): number =>
   claims.contested().reduce((sum, { sides }) => sum + sides.flatMap((side) => side.claims).length, 0);
 
-test('contested subjects share the total capacity but never take more than half of it', () => {
-  const claims = new ClaimStore();
-  for (let subject = 0; subject < maxContestedSubjects; subject++)
-    for (let i = 0; i < 2 * maxClaimsPerSubject; i++)
+test("reported values that conflict count towards the store's capacity, but never take more than half of it", () => {
+  const claims = new ConflictingReportStore();
+  for (let subject = 0; subject < maxRetainedConflicts; subject++)
+    for (let i = 0; i < 2 * maxReportsPerSubject; i++)
       claims.add(`old ${subject}`, `${i % 3}`, claim(`node${i}`));
-  expect(disputed(claims)).toBe(maxClaims / 2);
-  for (let i = 0; i < maxClaims; i++) claims.add(`new ${i}`, 'x', claim('a'));
-  const others = maxClaims - claims.forgotten;
-  expect(disputed(claims) + others).toBe(maxClaims);
+  expect(disputed(claims)).toBe(maxStoredReports / 2);
+  for (let i = 0; i < maxStoredReports; i++) claims.add(`new ${i}`, 'x', claim('a'));
+  const others = maxStoredReports - claims.forgotten;
+  expect(disputed(claims) + others).toBe(maxStoredReports);
 });
 
-test('a contested subject survives eviction and keeps accepting claims', () => {
-  const claims = new ClaimStore();
+test('a log index with conflicting reported values is never evicted, and further reports about it are still stored', () => {
+  const claims = new ConflictingReportStore();
   claims.add('index 1', 'x', claim('a'));
   claims.add('index 1', 'y', claim('b'));
-  for (let i = 0; i < 2 * maxClaims; i++) claims.add(`new ${i}`, 'x', claim('a'));
+  for (let i = 0; i < 2 * maxStoredReports; i++) claims.add(`new ${i}`, 'x', claim('a'));
   claims.add('index 1', 'x', claim('c'));
   expect(claims.contested()).toMatchObject([
     {
@@ -36,9 +44,9 @@ test('a contested subject survives eviction and keeps accepting claims', () => {
   ]);
 });
 
-test('stores at most two values per node for a subject, leaving capacity for other nodes', () => {
-  const claims = new ClaimStore();
-  for (let i = 0; i < 2 * maxClaimsPerSubject; i++) claims.add('index 1', `${i}`, claim('a'));
+test('the store keeps at most two different values from one node for one log index, which leaves capacity for other nodes', () => {
+  const claims = new ConflictingReportStore();
+  for (let i = 0; i < 2 * maxReportsPerSubject; i++) claims.add('index 1', `${i}`, claim('a'));
   claims.add('index 1', 'x', claim('b'));
   expect(claims.contested()[0]?.sides.map(({ value }) => value)).toEqual(['0', '1', 'x']);
 });

@@ -9,60 +9,79 @@ export type TraceEventRef = {
 };
 
 /**
- * One node's statement about a subject. It is discounted if any of `nodes`, the reporter and the node it
- * concerns, is Byzantine.
+ * The source of a claim, which is one node's report of a value, such as the entry at a log index. `nodes`
+ * holds the reporting node and any node that the report is about. The claim is ignored if any of them is
+ * Byzantine.
  */
-export type TraceClaim = { readonly nodes: readonly NodeId[]; readonly event: TraceEventRef };
-
-/** The claims that give the same value for one subject, such as a log index, an epoch or a broadcast. */
-export type ClaimGroup = { readonly value: string; readonly claims: readonly TraceClaim[] };
+export type ReportedValueSource = { readonly nodes: readonly NodeId[]; readonly event: TraceEventRef };
 
 /**
- * Maximum number of claims stored per invariant, which amounts to tens of megabytes per protocol. Beyond it,
- * the oldest subjects are evicted.
+ * A value and all the node reports that gave it for one subject, such as a log index, an epoch or a
+ * broadcast.
  */
-export const maxClaims = 32_768;
-/** Maximum number of subjects with conflicting claims that are exempt from eviction. */
-export const maxContestedSubjects = 256;
+export type ReportsOfSameValue = { readonly value: string; readonly claims: readonly ReportedValueSource[] };
+
 /**
- * Maximum number of claims stored per subject. It far exceeds the number of voters, and limits contested
- * subjects to half of the capacity.
+ * Maximum number of reported values stored per invariant, which amounts to tens of megabytes per protocol.
+ * Beyond it, the values for the oldest log indexes, epochs or broadcasts are evicted.
  */
-export const maxClaimsPerSubject = maxClaims / 2 / maxContestedSubjects;
+export const maxStoredReports = 32_768;
+/**
+ * Maximum number of conflicts that are exempt from eviction. A conflict is a log index, epoch or broadcast
+ * for which nodes reported different values.
+ */
+export const maxRetainedConflicts = 256;
+/**
+ * Maximum number of reported values stored for one subject, such as a log index. It far exceeds the number of
+ * voters, yet keeps conflicts from taking more than half of the store.
+ */
+export const maxReportsPerSubject = maxStoredReports / 2 / maxRetainedConflicts;
 
-type Sides = Map<string, TraceClaim[]>;
+type Sides = Map<string, ReportedValueSource[]>;
 
-/** Stores the claims for one invariant and detects subjects with conflicting values. */
-export class ClaimStore {
-  /** Uncontested subjects, oldest first. Contested subjects are moved to `#contested`. */
+/**
+ * Stores the values that nodes report for one invariant (their claims), and detects when they report
+ * different values for the same subject, such as a log index or an epoch.
+ */
+export class ConflictingReportStore {
+  /**
+   * The reported values for each subject, such as a log index, on which all nodes agree so far, oldest first.
+   * A subject moves to `#contested` when a conflicting value arrives.
+   */
   readonly #subjects = new Map<string, Sides>();
-  /** A single long-lived iterator, because a new one would have to skip the slots of all deleted entries. */
+  /**
+   * Iterator that yields the next subject to evict. It is reused, because a new Map iterator would have to
+   * skip the slots of all deleted entries.
+   */
   readonly #oldestFirst = this.#subjects.entries();
   readonly #contested = new Map<string, Sides>();
-  /** Number of claims in both maps. */
+  /** Total number of stored reports, whether or not they conflict. */
   #storedCount = 0;
   #checked = 0;
   #forgotten = 0;
 
-  /** Number of reports checked. */
+  /** Number of trace events that have been checked against this invariant. */
   get checked(): number {
     return this.#checked;
   }
 
-  /** Number of evicted subjects. Later claims about them cannot be compared with the earlier ones. */
+  /**
+   * Number of subjects, such as log indexes, that were evicted for lack of space. Later reports about them
+   * cannot be compared with the earlier ones.
+   */
   get forgotten(): number {
     return this.#forgotten;
   }
 
-  /** Counts a checked report that has no claim to store. */
+  /** Counts a trace event that was checked against the invariant but has no value to store. */
   count(): void {
     this.#checked += 1;
   }
 
-  add(subject: string, value: string, claim: TraceClaim): void {
+  add(subject: string, value: string, claim: ReportedValueSource): void {
     this.#checked += 1;
     const sides =
-      this.#contested.get(subject) ?? this.#subjects.get(subject) ?? new Map<string, TraceClaim[]>();
+      this.#contested.get(subject) ?? this.#subjects.get(subject) ?? new Map<string, ReportedValueSource[]>();
     if (!addsInformation(sides, value, claim)) return;
     sides.set(value, [...(sides.get(value) ?? []), claim]);
     this.#storedCount += 1;
@@ -70,8 +89,11 @@ export class ClaimStore {
     this.#evict();
   }
 
-  /** Returns the subjects with conflicting claims, in the order in which the conflicts were detected. */
-  contested(): readonly { readonly subject: string; readonly sides: readonly ClaimGroup[] }[] {
+  /**
+   * Returns the subjects, such as log indexes, for which nodes reported different values, in the order in
+   * which the conflicts were detected.
+   */
+  contested(): readonly { readonly subject: string; readonly sides: readonly ReportsOfSameValue[] }[] {
     return [...this.#contested].map(([subject, sides]) => ({
       subject,
       sides: [...sides].map(([value, claims]) => ({ value, claims })),
@@ -79,7 +101,7 @@ export class ClaimStore {
   }
 
   #store(subject: string, sides: Sides): void {
-    if (sides.size < 2 || this.#contested.size >= maxContestedSubjects) {
+    if (sides.size < 2 || this.#contested.size >= maxRetainedConflicts) {
       this.#subjects.set(subject, sides);
       return;
     }
@@ -88,7 +110,7 @@ export class ClaimStore {
   }
 
   #evict(): void {
-    while (this.#storedCount > maxClaims) {
+    while (this.#storedCount > maxStoredReports) {
       const { value: oldest } = this.#oldestFirst.next();
       if (oldest === undefined) return;
       const [subject, sides] = oldest;
@@ -100,11 +122,11 @@ export class ClaimStore {
 }
 
 /**
- * Returns whether a claim is worth storing. The same nodes get each value stored once, and at most two
- * values, which already prove a conflict.
+ * Returns whether a reported value should be stored. It is not if the subject is at its limit, or if the same
+ * nodes have already reported this value or two different ones, which suffice to prove a conflict.
  */
-function addsInformation(sides: Sides, value: string, claim: TraceClaim): boolean {
-  if (countOf(sides) >= maxClaimsPerSubject) return false;
+function addsInformation(sides: Sides, value: string, claim: ReportedValueSource): boolean {
+  if (countOf(sides) >= maxReportsPerSubject) return false;
   const nodes = claim.nodes.join();
   const before = [...sides].filter(([, claims]) => claims.some((each) => each.nodes.join() === nodes));
   return before.length < 2 && before.every(([claimed]) => claimed !== value);

@@ -1,18 +1,18 @@
 import { expect, it } from 'vitest';
 import { raft } from '../../consensus/raft/index.js';
-import type { TraceBody, TraceEvent } from '../../trace/index.js';
-import { type InvariantVerdict, TraceChecker } from './trace-checker.js';
+import type { TraceEvent, TraceEventBody } from '../../trace/index.js';
+import { type InvariantVerdict, TraceInvariantChecker } from './trace-checker.js';
 
 /**
  * Creates a checker for nodes whose wall clocks are offset by these milliseconds. Each report arrives after
  * 20 ms.
  */
 function createHarness(offsets: { readonly [node: string]: number }) {
-  const checker = new TraceChecker(
+  const checker = new TraceInvariantChecker(
     raft.invariants.traceInvariants?.(raft.parseOptions({ leaseReads: true })) ?? [],
   );
   const reports = new Map<string, number>();
-  const emit = (node: string, atMs: number, body: TraceBody): void => {
+  const emit = (node: string, atMs: number, body: TraceEventBody): void => {
     const report = (reports.get(node) ?? 0) + 1;
     reports.set(node, report);
     const wallMs = atMs + (offsets[node] ?? 0);
@@ -24,15 +24,15 @@ function createHarness(offsets: { readonly [node: string]: number }) {
   return { emit, verdict };
 }
 
-const applied = (last: number): TraceBody => ({ type: 'applied', first: last, last, digest: 'x' });
-const read = (index: number): TraceBody => ({
+const applied = (last: number): TraceEventBody => ({ type: 'applied', first: last, last, digest: 'x' });
+const read = (index: number): TraceEventBody => ({
   type: 'note',
   code: 'read-by-lease',
   data: { index, client: 'c' },
   isReport: true,
 });
 
-it('a read that misses an entry applied elsewhere well before it is stale, regardless of clock offsets', () => {
+it('a read is reported as stale if it misses an entry that another node applied well before, regardless of clock offsets', () => {
   const { emit, verdict } = createHarness({ a: 3_600_000, b: -50_000 });
   emit('a', 1_000, applied(5));
   emit('b', 1_010, applied(5));
@@ -49,7 +49,7 @@ it('a read that misses an entry applied elsewhere well before it is stale, regar
   expect(verdict('b')?.verdict).toBe('unchecked');
 });
 
-it('a clock that stopped during sleep does not cause a false violation', () => {
+it('a node whose clock stopped while its device slept does not cause a read to be falsely reported as stale', () => {
   const offsets: { [node: string]: number } = {};
   const { emit, verdict } = createHarness(offsets);
   emit('a', 1_000, applied(5));
@@ -69,7 +69,7 @@ it('finds one stale read among many fresh ones', () => {
   expect(verdict()).toMatchObject({ verdict: 'violated', count: 1 });
 });
 
-it('does not report a read that is within the clock margin of the newer write', () => {
+it('a read that misses a write is not reported as stale if the two are closer in time than the allowed clock error', () => {
   const { emit, verdict } = createHarness({});
   emit('a', 1_000, applied(5));
   emit('b', 2_000, applied(6));
@@ -77,7 +77,7 @@ it('does not report a read that is within the clock margin of the newer write', 
   expect(verdict()?.verdict).toBe('holds');
 });
 
-it('the fresh-reads invariant is absent when leases are off', () => {
+it('stale reads are not checked when leader leases are disabled', () => {
   const invariants = raft.invariants.traceInvariants?.(raft.parseOptions({})) ?? [];
   expect(invariants.map(({ name }) => name)).not.toContain('fresh-reads');
 });

@@ -4,8 +4,9 @@ import type { TraceEventRef } from './claims.js';
 import type { InvariantVerdict } from './trace-checker.js';
 
 /**
- * A read is stale only if another node reported a higher index at least this much earlier. The margin is
- * needed because clocks are compared by the arrival times of reports.
+ * Minimum time by which another node must have applied a later log index before a read counts as stale. The
+ * margin allows for error in comparing the nodes' clocks, whose offsets are estimated from the arrival times
+ * of their trace events.
  */
 const marginMs = 500;
 const maxOpenReads = 64;
@@ -15,7 +16,8 @@ const maxViolationsShown = 4;
 
 type AppliedReport = {
   readonly index: number;
-  readonly event: TraceEventRef /** Time on this page's wall clock. */;
+  readonly event: TraceEventRef;
+  /** The time of the event, in milliseconds on this page's wall clock. */
   readonly atMs: number;
 };
 type Read = AppliedReport & { readonly client: NodeId };
@@ -32,17 +34,20 @@ export class StaleReadDetector {
    */
   readonly #offsets = new Map<NodeId, number>();
   /**
-   * Each new highest applied index, with its first report and the time of receipt, which is an upper bound on
-   * when it was applied.
+   * The first trace event for each new highest applied log index, with its arrival time. The entry was
+   * applied no later than that time.
    */
   #decided: AppliedReport[] = [];
-  /** Reads that may still turn out to be stale when other nodes' reports arrive. */
+  /** Recent reads that may still turn out to be stale when other nodes' trace events arrive. */
   #open: Read[] = [];
   readonly #stale: { readonly read: Read; readonly decided: AppliedReport }[] = [];
   #count = 0;
   #checked = 0;
 
-  /** Processes a report that arrived at `receivedMs` on this page's wall clock. */
+  /**
+   * Processes a trace event about a read or an applied log entry. `receivedMs` is its arrival time on this
+   * page's wall clock.
+   */
   add({ note }: { readonly note: string }, event: TraceEvent, receivedMs: number): void {
     const { node, incarnation, seq, wallMs } = event;
     const offset = Math.min(receivedMs - wallMs, this.#offsets.get(node) ?? Number.POSITIVE_INFINITY);

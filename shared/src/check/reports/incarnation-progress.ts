@@ -2,16 +2,22 @@ import { evictOldest, type NodeId } from '../../core/index.js';
 import type { TraceEvent } from '../../trace/index.js';
 import type { TraceEventRef } from './claims.js';
 
-/** The progress of one incarnation of a node, according to its reports. */
+/**
+ * What one node has reported in its trace since it last started: its highest epoch, last applied index and
+ * last deliveries.
+ */
 export type IncarnationProgress = {
   /**
-   * Whether the node's server instance has reported anything. Only server reports are checked against
-   * invariants.
+   * Whether the node's server process, as opposed to its client process, has reported any trace event. Only
+   * the server's events are checked against invariants.
    */
   hasServer: boolean;
   /** Whether the server started from state that an earlier incarnation had persisted. */
   startedFromDisk: boolean;
-  /** Number of the last report. The next one follows consecutively unless some are lost. */
+  /**
+   * Sequence number of the last report (a trace event used to check invariants) from this node. Reports are
+   * numbered consecutively, so a gap means that some were lost.
+   */
   report: number;
   receivedCount: number;
   highest: number;
@@ -28,8 +34,11 @@ export type IncarnationProgress = {
 const maxIncarnations = 1_024;
 const maxOrigins = 512;
 
-/** Tracks the reported progress of each incarnation of each node. */
-export class IncarnationTracker {
+/**
+ * Tracks what each node has reported in its trace, such as its epoch and applied index, separately for each
+ * period between a start and a crash.
+ */
+export class IncarnationProgressTracker {
   readonly #tracks = new Map<string, IncarnationProgress>();
 
   of({ node, incarnation }: Pick<TraceEvent, 'node' | 'incarnation'>): IncarnationProgress {
@@ -52,7 +61,7 @@ export class IncarnationTracker {
     return track;
   }
 
-  /** Returns the nodes whose servers have reported anything, excluding `byzantineNodes`. */
+  /** Returns the nodes whose server process has reported any trace event, excluding `byzantineNodes`. */
   reporters(byzantineNodes: ReadonlySet<NodeId>): ReadonlySet<NodeId> {
     const serving = [...this.#tracks].filter(([, { hasServer }]) => hasServer);
     const nodes = serving.map(([key]) => nodeOf(key));
@@ -60,8 +69,8 @@ export class IncarnationTracker {
   }
 
   /**
-   * Counts the server reports that are known to exist but have not arrived. An earlier incarnation that was
-   * never seen counts as one.
+   * Counts the reports (numbered trace events used to check invariants) that servers are known to have
+   * emitted but that have not arrived. An earlier incarnation from which nothing arrived counts as one.
    */
   missing(byzantineNodes: ReadonlySet<NodeId>): number {
     const serving = [...this.#tracks].filter(
@@ -85,17 +94,17 @@ function incarnationOf(key: string): number {
 }
 
 /**
- * Resets an incarnation's progress when its server starts. That can happen more than once, because a node can
- * leave its group and rejoin.
+ * Clears the progress recorded for a node when its server process starts. That can happen more than once
+ * without a crash, because a node can leave its group and rejoin.
  */
-export function resetProgress(track: IncarnationProgress): void {
+export function resetIncarnationProgress(track: IncarnationProgress): void {
   track.epoch = null;
   track.applied = null;
   track.delivered.clear();
 }
 
 /** Records the last delivery from an origin, and evicts the oldest origins if there are too many. */
-export function rememberDelivered(
+export function recordLastDelivery(
   track: IncarnationProgress,
   key: string,
   value: number,

@@ -1,7 +1,7 @@
-export { maxClaims, type TraceEventRef } from './claims.js';
+export { maxStoredReports, type TraceEventRef } from './claims.js';
 export {
   type InvariantVerdict,
   type SafetyReport,
-  TraceChecker,
+  TraceInvariantChecker,
   type TraceViolation,
 } from './trace-checker.js';

@@ -2,18 +2,23 @@ import { describe, expect, test } from 'vitest';
 import { pbft } from '../../consensus/pbft/index.js';
 import { raft } from '../../consensus/raft/index.js';
 import { findProtocol } from '../../registry.js';
-import type { TraceBody, TraceEvent } from '../../trace/index.js';
-import { maxClaims, maxContestedSubjects } from './claims.js';
-import { type InvariantVerdict, TraceChecker } from './trace-checker.js';
+import type { TraceEvent, TraceEventBody } from '../../trace/index.js';
+import { maxRetainedConflicts, maxStoredReports } from './claims.js';
+import { type InvariantVerdict, TraceInvariantChecker } from './trace-checker.js';
 
 const noNodes: ReadonlySet<string> = new Set();
 
-/** Creates a checker and a function that emits reports to it, numbered per node and incarnation. */
+/**
+ * Creates a trace checker and a function that feeds it trace events, numbered consecutively for each node and
+ * incarnation.
+ */
 function createHarness(protocol: string, options: unknown = {}) {
   const found = findProtocol(protocol);
-  const checker = new TraceChecker(found?.invariants.traceInvariants?.(found.parseOptions(options)) ?? []);
+  const checker = new TraceInvariantChecker(
+    found?.invariants.traceInvariants?.(found.parseOptions(options)) ?? [],
+  );
   const reports = new Map<string, number>();
-  const emit = (node: string, body: TraceBody, incarnation = 1, skip = 0, instance = 'server'): void => {
+  const emit = (node: string, body: TraceEventBody, incarnation = 1, skip = 0, instance = 'server'): void => {
     const key = `${node} ${incarnation}`;
     const report = (reports.get(key) ?? 0) + 1 + skip;
     reports.set(key, report);
@@ -28,20 +33,25 @@ function createHarness(protocol: string, options: unknown = {}) {
   return { checker, emit, invariant };
 }
 
-const role = (name: string, epoch: number): TraceBody => ({ type: 'role', role: name, epoch, leader: null });
-const applied = (first: number, last: number, digest: string): TraceBody => ({
+const role = (name: string, epoch: number): TraceEventBody => ({
+  type: 'role',
+  role: name,
+  epoch,
+  leader: null,
+});
+const applied = (first: number, last: number, digest: string): TraceEventBody => ({
   type: 'applied',
   first,
   last,
   digest,
 });
-const vote = (to: string, term: number): TraceBody => ({
+const vote = (to: string, term: number): TraceEventBody => ({
   type: 'note',
   code: 'vote-granted',
   data: { to, term },
   isReport: true,
 });
-const delivery = (sequence: number, digest = 'd', isRecovered = false): TraceBody => ({
+const delivery = (sequence: number, digest = 'd', isRecovered = false): TraceEventBody => ({
   type: 'delivery',
   origin: 'a',
   originIncarnation: 1,
@@ -52,7 +62,7 @@ const delivery = (sequence: number, digest = 'd', isRecovered = false): TraceBod
   isRecovered,
 });
 
-test('an invariant is unchecked until a relevant report arrives, and then holds', () => {
+test('an invariant has the verdict `unchecked` until a relevant trace event arrives, and `holds` afterwards', () => {
   const { emit, invariant } = createHarness('raft');
   expect(invariant('election-safety').verdict).toBe('unchecked');
   emit('a', role('leader', 1));
@@ -74,7 +84,7 @@ describe('Raft', () => {
     ]);
   });
 
-  test("a leader's report of a second leader counts only if both nodes are trusted", () => {
+  test("a leader's report that another node leads the same term is a violation only if neither node is Byzantine", () => {
     const { emit, invariant } = createHarness('raft');
     emit('a', role('leader', 3));
     emit('a', { type: 'note', code: 'second-leader', data: { from: 'b', term: 3 }, isReport: true });
@@ -82,7 +92,7 @@ describe('Raft', () => {
     expect(invariant('election-safety', new Set(['b'])).verdict).toBe('unchecked');
   });
 
-  test('two votes in one term violate the invariant within an incarnation, but not across a restart', () => {
+  test('two votes by one node in one term are a violation, unless the node restarted between them', () => {
     const { emit, invariant } = createHarness('raft');
     emit('a', vote('b', 1));
     emit('a', vote('c', 1), 2);
@@ -91,7 +101,7 @@ describe('Raft', () => {
     expect(invariant('one-vote-per-term')).toMatchObject({ verdict: 'violated', unless: ['a'] });
   });
 
-  test('different digests at one index violate state machine safety, including earlier indexes in a report', () => {
+  test('different digests for one log index violate state machine safety, even if that index is not the last in its trace event', () => {
     const { emit, invariant } = createHarness('raft');
     emit('a', {
       type: 'applied',
@@ -106,10 +116,14 @@ describe('Raft', () => {
     emit('b', applied(1, 2, 'y'));
     expect(invariant('state-machine-safety').verdict).toBe('holds');
     emit('c', applied(1, 1, 'other'));
-    expect(invariant('state-machine-safety')).toMatchObject({ verdict: 'violated', unless: ['a', 'c'], count: 1 });
+    expect(invariant('state-machine-safety')).toMatchObject({
+      verdict: 'violated',
+      unless: ['a', 'c'],
+      count: 1,
+    });
   });
 
-  test('an incarnation must apply entries consecutively, except after a snapshot or a lost report', () => {
+  test('a node must apply log entries consecutively, except after a snapshot or a lost trace event', () => {
     const { emit, invariant } = createHarness('raft');
     emit('a', applied(1, 2, 'x'));
     emit('a', { type: 'snapshot', phase: 'installed', index: 9, peer: null, bytes: 1 });
@@ -121,7 +135,7 @@ describe('Raft', () => {
     expect(invariant('commit-monotonic')).toMatchObject({ verdict: 'violated', unless: ['a'] });
   });
 
-  test('a node that rejoins its group may apply its log again within the same incarnation', () => {
+  test('a node that leaves and rejoins the cluster may apply its log again without having restarted', () => {
     const { emit, invariant } = createHarness('raft');
     for (const first of [1, 20, 1]) {
       emit('a', { type: 'started', recovered: first > 1 });
@@ -132,7 +146,7 @@ describe('Raft', () => {
     expect(invariant('commit-monotonic').verdict).toBe('holds');
   });
 
-  test('a term may decrease across a crash, but never within an incarnation', () => {
+  test("a node's term may decrease across a crash, but never while the node keeps running", () => {
     const { emit, invariant } = createHarness('raft');
     emit('a', role('candidate', 4));
     emit('a', role('follower', 3), 2);
@@ -150,20 +164,20 @@ describe('with a Byzantine node', () => {
     return made;
   }
 
-  test('agreement is violated while the node is secret, and holds once its reports are excluded', () => {
+  test('agreement is reported as violated until the node is marked as Byzantine, and holds afterwards', () => {
     const { invariant } = split();
     expect(invariant('agreement')).toMatchObject({ verdict: 'violated', unless: ['d'] });
     expect(invariant('agreement', new Set(['d'])).verdict).toBe('holds');
   });
 
-  test('no single node explains a conflict with at least two nodes on each side', () => {
+  test('names no single node as the possible cause of a conflict in which at least two nodes report each value', () => {
     const { invariant, emit } = split();
     emit('e', applied(1, 1, 'false'));
     expect(invariant('agreement')).toMatchObject({ verdict: 'violated', unless: [] });
     expect(invariant('agreement', new Set(['d']))).toMatchObject({ verdict: 'violated', unless: ['e'] });
   });
 
-  test('no single node explains two violations that have different suspects', () => {
+  test('names no single node as the possible cause of two violations that are caused by different nodes', () => {
     const { invariant, emit } = split();
     for (const node of ['a', 'b', 'd']) emit(node, applied(2, 2, 'true'));
     emit('c', applied(2, 2, 'false'));
@@ -172,7 +186,7 @@ describe('with a Byzantine node', () => {
 });
 
 describe('a broadcast', () => {
-  test('may be delivered only once per incarnation, but may be reported again after a restart', () => {
+  test('may be delivered only once by a running node, but may be listed again as recovered after a restart', () => {
     const { emit, invariant } = createHarness('reliable');
     emit('b', delivery(1));
     emit('b', delivery(1, 'd', true), 2);
@@ -199,7 +213,7 @@ describe('a broadcast', () => {
   });
 });
 
-test('counts missing reports, except those of Byzantine nodes', () => {
+test('the checker counts trace events that never arrived, except those of Byzantine nodes', () => {
   const { checker, emit } = createHarness('raft');
   emit('a', role('follower', 1), 1, 2);
   emit('b', role('follower', 1), 1, 1);
@@ -207,7 +221,7 @@ test('counts missing reports, except those of Byzantine nodes', () => {
   expect(checker.verdict(new Set(['b'])).missing).toBe(2);
 });
 
-test('counts an unseen earlier incarnation as missing when a later one recovers from its disk', () => {
+test('the checker counts trace events as missing when a node recovers from disk but nothing arrived from before its restart', () => {
   const { checker, emit } = createHarness('raft');
   emit('a', { type: 'started', recovered: true }, 2);
   emit('a', { type: 'started', recovered: true }, 3);
@@ -216,7 +230,7 @@ test('counts an unseen earlier incarnation as missing when a later one recovers 
   expect(checker.verdict(noNodes).missing).toBe(0);
 });
 
-test('counts no missing reports for a node without a server, whatever its report number', () => {
+test('the checker counts no missing trace events for a node that runs only a client', () => {
   const { checker, emit } = createHarness('raft');
   emit('a', { type: 'started', recovered: false }, 1, 999, 'client');
   expect(checker.verdict(noNodes).missing).toBe(0);
@@ -224,11 +238,11 @@ test('counts no missing reports for a node without a server, whatever its report
   expect(checker.verdict(noNodes).missing).toBe(999);
 });
 
-test('evicts old subjects at capacity and counts them, but keeps detected violations', () => {
+test('a full checker evicts and counts the oldest log indexes, but keeps the violations that it has detected', () => {
   const { emit, invariant } = createHarness('raft');
   emit('a', applied(1, 1, 'x'));
   emit('b', applied(1, 1, 'y'));
-  for (let index = 2; index <= maxClaims + maxContestedSubjects; index++)
+  for (let index = 2; index <= maxStoredReports + maxRetainedConflicts; index++)
     emit('a', applied(index, index, 'x'));
   const { forgotten, verdict, count } = invariant('state-machine-safety');
   expect(forgotten).toBeGreaterThan(0);
@@ -241,7 +255,7 @@ test('every Raft and PBFT trace invariant has a description', () => {
       expect(description).not.toBe('');
 });
 
-test('two batches prepared at one view and sequence number are a violation, and unprepared batches are ignored', () => {
+test('PBFT: two different batches for one view and sequence number are a violation only if both are prepared', () => {
   const { checker, invariant } = createHarness('pbft');
   let seq = 0;
   const show = (node: string, digest: string, prepares: number, epoch = 0): void => {
@@ -272,7 +286,7 @@ test('two batches prepared at one view and sequence number are a violation, and 
   expect(checker.verdict(noNodes).missing).toBe(0);
 });
 
-test('an invariant is unchecked when fewer than two trusted nodes remain', () => {
+test('an invariant has the verdict `unchecked` when fewer than two non-Byzantine nodes remain', () => {
   const { checker, emit } = createHarness('pbft');
   for (const [node, digest] of Object.entries({ a: 'x', b: 'x', c: 'x', d: 'y' }))
     emit(node, applied(1, 1, digest));

@@ -1,17 +1,17 @@
-import { formatBroadcastId, type NodeId, serverInstance, type TraceInvariant } from '../../core/index.js';
+import { formatBroadcastId, type NodeId, serverInstanceName, type TraceInvariant } from '../../core/index.js';
 import type { TraceEvent } from '../../trace/index.js';
-import { type ClaimGroup, ClaimStore, type TraceEventRef } from './claims.js';
+import { ConflictingReportStore, type ReportsOfSameValue, type TraceEventRef } from './claims.js';
 import { StaleReadDetector } from './fresh-reads.js';
 import {
   type IncarnationProgress,
-  IncarnationTracker,
-  rememberDelivered,
-  resetProgress,
+  IncarnationProgressTracker,
+  recordLastDelivery,
+  resetIncarnationProgress,
 } from './incarnation-progress.js';
 
 /**
- * A set of reports that cannot all be true. `subject` is the epoch, index, incarnation or broadcast that they
- * concern.
+ * An invariant violation: trace events from one or more nodes that contradict each other. `subject` is the
+ * epoch, log index, incarnation or broadcast that they concern.
  */
 export type TraceViolation = {
   readonly subject: string;
@@ -24,7 +24,10 @@ export type TraceViolation = {
     readonly nodes: readonly NodeId[];
     readonly event: TraceEventRef;
   }[];
-  /** The nodes whose exclusion alone would resolve the conflict: "violated, unless X's reports are false". */
+  /**
+   * The nodes that could each have caused this violation alone: ignoring the trace of any one of them removes
+   * the conflict.
+   */
   readonly unless: readonly NodeId[];
 };
 
@@ -33,54 +36,63 @@ export type InvariantVerdict = {
   readonly description: string;
   readonly kind: TraceInvariant['kind'];
   /**
-   * `holds`: no received report contradicts another. `unchecked`: no relevant report has arrived, or too few
-   * nodes remain to compare after excluding the Byzantine ones.
+   * The result for this invariant. `holds`: no received trace events contradict each other. `violated`: some
+   * do. `unchecked`: no relevant event has arrived, or too few non-Byzantine nodes remain to compare.
    */
   readonly verdict: 'holds' | 'violated' | 'unchecked';
-  /** Number of reports checked. `forgotten` is the number of subjects evicted for lack of capacity. */
+  /** Number of trace events that were checked against this invariant. */
   readonly checked: number;
   readonly forgotten: number;
-  /** Number of subjects with conflicting reports. `violations` lists the first few. */
+  /**
+   * Total number of violations, counting one for each log index, epoch or broadcast with conflicting values.
+   * `violations` lists only the first few.
+   */
   readonly count: number;
   readonly violations: readonly TraceViolation[];
-  /** The nodes whose exclusion alone would make the invariant hold. */
+  /**
+   * The nodes that could each have caused all violations alone: ignoring the trace of any one of them makes
+   * the invariant hold.
+   */
   readonly unless: readonly NodeId[];
 };
 
 export type SafetyReport = {
   readonly invariants: readonly InvariantVerdict[];
-  /** Number of missing reports. If it is above 0, a `holds` verdict is incomplete. */
+  /**
+   * Number of trace events that are needed for the check but have not arrived. If it is above 0, a `holds`
+   * verdict is incomplete.
+   */
   readonly missing: number;
-  /** Number of nodes whose reports are taken into account. */
+  /** Number of nodes whose trace events are taken into account. */
   readonly reporters: number;
 };
 
 /** Maximum number of violations included in a verdict. */
 const maxViolationsShown = 4;
-/** An invariant with the claims collected for it. */
-type TrackedInvariant = { readonly invariant: TraceInvariant; readonly claims: ClaimStore };
+/** An invariant together with the values that nodes have reported for it. */
+type TrackedInvariant = { readonly invariant: TraceInvariant; readonly claims: ConflictingReportStore };
 
 /**
- * Checks a run's invariants by comparing the trace reports of all nodes as they arrive. Reports of one
- * incarnation must arrive in order; otherwise any order works. At most `maxClaims` claims are stored per
- * invariant.
+ * Checks a run's invariants by comparing the trace events of all nodes as they arrive. The events of one
+ * incarnation of a node must arrive in order; otherwise any order works. At most `maxStoredReports` reported
+ * values are kept per invariant.
  *
  * A verdict trusts every node that the caller does not name as Byzantine, so revealing a Byzantine node later
  * can change it.
  */
-export class TraceChecker {
+export class TraceInvariantChecker {
   readonly #invariants: readonly TrackedInvariant[];
-  readonly #tracks = new IncarnationTracker();
+  readonly #tracks = new IncarnationProgressTracker();
   readonly #reads = new StaleReadDetector();
   readonly #recoveredNode: NodeId | null;
 
   /**
-   * `recoveredNode` is the node whose log from an earlier run seeded this one through unsafe recovery, if
-   * any.
+   * Creates a checker for these invariants. If the run was started by unsafe recovery after the loss of a
+   * majority, `recoveredNode` is the node whose old log it started from.
    */
   constructor(invariants: readonly TraceInvariant[], recoveredNode: NodeId | null = null) {
     this.#recoveredNode = recoveredNode;
-    this.#invariants = invariants.map((invariant) => ({ invariant, claims: new ClaimStore() }));
+    this.#invariants = invariants.map((invariant) => ({ invariant, claims: new ConflictingReportStore() }));
   }
 
   /**
@@ -90,13 +102,13 @@ export class TraceChecker {
   add(event: TraceEvent, receivedMs: number | null = null): void {
     const track = this.#tracks.of(event);
     // A node without a server can still report that a message to its server was lost.
-    if (event.instance === serverInstance && event.type !== 'lost') {
+    if (event.instance === serverInstanceName && event.type !== 'lost') {
       if (!track.hasServer && event.node !== this.#recoveredNode)
         track.startedFromDisk = event.type === 'started' && event.recovered;
       track.hasServer = true;
     }
     if (event.type === 'gap') track.lost += event.reports;
-    if (event.type === 'state' && event.instance === serverInstance) this.#checkState(event);
+    if (event.type === 'state' && event.instance === serverInstanceName) this.#checkState(event);
     if (event.report === undefined) return;
     track.receivedCount += 1;
     track.highest = Math.max(track.highest, event.report);
@@ -104,7 +116,7 @@ export class TraceChecker {
     if (event.report <= track.report) return;
     if (event.report !== track.report + 1) track.applied = null;
     track.report = event.report;
-    if (event.instance !== serverInstance) return;
+    if (event.instance !== serverInstanceName) return;
     for (const tracked of this.#invariants) {
       if (tracked.invariant.kind !== 'fresh-reads') checkEvent(tracked, event, track);
       else if (receivedMs !== null) this.#reads.add(tracked.invariant, event, receivedMs);
@@ -113,8 +125,8 @@ export class TraceChecker {
   }
 
   /**
-   * Collects claims from a state event. These are not numbered reports and may be dropped under load, so they
-   * never count as missing.
+   * Checks the values in a node's `state` trace event against the invariants. Such events are unnumbered and
+   * may be dropped under load, so they never count as missing.
    */
   #checkState(event: TraceEvent & { readonly type: 'state' }): void {
     const { slots } = event.observation;
@@ -130,7 +142,7 @@ export class TraceChecker {
       }
   }
 
-  /** Returns the verdict for each invariant, ignoring the reports of `byzantineNodes`. */
+  /** Returns the verdict for each invariant, ignoring the trace events of `byzantineNodes`. */
   verdict(byzantineNodes: ReadonlySet<NodeId>): SafetyReport {
     const reporters = this.#tracks.reporters(byzantineNodes).size;
     const isAlone = byzantineNodes.size > 0 && reporters < 2;
@@ -141,18 +153,27 @@ export class TraceChecker {
           : verdictOf(tracked, byzantineNodes),
       )
       .map((invariant) =>
-        isAlone && invariant.verdict === 'holds' ? { ...invariant, verdict: 'unchecked' as const } : invariant,
+        isAlone && invariant.verdict === 'holds'
+          ? { ...invariant, verdict: 'unchecked' as const }
+          : invariant,
       );
     return { invariants, missing: this.#tracks.missing(byzantineNodes), reporters };
   }
 }
 
-function checkEvent({ invariant, claims }: TrackedInvariant, event: TraceEvent, track: IncarnationProgress): void {
+function checkEvent(
+  { invariant, claims }: TrackedInvariant,
+  event: TraceEvent,
+  track: IncarnationProgress,
+): void {
   const at = refOf(event);
   const addClaim = (subject: string, value: string, nodes: readonly NodeId[] = [event.node]): void =>
     claims.add(subject, value, { nodes, event: at });
   const incarnationKey = `${event.node} ${event.incarnation}`;
-  /** Records two contradictory reports of one incarnation. Excluding that one node resolves the conflict. */
+  /**
+   * Records a violation in which two trace events from the same incarnation of one node contradict each
+   * other.
+   */
   const contradict = (
     before: { readonly value: number; readonly event: TraceEventRef },
     now: number,
@@ -193,7 +214,8 @@ function checkEvent({ invariant, claims }: TrackedInvariant, event: TraceEvent, 
       if (track.epoch !== null && event.epoch < track.epoch.value) contradict(track.epoch, event.epoch);
       return;
     default:
-      if (event.type === 'delivery') checkDelivery({ invariant, claims }, event, track, { addClaim, contradict });
+      if (event.type === 'delivery')
+        checkDelivery({ invariant, claims }, event, track, { addClaim, contradict });
   }
 }
 
@@ -224,10 +246,13 @@ function checkDelivery(
   if (before !== undefined && event.sequence < before.value) contradict(before, event.sequence);
 }
 
-/** Updates an incarnation's progress after an event was checked, for comparison with its later events. */
+/**
+ * Updates what is known about a node, such as its epoch and applied index, from an event that was just
+ * checked. Its later events are compared with this.
+ */
 function updateProgress(track: IncarnationProgress, event: TraceEvent): void {
   const at = refOf(event);
-  if (event.type === 'started') resetProgress(track);
+  if (event.type === 'started') resetIncarnationProgress(track);
   else if (event.type === 'applied') track.applied = { value: event.last, event: at };
   // A snapshot skips the entries before its index, and that index is applied next.
   else if (event.type === 'snapshot')
@@ -237,7 +262,7 @@ function updateProgress(track: IncarnationProgress, event: TraceEvent): void {
         : { value: event.index - 1, event: at };
   else if (event.type === 'role' && event.epoch > (track.epoch?.value ?? -1))
     track.epoch = { value: event.epoch, event: at };
-  else if (event.type === 'delivery') rememberDelivered(track, originOf(event), event.sequence, at);
+  else if (event.type === 'delivery') recordLastDelivery(track, originOf(event), event.sequence, at);
 }
 
 function originOf({ origin, originIncarnation }: TraceEvent & { readonly type: 'delivery' }): string {
@@ -261,7 +286,7 @@ function verdictOf(
       sides: sides.map(({ value, claims: same }) => ({
         value: value.trim(),
         nodes: [...new Set(same.map(({ event }) => event.node))],
-        event: (same[0] as ClaimGroup['claims'][number]).event,
+        event: (same[0] as ReportsOfSameValue['claims'][number]).event,
       })),
       unless: suspects(sides),
     }));
@@ -279,8 +304,14 @@ function verdictOf(
   };
 }
 
-/** Removes the claims that depend on any of `nodes`, and any groups that become empty. */
-function excludingNodes(sides: readonly ClaimGroup[], nodes: ReadonlySet<NodeId>): readonly ClaimGroup[] {
+/**
+ * Returns the conflicting values without the reports that come from or concern any of `nodes`. Values with no
+ * report left are omitted.
+ */
+function excludingNodes(
+  sides: readonly ReportsOfSameValue[],
+  nodes: ReadonlySet<NodeId>,
+): readonly ReportsOfSameValue[] {
   return sides
     .map(({ value, claims }) => ({
       value,
@@ -289,7 +320,7 @@ function excludingNodes(sides: readonly ClaimGroup[], nodes: ReadonlySet<NodeId>
     .filter(({ claims }) => claims.length > 0);
 }
 
-function suspects(sides: readonly ClaimGroup[]): readonly NodeId[] {
+function suspects(sides: readonly ReportsOfSameValue[]): readonly NodeId[] {
   const nodes = new Set(sides.flatMap(({ claims }) => claims.flatMap((claim) => claim.nodes)));
   return [...nodes].filter((node) => excludingNodes(sides, new Set([node])).length <= 1).sort();
 }

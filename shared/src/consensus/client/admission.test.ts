@@ -3,9 +3,9 @@ import type { Effect } from '../../core/index.js';
 import { decodeAnswer } from '../../store/index.js';
 import { acceptClientRequests, admitRequests, type LeaderCapacity } from './admission.js';
 import type { ClientResponses } from './messages.js';
-import type { OpenRequests } from './responses.js';
+import type { UnansweredRequests } from './responses.js';
 
-const none: OpenRequests = { writes: [], waiting: [], confirming: [], queries: [] };
+const none: UnansweredRequests = { writes: [], waiting: [], confirming: [], queries: [] };
 const capacity: LeaderCapacity = { maxPending: 64, writes: 64, bytes: 64, commitIndex: -1 };
 const body = new Uint8Array();
 const requestsOf = (mode: 'write' | 'read', count: number) =>
@@ -16,7 +16,7 @@ const written = (client: string, count: number) =>
   Array.from({ length: count }, (_, index) => ({ index, client, request: 1_000 + index, bytes: 0 }));
 const read = { request: 1_000, operation: body };
 
-test('gives each successive client half of the remaining capacity', () => {
+test('a leader lets each successive client fill half of its remaining request capacity', () => {
   const writes = [];
   const counts: number[] = [];
   for (const client of ['a', 'b', 'c', 'd']) {
@@ -28,7 +28,7 @@ test('gives each successive client half of the remaining capacity', () => {
   expect(counts).toEqual([32, 16, 8, 4]);
 });
 
-test.each<[string, OpenRequests]>([
+test.each<[string, UnansweredRequests]>([
   ['writes', { ...none, writes: written('a', 20) }],
   ['waiting reads', { ...none, waiting: Array(20).fill({ ...read, client: 'a' }) }],
   ['reads being confirmed', { ...none, confirming: Array(20).fill({ ...read, client: 'a' }) }],
@@ -36,12 +36,15 @@ test.each<[string, OpenRequests]>([
     'reads waiting for the store',
     { ...none, queries: Array(20).fill({ query: 1, request: 1_000, client: 'a' }) },
   ],
-])('counts a client’s own %s twice and those of other clients once', (_what, open) => {
-  expect(countAdmitted(open, 'a', requestsOf('read', 100), capacity)).toBe(12);
-  expect(countAdmitted(open, 'b', requestsOf('read', 100), capacity)).toBe(22);
-});
+])(
+  'a client’s pending %s reduce its own share of the leader’s capacity twice as much as another client’s share',
+  (_what, open) => {
+    expect(countAdmitted(open, 'a', requestsOf('read', 100), capacity)).toBe(12);
+    expect(countAdmitted(open, 'b', requestsOf('read', 100), capacity)).toBe(22);
+  },
+);
 
-test('admits reads but no writes at the write limit, and stops at the first request that does not fit', () => {
+test('a leader at its write limit admits a client’s reads only up to the first write in the batch', () => {
   const full = { ...capacity, writes: 0 };
   expect(countAdmitted(none, 'a', requestsOf('write', 1), full)).toBe(0);
   expect(countAdmitted(none, 'a', requestsOf('read', 100), full)).toBe(32);
@@ -53,7 +56,7 @@ test('admits reads but no writes at the write limit, and stops at the first requ
   expect(countAdmitted({ ...none, writes: written('a', 3) }, 'a', requestsOf('write', 9), some)).toBe(1);
 });
 
-test('neither admits nor refuses a retry of a pending write', () => {
+test('a leader skips a retry of a write that is still pending, without responding `busy`', () => {
   const open = { ...none, writes: written('a', 2).map((write) => ({ ...write, request: write.index + 1 })) };
   const numbers = (client: string) =>
     admitRequests(open, client, requestsOf('write', 4), capacity).taken.map(({ request }) => request);
@@ -66,7 +69,7 @@ test('neither admits nor refuses a retry of a pending write', () => {
   );
 });
 
-test('limits a client to half of the byte capacity, including its pending writes', () => {
+test('a leader limits one client’s pending and new writes to half of its byte capacity', () => {
   const large = requestsOf('write', 9).map((each) => ({ ...each, body: new Uint8Array(8) }));
   expect(countAdmitted(none, 'a', large, capacity)).toBe(4);
   const writes = written('a', 3).map((write) => ({ ...write, bytes: 8 }));
@@ -75,21 +78,21 @@ test('limits a client to half of the byte capacity, including its pending writes
   expect(countAdmitted({ ...none, writes }, 'b', large, left)).toBe(3);
 });
 
-test('admits the write that crosses the byte limit but none after it', () => {
+test('a leader admits the write that crosses its byte limit, but no later write', () => {
   const large = requestsOf('write', 5).map((request) => ({ ...request, body: new Uint8Array(40) }));
   expect(countAdmitted(none, 'a', large, capacity)).toBe(1);
   expect(countAdmitted(none, 'a', large, { ...capacity, bytes: 0 })).toBe(0);
   expect(countAdmitted(none, 'a', requestsOf('read', 2), { ...capacity, bytes: 0 })).toBe(2);
 });
 
-test('does not count committed writes against a client’s share of the uncommitted ones', () => {
+test('a leader does not count committed writes against a client’s limit of uncommitted writes', () => {
   const open = { ...none, writes: written('a', 3) };
   const count = (commitIndex: number) =>
     countAdmitted(open, 'a', requestsOf('write', 9), { ...capacity, writes: 3, commitIndex });
   expect([-1, 0, 2].map(count)).toEqual([0, 1, 2]);
 });
 
-/** Passes an expiry claim, a write and a read from `client` to leader `s1`. */
+/** Passes three requests from `client` to leader `s1`: one to expire a session, a write and a read. */
 function take(client: string, limits = capacity) {
   const effects: Effect<ClientResponses>[] = [];
   const step = { state: { self: 's1', leader: 's1', appliedIndex: 0 }, effects };
@@ -99,12 +102,12 @@ function take(client: string, limits = capacity) {
   return { writes: writes.map(({ mode }) => mode), reads, responses };
 }
 
-test('accepts an expiry claim from the leader’s own client', () => {
+test('a leader accepts a request to expire a session from the client on its own node', () => {
   const reads = [{ client: 's1', request: 2, operation: body }];
   expect(take('s1')).toEqual({ writes: ['claim', 'write'], reads, responses: [] });
 });
 
-test('rejects an expiry claim from any other client, but accepts its other requests', () => {
+test('a leader rejects another node’s request to expire a session, but accepts that node’s reads and writes', () => {
   const { writes, reads, responses } = take('s2');
   expect([writes, reads.length]).toEqual([['write'], 1]);
   expect(responses.map((each) => each.status === 'ok' && decodeAnswer(each.result).kind)).toEqual([
@@ -112,7 +115,7 @@ test('rejects an expiry claim from any other client, but accepts its other reque
   ]);
 });
 
-test('responds busy to the requests that do not fit', () => {
+test('a leader responds `busy` to the requests that exceed its capacity', () => {
   const responses = [0, 1, 2].map((request) => ({ request, status: 'busy' }));
   expect(take('s1', { ...capacity, writes: 0 })).toEqual({ writes: [], reads: [], responses });
 });

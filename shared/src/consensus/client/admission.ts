@@ -2,18 +2,18 @@ import type { Index, NodeId } from '../../core/index.js';
 import { encodeAnswer } from '../../store/index.js';
 import type { ClientRequest } from './messages.js';
 import {
-  countOpenRequests,
-  type OpenRequests,
+  countUnansweredRequests,
   type PendingRead,
-  type ResponseContext,
-  respond,
+  type ServerResponseContext,
+  sendClientResponses,
+  type UnansweredRequests,
 } from './responses.js';
 
 /** How many more requests a leader can accept. */
 export type LeaderCapacity = {
   /** Maximum number of unanswered requests, including those that the leader already has. */
   readonly maxPending: number;
-  /** Number of additional uncommitted writes allowed. `bytes` is the corresponding limit on their size. */
+  /** Number of additional uncommitted writes that the leader can accept. */
   readonly writes: number;
   readonly bytes: number;
   /** The leader's commit index. Writes up to it no longer count as uncommitted. */
@@ -30,12 +30,12 @@ export type AdmissionResult = {
 };
 
 /**
- * Selects the leading requests of a client that the leader accepts. Retries of pending writes are skipped,
- * because duplicates in the log would add load. A client may take no more capacity than it leaves free, so
- * that it cannot starve others.
+ * Returns which of a client's requests the leader accepts: it takes them in order until one does not fit.
+ * Retries of pending writes are skipped, because duplicates in the log would add load. One client may use at
+ * most half of the capacity that other clients leave free, so that it cannot starve them.
  */
 export function admitRequests(
-  open: OpenRequests,
+  open: UnansweredRequests,
   client: NodeId,
   requests: readonly ClientRequest[],
   { maxPending, writes, bytes, commitIndex }: LeaderCapacity,
@@ -45,7 +45,7 @@ export function admitRequests(
   const own = [...ownWrites, ...[...open.confirming, ...open.waiting, ...open.queries].filter(isOwn)];
   const known = new Set(ownWrites.map(({ request }) => request));
   const fresh = requests.filter(({ request }) => !known.has(request));
-  const freeSlots = maxPending - countOpenRequests(open);
+  const freeSlots = maxPending - countUnansweredRequests(open);
   const uncommitted = ownWrites.filter(({ index }) => index > commitIndex);
   const ownBytes = uncommitted.reduce((sum, write) => sum + write.bytes, 0);
   let [taken, entries, bytesTaken] = [0, 0, 0];
@@ -69,13 +69,13 @@ const notFromLeader = encodeAnswer({
 });
 
 /**
- * Splits a client's admitted requests into writes and reads, and responds `busy` to the rest. Session expiry
- * claims are accepted only from the leader's own client, because a former leader's claim may count time in
- * which the session could not be renewed.
+ * Returns the writes and reads that the leader accepts from a client, and responds `busy` to those that do
+ * not fit. A request to expire an idle session is accepted only from the client on the leader's own node. A
+ * former leader may have counted as idle a period in which the session could not be renewed.
  */
 export function acceptClientRequests(
-  step: ResponseContext & { readonly state: { readonly self: NodeId } },
-  open: OpenRequests,
+  step: ServerResponseContext & { readonly state: { readonly self: NodeId } },
+  open: UnansweredRequests,
   client: NodeId,
   received: readonly ClientRequest[],
   capacity: LeaderCapacity,
@@ -83,13 +83,13 @@ export function acceptClientRequests(
   const isForeign = ({ mode }: ClientRequest): boolean => mode === 'claim' && client !== step.state.self;
   const foreign = received.filter(isForeign);
   const requests = foreign.length === 0 ? received : received.filter((request) => !isForeign(request));
-  respond(
+  sendClientResponses(
     step,
     client,
     foreign.map(({ request }) => ({ request, status: 'ok', result: notFromLeader })),
   );
   const { taken, refused } = admitRequests(open, client, requests, capacity);
-  respond(
+  sendClientResponses(
     step,
     client,
     refused.map(({ request }) => ({ request, status: 'busy' })),

@@ -1,8 +1,8 @@
 import type {
-  ControlAction,
+  AdminAction,
+  CounterJumpGuard,
   Effect,
   Index,
-  JumpGuard,
   NodeId,
   RequestId,
   WriteId,
@@ -16,14 +16,14 @@ import type { SessionResources } from './session-resources.js';
  * An unanswered request of a client. It comes from the local user, or from the client itself to open a
  * session, renew it or poll for events.
  */
-export type PendingRequest = {
+export type PendingClientRequest = {
   /** The request's number, which increases across all incarnations of this client. */
   readonly id: number;
   readonly request: RequestId | null;
   mode: 'write' | 'read' | 'localRead' | 'openSession' | 'control';
   readonly operation: Uint8Array;
   /** The administrator's action for a `control` request, otherwise null. */
-  readonly action: ControlAction | null;
+  readonly action: AdminAction | null;
   /** The sequence number within the session, or 0 if none has been assigned. */
   sequence: number;
   deadlineAt: number;
@@ -34,28 +34,31 @@ export type PendingRequest = {
    * election does not count.
    */
   timeouts: number;
-  /** The batch in which the request is in flight, or 0 if it is not in flight. */
+  /**
+   * The number of the outgoing batch (one message) in which this request was sent, or 0 if the request is not
+   * in flight.
+   */
   batch: number;
 };
 
 /** The state of a client of a leader-based protocol (Raft dissertation, section 6.3). It is plain data. */
-export type ClientState = JumpGuard & {
+export type ClientState = CounterJumpGuard & {
   readonly self: NodeId;
-  /** A random number that is specific to this incarnation. */
+  /** A random number that changes on each restart of the client. */
   readonly seed: number;
   readonly options: LeaderClientOptions;
   /** The id of the latest configuration that this client knows. `servers` lists its voters. */
   configuration: ConfigurationId;
   servers: readonly NodeId[];
   /**
-   * Servers of earlier configurations, most recent first. They are asked for the current servers when none of
-   * those is reachable.
+   * The servers of earlier cluster configurations, most recent first. If no current server is reachable, the
+   * client asks these for an up-to-date server list.
    */
   formerServers: readonly NodeId[];
   lastWrite: WriteId;
   /**
-   * The persisted incarnation number. It keeps request ids and sessions from before a restart distinct from
-   * new ones.
+   * A counter on disk that increases on every restart. It keeps request ids and sessions from before a
+   * restart distinct from new ones.
    */
   incarnation: number;
   nextRequest: number;
@@ -64,17 +67,23 @@ export type ClientState = JumpGuard & {
   opening: boolean;
   nextSequence: number;
   ownership: SessionResources;
-  /** The presumed leader. If it is null, `rotation` selects the server to contact. */
+  /**
+   * The server that the client assumes to be the leader. While it is null, the client tries the servers in
+   * turn.
+   */
   leader: NodeId | null;
   rotation: number;
-  /** The highest applied index in any response so far. Later reads must reflect at least this index. */
+  /**
+   * The highest applied log index that any server has reported to this client. Later reads must reflect the
+   * log at least up to this index.
+   */
   seen: Index;
   /** True if this node also runs a server. */
   hasLocalServer: boolean;
   /** The nodes to which this node currently has a link. */
   readonly connectedPeers: NodeId[];
   /** All unanswered requests, in ascending id order. */
-  readonly requests: PendingRequest[];
+  readonly requests: PendingClientRequest[];
   /** The batches in flight, each with its number of unanswered requests. */
   readonly batches: { readonly batch: number; open: number }[];
   nextBatch: number;
@@ -82,7 +91,7 @@ export type ClientState = JumpGuard & {
   wakeAt: number | null;
 };
 
-export type ClientStep = {
+export type ClientStepContext = {
   readonly state: ClientState;
   readonly now: number;
   readonly effects: Effect<ClientMessage>[];

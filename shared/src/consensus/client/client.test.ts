@@ -12,26 +12,26 @@ import { encodeValue, maxFrameBytes } from '../../wire/index.js';
 import type { RaftMessage } from '../raft/messages.js';
 import { parseOptions, type RaftOptions } from '../raft/options.js';
 import {
+  completeWrite,
   createServer,
   deliver,
   electAsLeader,
-  nowMs,
-  persisted,
-  sent,
+  getSentMessages,
   step,
   TestCluster,
+  testNowMs,
 } from '../raft/testing/index.js';
-import { leaderClient } from './client.js';
+import { leaderBasedClientProcess } from './client.js';
 import type { ClientState } from './client-state.js';
 import type { ClientRequests, ClientResponse } from './messages.js';
 
-/** The client Process, typed with Raft's messages and options. */
-const client: Process<ClientState, RaftMessage, RaftOptions> = leaderClient;
+/** The client state machine under test, typed with Raft's messages and options. */
+const client: Process<ClientState, RaftMessage, RaftOptions> = leaderBasedClientProcess;
 const voters = ['s1', 's2', 's3'];
 const operation = Uint8Array.of(1, 2, 3);
 const firstIncarnationBase = 2 ** 32;
 
-/** Drives a client Process on node `self` and returns its effects. */
+/** A test harness that feeds events to a client on node `self` and returns the resulting effects. */
 class Client {
   readonly state: ClientState;
   nowMs = 1_000;
@@ -70,7 +70,7 @@ const store = createStore();
 /** A real store's response to opening a session. */
 const opened = store.apply(1, encodeOpenSession('client', 'z'));
 const requestsIn = (effects: readonly Effect<RaftMessage>[]) =>
-  sent(effects).flatMap(({ to, message }) =>
+  getSentMessages(effects).flatMap(({ to, message }) =>
     message.type === 'clientRequests' ? message.requests.map((request) => ({ to, ...request })) : [],
   );
 const sequencesIn = (effects: readonly Effect<RaftMessage>[]) =>
@@ -79,7 +79,7 @@ const sequencesIn = (effects: readonly Effect<RaftMessage>[]) =>
     return command?.kind === 'command' ? [command.sequence, command.firstUnanswered] : null;
   });
 const ok = (request: number, result: Uint8Array): ClientResponse => ({ request, status: 'ok', result });
-/** Encodes a one-byte result (`[1, bytes]`) in the store's codec. `expired` is `[2]`. */
+/** Returns the encoded store response for a successful command whose result is the single byte `byte`. */
 const answered = (byte: number) => Uint8Array.of(0x92, 1, 0xc4, 1, byte);
 const expired = Uint8Array.of(0x91, 2);
 
@@ -92,8 +92,8 @@ const ready = (self = 'z', options: Partial<RaftOptions> = {}) => {
   return client;
 };
 
-describe('the client (dissertation 6.2, 6.3)', () => {
-  it('opens a session first, and sends nothing before its incarnation number is durable', () => {
+describe('the client of a leader-based protocol (Raft dissertation, sections 6.2 and 6.3)', () => {
+  it('sends its first request, which opens a session, only after its restart counter is on disk', () => {
     const client = new Client();
     const effects = client.propose();
     expect(effects.filter(({ type }) => type === 'send')).toEqual([
@@ -124,13 +124,13 @@ describe('the client (dissertation 6.2, 6.3)', () => {
     ]);
   });
 
-  it('uses new request ids in each incarnation and ignores responses to earlier ones', () => {
+  it('ignores responses to requests from before a restart, because it uses new request ids', () => {
     const client = new Client('z', {}, 6);
     expect(requestsIn(client.propose())[0]?.request).toBe(7 * firstIncarnationBase + 1);
     expect(client.receive('s1', ok(firstIncarnationBase + 1, opened))).toEqual([]);
   });
 
-  it('gives each write the next sequence number and reports the first unanswered one', () => {
+  it('sends each write with the next sequence number and with the lowest sequence number still unanswered', () => {
     const client = ready();
     expect(sequencesIn(client.propose())).toEqual([[2, 2]]);
     expect(sequencesIn(client.propose())).toEqual([[3, 2]]);
@@ -151,7 +151,7 @@ describe('the client (dissertation 6.2, 6.3)', () => {
     ]);
   });
 
-  it('contacts the local server first, and then the leader that it learns of', () => {
+  it('contacts the server on its own node until it learns which server is the leader', () => {
     const client = new Client('s3');
     expect(requestsIn(client.read())[0]?.to).toBe('s3');
     expect(
@@ -165,8 +165,10 @@ describe('the client (dissertation 6.2, 6.3)', () => {
     client.read();
     const targets = [];
     for (const waitMs of [50, 50, 50, 100, 100, 100]) {
-      expect(sent(client.receive(null, { request: firstIncarnationBase + 1, status: 'retry' }))).toEqual([]);
-      expect(sent(client.later(waitMs - 1))).toEqual([]);
+      expect(
+        getSentMessages(client.receive(null, { request: firstIncarnationBase + 1, status: 'retry' })),
+      ).toEqual([]);
+      expect(getSentMessages(client.later(waitMs - 1))).toEqual([]);
       targets.push(...requestsIn(client.later(1)).map(({ to }) => to));
     }
     expect(new Set(targets).size).toBeGreaterThan(1);
@@ -178,7 +180,7 @@ describe('the client (dissertation 6.2, 6.3)', () => {
     const again = client.later(250);
     expect(requestsIn(again)[0]).toMatchObject({ to: 's2', request: firstIncarnationBase + 3 });
     expect(sequencesIn(again)).toEqual([[2, 2]]);
-    expect(sent(client.later(250))).toEqual([]);
+    expect(getSentMessages(client.later(250))).toEqual([]);
     expect(requestsIn(client.later(250))[0]?.to).toBe('s3');
   });
 
@@ -195,7 +197,7 @@ describe('the client (dissertation 6.2, 6.3)', () => {
     expect(new Set(targets)).toContain('s2');
   });
 
-  it('does not increase its timeout after retry responses', () => {
+  it('does not increase its retry backoff when a server responds `retry`', () => {
     const client = new Client();
     client.read();
     for (let i = 0; i < 8; i++) {
@@ -228,16 +230,16 @@ describe('the client (dissertation 6.2, 6.3)', () => {
     expect(sequencesIn(client.later(250))).toEqual([[2, 2]]);
   });
 
-  it('resends the oldest busy request as soon as another of its requests completes', () => {
+  it('resends the oldest request that got a `busy` response as soon as another request completes', () => {
     const client = ready();
     for (let i = 0; i < 3; i++) client.propose();
     const busy = (n: number): ClientResponse => ({ request: firstIncarnationBase + n, status: 'busy' });
-    expect(sent(client.receive('s1', busy(4), busy(5)))).toEqual([]);
+    expect(getSentMessages(client.receive('s1', busy(4), busy(5)))).toEqual([]);
     expect(sequencesIn(client.receive('s1', ok(firstIncarnationBase + 3, answered(0))))).toEqual([[3, 3]]);
     expect(sequencesIn(client.receive('s1', ok(firstIncarnationBase + 4, answered(0))))).toEqual([[4, 4]]);
   });
 
-  it('refuses requests beyond its pending limit as busy', () => {
+  it('fails requests beyond its pending request limit with a `busy` error', () => {
     const client = ready('z', { clientRequestsMax: 2 });
     client.propose();
     client.propose();
@@ -256,7 +258,7 @@ describe('the client (dissertation 6.2, 6.3)', () => {
     client.propose();
     const effects = client.later(5_000);
     expect(effects).toContainEqual({ type: 'refuse', request: 2, error: 'timeout' });
-    expect(sent(effects)).toEqual([]);
+    expect(getSentMessages(effects)).toEqual([]);
     expect(sequencesIn(client.propose())).toEqual([[3, 3]]);
   });
 
@@ -268,12 +270,12 @@ describe('the client (dissertation 6.2, 6.3)', () => {
     expect(requestsIn(client.read())[0]?.to).not.toBe('s3');
   });
 
-  it('batches requests beyond the in-flight window and sends them when a response arrives', () => {
+  it('queues requests while too many messages are in flight, and sends them as one batch when a response arrives', () => {
     const client = ready();
     const counts = Array.from({ length: 10 }, () => requestsIn(client.propose()).length);
     expect(counts).toEqual([1, 1, 1, 1, 0, 0, 0, 0, 0, 0]);
     const effects = client.receive('s1', ok(firstIncarnationBase + 3, answered(1)));
-    expect(sent(effects)).toHaveLength(1);
+    expect(getSentMessages(effects)).toHaveLength(1);
     expect(requestsIn(effects)).toHaveLength(6);
   });
 
@@ -319,7 +321,7 @@ describe('the client (dissertation 6.2, 6.3)', () => {
     ]);
   });
 
-  it('reports bad-command for a malformed result', () => {
+  it('fails a request with a `bad-command` error when its result is malformed', () => {
     const client = ready();
     client.propose();
     expect(client.receive('s1', ok(firstIncarnationBase + 3, Uint8Array.of(0xc1)))).toEqual([
@@ -354,19 +356,19 @@ describe('client requests at a Raft server', () => {
   it('a follower forwards requests to the leader and increments the hop count', () => {
     const state = createServer();
     deliver(state, 'd', heartbeat);
-    expect(sent(deliver(state, 'z', message(0)))).toEqual([{ to: 'd', message: message(1) }]);
-    expect(sent(deliver(state, 'c', message(2)))).toEqual([retry('d')]);
+    expect(getSentMessages(deliver(state, 'z', message(0)))).toEqual([{ to: 'd', message: message(1) }]);
+    expect(getSentMessages(deliver(state, 'c', message(2)))).toEqual([retry('d')]);
   });
 
-  it('a follower responds with retry if it has no leader or no link to it', () => {
+  it('a follower responds `retry` if it knows no leader or is not connected to the leader', () => {
     const state = createServer();
-    expect(sent(deliver(state, 'z', message(0)))).toEqual([retry(null)]);
+    expect(getSentMessages(deliver(state, 'z', message(0)))).toEqual([retry(null)]);
     deliver(state, 'd', heartbeat);
-    expect(step(state, { type: 'peerDown', now: nowMs, peer: 'd' })).toEqual([]);
-    expect(sent(deliver(state, 'z', message(0)))).toEqual([retry(null)]);
+    expect(step(state, { type: 'peerDown', now: testNowMs, peer: 'd' })).toEqual([]);
+    expect(getSentMessages(deliver(state, 'z', message(0)))).toEqual([retry(null)]);
   });
 
-  it('a leader responds busy to requests beyond its pending limit', () => {
+  it('a leader responds `busy` to requests beyond its pending request limit', () => {
     const state = electAsLeader(createServer({}, { pendingRequestsMax: 64 }));
     const requests = Array.from({ length: 34 }, (_, i) => ({
       request: i + 1,
@@ -374,7 +376,7 @@ describe('client requests at a Raft server', () => {
       body: operation,
     }));
     const effects = deliver(state, 'z', { ...message(0), requests });
-    expect(sent(effects).filter(({ to }) => to === 'z')).toEqual([
+    expect(getSentMessages(effects).filter(({ to }) => to === 'z')).toEqual([
       {
         to: 'z',
         message: {
@@ -391,20 +393,20 @@ describe('client requests at a Raft server', () => {
     expect(state.log.entries).toHaveLength(33);
   });
 
-  it('a leader responds busy at its uncommitted byte limit, and accepts the write after a commit', () => {
+  it('a leader responds `busy` to a write until a commit brings it below its uncommitted byte limit', () => {
     const state = electAsLeader(createServer({}, { uncommittedBytesMax: 1_024 }));
     for (const from of ['b', 'c']) deliver(state, from, { ...accepted, matchIndex: 1 });
     const ask = (request: number) => {
       const requests = [{ request, mode: 'write' as const, body: new Uint8Array(400) }];
       const effects = deliver(state, 'z', { ...message(0), requests });
-      return sent(effects).flatMap((to) =>
+      return getSentMessages(effects).flatMap((to) =>
         to.message.type === 'clientResponses' ? to.message.responses : [],
       );
     };
     expect([1, 2].map(ask)).toEqual([[], []]);
     expect(ask(3)).toEqual([{ request: 3, status: 'busy' }]);
     for (const from of ['b', 'c']) deliver(state, from, { ...accepted, matchIndex: 3 });
-    persisted(state, state.durability.lastWrite);
+    completeWrite(state, state.durability.lastWrite);
     expect(state.commitIndex).toBe(3);
     expect(ask(3)).toEqual([]);
   });
@@ -423,8 +425,8 @@ describe('client requests at a Raft server', () => {
       index: request + 1,
       result: new Uint8Array(request === 7 ? 300 * 1024 : 16 * 1024),
     }));
-    const effects = step(state, { type: 'executed', now: nowMs, outcomes, digest: '' });
-    const answers = sent(effects).flatMap(({ to, message: answer }) =>
+    const effects = step(state, { type: 'executed', now: testNowMs, outcomes, digest: '' });
+    const answers = getSentMessages(effects).flatMap(({ to, message: answer }) =>
       to === 'z' && answer.type === 'clientResponses' ? [answer] : [],
     );
     expect(answers.flatMap(({ responses }) => responses.map(({ request }) => request))).toEqual(
@@ -437,7 +439,7 @@ describe('client requests at a Raft server', () => {
   });
 });
 
-describe('exactly once', () => {
+describe('exactly-once execution', () => {
   it('executes a command once when its leader crashes before responding and the client retries', () => {
     const stores = new Map<string, Store>();
     const cluster = new TestCluster(3);
@@ -457,7 +459,7 @@ describe('exactly once', () => {
       let current = effects;
       for (;;) {
         seen.push(...current);
-        for (const { to, message } of sent(current))
+        for (const { to, message } of getSentMessages(current))
           cluster.step(to, { type: 'deliver', from: 'z', message });
         cluster.settle();
         const replies = cluster.replies.splice(0);

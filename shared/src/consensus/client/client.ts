@@ -1,5 +1,5 @@
 import {
-  type ControlAction,
+  type AdminAction,
   type Effect,
   type Index,
   type NodeId,
@@ -8,13 +8,13 @@ import {
   type ProcessEvent,
   type ProcessInit,
   type RequestId,
-  serverInstance,
+  serverInstanceName,
   type WriteId,
 } from '../../core/index.js';
-import { isExpiryClaim, maxCachedAnswers } from '../../store/index.js';
-import type { ClientState, PendingRequest, ClientStep as Step } from './client-state.js';
+import { isExpiryClaim, maxCachedAnswersPerSession } from '../../store/index.js';
+import type { ClientState, ClientStepContext, PendingClientRequest } from './client-state.js';
 import { initialConfigurationId } from './configuration-id.js';
-import { chooseReadMode, fallBackToLeader, nearestServer } from './local-reads.js';
+import { chooseLocalReadServer, chooseReadMode, convertToLeaderRead } from './local-reads.js';
 import {
   type ClientMessage,
   type ClientRequest,
@@ -24,38 +24,38 @@ import {
 } from './messages.js';
 import type { LeaderClientOptions } from './options.js';
 import {
-  enqueue,
-  ensureWakeBy,
+  enqueueRequest,
   failRequest,
-  isRead,
-  leaveBatch,
-  refuse,
+  isReadMode,
+  removeFromInFlightBatch,
   removeRequest,
-  reply,
-  resendNow,
+  replyToUser,
+  reportRequestError,
+  scheduleImmediateResend,
+  scheduleRetryTimerNoLaterThan,
 } from './requests.js';
 import {
-  candidateServers,
+  getServersToTry,
   isTrustedSender,
-  isVoterSet,
+  isValidVoterList,
   onClusterServers,
-  restoreServers,
+  restoreKnownServers,
 } from './servers.js';
 import {
   encodeRequestBody,
-  firstUnanswered,
-  onEventsAvailable,
-  onRead,
-  onResult,
+  getFirstUnansweredSequence,
+  onReadResult,
   onSessionOpened,
+  onWatchEventsAvailable,
+  onWriteResult,
   openSession,
-  renewIfDue,
+  renewSessionIfDue,
 } from './session.js';
-import { emptySessionResources, recordProposal } from './session-resources.js';
+import { createEmptySessionResources, updateRenewalForCommand } from './session-resources.js';
 
 const incarnationKey = 'incarnation';
 const incarnationWrite: WriteId = 1;
-/** Number of request ids reserved for each incarnation. */
+/** Number of request ids reserved for each incarnation (the period between two restarts) of the client. */
 const requestsPerIncarnation = 2 ** 32;
 /**
  * Maximum number of unanswered request messages. Further requests wait and are batched, while a lone request
@@ -64,10 +64,10 @@ const requestsPerIncarnation = 2 ** 32;
 const maxBatchesInFlight = 4;
 
 /**
- * The client Process of the leader-based protocols, which runs on every node. It finds the leader and retries
- * requests, using a session so that each is executed at most once.
+ * The client state machine for leader-based protocols such as Raft. It runs on every node, finds the leader
+ * and retries requests. A session ensures that each request is executed at most once.
  */
-export const leaderClient: Process<ClientState, ClientMessage, LeaderClientOptions> = {
+export const leaderBasedClientProcess: Process<ClientState, ClientMessage, LeaderClientOptions> = {
   create,
   step,
   observe,
@@ -88,7 +88,7 @@ function create({ self, options, voters, seed }: ProcessInit<LeaderClientOptions
     session: null,
     opening: false,
     nextSequence: 1,
-    ownership: emptySessionResources(),
+    ownership: createEmptySessionResources(),
     leader: null,
     rotation: Math.max(0, voters.indexOf(self)),
     seen: 0,
@@ -102,11 +102,11 @@ function create({ self, options, voters, seed }: ProcessInit<LeaderClientOptions
 }
 
 function step(state: ClientState, event: ProcessEvent<ClientMessage>): Effect<ClientMessage>[] {
-  const step: Step = { state, now: event.now, effects: [] };
+  const step: ClientStepContext = { state, now: event.now, effects: [] };
   switch (event.type) {
     case 'start':
       beginIncarnation(step, event.disk.values[incarnationKey]);
-      restoreServers(state, event.disk.values);
+      restoreKnownServers(state, event.disk.values);
       break;
     case 'propose':
       add(step, event.request, 'write', event.operation);
@@ -132,13 +132,13 @@ function step(state: ClientState, event: ProcessEvent<ClientMessage>): Effect<Cl
     default:
       break;
   }
-  renewIfDue(step);
+  renewSessionIfDue(step);
   sendCommands(step);
   sendControls(step);
   return step.effects;
 }
 
-function onDeliver(step: Step, from: NodeId, message: ClientMessage): void {
+function onDeliver(step: ClientStepContext, from: NodeId, message: ClientMessage): void {
   if (message.type === 'clusterServers') return onClusterServers(step, message);
   if (message.type !== 'clientResponses') return;
   const { state } = step;
@@ -151,12 +151,12 @@ function onDeliver(step: Step, from: NodeId, message: ClientMessage): void {
   // Resend only for the local server, which announces each leader once. Stale announcements from others could
   // cause endless resends.
   if (from === state.self && message.responses.length === 0 && state.leader !== former)
-    resendNow(step, state.requests);
-  if (message.responses.length === 0) onEventsAvailable(step);
+    scheduleImmediateResend(step, state.requests);
+  if (message.responses.length === 0) onWatchEventsAvailable(step);
   for (const response of message.responses) onResponse(step, response, message.applied);
 }
 
-function beginIncarnation(step: Step, stored: unknown): void {
+function beginIncarnation(step: ClientStepContext, stored: unknown): void {
   const { state } = step;
   state.incarnation = (typeof stored === 'number' ? stored : 0) + 1;
   state.nextRequest = state.incarnation * requestsPerIncarnation + 1;
@@ -166,36 +166,41 @@ function beginIncarnation(step: Step, stored: unknown): void {
 }
 
 function add(
-  step: Step,
+  step: ClientStepContext,
   request: RequestId,
   mode: 'write' | 'read' | 'localRead',
   operation: Uint8Array,
 ): void {
   const { state } = step;
   const { options } = state;
-  if (operation.length > options.commandBytesMax) return refuse(step, request, 'too-large');
-  if (isFull(state, quotaOf({ action: null, operation }))) return refuse(step, request, 'busy');
+  if (operation.length > options.commandBytesMax) return reportRequestError(step, request, 'too-large');
+  if (isFull(state, quotaOf({ action: null, operation }))) return reportRequestError(step, request, 'busy');
   if (mode === 'write' && state.session === null && !state.opening) openSession(step);
   // An empty operation only opens a session.
   if (operation.length === 0) {
     step.effects.push({ type: 'reply', request, result: operation });
     return;
   }
-  if (mode === 'write') recordProposal(step, operation);
-  const added = enqueue(step, request, mode, operation);
+  if (mode === 'write') updateRenewalForCommand(step, operation);
+  const added = enqueueRequest(step, request, mode, operation);
   if (mode === 'localRead') sendLocalRead(step, added);
 }
 
-function addControl(step: Step, request: RequestId, action: ControlAction): void {
-  if (action.kind === 'reconfigure' && !isVoterSet(action.voters)) return refuse(step, request, 'bad-voters');
-  if (isFull(step.state, 'control')) return refuse(step, request, 'busy');
-  enqueue(step, request, 'control', new Uint8Array(), action);
+function addControl(step: ClientStepContext, request: RequestId, action: AdminAction): void {
+  if (action.kind === 'reconfigure' && !isValidVoterList(action.voters))
+    return reportRequestError(step, request, 'bad-voters');
+  if (isFull(step.state, 'control')) return reportRequestError(step, request, 'busy');
+  enqueueRequest(step, request, 'control', new Uint8Array(), action);
 }
 
-/** Each kind of request has its own `clientRequestsMax`, so that a backlog of commands delays neither administration nor session expiry. */
+/**
+ * The kinds of request that are counted separately against the `clientRequestsMax` limit: store commands,
+ * administrative requests and requests to expire a session. A backlog of commands therefore does not delay
+ * the other two.
+ */
 type Quota = 'command' | 'control' | 'claim';
 
-function quotaOf({ action, operation }: Pick<PendingRequest, 'action' | 'operation'>): Quota {
+function quotaOf({ action, operation }: Pick<PendingClientRequest, 'action' | 'operation'>): Quota {
   if (action !== null) return 'control';
   return isExpiryClaim(operation) ? 'claim' : 'command';
 }
@@ -209,18 +214,20 @@ function isFull({ requests, options }: ClientState, quota: Quota): boolean {
   return counted.length >= options.clientRequestsMax;
 }
 
-function isDue({ now }: Step, { batch, resendAt }: PendingRequest): boolean {
+function isDue({ now }: ClientStepContext, { batch, resendAt }: PendingClientRequest): boolean {
   return batch === 0 && resendAt <= now;
 }
 
-/** Sends the reads and writes that are due, as far as the window allows. */
-function sendCommands(step: Step): void {
+/** Sends the reads and writes that are due, until the maximum number of messages is in flight. */
+function sendCommands(step: ClientStepContext): void {
   const { state } = step;
   if (state.batches.length >= maxBatchesInFlight) return;
-  // The store retains at most `maxCachedAnswers` results from the first unanswered command onwards, and ends a
+  // The store retains at most `maxCachedAnswersPerSession` results from the first unanswered command onwards, and ends a
   // session that needs more.
   let sequencesLeft =
-    state.session === null ? 0 : firstUnanswered(state) + maxCachedAnswers - state.nextSequence;
+    state.session === null
+      ? 0
+      : getFirstUnansweredSequence(state) + maxCachedAnswersPerSession - state.nextSequence;
   const waiting = state.requests.filter(
     (request) =>
       isDue(step, request) &&
@@ -234,7 +241,7 @@ function sendCommands(step: Step): void {
 }
 
 /** Sends as many of `requests` as fit in one message, and returns how many that is. */
-function sendBatch(step: Step, requests: readonly PendingRequest[]): number {
+function sendBatch(step: ClientStepContext, requests: readonly PendingClientRequest[]): number {
   const { state } = step;
   const batch = state.nextBatch++;
   const sent: ClientRequest[] = [];
@@ -251,14 +258,15 @@ function sendBatch(step: Step, requests: readonly PendingRequest[]): number {
 }
 
 /**
- * Sends the control requests that are due, one per message, within a window of their own. The one that has waited longest goes first:
- * otherwise retries of a stuck membership change would keep out the request that cancels it.
+ * Sends the administrative (control) requests that are due, one per message. They have their own in-flight
+ * limit. The longest-waiting request goes first, because otherwise retries of a stuck membership change would
+ * block the request that cancels it.
  */
-function sendControls(step: Step): void {
+function sendControls(step: ClientStepContext): void {
   const { state } = step;
   const { self: client, configuration } = state;
   const controls = state.requests.filter(
-    (each): each is PendingRequest & { action: ControlAction } => each.action !== null,
+    (each): each is PendingClientRequest & { action: AdminAction } => each.action !== null,
   );
   const inFlight = controls.filter(({ batch }) => batch !== 0).length;
   const due = controls.filter((control) => isDue(step, control)).sort((a, b) => a.resendAt - b.resendAt);
@@ -270,23 +278,23 @@ function sendControls(step: Step): void {
 }
 
 /**
- * Sends a local read immediately and outside the window, because its server can answer even when the leader
- * is unreachable.
+ * Sends a read that a nearby server may answer without the leader. It is sent immediately and ignores the
+ * in-flight limit, because that server can answer even when the leader is unreachable.
  */
-function sendLocalRead(step: Step, read: PendingRequest): void {
+function sendLocalRead(step: ClientStepContext, read: PendingClientRequest): void {
   const { state } = step;
   markSent(step, read, state.nextBatch++);
   const { self: client, configuration, seen } = state;
   const requests = [{ request: read.id, mode: 'read', body: encodeRequestBody(state, read) }] as const;
   const message: ClientMessage = { type: 'clientRequests', client, hops: 0, configuration, seen, requests };
-  sendToServer(step, message, nearestServer(state));
+  sendToServer(step, message, chooseLocalReadServer(state));
 }
 
-function sendToServer(step: Step, message: ClientMessage, to = targetServer(step.state)): void {
-  step.effects.push({ type: 'send', to, instance: serverInstance, message, after: incarnationWrite });
+function sendToServer(step: ClientStepContext, message: ClientMessage, to = targetServer(step.state)): void {
+  step.effects.push({ type: 'send', to, instance: serverInstanceName, message, after: incarnationWrite });
 }
 
-function toMessage(step: Step, request: PendingRequest, batch: number): ClientRequest {
+function toMessage(step: ClientStepContext, request: PendingClientRequest, batch: number): ClientRequest {
   const { state } = step;
   if (request.mode === 'write' && request.sequence === 0) request.sequence = state.nextSequence++;
   markSent(step, request, batch);
@@ -298,21 +306,21 @@ function toMessage(step: Step, request: PendingRequest, batch: number): ClientRe
   };
 }
 
-function markSent(step: Step, request: PendingRequest, batch: number): void {
+function markSent(step: ClientStepContext, request: PendingClientRequest, batch: number): void {
   const { retryMinMs, retryMaxMs } = step.state.options;
   request.batch = batch;
   request.resendAt = step.now + Math.min(retryMaxMs, retryMinMs * 2 ** request.timeouts);
   request.attempts += 1;
-  ensureWakeBy(step, request.resendAt);
+  scheduleRetryTimerNoLaterThan(step, request.resendAt);
 }
 
 function targetServer(state: ClientState): NodeId {
   const { leader, rotation, self } = state;
-  const servers = candidateServers(state);
+  const servers = getServersToTry(state);
   return leader ?? servers[rotation % servers.length] ?? self;
 }
 
-function onResponse(step: Step, response: ClientResponse, applied: Index): void {
+function onResponse(step: ClientStepContext, response: ClientResponse, applied: Index): void {
   const { state } = step;
   const request = state.requests.find(({ id }) => id === response.request);
   // The response is a duplicate, or its request has been abandoned.
@@ -322,42 +330,50 @@ function onResponse(step: Step, response: ClientResponse, applied: Index): void 
     // for the session.
     if (request.request === null) return;
     removeRequest(state, request);
-    return refuse(step, request.request, response.reason);
+    return reportRequestError(step, request.request, response.reason);
   }
   if (response.status !== 'ok') return scheduleRetry(step, request, response.status);
   state.seen = Math.max(state.seen, applied);
   if (request.mode !== 'localRead') expediteRetry(step);
-  if (isRead(request.mode)) return onRead(step, request, response.result);
+  if (isReadMode(request.mode)) return onReadResult(step, request, response.result);
   removeRequest(state, request);
   if (request.mode === 'openSession') onSessionOpened(step, response.result);
-  else if (request.mode === 'write') onResult(step, request, response.result);
-  else reply(step, request, response.result);
+  else if (request.mode === 'write') onWriteResult(step, request, response.result);
+  else replyToUser(step, request, response.result);
 }
 
-/** Maximum number of attempts that follow a leader hint without delay. Hints can form a cycle. */
+/**
+ * Maximum number of times that a request is immediately resent to the server that a response names as leader.
+ * The limit is needed because servers can name each other in a cycle.
+ */
 const maxImmediateRetries = 4;
 
 /**
  * Schedules a request that got `retry` or `busy` to be resent: immediately if a leader is known, otherwise
  * after a short delay.
  */
-function scheduleRetry(step: Step, request: PendingRequest, status: 'retry' | 'busy'): void {
+function scheduleRetry(
+  step: ClientStepContext,
+  request: PendingClientRequest,
+  status: 'retry' | 'busy',
+): void {
   const { state, now } = step;
   if (request.batch === 0) return;
-  if (request.mode === 'localRead') fallBackToLeader(request);
-  leaveBatch(state, request);
+  if (request.mode === 'localRead') convertToLeaderRead(request);
+  removeFromInFlightBatch(state, request);
   request.resendAt = now;
   if (status === 'retry' && state.leader !== null && request.attempts < maxImmediateRetries) return;
   const soonMs = Math.ceil(state.options.retryMinMs / 5);
   request.resendAt += request.attempts < maxImmediateRetries ? soonMs : 2 * soonMs;
-  ensureWakeBy(step, request.resendAt);
+  scheduleRetryTimerNoLaterThan(step, request.resendAt);
 }
 
 /**
- * Makes the oldest delayed command due now, because a completed request has freed capacity at the leader.
- * Otherwise a backlog would drain by only one window per retry delay.
+ * Moves the next retry of the oldest waiting command forward to now, because a completed request has freed
+ * capacity at the leader. Otherwise a backlog would drain slowly, with a retry delay after every few
+ * messages.
  */
-function expediteRetry({ state, now }: Step): void {
+function expediteRetry({ state, now }: ClientStepContext): void {
   const delayed = state.requests.find(
     ({ action, batch, resendAt }) => action === null && batch === 0 && resendAt > now,
   );
@@ -365,11 +381,11 @@ function expediteRetry({ state, now }: Step): void {
 }
 
 /** Fails the requests that have reached their deadline, and retries unanswered ones at another server. */
-function onRetryTimeout(step: Step): void {
+function onRetryTimeout(step: ClientStepContext): void {
   const { state, now } = step;
   state.wakeAt = null;
   for (const request of state.requests)
-    if (request.mode === 'localRead' && request.resendAt <= now) fallBackToLeader(request);
+    if (request.mode === 'localRead' && request.resendAt <= now) convertToLeaderRead(request);
   // Reaching a deadline also counts as a timeout. Control requests can legitimately take long, so evaluate the
   // server by commands if there are any.
   const commands = state.requests.filter(({ action }) => action === null);
@@ -386,16 +402,16 @@ function onRetryTimeout(step: Step): void {
   for (const request of state.requests) {
     if (request.batch === 0 || request.resendAt > now) continue;
     request.timeouts += 1;
-    leaveBatch(state, request);
+    removeFromInFlightBatch(state, request);
   }
   scheduleNextWake(step);
 }
 
 /**
- * Returns whether a session-opening request should outlive its deadline because writes still wait for it. A
- * new request could time out in the same way, for ever.
+ * Returns whether `request` opens a session that queued writes still need. Such a request is kept past its
+ * deadline, because a replacement could time out in the same way, for ever.
  */
-function isSessionStillNeeded(state: ClientState, request: PendingRequest): boolean {
+function isSessionStillNeeded(state: ClientState, request: PendingClientRequest): boolean {
   return request.mode === 'openSession' && state.requests.some(({ mode }) => mode === 'write');
 }
 
@@ -404,7 +420,7 @@ function isSessionStillNeeded(state: ClientState, request: PendingRequest): bool
  * repeatedly asking a server that redirects to an unreachable leader.
  */
 function rotateServer(state: ClientState): void {
-  const servers = candidateServers(state);
+  const servers = getServersToTry(state);
   const silent = targetServer(state);
   const asked = state.leader === null ? servers.indexOf(silent) : state.rotation % servers.length;
   const next = (asked + 1) % servers.length;
@@ -413,23 +429,23 @@ function rotateServer(state: ClientState): void {
 }
 
 /** Resends in-flight requests to the next server immediately if the link to the current one goes down. */
-function onPeerDown(step: Step, peer: NodeId): void {
+function onPeerDown(step: ClientStepContext, peer: NodeId): void {
   const { state } = step;
   const wasAsked = targetServer(state) === peer;
   const at = state.connectedPeers.indexOf(peer);
   if (at >= 0) state.connectedPeers.splice(at, 1);
   if (!wasAsked) return;
   rotateServer(state);
-  resendNow(
+  scheduleImmediateResend(
     step,
     state.requests.filter(({ batch }) => batch !== 0),
   );
 }
 
-function scheduleNextWake(step: Step): void {
+function scheduleNextWake(step: ClientStepContext): void {
   for (const { deadlineAt, resendAt } of step.state.requests) {
     // A request that is already due is waiting for space in the window, so only its deadline needs a timer.
-    ensureWakeBy(step, resendAt > step.now ? Math.min(deadlineAt, resendAt) : deadlineAt);
+    scheduleRetryTimerNoLaterThan(step, resendAt > step.now ? Math.min(deadlineAt, resendAt) : deadlineAt);
   }
 }
 

@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
-import { type ControlAction, type Effect, emptyDisk, type ProcessEvent } from '../../core/index.js';
+import { type AdminAction, type Effect, emptyDisk, type ProcessEvent } from '../../core/index.js';
 import { parseOptions } from '../raft/options.js';
-import { leaderClient } from './client.js';
+import { leaderBasedClientProcess } from './client.js';
 import type { ClientState } from './client-state.js';
 import type { ClientMessage, ClientResponse } from './messages.js';
 
 const voters = ['s1', 's2', 's3'];
 const first = { term: 0, index: 0 };
 
-/** Drives a client Process on node `z`, which is not a server. */
+/** A test harness that feeds events to a client on node `z`, which runs no server. */
 class Client {
   readonly state: ClientState;
   nowMs = 1_000;
 
   constructor(options: object = {}, stored: { readonly [key: string]: unknown } = {}) {
-    this.state = leaderClient.create({
+    this.state = leaderBasedClientProcess.create({
       self: 'z',
       run: 'run',
       voters,
@@ -25,10 +25,10 @@ class Client {
   }
 
   step(event: ProcessEvent<ClientMessage>): Effect<ClientMessage>[] {
-    return leaderClient.step(this.state, event);
+    return leaderBasedClientProcess.step(this.state, event);
   }
 
-  control(action: ControlAction, request = 1): Effect<ClientMessage>[] {
+  control(action: AdminAction, request = 1): Effect<ClientMessage>[] {
     return this.step({ type: 'control', now: this.nowMs, request, action });
   }
 
@@ -62,10 +62,10 @@ function diskValuesAfter(effects: readonly Effect<ClientMessage>[]): { readonly 
   return Object.fromEntries(ops.flatMap((op) => (op.kind === 'set' ? [[op.key, op.value]] : [])));
 }
 
-const action: ControlAction = { kind: 'reconfigure', voters: ['s1', 's4'] };
+const action: AdminAction = { kind: 'reconfigure', voters: ['s1', 's4'] };
 
-describe('a control request', () => {
-  it('is sent without a session and replied to when it completes', () => {
+describe('a client’s control request (an administrator’s change of voters or leader)', () => {
+  it('is sent without a session, and its outcome is returned to the user', () => {
     const client = new Client();
     const [sent] = client.control(action, 9).filter(({ type }) => type === 'send');
     expect(sent).toMatchObject({
@@ -90,7 +90,7 @@ describe('a control request', () => {
     expect(prompt).toEqual({ to: 's3', id: before?.id });
   });
 
-  it('is refused with the leader’s reason', () => {
+  it('fails with the leader’s reason when the leader refuses it', () => {
     const client = new Client();
     const [sent] = controlRequestsIn(client.control(action, 9));
     const response = { request: sent?.id ?? 0, status: 'refused', reason: 'change-in-progress' } as const;
@@ -123,7 +123,7 @@ describe('a control request', () => {
     expect(effects).toMatchObject([{ type: 'send', message: { type: 'clientRequests' } }]);
   });
 
-  it('does not make the client abandon the leader by taking a long time', () => {
+  it('does not make the client switch to another server when the response is slow', () => {
     const client = new Client();
     const [sent] = controlRequestsIn(client.control(action));
     client.answer('s1', { request: sent?.id ?? 0, status: 'retry' }, 's3');
@@ -149,7 +149,7 @@ describe('a control request', () => {
   });
 });
 
-it('tries all servers even if the local server keeps naming an unreachable leader', () => {
+it('is sent to each server in turn even if the local server keeps naming an unreachable leader', () => {
   const client = new Client();
   for (const peer of voters) client.step({ type: 'peerUp', now: client.nowMs, peer });
   const to = new Set<string>();
@@ -173,7 +173,7 @@ describe('a client after a change of voters (dissertation 6.1)', () => {
     servers: nodes,
   });
 
-  it('persists the announced servers and then talks only to them', () => {
+  it('persists the new server list and then sends requests only to those servers', () => {
     const client = new Client();
     const effects = client.receive('s2', servers(1, 7, 's4', 's5'));
     const ops = [{ key: 'servers' }, { key: 'former', value: ['s1', 's2', 's3'] }];
@@ -251,7 +251,7 @@ describe('a client after a change of voters (dissertation 6.1)', () => {
     expect(leaderAfter(servers(1, 8, 's1', 's3'))).toBeNull();
   });
 
-  it('ignores older configurations and announcements from unknown nodes', () => {
+  it('ignores a server list that is outdated or comes from an unknown node', () => {
     const client = new Client();
     client.receive('s2', servers(2, 7, 's4', 's5'));
     client.receive('s4', servers(1, 9, 's8'));
@@ -271,24 +271,24 @@ describe('a client after a change of voters (dissertation 6.1)', () => {
   });
 });
 
-describe('former servers', () => {
+describe('a client’s former servers (the voters of earlier configurations)', () => {
   const announce = (client: Client, index: number, servers: readonly string[]) =>
     client.receive('z', { type: 'clusterServers', configuration: { term: 1, index }, servers });
 
-  it('are remembered across a restart, most recent first, without the current ones', () => {
+  it('are remembered across a restart, most recent first, excluding those that are still voters', () => {
     const client = new Client();
     announce(client, 1, ['s1', 'a']);
     const restarted = new Client({}, diskValuesAfter(announce(client, 2, ['s1', 's2', 'b'])));
     expect(restarted.state.formerServers).toEqual(['a', 's3']);
   });
 
-  it('are limited to two configurations', () => {
+  it('are remembered only up to the size of two full configurations', () => {
     const client = new Client();
     for (let index = 1; index <= 30; index++) announce(client, index, [`n${index}`]);
     expect(client.state.formerServers).toHaveLength(18);
   });
 
-  it('cannot answer a request, even when no current server is reachable', () => {
+  it('have their responses to requests ignored, even when no current server is reachable', () => {
     const client = new Client();
     client.step({ type: 'peerUp', now: client.nowMs, peer: 's1' });
     announce(client, 1, ['a']);

@@ -1,8 +1,8 @@
-import type { MessageInfo } from '../../core/index.js';
+import type { MessageDisplayInfo } from '../../core/index.js';
 import type { ClientMessage } from './messages.js';
 
 /** Summarises a client message for display. */
-export function describeClientMessage(message: ClientMessage): MessageInfo {
+export function describeClientMessage(message: ClientMessage): MessageDisplayInfo {
   switch (message.type) {
     case 'clientRequests': {
       const { hops, requests } = message;

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import type { Effect } from '../../core/index.js';
 import { encodeAnswer, encodeOperation } from '../../store/index.js';
-import { ProcessHarness, sentMessages } from '../../testing/index.js';
+import { extractSentMessages, ProcessHarness } from '../../testing/index.js';
 import { parseOptions } from '../zab/options.js';
-import { leaderClient } from './client.js';
+import { leaderBasedClientProcess } from './client.js';
 import type { ClientState } from './client-state.js';
 import type { ClientMessage, ClientResponse } from './messages.js';
 
@@ -14,7 +14,7 @@ const result = new Uint8Array();
 
 /** Creates a client with local reads enabled. Node `a` also runs a server, and node `z` does not. */
 function client(self: string, ...linked: readonly string[]): Client {
-  const harness = new ProcessHarness<ClientState, ClientMessage>(leaderClient, {
+  const harness = new ProcessHarness<ClientState, ClientMessage>(leaderBasedClientProcess, {
     self,
     options: parseOptions({ localReads: true }),
   });
@@ -27,11 +27,11 @@ const read = (of: Client, operation = get): Effect<ClientMessage>[] =>
   of.step({ type: 'read', request: ++requests, operation });
 
 /**
- * Formats each sent read as its target: `a 5` is a local read that needs index 5, and `a` is a read for the
- * leader.
+ * Returns one string for each read that the effects send: `a 5` is a read that server `a` may answer itself
+ * once it has applied index 5, and `a` is a read sent to `a` as the leader.
  */
 const readTargets = (effects: readonly Effect<ClientMessage>[]): readonly string[] =>
-  sentMessages(effects).flatMap(([to, message]) =>
+  extractSentMessages(effects).flatMap(([to, message]) =>
     message.type === 'clientRequests' ? [`${to} ${message.seen ?? ''}`.trim()] : [],
   );
 
@@ -42,8 +42,8 @@ function answer(of: Client, from: string, applied: number, given: Uint8Array | '
   return of.deliver(from, { type: 'clientResponses', leader: 'b', applied, responses: [response] });
 }
 
-describe('a client with local reads', () => {
-  test('sends its first read to the leader and later ones to the local server with the index it has seen', () => {
+describe('a client with local reads (reads that any server may answer)', () => {
+  test('sends its first read to the leader, and later reads to the local server with a minimum log index', () => {
     const a = client('a', 'b', 'c');
     expect(readTargets(read(a))).toEqual(['a']);
     answer(a, 'b', 5);
@@ -73,7 +73,7 @@ describe('a client with local reads', () => {
     expect(readTargets(a.fire('retry', a.state.options.retryMinMs))).toEqual(['b']);
   });
 
-  test('never lowers the index that it has seen', () => {
+  test('never lowers the minimum log index that its reads must reflect', () => {
     const a = client('a', 'b', 'c');
     for (const applied of [5, 3]) {
       read(a);
@@ -91,7 +91,7 @@ describe('a client with local reads', () => {
     expect(readTargets(answer(a, 'a', 4, 'retry'))).toEqual(['b']);
   });
 
-  test('unwraps the result of a local read that comes with events', () => {
+  test('extracts the read’s result from a response that also carries watch events', () => {
     const a = client('a', 'b', 'c');
     read(a);
     answer(a, 'b', 5);
@@ -104,21 +104,21 @@ describe('a client with local reads', () => {
   });
 
   test('reads from the leader unless local reads are enabled', () => {
-    const a: Client = new ProcessHarness(leaderClient, { options: parseOptions({}) });
+    const a: Client = new ProcessHarness(leaderBasedClientProcess, { options: parseOptions({}) });
     a.start('b', 'c');
     read(a);
     answer(a, 'b', 5);
     expect(readTargets(read(a))).toEqual(['b']);
   });
 
-  test('sends sync to the leader', () => {
+  test('sends a `sync` operation to the leader instead of the local server', () => {
     const a = client('a', 'b', 'c');
     read(a);
     answer(a, 'b', 5);
     expect(readTargets(read(a, encodeOperation({ op: 'sync', path: '/' })))).toEqual(['b']);
   });
 
-  test('uses one reachable server for local reads if its own node has none', () => {
+  test('sends all local reads to the same reachable server if its own node runs no server', () => {
     const z = client('z', 'c');
     read(z);
     answer(z, 'c', 5);

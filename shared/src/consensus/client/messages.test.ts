@@ -1,24 +1,24 @@
 import { expect, test } from 'vitest';
-import { createMessageParser, MessageError, seedRandom } from '../../core/index.js';
+import { createMessageParser, InvalidMessageError, seedRandom } from '../../core/index.js';
 import { encodeEnvelope, encodeExpiryClaim, encodeOpenSession, encodeOperation } from '../../store/index.js';
 import { maxVoters } from './configuration-id.js';
 import {
   type ClientMessage,
-  clientSchemas,
+  clientMessageSchemas,
   isAuthorizedRequest,
   maxCommandBytes,
-  maxHops,
+  maxForwardingHops,
   maxRequestsPerMessage,
 } from './messages.js';
 import { type ClientOptions, checkClientOptions, clientOptionSpecs, sampleClientOptions } from './options.js';
 
-const parse = createMessageParser<ClientMessage>('clients', clientSchemas);
+const parse = createMessageParser<ClientMessage>('clients', clientMessageSchemas);
 const configuration = { term: 1, index: 2 };
 const request = { request: 1, mode: 'write', body: Uint8Array.of(1, 2) } as const;
 const requests = {
   type: 'clientRequests',
   client: 'z',
-  hops: maxHops,
+  hops: maxForwardingHops,
   configuration,
   requests: [request, { ...request, mode: 'read' }],
 } as const;
@@ -74,7 +74,7 @@ test.each<[string, unknown]>([
   ['an unknown request mode', { ...requests, requests: [{ ...request, mode: 'open' }] }],
   ['too many requests', { ...requests, requests: many(request) }],
   ['no requests', { ...requests, requests: [] }],
-  ['too many hops', { ...requests, hops: maxHops + 1 }],
+  ['too many hops', { ...requests, hops: maxForwardingHops + 1 }],
   ['an extra field in a request batch', { ...requests, more: 1 }],
   ['an unknown action', { ...control, action: { kind: 'stop' } }],
   ['a duplicate voter', { ...control, action: { kind: 'reconfigure', voters: ['s1', 's1'] } }],
@@ -88,10 +88,10 @@ test.each<[string, unknown]>([
   ['an extra field in a response batch', { ...responses, more: 1 }],
   ['no servers', { ...servers, servers: [] }],
 ])('rejects %s', (_what, message) => {
-  expect(() => parse(message)).toThrow(MessageError);
+  expect(() => parse(message)).toThrow(InvalidMessageError);
 });
 
-test('validates the retry options and samples them across their whole range', () => {
+test('the client’s retry options are validated, and sampled across their whole range for simulations', () => {
   const defaults = Object.fromEntries(
     Object.entries(clientOptionSpecs).map(([name, { defaultValue }]) => [name, defaultValue]),
   ) as ClientOptions;
@@ -123,7 +123,7 @@ test.each<[string, boolean, readonly Uint8Array[]]>([
   ['bytes that are not a session command', true, [Uint8Array.of(0xc1), operation]],
   ['a command in another client’s session', false, [commandOf('z'), commandOf('y')]],
   ['a session opened for another client', false, [encodeOpenSession('y', '')]],
-])('a client submits %s (authorised: %s)', (_what, isTaken, bodies) => {
+])('checks authorisation when a client submits %s (authorised: %s)', (_what, isTaken, bodies) => {
   const asked = bodies.map((body, number) => ({ request: number, mode: 'write' as const, body }));
   const message = { type: 'clientRequests', client: 'z', hops: 0, configuration, requests: asked } as const;
   expect(isAuthorizedRequest('z', message, voters)).toBe(isTaken);
@@ -136,12 +136,12 @@ test.each<[string, string, number, boolean]>([
   ['a server that poses as the client', 's1', 0, false],
   ['another client that claims to forward it', 'y', 1, false],
   ['the client itself with a non-zero hop count', 'z', 1, false],
-])('checks the sender of a client’s request when it is %s', (_what, from, hops, isTaken) => {
+])('decides whether a client request is authorised when it is %s', (_what, from, hops, isTaken) => {
   for (const message of [requests, control])
     expect(isAuthorizedRequest(from, { ...message, hops }, voters)).toBe(isTaken);
 });
 
-test('allows a session expiry claim in claim or read mode, but not as a write', () => {
+test('authorises a command that expires a session in `claim` or `read` mode, but not in `write` mode', () => {
   const operation = encodeExpiryClaim({ session: 1, lastUse: 1 });
   const body = encodeEnvelope({ client: 'z', session: 1, sequence: 1, firstUnanswered: 1, operation });
   const asking = (mode: 'write' | 'read' | 'claim') =>

@@ -1,18 +1,19 @@
 import * as v from 'valibot';
 import {
-  type ControlAction,
+  type AdminAction,
   type Index,
   maxNodeIdLength,
   type NodeId,
-  NodeNameSchema,
-  type Senders,
+  type PermittedSenderTable,
+  ReceivedNodeIdSchema,
 } from '../../core/index.js';
-import { isOwnCommand } from '../../store/index.js';
+import { mayClientSubmitCommand } from '../../store/index.js';
 import { type ConfigurationId, maxVoters } from './configuration-id.js';
 
 /**
- * One request from a client. A `write` carries a command in a session envelope. A `read` carries a query, in
- * an envelope if the session needs its watch events. A `claim` is the leader's write that expires a session.
+ * One request from a client. A `write` carries a command wrapped with its session id and sequence number. A
+ * `read` carries a query, wrapped likewise if the session has watches. A `claim` is a write by which the
+ * leader expires an idle session.
  */
 export type ClientRequest = {
   readonly request: number;
@@ -39,16 +40,16 @@ export type ControlRequest = {
   readonly hops: number;
   readonly configuration: ConfigurationId;
   readonly request: number;
-  readonly action: ControlAction;
+  readonly action: AdminAction;
 };
 /** The reasons for which a leader can refuse an administrator's request. */
-export const controlRefusals = [
+export const controlRefusalReasons = [
   'change-in-progress',
   'bad-voters',
   'not-caught-up',
   'not-transferred',
 ] as const;
-export type ControlRefusal = (typeof controlRefusals)[number];
+export type ControlRefusalReason = (typeof controlRefusalReasons)[number];
 /**
  * The response to one request. `retry` means that it was not accepted or its outcome is unknown, and that it
  * may be resent. `busy` means the same, but the client should wait first.
@@ -56,10 +57,10 @@ export type ControlRefusal = (typeof controlRefusals)[number];
 export type ClientResponse =
   | { readonly request: number; readonly status: 'ok'; readonly result: Uint8Array }
   | { readonly request: number; readonly status: 'retry' | 'busy' }
-  | { readonly request: number; readonly status: 'refused'; readonly reason: ControlRefusal };
+  | { readonly request: number; readonly status: 'refused'; readonly reason: ControlRefusalReason };
 /**
- * A batch of responses to one client. `applied` is the server's applied index, and no result reflects a later
- * entry.
+ * A batch of responses to one client. `applied` is the last log index that the server has applied, and no
+ * result reflects a later entry.
  */
 export type ClientResponses = {
   readonly type: 'clientResponses';
@@ -68,22 +69,23 @@ export type ClientResponses = {
   readonly responses: readonly ClientResponse[];
 };
 /**
- * Informs a client with an outdated configuration of the current servers, whose responses it should accept.
+ * A message that lists the cluster's current servers. It is sent to a client whose list is out of date, so
+ * that it knows whose responses to accept.
  */
-export type ClusterServers = {
+export type ClusterServersMessage = {
   readonly type: 'clusterServers';
   readonly configuration: ConfigurationId;
   readonly servers: readonly NodeId[];
 };
 
 /** A message between a client and a server. All leader-based protocols share these types. */
-export type ClientMessage = ClientRequests | ControlRequest | ClientResponses | ClusterServers;
+export type ClientMessage = ClientRequests | ControlRequest | ClientResponses | ClusterServersMessage;
 
 /**
- * The permitted senders of client messages in protocols with fixed voters. `isAuthorizedRequest` also checks
- * on whose behalf a request is made.
+ * For each type of client message, which kind of node may send it, in protocols whose voters never change.
+ * `isAuthorizedRequest` also checks on whose behalf a request is made.
  */
-export const clientSenders: Senders<ClientMessage> = {
+export const permittedClientMessageSenders: PermittedSenderTable<ClientMessage> = {
   clientRequests: 'participant',
   clientResponses: 'server',
   controlRequest: 'nobody',
@@ -101,7 +103,7 @@ export const maxRequestBytesPerMessage = 128 * 1024;
  * Maximum number of times that a request is forwarded: once to the presumed leader, and once more if the
  * leader has changed.
  */
-export const maxHops = 2;
+export const maxForwardingHops = 2;
 
 /**
  * Returns whether `from` may submit this request. Clients may act only for themselves, and only servers may
@@ -116,12 +118,12 @@ export function isAuthorizedRequest(
   if (hops === 0 ? from !== client : !servers.includes(from)) return false;
   return (
     message.type === 'controlRequest' ||
-    message.requests.every(({ mode, body }) => isOwnCommand(client, body, mode !== 'write'))
+    message.requests.every(({ mode, body }) => mayClientSubmitCommand(client, body, mode !== 'write'))
   );
 }
 /** Maximum length of a node id. */
-export const maxIdLength = maxNodeIdLength;
-/** Maximum size of a command including its session envelope, under any options. */
+export const maxMessageNodeIdLength = maxNodeIdLength;
+/** Maximum size in bytes of a command together with its session header, however the options are set. */
 export const maxCommandBytes = 257 * 1024;
 
 const nonNegativeInt = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
@@ -134,27 +136,27 @@ export const commandSchema = v.pipe(
 );
 
 /** Validates a list of at most `maxVoters` distinct node ids. */
-export const nodesSchema = v.pipe(
-  v.array(NodeNameSchema),
+export const nodeIdListSchema = v.pipe(
+  v.array(ReceivedNodeIdSchema),
   v.maxLength(maxVoters),
   v.check((ids) => new Set(ids).size === ids.length, 'a node is named twice'),
 );
-export const votersSchema = v.pipe(nodesSchema, v.minLength(1));
+export const votersSchema = v.pipe(nodeIdListSchema, v.minLength(1));
 
 export const configurationIdSchema = v.strictObject({ term: nonNegativeInt, index: nonNegativeInt });
 
 const actionSchema = v.variant('kind', [
   v.strictObject({ kind: v.literal('reconfigure'), voters: votersSchema }),
-  v.strictObject({ kind: v.literal('transferLeadership'), to: NodeNameSchema }),
+  v.strictObject({ kind: v.literal('transferLeadership'), to: ReceivedNodeIdSchema }),
 ]);
 
-const hops = v.pipe(nonNegativeInt, v.maxValue(maxHops));
+const hops = v.pipe(nonNegativeInt, v.maxValue(maxForwardingHops));
 
 /** The schemas of client messages by type, for inclusion in a protocol's message parser. */
-export const clientSchemas = {
+export const clientMessageSchemas = {
   clientRequests: v.strictObject({
     type: v.literal('clientRequests'),
-    client: NodeNameSchema,
+    client: ReceivedNodeIdSchema,
     hops,
     configuration: configurationIdSchema,
     seen: v.exactOptional(nonNegativeInt),
@@ -172,7 +174,7 @@ export const clientSchemas = {
   }),
   controlRequest: v.strictObject({
     type: v.literal('controlRequest'),
-    client: NodeNameSchema,
+    client: ReceivedNodeIdSchema,
     hops,
     configuration: configurationIdSchema,
     request: nonNegativeInt,
@@ -181,11 +183,11 @@ export const clientSchemas = {
   clusterServers: v.strictObject({
     type: v.literal('clusterServers'),
     configuration: configurationIdSchema,
-    servers: v.pipe(v.array(NodeNameSchema), v.minLength(1), v.maxLength(2 * maxVoters)),
+    servers: v.pipe(v.array(ReceivedNodeIdSchema), v.minLength(1), v.maxLength(2 * maxVoters)),
   }),
   clientResponses: v.strictObject({
     type: v.literal('clientResponses'),
-    leader: v.nullable(NodeNameSchema),
+    leader: v.nullable(ReceivedNodeIdSchema),
     applied: nonNegativeInt,
     responses: v.pipe(
       v.array(
@@ -195,7 +197,7 @@ export const clientSchemas = {
           v.strictObject({
             request: nonNegativeInt,
             status: v.literal('refused'),
-            reason: v.picklist(controlRefusals),
+            reason: v.picklist(controlRefusalReasons),
           }),
         ]),
       ),

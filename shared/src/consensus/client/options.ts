@@ -1,4 +1,4 @@
-import { nextInt, OptionsError, pick, type RandomState } from '../../core/index.js';
+import { nextInt, OptionsError, pickRandom, type RandomState } from '../../core/index.js';
 
 /**
  * The client's options, which each leader-based protocol includes in its own. Durations are in milliseconds
@@ -49,18 +49,18 @@ export function checkClientOptions({ retryMinMs, retryMaxMs, requestTimeoutMs }:
 }
 
 /**
- * Samples client options for a simulation, with short and long delays equally likely. The command size limit
- * is omitted, because simulated commands are small.
+ * Returns random client options for a simulation, with short and long delays equally likely. The command size
+ * limit is omitted, because simulated commands are small.
  */
 export function sampleClientOptions(random: RandomState): Omit<ClientOptions, 'commandBytesMax'> {
-  const requestTimeoutMs = pick(random, [5_000, 10_000, 60_000]);
+  const requestTimeoutMs = pickRandom(random, [5_000, 10_000, 60_000]);
   const retryMinMs = nextInt(
     random,
     retryMs.min,
-    Math.min(requestTimeoutMs / 4, pick(random, [300, retryMs.max])),
+    Math.min(requestTimeoutMs / 4, pickRandom(random, [300, retryMs.max])),
   );
   return {
-    clientRequestsMax: pick(random, [1, 8, 1_024]),
+    clientRequestsMax: pickRandom(random, [1, 8, 1_024]),
     requestTimeoutMs,
     retryMinMs,
     retryMaxMs: nextInt(random, retryMinMs, retryMs.max),

@@ -1,5 +1,5 @@
-import type { ControlAction, RequestError, RequestId } from '../../core/index.js';
-import type { ClientState, PendingRequest, ClientStep as Step } from './client-state.js';
+import type { AdminAction, RequestError, RequestId } from '../../core/index.js';
+import type { ClientState, ClientStepContext, PendingClientRequest } from './client-state.js';
 
 /* Manages a client's queue of unanswered requests. */
 
@@ -9,17 +9,17 @@ const retryTimer = 'retry';
  * Queues a request, to be sent at the end of the step. `request` is the user's request id, or null for the
  * client's own requests.
  */
-export function enqueue(
-  step: Step,
+export function enqueueRequest(
+  step: ClientStepContext,
   request: RequestId | null,
-  mode: PendingRequest['mode'],
+  mode: PendingClientRequest['mode'],
   operation: Uint8Array,
-  action: ControlAction | null = null,
-): PendingRequest {
+  action: AdminAction | null = null,
+): PendingClientRequest {
   const { state, now } = step;
   const deadlineAt = now + state.options.requestTimeoutMs;
   const id = state.nextRequest++;
-  const added: PendingRequest = {
+  const added: PendingClientRequest = {
     id,
     request,
     mode,
@@ -33,43 +33,51 @@ export function enqueue(
     batch: 0,
   };
   state.requests.push(added);
-  ensureWakeBy(step, deadlineAt);
+  scheduleRetryTimerNoLaterThan(step, deadlineAt);
   return added;
 }
 
 /** Reports a failed request to the user. */
-export function refuse(step: Step, request: RequestId, error: RequestError): void {
+export function reportRequestError(step: ClientStepContext, request: RequestId, error: RequestError): void {
   step.effects.push({ type: 'refuse', request, error });
 }
 
 /** Returns a result to the user. Results of the client's own requests are dropped. */
-export function reply(step: Step, { request }: PendingRequest, result: Uint8Array): void {
+export function replyToUser(
+  step: ClientStepContext,
+  { request }: PendingClientRequest,
+  result: Uint8Array,
+): void {
   if (request !== null) step.effects.push({ type: 'reply', request, result });
 }
 
 /** Requeues a read for the leader under a new id, so that responses to earlier attempts are ignored. */
-export function reissueRead(state: ClientState, request: PendingRequest): void {
+export function reissueRead(state: ClientState, request: PendingClientRequest): void {
   removeRequest(state, request);
   state.requests.push({ ...request, mode: 'read', id: state.nextRequest++, resendAt: 0 });
 }
 
 /** Returns whether a request is a read, either local or at the leader. */
-export function isRead(mode: PendingRequest['mode']): boolean {
+export function isReadMode(mode: PendingClientRequest['mode']): boolean {
   return mode === 'read' || mode === 'localRead';
 }
 
 /** Makes the requests due for resending immediately, after the target server has changed. */
-export function resendNow({ state, now }: Step, requests: readonly PendingRequest[]): void {
+export function scheduleImmediateResend(
+  { state, now }: ClientStepContext,
+  requests: readonly PendingClientRequest[],
+): void {
   for (const request of requests) {
-    if (request.batch !== 0) leaveBatch(state, request);
+    if (request.batch !== 0) removeFromInFlightBatch(state, request);
     request.resendAt = now;
   }
 }
 
 /**
- * Marks a request as no longer in flight, which frees its batch once all the batch's requests have left it.
+ * Marks a request as no longer in flight. The batch (message) in which it was sent stops counting against the
+ * in-flight limit once none of its requests is in flight.
  */
-export function leaveBatch(state: ClientState, request: PendingRequest): void {
+export function removeFromInFlightBatch(state: ClientState, request: PendingClientRequest): void {
   const at = state.batches.findIndex(({ batch }) => batch === request.batch);
   const left = state.batches[at];
   request.batch = 0;
@@ -79,20 +87,24 @@ export function leaveBatch(state: ClientState, request: PendingRequest): void {
 }
 
 /** Removes a request from the queue and from its batch. */
-export function removeRequest(state: ClientState, request: PendingRequest): void {
+export function removeRequest(state: ClientState, request: PendingClientRequest): void {
   state.requests.splice(state.requests.indexOf(request), 1);
-  leaveBatch(state, request);
+  removeFromInFlightBatch(state, request);
 }
 
 /** Removes a request and reports `error` to the user who submitted it. */
-export function failRequest(step: Step, request: PendingRequest, error: RequestError): void {
+export function failRequest(
+  step: ClientStepContext,
+  request: PendingClientRequest,
+  error: RequestError,
+): void {
   removeRequest(step.state, request);
   if (request.mode === 'openSession') step.state.opening = false;
-  else if (request.request !== null) refuse(step, request.request, error);
+  else if (request.request !== null) reportRequestError(step, request.request, error);
 }
 
 /** Ensures that the retry timer fires no later than `at`. The timer's handler checks all requests. */
-export function ensureWakeBy(step: Step, at: number): void {
+export function scheduleRetryTimerNoLaterThan(step: ClientStepContext, at: number): void {
   const { state, now } = step;
   if (state.wakeAt !== null && state.wakeAt <= at) return;
   state.wakeAt = at;

@@ -2,21 +2,21 @@ import { expect, test } from 'vitest';
 import type { Effect } from '../../core/index.js';
 import { type ClientResponses, maxRequestBytesPerMessage, maxRequestsPerMessage } from './messages.js';
 import {
-  countOpenRequests,
+  countUnansweredRequests,
   notifyLocalClientOfLeader,
-  type OpenRequests,
-  respond,
-  respondRetry,
-  respondRetryToAll,
-  respondToApplied,
+  recordPendingWrites,
+  respondToAppliedWrites,
   respondToQuery,
-  trackWrites,
+  respondWithRetry,
+  respondWithRetryToAllPending,
+  sendClientResponses,
+  type UnansweredRequests,
 } from './responses.js';
 
 const operation = new Uint8Array();
 const result = Uint8Array.of(1);
 
-function open(): OpenRequests {
+function open(): UnansweredRequests {
   return {
     writes: [
       { index: 5, client: 'a', request: 1, bytes: 0 },
@@ -36,7 +36,9 @@ function open(): OpenRequests {
 }
 
 /** Runs a callback and formats each message that it sends, such as `a: 1 ok, 3 retry`. */
-function formatResponses(answers: (step: Parameters<typeof respond>[0]) => void): readonly string[] {
+function formatResponses(
+  answers: (step: Parameters<typeof sendClientResponses>[0]) => void,
+): readonly string[] {
   const effects: Effect<ClientResponses>[] = [];
   answers({ state: { leader: 's1', appliedIndex: 0 }, effects });
   return effects.flatMap((effect) => {
@@ -50,37 +52,37 @@ function formatResponses(answers: (step: Parameters<typeof respond>[0]) => void)
   });
 }
 
-test('matches each applied entry to its pending write and skips other entries', () => {
+test('a leader responds to a pending write when its log entry is applied, and skips entries without one', () => {
   const requests = open();
   const outcomes = [5, 6, 7].map((index) => ({ index, result }));
-  expect(formatResponses((step) => respondToApplied(step, requests, outcomes))).toEqual([
+  expect(formatResponses((step) => respondToAppliedWrites(step, requests, outcomes))).toEqual([
     'a: 1 ok',
     'b: 2 ok',
   ]);
   expect(requests.writes).toEqual([{ index: 8, client: 'a', request: 3, bytes: 0 }]);
 });
 
-test('responds to a read once, when its query result arrives', () => {
+test('a leader responds to a read exactly once, when the store returns the result', () => {
   const requests = open();
   expect(formatResponses((step) => respondToQuery(step, requests, 2, result))).toEqual(['b: 8 ok']);
   expect(formatResponses((step) => respondToQuery(step, requests, 2, result))).toEqual([]);
   expect(requests.queries).toEqual([{ query: 1, client: 'a', request: 7 }]);
 });
 
-test('asks clients to retry all pending requests when the leader steps down', () => {
-  expect(countOpenRequests(open())).toBe(8);
+test('a leader that steps down asks clients to retry all pending requests', () => {
+  expect(countUnansweredRequests(open())).toBe(8);
   const others = [{ client: 'c', request: 9 }];
-  expect(formatResponses((step) => respondRetryToAll(step, open(), others))).toEqual([
+  expect(formatResponses((step) => respondWithRetryToAllPending(step, open(), others))).toEqual([
     'a: 1 retry, 3 retry, 4 retry, 7 retry',
     'b: 2 retry, 5 retry, 6 retry, 8 retry',
     'c: 9 retry',
   ]);
 });
 
-test('splits responses at the count and byte limits, and sends an oversized result alone', () => {
+test('a server splits responses across messages at the count and byte limits, and sends an oversized result alone', () => {
   const sizes = (responses: readonly number[]): readonly number[] =>
     formatResponses((step) =>
-      respond(
+      sendClientResponses(
         step,
         'a',
         responses.map((length, request) => ({ request, status: 'ok', result: new Uint8Array(length) })),
@@ -96,30 +98,30 @@ test('splits responses at the count and byte limits, and sends an oversized resu
   expect(sizes([])).toEqual([]);
 });
 
-test('responds with retry to every request that was not accepted', () => {
+test('a server responds `retry` to every request that it has not accepted', () => {
   const requests = [4, 7].map((request) => ({ request, mode: 'read' as const, body: operation }));
-  expect(formatResponses((step) => respondRetry(step, 'a', requests))).toEqual(['a: 4 retry, 7 retry']);
+  expect(formatResponses((step) => respondWithRetry(step, 'a', requests))).toEqual(['a: 4 retry, 7 retry']);
 });
 
-test('tracks writes at consecutive log indexes', () => {
+test('a leader records a batch of pending writes at consecutive log indexes', () => {
   const requests = { ...open(), writes: [] };
   const writes = [4, 7].map((request) => ({
     request,
     mode: 'write' as const,
     body: new Uint8Array(request),
   }));
-  trackWrites(requests, 'a', writes, 12);
+  recordPendingWrites(requests, 'a', writes, 12);
   expect(requests.writes).toEqual([
     { index: 12, client: 'a', request: 4, bytes: 4 },
     { index: 13, client: 'a', request: 7, bytes: 7 },
   ]);
 });
 
-test('sends an empty response to announce a new leader locally and to signal fired watches', () => {
+test('a server sends an empty response to notify a client of a new leader or of watch events', () => {
   const effects: Effect<ClientResponses>[] = [];
   const step = { state: { self: 's1', leader: 's2', appliedIndex: 4 }, effects };
   notifyLocalClientOfLeader(step);
-  respondToApplied(step, open(), [
+  respondToAppliedWrites(step, open(), [
     { index: 4, result, clientsToNotify: ['a'] },
     { index: 6, result },
   ]);
@@ -127,10 +129,10 @@ test('sends an empty response to announce a new leader locally and to signal fir
   expect(effects).toEqual(['s1', 'a'].map((to) => ({ type: 'send', to, instance: 'client', message })));
 });
 
-test('fills each response message up to the byte limit', () => {
+test('a server fills each response message up to the byte limit', () => {
   const effects: Effect<ClientResponses>[] = [];
   const half = new Uint8Array(maxRequestBytesPerMessage / 2);
   const responses = [1, 2, 3, 4].map((request) => ({ request, status: 'ok', result: half }) as const);
-  respond({ state: { leader: null, appliedIndex: 0 }, effects }, 'a', responses);
+  sendClientResponses({ state: { leader: null, appliedIndex: 0 }, effects }, 'a', responses);
   expect(effects).toHaveLength(2);
 });

@@ -1,4 +1,10 @@
-import { type ApplyResult, clientInstance, type Effect, type Index, type NodeId } from '../../core/index.js';
+import {
+  type ApplyResult,
+  clientInstanceName,
+  type Effect,
+  type Index,
+  type NodeId,
+} from '../../core/index.js';
 import {
   type ClientRequest,
   type ClientResponse,
@@ -23,11 +29,12 @@ export type PendingRead = {
 export type PendingQuery = { readonly query: number; readonly client: NodeId; readonly request: number };
 
 /** The client requests that a leader has not answered yet. */
-export type OpenRequests = {
+export type UnansweredRequests = {
   /** The pending writes, in index order. */
   readonly writes: PendingWrite[];
   /**
-   * Reads that are waiting for the next confirmation round. `confirming` contains those of the current round.
+   * Reads that wait for the next round of heartbeats, with which the leader confirms that it is still the
+   * leader.
    */
   readonly waiting: readonly PendingRead[];
   readonly confirming: readonly PendingRead[];
@@ -35,15 +42,19 @@ export type OpenRequests = {
 };
 
 /** The part of a server's step context that is needed to respond to clients. */
-export type ResponseContext = {
+export type ServerResponseContext = {
   readonly state: { readonly leader: NodeId | null; readonly appliedIndex: Index };
   readonly effects: { push(effect: Effect<ClientResponses>): unknown };
 };
 
-export type AddressedResponse = { readonly client: NodeId; readonly response: ClientResponse };
+export type ResponseWithRecipient = { readonly client: NodeId; readonly response: ClientResponse };
 
 /** Sends responses to a client, split across messages so that each fits in a frame. */
-export function respond(step: ResponseContext, client: NodeId, responses: readonly ClientResponse[]): void {
+export function sendClientResponses(
+  step: ServerResponseContext,
+  client: NodeId,
+  responses: readonly ClientResponse[],
+): void {
   let part: ClientResponse[] = [];
   let bytes = 0;
   for (const response of responses) {
@@ -60,10 +71,14 @@ export function respond(step: ResponseContext, client: NodeId, responses: readon
   if (part.length > 0) sendResponses(step, client, part);
 }
 
-function sendResponses(step: ResponseContext, client: NodeId, responses: readonly ClientResponse[]): void {
+function sendResponses(
+  step: ServerResponseContext,
+  client: NodeId,
+  responses: readonly ClientResponse[],
+): void {
   const { leader, appliedIndex: applied } = step.state;
   const message: ClientResponses = { type: 'clientResponses', leader, applied, responses };
-  step.effects.push({ type: 'send', to: client, instance: clientInstance, message });
+  step.effects.push({ type: 'send', to: client, instance: clientInstanceName, message });
 }
 
 /**
@@ -71,29 +86,32 @@ function sendResponses(step: ResponseContext, client: NodeId, responses: readonl
  * response also prompts a client with watches to poll for events.
  */
 export function notifyLocalClientOfLeader(
-  step: ResponseContext & { readonly state: { readonly self: NodeId } },
+  step: ServerResponseContext & { readonly state: { readonly self: NodeId } },
 ): void {
   sendResponses(step, step.state.self, []);
 }
 
 /** Sends responses to many requests, grouped into messages by client. */
-export function respondAll(step: ResponseContext, answers: readonly AddressedResponse[]): void {
+export function sendResponsesGroupedByClient(
+  step: ServerResponseContext,
+  answers: readonly ResponseWithRecipient[],
+): void {
   const byClient = new Map<NodeId, ClientResponse[]>();
   for (const { client, response } of answers) {
     const responses = byClient.get(client);
     if (responses === undefined) byClient.set(client, [response]);
     else responses.push(response);
   }
-  for (const [client, responses] of byClient) respond(step, client, responses);
+  for (const [client, responses] of byClient) sendClientResponses(step, client, responses);
 }
 
 /** Responds with `retry` to requests that this server has not accepted. */
-export function respondRetry(
-  step: ResponseContext,
+export function respondWithRetry(
+  step: ServerResponseContext,
   client: NodeId,
   requests: readonly ClientRequest[],
 ): void {
-  respond(
+  sendClientResponses(
     step,
     client,
     requests.map(({ request }) => ({ request, status: 'retry' })),
@@ -104,13 +122,13 @@ export function respondRetry(
  * Responds to the writes whose entries have just been applied (Raft dissertation, section 6.3), and notifies
  * clients whose watches fired.
  */
-export function respondToApplied(
-  step: ResponseContext,
-  open: OpenRequests,
+export function respondToAppliedWrites(
+  step: ServerResponseContext,
+  open: UnansweredRequests,
   outcomes: readonly ApplyResult[],
 ): void {
   const { writes } = open;
-  const answers: AddressedResponse[] = [];
+  const answers: ResponseWithRecipient[] = [];
   let done = 0;
   for (const { clientsToNotify = [] } of outcomes)
     for (const client of clientsToNotify) sendResponses(step, client, []);
@@ -121,13 +139,13 @@ export function respondToApplied(
     answers.push({ client: write.client, response: { request: write.request, status: 'ok', result } });
   }
   writes.splice(0, done);
-  respondAll(step, answers);
+  sendResponsesGroupedByClient(step, answers);
 }
 
 /** Sends the store's result for a read to the client that requested it. */
 export function respondToQuery(
-  step: ResponseContext,
-  { queries }: Pick<OpenRequests, 'queries'>,
+  step: ServerResponseContext,
+  { queries }: Pick<UnansweredRequests, 'queries'>,
   query: number,
   result: Uint8Array,
 ): void {
@@ -135,33 +153,38 @@ export function respondToQuery(
   const pending = queries[at];
   if (pending === undefined) return;
   queries.splice(at, 1);
-  respond(step, pending.client, [{ request: pending.request, status: 'ok', result }]);
+  sendClientResponses(step, pending.client, [{ request: pending.request, status: 'ok', result }]);
 }
 
 /**
  * Responds with `retry` to all pending requests when a leader steps down, since it can no longer know their
  * outcome.
  */
-export function respondRetryToAll(
-  step: ResponseContext,
-  { writes, confirming, waiting, queries }: OpenRequests,
+export function respondWithRetryToAllPending(
+  step: ServerResponseContext,
+  { writes, confirming, waiting, queries }: UnansweredRequests,
   others: readonly { readonly client: NodeId; readonly request: number }[] = [],
 ): void {
   const open = [...writes, ...confirming, ...waiting, ...queries, ...others];
-  respondAll(
+  sendResponsesGroupedByClient(
     step,
     open.map(({ client, request }) => ({ client, response: { request, status: 'retry' } })),
   );
 }
 
 /** Returns the total number of pending writes and reads. */
-export function countOpenRequests({ writes, confirming, waiting, queries }: OpenRequests): number {
+export function countUnansweredRequests({
+  writes,
+  confirming,
+  waiting,
+  queries,
+}: UnansweredRequests): number {
   return writes.length + confirming.length + waiting.length + queries.length;
 }
 
 /** Records a client's writes as pending at consecutive log indexes, starting at `firstIndex`. */
-export function trackWrites(
-  { writes }: OpenRequests,
+export function recordPendingWrites(
+  { writes }: UnansweredRequests,
   client: NodeId,
   requests: readonly ClientRequest[],
   firstIndex: Index,

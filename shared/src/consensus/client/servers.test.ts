@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { isNewerConfiguration, maxVoters } from './configuration-id.js';
-import { maxIdLength } from './messages.js';
-import { isVoterSet } from './servers.js';
+import { maxMessageNodeIdLength } from './messages.js';
+import { isValidVoterList } from './servers.js';
 
 test.each<[string, number, number, boolean]>([
   ['a later entry of the same term', 2, 8, true],
@@ -14,9 +14,9 @@ test.each<[string, number, number, boolean]>([
 });
 
 test('accepts only non-empty voter lists of distinct, valid ids within the size limit', () => {
-  const nodes = Array.from({ length: maxVoters }, (_, i) => `${i}`.padEnd(maxIdLength, 'x'));
-  expect(isVoterSet(nodes)).toBe(true);
-  expect(isVoterSet(['a'])).toBe(true);
+  const nodes = Array.from({ length: maxVoters }, (_, i) => `${i}`.padEnd(maxMessageNodeIdLength, 'x'));
+  expect(isValidVoterList(nodes)).toBe(true);
+  expect(isValidVoterList(['a'])).toBe(true);
   for (const wrong of [[], [...nodes, 'a'], ['a', 'a'], ['a', ''], ['__proto__'], [`${nodes[0]}x`, 'a']])
-    expect(isVoterSet(wrong)).toBe(false);
+    expect(isValidVoterList(wrong)).toBe(false);
 });

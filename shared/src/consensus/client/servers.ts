@@ -1,27 +1,32 @@
 import * as v from 'valibot';
-import { admitJump, type NodeId, NodeNameSchema } from '../../core/index.js';
-import type { ClientState, ClientStep } from './client-state.js';
+import { admitCounterJump, type NodeId, ReceivedNodeIdSchema } from '../../core/index.js';
+import type { ClientState, ClientStepContext } from './client-state.js';
 import { isNewerConfiguration, maxVoters } from './configuration-id.js';
-import { type ClientMessage, type ClusterServers, clientSchemas, votersSchema } from './messages.js';
+import {
+  type ClientMessage,
+  type ClusterServersMessage,
+  clientMessageSchemas,
+  votersSchema,
+} from './messages.js';
 
 const serversKey = 'servers';
 const formerKey = 'former';
 /** Maximum number of former servers to remember, which is two full configurations. */
 const maxFormerServers = 2 * maxVoters;
-const formerSchema = v.pipe(v.array(NodeNameSchema), v.maxLength(maxFormerServers));
+const formerSchema = v.pipe(v.array(ReceivedNodeIdSchema), v.maxLength(maxFormerServers));
 
 /** Restores the known servers from disk. This is needed because all the initial voters may have left. */
-export function restoreServers(state: ClientState, values: { readonly [key: string]: unknown }): void {
+export function restoreKnownServers(state: ClientState, values: { readonly [key: string]: unknown }): void {
   const { [serversKey]: servers, [formerKey]: former = [] } = values;
-  if (servers !== undefined) adoptServers(state, v.parse(clientSchemas.clusterServers, servers));
+  if (servers !== undefined) adoptServers(state, v.parse(clientMessageSchemas.clusterServers, servers));
   state.formerServers = v.parse(formerSchema, former);
 }
 
 /** Adopts and persists a newer list of servers (Raft dissertation, section 6.1). */
-export function onClusterServers(step: ClientStep, message: ClusterServers): void {
+export function onClusterServers(step: ClientStepContext, message: ClusterServersMessage): void {
   const { state, effects } = step;
   if (!isNewerConfiguration(message.configuration, state.configuration)) return;
-  if (!admitJump(state, message.configuration.term, state.configuration.term)) return;
+  if (!admitCounterJump(state, message.configuration.term, state.configuration.term)) return;
   adoptServers(state, message);
   state.lastWrite += 1;
   const ops = [
@@ -31,7 +36,7 @@ export function onClusterServers(step: ClientStep, message: ClusterServers): voi
   effects.push({ type: 'persist', write: state.lastWrite, ops });
 }
 
-function adoptServers(state: ClientState, { configuration, servers }: ClusterServers): void {
+function adoptServers(state: ClientState, { configuration, servers }: ClusterServersMessage): void {
   state.configuration = configuration;
   const known = new Set([...state.servers, ...state.formerServers]);
   state.formerServers = [...known].filter((node) => !servers.includes(node)).slice(0, maxFormerServers);
@@ -48,7 +53,7 @@ export function isTrustedSender(state: ClientState, node: NodeId, { type }: Clie
   return (
     node === self ||
     servers.includes(node) ||
-    (type === 'clusterServers' && candidateServers(state).includes(node))
+    (type === 'clusterServers' && getServersToTry(state).includes(node))
   );
 }
 
@@ -57,7 +62,7 @@ export function isTrustedSender(state: ClientState, node: NodeId, { type }: Clie
  * preferred, since a lost message costs a timeout. If none is connected, it tries former servers, because the
  * voters may have changed.
  */
-export function candidateServers({
+export function getServersToTry({
   servers,
   formerServers,
   self,
@@ -73,6 +78,6 @@ export function candidateServers({
   return servers.includes(self) ? reachable : all;
 }
 
-export function isVoterSet(nodes: readonly NodeId[]): boolean {
+export function isValidVoterList(nodes: readonly NodeId[]): boolean {
   return v.is(votersSchema, nodes);
 }

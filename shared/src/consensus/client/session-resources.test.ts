@@ -7,9 +7,9 @@ import {
   encodeOperation,
   type SessionUpdate,
   type StoreAnswer,
-  sessionRenewal,
+  sessionRenewalOperation,
 } from '../../store/index.js';
-import { leaderClient } from './client.js';
+import { leaderBasedClientProcess } from './client.js';
 import type { ClientState } from './client-state.js';
 import type { ClientMessage, ClientRequest } from './messages.js';
 import { type ClientOptions, clientOptionSpecs } from './options.js';
@@ -26,8 +26,8 @@ let nowMs: number;
 let sent: ClientRequest[];
 
 function step(event: object): readonly Effect<ClientMessage>[] {
-  const effects = leaderClient.step(state, { ...event, now: nowMs } as Parameters<
-    typeof leaderClient.step
+  const effects = leaderBasedClientProcess.step(state, { ...event, now: nowMs } as Parameters<
+    typeof leaderBasedClientProcess.step
   >[1]);
   for (const effect of effects)
     if (effect.type === 'send' && effect.message.type === 'clientRequests')
@@ -53,7 +53,7 @@ function textOf(effect: Effect<ClientMessage>): string {
 function takeSent(): readonly string[] {
   const texts = sent.map(({ mode, body }) => {
     const command = decodeLogCommand(body);
-    const own = command?.kind === 'command' && command.operation.length === sessionRenewal.length;
+    const own = command?.kind === 'command' && command.operation.length === sessionRenewalOperation.length;
     return `${mode}${command === null ? ' alone' : own ? ' renewal' : ''}`;
   });
   sent = [];
@@ -68,7 +68,7 @@ function after(ms: number): readonly string[] {
 beforeEach(() => {
   const defaults = Object.entries(clientOptionSpecs).map(([name, { defaultValue }]) => [name, defaultValue]);
   const options = Object.fromEntries(defaults) as ClientOptions;
-  state = leaderClient.create({ self: 'z', run: 'run', voters: ['s1'], options, seed: 1 });
+  state = leaderBasedClientProcess.create({ self: 'z', run: 'run', voters: ['s1'], options, seed: 1 });
   nowMs = 0;
   sent = [];
   step({ type: 'start', disk: emptyDisk });
@@ -78,7 +78,7 @@ beforeEach(() => {
   takeSent();
 });
 
-test('renews a session three times per timeout until a renewal reports no resources', () => {
+test('a client renews its session three times per timeout until the session has no watches or ephemeral entries', () => {
   after(999);
   expect(takeSent()).toEqual([]);
   after(1);
@@ -93,7 +93,7 @@ test('renews a session three times per timeout until a renewal reports no resour
   expect(takeSent()).toEqual([]);
 });
 
-test('keeps renewing without responses, with at most two renewals in flight', () => {
+test('a client keeps renewing its session when no responses arrive, with at most two renewals in flight', () => {
   const renewals = new Set<number>();
   for (let round = 1; round <= 5; round += 1) {
     after(1_000);
@@ -102,7 +102,7 @@ test('keeps renewing without responses, with at most two renewals in flight', ()
   }
 });
 
-test('keeps renewing when a stale renewal response arrives after a newer watch', () => {
+test('a client keeps renewing its session when the response to an old renewal arrives after it has set a watch', () => {
   after(1_000);
   const [renewed] = sent;
   takeSent();
@@ -115,7 +115,7 @@ test('keeps renewing when a stale renewal response arrives after a newer watch',
   expect(takeSent()).toEqual(['write renewal']);
 });
 
-test('delivers watch events once, in order, and before the reply that carried them', () => {
+test('a client delivers watch events once, in order, and before the result that arrived with them', () => {
   step({ type: 'read', request: 2, operation: get });
   step({ type: 'read', request: 3, operation: get });
   const [first, second] = sent;
@@ -133,7 +133,7 @@ test('delivers watch events once, in order, and before the reply that carried th
   ]);
 });
 
-test('polls for events after a notification, and once more if others arrived during the poll', () => {
+test('a client polls for watch events when notified, and polls again if notified during that poll', () => {
   receive();
   receive();
   receive();
@@ -148,7 +148,7 @@ test('polls for events after a notification, and once more if others arrived dur
   expect(takeSent()).toEqual([]);
 });
 
-test('reissues a read whose response lacks the session envelope while it has watches', () => {
+test('a client with watches repeats a read whose response carries no information about watch events', () => {
   step({ type: 'read', request: 2, operation: get });
   const [asked] = sent;
   takeSent();
@@ -156,7 +156,7 @@ test('reissues a read whose response lacks the session envelope while it has wat
   expect(takeSent()).toEqual(['read']);
 });
 
-test('reports an expired session, reissues its reads without one and stops renewing', () => {
+test('a client whose session expires notifies the user, resends its reads without a session and stops renewing', () => {
   step({ type: 'read', request: 2, operation: get });
   const [asked] = sent;
   takeSent();
@@ -169,7 +169,7 @@ test('reports an expired session, reissues its reads without one and stops renew
   expect(takeSent()).toEqual([]);
 });
 
-test('treats a rejected renewal as an expired session', () => {
+test('a client treats a rejected session renewal as an expired session', () => {
   after(1_000);
   const [asked] = sent;
   expect(takeSent()).toEqual(['write renewal']);
@@ -190,7 +190,7 @@ function submit(type: 'propose' | 'read', operation: Uint8Array): ClientRequest 
   return sent.splice(0)[0];
 }
 
-/** Waits for the next renewal and returns it. */
+/** Advances time until the client sends its next session renewal, and returns that request. */
 function nextRenewal(afterMs = 1_000): ClientRequest | undefined {
   after(afterMs);
   const [request] = sent;
@@ -198,7 +198,7 @@ function nextRenewal(afterMs = 1_000): ClientRequest | undefined {
   return request;
 }
 
-test('postpones the renewal when it sends a write, but not for a read or a response', () => {
+test('a client postpones its session renewal when it sends a write, but not for a read or a response', () => {
   nowMs += 100;
   const write = submit('propose', put);
   nowMs += 100;
@@ -209,7 +209,7 @@ test('postpones the renewal when it sends a write, but not for a read or a respo
   nextRenewal(1);
 });
 
-test('requests events with every read as soon as a watch is submitted', () => {
+test('a client asks for watch events with every read as soon as the user has requested a watch', () => {
   receive([nextRenewal(), encodeAnswer(answer())]);
   step({ type: 'read', request: 2, operation: get });
   step({ type: 'propose', request: 3, operation: watch });
@@ -217,14 +217,14 @@ test('requests events with every read as soon as a watch is submitted', () => {
   expect(takeSent()).toEqual(['read alone', 'write', 'read']);
 });
 
-test('keeps renewing if a watch is in flight when a renewal reports that nothing is owned', () => {
+test('a client keeps renewing a session that is reported to have no watches while a watch request is in flight', () => {
   const renewed = nextRenewal();
   submit('propose', watch);
   receive([renewed, encodeAnswer(answer())]);
   expect(state.ownership.sessionMs).toBe(3_000);
 });
 
-test('stops renewing only on the response to a renewal', () => {
+test('a client stops renewing its session only when a renewal’s own response shows that it is unnecessary', () => {
   const nothingOwned = encodeAnswer(answer({ sessionMs: 0, events: [[1, 2, 3]] }));
   receive([submit('propose', put), nothingOwned]);
   after(999);
@@ -234,12 +234,12 @@ test('stops renewing only on the response to a renewal', () => {
   expect(takeSent()).toEqual([]);
 });
 
-test('renews sooner when a response reports a shorter timeout', () => {
+test('a client renews its session sooner when a response reports a shorter session timeout', () => {
   receive([submit('propose', watch), encodeAnswer(answer({ sessionMs: 300, events: [] }))]);
   nextRenewal(100);
 });
 
-test('renews and polls for events however many other requests are pending', () => {
+test('a client renews its session and polls for watch events however many other requests are pending', () => {
   for (const type of ['propose', 'propose', 'read'] as const) submit(type, type === 'read' ? get : put);
   after(1_000);
   expect(takeSent()).toEqual(['write', 'write', 'read', 'write renewal']);
@@ -247,7 +247,7 @@ test('renews and polls for events however many other requests are pending', () =
   expect(takeSent()).toEqual(['read renewal']);
 });
 
-test('delivers an event once if two responses carry it, and acknowledges it in the next command', () => {
+test('a client delivers a watch event once if two responses carry it, and acknowledges it in the next command', () => {
   const withEvent = encodeAnswer(answer({ sessionMs: 3_000, events: [[1, 2, 3]] }));
   expect(receive([submit('read', get), withEvent])).toEqual(['watch 2 fired at 3', 'reply']);
   expect(receive([submit('propose', put), withEvent])).toEqual(['reply']);
@@ -255,7 +255,7 @@ test('delivers an event once if two responses carry it, and acknowledges it in t
     expect(decodeLogCommand(request?.body ?? found)).toMatchObject({ lastEventSeen: 1 });
 });
 
-test('polls for events again only after the previous poll is answered', () => {
+test('a client polls for watch events again only after the previous poll is answered', () => {
   receive();
   receive();
   takeSent();
@@ -263,7 +263,7 @@ test('polls for events again only after the previous poll is answered', () => {
   expect(takeSent()).toEqual([]);
 });
 
-test('carries unsent writes and watches over to a new session, whose events are numbered from one', () => {
+test('a client moves unsent writes and watches to a new session, whose watch events are numbered from one', () => {
   const withEvent = encodeAnswer(answer({ sessionMs: 3_000, events: [[1, 2, 3]] }));
   receive([submit('propose', put), withEvent]);
   const [inFlight] = [1, 2, 3, 4].map(() => submit('propose', put));
@@ -283,36 +283,36 @@ test('carries unsent writes and watches over to a new session, whose events are 
   expect(receive([watched, withEvent])).toEqual(['watch 2 fired at 3', 'reply']);
 });
 
-test('sends a session expiry claim in claim mode', () => {
+test('a client sends a command that expires a session in `claim` mode', () => {
   expect(submit('propose', encodeExpiryClaim({ session: 3, lastUse: 4 }))?.mode).toBe('claim');
 });
 
-test('sets its timer for the next renewal', () => {
+test('a client sets its timer for the next session renewal', () => {
   nowMs += 400;
-  expect(leaderClient.step(state, { type: 'timeout', timer: 'retry', now: nowMs })).toEqual([
+  expect(leaderBasedClientProcess.step(state, { type: 'timeout', timer: 'retry', now: nowMs })).toEqual([
     { type: 'setTimer', timer: 'retry', afterMs: 600 },
   ]);
 });
 
-test('does not report a renewal that times out', () => {
+test('a client reports no error to the user when a session renewal times out', () => {
   nextRenewal();
   expect(after(60_000)).toEqual([]);
 });
 
-test('answers a read while the session for a watch is still being opened', () => {
+test('a client completes a read while it is still opening the session that a watch needs', () => {
   receive([nextRenewal(), encodeAnswer({ kind: 'session-expired' })]);
   submit('propose', watch);
   const read = submit('read', get);
   expect([read?.body, receive([read, found])]).toEqual([get, ['reply']]);
 });
 
-test('gives a repeated read and the next request different ids', () => {
+test('a client does not reuse the id of a reissued read for its next request', () => {
   receive([submit('read', get), found]);
   const [repeated] = sent.splice(0);
   expect(submit('read', get)?.request).toBeGreaterThan(repeated?.request ?? Number.POSITIVE_INFINITY);
 });
 
-test('keeps renewing when a read completes between a watch and an older renewal’s response', () => {
+test('a client ignores an old renewal response that predates its watch, even if a read completed in between', () => {
   const renewed = nextRenewal();
   receive([submit('propose', watch), owning]);
   receive([submit('read', get), owning]);

@@ -1,5 +1,5 @@
 import type { Effect } from '../../core/index.js';
-import { isWatch, type SessionUpdate, storeLimits } from '../../store/index.js';
+import { isEncodedWatchCommand, type SessionUpdate, storeLimits } from '../../store/index.js';
 
 /**
  * A client's record of its session's watches and ephemeral entries. A session that has any expires when idle,
@@ -10,7 +10,10 @@ export type SessionResources = {
   sessionMs: number;
   /** The time at which the next renewal is due. */
   renewAt: number;
-  /** Sequence number of the latest command whose response showed that the session has resources. */
+  /**
+   * Sequence number of the latest command whose response showed that the session has watches or ephemeral
+   * entries.
+   */
   ownedSince: number;
   /** The time at which the client last polled for events after a server's notification. */
   polledAt: number;
@@ -20,7 +23,7 @@ export type SessionResources = {
   hasPendingEvents: boolean;
 };
 
-export function emptySessionResources(): SessionResources {
+export function createEmptySessionResources(): SessionResources {
   return { sessionMs: 0, renewAt: 0, ownedSince: 0, polledAt: 0, lastEventSeen: 0, hasPendingEvents: false };
 }
 
@@ -31,11 +34,12 @@ type Step = {
 };
 
 /**
- * Updates the renewal state for a proposed command. Any command renews the session. A watch starts event
- * tracking immediately, because it may fire before its own response arrives.
+ * Updates the session's renewal schedule when the user submits a command, since any command renews the
+ * session. If the command sets a watch, the client starts asking for watch events immediately, because the
+ * watch may fire before the command's response arrives.
  */
-export function recordProposal({ state: { ownership }, now }: Step, operation: Uint8Array): void {
-  if (ownership.sessionMs === 0 && !isWatch(operation)) return;
+export function updateRenewalForCommand({ state: { ownership }, now }: Step, operation: Uint8Array): void {
+  if (ownership.sessionMs === 0 && !isEncodedWatchCommand(operation)) return;
   if (ownership.sessionMs === 0) ownership.sessionMs = storeLimits.sessionMs.defaultValue;
   scheduleRenewal(ownership, now);
 }
@@ -67,10 +71,11 @@ export function applySessionUpdate(
 }
 
 /**
- * Stops renewing if a renewal's response shows that the session has no resources left. Other responses may be
- * stale, so they cannot. `isWatching` is true while a watch request is pending.
+ * Stops renewing the session if a renewal's response shows that it has no watches or ephemeral entries left.
+ * Responses to other requests never stop renewals, because they may be stale. `isWatching` is true while a
+ * watch request is pending.
  */
-export function completeRenewal(
+export function handleRenewalResponse(
   { state: { ownership } }: Step,
   update: SessionUpdate | undefined,
   isWatching: boolean,
@@ -95,10 +100,13 @@ export function scheduleRenewal(ownership: SessionResources, now: number): void 
   ownership.renewAt = now + Math.floor(ownership.sessionMs / 3);
 }
 
-/** Clears the resources of an expired session. If there were any, it notifies the user and returns true. */
+/**
+ * Clears the client's record of an expired session's watches and ephemeral entries. If there were any, it
+ * notifies the user and returns true.
+ */
 export function dropSessionResources({ state, effects }: Step): boolean {
   const hasLost = state.ownership.sessionMs > 0;
   if (hasLost) effects.push({ type: 'notify', notice: { kind: 'session-expired' } });
-  state.ownership = emptySessionResources();
+  state.ownership = createEmptySessionResources();
   return hasLost;
 }

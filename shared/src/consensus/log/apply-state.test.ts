@@ -4,18 +4,18 @@ import {
   appendEntry,
   commitEntries,
   completeSnapshot,
-  createApplyState,
   createLog,
+  createLogApplyProgress,
   type Log,
-  recordApplied,
-  snapshotIfDue,
+  recordAppliedEntries,
+  requestSnapshotIfDue,
 } from './index.js';
 
 /** Creates a server whose log has `entries` entries of `bytes` bytes each. */
 function createServer(entries: number, bytes = 100) {
   const log: Log<string, string> = createLog('');
   for (let index = 1; index <= entries; index++) appendEntry(log, `e${index}`, 1, bytes);
-  const state = createApplyState<string>();
+  const state = createLogApplyProgress<string>();
   const effects: Effect<string>[] = [];
   const step = { state, now: 0, effects };
   return {
@@ -24,15 +24,15 @@ function createServer(entries: number, bytes = 100) {
     commit: (upTo: number) =>
       commitEntries(step, log, upTo, (entry) => ({ epoch: 1, command: new TextEncoder().encode(entry) })),
     execute(upTo: number) {
-      recordApplied(state, log, [{ index: upTo, result: new Uint8Array() }]);
+      recordAppliedEntries(state, log, [{ index: upTo, result: new Uint8Array() }]);
       effects.length = 0;
-      snapshotIfDue(step, log, 4, 1, (index, compactedIndex) => `${index} behind ${compactedIndex}`);
+      requestSnapshotIfDue(step, log, 4, 1, (index, compactedIndex) => `${index} behind ${compactedIndex}`);
       return effects;
     },
   };
 }
 
-test('passes each committed entry to the store once, in order', () => {
+test('a server passes each committed entry to the store once, in order', () => {
   const { effects, commit } = createServer(3);
   commit(2);
   commit(1);
@@ -43,7 +43,7 @@ test('passes each committed entry to the store once, in order', () => {
   expect(given).toEqual([[1, 2], [3]]);
 });
 
-test('takes a snapshot once enough entries are applied and the store has caught up', () => {
+test('a server takes a snapshot once enough entries are applied and the store has caught up', () => {
   const { state, commit, execute } = createServer(9);
   commit(5);
   expect(execute(3)).toEqual([]);
@@ -56,7 +56,7 @@ test('takes a snapshot once enough entries are applied and the store has caught 
   expect(execute(9)).toHaveLength(1);
 });
 
-test('takes a snapshot earlier when entries are large, and retains none of them', () => {
+test('a server with large log entries takes a snapshot earlier, and keeps none of the entries that it covers', () => {
   const { commit, execute } = createServer(2, 8 * 1024 * 1024);
   commit(1);
   expect(execute(1)).toEqual([]);

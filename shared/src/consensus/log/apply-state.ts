@@ -1,5 +1,5 @@
 import { type ApplyResult, assert, type Epoch, type Index, type StepContext } from '../../core/index.js';
-import { bytesBetween, compactionPoint, entryAt, type Log } from './log.js';
+import { findCompactionIndex, getLogEntry, type Log, sumEntryBytesInRange } from './log.js';
 
 /**
  * Describes a snapshot of the store at `index`. `meta` is the protocol's metadata, which is stored with it.
@@ -7,7 +7,7 @@ import { bytesBetween, compactionPoint, entryAt, type Log } from './log.js';
 export type SnapshotInfo<Meta> = { readonly index: Index; readonly meta: Meta };
 
 /** A server's progress in committing, applying and snapshotting its log. */
-export type ApplyState<Meta> = {
+export type LogApplyProgress<Meta> = {
   commitIndex: Index;
   /** The highest index passed to the store. The store confirms entries with an `executed` event. */
   dispatchedIndex: Index;
@@ -20,7 +20,7 @@ export type ApplyState<Meta> = {
   installing: SnapshotInfo<Meta> | null;
 };
 
-export function createApplyState<Meta>(): ApplyState<Meta> {
+export function createLogApplyProgress<Meta>(): LogApplyProgress<Meta> {
   return {
     commitIndex: 0,
     dispatchedIndex: 0,
@@ -40,7 +40,7 @@ export type CommittedEntry = { readonly epoch: Epoch; readonly command: Uint8Arr
 
 /** Advances the commit index to `upTo` and passes the newly committed entries to the store, in order. */
 export function commitEntries<Entry, Message>(
-  { state, effects }: StepContext<ApplyState<unknown>, Message>,
+  { state, effects }: StepContext<LogApplyProgress<unknown>, Message>,
   log: Log<unknown, Entry>,
   upTo: Index,
   read: (entry: Entry) => CommittedEntry,
@@ -49,28 +49,27 @@ export function commitEntries<Entry, Message>(
   if (state.commitIndex <= state.dispatchedIndex) return;
   const entries = [];
   for (let index = state.dispatchedIndex + 1; index <= state.commitIndex; index++) {
-    entries.push({ index, ...read(entryAt(log, index)) });
+    entries.push({ index, ...read(getLogEntry(log, index)) });
   }
   state.dispatchedIndex = state.commitIndex;
   effects.push({ type: 'commit', entries });
 }
 
-export function recordApplied(
-  state: ApplyState<unknown>,
+export function recordAppliedEntries(
+  state: LogApplyProgress<unknown>,
   log: Log<unknown, unknown>,
   outcomes: readonly ApplyResult[],
 ): void {
   const last = outcomes.at(-1);
   assert(last !== undefined, 'an executed event contains at least one result');
-  state.appliedBytes += bytesBetween(log, state.appliedIndex, last.index);
+  state.appliedBytes += sumEntryBytesInRange(log, state.appliedIndex, last.index);
   state.appliedIndex = last.index;
 }
 
 /**
- * Byte limits on the in-memory log, in addition to the options that limit its number of entries. Any tab may
- * send large commands, and 4,096 of the largest would take a gigabyte. A snapshot is due once
- * `maxAppliedBytes` have been applied since the last one. Up to `maxTrailingBytes` of the entries that it
- * covers are retained for slow followers.
+ * Number of bytes of applied log entries after which a snapshot is due, however few the entries are. A limit
+ * on the number of entries is not enough, because 4,096 of the largest commands would take a gigabyte of
+ * memory. Up to `maxTrailingBytes` of the entries that a snapshot covers are retained for slow followers.
  */
 const maxAppliedBytes = 16 * 1024 * 1024;
 const maxTrailingBytes = 4 * 1024 * 1024;
@@ -79,8 +78,8 @@ const maxTrailingBytes = 4 * 1024 * 1024;
  * Takes a snapshot once enough entries or bytes have been applied since the last one. Up to `trailingEntries`
  * covered entries stay in the log for slow followers.
  */
-export function snapshotIfDue<Meta, Message>(
-  { state, effects }: StepContext<ApplyState<Meta>, Message>,
+export function requestSnapshotIfDue<Meta, Message>(
+  { state, effects }: StepContext<LogApplyProgress<Meta>, Message>,
   log: Log<unknown, unknown>,
   everyEntries: number,
   trailingEntries: number,
@@ -91,7 +90,7 @@ export function snapshotIfDue<Meta, Message>(
   if (state.taking !== null || state.installing !== null || state.dispatchedIndex !== index) return;
   const added = index - (snapshot?.index ?? 0);
   if (added < everyEntries && state.appliedBytes < maxAppliedBytes) return;
-  const compactedIndex = compactionPoint(log, index, trailingEntries, maxTrailingBytes);
+  const compactedIndex = findCompactionIndex(log, index, trailingEntries, maxTrailingBytes);
   const meta = metaAt(index, compactedIndex);
   state.taking = { index, meta };
   state.appliedBytes = 0;
@@ -103,7 +102,7 @@ export function snapshotIfDue<Meta, Message>(
  * Records that the pending snapshot is durable and returns its metadata. Only now may the caller compact the
  * log, because the snapshot could not be sent to followers before.
  */
-export function completeSnapshot<Meta>(state: ApplyState<Meta>): Meta {
+export function completeSnapshot<Meta>(state: LogApplyProgress<Meta>): Meta {
   const { taking } = state;
   assert(taking !== null, 'a snapshotTaken event follows a takeSnapshot effect');
   state.taking = null;
@@ -115,7 +114,7 @@ export function completeSnapshot<Meta>(state: ApplyState<Meta>): Meta {
  * Resets the commit and apply progress to a snapshot's index, after a restart or after installing another
  * server's snapshot.
  */
-export function resetToSnapshot<Meta>(state: ApplyState<Meta>, snapshot: SnapshotInfo<Meta>): void {
+export function resetToSnapshot<Meta>(state: LogApplyProgress<Meta>, snapshot: SnapshotInfo<Meta>): void {
   state.snapshot = snapshot;
   state.installing = null;
   state.commitIndex = snapshot.index;

@@ -5,7 +5,7 @@ import { type Epoch, maxCounter, type NodeId } from '../../core/index.js';
  * section 2.2). A ballot is counter × number of voters + the voter's position: with five voters, the first
  * owns 1, 6, 11 and the second 2, 7, 12. Ballot 0 has no owner.
  */
-export function ballotOwner(ballot: Epoch, voters: readonly NodeId[]): NodeId | null {
+export function getBallotOwner(ballot: Epoch, voters: readonly NodeId[]): NodeId | null {
   return voters[(ballot - 1) % voters.length] ?? null;
 }
 

@@ -2,31 +2,31 @@ import { describe, expect, test } from 'vitest';
 import type { Effect } from '../../core/index.js';
 import {
   appendEntry,
-  createDurability,
+  createDurabilityTracker,
   createLog,
   lastIndex,
-  markDurable,
+  markWritesDurable,
+  persistLogEntry,
   sendWhenDurable,
   truncateAndPersist,
-  writeEntry,
   writeHardState,
 } from './index.js';
 
 /** Creates a test server whose messages are strings. */
 function createServer() {
-  const durability = createDurability();
+  const durability = createDurabilityTracker();
   const effects: Effect<string>[] = [];
   return { durability, effects, step: () => ({ state: { durability }, now: 0, effects, ops: null }) };
 }
 
 describe('sendWhenDurable', () => {
-  test('holds a message until its write and the hard state are durable', () => {
+  test('holds a message until both its disk write and the latest term or vote are on disk', () => {
     const { durability, effects, step } = createServer();
     const first = writeHardState(step(), 'term', 1);
-    const second = writeEntry(step(), 1, 'a');
+    const second = persistLogEntry(step(), 1, 'a');
     sendWhenDurable(step(), 'b', 'has the entry', second);
     sendWhenDurable(step(), 'b', 'is in the term');
-    markDurable(durability, first);
+    markWritesDurable(durability, first);
     sendWhenDurable(step(), 'b', 'is still in the term');
     expect(effects.filter(({ type }) => type === 'send')).toEqual([
       { type: 'send', to: 'b', message: 'has the entry', after: second },
@@ -36,16 +36,16 @@ describe('sendWhenDurable', () => {
   });
 });
 
-describe('the durable index', () => {
+describe('the durable index (the last log index known to be on disk)', () => {
   test('advances past all entries of a write when that write completes', () => {
     const { durability, step } = createServer();
     const both = step();
-    writeEntry(both, 1, 'a');
-    const first = writeEntry(both, 2, 'b');
-    const second = writeEntry(step(), 3, 'c');
-    markDurable(durability, first);
+    persistLogEntry(both, 1, 'a');
+    const first = persistLogEntry(both, 2, 'b');
+    const second = persistLogEntry(step(), 3, 'c');
+    markWritesDurable(durability, first);
     expect(durability.durableIndex).toBe(2);
-    markDurable(durability, second);
+    markWritesDurable(durability, second);
     expect(durability).toMatchObject({ durableIndex: 3, unstable: [] });
   });
 
@@ -54,16 +54,16 @@ describe('the durable index', () => {
     const log = createLog<unknown, unknown>(null);
     appendEntry(log, 'a', 1, 1);
     appendEntry(log, 'b', 1, 1);
-    const first = writeEntry(step(), 1, 'a');
-    const second = writeEntry(step(), 2, 'b');
-    markDurable(durability, first);
+    const first = persistLogEntry(step(), 1, 'a');
+    const second = persistLogEntry(step(), 2, 'b');
+    markWritesDurable(durability, first);
     truncateAndPersist(step(), log, 1);
     expect(lastIndex(log)).toBe(0);
     expect(durability.durableIndex).toBe(0);
-    const third = writeEntry(step(), 1, 'c');
-    markDurable(durability, second);
+    const third = persistLogEntry(step(), 1, 'c');
+    markWritesDurable(durability, second);
     expect(durability.durableIndex).toBe(0);
-    markDurable(durability, third);
+    markWritesDurable(durability, third);
     expect(durability.durableIndex).toBe(1);
   });
 });

@@ -1,14 +1,14 @@
 import {
   addDiskOp,
+  type DiskWritingStepContext,
   type Index,
   type NodeId,
   type WriteId,
-  type WritingStepContext,
 } from '../../core/index.js';
-import { type Log, truncateFrom } from './log.js';
+import { type Log, truncateLogFrom } from './log.js';
 
 /** Tracks which of a server's writes are durable, and therefore what the server may acknowledge. */
-export type Durability = {
+export type DurabilityTracker = {
   lastWrite: WriteId;
   durableWrite: WriteId;
   /**
@@ -21,15 +21,15 @@ export type Durability = {
   durableIndex: Index;
 };
 
-export function createDurability(): Durability {
+export function createDurabilityTracker(): DurabilityTracker {
   return { lastWrite: 0, durableWrite: 0, hardStateWrite: 0, unstable: [], durableIndex: 0 };
 }
 
-type Step<Message> = WritingStepContext<{ readonly durability: Durability }, Message>;
+type Step<Message> = DiskWritingStepContext<{ readonly durability: DurabilityTracker }, Message>;
 
 /**
- * Sends a message once both `write` and the latest hard state are durable. Use it for messages that must stay
- * true after a crash.
+ * Sends a message once both `write` and the latest hard state (such as Raft's term and vote) are on disk. Use
+ * it for messages, such as votes, that the sender must not forget in a crash.
  */
 export function sendWhenDurable<Message>(
   { state, effects }: Step<Message>,
@@ -49,7 +49,7 @@ export function writeHardState<Message>(step: Step<Message>, key: string, value:
 }
 
 /** Persists an entry that has been appended to the in-memory log, and returns the write's id. */
-export function writeEntry<Message>(step: Step<Message>, index: Index, value: unknown): WriteId {
+export function persistLogEntry<Message>(step: Step<Message>, index: Index, value: unknown): WriteId {
   const { unstable } = step.state.durability;
   const write = addDiskOp(step, { kind: 'append', index, value });
   const last = unstable.at(-1);
@@ -68,14 +68,14 @@ export function truncateAndPersist<Message>(
   index: Index,
 ): void {
   const { durability } = step.state;
-  truncateFrom(log, index);
+  truncateLogFrom(log, index);
   addDiskOp(step, { kind: 'truncateFrom', index });
   durability.durableIndex = Math.min(durability.durableIndex, index - 1);
   for (const unstable of durability.unstable) unstable.lastIndex = Math.min(unstable.lastIndex, index - 1);
 }
 
 /** Records that `write` and all earlier writes are durable. */
-export function markDurable(durability: Durability, write: WriteId): void {
+export function markWritesDurable(durability: DurabilityTracker, write: WriteId): void {
   durability.durableWrite = write;
   let done = 0;
   for (const unstable of durability.unstable) {

@@ -3,14 +3,14 @@ import {
   type ClockAssumptions,
   CounterSchema,
   type DiskContents,
+  type DiskWritingStepContext,
   type Epoch,
-  minSpeed,
+  minClusterSpeed,
   type NodeId,
   type TraceInvariant,
-  type WritingStepContext,
 } from '../../core/index.js';
-import { type Durability, writeHardState } from './durability.js';
-import { leaseReadNote } from './reads.js';
+import { type DurabilityTracker, writeHardState } from './durability.js';
+import { leaseReadTraceCode } from './reads.js';
 
 export type LeaseOptions = {
   readonly leaseReads: boolean;
@@ -23,7 +23,7 @@ export type LeaseOptions = {
  * Returns the duration of a lease on the leader's clock: the minimum election timeout, shortened to allow for
  * clock drift.
  */
-export function leaseMs({ electionTimeoutMinMs, clockDriftPercent }: LeaseOptions): number {
+export function computeLeaseDurationMs({ electionTimeoutMinMs, clockDriftPercent }: LeaseOptions): number {
   return electionTimeoutMinMs / (1 + clockDriftPercent / 100);
 }
 
@@ -31,7 +31,7 @@ export function leaseMs({ electionTimeoutMinMs, clockDriftPercent }: LeaseOption
  * Returns the clock assumptions of lease reads, or null if they are off. A follower whose clock runs too fast
  * could help elect a new leader while the old lease is still valid.
  */
-export function leaseClockAssumptions({
+export function getLeaseClockAssumptions({
   leaseReads,
   clockDriftPercent,
 }: LeaseOptions): ClockAssumptions | null {
@@ -39,9 +39,11 @@ export function leaseClockAssumptions({
 }
 
 /** Returns the trace invariant that detects stale lease reads, or an empty list if lease reads are off. */
-export function leaseInvariants({ leaseReads }: LeaseOptions): readonly TraceInvariant[] {
+export function getLeaseInvariants({ leaseReads }: LeaseOptions): readonly TraceInvariant[] {
   const description = 'A read reflects every write that was committed before the read began.';
-  return leaseReads ? [{ name: 'fresh-reads', description, kind: 'fresh-reads', note: leaseReadNote }] : [];
+  return leaseReads
+    ? [{ name: 'fresh-reads', description, kind: 'fresh-reads', note: leaseReadTraceCode }]
+    : [];
 }
 
 /**
@@ -68,7 +70,7 @@ export function createLease(): Lease {
 }
 
 /** Records the start time of a heartbeat round. Call it before the round's messages are sent. */
-export function recordRoundStart({ rounds }: Lease, round: number, now: number): void {
+export function recordHeartbeatRoundStart({ rounds }: Lease, round: number, now: number): void {
   rounds.push({ round, sentAt: now });
   if (rounds.length > maxPendingRounds) rounds.shift();
 }
@@ -111,58 +113,83 @@ export function disableLease(lease: Lease): void {
  */
 export type LeaseGrant = { readonly holder: NodeId | null; readonly until: number };
 
-export const noGrant: LeaseGrant = { holder: null, until: 0 };
+export const noLeaseGrant: LeaseGrant = { holder: null, until: 0 };
 
-/** The speed of a server's clock as a fraction of real time. `version` counts its changes, so that receivers can order them. */
-export type Speed = { readonly factor: number; readonly version: number };
+/**
+ * The speed of a server's clock as a fraction of real time. `version` counts its changes, so that receivers
+ * can order them.
+ */
+export type ClockSpeed = { readonly factor: number; readonly version: number };
 
-/** The speed that the leader of `epoch` (a term or ballot) announced. */
-type LeaderSpeed = Speed & { readonly epoch: Epoch };
+/** The clock speed that the leader of `epoch` (a term or ballot) announced. */
+type LeaderSpeed = ClockSpeed & { readonly epoch: Epoch };
 
-const initialSpeed: Speed = { factor: 1, version: 0 };
+const initialSpeed: ClockSpeed = { factor: 1, version: 0 };
 
-export const speedSchema = v.strictObject({
-  factor: v.pipe(v.number(), v.minValue(minSpeed), v.maxValue(1)),
+export const clockSpeedSchema = v.strictObject({
+  factor: v.pipe(v.number(), v.minValue(minClusterSpeed), v.maxValue(1)),
   version: CounterSchema,
 });
 
-const leaderSpeedSchema = v.strictObject({ ...speedSchema.entries, epoch: CounterSchema });
+const leaderSpeedSchema = v.strictObject({ ...clockSpeedSchema.entries, epoch: CounterSchema });
 
-export const leaderSpeedKey = 'leaderSpeed';
+export const leaderSpeedStorageKey = 'leaderSpeed';
 
-/** The lease state of a server in any role. README.md explains why it is safe across speed changes and pauses. */
+/**
+ * The lease state of a server in any role. README.md explains why it is safe across speed changes and pauses.
+ */
 export type LeaseState = {
   grant: LeaseGrant;
-  speed: Speed;
+  speed: ClockSpeed;
   isPaused: boolean;
-  /** The newest speed announced by a leader. Persistent, because grants outlive a restart. */
+  /**
+   * The newest clock speed announced by a leader. It is persisted, because a lease granted to that leader
+   * still binds this server after a restart.
+   */
   leaderSpeed: LeaderSpeed;
 };
 
 export function createLeaseState(): LeaseState {
-  return { grant: noGrant, speed: initialSpeed, isPaused: false, leaderSpeed: { ...initialSpeed, epoch: 0 } };
+  return {
+    grant: noLeaseGrant,
+    speed: initialSpeed,
+    isPaused: false,
+    leaderSpeed: { ...initialSpeed, epoch: 0 },
+  };
 }
 
 type Server = LeaseState & { readonly options: LeaseOptions };
-type Step<Message> = WritingStepContext<Server & { readonly durability: Durability }, Message>;
+type Step<Message> = DiskWritingStepContext<Server & { readonly durability: DurabilityTracker }, Message>;
 
-/** Returns whether a leader may serve a read locally. A paused leader may not: its lease expires in real time while its clock is stopped. */
+/**
+ * Returns whether a leader may serve a read locally. A paused leader may not: its lease expires in real time
+ * while its clock is stopped.
+ */
 export function canReadByLease({ options, isPaused }: Server, lease: Lease, now: number): boolean {
   return options.leaseReads && !isPaused && holdsLease(lease, now);
 }
 
-/** Returns the `speed` field of a message that renews a lease. It is omitted as long as the leader has only run in real time. */
-export function announceSpeed({ speed }: LeaseState): { readonly speed?: Speed } {
+/**
+ * Returns the `speed` field with which a leader announces its clock speed in heartbeats. The field is omitted
+ * if the leader's clock has only ever run at normal speed.
+ */
+export function getClockSpeedAnnouncement({ speed }: LeaseState): { readonly speed?: ClockSpeed } {
   return speed.version === 0 ? {} : { speed };
 }
 
-/** Returns the length of a grant on this server's clock: a minimum election timeout at the leader's speed or its own, whichever is slower. */
+/**
+ * Returns how long a lease granted to the leader binds this server, in ms on its own clock. This is the
+ * minimum election timeout, measured on the slower of the two servers' clocks.
+ */
 function grantMs({ options, speed, leaderSpeed }: Server): number {
   return options.electionTimeoutMinMs * Math.max(1, speed.factor / leaderSpeed.factor);
 }
 
-/** Applies a change of this server's own speed. The same fraction of a running grant remains, so speeding up does not cut it short. */
-export function changeSpeed(server: Server, now: number, factor: number, isPaused: boolean): void {
+/**
+ * Records a change of this server's clock speed. A lease that it has granted keeps the same fraction of its
+ * duration, so that speeding up does not end the lease early.
+ */
+export function changeClockSpeed(server: Server, now: number, factor: number, isPaused: boolean): void {
   const { grant, speed } = server;
   server.isPaused = isPaused;
   if (factor === speed.factor) return;
@@ -172,36 +199,50 @@ export function changeSpeed(server: Server, now: number, factor: number, isPause
 }
 
 /**
- * Records the speed in a message from the leader of `epoch`, unless a newer one is known. Call it before
+ * Persists the clock speed announced by the leader of `epoch`, unless a newer one is known. Call it before
  * `grantLease`, and send the reply with `sendWhenDurable`, which waits for the write. A new leader calls it
- * without a speed: all earlier leases have expired by then.
+ * without a speed, because all earlier leases have expired by then.
  */
-export function recordLeaderSpeed<Message>(step: Step<Message>, epoch: Epoch, speed = initialSpeed): void {
+export function recordLeaderClockSpeed<Message>(
+  step: Step<Message>,
+  epoch: Epoch,
+  speed = initialSpeed,
+): void {
   const { state } = step;
   const known = state.leaderSpeed;
   const isNewer = epoch === known.epoch ? speed.version > known.version : epoch > known.epoch;
   if (!state.options.leaseReads || !isNewer) return;
   state.leaderSpeed = { ...speed, epoch };
   // A restarted server assumes real time, so a cluster that never slows down needs no write.
-  if (speed.factor < 1 || known.factor < 1) writeHardState(step, leaderSpeedKey, state.leaderSpeed);
+  if (speed.factor < 1 || known.factor < 1) writeHardState(step, leaderSpeedStorageKey, state.leaderSpeed);
 }
 
-/** Restores what `recordLeaderSpeed` wrote. Throws if the stored value is malformed. */
-export function recoverLeaderSpeed(server: LeaseState, { values }: DiskContents): void {
-  const stored = values[leaderSpeedKey];
+/** Restores the leader's last announced clock speed from disk. Throws if the stored value is malformed. */
+export function recoverLeaderClockSpeed(server: LeaseState, { values }: DiskContents): void {
+  const stored = values[leaderSpeedStorageKey];
   if (stored !== undefined) server.leaderSpeed = v.parse(leaderSpeedSchema, stored);
 }
 
-/** Grants or renews a lease. There is no separate message for this: every reply to a leader is a grant. */
+/**
+ * Records this server's promise not to help elect anyone but `holder` for one lease duration. There is no
+ * separate message for this: every reply to a leader implies the promise.
+ */
 export function grantLease(server: Server, now: number, holder: NodeId | null): void {
   server.grant = { holder, until: now + grantMs(server) };
 }
 
-/** Waits out a whole grant after a restart or a sleep, when the server cannot know how much of its last one remains. */
-export function waitOutLease(server: Server, now: number, holder: NodeId | null): void {
+/**
+ * Stops this server from helping to elect anyone but `holder` for one full lease duration. It is used after a
+ * restart or a device sleep, when the server cannot know how much remains of the last lease that it granted.
+ */
+export function blockElectionsForLeaseDuration(server: Server, now: number, holder: NodeId | null): void {
   if (server.options.leaseReads) grantLease(server, now, holder);
 }
 
-export function isBlockedByGrant(candidate: NodeId, { holder, until }: LeaseGrant, now: number): boolean {
+export function isCandidateBlockedByLease(
+  candidate: NodeId,
+  { holder, until }: LeaseGrant,
+  now: number,
+): boolean {
   return holder !== candidate && now < until;
 }

@@ -30,18 +30,19 @@ export function lastIndex({ offset, entries }: AnyLog): Index {
   return offset + entries.length;
 }
 
-export function lastPosition<Position>({ offsetPosition, entries }: Log<Position, Position>): Position {
+export function getLastLogPosition<Position>({ offsetPosition, entries }: Log<Position, Position>): Position {
   return entries.at(-1) ?? offsetPosition;
 }
 
 /**
- * Returns the position of the entry at `index`, or null if `index` is before the offset or beyond the end.
+ * Returns the term (Raft) or zxid (ZAB) of the entry at `index`, or null if `index` has been compacted or is
+ * beyond the end of the log.
  */
-export function positionAt<Position>(log: Log<Position, Position>, index: Index): Position | null {
+export function getLogPosition<Position>(log: Log<Position, Position>, index: Index): Position | null {
   return index === log.offset ? log.offsetPosition : (log.entries[index - log.offset - 1] ?? null);
 }
 
-export function entryAt<Entry>(log: Log<unknown, Entry>, index: Index): Entry {
+export function getLogEntry<Entry>(log: Log<unknown, Entry>, index: Index): Entry {
   const entry = log.entries[index - log.offset - 1];
   assert(entry !== undefined, 'the requested entry is in the log');
   return entry;
@@ -69,7 +70,7 @@ export function restoreEntries(log: AnyLog, disk: DiskContents, append: (value: 
 }
 
 /** Deletes the entries from `index` onwards. */
-export function truncateFrom(log: AnyLog, index: Index): void {
+export function truncateLogFrom(log: AnyLog, index: Index): void {
   assert(index > log.offset && index <= lastIndex(log), 'the truncation index is within the log');
   log.entries.length = index - log.offset - 1;
   log.sizes.length = log.entries.length;
@@ -77,7 +78,7 @@ export function truncateFrom(log: AnyLog, index: Index): void {
 }
 
 /** Discards the entries up to and including `index`, which a snapshot now covers. */
-export function compactTo<Position>(
+export function compactLog<Position>(
   log: Log<Position, Position>,
   index: Index,
   offsetPosition: Position,
@@ -99,7 +100,7 @@ export function compactTo<Position>(
  * Discards the whole log and restarts it after `offset`. Used when an installed snapshot conflicts with the
  * log.
  */
-export function resetTo<Position>(
+export function resetLog<Position>(
   log: Log<Position, Position>,
   offset: Index,
   offsetPosition: Position,
@@ -112,17 +113,17 @@ export function resetTo<Position>(
 }
 
 /** Returns the total size in bytes of the entries after `from`, up to and including `to`. */
-export function bytesBetween({ offset, sizes }: AnyLog, from: Index, to: Index): number {
+export function sumEntryBytesInRange({ offset, sizes }: AnyLog, from: Index, to: Index): number {
   let bytes = 0;
   for (let index = from + 1; index <= to; index++) bytes += sizes[index - offset - 1] ?? 0;
   return bytes;
 }
 
 /**
- * Returns the index to compact to, so that the retained entries up to `index` stay within `maxEntries` and
- * `maxBytes`.
+ * Returns the index up to which the log should be discarded after a snapshot at `index`. Of the entries that
+ * the snapshot covers, at most `maxEntries` entries and `maxBytes` bytes remain.
  */
-export function compactionPoint(log: AnyLog, index: Index, maxEntries: number, maxBytes: number): Index {
+export function findCompactionIndex(log: AnyLog, index: Index, maxEntries: number, maxBytes: number): Index {
   let from = index;
   let bytes = 0;
   while (from > log.offset && index - from < maxEntries) {
@@ -136,10 +137,10 @@ export function compactionPoint(log: AnyLog, index: Index, maxEntries: number, m
 export type LogSlice<Entry> = { readonly entries: readonly Entry[]; readonly bytes: number };
 
 /**
- * Returns a batch of entries that starts at `from` and fits both limits. The first entry is included even if
- * it exceeds `maxBytes`.
+ * Returns consecutive log entries starting at `from`, up to a maximum count and `maxBytes` in total. The
+ * first entry is included even if it exceeds `maxBytes`.
  */
-export function sliceFrom<Entry>(
+export function getEntryBatch<Entry>(
   { offset, entries, sizes }: Log<unknown, Entry>,
   from: Index,
   maxEntries: number,

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import type { Effect } from '../../core/index.js';
-import { completeReadRound, createLeaderRequests, startReadRound } from './index.js';
+import { completeReadRound, createLeaderPendingRequests, startReadRound } from './index.js';
 
 const read = (request: number) => ({ client: 'z', request, operation: Uint8Array.of(request) });
 
-test('batches reads that arrive during a confirmation round into the next round', () => {
-  const leader = createLeaderRequests();
+test('reads that arrive while a heartbeat round is confirming the leadership all wait for the next round', () => {
+  const leader = createLeaderPendingRequests();
   const effects: Effect<never>[] = [];
   const step = { state: { nextQuery: 1 }, now: 0, effects };
   expect(startReadRound(leader, 5)).toBe(false);

@@ -1,29 +1,32 @@
-import { type Index, note, type StepContext } from '../../core/index.js';
-import type { OpenRequests, PendingRead } from '../client/index.js';
+import { addTraceNote, type Index, type StepContext } from '../../core/index.js';
+import type { PendingRead, UnansweredRequests } from '../client/index.js';
 
 /**
  * The client requests that a leader has not yet answered. Reads bypass the log using ReadIndex (Raft
  * dissertation, section 6.4): each waits for a heartbeat round that starts after it arrives. A quorum's
  * acknowledgement proves that no other leader had committed anything when the round started.
  */
-export type LeaderRequests = OpenRequests & {
+export type LeaderPendingRequests = UnansweredRequests & {
   waiting: PendingRead[];
   confirming: PendingRead[];
   readIndex: Index;
-  /** The heartbeat round that the `confirming` reads wait for. `round` is the latest round started. */
+  /**
+   * The number of the heartbeat round that a quorum must acknowledge before the reads in `confirming` can be
+   * served.
+   */
   readRound: number;
   round: number;
 };
 
-export function createLeaderRequests(): LeaderRequests {
+export function createLeaderPendingRequests(): LeaderPendingRequests {
   return { writes: [], waiting: [], confirming: [], queries: [], readIndex: 0, readRound: 0, round: 0 };
 }
 
 /**
- * Starts one confirmation round for all waiting reads, unless a round is in progress. Returns true if the
- * caller must now send heartbeats.
+ * Starts one heartbeat round to confirm the leadership for all waiting reads, unless a round is in progress.
+ * Returns true if the caller must now send heartbeats.
  */
-export function startReadRound(leader: LeaderRequests, commitIndex: Index): boolean {
+export function startReadRound(leader: LeaderPendingRequests, commitIndex: Index): boolean {
   if (leader.waiting.length === 0 || leader.confirming.length > 0) return false;
   leader.round += 1;
   leader.readRound = leader.round;
@@ -36,33 +39,33 @@ export function startReadRound(leader: LeaderRequests, commitIndex: Index): bool
 type Step<Message> = StepContext<{ nextQuery: number }, Message>;
 
 /** Queries the store at the read index for the reads whose round a quorum has acknowledged. */
-export function completeReadRound<Message>(step: Step<Message>, leader: LeaderRequests): void {
-  query(step, leader, leader.confirming, leader.readIndex);
+export function completeReadRound<Message>(step: Step<Message>, leader: LeaderPendingRequests): void {
+  queryStoreForReads(step, leader, leader.confirming, leader.readIndex);
   leader.confirming = [];
 }
 
 /**
- * Code of the note that a leader emits when it serves reads under its lease. The trace checker uses it to
- * detect stale reads.
+ * The code of the trace event that a leader records when it serves reads under its lease. The trace checker
+ * uses it to detect stale reads.
  */
-export const leaseReadNote = 'read-by-lease';
+export const leaseReadTraceCode = 'read-by-lease';
 
 /** Serves reads without a confirmation round. The caller must hold a valid lease. */
-export function queryByLease<Message>(
+export function serveReadsUnderLease<Message>(
   step: Step<Message>,
-  leader: LeaderRequests,
+  leader: LeaderPendingRequests,
   reads: readonly PendingRead[],
   atIndex: Index,
 ): void {
   const [first] = reads;
   if (first === undefined) return;
-  note(step, leaseReadNote, { index: atIndex, client: first.client });
-  query(step, leader, reads, atIndex);
+  addTraceNote(step, leaseReadTraceCode, { index: atIndex, client: first.client });
+  queryStoreForReads(step, leader, reads, atIndex);
 }
 
-export function query<Message>(
+export function queryStoreForReads<Message>(
   { state, effects }: Step<Message>,
-  { queries }: Pick<LeaderRequests, 'queries'>,
+  { queries }: Pick<LeaderPendingRequests, 'queries'>,
   reads: readonly PendingRead[],
   atIndex: Index,
 ): void {

@@ -1,55 +1,57 @@
 import { describe, expect, test } from 'vitest';
 import { maxCounter } from '../../core/index.js';
-import { bytes, sentMessages } from '../../testing/index.js';
+import { encodeTestPayload, extractSentMessages } from '../../testing/index.js';
 import type { MultiPaxosMessage } from './messages.js';
 import {
-  accept,
-  accepted,
-  electedLeader,
-  formatLines,
-  heartbeat,
-  requests,
+  createElectedLeader,
+  formatEffectLines,
+  getMessagesSentTo,
+  makeAcceptedMessage,
+  makeAcceptMessage,
+  makeClientRequests,
+  makeHeartbeatMessage,
   TestServer,
-  to,
 } from './testing/server.js';
 
 const prepare = (ballot: number, after = 0): MultiPaxosMessage => ({ type: 'prepare', ballot, after });
 
-/** Returns server `a` of three, past the lease that it waits out at start-up. */
+/** Creates server `a` of three, and advances time past the start-up period in which it rejects candidates. */
 function acceptor(options: object = {}): TestServer {
   const a = new TestServer(options);
   a.nowMs += 150;
   return a;
 }
 
-describe('phase 1b', () => {
-  test('promises only once the promise is on disk, and repeats it without another write', () => {
+describe('an acceptor that receives Prepare (phase 1b)', () => {
+  test('sends a promise only once it is on disk, and answers a repeated Prepare without another write', () => {
     const a = acceptor();
     const reply = 'b <- promise, ballot 2, chosenIndex 0, accepted [], isWhole true';
-    expect(formatLines(a.deliver('b', prepare(2)))).toEqual([
+    expect(formatEffectLines(a.deliver('b', prepare(2)))).toEqual([
       'write 1: promised = 2',
       'promised, to b, ballot 2',
       'election timer reset',
       `${reply} (write 1)`,
     ]);
     a.flush();
-    expect(formatLines(a.deliver('b', prepare(2)))).toEqual(['election timer reset', reply]);
+    expect(formatEffectLines(a.deliver('b', prepare(2)))).toEqual(['election timer reset', reply]);
   });
 
   test('reports accepted values only once they are on disk', () => {
     const a = acceptor();
-    a.receive('b', heartbeat(2));
-    a.deliver('b', accept(2, 1, 'x'));
-    expect(formatLines(a.deliver('b', prepare(2))).at(-1)).toBe(
+    a.receive('b', makeHeartbeatMessage(2));
+    a.deliver('b', makeAcceptMessage(2, 1, 'x'));
+    expect(formatEffectLines(a.deliver('b', prepare(2))).at(-1)).toBe(
       'b <- promise, ballot 2, chosenIndex 0, accepted [{slot 1, ballot 2, value "x"}], isWhole true (write 2)',
     );
   });
 
-  test('reports only the length of the chosen prefix, and the proposals in later slots', () => {
+  test('reports only how many leading slots are chosen, plus the proposals it accepted in later slots', () => {
     const a = acceptor();
-    a.receive('b', accept(2, 1, 'x'));
-    a.receive('b', accept(2, 2, 'y', 1));
-    expect(to('b', a.receive('b', prepare(5)))).toMatchObject([{ chosenIndex: 1, accepted: [{ slot: 2 }] }]);
+    a.receive('b', makeAcceptMessage(2, 1, 'x'));
+    a.receive('b', makeAcceptMessage(2, 2, 'y', 1));
+    expect(getMessagesSentTo('b', a.receive('b', prepare(5)))).toMatchObject([
+      { chosenIndex: 1, accepted: [{ slot: 2 }] },
+    ]);
   });
 
   test.each([
@@ -61,14 +63,14 @@ describe('phase 1b', () => {
       [1_025, 1],
       [[1], [2]],
     ],
-  ])('splits a promise at %s', (_, options, sizes, [first = [], rest = []]) => {
+  ])('splits a large promise into several messages at %s', (_, options, sizes, [first = [], rest = []]) => {
     const a = acceptor(options);
-    for (const [i, size] of sizes.entries()) a.receive('b', accept(2, i + 1, 'x'.repeat(size)));
+    for (const [i, size] of sizes.entries()) a.receive('b', makeAcceptMessage(2, i + 1, 'x'.repeat(size)));
     const part = (slots: readonly number[], isWhole: boolean) => [
       { accepted: slots.map((slot) => ({ slot })), isWhole },
     ];
-    expect(to('b', a.receive('b', prepare(5)))).toMatchObject(part(first, false));
-    expect(to('b', a.receive('b', prepare(5, first.length)))).toMatchObject(part(rest, true));
+    expect(getMessagesSentTo('b', a.receive('b', prepare(5)))).toMatchObject(part(first, false));
+    expect(getMessagesSentTo('b', a.receive('b', prepare(5, first.length)))).toMatchObject(part(rest, true));
   });
 
   test('abandons its own ballot when it promises a higher one', () => {
@@ -78,27 +80,29 @@ describe('phase 1b', () => {
     expect(a.state.role).toEqual({ name: 'acceptor' });
   });
 
-  test('rejects accepts below a ballot that it promised before a restart', () => {
+  test('rejects Accept messages below a ballot that it promised before a restart', () => {
     const a = acceptor();
     a.receive('c', prepare(3));
     a.restart();
-    expect(formatLines(a.deliver('b', accept(2, 1, 'x')))).toEqual([
+    expect(formatEffectLines(a.deliver('b', makeAcceptMessage(2, 1, 'x')))).toEqual([
       'ballot-refused, to b, ballot 2, promised 3',
       'b <- refused, ballot 2, promised 3',
     ]);
   });
 
   test('rejects other candidates while it is the leader', () => {
-    const a = electedLeader();
+    const a = createElectedLeader();
     expect(a.receive('b', prepare(2))).toEqual([['b', { type: 'refused', ballot: 2, promised: 1 }]]);
-    expect(to('a', sentMessages(a.deliver('a', prepare(1))))).toMatchObject([{ type: 'promise' }]);
+    expect(getMessagesSentTo('a', extractSentMessages(a.deliver('a', prepare(1))))).toMatchObject([
+      { type: 'promise' },
+    ]);
     expect(a.state.role.name).toBe('leading');
   });
 });
 
-describe('phase 2b', () => {
-  test('treats the first accept of a ballot as a promise, and follows its sender', () => {
-    expect(formatLines(acceptor().deliver('b', accept(2, 1, 'x')))).toEqual([
+describe('an acceptor that receives Accept (phase 2b)', () => {
+  test('promises the ballot of an Accept that had no Prepare, and treats its sender as the leader', () => {
+    expect(formatEffectLines(acceptor().deliver('b', makeAcceptMessage(2, 1, 'x')))).toEqual([
       'write 1: promised = 2; slot-1 = {slot 1, ballot 2, value "x"}',
       'a/client <- clientResponses, leader b, applied 0, responses []',
       'election timer reset',
@@ -106,11 +110,11 @@ describe('phase 2b', () => {
     ]);
   });
 
-  test('acknowledges a retransmission without a second write, but not before the first is on disk', () => {
+  test('acknowledges a retransmitted Accept without a second write, once the first write is on disk', () => {
     const a = acceptor();
-    a.receive('b', heartbeat(2));
-    a.deliver('b', accept(2, 1, 'x'));
-    expect(formatLines(a.deliver('b', accept(2, 1, 'x')))).toEqual([
+    a.receive('b', makeHeartbeatMessage(2));
+    a.deliver('b', makeAcceptMessage(2, 1, 'x'));
+    expect(formatEffectLines(a.deliver('b', makeAcceptMessage(2, 1, 'x')))).toEqual([
       'election timer reset',
       'b <- accepted, ballot 2, slot 1, count 1 (write 2)',
     ]);
@@ -118,56 +122,56 @@ describe('phase 2b', () => {
 
   test('reports every value of a batch after a restart, no-ops included', () => {
     const a = acceptor();
-    const values = [bytes('x'), null, bytes('y')];
+    const values = [encodeTestPayload('x'), null, encodeTestPayload('y')];
     a.receive('b', { type: 'accept', ballot: 2, slot: 1, values, chosenIndex: 0 });
     a.restart();
     a.nowMs += 150;
     const proposals = values.map((value, i) => ({ slot: i + 1, ballot: 2, value }));
-    expect(to('c', a.receive('c', prepare(3)))).toMatchObject([{ accepted: proposals }]);
+    expect(getMessagesSentTo('c', a.receive('c', prepare(3)))).toMatchObject([{ accepted: proposals }]);
   });
 
   test('records the higher ballot when the same value is proposed again', () => {
     const a = acceptor();
-    a.receive('b', accept(2, 1, 'x'));
-    a.receive('c', accept(3, 1, 'x'));
+    a.receive('b', makeAcceptMessage(2, 1, 'x'));
+    a.receive('c', makeAcceptMessage(3, 1, 'x'));
     a.restart();
-    expect(a.state.accepted).toEqual({ 1: { ballot: 3, value: bytes('x') } });
+    expect(a.state.accepted).toEqual({ 1: { ballot: 3, value: encodeTestPayload('x') } });
   });
 
   test('acknowledges a chosen slot without overwriting the later slot that shares its disk key', () => {
     const a = acceptor({ window: 1 });
-    a.receive('b', accept(2, 1, 'x'));
-    a.receive('b', accept(2, 2, 'y', 1));
-    expect(a.receive('c', accept(3, 1, 'x'))).toEqual([['c', accepted(3, 1)]]);
+    a.receive('b', makeAcceptMessage(2, 1, 'x'));
+    a.receive('b', makeAcceptMessage(2, 2, 'y', 1));
+    expect(a.receive('c', makeAcceptMessage(3, 1, 'x'))).toEqual([['c', makeAcceptedMessage(3, 1)]]);
     a.restart();
-    expect(a.state.accepted).toEqual({ 2: { ballot: 2, value: bytes('y') } });
+    expect(a.state.accepted).toEqual({ 2: { ballot: 2, value: encodeTestPayload('y') } });
   });
 });
 
-describe('a heartbeat', () => {
-  test('is answered only if it starts a round, and only once the promise is on disk', () => {
+describe('a heartbeat received by a server', () => {
+  test('is acknowledged only if it has a round number, and only once its ballot is promised on disk', () => {
     const a = acceptor();
-    a.deliver('b', heartbeat(2));
-    expect(formatLines(a.deliver('b', heartbeat(2)))).toEqual(['election timer reset']);
-    expect(formatLines(a.deliver('b', heartbeat(2, 0, 7)))).toEqual([
+    a.deliver('b', makeHeartbeatMessage(2));
+    expect(formatEffectLines(a.deliver('b', makeHeartbeatMessage(2)))).toEqual(['election timer reset']);
+    expect(formatEffectLines(a.deliver('b', makeHeartbeatMessage(2, 0, 7)))).toEqual([
       'election timer reset',
       'b <- heartbeatAck, ballot 2, round 7 (write 1)',
     ]);
   });
 
-  test('of a lower ballot is refused, and neither confirms a round nor resets the election timer', () => {
+  test('is rejected if its ballot is lower than the promised one, and does not reset the election timer', () => {
     const a = acceptor();
-    a.receive('c', heartbeat(3));
-    expect(formatLines(a.deliver('b', heartbeat(2, 0, 7)))).toEqual([
+    a.receive('c', makeHeartbeatMessage(3));
+    expect(formatEffectLines(a.deliver('b', makeHeartbeatMessage(2, 0, 7)))).toEqual([
       'ballot-refused, to b, ballot 2, promised 3',
       'b <- refused, ballot 2, promised 3',
     ]);
   });
 
-  test('of a higher ballot deposes the leader, which asks its clients to retry', () => {
-    const a = electedLeader();
-    a.deliver('z', requests('write', 1, 'x'));
-    expect(formatLines(a.deliver('b', heartbeat(2)))).toEqual([
+  test('deposes a leader with a lower ballot, which then asks its clients to retry', () => {
+    const a = createElectedLeader();
+    a.deliver('z', makeClientRequests('write', 1, 'x'));
+    expect(formatEffectLines(a.deliver('b', makeHeartbeatMessage(2)))).toEqual([
       'write 2: promised = 2',
       'a/client <- clientResponses, leader b, applied 0, responses []',
       'no heartbeat',
@@ -179,8 +183,8 @@ describe('a heartbeat', () => {
   });
 });
 
-test.each([prepare, heartbeat, (ballot: number) => accept(ballot, 1, 'x')])(
-  'ignores a ballot that is not the sender’s, or is implausibly high (%#)',
+test.each([prepare, makeHeartbeatMessage, (ballot: number) => makeAcceptMessage(ballot, 1, 'x')])(
+  'is ignored if its ballot does not belong to the sender or is implausibly high (case %#)',
   (message) => {
     const a = acceptor();
     expect(a.deliver('c', message(2))).toEqual([]);
@@ -193,26 +197,26 @@ describe('a client request at a server that does not lead', () => {
   const retry = (leader: string | null) => [
     `z/client <- clientResponses, leader ${leader}, applied 0, responses [{request 1, status retry}]`,
   ];
-  const write = requests('write', 1, 'x');
+  const write = makeClientRequests('write', 1, 'x');
 
   test('is forwarded to the leader at most twice', () => {
     const a = acceptor();
-    a.receive('b', heartbeat(2));
+    a.receive('b', makeHeartbeatMessage(2));
     expect(a.receive('z', write)).toEqual([['b', { ...write, hops: 1 }]]);
     expect(a.receive('c', { ...write, hops: 1 })).toEqual([['b', { ...write, hops: 2 }]]);
-    expect(formatLines(a.deliver('c', { ...write, hops: 2 }))).toEqual(retry('b'));
+    expect(formatEffectLines(a.deliver('c', { ...write, hops: 2 }))).toEqual(retry('b'));
   });
 
-  test('gets a retry response once the link to the leader is lost', () => {
+  test('gets a `retry` response once the link to the leader is lost', () => {
     const a = acceptor();
-    a.receive('b', heartbeat(2));
+    a.receive('b', makeHeartbeatMessage(2));
     a.step({ type: 'peerDown', peer: 'c' });
     expect(a.state.leader).toBe('b');
     a.step({ type: 'peerDown', peer: 'b' });
-    expect(formatLines(a.deliver('z', write))).toEqual(retry(null));
+    expect(formatEffectLines(a.deliver('z', write))).toEqual(retry(null));
   });
 
-  test('is ignored if it names another client', () => {
+  test('is ignored if its sender is not the client named in it', () => {
     expect(acceptor().deliver('y', write)).toEqual([]);
   });
 });

@@ -1,48 +1,61 @@
-import { addDiskOp, admitJump, type Epoch, type NodeId, nextInt, note } from '../../core/index.js';
-import { notifyLocalClientOfLeader, respondRetryToAll } from '../client/index.js';
 import {
-  ballotOwner,
+  addDiskOp,
+  addTraceNote,
+  admitCounterJump,
+  type Epoch,
+  type NodeId,
+  nextInt,
+} from '../../core/index.js';
+import { notifyLocalClientOfLeader, respondWithRetryToAllPending } from '../client/index.js';
+import {
+  type ClockSpeed,
+  getBallotOwner,
   grantLease,
   lastIndex,
-  recordLeaderSpeed,
-  type Speed,
+  recordLeaderClockSpeed,
   sendWhenDurable,
   writeHardState,
 } from '../log/index.js';
-import { fetchMissing, learnFromAccepted } from './learner.js';
+import { fetchMissingChosenValues, learnFromAcceptedValues } from './learner.js';
 import { mustRejectCandidate } from './lease.js';
-import { type Accept, type Heartbeat, type Prepare, type SlotProposal, valueSize } from './messages.js';
 import {
-  electionTimer,
-  heartbeatTimer,
+  type Accept,
+  getValueSizeBytes,
+  type Heartbeat,
+  type Prepare,
+  type SlotProposal,
+} from './messages.js';
+import {
+  electionTimerName,
+  getSlotStorageKey,
+  heartbeatTimerName,
   type MultiPaxosState,
-  maxOpenBytes,
-  promisedKey,
-  type Step,
-  send,
-  slotKey,
+  type MultiPaxosStepContext,
+  maxProposedSlotBytes,
+  promisedBallotStorageKey,
+  sendMessage,
 } from './state.js';
 
 /**
- * Maximum total size of the accepted values that are not known to be chosen. Several leaders can each leave
- * `maxOpenBytes` behind, so correct servers can reach it. The first unchosen slot is exempt: choosing it is
- * the only way to free space.
+ * Maximum total bytes of values that an acceptor holds without knowing that they are chosen. Correct servers
+ * can reach this limit, because several leaders in a row can each leave `maxProposedSlotBytes` unchosen. The
+ * first unchosen slot is exempt, because choosing it is the only way to free space.
  */
-const maxAcceptedBytes = 2 * maxOpenBytes;
+const maxAcceptedBytes = 2 * maxProposedSlotBytes;
 
 /**
  * Handles Prepare (phase 1b) for all slots at once. The promise reports the proposals accepted in slots not
  * known to be chosen. It also carries `chosenIndex`, because the new leader must not propose in slots up to
  * that index.
  */
-export function onPrepare(step: Step, from: NodeId, { ballot, after }: Prepare): void {
+export function onPrepare(step: MultiPaxosStepContext, from: NodeId, { ballot, after }: Prepare): void {
   const { state } = step;
   if (!isValidBallot(state, from, ballot)) return;
   if (ballot < state.promised || mustRejectCandidate(step, from)) return refuse(step, from, ballot);
   if (ballot > state.promised) {
     stepDown(step, null);
-    raisePromise(step, ballot);
-    note(step, 'promised', { to: from, ballot });
+    raisePromisedBallot(step, ballot);
+    addTraceNote(step, 'promised', { to: from, ballot });
   }
   resetElectionTimer(step);
   const chosenIndex = lastIndex(state.log);
@@ -66,7 +79,7 @@ function acceptedAfter(
   for (const [key, proposal] of Object.entries(accepted)) {
     const slot = Number(key);
     if (slot <= after) continue;
-    bytes += valueSize(proposal.value);
+    bytes += getValueSizeBytes(proposal.value);
     const isFull = reported.length === options.valuesPerMessageMax || bytes > options.bytesPerMessageMax;
     if (isFull && reported.length > 0) return { reported, isWhole: false };
     reported.push({ slot, ...proposal });
@@ -78,13 +91,13 @@ function acceptedAfter(
  * Handles Accept (phase 2b) for a run of consecutive slots. It acknowledges them once they are durable, even
  * if earlier slots are missing.
  */
-export function onAccept(step: Step, from: NodeId, message: Accept): void {
+export function onAccept(step: MultiPaxosStepContext, from: NodeId, message: Accept): void {
   const { ballot, slot, values, chosenIndex } = message;
   const { state } = step;
   if (!followLeader(step, from, ballot, chosenIndex)) return;
   const { window } = state.options;
   const firstUnchosen = lastIndex(state.log) + 1;
-  let bytes = Object.values(state.accepted).reduce((sum, { value }) => sum + valueSize(value), 0);
+  let bytes = Object.values(state.accepted).reduce((sum, { value }) => sum + getValueSizeBytes(value), 0);
   let count = 0;
   for (const value of values) {
     const at = slot + count;
@@ -92,11 +105,15 @@ export function onAccept(step: Step, from: NodeId, message: Accept): void {
     if (at >= firstUnchosen + window) break;
     const previous = state.accepted[at];
     if (at >= firstUnchosen && previous?.ballot !== ballot) {
-      const growth = valueSize(value) - valueSize(previous?.value);
+      const growth = getValueSizeBytes(value) - getValueSizeBytes(previous?.value);
       if (at > firstUnchosen && growth > 0 && bytes + growth > maxAcceptedBytes) break;
       bytes += growth;
       state.accepted[at] = { ballot, value };
-      addDiskOp(step, { kind: 'set', key: slotKey(at, window), value: { slot: at, ballot, value } });
+      addDiskOp(step, {
+        kind: 'set',
+        key: getSlotStorageKey(at, window),
+        value: { slot: at, ballot, value },
+      });
     }
     count += 1;
   }
@@ -104,7 +121,7 @@ export function onAccept(step: Step, from: NodeId, message: Accept): void {
     sendWhenDurable(step, from, { type: 'accepted', ballot, slot, count }, state.durability.lastWrite);
 }
 
-export function onHeartbeat(step: Step, from: NodeId, message: Heartbeat): void {
+export function onHeartbeat(step: MultiPaxosStepContext, from: NodeId, message: Heartbeat): void {
   const { ballot, round, chosenIndex, speed } = message;
   if (!followLeader(step, from, ballot, chosenIndex, speed)) return;
   if (round > 0) sendWhenDurable(step, from, { type: 'heartbeatAck', ballot, round });
@@ -114,22 +131,28 @@ export function onHeartbeat(step: Step, from: NodeId, message: Heartbeat): void 
  * Accepts the owner of `ballot` as leader and learns the slots that it reports as chosen. Returns false if
  * the ballot is invalid or below the promise.
  */
-function followLeader(step: Step, from: NodeId, ballot: Epoch, chosenIndex: number, speed?: Speed): boolean {
+function followLeader(
+  step: MultiPaxosStepContext,
+  from: NodeId,
+  ballot: Epoch,
+  chosenIndex: number,
+  speed?: ClockSpeed,
+): boolean {
   const { state } = step;
   if (!isValidBallot(state, from, ballot)) return false;
   if (ballot < state.promised) {
     refuse(step, from, ballot);
     return false;
   }
-  if (ballot > state.promised) raisePromise(step, ballot);
+  if (ballot > state.promised) raisePromisedBallot(step, ballot);
   if (from !== state.self) {
     if (state.leader !== from || state.role.name !== 'acceptor') stepDown(step, from);
-    recordLeaderSpeed(step, ballot, speed);
+    recordLeaderClockSpeed(step, ballot, speed);
     grantLease(state, step.now, from);
     state.failedBallots = 0;
     resetElectionTimer(step);
-    learnFromAccepted(step, ballot, chosenIndex);
-    if (lastIndex(state.log) < chosenIndex) fetchMissing(step, from);
+    learnFromAcceptedValues(step, ballot, chosenIndex);
+    if (lastIndex(state.log) < chosenIndex) fetchMissingChosenValues(step, from);
   }
   return true;
 }
@@ -138,7 +161,7 @@ function followLeader(step: Step, from: NodeId, ballot: Epoch, chosenIndex: numb
  * Reverts to the acceptor role and records the new leader, if known. A former leader asks its clients to
  * retry.
  */
-export function stepDown(step: Step, leader: NodeId | null): void {
+export function stepDown(step: MultiPaxosStepContext, leader: NodeId | null): void {
   const { state, effects } = step;
   const { role } = state;
   const isNewLeader = leader !== null && leader !== state.leader;
@@ -146,36 +169,36 @@ export function stepDown(step: Step, leader: NodeId | null): void {
   state.leader = leader;
   if (isNewLeader) notifyLocalClientOfLeader(step);
   if (role.name !== 'leading') return;
-  effects.push({ type: 'cancelTimer', timer: heartbeatTimer });
-  respondRetryToAll(step, role);
+  effects.push({ type: 'cancelTimer', timer: heartbeatTimerName });
+  respondWithRetryToAllPending(step, role);
   resetElectionTimer(step);
 }
 
-export function raisePromise(step: Step, ballot: Epoch): void {
+export function raisePromisedBallot(step: MultiPaxosStepContext, ballot: Epoch): void {
   step.state.promised = ballot;
-  writeHardState(step, promisedKey, ballot);
+  writeHardState(step, promisedBallotStorageKey, ballot);
 }
 
 /** Maximum number of times that the upper bound of the election timeout doubles after failed ballots. */
 const maxBackoffDoublings = 4;
 
 /** Restarts the election timer with a random timeout, so that two servers rarely start phase 1 together. */
-export function resetElectionTimer(step: Step): void {
+export function resetElectionTimer(step: MultiPaxosStepContext): void {
   const { random, options, failedBallots } = step.state;
   const maxTimeoutMs =
     options.electionTimeoutMaxMs * 2 ** Math.min(Math.max(0, failedBallots - 1), maxBackoffDoublings);
   const afterMs = nextInt(random, options.electionTimeoutMinMs, maxTimeoutMs);
-  step.effects.push({ type: 'setTimer', timer: electionTimer, afterMs });
+  step.effects.push({ type: 'setTimer', timer: electionTimerName, afterMs });
 }
 
 /** Returns whether the sender owns the ballot and the ballot is not an implausibly large jump. */
 function isValidBallot(state: MultiPaxosState, from: NodeId, ballot: Epoch): boolean {
-  return ballotOwner(ballot, state.voters) === from && admitJump(state, ballot, state.promised);
+  return getBallotOwner(ballot, state.voters) === from && admitCounterJump(state, ballot, state.promised);
 }
 
 /** Rejects a ballot. A rejection makes no promise, so it does not wait for a disk write. */
-function refuse(step: Step, to: NodeId, ballot: Epoch): void {
+function refuse(step: MultiPaxosStepContext, to: NodeId, ballot: Epoch): void {
   const { promised } = step.state;
-  note(step, 'ballot-refused', { to, ballot, promised });
-  send(step, to, { type: 'refused', ballot, promised });
+  addTraceNote(step, 'ballot-refused', { to, ballot, promised });
+  sendMessage(step, to, { type: 'refused', ballot, promised });
 }

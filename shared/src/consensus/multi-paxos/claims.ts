@@ -1,12 +1,13 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { LazyClaim } from '../../core/index.js';
-import type { MultiPaxosMessage, Value } from './messages.js';
+import type { MultiPaxosMessage, SlotValue } from './messages.js';
 
 /**
- * Extracts the claims that a correct Multi-Paxos leader never contradicts: one value per slot in its ballot.
+ * Returns the statements in a message that are used to detect equivocation: which value the leader proposes
+ * for each slot in its ballot. A correct leader never proposes two values for the same slot and ballot.
  */
-export function claims(message: MultiPaxosMessage): readonly LazyClaim[] {
+export function extractMultiPaxosEquivocationClaims(message: MultiPaxosMessage): readonly LazyClaim[] {
   if (message.type !== 'accept') return [];
   const { ballot, slot, values } = message;
   return values.map((value, i) => ({
@@ -18,6 +19,6 @@ export function claims(message: MultiPaxosMessage): readonly LazyClaim[] {
 /** Length of a value's digest in bytes, which is enough to distinguish values. */
 const digestBytes = 8;
 
-function valueDigest(value: Value): string {
+function valueDigest(value: SlotValue): string {
   return value === null ? 'no-op' : bytesToHex(sha256(value).subarray(0, digestBytes));
 }

@@ -1,9 +1,9 @@
-import type { MessageInfo } from '../../core/index.js';
+import type { MessageDisplayInfo } from '../../core/index.js';
 import { describeClientMessage } from '../client/index.js';
 import type { MultiPaxosMessage } from './messages.js';
 
 /** Summarises a Multi-Paxos message for display. */
-export function describe(message: MultiPaxosMessage): MessageInfo {
+export function describeMultiPaxosMessage(message: MultiPaxosMessage): MessageDisplayInfo {
   switch (message.type) {
     case 'prepare':
       return { kind: 'Prepare', epoch: message.ballot, entries: 0, summary: { after: message.after } };

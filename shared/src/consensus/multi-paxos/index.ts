@@ -1,4 +1,4 @@
-export { manifest as multiPaxosFacts } from './manifest.js';
+export { manifest as multiPaxosManifest } from './manifest.js';
 export type { MultiPaxosMessage } from './messages.js';
 export type { MultiPaxosOptions } from './options.js';
 export { multiPaxos } from './protocol.js';

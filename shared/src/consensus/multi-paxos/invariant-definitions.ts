@@ -16,4 +16,4 @@ const descriptions = {
 export type InvariantName = keyof typeof descriptions;
 
 /** The invariants of Multi-Paxos: those of Paxos for each slot, and those of a replicated log. */
-export const invariants = defineInvariants(descriptions);
+export const multiPaxosInvariants = defineInvariants(descriptions);

@@ -1,26 +1,31 @@
 import {
-  beginWrites,
-  completeWrites,
   createDiskMirror,
   type DiskMirror,
-  durableValueAfter,
   type Effect,
   type Epoch,
   equalBytes,
+  getDurableValueAfterWrite,
   type Index,
   type InvariantChecker,
   majority,
   type NodeId,
   type ProcessEvent,
+  recordCompletedWrites,
+  recordStartedWrites,
   type Violation,
   type WriteId,
   type WrittenValue,
 } from '../../core/index.js';
 import { lastIndex } from '../log/index.js';
-import { type InvariantName, invariants } from './invariant-definitions.js';
-import type { MultiPaxosMessage, Proposal, SlotProposal, Value } from './messages.js';
+import { type InvariantName, multiPaxosInvariants } from './invariant-definitions.js';
+import type { MultiPaxosMessage, Proposal, SlotProposal, SlotValue } from './messages.js';
 import type { MultiPaxosOptions } from './options.js';
-import { isSlotKey, type MultiPaxosState, promisedKey, slotKey } from './state.js';
+import {
+  getSlotStorageKey,
+  isSlotStorageKey,
+  type MultiPaxosState,
+  promisedBallotStorageKey,
+} from './state.js';
 
 type NodeHistory = {
   readonly mirror: DiskMirror;
@@ -29,27 +34,35 @@ type NodeHistory = {
   commitIndex: Index;
   appliedIndex: Index;
   dispatchedIndex: Index;
-  /** The highest ballot that the node has started, and the incarnation that started it. */
+  /**
+   * The highest ballot that the node has started, and the node's incarnation (restart count) at that time.
+   */
   begun: { readonly ballot: Epoch; readonly incarnation: number };
   incarnation: number;
-  /** The write that each of the node's messages to itself waits for. */
+  /**
+   * For each message that the node has sent to itself, the disk write that must complete before it is
+   * delivered.
+   */
   readonly selfMessageWrites: Map<MultiPaxosMessage, WriteId>;
 };
-type Vote = { readonly value: Value; readonly voters: Set<NodeId> };
+type Vote = { readonly value: SlotValue; readonly voters: Set<NodeId> };
 type Finding = readonly [invariant: InvariantName, reason: string];
 
 /**
  * Checks the Multi-Paxos invariants from the nodes' messages and disks. A value counts as chosen once it is
  * on a majority's disks, even if no node knows that yet.
  */
-export class MultiPaxosChecker implements InvariantChecker<MultiPaxosState, MultiPaxosMessage> {
-  readonly invariants = invariants;
+export class MultiPaxosInvariantChecker implements InvariantChecker<MultiPaxosState, MultiPaxosMessage> {
+  readonly invariants = multiPaxosInvariants;
   readonly #voters: readonly NodeId[];
   readonly #options: MultiPaxosOptions;
   readonly #nodes = new Map<NodeId, NodeHistory>();
-  /** The votes by slot and ballot. A slot is pruned once all nodes have compacted it. */
+  /**
+   * The acceptances that are on the acceptors' disks, by slot and ballot. A slot is pruned once all nodes
+   * have compacted it.
+   */
   readonly #votes = new Map<Index, Map<Epoch, Vote>>();
-  readonly #chosen = new Map<Index, Value>();
+  readonly #chosen = new Map<Index, SlotValue>();
   #prunedIndex: Index = 0;
 
   constructor(voters: readonly NodeId[], options: MultiPaxosOptions) {
@@ -65,10 +78,10 @@ export class MultiPaxosChecker implements InvariantChecker<MultiPaxosState, Mult
     effects: readonly Effect<MultiPaxosMessage>[],
   ): Violation | null {
     const history = this.#historyOf(node);
-    const written = completeWrites(history.mirror, asWriteCompletion(node, history, event));
+    const written = recordCompletedWrites(history.mirror, asWriteCompletion(node, history, event));
     if (event.type === 'start') resetAfterRestart(history, state);
     if (event.type === 'snapshotInstalled') history.dispatchedIndex = event.index;
-    beginWrites(history.mirror, effects);
+    recordStartedWrites(history.mirror, effects);
     const found =
       this.#countVotes(node, written) ??
       checkPromise(history, state) ??
@@ -101,7 +114,7 @@ export class MultiPaxosChecker implements InvariantChecker<MultiPaxosState, Mult
   /** Counts each proposal that has become durable on an acceptor as a vote. */
   #countVotes(node: NodeId, written: readonly WrittenValue[]): Finding | null {
     for (const { key, value } of written) {
-      if (!isSlotKey(key)) continue;
+      if (!isSlotStorageKey(key)) continue;
       const { slot, ballot, value: voted } = value as SlotProposal;
       if (slot <= this.#prunedIndex) continue;
       const found = this.#vote(node, slot, { ballot, value: voted });
@@ -136,7 +149,8 @@ export class MultiPaxosChecker implements InvariantChecker<MultiPaxosState, Mult
       if (effect.type !== 'send' || !('ballot' in effect.message)) continue;
       const { to, message, after = 0 } = effect;
       if (to === node && after > 0) history.selfMessageWrites.set(message, after);
-      const promised = (durableValueAfter(mirror, after, promisedKey) as Epoch | undefined) ?? 0;
+      const promised =
+        (getDurableValueAfterWrite(mirror, after, promisedBallotStorageKey) as Epoch | undefined) ?? 0;
       const { type, ballot } = message;
       if (type === 'promise' || type === 'accepted' || type === 'heartbeatAck' || type === 'prepare') {
         if (promised < ballot)
@@ -168,7 +182,7 @@ export class MultiPaxosChecker implements InvariantChecker<MultiPaxosState, Mult
     for (let at = slot; at < slot + count; at += 1) {
       // A chosen slot cannot change, so its proposal need not still be on disk.
       if (this.#chosen.has(at) || at <= this.#prunedIndex) continue;
-      const held = durableValueAfter(mirror, after, slotKey(at, this.#options.window)) as
+      const held = getDurableValueAfterWrite(mirror, after, getSlotStorageKey(at, this.#options.window)) as
         | SlotProposal
         | undefined;
       if (held?.slot !== at || held.ballot !== ballot)
@@ -241,7 +255,7 @@ function asWriteCompletion(
   return write === undefined ? event : { type: 'persisted', now: event.now, write };
 }
 
-function isSame(a: Value, b: Value): boolean {
+function isSame(a: SlotValue, b: SlotValue): boolean {
   return a === null || b === null ? a === b : equalBytes(a, b);
 }
 
@@ -259,9 +273,12 @@ function createHistory(): NodeHistory {
   };
 }
 
-/** Resets a node's history after a restart. Monotonicity is then checked against the durable state only. */
+/**
+ * Resets the checker's record of a node after the node restarts. Values that must never decrease are then
+ * compared only with what the node had on disk.
+ */
 function resetAfterRestart(history: NodeHistory, state: MultiPaxosState): void {
-  history.promised = (history.mirror.values.get(promisedKey) as Epoch | undefined) ?? 0;
+  history.promised = (history.mirror.values.get(promisedBallotStorageKey) as Epoch | undefined) ?? 0;
   // A ballot that never reached the disk was never sent, so it may be reused.
   if (history.promised < history.begun.ballot) history.begun = { ballot: 0, incarnation: 0 };
   history.commitIndex = 0;

@@ -3,52 +3,62 @@ import {
   acceptClientRequests,
   type ClientRequest,
   type ClientRequests,
-  maxHops,
+  maxForwardingHops,
   notifyLocalClientOfLeader,
   type PendingRead,
-  respondRetry,
-  trackWrites,
+  recordPendingWrites,
+  respondWithRetry,
 } from '../client/index.js';
 import {
-  announceSpeed,
   canReadByLease,
   completeReadRound,
+  computeLeaseDurationMs,
   extendLease,
+  getClockSpeedAnnouncement,
   lastIndex,
-  leaseMs,
-  queryByLease,
-  recordRoundStart,
+  recordHeartbeatRoundStart,
+  serveReadsUnderLease,
   startReadRound,
 } from '../log/index.js';
 import { resetElectionTimer, stepDown } from './acceptor.js';
-import { appendChosen, applyChosen } from './learner.js';
-import { type Accepted, type HeartbeatAck, type Value, valueSize } from './messages.js';
-import { heartbeatTimer, type LeadingRole, maxOpenBytes, type Step, send } from './state.js';
+import { appendChosenValue, applyChosenValues } from './learner.js';
+import { type Accepted, getValueSizeBytes, type HeartbeatAck, type SlotValue } from './messages.js';
+import {
+  heartbeatTimerName,
+  type LeaderRoleState,
+  type MultiPaxosStepContext,
+  maxProposedSlotBytes,
+  sendMessage,
+} from './state.js';
 
 /**
  * Starts phase 2 by proposing the values that phase 1 recovered, beginning at the first unchosen slot. A null
  * value is a no-op that fills a gap.
  */
-export function beginLeading(step: Step, role: LeadingRole, recovered: readonly Value[]): void {
+export function beginLeading(
+  step: MultiPaxosStepContext,
+  role: LeaderRoleState,
+  recovered: readonly SlotValue[],
+): void {
   notifyLocalClientOfLeader(step);
   propose(step, role, recovered);
   if (recovered.length === 0) heartbeat(step, role, 0);
-  step.effects.push({ type: 'setTimer', timer: heartbeatTimer, afterMs: step.state.options.heartbeatMs });
+  step.effects.push({ type: 'setTimer', timer: heartbeatTimerName, afterMs: step.state.options.heartbeatMs });
 }
 
 /** Handles client requests on the leader. Other servers forward them, or ask the client to retry. */
-export function onClientRequests(step: Step, message: ClientRequests): void {
+export function onClientRequests(step: MultiPaxosStepContext, message: ClientRequests): void {
   const { role, leader, options, log } = step.state;
   const { client, hops, requests } = message;
   if (role.name !== 'leading') {
-    if (leader === null || hops >= maxHops) return respondRetry(step, client, requests);
-    return send(step, leader, { ...message, hops: hops + 1 });
+    if (leader === null || hops >= maxForwardingHops) return respondWithRetry(step, client, requests);
+    return sendMessage(step, leader, { ...message, hops: hops + 1 });
   }
   const chosenIndex = lastIndex(log);
   const capacity = {
     maxPending: options.pendingRequestsMax,
     writes: options.window - (role.nextSlot - 1 - chosenIndex),
-    bytes: maxOpenBytes - role.openBytes,
+    bytes: maxProposedSlotBytes - role.openBytes,
     commitIndex: chosenIndex,
   };
   const { writes, reads } = acceptClientRequests(step, role, client, requests, capacity);
@@ -57,13 +67,13 @@ export function onClientRequests(step: Step, message: ClientRequests): void {
 }
 
 function proposeWrites(
-  step: Step,
-  role: LeadingRole,
+  step: MultiPaxosStepContext,
+  role: LeaderRoleState,
   client: NodeId,
   writes: readonly ClientRequest[],
 ): void {
   if (writes.length === 0) return;
-  trackWrites(role, client, writes, role.nextSlot);
+  recordPendingWrites(role, client, writes, role.nextSlot);
   propose(
     step,
     role,
@@ -72,33 +82,38 @@ function proposeWrites(
 }
 
 /** Proposes values in the next free slots (phase 2a), without waiting for earlier slots to be chosen. */
-function propose(step: Step, role: LeadingRole, values: readonly Value[]): void {
+function propose(step: MultiPaxosStepContext, role: LeaderRoleState, values: readonly SlotValue[]): void {
   const slots = values.map((value) => {
     const slot = role.nextSlot++;
     role.open[slot] = { value, votes: [], isChosen: false, sentAt: step.now };
-    role.openBytes += valueSize(value);
+    role.openBytes += getValueSizeBytes(value);
     return slot;
   });
   for (const voter of step.state.voters) sendAccepts(step, role, voter, slots);
 }
 
 /** Sends Accept messages for the given slots, batching consecutive slots up to the message limits. */
-function sendAccepts(step: Step, role: LeadingRole, to: NodeId, slots: readonly Index[]): void {
+function sendAccepts(
+  step: MultiPaxosStepContext,
+  role: LeaderRoleState,
+  to: NodeId,
+  slots: readonly Index[],
+): void {
   const { options, log } = step.state;
   const chosenIndex = lastIndex(log);
-  let values: Value[] = [];
+  let values: SlotValue[] = [];
   let bytes = 0;
   const flush = (next: Index): void => {
     if (values.length === 0) return;
     const { ballot } = role;
-    send(step, to, { type: 'accept', ballot, slot: next - values.length, values, chosenIndex });
+    sendMessage(step, to, { type: 'accept', ballot, slot: next - values.length, values, chosenIndex });
     values = [];
     bytes = 0;
   };
   let next = 0;
   for (const slot of slots) {
     const value = role.open[slot]?.value ?? null;
-    const more = valueSize(value);
+    const more = getValueSizeBytes(value);
     const isFull = values.length === options.valuesPerMessageMax || bytes + more > options.bytesPerMessageMax;
     if (slot !== next || isFull) flush(next);
     values.push(value);
@@ -112,7 +127,12 @@ function sendAccepts(step: Step, role: LeadingRole, to: NodeId, slots: readonly 
  * Counts an acceptor's votes. Slots can be chosen in any order once a majority has accepted them, but are
  * applied to the store in order.
  */
-export function onAccepted(step: Step, role: LeadingRole, from: NodeId, message: Accepted): void {
+export function onAccepted(
+  step: MultiPaxosStepContext,
+  role: LeaderRoleState,
+  from: NodeId,
+  message: Accepted,
+): void {
   const { ballot, slot, count } = message;
   if (ballot !== role.ballot) return;
   recordResponse(step, role, from, 0);
@@ -127,39 +147,39 @@ export function onAccepted(step: Step, role: LeadingRole, from: NodeId, message:
   appendChosenSlots(step, role);
 }
 
-function appendChosenSlots(step: Step, role: LeadingRole): void {
+function appendChosenSlots(step: MultiPaxosStepContext, role: LeaderRoleState): void {
   const { log } = step.state;
   const before = lastIndex(log);
   for (;;) {
     const slot = lastIndex(log) + 1;
     const next = role.open[slot];
     if (next?.isChosen !== true) break;
-    appendChosen(step, { ballot: role.ballot, value: next.value });
-    role.openBytes -= valueSize(next.value);
+    appendChosenValue(step, { ballot: role.ballot, value: next.value });
+    role.openBytes -= getValueSizeBytes(next.value);
     delete role.open[slot];
   }
   if (lastIndex(log) === before) return;
-  applyChosen(step);
+  applyChosenValues(step);
   heartbeat(step, role, 0);
   startRound(step, role);
 }
 
-function heartbeat(step: Step, { ballot }: LeadingRole, round: number): void {
+function heartbeat(step: MultiPaxosStepContext, { ballot }: LeaderRoleState, round: number): void {
   const { self, voters, log } = step.state;
   const message = {
     type: 'heartbeat',
     ballot,
     chosenIndex: lastIndex(log),
     round,
-    ...announceSpeed(step.state),
+    ...getClockSpeedAnnouncement(step.state),
   } as const;
-  for (const voter of voters) if (voter !== self) send(step, voter, message);
+  for (const voter of voters) if (voter !== self) sendMessage(step, voter, message);
 }
 
 /**
  * Sends heartbeats, resends unacknowledged proposals, and steps down if no majority has responded recently.
  */
-export function onHeartbeatTimeout(step: Step, role: LeadingRole): void {
+export function onHeartbeatTimeout(step: MultiPaxosStepContext, role: LeaderRoleState): void {
   const { state, now } = step;
   const { heartbeatMs, electionTimeoutMaxMs } = state.options;
   const responsive = Object.values(role.lastResponses).filter(({ at }) => now - at <= electionTimeoutMaxMs);
@@ -167,9 +187,9 @@ export function onHeartbeatTimeout(step: Step, role: LeadingRole): void {
     stepDown(step, null);
     return resetElectionTimer(step);
   }
-  step.effects.push({ type: 'setTimer', timer: heartbeatTimer, afterMs: heartbeatMs });
+  step.effects.push({ type: 'setTimer', timer: heartbeatTimerName, afterMs: heartbeatMs });
   role.round += 1;
-  recordRoundStart(role.lease, role.round, now);
+  recordHeartbeatRoundStart(role.lease, role.round, now);
   heartbeat(step, role, role.round);
   const due = Object.entries(role.open).filter(
     ([, { isChosen, sentAt }]) => !isChosen && now - sentAt >= heartbeatMs,
@@ -182,22 +202,26 @@ export function onHeartbeatTimeout(step: Step, role: LeadingRole): void {
 }
 
 /**
- * Returns the leading slots that fit in one message. The rest wait for the next heartbeat, so that
- * retransmissions do not flood a slow link.
+ * Returns as many of the first `slots` as fit in one Accept message. The rest wait for the next heartbeat, so
+ * that retransmissions do not flood a slow link.
  */
-function firstBatch({ state }: Step, { open }: LeadingRole, slots: readonly Index[]): readonly Index[] {
+function firstBatch(
+  { state }: MultiPaxosStepContext,
+  { open }: LeaderRoleState,
+  slots: readonly Index[],
+): readonly Index[] {
   const { valuesPerMessageMax, bytesPerMessageMax } = state.options;
   let bytes = 0;
   const end = slots.findIndex((slot, i) => {
-    bytes += valueSize(open[slot]?.value);
+    bytes += getValueSizeBytes(open[slot]?.value);
     return i === valuesPerMessageMax || (bytes > bytesPerMessageMax && i > 0);
   });
   return end < 0 ? slots : slots.slice(0, end);
 }
 
 export function onHeartbeatAck(
-  step: Step,
-  role: LeadingRole,
+  step: MultiPaxosStepContext,
+  role: LeaderRoleState,
   from: NodeId,
   { ballot, round }: HeartbeatAck,
 ): void {
@@ -207,8 +231,8 @@ export function onHeartbeatAck(
 }
 
 function recordResponse(
-  { state, now }: Step,
-  { lastResponses }: LeadingRole,
+  { state, now }: MultiPaxosStepContext,
+  { lastResponses }: LeaderRoleState,
   from: NodeId,
   round: number,
 ): void {
@@ -217,10 +241,10 @@ function recordResponse(
 }
 
 /** Serves reads under the lease if possible, and otherwise queues them for the next heartbeat round. */
-function takeReads(step: Step, role: LeadingRole, reads: readonly PendingRead[]): void {
+function takeReads(step: MultiPaxosStepContext, role: LeaderRoleState, reads: readonly PendingRead[]): void {
   const { log } = step.state;
   if (canReadByLease(step.state, role.lease, step.now) && hasRecoveredSlots(step, role))
-    return queryByLease(step, role, reads, lastIndex(log));
+    return serveReadsUnderLease(step, role, reads, lastIndex(log));
   role.waiting.push(...reads);
   startRound(step, role);
 }
@@ -229,22 +253,25 @@ function takeReads(step: Step, role: LeadingRole, reads: readonly PendingRead[])
  * Returns whether all slots recovered in phase 1 are in the log. Until then the store may lack values chosen
  * under an earlier leader, so reads must wait.
  */
-function hasRecoveredSlots({ state }: Step, { lastRecoveredSlot }: LeadingRole): boolean {
+function hasRecoveredSlots(
+  { state }: MultiPaxosStepContext,
+  { lastRecoveredSlot }: LeaderRoleState,
+): boolean {
   return lastIndex(state.log) >= lastRecoveredSlot;
 }
 
-function startRound(step: Step, role: LeadingRole): void {
+function startRound(step: MultiPaxosStepContext, role: LeaderRoleState): void {
   if (!hasRecoveredSlots(step, role) || !startReadRound(role, lastIndex(step.state.log))) return;
-  recordRoundStart(role.lease, role.round, step.now);
+  recordHeartbeatRoundStart(role.lease, role.round, step.now);
   heartbeat(step, role, role.round);
   confirmRound(step, role);
 }
 
-function confirmRound(step: Step, role: LeadingRole): void {
+function confirmRound(step: MultiPaxosStepContext, role: LeaderRoleState): void {
   const { voters, options } = step.state;
   const rounds = [role.round, ...Object.values(role.lastResponses).map(({ round }) => round)];
   const confirmed = rounds.toSorted((a, b) => b - a)[majority(voters.length) - 1] ?? 0;
-  extendLease(role.lease, confirmed, leaseMs(options));
+  extendLease(role.lease, confirmed, computeLeaseDurationMs(options));
   if (role.confirming.length === 0 || confirmed < role.readRound) return;
   completeReadRound(step, role);
   startRound(step, role);

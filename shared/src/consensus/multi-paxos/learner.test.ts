@@ -1,9 +1,16 @@
 import { describe, expect, test } from 'vitest';
 import { emptyDisk } from '../../core/index.js';
-import { bytes } from '../../testing/index.js';
+import { encodeTestPayload } from '../../testing/index.js';
 import type { MultiPaxosMessage } from './messages.js';
-import { observe } from './observe.js';
-import { accept, formatLines, heartbeat, promise, TestServer, to } from './testing/server.js';
+import { summarizeMultiPaxosState } from './observe.js';
+import {
+  formatEffectLines,
+  getMessagesSentTo,
+  makeAcceptMessage,
+  makeHeartbeatMessage,
+  makePromiseMessage,
+  TestServer,
+} from './testing/server.js';
 
 const fetch = (from: number): MultiPaxosMessage => ({ type: 'fetch', from });
 const learn = (
@@ -14,17 +21,19 @@ const learn = (
 ): MultiPaxosMessage => ({
   type: 'learn',
   from,
-  chosen: texts.map((text) => ({ ballot, value: bytes(text) })),
+  chosen: texts.map((text) => ({ ballot, value: encodeTestPayload(text) })),
   chosenIndex,
 });
 
 function execute(a: TestServer, index: number): readonly string[] {
-  return formatLines(a.step({ type: 'executed', outcomes: [{ index, result: bytes('') }], digest: '' }));
+  return formatEffectLines(
+    a.step({ type: 'executed', outcomes: [{ index, result: encodeTestPayload('') }], digest: '' }),
+  );
 }
 
 function receiveSnapshot(a: TestServer, index: number): readonly string[] {
   const message = { type: 'snapshot', index, ballot: 2 } as const;
-  return formatLines(a.step({ type: 'deliver', from: 'b', message, snapshot: {} }));
+  return formatEffectLines(a.step({ type: 'deliver', from: 'b', message, snapshot: {} }));
 }
 
 /** Returns a server whose log holds these chosen values. */
@@ -34,11 +43,11 @@ function learnerOf(texts: readonly string[], options: object = {}): TestServer {
   return a;
 }
 
-describe('learning from the leader', () => {
+describe('a server that learns chosen values from the leader', () => {
   test('commits accepted values up to the leader’s chosen index, and no further', () => {
     const a = new TestServer();
-    for (const [i, text] of ['x', 'y', 'z'].entries()) a.receive('b', accept(2, i + 1, text));
-    expect(formatLines(a.deliver('b', heartbeat(2, 2)))).toEqual([
+    for (const [i, text] of ['x', 'y', 'z'].entries()) a.receive('b', makeAcceptMessage(2, i + 1, text));
+    expect(formatEffectLines(a.deliver('b', makeHeartbeatMessage(2, 2)))).toEqual([
       'election timer reset',
       'write 4: 1 = {ballot 2, value "x"}; 2 = {ballot 2, value "y"}',
       'commit, entries [{index 1, epoch 2, command "x"} {index 2, epoch 2, command "y"}]',
@@ -46,53 +55,53 @@ describe('learning from the leader', () => {
     expect(Object.keys(a.state.accepted)).toEqual(['3']);
   });
 
-  test('stops at a gap and fetches it, at most once per heartbeat interval', () => {
+  test('requests a missing chosen value at most once per heartbeat interval, and commits nothing after the gap', () => {
     const a = new TestServer();
-    a.receive('b', accept(2, 2, 'y'));
+    a.receive('b', makeAcceptMessage(2, 2, 'y'));
     const fetchesAfter = (ms: number) => {
       a.nowMs += ms;
-      return to('b', a.receive('b', heartbeat(2, 2)));
+      return getMessagesSentTo('b', a.receive('b', makeHeartbeatMessage(2, 2)));
     };
     expect([0, 49, 1].map(fetchesAfter)).toEqual([[fetch(1)], [], [fetch(1)]]);
     expect(a.state.commitIndex).toBe(0);
   });
 });
 
-describe('a learn message', () => {
-  test('appends only the entries that are new, and prefers them to accepted values', () => {
+describe('a Learn message (a batch of chosen values)', () => {
+  test('adds only new entries to the log, overriding values that the receiver had merely accepted', () => {
     const a = learnerOf(['x']);
-    a.receive('b', accept(2, 2, 'not chosen'));
-    expect(formatLines(a.deliver('c', learn(1, ['x', 'y'], 2, 3)))).toEqual([
+    a.receive('b', makeAcceptMessage(2, 2, 'not chosen'));
+    expect(formatEffectLines(a.deliver('c', learn(1, ['x', 'y'], 2, 3)))).toEqual([
       'write 3: 2 = {ballot 3, value "y"}',
       'commit, entries [{index 2, epoch 3, command "y"}]',
     ]);
     expect(a.state.accepted).toEqual({});
   });
 
-  test('is followed at once by a fetch for the rest, unless it was empty', () => {
+  test('makes the receiver request the remaining chosen values immediately, unless it was empty', () => {
     const a = new TestServer();
-    a.receive('b', heartbeat(2, 3));
+    a.receive('b', makeHeartbeatMessage(2, 3));
     expect(a.receive('b', learn(1, ['x'], 3))).toEqual([['b', fetch(2)]]);
     expect(a.receive('b', learn(2, [], 3))).toEqual([]);
     expect(a.state.commitIndex).toBe(1);
   });
 
-  test('keeps the ballots along the log from decreasing', () => {
+  test('never makes the ballot numbers in the receiver’s log decrease from one entry to the next', () => {
     const a = learnerOf(['x']);
     a.receive('c', learn(2, ['y'], 2, 1));
     expect(a.state.log.entries.map(({ ballot }) => ballot)).toEqual([2, 2]);
   });
 
-  test('from a non-voter is ignored', () => {
+  test('is ignored if it comes from a non-voter', () => {
     expect(new TestServer().deliver('z', learn(1, ['x'], 1))).toEqual([]);
   });
 });
 
-describe('a fetch', () => {
+describe('a Fetch message (a request for chosen values)', () => {
   test('is answered with chosen entries only', () => {
     const a = learnerOf(['x', 'y']);
-    a.receive('b', accept(2, 3, 'not chosen'));
-    expect([2, 3, 4].map((from) => to('c', a.receive('c', fetch(from))))).toEqual([
+    a.receive('b', makeAcceptMessage(2, 3, 'not chosen'));
+    expect([2, 3, 4].map((from) => getMessagesSentTo('c', a.receive('c', fetch(from))))).toEqual([
       [learn(2, ['y'], 2)],
       [learn(3, [], 2)],
       [],
@@ -108,7 +117,7 @@ describe('a fetch', () => {
   });
 });
 
-describe('taking a snapshot', () => {
+describe('a server that takes a snapshot', () => {
   const options = { snapshotEverySlots: 3, snapshotTrailingSlots: 1 };
 
   /** Returns a server that is writing a snapshot at slot 3. */
@@ -136,7 +145,7 @@ describe('taking a snapshot', () => {
     const transfer = (node: string) => [
       `sendSnapshot, to ${node}, message {type snapshot, index 3, ballot 3}`,
     ];
-    const fetchAll = () => ['b', 'c'].map((node) => formatLines(a.deliver(node, fetch(2))));
+    const fetchAll = () => ['b', 'c'].map((node) => formatEffectLines(a.deliver(node, fetch(2))));
     expect(fetchAll()).toEqual([transfer('b'), transfer('c')]);
     expect(fetchAll()).toEqual([[], []]);
     a.step({ type: 'snapshotSent', to: 'b', ok: false });
@@ -153,8 +162,8 @@ describe('installing a snapshot', () => {
 
   test('replaces the log, and keeps the values accepted after it', () => {
     const a = learnerOf(['x']);
-    for (const slot of [4, 5, 6]) a.receive('b', accept(2, slot, `${slot}`));
-    a.receive('b', heartbeat(2, 5));
+    for (const slot of [4, 5, 6]) a.receive('b', makeAcceptMessage(2, slot, `${slot}`));
+    a.receive('b', makeHeartbeatMessage(2, 5));
     expect(receiveSnapshot(a, 5)).toEqual([`${install}, ops [{kind truncateFrom, index 1}]`]);
     a.step({ type: 'snapshotInstalled', index: 5 });
     expect(a.state).toMatchObject({
@@ -162,7 +171,7 @@ describe('installing a snapshot', () => {
       log: { offset: 5, offsetPosition: { ballot: 2 }, entries: [] },
     });
     expect(Object.keys(a.state.accepted)).toEqual(['6']);
-    expect(formatLines(a.deliver('b', heartbeat(2, 7))).slice(-2)).toEqual([
+    expect(formatEffectLines(a.deliver('b', makeHeartbeatMessage(2, 7))).slice(-2)).toEqual([
       'commit, entries [{index 6, epoch 2, command "6"}]',
       'b <- fetch, from 7',
     ]);
@@ -170,57 +179,60 @@ describe('installing a snapshot', () => {
 
   test('suspends learning, fetching and elections until it has failed or finished', () => {
     const a = new TestServer();
-    a.receive('b', accept(2, 1, 'x'));
+    a.receive('b', makeAcceptMessage(2, 1, 'x'));
     expect(receiveSnapshot(a, 5)).toEqual([`${install}, ops []`]);
     expect(receiveSnapshot(a, 6)).toEqual([]);
     expect(a.deliver('b', learn(1, ['x'], 5))).toEqual([]);
-    expect(formatLines(a.deliver('b', heartbeat(2, 5)))).toEqual(['election timer reset']);
-    expect(formatLines(a.fire('election', 300))).toEqual(['election timer reset']);
+    expect(formatEffectLines(a.deliver('b', makeHeartbeatMessage(2, 5)))).toEqual(['election timer reset']);
+    expect(formatEffectLines(a.fire('election', 300))).toEqual(['election timer reset']);
     a.step({ type: 'snapshotRejected', reason: 'damaged' });
-    expect(a.receive('b', heartbeat(2, 5))).toEqual([['b', fetch(2)]]);
+    expect(a.receive('b', makeHeartbeatMessage(2, 5))).toEqual([['b', fetch(2)]]);
   });
 
   test('prevents a candidate from becoming leader until the installation ends', () => {
     const a = new TestServer();
     a.fireAndSettle('election', 300);
     receiveSnapshot(a, 5);
-    a.receive('c', promise(1));
+    a.receive('c', makePromiseMessage(1));
     expect(a.state.role.name).toBe('preparing');
   });
 
-  test('is skipped if the log already covers it, or the data is missing', () => {
+  test('is skipped if the log already covers the snapshot or the snapshot’s data is missing', () => {
     const a = learnerOf(['x', 'y']);
     expect(receiveSnapshot(a, 2)).toEqual([]);
     expect(a.deliver('b', { type: 'snapshot', index: 5, ballot: 2 })).toEqual([]);
   });
 });
 
-test('updates the observed durable index after a restart and after installing a snapshot', () => {
+test('a server reports the correct last durable index after a restart and after installing a snapshot', () => {
   const a = learnerOf(['x', 'y']);
   a.restart();
-  expect(observe(a.state).detail).toMatchObject({ durableIndex: 2 });
+  expect(summarizeMultiPaxosState(a.state).detail).toMatchObject({ durableIndex: 2 });
   receiveSnapshot(a, 5);
   a.step({ type: 'snapshotInstalled', index: 5 });
-  expect(observe(a.state).detail).toMatchObject({ durableIndex: 5 });
+  expect(summarizeMultiPaxosState(a.state).detail).toMatchObject({ durableIndex: 5 });
 });
 
-describe('a restart', () => {
-  test('applies the chosen log again, and keeps only the accepted values after it', () => {
+describe('a restarted server', () => {
+  test('applies its log of chosen values again, and keeps only the accepted values for later slots', () => {
     const a = new TestServer({ window: 2 });
-    a.receive('b', accept(2, 1, 'x'));
-    a.receive('b', accept(2, 2, 'y', 1));
-    expect(formatLines(a.restart())).toEqual([
+    a.receive('b', makeAcceptMessage(2, 1, 'x'));
+    a.receive('b', makeAcceptMessage(2, 2, 'y', 1));
+    expect(formatEffectLines(a.restart())).toEqual([
       'commit, entries [{index 1, epoch 2, command "x"}]',
       'election timer reset',
     ]);
-    expect(a.state.accepted).toEqual({ 2: { ballot: 2, value: bytes('y') } });
+    expect(a.state.accepted).toEqual({ 2: { ballot: 2, value: encodeTestPayload('y') } });
   });
 
-  test('resumes from the snapshot and the trailing entries', () => {
+  test('resumes from its snapshot and the log entries retained with it', () => {
     const a = new TestServer();
     const snapshot = { index: 3, meta: { ballot: 2, compactedIndex: 2, compactedBallot: 1 } };
-    const log = [3, 4].map((index) => ({ index, value: { ballot: 2, value: bytes(`${index}`) } }));
-    expect(formatLines(a.step({ type: 'start', disk: { ...emptyDisk, snapshot, log } }))).toEqual([
+    const log = [3, 4].map((index) => ({
+      index,
+      value: { ballot: 2, value: encodeTestPayload(`${index}`) },
+    }));
+    expect(formatEffectLines(a.step({ type: 'start', disk: { ...emptyDisk, snapshot, log } }))).toEqual([
       'commit, entries [{index 4, epoch 2, command "4"}]',
       'election timer reset',
     ]);

@@ -3,42 +3,48 @@ import {
   appendEntry,
   type CommittedEntry,
   commitEntries,
-  compactTo,
+  compactLog,
   completeSnapshot,
+  getEntryBatch,
+  getLastLogPosition,
+  getLogPosition,
   lastIndex,
-  lastPosition,
-  positionAt,
-  resetTo,
+  persistLogEntry,
+  requestSnapshotIfDue,
+  resetLog,
   resetToSnapshot,
-  sliceFrom,
-  snapshotIfDue,
-  writeEntry,
 } from '../log/index.js';
-import { type Fetch, type Learn, type Proposal, type SnapshotMessage, valueSize } from './messages.js';
-import { type Step, send } from './state.js';
+import {
+  type ChosenValuesMessage,
+  type FetchChosenValuesMessage,
+  getValueSizeBytes,
+  type Proposal,
+  type SnapshotMessage,
+} from './messages.js';
+import { type MultiPaxosStepContext, sendMessage } from './state.js';
 
 /** Upper bound on the bytes that an entry's field names add to its value in a message. */
 const fieldsBytes = 24;
 
 /** Returns an upper bound on the size of a log entry in a message. */
-export function entrySize({ value }: Proposal): number {
-  return fieldsBytes + valueSize(value);
+export function estimateEntryBytes({ value }: Proposal): number {
+  return fieldsBytes + getValueSizeBytes(value);
 }
 
 /**
- * Appends the next chosen value to the log and persists it. This frees its disk key for the slot one window
- * later.
+ * Appends the next chosen value to the log and persists it. The disk key that held this slot's accepted
+ * proposal can then be reused for a later slot.
  */
-export function appendChosen(step: Step, { ballot, value }: Proposal): void {
+export function appendChosenValue(step: MultiPaxosStepContext, { ballot, value }: Proposal): void {
   const { state } = step;
   // A value learned from a lagging server may have an older ballot. Ballots in the log must not decrease.
-  const entry = { ballot: Math.max(ballot, lastPosition(state.log).ballot), value };
-  const index = appendEntry(state.log, entry, entry.ballot, entrySize(entry));
-  writeEntry(step, index, entry);
+  const entry = { ballot: Math.max(ballot, getLastLogPosition(state.log).ballot), value };
+  const index = appendEntry(state.log, entry, entry.ballot, estimateEntryBytes(entry));
+  persistLogEntry(step, index, entry);
   delete state.accepted[index];
 }
 
-export function applyChosen(step: Step): void {
+export function applyChosenValues(step: MultiPaxosStepContext): void {
   const read = ({ ballot, value }: Proposal): CommittedEntry => ({ epoch: ballot, command: value });
   commitEntries(step, step.state.log, lastIndex(step.state.log), read);
 }
@@ -47,30 +53,34 @@ export function applyChosen(step: Step): void {
  * Learns the slots up to `chosenIndex` whose values were accepted in the leader's `ballot`, since those
  * values are the chosen ones.
  */
-export function learnFromAccepted(step: Step, ballot: Epoch, chosenIndex: Index): void {
+export function learnFromAcceptedValues(
+  step: MultiPaxosStepContext,
+  ballot: Epoch,
+  chosenIndex: Index,
+): void {
   const { state } = step;
   if (state.installing !== null) return;
   while (lastIndex(state.log) < chosenIndex) {
     const next = state.accepted[lastIndex(state.log) + 1];
     if (next?.ballot !== ballot) break;
-    appendChosen(step, next);
+    appendChosenValue(step, next);
   }
-  applyChosen(step);
+  applyChosenValues(step);
 }
 
 /**
  * Requests the chosen values that this server lacks, at most once per heartbeat interval until it gets a
  * response.
  */
-export function fetchMissing(step: Step, from: NodeId): void {
+export function fetchMissingChosenValues(step: MultiPaxosStepContext, from: NodeId): void {
   const { state, now } = step;
   const { fetchedAt, installing, options, log } = state;
   if (installing !== null || (fetchedAt !== null && now - fetchedAt < options.heartbeatMs)) return;
   state.fetchedAt = now;
-  send(step, from, { type: 'fetch', from: lastIndex(log) + 1 });
+  sendMessage(step, from, { type: 'fetch', from: lastIndex(log) + 1 });
 }
 
-export function onFetch(step: Step, to: NodeId, { from }: Fetch): void {
+export function onFetch(step: MultiPaxosStepContext, to: NodeId, { from }: FetchChosenValuesMessage): void {
   const { log, options, snapshotRecipients, snapshot } = step.state;
   const chosenIndex = lastIndex(log);
   if (from > chosenIndex + 1 || snapshotRecipients.includes(to)) return;
@@ -85,25 +95,29 @@ export function onFetch(step: Step, to: NodeId, { from }: Fetch): void {
     });
     return;
   }
-  const { entries } = sliceFrom(log, from, options.valuesPerMessageMax, options.bytesPerMessageMax);
-  send(step, to, { type: 'learn', from, chosen: entries, chosenIndex });
+  const { entries } = getEntryBatch(log, from, options.valuesPerMessageMax, options.bytesPerMessageMax);
+  sendMessage(step, to, { type: 'learn', from, chosen: entries, chosenIndex });
 }
 
 /**
  * Appends the chosen values fetched from another server. A chosen value is final, so its ballot and sender do
  * not matter.
  */
-export function onLearn(step: Step, sender: NodeId, { from, chosen, chosenIndex }: Learn): void {
+export function onLearn(
+  step: MultiPaxosStepContext,
+  sender: NodeId,
+  { from, chosen, chosenIndex }: ChosenValuesMessage,
+): void {
   const { state } = step;
   const next = lastIndex(state.log) + 1;
   if (state.installing !== null || from > next) return;
   state.fetchedAt = null;
-  for (const proposal of chosen.slice(next - from)) appendChosen(step, proposal);
-  applyChosen(step);
-  if (lastIndex(state.log) < chosenIndex && chosen.length > 0) fetchMissing(step, sender);
+  for (const proposal of chosen.slice(next - from)) appendChosenValue(step, proposal);
+  applyChosenValues(step);
+  if (lastIndex(state.log) < chosenIndex && chosen.length > 0) fetchMissingChosenValues(step, sender);
 }
 
-export function onSnapshot(step: Step, { index, ballot }: SnapshotMessage): void {
+export function onSnapshot(step: MultiPaxosStepContext, { index, ballot }: SnapshotMessage): void {
   const { state, effects } = step;
   const { log, installing, taking } = state;
   state.fetchedAt = null;
@@ -115,34 +129,34 @@ export function onSnapshot(step: Step, { index, ballot }: SnapshotMessage): void
 }
 
 /** Resets the log to the snapshot once it is in the store and on disk. */
-export function onSnapshotInstalled({ state }: Step): void {
+export function onSnapshotInstalled({ state }: MultiPaxosStepContext): void {
   const { installing, log, durability, accepted } = state;
   assert(installing !== null, 'a snapshotInstalled event follows an installSnapshot effect');
   const { index, meta } = installing;
   resetToSnapshot(state, installing);
-  resetTo(log, index, { ballot: meta.ballot });
+  resetLog(log, index, { ballot: meta.ballot });
   durability.unstable.length = 0;
   durability.durableIndex = index;
   for (const slot of Object.keys(accepted)) if (Number(slot) <= index) delete accepted[Number(slot)];
 }
 
-export function takeSnapshotIfDue(step: Step): void {
+export function takeSnapshotIfDue(step: MultiPaxosStepContext): void {
   const { log, options } = step.state;
   const { snapshotEverySlots: every, snapshotTrailingSlots: trailing } = options;
-  snapshotIfDue(step, log, every, trailing, (index, compactedIndex) => ({
+  requestSnapshotIfDue(step, log, every, trailing, (index, compactedIndex) => ({
     ballot: ballotAt(step, index),
     compactedIndex,
     compactedBallot: ballotAt(step, compactedIndex),
   }));
 }
 
-function ballotAt({ state: { log } }: Step, index: Index): Epoch {
-  const position = positionAt(log, index);
+function ballotAt({ state: { log } }: MultiPaxosStepContext, index: Index): Epoch {
+  const position = getLogPosition(log, index);
   assert(position !== null, 'the ballots at the snapshot and compaction indexes are known');
   return position.ballot;
 }
 
-export function onSnapshotTaken({ state }: Step): void {
+export function onSnapshotTaken({ state }: MultiPaxosStepContext): void {
   const { compactedIndex, compactedBallot: ballot } = completeSnapshot(state);
-  compactTo(state.log, compactedIndex, { ballot });
+  compactLog(state.log, compactedIndex, { ballot });
 }

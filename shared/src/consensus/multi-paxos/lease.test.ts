@@ -1,10 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { bytes } from '../../testing/index.js';
+import { encodeTestPayload } from '../../testing/index.js';
 import type { MultiPaxosMessage } from './messages.js';
-import { accepted, promise, TestServer, to } from './testing/server.js';
+import { getMessagesSentTo, makeAcceptedMessage, makePromiseMessage, TestServer } from './testing/server.js';
 
 const leases = { leaseReads: true, clockDriftPercent: 25 };
-/** The leader's lease duration for a follower's grant of 150 ms. */
+/**
+ * The duration of the leader's lease in ms: the 150 ms election timeout, shortened to allow for 25% clock
+ * drift.
+ */
 const leaseMs = 150 / 1.25;
 
 const read: MultiPaxosMessage = {
@@ -12,9 +15,13 @@ const read: MultiPaxosMessage = {
   client: 'b',
   hops: 0,
   configuration: { term: 0, index: 0 },
-  requests: [{ request: 1, mode: 'read', body: bytes('r') }],
+  requests: [{ request: 1, mode: 'read', body: encodeTestPayload('r') }],
 };
-const heartbeatAck = (round: number, ballot = 1): MultiPaxosMessage => ({ type: 'heartbeatAck', ballot, round });
+const heartbeatAck = (round: number, ballot = 1): MultiPaxosMessage => ({
+  type: 'heartbeatAck',
+  ballot,
+  round,
+});
 const prepare = (ballot: number): MultiPaxosMessage => ({ type: 'prepare', ballot, after: 0 });
 const heartbeat = (ballot: number): MultiPaxosMessage => ({
   type: 'heartbeat',
@@ -27,7 +34,7 @@ const heartbeat = (ballot: number): MultiPaxosMessage => ({
 function leading(options: object = leases): TestServer {
   const a = new TestServer(options);
   a.fireAndSettle('election', 300);
-  a.receive('b', promise(1));
+  a.receive('b', makePromiseMessage(1));
   a.fireAndSettle('heartbeat', 50);
   return a;
 }
@@ -39,10 +46,10 @@ function servesReadLocally(a: TestServer, afterMs: number): boolean {
 }
 
 const answerTo = (a: TestServer, from: string, ballot: number): string | undefined =>
-  to(from, a.receive(from, prepare(ballot)))[0]?.type;
+  getMessagesSentTo(from, a.receive(from, prepare(ballot)))[0]?.type;
 
 describe('the leader’s lease', () => {
-  test('lasts from when the acknowledged heartbeat was sent, shortened by the drift bound', () => {
+  test('is measured from when the acknowledged heartbeat was sent, and shortened to allow for clock drift', () => {
     const a = leading();
     expect(servesReadLocally(a, 0)).toBe(false);
     const b = leading();
@@ -52,7 +59,7 @@ describe('the leader’s lease', () => {
     expect(servesReadLocally(b, 1)).toBe(false);
   });
 
-  test('is not granted by an acknowledgement that arrives after it would have expired', () => {
+  test('is not acquired if a heartbeat is acknowledged more than a lease duration after it was sent', () => {
     const a = leading();
     a.nowMs += leaseMs;
     a.receive('b', heartbeatAck(1));
@@ -67,15 +74,15 @@ describe('the leader’s lease', () => {
     expect(servesReadLocally(a, leaseMs - 1)).toBe(true);
   });
 
-  test('serves no reads until the slots recovered in phase 1 are chosen', () => {
+  test('allows no reads until the slots recovered in phase 1 are chosen', () => {
     const a = new TestServer(leases);
     a.fireAndSettle('election', 300);
     a.fireAndSettle('election', 300);
-    a.receive('b', promise(4, 0, [{ slot: 1, ballot: 2, value: bytes('old') }]));
+    a.receive('b', makePromiseMessage(4, 0, [{ slot: 1, ballot: 2, value: encodeTestPayload('old') }]));
     a.fireAndSettle('heartbeat', 50);
     a.receive('b', heartbeatAck(1, 4));
     expect(servesReadLocally(a, 1)).toBe(false);
-    a.receive('b', accepted(4, 1));
+    a.receive('b', makeAcceptedMessage(4, 1));
     expect(servesReadLocally(a, 1)).toBe(true);
   });
 
@@ -85,7 +92,7 @@ describe('the leader’s lease', () => {
     expect(servesReadLocally(a, 1)).toBe(true);
     a.receive('c', { type: 'refused', ballot: 1, promised: 3 });
     expect(servesReadLocally(a, 1)).toBe(false);
-    a.receive('b', promise(4));
+    a.receive('b', makePromiseMessage(4));
     a.fireAndSettle('heartbeat', 50);
     // An acknowledgement for the previous ballot no longer grants a lease.
     a.receive('b', heartbeatAck(1));
@@ -111,7 +118,7 @@ describe('the leader’s lease', () => {
 });
 
 describe('an acceptor that has granted a lease', () => {
-  test('rejects other candidates until the grant expires, even if the link to the leader is lost', () => {
+  test('rejects other candidates until the lease expires, even if the link to the leader is lost', () => {
     const a = new TestServer(leases);
     a.receive('b', heartbeat(2));
     a.step({ type: 'peerDown', peer: 'b' });
@@ -121,7 +128,7 @@ describe('an acceptor that has granted a lease', () => {
     expect(answerTo(a, 'c', 3)).toBe('promise');
   });
 
-  test('extends a running grant with every heartbeat', () => {
+  test('extends the lease with every heartbeat', () => {
     const a = new TestServer(leases);
     a.receive('b', heartbeat(2));
     a.nowMs += 100;
@@ -137,7 +144,7 @@ describe('an acceptor that has granted a lease', () => {
     expect(answerTo(a, 'c', 6)).toBe('refused');
   });
 
-  test('moves its grant to the leader of a higher ballot and rejects the previous leader', () => {
+  test('grants the lease to the leader of a higher ballot instead, and rejects the previous leader', () => {
     const a = new TestServer(leases);
     a.receive('b', heartbeat(2));
     expect(a.receive('c', heartbeat(3))).toEqual([['c', heartbeatAck(1, 3)]]);
@@ -145,7 +152,7 @@ describe('an acceptor that has granted a lease', () => {
     expect([answerTo(a, 'b', 5), answerTo(a, 'c', 6)]).toEqual(['refused', 'promise']);
   });
 
-  test('neither promises nor starts a ballot for a whole grant after a restart or a sleep', () => {
+  test('neither promises nor starts a ballot for one lease duration after a restart or a device sleep', () => {
     for (const disturb of [
       (a: TestServer) => a.restart('b', 'c'),
       (a: TestServer) => a.step({ type: 'clockJumped', byMs: 60_000 }),
@@ -174,7 +181,7 @@ describe('an acceptor that has granted a lease', () => {
     expect(answerTo(a, 'c', 3)).toBe('refused');
   });
 
-  test('drops its grant when the link to the leader fails and lease reads are off', () => {
+  test('stops honouring the lease when the link to the leader fails and lease reads are off', () => {
     const a = new TestServer({ leaseReads: false });
     a.receive('b', heartbeat(2));
     a.step({ type: 'peerDown', peer: 'b' });

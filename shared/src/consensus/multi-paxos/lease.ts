@@ -1,21 +1,21 @@
 import type { NodeId } from '../../core/index.js';
-import { isBlockedByGrant, noGrant } from '../log/index.js';
-import type { Step } from './state.js';
+import { isCandidateBlockedByLease, noLeaseGrant } from '../log/index.js';
+import type { MultiPaxosStepContext } from './state.js';
 
 /**
  * Returns whether this server must reject `candidate` because another leader is active. This stops a
  * rejoining server from disrupting the cluster.
  */
-export function mustRejectCandidate({ state, now }: Step, candidate: NodeId): boolean {
+export function mustRejectCandidate({ state, now }: MultiPaxosStepContext, candidate: NodeId): boolean {
   const { grant, self, role } = state;
-  return role.name === 'leading' ? candidate !== self : isBlockedByGrant(candidate, grant, now);
+  return role.name === 'leading' ? candidate !== self : isCandidateBlockedByLease(candidate, grant, now);
 }
 
 /**
  * Forgets the leader when its link goes down. The lease grant stays in force if lease reads are on, because
  * the leader may still be serving reads.
  */
-export function onLeaderLinkDown({ state }: Step, peer: NodeId): void {
+export function onLeaderLinkDown({ state }: MultiPaxosStepContext, peer: NodeId): void {
   if (state.leader === peer) state.leader = null;
-  if (!state.options.leaseReads && state.grant.holder === peer) state.grant = noGrant;
+  if (!state.options.leaseReads && state.grant.holder === peer) state.grant = noLeaseGrant;
 }

@@ -1,7 +1,7 @@
 import { type ProtocolManifest, unsignedMutationStrategies } from '../../core/index.js';
 import { maxVoters } from '../client/index.js';
-import { leaseInvariants } from '../log/index.js';
-import { claims } from './claims.js';
+import { getLeaseInvariants } from '../log/index.js';
+import { extractMultiPaxosEquivocationClaims } from './claims.js';
 import type { MultiPaxosMessage } from './messages.js';
 import { type MultiPaxosOptions, parseOptions } from './options.js';
 import { traceInvariants } from './trace-invariants.js';
@@ -16,5 +16,8 @@ export const manifest = {
   mutator: { strategies: unsignedMutationStrategies },
   faultModel: {},
   // Multi-Paxos trusts its nodes, so no message is signed.
-  invariants: { traceInvariants: (options) => [...traceInvariants, ...leaseInvariants(options)], claims },
+  invariants: {
+    traceInvariants: (options) => [...traceInvariants, ...getLeaseInvariants(options)],
+    claims: extractMultiPaxosEquivocationClaims,
+  },
 } satisfies ProtocolManifest<MultiPaxosMessage, MultiPaxosOptions>;

@@ -1,38 +1,48 @@
 import { expect, test } from 'vitest';
-import { MessageError } from '../../core/index.js';
-import { bytes, malformedVariants } from '../../testing/index.js';
+import { InvalidMessageError } from '../../core/index.js';
+import { createMalformedMessages, encodeTestPayload } from '../../testing/index.js';
 import { type MultiPaxosMessage, parseMessage } from './messages.js';
 import { maxValuesPerMessage } from './options.js';
-import { accept, accepted, heartbeat, promise, requests, TestServer } from './testing/server.js';
+import {
+  makeAcceptedMessage,
+  makeAcceptMessage,
+  makeClientRequests,
+  makeHeartbeatMessage,
+  makePromiseMessage,
+  TestServer,
+} from './testing/server.js';
 
-const proposal = { ballot: 2, value: bytes('x') };
+const proposal = { ballot: 2, value: encodeTestPayload('x') };
 const messages: readonly MultiPaxosMessage[] = [
   { type: 'prepare', ballot: 1, after: 0 },
-  promise(4, 0, [{ slot: 1, ...proposal }]),
+  makePromiseMessage(4, 0, [{ slot: 1, ...proposal }]),
   { type: 'refused', ballot: 1, promised: 2 },
-  accept(1, 1, 'x'),
-  accepted(1, 1),
-  heartbeat(1),
+  makeAcceptMessage(1, 1, 'x'),
+  makeAcceptedMessage(1, 1),
+  makeHeartbeatMessage(1),
   { type: 'heartbeatAck', ballot: 1, round: 1 },
   { type: 'fetch', from: 1 },
   { type: 'learn', from: 1, chosen: [proposal, { ballot: 2, value: null }], chosenIndex: 2 },
   { type: 'snapshot', index: 1, ballot: 2 },
-  requests('write', 1, 'x'),
+  makeClientRequests('write', 1, 'x'),
 ];
 
 test.each(messages)('parses $type, and rejects a missing, extra or malformed field', (message) => {
   expect(parseMessage(message)).toEqual(message);
-  for (const malformed of malformedVariants(message))
-    expect(() => parseMessage(malformed)).toThrow(MessageError);
+  for (const malformed of createMalformedMessages(message))
+    expect(() => parseMessage(malformed)).toThrow(InvalidMessageError);
 });
 
 test.each([
-  ['slot 0', accept(1, 0, 'x')],
-  ['ballot 0', accept(0, 1, 'x')],
-  ['no values', { ...accept(1, 1, 'x'), values: [] }],
-  ['too many values', { ...accept(1, 1, 'x'), values: new Array(maxValuesPerMessage + 1).fill(null) }],
+  ['slot 0', makeAcceptMessage(1, 0, 'x')],
+  ['ballot 0', makeAcceptMessage(0, 1, 'x')],
+  ['no values', { ...makeAcceptMessage(1, 1, 'x'), values: [] }],
+  [
+    'too many values',
+    { ...makeAcceptMessage(1, 1, 'x'), values: new Array(maxValuesPerMessage + 1).fill(null) },
+  ],
 ])('rejects an accept with %s', (_, message) => {
-  expect(() => parseMessage(message)).toThrow(MessageError);
+  expect(() => parseMessage(message)).toThrow(InvalidMessageError);
 });
 
 test('a server ignores messages that are meant for clients or for other protocols', () => {

@@ -1,21 +1,21 @@
 import * as v from 'valibot';
 import { CounterSchema, createMessageParser, type Epoch, type Index } from '../../core/index.js';
-import { type ClientMessage, clientSchemas, commandSchema } from '../client/index.js';
-import { type Speed, speedSchema } from '../log/index.js';
+import { type ClientMessage, clientMessageSchemas, commandSchema } from '../client/index.js';
+import { type ClockSpeed, clockSpeedSchema } from '../log/index.js';
 import { maxValuesPerMessage } from './options.js';
 
 /**
  * The value of a Multi-Paxos slot: an encoded store command with its session envelope, or null for a no-op
  * that fills a gap.
  */
-export type Value = Uint8Array | null;
+export type SlotValue = Uint8Array | null;
 
 /** Returns the size of a value in bytes: 0 for a no-op or an empty slot. */
-export function valueSize(value: Value | undefined): number {
+export function getValueSizeBytes(value: SlotValue | undefined): number {
   return value?.length ?? 0;
 }
 /** A value together with the ballot in which an acceptor accepted it. */
-export type Proposal = { readonly ballot: Epoch; readonly value: Value };
+export type Proposal = { readonly ballot: Epoch; readonly value: SlotValue };
 export type SlotProposal = Proposal & { readonly slot: Index };
 
 /** Phase 1a: asks for a promise, and for the proposals accepted in all slots after `after`. */
@@ -36,7 +36,11 @@ export type PromiseMessage = {
  * Rejects a ballot because the acceptor has promised a higher one or has an active leader. `promised` is its
  * current promise.
  */
-export type Refused = { readonly type: 'refused'; readonly ballot: Epoch; readonly promised: Epoch };
+export type BallotRefusedMessage = {
+  readonly type: 'refused';
+  readonly ballot: Epoch;
+  readonly promised: Epoch;
+};
 /**
  * Phase 2a: proposes values for consecutive slots starting at `slot`. It also reports that all slots up to
  * `chosenIndex` are chosen.
@@ -45,7 +49,7 @@ export type Accept = {
   readonly type: 'accept';
   readonly ballot: Epoch;
   readonly slot: Index;
-  readonly values: readonly Value[];
+  readonly values: readonly SlotValue[];
   readonly chosenIndex: Index;
 };
 /** Phase 2b: confirms that `count` slots starting at `slot` are accepted in `ballot` and durable. */
@@ -61,14 +65,17 @@ export type Heartbeat = {
   readonly ballot: Epoch;
   readonly chosenIndex: Index;
   readonly round: number;
-  /** The speed of the leader's clock, which decides how long the receiver's lease grant lasts. Absent means real time. */
-  readonly speed?: Speed;
+  /**
+   * The speed of the leader's clock relative to real time, or absent for normal speed. It determines how long
+   * the receiver must honour the leader's lease.
+   */
+  readonly speed?: ClockSpeed;
 };
 /** Acknowledges a heartbeat round, confirming that the sender has promised no higher ballot. */
 export type HeartbeatAck = { readonly type: 'heartbeatAck'; readonly ballot: Epoch; readonly round: number };
 /** A learner's request for the chosen values from slot `from` onwards. */
-export type Fetch = { readonly type: 'fetch'; readonly from: Index };
-export type Learn = {
+export type FetchChosenValuesMessage = { readonly type: 'fetch'; readonly from: Index };
+export type ChosenValuesMessage = {
   readonly type: 'learn';
   readonly from: Index;
   readonly chosen: readonly Proposal[];
@@ -84,13 +91,13 @@ export type SnapshotMessage = { readonly type: 'snapshot'; readonly index: Index
 export type ServerMessage =
   | Prepare
   | PromiseMessage
-  | Refused
+  | BallotRefusedMessage
   | Accept
   | Accepted
   | Heartbeat
   | HeartbeatAck
-  | Fetch
-  | Learn
+  | FetchChosenValuesMessage
+  | ChosenValuesMessage
   | SnapshotMessage;
 export type MultiPaxosMessage = ServerMessage | ClientMessage;
 
@@ -103,9 +110,9 @@ const proposal = { ballot: number, value };
 export const proposalSchema = v.strictObject(proposal);
 export const slotProposalSchema = v.strictObject({ ...proposal, slot: positiveCounter });
 
-/** Validates a decoded frame body as a Multi-Paxos message. Throws `MessageError` if it is invalid. */
+/** Validates a decoded frame body as a Multi-Paxos message. Throws `InvalidMessageError` if it is invalid. */
 export const parseMessage = createMessageParser<MultiPaxosMessage>('Multi-Paxos', {
-  ...clientSchemas,
+  ...clientMessageSchemas,
   prepare: v.strictObject({ type: v.literal('prepare'), ballot: positiveCounter, after: number }),
   promise: v.strictObject({
     type: v.literal('promise'),
@@ -133,7 +140,7 @@ export const parseMessage = createMessageParser<MultiPaxosMessage>('Multi-Paxos'
     ballot: positiveCounter,
     chosenIndex: number,
     round: number,
-    speed: v.exactOptional(speedSchema),
+    speed: v.exactOptional(clockSpeedSchema),
   }),
   heartbeatAck: v.strictObject({ type: v.literal('heartbeatAck'), ballot: positiveCounter, round: number }),
   fetch: v.strictObject({ type: v.literal('fetch'), from: positiveCounter }),

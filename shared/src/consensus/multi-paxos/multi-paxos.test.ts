@@ -1,43 +1,64 @@
 import { describe, expect, test } from 'vitest';
 import type { Effect } from '../../core/index.js';
-import { bytes } from '../../testing/index.js';
+import { encodeTestPayload } from '../../testing/index.js';
 import type { MultiPaxosMessage } from './messages.js';
-import { accept, accepted, promise, TestServer, to } from './testing/server.js';
+import {
+  getMessagesSentTo,
+  makeAcceptedMessage,
+  makeAcceptMessage,
+  makePromiseMessage,
+  TestServer,
+} from './testing/server.js';
 
 const log = ({ state }: TestServer): readonly (string | null)[] =>
   state.log.entries.map(({ value }) => (value === null ? null : String.fromCharCode(...value)));
 
 describe('a new leader', () => {
-  test('re-proposes the highest reported value in each slot once a majority has promised', () => {
+  test('re-proposes each slot’s value from the highest reported ballot once a majority has promised', () => {
     const a = new TestServer({}, ['a', 'b', 'c', 'd', 'e']);
     a.fireAndSettle('election', 300);
-    expect(to('b', a.fireAndSettle('election', 300))).toEqual([{ type: 'prepare', ballot: 6, after: 0 }]);
-    const reported = (slot: number, ballot: number, text: string) => ({ slot, ballot, value: bytes(text) });
-    expect(a.receive('b', promise(6, 0, [reported(1, 3, 'higher'), reported(3, 2, 'third')]))).toEqual([]);
-    const [proposed] = to('b', a.receive('c', promise(6, 0, [reported(1, 2, 'lower')])));
+    expect(getMessagesSentTo('b', a.fireAndSettle('election', 300))).toEqual([
+      { type: 'prepare', ballot: 6, after: 0 },
+    ]);
+    const reported = (slot: number, ballot: number, text: string) => ({
+      slot,
+      ballot,
+      value: encodeTestPayload(text),
+    });
+    expect(
+      a.receive('b', makePromiseMessage(6, 0, [reported(1, 3, 'higher'), reported(3, 2, 'third')])),
+    ).toEqual([]);
+    const [proposed] = getMessagesSentTo(
+      'b',
+      a.receive('c', makePromiseMessage(6, 0, [reported(1, 2, 'lower')])),
+    );
     // No acceptor in the majority has a value in slot 2, so none can be chosen there and a no-op fills the
     // gap.
-    const values = [bytes('higher'), null, bytes('third')];
+    const values = [encodeTestPayload('higher'), null, encodeTestPayload('third')];
     expect(proposed).toEqual({ type: 'accept', ballot: 6, slot: 1, values, chosenIndex: 0 });
   });
 
-  test('counts a promise only after all its parts have arrived', () => {
+  test('counts a promise that is split across messages only after all of them have arrived', () => {
     const a = new TestServer();
     a.fireAndSettle('election', 300);
     a.fireAndSettle('election', 300);
-    const reported = (slot: number) => [{ slot, ballot: 2, value: bytes(`${slot}`) }];
-    const half = { ...promise(4, 0, reported(1)), isWhole: false } as const;
+    const reported = (slot: number) => [{ slot, ballot: 2, value: encodeTestPayload(`${slot}`) }];
+    const half = { ...makePromiseMessage(4, 0, reported(1)), isWhole: false } as const;
     expect(a.receive('b', half)).toEqual([['b', { type: 'prepare', ballot: 4, after: 1 }]]);
     expect(a.state.role.name).toBe('preparing');
-    const [proposed] = to('b', a.receive('b', promise(4, 0, reported(2))));
-    expect(proposed).toMatchObject({ type: 'accept', slot: 1, values: [bytes('1'), bytes('2')] });
+    const [proposed] = getMessagesSentTo('b', a.receive('b', makePromiseMessage(4, 0, reported(2))));
+    expect(proposed).toMatchObject({
+      type: 'accept',
+      slot: 1,
+      values: [encodeTestPayload('1'), encodeTestPayload('2')],
+    });
   });
 
   test('fetches missing chosen values first and does not propose in their slots', () => {
     const a = new TestServer();
     a.fireAndSettle('election', 300);
-    expect(a.receive('b', promise(1, 2))).toEqual([['b', { type: 'fetch', from: 1 }]]);
-    const chosen = ['x', 'y'].map((text) => ({ ballot: 0, value: bytes(text) }));
+    expect(a.receive('b', makePromiseMessage(1, 2))).toEqual([['b', { type: 'fetch', from: 1 }]]);
+    const chosen = ['x', 'y'].map((text) => ({ ballot: 0, value: encodeTestPayload(text) }));
     const replies = a.receive('b', { type: 'learn', from: 1, chosen, chosenIndex: 2 });
     expect(replies.filter(([, { type }]) => type === 'accept')).toEqual([]);
     expect([a.state.role.name, log(a)]).toEqual(['leading', ['x', 'y']]);
@@ -46,16 +67,21 @@ describe('a new leader', () => {
   test('keeps the higher chosen index when an acceptor’s promises arrive out of order', () => {
     const a = new TestServer({}, ['a', 'b', 'c', 'd', 'e']);
     a.fireAndSettle('election', 300);
-    a.receive('b', promise(1, 3));
-    a.receive('b', promise(1, 0));
-    expect(a.receive('c', promise(1, 0))).toEqual([['b', { type: 'fetch', from: 1 }]]);
+    a.receive('b', makePromiseMessage(1, 3));
+    a.receive('b', makePromiseMessage(1, 0));
+    expect(a.receive('c', makePromiseMessage(1, 0))).toEqual([['b', { type: 'fetch', from: 1 }]]);
   });
 
-  test('ignores late responses to fetches from before its election', () => {
+  test('ignores late responses to requests for chosen values that it sent before its election', () => {
     const a = new TestServer();
     a.fireAndSettle('election', 300);
-    a.receive('b', promise(1));
-    a.receive('c', { type: 'learn', from: 1, chosen: [{ ballot: 1, value: bytes('x') }], chosenIndex: 1 });
+    a.receive('b', makePromiseMessage(1));
+    a.receive('c', {
+      type: 'learn',
+      from: 1,
+      chosen: [{ ballot: 1, value: encodeTestPayload('x') }],
+      chosenIndex: 1,
+    });
     expect(a.state.log.entries).toEqual([]);
     const late = a.step({
       type: 'deliver',
@@ -70,26 +96,26 @@ describe('a new leader', () => {
     const a = new TestServer();
     a.fireAndSettle('election', 300);
     a.fireAndSettle('election', 300);
-    a.receive('b', promise(4, 0, [{ slot: 1, ballot: 2, value: bytes('old') }]));
+    a.receive('b', makePromiseMessage(4, 0, [{ slot: 1, ballot: 2, value: encodeTestPayload('old') }]));
     const configuration = { term: 0, index: 0 };
-    const requests = [{ request: 1, mode: 'read', body: bytes('r') }] as const;
+    const requests = [{ request: 1, mode: 'read', body: encodeTestPayload('r') }] as const;
     a.deliver('b', { type: 'clientRequests', client: 'b', hops: 0, configuration, requests });
     const hasQuery = (effects: readonly Effect<MultiPaxosMessage>[]): boolean =>
       effects.some(({ type }) => type === 'query');
     const heartbeatAck: MultiPaxosMessage = { type: 'heartbeatAck', ballot: 4, round: 1_000 };
     a.fire('heartbeat', 50);
     expect(hasQuery(a.deliver('b', heartbeatAck))).toBe(false);
-    a.deliver('b', accepted(4, 1));
-    a.deliver('c', accepted(4, 1));
+    a.deliver('b', makeAcceptedMessage(4, 1));
+    a.deliver('c', makeAcceptedMessage(4, 1));
     expect(hasQuery(a.deliver('b', heartbeatAck))).toBe(true);
   });
 
-  test('ignores a Byzantine acceptor’s reports about slots far beyond the window', () => {
+  test('ignores proposals that a Byzantine acceptor reports for slots far beyond the allowed range', () => {
     const a = new TestServer();
     a.fireAndSettle('election', 300);
-    const far = { slot: 2 ** 40, ballot: 1, value: bytes('far') };
-    a.receive('b', promise(1, 0, [far]));
-    a.receive('b', accepted(1, 1, 2 ** 40));
+    const far = { slot: 2 ** 40, ballot: 1, value: encodeTestPayload('far') };
+    a.receive('b', makePromiseMessage(1, 0, [far]));
+    a.receive('b', makeAcceptedMessage(1, 1, 2 ** 40));
     expect([a.state.role.name, a.state.log.entries]).toEqual(['leading', []]);
   });
 
@@ -97,7 +123,9 @@ describe('a new leader', () => {
     const a = new TestServer();
     a.fireAndSettle('election', 300);
     a.restart('b', 'c');
-    expect(to('b', a.fireAndSettle('election', 300))).toMatchObject([{ type: 'prepare', ballot: 4 }]);
+    expect(getMessagesSentTo('b', a.fireAndSettle('election', 300))).toMatchObject([
+      { type: 'prepare', ballot: 4 },
+    ]);
   });
 });
 
@@ -105,7 +133,7 @@ describe('slots', () => {
   function leading(options: object = {}): TestServer {
     const a = new TestServer(options);
     a.fireAndSettle('election', 300);
-    a.receive('b', promise(1));
+    a.receive('b', makePromiseMessage(1));
     return a;
   }
   const request = (number: number, body: string): MultiPaxosMessage => ({
@@ -113,31 +141,31 @@ describe('slots', () => {
     client: 'b',
     hops: 0,
     configuration: { term: 0, index: 0 },
-    requests: [{ request: number, mode: 'write', body: bytes(body) }],
+    requests: [{ request: number, mode: 'write', body: encodeTestPayload(body) }],
   });
 
   test('can be chosen out of order but enter the log in order', () => {
     const a = leading();
     for (const [number, body] of ['one', 'two'].entries()) a.deliver('b', request(number + 1, body));
-    a.receive('c', accepted(1, 2));
-    a.receive('b', accepted(1, 2));
+    a.receive('c', makeAcceptedMessage(1, 2));
+    a.receive('b', makeAcceptedMessage(1, 2));
     expect(log(a)).toEqual([]);
-    a.receive('b', accepted(1, 1));
-    a.receive('c', accepted(1, 1));
+    a.receive('b', makeAcceptedMessage(1, 1));
+    a.receive('c', makeAcceptedMessage(1, 1));
     expect(log(a)).toEqual(['one', 'two']);
   });
 
   test('are chosen by a majority of distinct acceptors in the same ballot', () => {
     const a = new TestServer({}, ['a', 'b', 'c', 'd', 'e']);
     a.fireAndSettle('election', 300);
-    for (const node of ['b', 'c']) a.receive(node, promise(1));
+    for (const node of ['b', 'c']) a.receive(node, makePromiseMessage(1));
     a.receive('b', { type: 'refused', ballot: 1, promised: 2 });
-    for (const node of ['b', 'c']) a.receive(node, promise(6));
+    for (const node of ['b', 'c']) a.receive(node, makePromiseMessage(6));
     a.receive('b', request(1, 'x'));
-    for (const vote of [accepted(6, 1), accepted(6, 1)]) a.receive('b', vote);
-    a.receive('c', accepted(1, 1));
+    for (const vote of [makeAcceptedMessage(6, 1), makeAcceptedMessage(6, 1)]) a.receive('b', vote);
+    a.receive('c', makeAcceptedMessage(1, 1));
     expect(log(a)).toEqual([]);
-    a.receive('c', accepted(6, 1));
+    a.receive('c', makeAcceptedMessage(6, 1));
     expect(log(a)).toEqual(['x']);
   });
 
@@ -147,7 +175,7 @@ describe('slots', () => {
     const learn = (from: number, text: string): MultiPaxosMessage => ({
       type: 'learn',
       from,
-      chosen: [{ ballot: 2, value: bytes(text) }],
+      chosen: [{ ballot: 2, value: encodeTestPayload(text) }],
       chosenIndex: 3,
     });
     a.receive('b', learn(2, 'second'));
@@ -157,10 +185,10 @@ describe('slots', () => {
     expect(log(a)).toEqual(['first']);
   });
 
-  test('are not accepted beyond the window', () => {
+  test('are not accepted if they are more than `window` slots past the end of the log', () => {
     const a = new TestServer({ window: 2 });
-    expect(a.receive('b', accept(2, 3, 'too far'))).toEqual([]);
-    expect(a.receive('b', accept(2, 2, 'second'))).toEqual([['b', accepted(2, 2)]]);
+    expect(a.receive('b', makeAcceptMessage(2, 3, 'too far'))).toEqual([]);
+    expect(a.receive('b', makeAcceptMessage(2, 2, 'second'))).toEqual([['b', makeAcceptedMessage(2, 2)]]);
   });
 });
 
@@ -178,60 +206,65 @@ describe('an acceptor', () => {
 
   test('sends Accepted only once the value is on disk', () => {
     const a = new TestServer();
-    a.deliver('b', accept(2, 1, 'x'));
-    const effects = a.deliver('b', accept(2, 2, 'y'));
+    a.deliver('b', makeAcceptMessage(2, 1, 'x'));
+    const effects = a.deliver('b', makeAcceptMessage(2, 2, 'y'));
     // The reply waits for the latest write, which follows the write of the promise.
     const { lastWrite } = a.state.durability;
-    expect(effects).toContainEqual({ type: 'send', to: 'b', message: accepted(2, 2), after: lastWrite });
+    expect(effects).toContainEqual({
+      type: 'send',
+      to: 'b',
+      message: makeAcceptedMessage(2, 2),
+      after: lastWrite,
+    });
   });
 
   test('remembers its promise and each slot’s accepted proposal across a restart', () => {
     const a = new TestServer();
-    a.receive('b', accept(2, 1, 'x'));
-    a.receive('b', accept(2, 3, 'z'));
+    a.receive('b', makeAcceptMessage(2, 1, 'x'));
+    a.receive('b', makeAcceptMessage(2, 3, 'z'));
     // The higher ballot replaces only slot 1.
-    a.receive('c', accept(3, 1, 'y'));
+    a.receive('c', makeAcceptMessage(3, 1, 'y'));
     a.restart('b', 'c');
     a.nowMs += 150;
-    expect(a.receive('b', accept(2, 2, 'late'))).toEqual([
+    expect(a.receive('b', makeAcceptMessage(2, 2, 'late'))).toEqual([
       ['b', { type: 'refused', ballot: 2, promised: 3 }],
     ]);
-    const [replies] = to('c', a.receive('c', { type: 'prepare', ballot: 6, after: 0 }));
+    const [replies] = getMessagesSentTo('c', a.receive('c', { type: 'prepare', ballot: 6, after: 0 }));
     expect(replies).toMatchObject({
       type: 'promise',
       accepted: [
-        { slot: 1, ballot: 3, value: bytes('y') },
-        { slot: 3, ballot: 2, value: bytes('z') },
+        { slot: 1, ballot: 3, value: encodeTestPayload('y') },
+        { slot: 3, ballot: 2, value: encodeTestPayload('z') },
       ],
     });
   });
 
-  test('stops accepting values at twice the leader’s open-byte limit', () => {
+  test('stops accepting values once it holds twice as many unchosen bytes as one leader may propose', () => {
     const a = new TestServer();
     const values = Array.from({ length: 9 }, () => new Uint8Array(1024 * 1024));
     const replies = a.receive('b', { type: 'accept', ballot: 2, slot: 1, values, chosenIndex: 0 });
-    expect(replies).toEqual([['b', accepted(2, 1, 8)]]);
+    expect(replies).toEqual([['b', makeAcceptedMessage(2, 1, 8)]]);
   });
 
   test('rejects other candidates while its leader is active', () => {
     const a = new TestServer();
-    a.receive('b', accept(2, 1, 'x'));
-    expect(to('c', a.receive('c', { type: 'prepare', ballot: 3, after: 0 }))).toMatchObject([
+    a.receive('b', makeAcceptMessage(2, 1, 'x'));
+    expect(getMessagesSentTo('c', a.receive('c', { type: 'prepare', ballot: 3, after: 0 }))).toMatchObject([
       { type: 'refused' },
     ]);
     a.nowMs += 150;
-    expect(to('c', a.receive('c', { type: 'prepare', ballot: 3, after: 0 }))).toMatchObject([
+    expect(getMessagesSentTo('c', a.receive('c', { type: 'prepare', ballot: 3, after: 0 }))).toMatchObject([
       { type: 'promise' },
     ]);
   });
 
-  test('fetches a chosen slot unless it accepted that slot in the leader’s own ballot', () => {
+  test('requests a chosen slot’s value unless it accepted that slot in the current leader’s ballot', () => {
     const a = new TestServer();
-    a.receive('b', accept(2, 1, 'x'));
+    a.receive('b', makeAcceptMessage(2, 1, 'x'));
     a.nowMs += 500;
     const replies = a.receive('c', { type: 'heartbeat', ballot: 3, chosenIndex: 1, round: 0 });
     expect([log(a), replies]).toEqual([[], [['c', { type: 'fetch', from: 1 }]]]);
-    a.receive('c', accept(3, 1, 'y'));
+    a.receive('c', makeAcceptMessage(3, 1, 'y'));
     a.receive('c', { type: 'heartbeat', ballot: 3, chosenIndex: 1, round: 0 });
     expect(log(a)).toEqual(['y']);
   });

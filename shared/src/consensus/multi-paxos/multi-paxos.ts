@@ -6,12 +6,18 @@ import {
   type ProcessEvent,
   unreachable,
 } from '../../core/index.js';
-import { isAuthorizedRequest, respondToApplied, respondToQuery } from '../client/index.js';
-import { changeSpeed, endLease, markDurable, recordApplied, waitOutLease } from '../log/index.js';
+import { isAuthorizedRequest, respondToAppliedWrites, respondToQuery } from '../client/index.js';
+import {
+  blockElectionsForLeaseDuration,
+  changeClockSpeed,
+  endLease,
+  markWritesDurable,
+  recordAppliedEntries,
+} from '../log/index.js';
 import { onAccept, onHeartbeat, onPrepare, resetElectionTimer } from './acceptor.js';
 import { onAccepted, onClientRequests, onHeartbeatAck, onHeartbeatTimeout } from './leader.js';
 import {
-  applyChosen,
+  applyChosenValues,
   onFetch,
   onLearn,
   onSnapshot,
@@ -21,11 +27,17 @@ import {
 } from './learner.js';
 import { onLeaderLinkDown } from './lease.js';
 import type { MultiPaxosMessage, ServerMessage } from './messages.js';
-import { leadershipStatus, observe } from './observe.js';
+import { getLeadershipStatus, summarizeMultiPaxosState } from './observe.js';
 import type { MultiPaxosOptions } from './options.js';
-import { leadIfPromised, onPromise, onRefused, startBallot } from './proposer.js';
-import { recover } from './recovery.js';
-import { createState, electionTimer, heartbeatTimer, type MultiPaxosState, type Step } from './state.js';
+import { becomeLeaderIfMajorityPromised, onPromise, onRefused, startBallot } from './proposer.js';
+import { recoverMultiPaxosState } from './recovery.js';
+import {
+  createState,
+  electionTimerName,
+  heartbeatTimerName,
+  type MultiPaxosState,
+  type MultiPaxosStepContext,
+} from './state.js';
 
 /**
  * The Multi-Paxos server Process. It acts as proposer, acceptor and learner, and these roles exchange
@@ -34,35 +46,36 @@ import { createState, electionTimer, heartbeatTimer, type MultiPaxosState, type 
 export const multiPaxosServer: Process<MultiPaxosState, MultiPaxosMessage, MultiPaxosOptions> = {
   create: createState,
   step,
-  observe,
-  leadershipStatus,
+  observe: summarizeMultiPaxosState,
+  leadershipStatus: getLeadershipStatus,
 };
 
 function step(state: MultiPaxosState, event: ProcessEvent<MultiPaxosMessage>): Effect<MultiPaxosMessage>[] {
-  const current: Step = { state, now: event.now, effects: [], ops: null };
+  const current: MultiPaxosStepContext = { state, now: event.now, effects: [], ops: null };
   handle(current, event);
   return current.effects;
 }
 
-function handle(step: Step, event: ProcessEvent<MultiPaxosMessage>): void {
+function handle(step: MultiPaxosStepContext, event: ProcessEvent<MultiPaxosMessage>): void {
   const { state } = step;
   const { role } = state;
   switch (event.type) {
     case 'start':
-      recover(state, event.disk);
-      applyChosen(step);
-      waitOutLease(state, event.now, null);
+      recoverMultiPaxosState(state, event.disk);
+      applyChosenValues(step);
+      blockElectionsForLeaseDuration(state, event.now, null);
       return resetElectionTimer(step);
     case 'deliver':
       // Ignore a snapshot message that arrives without snapshot data.
       if (event.message.type === 'snapshot' && event.snapshot === undefined) return;
       return onDeliver(step, event.from, event.message);
     case 'timeout':
-      if (event.timer === electionTimer && role.name !== 'leading') return startBallot(step);
-      if (event.timer === heartbeatTimer && role.name === 'leading') return onHeartbeatTimeout(step, role);
+      if (event.timer === electionTimerName && role.name !== 'leading') return startBallot(step);
+      if (event.timer === heartbeatTimerName && role.name === 'leading')
+        return onHeartbeatTimeout(step, role);
       return;
     case 'persisted':
-      return markDurable(state.durability, event.write);
+      return markWritesDurable(state.durability, event.write);
     case 'executed':
       return onExecuted(step, event.outcomes);
     case 'queried':
@@ -71,7 +84,7 @@ function handle(step: Step, event: ProcessEvent<MultiPaxosMessage>): void {
     case 'peerDown':
       return onLeaderLinkDown(step, event.peer);
     case 'speedChanged':
-      return changeSpeed(state, event.now, event.speed, event.isPaused);
+      return changeClockSpeed(state, event.now, event.speed, event.isPaused);
     case 'clockJumped':
       return onClockJumped(step, event.byMs);
     case 'snapshotTaken':
@@ -94,23 +107,27 @@ function handle(step: Step, event: ProcessEvent<MultiPaxosMessage>): void {
   }
 }
 
-/** The node slept, or (0 ms) resumed or changed speed. A leader ends its lease; an acceptor gives the leader another election timeout. */
-function onClockJumped(step: Step, byMs: number): void {
+/**
+ * Handles a jump of this node's clock. `byMs` is how long the device slept, or 0 if the node was resumed or
+ * its clock speed changed. A leader ends its lease. With lease reads on, any other server restarts its
+ * election timer.
+ */
+function onClockJumped(step: MultiPaxosStepContext, byMs: number): void {
   const { state, now } = step;
   const { role, grant, options } = state;
-  if (byMs > 0) waitOutLease(state, now, grant.holder);
+  if (byMs > 0) blockElectionsForLeaseDuration(state, now, grant.holder);
   if (role.name === 'leading') endLease(role.lease);
   else if (options.leaseReads) resetElectionTimer(step);
 }
 
-function onExecuted(step: Step, outcomes: readonly ApplyResult[]): void {
+function onExecuted(step: MultiPaxosStepContext, outcomes: readonly ApplyResult[]): void {
   const { state } = step;
-  recordApplied(state, state.log, outcomes);
-  if (state.role.name === 'leading') respondToApplied(step, state.role, outcomes);
+  recordAppliedEntries(state, state.log, outcomes);
+  if (state.role.name === 'leading') respondToAppliedWrites(step, state.role, outcomes);
   takeSnapshotIfDue(step);
 }
 
-function onDeliver(step: Step, from: NodeId, message: MultiPaxosMessage): void {
+function onDeliver(step: MultiPaxosStepContext, from: NodeId, message: MultiPaxosMessage): void {
   switch (message.type) {
     case 'clientRequests':
       if (isAuthorizedRequest(from, message, step.state.voters)) onClientRequests(step, message);
@@ -124,7 +141,7 @@ function onDeliver(step: Step, from: NodeId, message: MultiPaxosMessage): void {
   }
 }
 
-function onServerMessage(step: Step, from: NodeId, message: ServerMessage): void {
+function onServerMessage(step: MultiPaxosStepContext, from: NodeId, message: ServerMessage): void {
   const { role } = step.state;
   switch (message.type) {
     case 'prepare':
@@ -150,7 +167,7 @@ function onServerMessage(step: Step, from: NodeId, message: ServerMessage): void
     // not overwrite its open slots.
     case 'learn':
       if (role.name !== 'leading') onLearn(step, from, message);
-      if (role.name === 'preparing') leadIfPromised(step, role);
+      if (role.name === 'preparing') becomeLeaderIfMajorityPromised(step, role);
       return;
     case 'snapshot':
       if (role.name !== 'leading') onSnapshot(step, message);

@@ -1,20 +1,20 @@
 import {
   corruptBytes,
-  type MessageClass,
+  type MessageClassification,
   type MessageMutator,
   type MutationContext,
   type MutationKind,
   type RandomState,
 } from '../../core/index.js';
 import { corruptResponses } from '../client/index.js';
-import { ballotOwner } from '../log/index.js';
-import type { MultiPaxosMessage, Value } from './messages.js';
+import { getBallotOwner } from '../log/index.js';
+import type { MultiPaxosMessage, SlotValue } from './messages.js';
 
 /**
  * Mutates Multi-Paxos messages for a Byzantine node. Nothing is signed, so one node can violate safety by
  * proposing two values in a slot or by hiding the values it has accepted.
  */
-export const mutator: MessageMutator<MultiPaxosMessage> = {
+export const multiPaxosByzantineMutator: MessageMutator<MultiPaxosMessage> = {
   classify,
   recordProposal: () => undefined,
   mutate,
@@ -22,14 +22,14 @@ export const mutator: MessageMutator<MultiPaxosMessage> = {
   impersonate: () => null,
 };
 
-function classify(message: MultiPaxosMessage, voters: readonly string[]): MessageClass {
+function classify(message: MultiPaxosMessage, voters: readonly string[]): MessageClassification {
   switch (message.type) {
     case 'accept':
-      return { kind: 'proposal', leader: ballotOwner(message.ballot, voters) };
+      return { kind: 'proposal', leader: getBallotOwner(message.ballot, voters) };
     case 'accepted':
-      return { kind: 'vote', leader: ballotOwner(message.ballot, voters) };
+      return { kind: 'vote', leader: getBallotOwner(message.ballot, voters) };
     case 'promise':
-      return { kind: 'view-change', leader: ballotOwner(message.ballot, voters) };
+      return { kind: 'view-change', leader: getBallotOwner(message.ballot, voters) };
     case 'clientResponses':
       return { kind: 'reply', leader: null };
     default:
@@ -58,19 +58,19 @@ function mutate(
   }
 }
 
-function corruptValue(value: Value, random: RandomState): Value {
+function corruptValue(value: SlotValue, random: RandomState): SlotValue {
   return value === null ? null : corruptBytes(value, random);
 }
 
 /**
- * Reverses the values, or replaces a single value with a no-op. The result is deterministic, so all its
- * recipients get the same variant.
+ * Returns the conflicting values that an equivocating leader sends: the values in reverse order, or a no-op
+ * in place of a single value. The result is deterministic, so all nodes that receive it see the same values.
  */
-function reorderValues(values: readonly Value[]): readonly Value[] {
+function reorderValues(values: readonly SlotValue[]): readonly SlotValue[] {
   return values.length > 1 ? values.toReversed() : [null];
 }
 
-/** Promises every ballot and accepts every proposal. */
+/** Returns the replies of a Byzantine acceptor that promises every ballot and accepts every proposal. */
 function voteFor(message: MultiPaxosMessage): readonly MultiPaxosMessage[] {
   switch (message.type) {
     case 'prepare':

@@ -5,22 +5,22 @@ import {
   maxObservedSlots,
   type Observation,
 } from '../../core/index.js';
-import { countOpenRequests } from '../client/index.js';
+import { countUnansweredRequests } from '../client/index.js';
 import { lastIndex } from '../log/index.js';
 import type { MultiPaxosState } from './state.js';
 
 /** Returns the server's role, leader and ballot. The ballot is its highest promise, which never decreases. */
-export function leadershipStatus({ role, promised, leader }: MultiPaxosState): LeadershipStatus {
+export function getLeadershipStatus({ role, promised, leader }: MultiPaxosState): LeadershipStatus {
   return { role: role.name, epoch: promised, leader };
 }
 
 /** Summarises a Multi-Paxos server for display. The log shown contains only chosen values. */
-export function observe(state: MultiPaxosState): Observation {
+export function summarizeMultiPaxosState(state: MultiPaxosState): Observation {
   const { log, role, accepted, voters } = state;
   // Integer keys are enumerated in ascending order.
   const open = Object.entries(accepted).slice(0, maxObservedSlots);
   return {
-    ...leadershipStatus(state),
+    ...getLeadershipStatus(state),
     firstIndex: log.offset + 1,
     lastIndex: lastIndex(log),
     commitIndex: state.commitIndex,
@@ -39,7 +39,7 @@ export function observe(state: MultiPaxosState): Observation {
       accepted: Object.keys(accepted).length,
       durableIndex: state.durability.durableIndex,
       snapshotIndex: state.snapshot?.index ?? 0,
-      pendingRequests: role.name === 'leading' ? countOpenRequests(role) : 0,
+      pendingRequests: role.name === 'leading' ? countUnansweredRequests(role) : 0,
     },
   };
 }

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { seedRandom } from '../../core/index.js';
 import { parseOptionsTable } from '../../testing/index.js';
-import { parseOptions, sampleOptions } from './options.js';
+import { parseOptions, sampleMultiPaxosOptions } from './options.js';
 
 test('the README lists each option with its default and its range', () => {
   const rows = parseOptionsTable(readFileSync(new URL('README.md', import.meta.url), 'utf8'));
@@ -18,14 +18,14 @@ test.each([
   [{ electionTimeoutMinMs: 300 }, { electionTimeoutMinMs: 301 }, 'must not be above electionTimeoutMaxMs'],
   [{ heartbeatMs: 75 }, { heartbeatMs: 76 }, 'twice heartbeatMs'],
   [{ retryMinMs: 2_000 }, { retryMinMs: 2_001 }, 'must not be above retryMaxMs'],
-])('accepts %j but rejects %j', (valid, invalid, reason) => {
+])('option validation accepts %j but rejects %j', (valid, invalid, reason) => {
   expect(parseOptions(valid)).toMatchObject(valid);
   expect(() => parseOptions(invalid)).toThrow(reason);
 });
 
 test('the simulator samples valid options, including the smallest limits', () => {
   const random = seedRandom(1, 'options');
-  const samples = Array.from({ length: 100 }, () => sampleOptions(random));
+  const samples = Array.from({ length: 100 }, () => sampleMultiPaxosOptions(random));
   for (const smallest of [
     { window: 1 },
     { valuesPerMessageMax: 1 },

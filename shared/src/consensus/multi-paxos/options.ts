@@ -1,9 +1,9 @@
 import {
-  nextChance,
+  nextBoolean,
   nextInt,
   OptionsError,
   parseNamedOptions,
-  pick,
+  pickRandom,
   type RandomState,
 } from '../../core/index.js';
 import {
@@ -29,7 +29,10 @@ export type MultiPaxosOptions = ClientOptions & {
    * lease reads.
    */
   readonly clockDriftPercent: number;
-  /** Maximum number of slots that a leader may have open, counted from the first unchosen slot. */
+  /**
+   * Maximum number of slots in which a leader may have proposals outstanding, counted from the first unchosen
+   * slot.
+   */
   readonly window: number;
   readonly valuesPerMessageMax: number;
   readonly bytesPerMessageMax: number;
@@ -72,20 +75,20 @@ export function parseOptions(given: unknown): MultiPaxosOptions {
 }
 
 /** Samples Multi-Paxos options for a simulation, favouring small messages, windows and logs. */
-export function sampleOptions(random: RandomState): MultiPaxosOptions {
+export function sampleMultiPaxosOptions(random: RandomState): MultiPaxosOptions {
   const electionTimeoutMinMs = nextInt(random, 100, 400);
   return parseOptions({
     electionTimeoutMinMs,
     electionTimeoutMaxMs: electionTimeoutMinMs + nextInt(random, 50, 400),
     heartbeatMs: nextInt(random, 5, Math.floor(electionTimeoutMinMs / 2)),
-    leaseReads: nextChance(random, 0.6),
-    clockDriftPercent: pick(random, [0, 10, 50]),
-    window: pick(random, [1, 2, 8, 1_024]),
-    valuesPerMessageMax: pick(random, [1, 2, 8, 512]),
-    bytesPerMessageMax: pick(random, [1_024, 128 * 1024]),
-    snapshotEverySlots: pick(random, [1, 5, 20, 100, 4_096]),
-    snapshotTrailingSlots: pick(random, [0, 3, 20, 512]),
-    pendingRequestsMax: pick(random, [64, 4_096]),
+    leaseReads: nextBoolean(random, 0.6),
+    clockDriftPercent: pickRandom(random, [0, 10, 50]),
+    window: pickRandom(random, [1, 2, 8, 1_024]),
+    valuesPerMessageMax: pickRandom(random, [1, 2, 8, 512]),
+    bytesPerMessageMax: pickRandom(random, [1_024, 128 * 1024]),
+    snapshotEverySlots: pickRandom(random, [1, 5, 20, 100, 4_096]),
+    snapshotTrailingSlots: pickRandom(random, [0, 3, 20, 512]),
+    pendingRequestsMax: pickRandom(random, [64, 4_096]),
     ...sampleClientOptions(random),
   });
 }

@@ -1,23 +1,23 @@
 import { describe, expect, test } from 'vitest';
 import { emptyDisk, maxCounter } from '../../core/index.js';
-import { bytes } from '../../testing/index.js';
+import { encodeTestPayload } from '../../testing/index.js';
 import type { MultiPaxosMessage, SlotProposal } from './messages.js';
 import {
-  accept,
-  accepted,
-  electedLeader,
-  formatLines,
-  heartbeat,
-  promise,
+  createElectedLeader,
+  formatEffectLines,
+  getMessagesSentTo,
+  makeAcceptedMessage,
+  makeAcceptMessage,
+  makeHeartbeatMessage,
+  makePromiseMessage,
   TestServer,
-  to,
 } from './testing/server.js';
 
 const five = ['a', 'b', 'c', 'd', 'e'];
 const proposal = (slot: number, ballot: number, text: string): SlotProposal => ({
   slot,
   ballot,
-  value: bytes(text),
+  value: encodeTestPayload(text),
 });
 const partial = (ballot: number, ...proposals: readonly SlotProposal[]): MultiPaxosMessage => ({
   type: 'promise',
@@ -27,7 +27,9 @@ const partial = (ballot: number, ...proposals: readonly SlotProposal[]): MultiPa
   isWhole: false,
 });
 
-/** Returns server `a`, preparing its second ballot: 4 with three voters, 6 with five. */
+/**
+ * Creates server `a` in phase 1 of its second ballot, whose number is 4 with three voters and 6 with five.
+ */
 function candidate(options: object = {}, voters?: readonly string[]): TestServer {
   const a = new TestServer(options, voters);
   a.fireAndSettle('election', 300);
@@ -35,17 +37,20 @@ function candidate(options: object = {}, voters?: readonly string[]): TestServer
   return a;
 }
 
-describe('phase 1a', () => {
+describe('a proposer in phase 1a', () => {
   test('starts the election timer at start-up', () => {
     const a = new TestServer();
-    expect([formatLines(a.restart()), a.state.role.name]).toEqual([['election timer reset'], 'acceptor']);
+    expect([formatEffectLines(a.restart()), a.state.role.name]).toEqual([
+      ['election timer reset'],
+      'acceptor',
+    ]);
   });
 
-  test('sends a prepare for the slots after its log, once the ballot is on disk', () => {
+  test('sends Prepare for all slots after the end of its log, once the ballot is on disk', () => {
     const a = new TestServer();
-    a.receive('b', accept(2, 1, 'x'));
-    a.receive('b', heartbeat(2, 1));
-    expect(formatLines(a.fire('election', 300))).toEqual([
+    a.receive('b', makeAcceptMessage(2, 1, 'x'));
+    a.receive('b', makeHeartbeatMessage(2, 1));
+    expect(formatEffectLines(a.fire('election', 300))).toEqual([
       'election timer reset',
       'write 3: promised = 4',
       'ballot-begun, ballot 4',
@@ -64,10 +69,10 @@ describe('phase 1a', () => {
     const longest = Math.max(...timeouts(a, 50));
     expect(longest).toBeGreaterThan(800);
     expect(longest).toBeLessThanOrEqual(1_600);
-    a.receive('b', heartbeat(a.state.promised + 1));
+    a.receive('b', makeHeartbeatMessage(a.state.promised + 1));
     expect(timeouts(a, 2)).toEqual([100, 100]);
     timeouts(a, 5);
-    for (const voter of ['b', 'c']) a.receive(voter, promise(a.state.promised));
+    for (const voter of ['b', 'c']) a.receive(voter, makePromiseMessage(a.state.promised));
     expect(a.deliver('b', { type: 'refused', ballot: a.state.promised, promised: 1_001 })).toContainEqual({
       type: 'setTimer',
       timer: 'election',
@@ -75,29 +80,29 @@ describe('phase 1a', () => {
     });
   });
 
-  test('reports that no ballot is left', () => {
+  test('records a `no-ballot-left` trace event when it has run out of ballot numbers', () => {
     const a = new TestServer();
     a.step({ type: 'start', disk: { ...emptyDisk, values: { promised: maxCounter } } });
-    expect(formatLines(a.fire('election', 300))).toEqual([
+    expect(formatEffectLines(a.fire('election', 300))).toEqual([
       'election timer reset',
       `no-ballot-left, highest ${maxCounter}`,
     ]);
   });
 
   test('ignores phase 2 replies', () => {
-    expect(candidate().deliver('b', accepted(4, 1))).toEqual([]);
+    expect(candidate().deliver('b', makeAcceptedMessage(4, 1))).toEqual([]);
     expect(candidate().deliver('b', { type: 'heartbeatAck', ballot: 4, round: 1 })).toEqual([]);
   });
 
-  test('ignores a timer of another role', () => {
-    expect(electedLeader().fire('election', 0)).toEqual([]);
+  test('ignores a timer that belongs to another role', () => {
+    expect(createElectedLeader().fire('election', 0)).toEqual([]);
     expect(candidate().fire('heartbeat', 0)).toEqual([]);
   });
 });
 
-describe('promises', () => {
-  test('from a majority make the candidate the leader', () => {
-    expect(formatLines(candidate().deliver('b', promise(4)))).toEqual([
+describe('a candidate that collects promises', () => {
+  test('becomes the leader once a majority has promised', () => {
+    expect(formatEffectLines(candidate().deliver('b', makePromiseMessage(4)))).toEqual([
       'no election',
       'ballot-won, ballot 4',
       'a/client <- clientResponses, leader a, applied 0, responses []',
@@ -107,7 +112,7 @@ describe('promises', () => {
     ]);
   });
 
-  test('count only for the current ballot, from voters, and once per acceptor', () => {
+  test('counts only promises from voters for its current ballot, once per acceptor', () => {
     const a = candidate({}, five);
     for (const [from, ballot] of [
       ['b', 6],
@@ -116,90 +121,103 @@ describe('promises', () => {
       ['d', 11],
       ['z', 6],
     ] as const)
-      a.receive(from, promise(ballot));
+      a.receive(from, makePromiseMessage(ballot));
     expect(a.state.role.name).toBe('preparing');
   });
 
   test.each([
     ['b', 'c'],
     ['c', 'b'],
-  ])('yield the value of the highest ballot when %s answers before %s', (...order) => {
+  ])('proposes the value of the highest reported ballot when %s answers before %s', (...order) => {
     const a = candidate({}, five);
     const replies = order.flatMap((from) =>
-      a.receive(from, promise(6, 0, [from === 'b' ? proposal(1, 3, 'new') : proposal(1, 2, 'old')])),
+      a.receive(
+        from,
+        makePromiseMessage(6, 0, [from === 'b' ? proposal(1, 3, 'new') : proposal(1, 2, 'old')]),
+      ),
     );
-    expect(to('b', replies)).toEqual([accept(6, 1, 'new')]);
+    expect(getMessagesSentTo('b', replies)).toEqual([makeAcceptMessage(6, 1, 'new')]);
   });
 
-  test('yield a no-op that was accepted at a higher ballot than a value', () => {
+  test('proposes a no-op that was accepted in a higher ballot than a competing value', () => {
     const a = candidate({}, five);
-    a.receive('b', promise(6, 0, [{ slot: 1, ballot: 3, value: null }]));
-    expect(to('b', a.receive('c', promise(6, 0, [proposal(1, 2, 'old')])))).toMatchObject([
-      { values: [null] },
+    a.receive('b', makePromiseMessage(6, 0, [{ slot: 1, ballot: 3, value: null }]));
+    expect(
+      getMessagesSentTo('b', a.receive('c', makePromiseMessage(6, 0, [proposal(1, 2, 'old')]))),
+    ).toMatchObject([{ values: [null] }]);
+  });
+
+  test('also considers the values that it has accepted itself', () => {
+    const a = new TestServer();
+    a.receive('b', makeAcceptMessage(2, 1, 'own'));
+    a.fireAndSettle('election', 300);
+    expect(getMessagesSentTo('c', a.receive('c', makePromiseMessage(4)))).toEqual([
+      makeAcceptMessage(4, 1, 'own'),
     ]);
   });
 
-  test('include the values that the candidate itself accepted', () => {
-    const a = new TestServer();
-    a.receive('b', accept(2, 1, 'own'));
-    a.fireAndSettle('election', 300);
-    expect(to('c', a.receive('c', promise(4)))).toEqual([accept(4, 1, 'own')]);
-  });
-
-  test('are used up to the last slot of the window and no further', () => {
+  test('ignores reported proposals for slots more than `window` past the end of its log', () => {
     const replies = candidate({ window: 2 }).receive(
       'b',
-      promise(4, 0, [proposal(2, 2, 'x'), proposal(3, 2, 'y')]),
+      makePromiseMessage(4, 0, [proposal(2, 2, 'x'), proposal(3, 2, 'y')]),
     );
-    expect(to('b', replies)).toMatchObject([{ slot: 1, values: [null, bytes('x')] }]);
+    expect(getMessagesSentTo('b', replies)).toMatchObject([
+      { slot: 1, values: [null, encodeTestPayload('x')] },
+    ]);
   });
 
-  test('in several parts extend the election, and a duplicate part changes nothing', () => {
+  test('restarts its election timer for each new part of a multi-message promise, but not for a duplicate', () => {
     const a = candidate();
     const part = partial(4, ...[1, 2, 3].map((slot) => proposal(slot, 2, 'x')));
-    expect(formatLines(a.deliver('b', part))).toEqual([
+    expect(formatEffectLines(a.deliver('b', part))).toEqual([
       'b <- prepare, ballot 4, after 3',
       'election timer reset',
     ]);
     expect(a.deliver('b', part)).toEqual([]);
   });
 
-  test('stay complete when an earlier part arrives again', () => {
+  test('still counts a multi-message promise as complete when an earlier part arrives again', () => {
     const a = candidate({}, five);
     a.receive('b', partial(6, proposal(1, 2, 'x')));
-    expect(a.receive('b', promise(6, 0, [proposal(2, 2, 'y')]))).toEqual([]);
+    expect(a.receive('b', makePromiseMessage(6, 0, [proposal(2, 2, 'y')]))).toEqual([]);
     a.receive('b', partial(6, proposal(1, 2, 'x')));
-    expect(to('b', a.receive('c', promise(6)))).toMatchObject([{ values: [bytes('x'), bytes('y')] }]);
+    expect(getMessagesSentTo('b', a.receive('c', makePromiseMessage(6)))).toMatchObject([
+      { values: [encodeTestPayload('x'), encodeTestPayload('y')] },
+    ]);
   });
 
-  test('make the candidate fetch from the acceptor with the longest log until it has caught up', () => {
+  test('fetches chosen values from the acceptor with the longest log until it has caught up', () => {
     const a = candidate({}, five);
-    a.receive('b', promise(6, 1, [proposal(2, 2, 'stale')]));
-    expect(a.receive('c', promise(6, 2, [proposal(3, 3, 'z')]))).toEqual([['c', { type: 'fetch', from: 1 }]]);
+    a.receive('b', makePromiseMessage(6, 1, [proposal(2, 2, 'stale')]));
+    expect(a.receive('c', makePromiseMessage(6, 2, [proposal(3, 3, 'z')]))).toEqual([
+      ['c', { type: 'fetch', from: 1 }],
+    ]);
     const learn = (from: number): MultiPaxosMessage => ({
       type: 'learn',
       from,
-      chosen: [{ ballot: 3, value: bytes('chosen') }],
+      chosen: [{ ballot: 3, value: encodeTestPayload('chosen') }],
       chosenIndex: 2,
     });
     expect(a.receive('c', learn(1))).toEqual([['c', { type: 'fetch', from: 2 }]]);
-    expect(to('b', a.receive('c', learn(2)))).toEqual([accept(6, 3, 'z', 2)]);
+    expect(getMessagesSentTo('b', a.receive('c', learn(2)))).toEqual([makeAcceptMessage(6, 3, 'z', 2)]);
   });
 
-  test('are ignored by a leader', () => {
-    expect(electedLeader().deliver('c', promise(1, 0, [proposal(1, 1, 'late')]))).toEqual([]);
+  test('ignores further promises once it is the leader', () => {
+    expect(createElectedLeader().deliver('c', makePromiseMessage(1, 0, [proposal(1, 1, 'late')]))).toEqual(
+      [],
+    );
   });
 });
 
-describe('a refusal', () => {
+describe('an acceptor’s rejection of a ballot', () => {
   const refused = (ballot: number, promised: number): MultiPaxosMessage => ({
     type: 'refused',
     ballot,
     promised,
   });
 
-  test('makes a leader prepare a ballot above the promised one', () => {
-    expect(to('b', electedLeader().receive('b', refused(1, 8)))).toEqual([
+  test('makes a leader start a new ballot above the one that the acceptor has promised', () => {
+    expect(getMessagesSentTo('b', createElectedLeader().receive('b', refused(1, 8)))).toEqual([
       { type: 'prepare', ballot: 10, after: 0 },
     ]);
   });
@@ -209,10 +227,10 @@ describe('a refusal', () => {
     ['without a higher promise', refused(1, 1)],
     ['with an implausibly high promise', refused(1, maxCounter - 2)],
   ])('is ignored %s', (_, message) => {
-    expect(electedLeader().deliver('b', message)).toEqual([]);
+    expect(createElectedLeader().deliver('b', message)).toEqual([]);
   });
 
-  test('leaves a candidate and an acceptor waiting for their timers', () => {
+  test('has no effect on a server that is not the leader', () => {
     expect(candidate().deliver('b', refused(4, 8))).toEqual([]);
     expect(new TestServer().deliver('b', refused(4, 8))).toEqual([]);
   });

@@ -1,25 +1,31 @@
-import { admitJump, type Index, majority, type NodeId, note } from '../../core/index.js';
+import { addTraceNote, admitCounterJump, type Index, majority, type NodeId } from '../../core/index.js';
 import {
-  createLeaderRequests,
+  createLeaderPendingRequests,
   createLease,
   lastIndex,
   nextBallot,
-  noGrant,
-  recordLeaderSpeed,
+  noLeaseGrant,
+  recordLeaderClockSpeed,
   sendWhenDurable,
 } from '../log/index.js';
-import { raisePromise, resetElectionTimer, stepDown } from './acceptor.js';
+import { raisePromisedBallot, resetElectionTimer, stepDown } from './acceptor.js';
 import { beginLeading } from './leader.js';
-import { fetchMissing } from './learner.js';
+import { fetchMissingChosenValues } from './learner.js';
 import { mustRejectCandidate } from './lease.js';
-import type { PromiseMessage, Proposal, Refused } from './messages.js';
-import { electionTimer, type LeadingRole, type PreparingRole, type Step, send } from './state.js';
+import type { BallotRefusedMessage, PromiseMessage, Proposal } from './messages.js';
+import {
+  electionTimerName,
+  type LeaderRoleState,
+  type MultiPaxosStepContext,
+  type PreparePhaseState,
+  sendMessage,
+} from './state.js';
 
 /**
  * Starts phase 1a for all slots after the log. The server persists its own promise first, so that it never
  * reuses the ballot after a crash.
  */
-export function startBallot(step: Step, above = 0): void {
+export function startBallot(step: MultiPaxosStepContext, above = 0): void {
   const { state } = step;
   const { self, voters } = state;
   stepDown(step, null);
@@ -27,20 +33,25 @@ export function startBallot(step: Step, above = 0): void {
   // The timer normally outlasts the lease grant, but a user can fire it by hand. Without leases the ballot
   // proceeds and the others reject it.
   if (state.options.leaseReads && mustRejectCandidate(step, self)) return;
-  state.grant = noGrant;
+  state.grant = noLeaseGrant;
   state.failedBallots += 1;
   const ballot = nextBallot(Math.max(state.promised, above), self, voters);
   // A server must not become leader while it is installing a snapshot.
   if (state.installing !== null) return;
-  if (ballot === null) return note(step, 'no-ballot-left', { highest: state.promised });
+  if (ballot === null) return addTraceNote(step, 'no-ballot-left', { highest: state.promised });
   state.role = { name: 'preparing', ballot, promises: {} };
-  raisePromise(step, ballot);
-  note(step, 'ballot-begun', { ballot });
+  raisePromisedBallot(step, ballot);
+  addTraceNote(step, 'ballot-begun', { ballot });
   const after = lastIndex(state.log);
   for (const voter of voters) sendWhenDurable(step, voter, { type: 'prepare', ballot, after });
 }
 
-export function onPromise(step: Step, role: PreparingRole, from: NodeId, message: PromiseMessage): void {
+export function onPromise(
+  step: MultiPaxosStepContext,
+  role: PreparePhaseState,
+  from: NodeId,
+  message: PromiseMessage,
+): void {
   if (message.ballot !== role.ballot) return;
   const { chosenIndex, accepted } = message;
   // Promises for duplicate Prepares can arrive in any order, so merge them instead of replacing earlier ones.
@@ -59,36 +70,36 @@ export function onPromise(step: Step, role: PreparingRole, from: NodeId, message
   };
   if (!isWhole && more.length > 0) {
     const after = reported.at(-1)?.slot ?? 0;
-    send(step, from, { type: 'prepare', ballot: role.ballot, after });
+    sendMessage(step, from, { type: 'prepare', ballot: role.ballot, after });
     // Extend the election, because a promise in many parts can take longer than the timeout.
     resetElectionTimer(step);
   }
-  leadIfPromised(step, role);
+  becomeLeaderIfMajorityPromised(step, role);
 }
 
 /**
  * Becomes leader once a majority has promised and this server has fetched every value that they know to be
  * chosen. In each later slot it must propose the value of the highest-numbered proposal that they reported.
  */
-export function leadIfPromised(step: Step, role: PreparingRole): void {
+export function becomeLeaderIfMajorityPromised(step: MultiPaxosStepContext, role: PreparePhaseState): void {
   const { state } = step;
   const promises = Object.entries(role.promises).filter(([, { isWhole }]) => isWhole);
   if (promises.length < majority(state.voters.length) || state.installing !== null) return;
   const [[mostAdvanced, { chosenIndex }] = ['', { chosenIndex: 0 }]] = promises.toSorted(
     ([, a], [, b]) => b.chosenIndex - a.chosenIndex,
   );
-  if (lastIndex(state.log) < chosenIndex) return fetchMissing(step, mostAdvanced);
+  if (lastIndex(state.log) < chosenIndex) return fetchMissingChosenValues(step, mostAdvanced);
   const highestProposals = new Map<Index, Proposal>();
   for (const [, { accepted }] of promises) {
     for (const { slot, ballot, value } of accepted)
       if (ballot > (highestProposals.get(slot)?.ballot ?? 0)) highestProposals.set(slot, { ballot, value });
   }
   const lastRecoveredSlot = Math.max(lastIndex(state.log), ...highestProposals.keys());
-  const leading: LeadingRole = {
+  const leading: LeaderRoleState = {
     name: 'leading',
     ballot: role.ballot,
     since: step.now,
-    ...createLeaderRequests(),
+    ...createLeaderPendingRequests(),
     open: {},
     openBytes: 0,
     nextSlot: lastIndex(state.log) + 1,
@@ -99,9 +110,9 @@ export function leadIfPromised(step: Step, role: PreparingRole): void {
   state.role = leading;
   state.failedBallots = 0;
   state.leader = state.self;
-  recordLeaderSpeed(step, role.ballot);
-  step.effects.push({ type: 'cancelTimer', timer: electionTimer });
-  note(step, 'ballot-won', { ballot: role.ballot });
+  recordLeaderClockSpeed(step, role.ballot);
+  step.effects.push({ type: 'cancelTimer', timer: electionTimerName });
+  addTraceNote(step, 'ballot-won', { ballot: role.ballot });
   beginLeading(
     step,
     leading,
@@ -116,10 +127,10 @@ export function leadIfPromised(step: Step, role: PreparingRole): void {
  * Makes a leader whose ballot was rejected start a new ballot above the promised one. Rejections without a
  * higher promise are ignored.
  */
-export function onRefused(step: Step, { ballot, promised }: Refused): void {
+export function onRefused(step: MultiPaxosStepContext, { ballot, promised }: BallotRefusedMessage): void {
   const { role } = step.state;
   if (role.name === 'acceptor' || role.ballot !== ballot || promised <= ballot) return;
-  if (!admitJump(step.state, promised, ballot)) return;
+  if (!admitCounterJump(step.state, promised, ballot)) return;
   // A candidate waits for its timer instead, because two candidates that retry immediately would pre-empt
   // each other for ever.
   if (role.name === 'leading') startBallot(step, promised);

@@ -1,17 +1,21 @@
-import type { Protocol, Senders } from '../../core/index.js';
-import { type ClientState, clientSenders, leaderClient } from '../client/index.js';
-import { canReadByLease, leaseClockAssumptions, leaseReadNote } from '../log/index.js';
-import { describe } from './describe.js';
-import { MultiPaxosChecker } from './invariants.js';
+import type { PermittedSenderTable, Protocol } from '../../core/index.js';
+import {
+  type ClientState,
+  leaderBasedClientProcess,
+  permittedClientMessageSenders,
+} from '../client/index.js';
+import { canReadByLease, getLeaseClockAssumptions, leaseReadTraceCode } from '../log/index.js';
+import { describeMultiPaxosMessage } from './describe.js';
+import { MultiPaxosInvariantChecker } from './invariants.js';
 import { manifest } from './manifest.js';
 import { type MultiPaxosMessage, parseMessage, type SlotProposal } from './messages.js';
 import { multiPaxosServer } from './multi-paxos.js';
-import { mutator } from './mutator.js';
-import { type MultiPaxosOptions, sampleOptions } from './options.js';
-import { isSlotKey, type MultiPaxosState } from './state.js';
+import { multiPaxosByzantineMutator } from './mutator.js';
+import { type MultiPaxosOptions, sampleMultiPaxosOptions } from './options.js';
+import { isSlotStorageKey, type MultiPaxosState } from './state.js';
 
-const senders: Senders<MultiPaxosMessage> = {
-  ...clientSenders,
+const senders: PermittedSenderTable<MultiPaxosMessage> = {
+  ...permittedClientMessageSenders,
   prepare: 'server',
   promise: 'server',
   refused: 'server',
@@ -29,29 +33,29 @@ export const multiPaxos: Protocol<MultiPaxosState, ClientState, MultiPaxosMessag
   ...manifest,
   instances: {
     server: { ...manifest.instances.server, process: multiPaxosServer },
-    client: { ...manifest.instances.client, process: leaderClient },
+    client: { ...manifest.instances.client, process: leaderBasedClientProcess },
   },
   parseMessage,
   senderOf: ({ type }) => senders[type],
-  mutator: { ...manifest.mutator, ...mutator },
-  describe,
+  mutator: { ...manifest.mutator, ...multiPaxosByzantineMutator },
+  describe: describeMultiPaxosMessage,
   entryIn: (write) => {
-    if (write.kind !== 'set' || !isSlotKey(write.key)) return null;
+    if (write.kind !== 'set' || !isSlotStorageKey(write.key)) return null;
     const { slot: index, ballot: epoch, value: command } = write.value as SlotProposal;
     return command === null ? null : { index, epoch, command };
   },
   faultModel: {
-    clocks: leaseClockAssumptions,
+    clocks: getLeaseClockAssumptions,
     links: ({ electionTimeoutMinMs, heartbeatMs }) => ({
       roundTripMs: electionTimeoutMinMs / 2,
       heartbeatMs,
     }),
-    sampleOptions,
+    sampleOptions: sampleMultiPaxosOptions,
   },
   invariants: {
     ...manifest.invariants,
-    createChecker: (voters, options) => new MultiPaxosChecker(voters, options),
+    createChecker: (voters, options) => new MultiPaxosInvariantChecker(voters, options),
     holdsLease: (state, now) => state.role.name === 'leading' && canReadByLease(state, state.role.lease, now),
-    evidenceNotes: [leaseReadNote],
+    evidenceNotes: [leaseReadTraceCode],
   },
 };

@@ -3,14 +3,14 @@ import { CounterSchema, type DiskContents } from '../../core/index.js';
 import {
   appendEntry,
   lastIndex,
-  recoverLeaderSpeed,
-  resetTo,
+  recoverLeaderClockSpeed,
+  resetLog,
   resetToSnapshot,
   restoreEntries,
 } from '../log/index.js';
-import { entrySize } from './learner.js';
+import { estimateEntryBytes } from './learner.js';
 import { proposalSchema, slotProposalSchema } from './messages.js';
-import { type MultiPaxosState, promisedKey, slotKey } from './state.js';
+import { getSlotStorageKey, type MultiPaxosState, promisedBallotStorageKey } from './state.js';
 
 const metaSchema = v.strictObject({
   ballot: CounterSchema,
@@ -22,23 +22,23 @@ const metaSchema = v.strictObject({
  * Restores the promise, the accepted proposals and the chosen log from disk. Accepted proposals for slots
  * already in the log are skipped. Throws if the disk contents are invalid.
  */
-export function recover(state: MultiPaxosState, disk: DiskContents): void {
+export function recoverMultiPaxosState(state: MultiPaxosState, disk: DiskContents): void {
   const { log, options } = state;
-  state.promised = v.parse(CounterSchema, disk.values[promisedKey] ?? 0);
-  recoverLeaderSpeed(state, disk);
+  state.promised = v.parse(CounterSchema, disk.values[promisedBallotStorageKey] ?? 0);
+  recoverLeaderClockSpeed(state, disk);
   if (disk.snapshot !== null) {
     const { index } = disk.snapshot;
     const meta = v.parse(metaSchema, disk.snapshot.meta);
     resetToSnapshot(state, { index, meta });
-    resetTo(log, meta.compactedIndex, { ballot: meta.compactedBallot });
+    resetLog(log, meta.compactedIndex, { ballot: meta.compactedBallot });
   }
   restoreEntries(log, disk, (given) => {
     const entry = v.parse(proposalSchema, given);
-    return appendEntry(log, entry, entry.ballot, entrySize(entry));
+    return appendEntry(log, entry, entry.ballot, estimateEntryBytes(entry));
   });
   state.durability.durableIndex = lastIndex(log);
   for (let place = 0; place < options.window; place += 1) {
-    const stored = disk.values[slotKey(place, options.window)];
+    const stored = disk.values[getSlotStorageKey(place, options.window)];
     if (stored === undefined) continue;
     const { slot, ...proposal } = v.parse(slotProposalSchema, stored);
     if (slot > lastIndex(log)) state.accepted[slot] = proposal;

@@ -1,31 +1,31 @@
 import {
   assert,
+  type CounterJumpGuard,
+  type DiskWritingStepContext,
   type Epoch,
   type Index,
-  type JumpGuard,
   type NodeId,
   type ProcessInit,
   type RandomState,
   seedRandom,
-  type WritingStepContext,
 } from '../../core/index.js';
 import {
-  type ApplyState,
-  createApplyState,
-  createDurability,
+  createDurabilityTracker,
   createLeaseState,
   createLog,
-  type Durability,
-  type LeaderRequests,
+  createLogApplyProgress,
+  type DurabilityTracker,
+  type LeaderPendingRequests,
   type Lease,
   type LeaseState,
   type Log,
+  type LogApplyProgress,
 } from '../log/index.js';
-import type { MultiPaxosMessage, PromiseMessage, Proposal, SlotProposal, Value } from './messages.js';
+import type { MultiPaxosMessage, PromiseMessage, Proposal, SlotProposal, SlotValue } from './messages.js';
 import type { MultiPaxosOptions } from './options.js';
 
 /** The state of a server that is collecting promises (phase 1). */
-export type PreparingRole = {
+export type PreparePhaseState = {
   readonly name: 'preparing';
   readonly ballot: Epoch;
   /**
@@ -37,8 +37,8 @@ export type PreparingRole = {
 };
 
 /** A slot that the leader has proposed (phase 2) but not yet appended to its log. */
-export type OpenSlot = {
-  readonly value: Value;
+export type ProposedSlot = {
+  readonly value: SlotValue;
   readonly votes: NodeId[];
   isChosen: boolean;
   /** Time at which the proposal was last sent to the acceptors that have not accepted it. */
@@ -46,11 +46,11 @@ export type OpenSlot = {
 };
 
 /** The state of a leader. It has completed phase 1 for all future slots and runs only phase 2 for each. */
-export type LeadingRole = LeaderRequests & {
+export type LeaderRoleState = LeaderPendingRequests & {
   readonly name: 'leading';
   readonly ballot: Epoch;
   readonly since: number;
-  readonly open: { [slot: Index]: OpenSlot };
+  readonly open: { [slot: Index]: ProposedSlot };
   openBytes: number;
   nextSlot: Index;
   /**
@@ -63,7 +63,7 @@ export type LeadingRole = LeaderRequests & {
   readonly lastResponses: { [node: NodeId]: { at: number; round: number } };
 };
 
-export type Role = { readonly name: 'acceptor' } | PreparingRole | LeadingRole;
+export type Role = { readonly name: 'acceptor' } | PreparePhaseState | LeaderRoleState;
 
 /**
  * The metadata stored with a snapshot: the ballot at its index, and the position to which the log was
@@ -76,9 +76,9 @@ export type SnapshotMeta = {
 };
 
 /** The state of a Multi-Paxos server. It is plain data. */
-export type MultiPaxosState = JumpGuard &
+export type MultiPaxosState = CounterJumpGuard &
   LeaseState &
-  ApplyState<SnapshotMeta> & {
+  LogApplyProgress<SnapshotMeta> & {
     readonly self: NodeId;
     readonly voters: readonly NodeId[];
     readonly options: MultiPaxosOptions;
@@ -100,33 +100,33 @@ export type MultiPaxosState = JumpGuard &
     fetchedAt: number | null;
     /** The learners to which a snapshot is being sent. */
     readonly snapshotRecipients: NodeId[];
-    readonly durability: Durability;
+    readonly durability: DurabilityTracker;
     nextQuery: number;
   };
 
-export type Step = WritingStepContext<MultiPaxosState, MultiPaxosMessage>;
+export type MultiPaxosStepContext = DiskWritingStepContext<MultiPaxosState, MultiPaxosMessage>;
 
-export const electionTimer = 'election';
-export const heartbeatTimer = 'heartbeat';
-export const promisedKey = 'promised';
+export const electionTimerName = 'election';
+export const heartbeatTimerName = 'heartbeat';
+export const promisedBallotStorageKey = 'promised';
 
 /**
- * Maximum total size of a leader's open slots, in bytes. It bounds what each acceptor must report to the next
- * leader.
+ * Maximum total bytes of the values that a leader has proposed but not yet appended to its log. It bounds
+ * what each acceptor must report to the next leader.
  */
-export const maxOpenBytes = 4 * 1024 * 1024;
+export const maxProposedSlotBytes = 4 * 1024 * 1024;
 
 const slotPrefix = 'slot-';
 
 /**
- * Returns the disk key of a slot's accepted proposal. Keys are slot numbers modulo the window, so each key is
- * reused one window later.
+ * Returns the disk key under which a slot's accepted proposal is stored. The key is the slot number modulo
+ * `window` (the maximum number of outstanding slots), so keys are reused.
  */
-export function slotKey(slot: Index, window: number): string {
+export function getSlotStorageKey(slot: Index, window: number): string {
   return `${slotPrefix}${slot % window}`;
 }
 
-export function isSlotKey(key: string): boolean {
+export function isSlotStorageKey(key: string): boolean {
   return key.startsWith(slotPrefix);
 }
 
@@ -146,18 +146,18 @@ export function createState({
     promised: 0,
     accepted: {},
     log: createLog({ ballot: 0 }),
-    ...createApplyState(),
+    ...createLogApplyProgress(),
     role: { name: 'acceptor' },
     failedBallots: 0,
     leader: null,
     ...createLeaseState(),
     fetchedAt: null,
     snapshotRecipients: [],
-    durability: createDurability(),
+    durability: createDurabilityTracker(),
     nextQuery: 1,
   };
 }
 
-export function send(step: Step, to: NodeId, message: MultiPaxosMessage): void {
+export function sendMessage(step: MultiPaxosStepContext, to: NodeId, message: MultiPaxosMessage): void {
   step.effects.push({ type: 'send', to, message });
 }

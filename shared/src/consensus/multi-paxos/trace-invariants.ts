@@ -1,7 +1,7 @@
 import { getInvariant, type TraceInvariant } from '../../core/index.js';
-import { type InvariantName, invariants } from './invariant-definitions.js';
+import { type InvariantName, multiPaxosInvariants } from './invariant-definitions.js';
 
-const invariant = (name: InvariantName) => getInvariant(invariants, name);
+const invariant = (name: InvariantName) => getInvariant(multiPaxosInvariants, name);
 
 /** The Multi-Paxos invariants that can be checked from the roles and digests in traces. */
 export const traceInvariants: readonly TraceInvariant[] = [

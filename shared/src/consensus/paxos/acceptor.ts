@@ -1,16 +1,16 @@
-import { admitJump, type NodeId, note } from '../../core/index.js';
-import { ballotOwner } from '../log/index.js';
+import { addTraceNote, admitCounterJump, type NodeId } from '../../core/index.js';
+import { getBallotOwner } from '../log/index.js';
 import type { Accept, Prepare } from './messages.js';
-import { type Step, send, write } from './step.js';
+import { type PaxosStepContext, persistValue, sendMessage } from './step.js';
 import { summarizeValue } from './value.js';
 
-export const acceptorKey = 'acceptor';
+export const acceptorStorageKey = 'acceptor';
 
 /**
  * Handles Prepare (phase 1b): promises to accept no lower ballot, and reports the highest-numbered proposal
  * accepted so far.
  */
-export function onPrepare(step: Step, from: NodeId, { ballot }: Prepare): void {
+export function onPrepare(step: PaxosStepContext, from: NodeId, { ballot }: Prepare): void {
   const { acceptor } = step.state;
   if (!isValidBallotRequest(step, from, ballot)) return;
   if (ballot < acceptor.promised) return refuse(step, from, ballot);
@@ -18,16 +18,16 @@ export function onPrepare(step: Step, from: NodeId, { ballot }: Prepare): void {
   if (ballot > acceptor.promised) {
     acceptor.promised = ballot;
     persistAcceptor(step);
-    note(step, 'promised', { to: from, ballot });
+    addTraceNote(step, 'promised', { to: from, ballot });
   }
-  send(step, from, { type: 'promise', ballot, accepted: acceptor.accepted }, step.state.acceptorWrite);
+  sendMessage(step, from, { type: 'promise', ballot, accepted: acceptor.accepted }, step.state.acceptorWrite);
 }
 
 /**
  * Handles Accept (phase 2b): accepts the proposal unless a higher ballot was promised, and notifies all
  * learners.
  */
-export function onAccept(step: Step, from: NodeId, { ballot, value }: Accept): void {
+export function onAccept(step: PaxosStepContext, from: NodeId, { ballot, value }: Accept): void {
   const { acceptor, self, peers } = step.state;
   if (!isValidBallotRequest(step, from, ballot)) return;
   if (ballot < acceptor.promised) return refuse(step, from, ballot);
@@ -35,37 +35,38 @@ export function onAccept(step: Step, from: NodeId, { ballot, value }: Accept): v
   acceptor.promised = ballot;
   acceptor.accepted = { ballot, value };
   persistAcceptor(step);
-  note(step, 'accepted', { ballot, ...summarizeValue(value) });
+  addTraceNote(step, 'accepted', { ballot, ...summarizeValue(value) });
   for (const learner of [self, ...peers]) sendAccepted(step, learner);
 }
 
 /** Sends the highest-numbered accepted proposal, if there is one, to `to`. */
-export function sendAccepted(step: Step, to: NodeId): void {
+export function sendAccepted(step: PaxosStepContext, to: NodeId): void {
   const { acceptor, acceptorWrite } = step.state;
-  if (acceptor.accepted !== null) send(step, to, { type: 'accepted', ...acceptor.accepted }, acceptorWrite);
+  if (acceptor.accepted !== null)
+    sendMessage(step, to, { type: 'accepted', ...acceptor.accepted }, acceptorWrite);
 }
 
 /**
  * Returns whether this node is an acceptor, the sender owns the ballot, and the ballot is not an implausibly
  * large jump.
  */
-function isValidBallotRequest({ state }: Step, from: NodeId, ballot: number): boolean {
+function isValidBallotRequest({ state }: PaxosStepContext, from: NodeId, ballot: number): boolean {
   const { self, acceptors, acceptor, voters } = state;
   return (
     acceptors.includes(self) &&
-    ballotOwner(ballot, voters) === from &&
-    admitJump(state, ballot, acceptor.promised)
+    getBallotOwner(ballot, voters) === from &&
+    admitCounterJump(state, ballot, acceptor.promised)
   );
 }
 
 /** Rejects a ballot. A rejection makes no promise, so it does not wait for a disk write. */
-function refuse(step: Step, to: NodeId, ballot: number): void {
+function refuse(step: PaxosStepContext, to: NodeId, ballot: number): void {
   const { promised } = step.state.acceptor;
-  note(step, 'ballot-refused', { to, ballot, promised });
-  send(step, to, { type: 'refused', ballot, promised });
+  addTraceNote(step, 'ballot-refused', { to, ballot, promised });
+  sendMessage(step, to, { type: 'refused', ballot, promised });
 }
 
-function persistAcceptor(step: Step): void {
+function persistAcceptor(step: PaxosStepContext): void {
   const { promised, accepted } = step.state.acceptor;
-  step.state.acceptorWrite = write(step, acceptorKey, { promised, accepted });
+  step.state.acceptorWrite = persistValue(step, acceptorStorageKey, { promised, accepted });
 }

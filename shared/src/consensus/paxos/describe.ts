@@ -1,8 +1,8 @@
-import type { MessageInfo } from '../../core/index.js';
+import type { MessageDisplayInfo } from '../../core/index.js';
 import type { PaxosMessage, Proposal } from './messages.js';
 
 /** Summarises a Paxos message for display. */
-export function describe(message: PaxosMessage): MessageInfo {
+export function describePaxosMessage(message: PaxosMessage): MessageDisplayInfo {
   switch (message.type) {
     case 'prepare':
       return { kind: 'Prepare', epoch: message.ballot, entries: 0, summary: { ballot: message.ballot } };
@@ -39,6 +39,6 @@ export function describe(message: PaxosMessage): MessageInfo {
 function describeProposal({
   ballot: epoch,
   value: { by, payload: bytes },
-}: Proposal): Omit<MessageInfo, 'kind'> {
+}: Proposal): Omit<MessageDisplayInfo, 'kind'> {
   return { epoch, entries: 1, summary: { ballot: epoch, by, bytes: bytes.length } };
 }

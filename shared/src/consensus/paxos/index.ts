@@ -1,5 +1,5 @@
-export { manifest as paxosFacts } from './manifest.js';
-export type { PaxosMessage, Value } from './messages.js';
+export { manifest as paxosManifest } from './manifest.js';
+export type { PaxosMessage, PaxosValue } from './messages.js';
 export type { PaxosOptions } from './options.js';
 export { paxos } from './protocol.js';
 export type { PaxosState } from './state.js';

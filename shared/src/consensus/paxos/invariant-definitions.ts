@@ -20,4 +20,4 @@ export type InvariantName = keyof typeof descriptions;
  * The invariants of Paxos: the safety requirements, P1a and P2c from sections 2.1 and 2.2 of "Paxos Made
  * Simple", and eventual learning.
  */
-export const invariants = defineInvariants(descriptions);
+export const paxosInvariants = defineInvariants(descriptions);

@@ -2,19 +2,27 @@ import {
   type Effect,
   type Epoch,
   type InvariantChecker,
-  isDelivery,
+  isDeliveredBroadcast,
   majority,
   type NodeId,
   type ProcessEvent,
   type Violation,
   type WriteId,
 } from '../../core/index.js';
-import { type InvariantName, invariants } from './invariant-definitions.js';
-import type { Accept, Accepted, PaxosMessage, Prepare, PromiseMessage, Proposal, Value } from './messages.js';
+import { type InvariantName, paxosInvariants } from './invariant-definitions.js';
+import type {
+  Accept,
+  Accepted,
+  PaxosMessage,
+  PaxosValue,
+  Prepare,
+  PromiseMessage,
+  Proposal,
+} from './messages.js';
 import type { PaxosOptions } from './options.js';
 import { assignRoles } from './roles.js';
 import type { PaxosState } from './state.js';
-import { decodeDecision, valueId } from './value.js';
+import { computeValueId, decodeDecision } from './value.js';
 
 /** A message that must wait for a disk write, and is never sent if the node crashes first. */
 type DurableMessage = Prepare | PromiseMessage | Accepted;
@@ -27,7 +35,7 @@ type NodeHistory = {
   readonly votes: Map<Epoch, string>;
   waiting: HeldMessage[];
   durable: WriteId;
-  /** Maps each ballot that the node has started to the incarnation that started it. */
+  /** For each ballot that the node has started, the node's incarnation (restart count) at that time. */
   readonly begun: Map<Epoch, number>;
   incarnation: number;
   /** True if the node's user has proposed a value in the current incarnation. */
@@ -36,8 +44,8 @@ type NodeHistory = {
 };
 
 /** Checks the Paxos invariants from the nodes' messages and disks, without trusting their in-memory state. */
-export class PaxosChecker implements InvariantChecker<PaxosState, PaxosMessage> {
-  readonly invariants = invariants;
+export class PaxosInvariantChecker implements InvariantChecker<PaxosState, PaxosMessage> {
+  readonly invariants = paxosInvariants;
   readonly #acceptors: readonly NodeId[];
   readonly #histories = new Map<NodeId, NodeHistory>();
   readonly #byzantineNodes = new Set<NodeId>();
@@ -65,7 +73,7 @@ export class PaxosChecker implements InvariantChecker<PaxosState, PaxosMessage> 
     const member = this.#historyOf(node);
     if (event.type === 'propose') {
       member.hasProposed = true;
-      this.#submitted.add(valueId({ by: node, payload: event.operation }));
+      this.#submitted.add(computeValueId({ by: node, payload: event.operation }));
     }
     if (this.#byzantineNodes.has(node)) return null;
     let first: Violation | null = null;
@@ -84,9 +92,9 @@ export class PaxosChecker implements InvariantChecker<PaxosState, PaxosMessage> 
     }
     for (const effect of effects) {
       if (effect.type === 'send') found(this.#onSend(node, member, effect.message, effect.after ?? 0));
-      if (effect.type === 'indicate' && isDelivery(effect.output))
+      if (effect.type === 'indicate' && isDeliveredBroadcast(effect.output))
         found(this.#checkLearned(node, member, { by: effect.output.origin, payload: effect.output.payload }));
-      if (effect.type === 'indicate' && !isDelivery(effect.output)) member.hasLearned = true;
+      if (effect.type === 'indicate' && !isDeliveredBroadcast(effect.output)) member.hasLearned = true;
       if (effect.type === 'reply') found(this.#checkLearned(node, member, decodeDecision(effect.result)));
     }
     return first;
@@ -145,8 +153,8 @@ export class PaxosChecker implements InvariantChecker<PaxosState, PaxosMessage> 
     const reported = accepted?.ballot ?? 0;
     const isSame =
       accepted === null ||
-      (member.votes.get(reported) ?? valueId(accepted.value)) === valueId(accepted.value);
-    if (accepted !== null && isSame) member.votes.set(reported, valueId(accepted.value));
+      (member.votes.get(reported) ?? computeValueId(accepted.value)) === computeValueId(accepted.value);
+    if (accepted !== null && isSame) member.votes.set(reported, computeValueId(accepted.value));
     if (reported >= highest && isSame) return null;
     return violationOf(
       'highest-reported',
@@ -156,7 +164,7 @@ export class PaxosChecker implements InvariantChecker<PaxosState, PaxosMessage> 
   }
 
   #checkVote(node: NodeId, member: NodeHistory, { ballot, value }: Proposal): Violation | null {
-    const name = valueId(value);
+    const name = computeValueId(value);
     const isNew = !member.votes.has(ballot);
     const before = member.votes.get(ballot) ?? name;
     if (before !== name)
@@ -198,11 +206,15 @@ export class PaxosChecker implements InvariantChecker<PaxosState, PaxosMessage> 
    * Checks Lamport's P2c: no majority has accepted, or can still accept, a different value in a lower ballot.
    */
   #checkProposal(node: NodeId, { ballot, value }: Accept): Violation | null {
-    const name = valueId(value);
+    const name = computeValueId(value);
     const before = this.#proposed.get(ballot);
     if (before === name) return null;
     if (before !== undefined)
-      return violationOf('one-value-per-ballot', node, `ballot ${ballot} proposes both ${name} and ${before}`);
+      return violationOf(
+        'one-value-per-ballot',
+        node,
+        `ballot ${ballot} proposes both ${name} and ${before}`,
+      );
     this.#proposed.set(ballot, name);
     // Compare in both directions, because a lower ballot may propose its value after a higher one has.
     for (const [known, other] of this.#proposed) {
@@ -223,9 +235,9 @@ export class PaxosChecker implements InvariantChecker<PaxosState, PaxosMessage> 
     return null;
   }
 
-  #checkLearned(node: NodeId, member: NodeHistory, value: Value): Violation | null {
+  #checkLearned(node: NodeId, member: NodeHistory, value: PaxosValue): Violation | null {
     member.hasLearned = true;
-    const name = valueId(value);
+    const name = computeValueId(value);
     this.#learned ??= name;
     if (this.#learned !== name)
       return violationOf(

@@ -1,28 +1,38 @@
-import { type Delivery, majority, type NodeId, nextInt, note, pick } from '../../core/index.js';
+import {
+  addTraceNote,
+  type DeliveredBroadcast,
+  majority,
+  type NodeId,
+  nextInt,
+  pickRandom,
+} from '../../core/index.js';
 import { sendAccepted } from './acceptor.js';
-import type { Accepted, Chosen, Proposal, Value } from './messages.js';
+import type { Accepted, ChosenValueMessage, PaxosValue, Proposal } from './messages.js';
 import { endBallot, startBallot } from './proposer.js';
-import { replyToAll } from './requests.js';
-import { type Step, send, write } from './step.js';
-import { summarizeValue, valueId } from './value.js';
+import { replyToPendingRequests } from './requests.js';
+import { type PaxosStepContext, persistValue, sendMessage } from './step.js';
+import { computeValueId, summarizeValue } from './value.js';
 
-export const chosenKey = 'chosen';
-export const askTimer = 'ask';
-/** Multiplies the polling interval of a learner that has not seen any acceptance. */
+export const chosenValueStorageKey = 'chosen';
+export const chosenValuePollTimerName = 'ask';
+/**
+ * Factor by which a learner asks less often for the chosen value while it has not seen any acceptor accept a
+ * proposal.
+ */
 const idleAskFactor = 10;
 
 /**
  * Records an acceptance, and learns the value once a majority of the acceptors has accepted it in the same
  * ballot.
  */
-export function onAccepted(step: Step, from: NodeId, { ballot, value }: Accepted): void {
+export function onAccepted(step: PaxosStepContext, from: NodeId, { ballot, value }: Accepted): void {
   const { learner, acceptors } = step.state;
   if (!acceptors.includes(from) || ballot <= (learner.accepted[from]?.ballot ?? 0)) return;
   const isFirst = !hasSeenAcceptance(step);
   learner.accepted[from] = { ballot, value };
-  if (isFirst && learner.chosen === null) scheduleAsk(step);
+  if (isFirst && learner.chosen === null) scheduleChosenValuePoll(step);
   const holders = Object.entries(learner.accepted)
-    .filter(([, other]) => other.ballot === ballot && valueId(other.value) === valueId(value))
+    .filter(([, other]) => other.ballot === ballot && computeValueId(other.value) === computeValueId(value))
     .map(([node]) => node);
   if (holders.length < majority(acceptors.length)) return;
   learn(step, { ballot, value }, { holders: holders.join(' ') });
@@ -30,7 +40,7 @@ export function onAccepted(step: Step, from: NodeId, { ballot, value }: Accepted
 
 /** Persists the chosen value, delivers it and replies to all pending requests. Later calls do nothing. */
 function learn(
-  step: Step,
+  step: PaxosStepContext,
   chosen: Proposal,
   how: { readonly holders: string } | { readonly from: NodeId },
 ): void {
@@ -39,19 +49,20 @@ function learn(
   if (learner.chosen !== null) return;
   learner.chosen = chosen;
   const { ballot, value } = chosen;
-  write(step, chosenKey, chosen);
-  note(step, 'chosen', { ballot, ...summarizeValue(value), ...how });
-  effects.push({ type: 'indicate', output: deliveryOf(value) });
-  effects.push({ type: 'cancelTimer', timer: askTimer });
+  persistValue(step, chosenValueStorageKey, chosen);
+  addTraceNote(step, 'chosen', { ballot, ...summarizeValue(value), ...how });
+  effects.push({ type: 'indicate', output: convertValueToDelivery(value) });
+  effects.push({ type: 'cancelTimer', timer: chosenValuePollTimerName });
   state.proposer.value = null;
   endBallot(step);
-  replyToAll(step, value);
+  replyToPendingRequests(step, value);
 }
 
 /**
- * Converts the chosen value to a `Delivery`. A run has only one decision, so the proposer's id identifies it.
+ * Converts the chosen value to a `DeliveredBroadcast`, the record that is passed to the application. Only one
+ * value is ever chosen, so the id of the node that submitted it identifies the delivery.
  */
-export function deliveryOf({ by, payload }: Value): Delivery {
+export function convertValueToDelivery({ by, payload }: PaxosValue): DeliveredBroadcast {
   return { type: 'delivery', origin: by, originIncarnation: 1, sequence: 1, payload };
 }
 
@@ -59,7 +70,7 @@ export function deliveryOf({ by, payload }: Value): Delivery {
  * Asks a random voter for the chosen value. If an accepted value stays undecided, an idle proposer also
  * starts a ballot to finish it, because the original proposer may have crashed.
  */
-export function onAskTimeout(step: Step): void {
+export function onChosenValuePollTimeout(step: PaxosStepContext): void {
   const { learner, proposer, proposers, self, voters, peers, random } = step.state;
   if (learner.chosen !== null) return;
   const isUnfinished = hasSeenAcceptance(step);
@@ -67,18 +78,22 @@ export function onAskTimeout(step: Step): void {
   if (isUnfinished && learner.wasUndecided && mayFinish) startBallot(step);
   learner.wasUndecided = isUnfinished;
   const known = voters.filter((voter) => peers.includes(voter));
-  if (known.length > 0) send(step, pick(random, known), { type: 'ask' });
-  scheduleAsk(step);
+  if (known.length > 0) sendMessage(step, pickRandom(random, known), { type: 'ask' });
+  scheduleChosenValuePoll(step);
 }
 
-export function scheduleAsk(step: Step): void {
+export function scheduleChosenValuePoll(step: PaxosStepContext): void {
   const { state, effects } = step;
   const askMs = state.options.askMs * (hasSeenAcceptance(step) ? 1 : idleAskFactor);
-  effects.push({ type: 'setTimer', timer: askTimer, afterMs: nextInt(state.random, askMs, 2 * askMs) });
+  effects.push({
+    type: 'setTimer',
+    timer: chosenValuePollTimerName,
+    afterMs: nextInt(state.random, askMs, 2 * askMs),
+  });
 }
 
 /** Returns whether this learner has received any Accepted message. */
-function hasSeenAcceptance({ state }: Step): boolean {
+function hasSeenAcceptance({ state }: PaxosStepContext): boolean {
   return Object.keys(state.learner.accepted).length > 0;
 }
 
@@ -86,17 +101,17 @@ function hasSeenAcceptance({ state }: Step): boolean {
  * Learns the chosen value from a voter. Messages from non-voters are ignored, because any tab can join as
  * one.
  */
-export function onChosen(step: Step, from: NodeId, { ballot, value }: Chosen): void {
+export function onChosen(step: PaxosStepContext, from: NodeId, { ballot, value }: ChosenValueMessage): void {
   if (step.state.voters.includes(from)) learn(step, { ballot, value }, { from });
 }
 
 /** Replies with the chosen value if it is known, and otherwise with this node's accepted proposal. */
-export function onAsk(step: Step, from: NodeId): void {
+export function onChosenValueRequest(step: PaxosStepContext, from: NodeId): void {
   if (step.state.learner.chosen === null) sendAccepted(step, from);
-  else sendChosen(step, from);
+  else sendChosenValue(step, from);
 }
 
-export function sendChosen(step: Step, to: NodeId): void {
+export function sendChosenValue(step: PaxosStepContext, to: NodeId): void {
   const { chosen } = step.state.learner;
-  if (chosen !== null) send(step, to, { type: 'chosen', ...chosen });
+  if (chosen !== null) sendMessage(step, to, { type: 'chosen', ...chosen });
 }

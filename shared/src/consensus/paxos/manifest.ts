@@ -1,5 +1,5 @@
 import { majority, type ProtocolManifest, unsignedMutationStrategies } from '../../core/index.js';
-import { claims } from './claims.js';
+import { extractPaxosEquivocationClaims } from './claims.js';
 import type { PaxosMessage } from './messages.js';
 import { type PaxosOptions, parseOptions } from './options.js';
 import { assignRoles } from './roles.js';
@@ -20,7 +20,7 @@ export const manifest = {
   mutator: { strategies: unsignedMutationStrategies },
   faultModel: { maxCrashes: crashesTolerated },
   // Paxos trusts its nodes, so no message is signed.
-  invariants: { traceInvariants: () => traceInvariants, claims },
+  invariants: { traceInvariants: () => traceInvariants, claims: extractPaxosEquivocationClaims },
 } satisfies ProtocolManifest<PaxosMessage, PaxosOptions>;
 
 /** Returns how many arbitrary crashes still leave one proposer and a majority of the acceptors. */

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { MessageError, maxCounter } from '../../core/index.js';
-import { bytes, malformedVariants } from '../../testing/index.js';
+import { InvalidMessageError, maxCounter } from '../../core/index.js';
+import { createMalformedMessages, encodeTestPayload } from '../../testing/index.js';
 import { type PaxosMessage, parseMessage } from './messages.js';
 import { maxValueBytesLimit } from './options.js';
 
-const value = { by: 'b', payload: bytes('red') };
+const value = { by: 'b', payload: encodeTestPayload('red') };
 const proposal = { ballot: 1, value };
 const messages: readonly PaxosMessage[] = [
   { type: 'prepare', ballot: maxCounter },
@@ -25,7 +25,7 @@ test.each(messages)('parses a valid $type message unchanged', (message) => {
 test.each(messages)('rejects a $type message with a missing, extra or invalid field', (message) => {
   const fields = Object.keys(message).filter((field) => field !== 'type');
   const changed = [
-    ...malformedVariants(message),
+    ...createMalformedMessages(message),
     ...fields
       .filter((field) => field !== 'value' && field !== 'accepted')
       .map((field) => ({ ...message, [field]: 0 })),
@@ -36,7 +36,7 @@ test.each(messages)('rejects a $type message with a missing, extra or invalid fi
         ]
       : []),
   ];
-  for (const each of changed) expect(() => parseMessage(each)).toThrow(MessageError);
+  for (const each of changed) expect(() => parseMessage(each)).toThrow(InvalidMessageError);
 });
 
 test('accepts a value of the maximum configurable size', () => {

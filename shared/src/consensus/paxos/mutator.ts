@@ -1,20 +1,20 @@
 import {
-  type MessageClass,
+  type MessageClassification,
   type MessageMutator,
   type MutationContext,
   type MutationKind,
   nextInt,
   type RandomState,
 } from '../../core/index.js';
-import { ballotOwner } from '../log/index.js';
-import type { PaxosMessage, Value } from './messages.js';
+import { getBallotOwner } from '../log/index.js';
+import type { PaxosMessage, PaxosValue } from './messages.js';
 
 /**
  * Mutates Paxos messages for a Byzantine node. Paxos signs nothing, so one acceptor that hides an accepted
  * value or breaks a promise can cause two values to be chosen. Impersonation is impossible because the link
  * identifies the sender.
  */
-export const mutator: MessageMutator<PaxosMessage> = {
+export const paxosByzantineMutator: MessageMutator<PaxosMessage> = {
   classify,
   recordProposal: () => undefined,
   mutate,
@@ -22,14 +22,14 @@ export const mutator: MessageMutator<PaxosMessage> = {
   impersonate: () => null,
 };
 
-function classify(message: PaxosMessage, voters: readonly string[]): MessageClass {
+function classify(message: PaxosMessage, voters: readonly string[]): MessageClassification {
   switch (message.type) {
     case 'accept':
-      return { kind: 'proposal', leader: ballotOwner(message.ballot, voters) };
+      return { kind: 'proposal', leader: getBallotOwner(message.ballot, voters) };
     case 'accepted':
-      return { kind: 'vote', leader: ballotOwner(message.ballot, voters) };
+      return { kind: 'vote', leader: getBallotOwner(message.ballot, voters) };
     case 'promise':
-      return { kind: 'view-change', leader: ballotOwner(message.ballot, voters) };
+      return { kind: 'view-change', leader: getBallotOwner(message.ballot, voters) };
     case 'chosen':
       return { kind: 'reply', leader: null };
     default:
@@ -60,10 +60,11 @@ function mutate(
 }
 
 /**
- * Returns a different value. Equivocation changes the last byte, so that colluders agree and the text stays
- * readable. Corruption changes a random byte.
+ * Returns an altered copy of a value for a Byzantine node to send. To equivocate, it changes the last byte,
+ * so that colluding nodes produce the same value and text stays readable. To corrupt, it changes a random
+ * byte.
  */
-function otherValue({ by, payload }: Value, mutation: MutationKind, random: RandomState): Value {
+function otherValue({ by, payload }: PaxosValue, mutation: MutationKind, random: RandomState): PaxosValue {
   const other = payload.slice();
   const at =
     other.length - 1 - (mutation === 'alter-digest' ? nextInt(random, 0, Math.max(0, other.length - 1)) : 0);
@@ -71,7 +72,7 @@ function otherValue({ by, payload }: Value, mutation: MutationKind, random: Rand
   return { by, payload: other };
 }
 
-/** Promises every ballot and accepts every proposal. */
+/** Returns the replies of a Byzantine acceptor that promises every ballot and accepts every proposal. */
 function voteFor(message: PaxosMessage): readonly PaxosMessage[] {
   switch (message.type) {
     case 'prepare':

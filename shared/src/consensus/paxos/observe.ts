@@ -13,7 +13,7 @@ import { summarizeValue } from './value.js';
  * Returns the node's role and ballot. A proposer in phase 2 counts as the leader, even if acceptors have
  * promised a higher ballot.
  */
-export function leadershipStatus(state: PaxosState): LeadershipStatus {
+export function getLeadershipStatus(state: PaxosState): LeadershipStatus {
   const { ballot } = state.proposer;
   return {
     role: roleOf(state),
@@ -26,7 +26,7 @@ export function leadershipStatus(state: PaxosState): LeadershipStatus {
  * Summarises a Paxos node for display. The decision appears as a one-entry log under the last accepted
  * ballot, and is committed once the node has learned it.
  */
-export function observe(state: PaxosState): Observation {
+export function summarizePaxosState(state: PaxosState): Observation {
   const { acceptor, proposer, learner, acceptors } = state;
   const { ballot } = proposer;
   const shown = learner.chosen ?? acceptor.accepted;
@@ -34,7 +34,7 @@ export function observe(state: PaxosState): Observation {
   const commitIndex = learner.chosen === null ? 0 : 1;
   return {
     ...emptyLogObservation,
-    ...leadershipStatus(state),
+    ...getLeadershipStatus(state),
     lastIndex: length,
     commitIndex,
     appliedIndex: commitIndex,
@@ -59,7 +59,10 @@ export function observe(state: PaxosState): Observation {
 /** Number of digest characters shown, which is enough to distinguish values. */
 const digestPrefixLength = 8;
 
-/** Returns the inspector fields for the accepted or the chosen proposal, or no fields if it is null. */
+/**
+ * Returns the fields that the UI shows for a node's accepted or chosen proposal, or no fields if the proposal
+ * is null.
+ */
 function proposalDetail(what: 'accepted' | 'chosen', proposal: Proposal | null): Observation['detail'] {
   if (proposal === null) return {};
   const { value, by, digest } = summarizeValue(proposal.value);

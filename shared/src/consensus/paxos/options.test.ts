@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { seedRandom } from '../../core/index.js';
 import { parseOptionsTable } from '../../testing/index.js';
-import { defaultOptions, parseOptions, sampleOptions } from './options.js';
+import { defaultOptions, parseOptions, samplePaxosOptions } from './options.js';
 import { assignRoles } from './roles.js';
 
 test('the README lists each option with its default and range', () => {
@@ -27,7 +27,7 @@ test('keeps at least one acceptor however many proposers are configured', () => 
 
 test('sampled options cover the whole allowed range', () => {
   const random = seedRandom(1, 'options');
-  const samples = Array.from({ length: 500 }, () => sampleOptions(random));
+  const samples = Array.from({ length: 500 }, () => samplePaxosOptions(random));
   const spread = (name: 'proposers' | 'retryMs' | 'backoffMs' | 'askMs' | 'requestTimeoutMs') => {
     const values = samples.map((options) => options[name]);
     return [Math.min(...values), Math.max(...values)];

@@ -1,4 +1,4 @@
-import { nextChance, nextInt, parseNamedOptions, pick, type RandomState } from '../../core/index.js';
+import { nextBoolean, nextInt, parseNamedOptions, pickRandom, type RandomState } from '../../core/index.js';
 
 /** Upper limit of the `valueBytesMax` option. It is well below the maximum frame size. */
 export const maxValueBytesLimit = 64 * 1024;
@@ -15,8 +15,8 @@ export type PaxosOptions = {
    */
   readonly backoffMs: number;
   /**
-   * How long a learner that has seen an acceptance but no decision waits before asking a voter. The actual
-   * delay is one to two times this value.
+   * How long a learner waits before asking a voter for the chosen value, once it has seen a proposal
+   * accepted. The actual delay is random, between one and two times this value.
    */
   readonly askMs: number;
   readonly requestTimeoutMs: number;
@@ -43,12 +43,12 @@ export const defaultOptions: PaxosOptions = parseOptions({});
  * Samples Paxos options for a simulation. The backoff is never 0, because duelling proposers might then never
  * finish.
  */
-export function sampleOptions(random: RandomState): PaxosOptions {
+export function samplePaxosOptions(random: RandomState): PaxosOptions {
   return parseOptions({
-    proposers: nextChance(random, 0.3) ? nextInt(random, 1, 8) : 0,
-    retryMs: nextInt(random, 20, pick(random, [300, 5_000])),
-    backoffMs: nextInt(random, 1, pick(random, [100, 1_000])),
-    askMs: nextInt(random, 20, pick(random, [400, 2_000])),
-    requestTimeoutMs: pick(random, [1_000, 5_000, 60_000]),
+    proposers: nextBoolean(random, 0.3) ? nextInt(random, 1, 8) : 0,
+    retryMs: nextInt(random, 20, pickRandom(random, [300, 5_000])),
+    backoffMs: nextInt(random, 1, pickRandom(random, [100, 1_000])),
+    askMs: nextInt(random, 20, pickRandom(random, [400, 2_000])),
+    requestTimeoutMs: pickRandom(random, [1_000, 5_000, 60_000]),
   });
 }

@@ -1,16 +1,21 @@
 import { describe, expect, test } from 'vitest';
-import { emptyDisk, maxCounter, maxJump } from '../../core/index.js';
-import { bytes, deliveredBroadcasts, ProcessHarness, sentMessages } from '../../testing/index.js';
-import type { PaxosMessage, Proposal, Value } from './messages.js';
-import { leadershipStatus } from './observe.js';
+import { emptyDisk, maxCounter, maxCounterJump } from '../../core/index.js';
+import {
+  encodeTestPayload,
+  extractDeliveredBroadcasts,
+  extractSentMessages,
+  ProcessHarness,
+} from '../../testing/index.js';
+import type { PaxosMessage, PaxosValue, Proposal } from './messages.js';
+import { getLeadershipStatus } from './observe.js';
 import { parseOptions } from './options.js';
 import { paxosServer } from './paxos.js';
 import type { PaxosState } from './state.js';
 import { decodeDecision } from './value.js';
 
 const five = ['a', 'b', 'c', 'd', 'e'];
-const red: Value = { by: 'b', payload: bytes('red') };
-const blue: Value = { by: 'c', payload: bytes('blue') };
+const red: PaxosValue = { by: 'b', payload: encodeTestPayload('red') };
+const blue: PaxosValue = { by: 'c', payload: encodeTestPayload('blue') };
 
 /** Creates node `a`. Its ballots are 1, 4, 7 among the default three voters, and 1, 6, 11 among five. */
 function createNode(voters: readonly string[] = ['a', 'b', 'c'], options: object = {}) {
@@ -20,7 +25,7 @@ function createNode(voters: readonly string[] = ['a', 'b', 'c'], options: object
   });
 }
 
-function typesTo(effects: ReturnType<typeof sentMessages<PaxosMessage>>, to: string): string[] {
+function typesTo(effects: ReturnType<typeof extractSentMessages<PaxosMessage>>, to: string): string[] {
   return effects.filter(([node]) => node === to).map(([, { type }]) => type);
 }
 
@@ -33,7 +38,7 @@ describe('an acceptor (phase 1b, 2b)', () => {
     a.flush();
     a.deliver('b', { type: 'accept', ballot: 2, value: red });
     a.flush();
-    expect(sentMessages(a.deliver('c', { type: 'prepare', ballot: 3 }))).toEqual([
+    expect(extractSentMessages(a.deliver('c', { type: 'prepare', ballot: 3 }))).toEqual([
       ['c', { type: 'promise', ballot: 3, accepted: { ballot: 2, value: red } }],
     ]);
   });
@@ -43,8 +48,8 @@ describe('an acceptor (phase 1b, 2b)', () => {
     a.start('b', 'c');
     a.deliver('c', { type: 'prepare', ballot: 3 });
     const refusal = [['b', { type: 'refused', ballot: 2, promised: 3 }]];
-    expect(sentMessages(a.deliver('b', { type: 'prepare', ballot: 2 }))).toEqual(refusal);
-    expect(sentMessages(a.deliver('b', { type: 'accept', ballot: 2, value: red }))).toEqual(refusal);
+    expect(extractSentMessages(a.deliver('b', { type: 'prepare', ballot: 2 }))).toEqual(refusal);
+    expect(extractSentMessages(a.deliver('b', { type: 'accept', ballot: 2, value: red }))).toEqual(refusal);
   });
 
   test('ignores a ballot that the sender does not own', () => {
@@ -67,7 +72,7 @@ describe('an acceptor (phase 1b, 2b)', () => {
       a.flush();
       const again = a.deliver('b', request);
       expect(again.map(({ type }) => type)).toEqual(['send']);
-      expect(sentMessages(again)).toEqual(sentMessages(first).filter(([to]) => to === 'b'));
+      expect(extractSentMessages(again)).toEqual(extractSentMessages(first).filter(([to]) => to === 'b'));
     }
   });
 
@@ -76,7 +81,7 @@ describe('an acceptor (phase 1b, 2b)', () => {
     a.start('b', 'c');
     a.deliver('c', { type: 'accept', ballot: 3, value: blue });
     a.flush();
-    expect(sentMessages(a.deliver('b', { type: 'prepare', ballot: 2 }))).toEqual([
+    expect(extractSentMessages(a.deliver('b', { type: 'prepare', ballot: 2 }))).toEqual([
       ['b', { type: 'refused', ballot: 2, promised: 3 }],
     ]);
   });
@@ -88,10 +93,10 @@ describe('an acceptor (phase 1b, 2b)', () => {
     a.deliver('c', { type: 'prepare', ballot: 6 });
     a.flush();
     a.restart('b', 'c');
-    expect(sentMessages(a.deliver('c', { type: 'prepare', ballot: 3 }))).toEqual([
+    expect(extractSentMessages(a.deliver('c', { type: 'prepare', ballot: 3 }))).toEqual([
       ['c', { type: 'refused', ballot: 3, promised: 6 }],
     ]);
-    expect(sentMessages(a.deliver('c', { type: 'prepare', ballot: 9 }))).toEqual([
+    expect(extractSentMessages(a.deliver('c', { type: 'prepare', ballot: 9 }))).toEqual([
       ['c', { type: 'promise', ballot: 9, accepted: { ballot: 2, value: red } }],
     ]);
   });
@@ -109,11 +114,11 @@ describe('a proposer (phase 1a, 2a)', () => {
     a.start('b', 'c', 'd');
     a.propose(1, 'mine');
     a.deliver('b', promise(null));
-    expect(sentMessages(a.deliver('b', promise(null)))).toEqual([]);
+    expect(extractSentMessages(a.deliver('b', promise(null)))).toEqual([]);
     a.deliver('c', promise(null));
-    expect(sentMessages(a.deliver('d', promise(null)))).toContainEqual([
+    expect(extractSentMessages(a.deliver('d', promise(null)))).toContainEqual([
       'b',
-      { type: 'accept', ballot: 1, value: { by: 'a', payload: bytes('mine') } },
+      { type: 'accept', ballot: 1, value: { by: 'a', payload: encodeTestPayload('mine') } },
     ]);
   });
 
@@ -125,7 +130,7 @@ describe('a proposer (phase 1a, 2a)', () => {
     a.fire('ballot', 1_000);
     a.deliver('b', promise({ ballot: 3, value: blue }, 6));
     a.deliver('c', promise({ ballot: 2, value: red }, 6));
-    const effects = sentMessages(a.deliver('d', promise(null, 6)));
+    const effects = extractSentMessages(a.deliver('d', promise(null, 6)));
     expect(effects).toContainEqual(['b', { type: 'accept', ballot: 6, value: blue }]);
   });
 
@@ -135,7 +140,7 @@ describe('a proposer (phase 1a, 2a)', () => {
     a.propose(1, 'mine');
     a.flush();
     a.restart('b', 'c');
-    expect(sentMessages(a.propose(1, 'other'))).toContainEqual(['b', { type: 'prepare', ballot: 4 }]);
+    expect(extractSentMessages(a.propose(1, 'other'))).toContainEqual(['b', { type: 'prepare', ballot: 4 }]);
   });
 
   test('resends Prepare to a newly connected acceptor, but not to one that has promised', () => {
@@ -143,18 +148,18 @@ describe('a proposer (phase 1a, 2a)', () => {
     a.start('b');
     a.propose(1, 'mine');
     a.deliver('b', promise(null));
-    expect(typesTo(sentMessages(a.fire('ballot', 300)), 'b')).toEqual([]);
-    expect(typesTo(sentMessages(a.step({ type: 'peerUp', peer: 'c' })), 'c')).toEqual(['prepare']);
+    expect(typesTo(extractSentMessages(a.fire('ballot', 300)), 'b')).toEqual([]);
+    expect(typesTo(extractSentMessages(a.step({ type: 'peerUp', peer: 'c' })), 'c')).toEqual(['prepare']);
   });
 
-  test('proposes a value it has seen accepted if it has none and no promise reports one', () => {
+  test('proposes a value that it has seen accepted, if it has no value of its own and no promise reports one', () => {
     const a = createNode(five);
     a.start('b', 'c', 'd');
     a.deliver('b', { type: 'accepted', ballot: 2, value: red });
     a.fire('ask', 1_000);
-    expect(typesTo(sentMessages(a.fire('ask', 1_000)), 'c')).toContain('prepare');
+    expect(typesTo(extractSentMessages(a.fire('ask', 1_000)), 'c')).toContain('prepare');
     for (const node of ['b', 'c']) a.deliver(node, promise(null, 1));
-    expect(sentMessages(a.deliver('d', promise(null, 1)))).toContainEqual([
+    expect(extractSentMessages(a.deliver('d', promise(null, 1)))).toContainEqual([
       'c',
       { type: 'accept', ballot: 1, value: red },
     ]);
@@ -170,15 +175,15 @@ describe('a proposer (phase 1a, 2a)', () => {
     expect(a.deliver('b', { type: 'accept', ballot: far, value: red })).toEqual([]);
   });
 
-  test('promises a ballot that is far ahead once the proposer has repeated it', () => {
+  test('an implausibly high ballot is promised after all once its proposer has repeated it', () => {
     const a = createNode();
     a.start('b', 'c');
-    const ballot = 3 * maxJump + 2;
+    const ballot = 3 * maxCounterJump + 2;
     for (let times = 0; times < 4; times++) a.deliver('b', { type: 'prepare', ballot });
     expect(a.state.acceptor.promised).toBe(ballot);
   });
 
-  test('records a note and stays idle when it has no ballot numbers left', () => {
+  test('records a trace event and stays idle when it has run out of ballot numbers', () => {
     const a = createNode();
     const values = { proposer: maxCounter };
     a.step({ type: 'start', disk: { ...emptyDisk, values } });
@@ -197,10 +202,12 @@ describe('a learner', () => {
     a.start('b', 'c', 'd', 'e');
     a.deliver('b', { type: 'accepted', ballot: 2, value: red });
     a.deliver('c', { type: 'accepted', ballot: 3, value: red });
-    expect(deliveredBroadcasts(a.deliver('d', { type: 'accepted', ballot: 3, value: red }))).toEqual([]);
+    expect(extractDeliveredBroadcasts(a.deliver('d', { type: 'accepted', ballot: 3, value: red }))).toEqual(
+      [],
+    );
     // A delayed message from an older ballot is ignored.
     a.deliver('c', { type: 'accepted', ballot: 2, value: red });
-    expect(deliveredBroadcasts(a.deliver('e', { type: 'accepted', ballot: 3, value: red }))).toEqual([
+    expect(extractDeliveredBroadcasts(a.deliver('e', { type: 'accepted', ballot: 3, value: red }))).toEqual([
       'b/1 red',
     ]);
   });
@@ -212,7 +219,7 @@ describe('a learner', () => {
       for (const node of ['b', 'c'])
         a.deliver(node, { type: 'accepted', ballot, value: ballot === 7 ? red : blue });
     }
-    expect(deliveredBroadcasts(a.deliver('d', { type: 'accepted', ballot: 7, value: red }))).toEqual([
+    expect(extractDeliveredBroadcasts(a.deliver('d', { type: 'accepted', ballot: 7, value: red }))).toEqual([
       'b/1 red',
     ]);
   });
@@ -222,8 +229,10 @@ describe('a learner', () => {
     a.start('b', 'c', 'd', 'e');
     a.deliver('b', { type: 'accepted', ballot: 2, value: red });
     a.deliver('c', { type: 'accepted', ballot: 2, value: red });
-    expect(deliveredBroadcasts(a.deliver('d', { type: 'accepted', ballot: 2, value: blue }))).toEqual([]);
-    expect(deliveredBroadcasts(a.deliver('e', { type: 'accepted', ballot: 2, value: red }))).toEqual([
+    expect(extractDeliveredBroadcasts(a.deliver('d', { type: 'accepted', ballot: 2, value: blue }))).toEqual(
+      [],
+    );
+    expect(extractDeliveredBroadcasts(a.deliver('e', { type: 'accepted', ballot: 2, value: red }))).toEqual([
       'b/1 red',
     ]);
   });
@@ -231,17 +240,17 @@ describe('a learner', () => {
   test('delivers the chosen value once and sends it to learners that ask', () => {
     const a = createNode();
     a.start('b', 'c');
-    expect(deliveredBroadcasts(a.deliver('b', { type: 'chosen', ballot: 2, value: red }))).toEqual([
+    expect(extractDeliveredBroadcasts(a.deliver('b', { type: 'chosen', ballot: 2, value: red }))).toEqual([
       'b/1 red',
     ]);
     expect(a.deliver('c', { type: 'chosen', ballot: 2, value: red })).toEqual([]);
-    expect(sentMessages(a.deliver('c', { type: 'ask' }))).toEqual([
+    expect(extractSentMessages(a.deliver('c', { type: 'ask' }))).toEqual([
       ['c', { type: 'chosen', ballot: 2, value: red }],
     ]);
   });
 });
 
-describe('user requests', () => {
+describe('a node that handles user requests', () => {
   const answers = (effects: ReturnType<ProcessHarness<PaxosState, PaxosMessage>['step']>) =>
     effects.flatMap((effect) => {
       if (effect.type === 'refuse') return [`${effect.request} ${effect.error}`];
@@ -277,28 +286,30 @@ describe('user requests', () => {
       voters: ['b', 'a', 'c'],
     });
     a.start('b', 'c');
-    const handed = ['b', { type: 'propose', value: { by: 'a', payload: bytes('mine') } }];
-    expect(sentMessages(a.propose(1, 'mine'))).toEqual([handed]);
-    expect(sentMessages(a.fire('forward', 300))).toEqual([handed]);
+    const handed = ['b', { type: 'propose', value: { by: 'a', payload: encodeTestPayload('mine') } }];
+    expect(extractSentMessages(a.propose(1, 'mine'))).toEqual([handed]);
+    expect(extractSentMessages(a.fire('forward', 300))).toEqual([handed]);
     a.deliver('b', { type: 'chosen', ballot: 1, value: red });
-    expect(sentMessages(a.fire('forward', 300))).toEqual([]);
+    expect(extractSentMessages(a.fire('forward', 300))).toEqual([]);
   });
 });
 
-test('ignores a forwarded value that names a node other than the sender', () => {
+test('ignores a forwarded value whose submitter is not the node that sent it', () => {
   const a = createNode();
   a.start('b', 'c');
   expect(a.deliver('b', { type: 'propose', value: blue })).toEqual([]);
-  expect(typesTo(sentMessages(a.deliver('b', { type: 'propose', value: red })), 'c')).toEqual(['prepare']);
+  expect(typesTo(extractSentMessages(a.deliver('b', { type: 'propose', value: red })), 'c')).toEqual([
+    'prepare',
+  ]);
 });
 
-test('never lowers the observed ballot after learning from a ballot above its promise', () => {
+test('never reports a lower ballot after it has learned a value from a ballot above its promise', () => {
   const a = createNode();
   a.start('b', 'c');
   a.deliver('b', { type: 'chosen', ballot: 5, value: red });
   a.deliver('c', { type: 'prepare', ballot: 3 });
   expect(a.state.acceptor.promised).toBe(3);
-  expect(leadershipStatus(a.state).epoch).toBe(5);
+  expect(getLeadershipStatus(a.state).epoch).toBe(5);
 });
 
 test('throws on startup if the disk contents are invalid', () => {

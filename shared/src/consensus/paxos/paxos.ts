@@ -1,21 +1,28 @@
 import { type Effect, type NodeId, type Process, type ProcessEvent, unreachable } from '../../core/index.js';
 import { onAccept, onPrepare } from './acceptor.js';
-import { askTimer, onAccepted, onAsk, onAskTimeout, onChosen, sendChosen } from './learner.js';
-import type { PaxosMessage, Value } from './messages.js';
-import { leadershipStatus, observe } from './observe.js';
+import {
+  chosenValuePollTimerName,
+  onAccepted,
+  onChosen,
+  onChosenValuePollTimeout,
+  onChosenValueRequest,
+  sendChosenValue,
+} from './learner.js';
+import type { PaxosMessage, PaxosValue } from './messages.js';
+import { getLeadershipStatus, summarizePaxosState } from './observe.js';
 import type { PaxosOptions } from './options.js';
 import {
-  ballotTimer,
+  ballotTimerName,
   onBallotTimeout,
   onPromise,
   onRefused,
   proposeValue,
-  sendToAcceptor,
+  sendPhaseRequestToAcceptor,
 } from './proposer.js';
 import { onStart } from './recovery.js';
-import { forwardTimer, forwardValue, onPropose, onRequestTimeout } from './requests.js';
+import { forwardValue, onPropose, onRequestTimeout, valueForwardingTimerName } from './requests.js';
 import { createState, type PaxosState } from './state.js';
-import type { Step } from './step.js';
+import type { PaxosStepContext } from './step.js';
 
 /**
  * The Process for single-decree Paxos (Lamport, "Paxos Made Simple", 2001), which chooses exactly one of the
@@ -24,17 +31,17 @@ import type { Step } from './step.js';
 export const paxosServer: Process<PaxosState, PaxosMessage, PaxosOptions> = {
   create: createState,
   step,
-  observe,
-  leadershipStatus,
+  observe: summarizePaxosState,
+  leadershipStatus: getLeadershipStatus,
 };
 
 function step(state: PaxosState, event: ProcessEvent<PaxosMessage>): Effect<PaxosMessage>[] {
-  const current: Step = { state, now: event.now, effects: [] };
+  const current: PaxosStepContext = { state, now: event.now, effects: [] };
   handle(current, event);
   return current.effects;
 }
 
-function handle(step: Step, event: ProcessEvent<PaxosMessage>): void {
+function handle(step: PaxosStepContext, event: ProcessEvent<PaxosMessage>): void {
   const { state, effects } = step;
   switch (event.type) {
     case 'start':
@@ -63,7 +70,7 @@ function handle(step: Step, event: ProcessEvent<PaxosMessage>): void {
   }
 }
 
-function onMessage(step: Step, from: NodeId, message: PaxosMessage): void {
+function onMessage(step: PaxosStepContext, from: NodeId, message: PaxosMessage): void {
   switch (message.type) {
     case 'prepare':
       return onPrepare(step, from, message);
@@ -76,7 +83,7 @@ function onMessage(step: Step, from: NodeId, message: PaxosMessage): void {
     case 'refused':
       return onRefused(step, from, message);
     case 'ask':
-      return onAsk(step, from);
+      return onChosenValueRequest(step, from);
     case 'chosen':
       return onChosen(step, from, message);
     case 'propose':
@@ -90,18 +97,18 @@ function onMessage(step: Step, from: NodeId, message: PaxosMessage): void {
  * Handles a value forwarded by a non-proposer. It is ignored unless it is the sender's own and within the
  * size limit.
  */
-function onForwarded(step: Step, from: NodeId, value: Value): void {
+function onForwarded(step: PaxosStepContext, from: NodeId, value: PaxosValue): void {
   const { learner, proposers, self, options } = step.state;
   if (!proposers.includes(self) || value.by !== from) return;
   if (value.payload.length > options.valueBytesMax) return;
   if (learner.chosen === null) proposeValue(step, value);
-  else sendChosen(step, from);
+  else sendChosenValue(step, from);
 }
 
-function onTimeout(step: Step, timer: string): void {
-  if (timer === ballotTimer) return onBallotTimeout(step);
-  if (timer === askTimer) return onAskTimeout(step);
-  if (timer === forwardTimer) return forwardValue(step);
+function onTimeout(step: PaxosStepContext, timer: string): void {
+  if (timer === ballotTimerName) return onBallotTimeout(step);
+  if (timer === chosenValuePollTimerName) return onChosenValuePollTimeout(step);
+  if (timer === valueForwardingTimerName) return forwardValue(step);
   return onRequestTimeout(step);
 }
 
@@ -109,9 +116,9 @@ function onTimeout(step: Step, timer: string): void {
  * Sends the chosen value or the current ballot's request to a newly connected peer, which may have missed all
  * earlier messages.
  */
-function onPeerUp(step: Step, peer: NodeId): void {
+function onPeerUp(step: PaxosStepContext, peer: NodeId): void {
   const { peers, voters, self } = step.state;
   if (!peers.includes(peer)) peers.push(peer);
-  if (voters.includes(self)) sendChosen(step, peer);
-  sendToAcceptor(step, peer);
+  if (voters.includes(self)) sendChosenValue(step, peer);
+  sendPhaseRequestToAcceptor(step, peer);
 }

@@ -1,17 +1,17 @@
-import { admitJump, assert, majority, type NodeId, nextInt, note } from '../../core/index.js';
+import { addTraceNote, admitCounterJump, assert, majority, type NodeId, nextInt } from '../../core/index.js';
 import { nextBallot } from '../log/index.js';
-import type { PaxosMessage, PromiseMessage, Proposal, Refused, Value } from './messages.js';
-import { type Step, send, write } from './step.js';
+import type { BallotRefusedMessage, PaxosMessage, PaxosValue, PromiseMessage, Proposal } from './messages.js';
+import { type PaxosStepContext, persistValue, sendMessage } from './step.js';
 import { summarizeValue } from './value.js';
 
-export const proposerKey = 'proposer';
-export const ballotTimer = 'ballot';
+export const proposerStorageKey = 'proposer';
+export const ballotTimerName = 'ballot';
 
 /** Maximum number of times that the backoff doubles after repeated pre-emption. */
 export const maxBackoffDoublings = 4;
 
 /** Starts proposing `value`, unless this node is already proposing one. */
-export function proposeValue(step: Step, value: Value): void {
+export function proposeValue(step: PaxosStepContext, value: PaxosValue): void {
   const { proposer } = step.state;
   proposer.value ??= value;
   if (proposer.ballot.phase === 'idle') startBallot(step);
@@ -21,7 +21,7 @@ export function proposeValue(step: Step, value: Value): void {
  * Starts phase 1a with a ballot that this node has never used. The ballot is persisted, so that it is not
  * reused after a restart.
  */
-export function startBallot(step: Step): void {
+export function startBallot(step: PaxosStepContext): void {
   const { proposer, acceptor, self, voters } = step.state;
   const ballot = nextBallot(
     Math.max(proposer.lastBallot, proposer.highestRejection, acceptor.promised),
@@ -30,30 +30,30 @@ export function startBallot(step: Step): void {
   );
   if (ballot === null) {
     // Only a Byzantine node can exhaust the ballot numbers.
-    note(step, 'no-ballot-left', { highestRejection: proposer.highestRejection });
+    addTraceNote(step, 'no-ballot-left', { highestRejection: proposer.highestRejection });
     return endBallot(step);
   }
   proposer.lastBallot = ballot;
   proposer.ballot = { phase: 'preparing', ballot, promises: {} };
-  step.state.proposerWrite = write(step, proposerKey, ballot);
-  note(step, 'ballot-begun', { ballot });
+  step.state.proposerWrite = persistValue(step, proposerStorageKey, ballot);
+  addTraceNote(step, 'ballot-begun', { ballot });
   sendToAcceptors(step);
 }
 
 /** Sends the current phase's request to all acceptors that have not responded, and sets the retry timer. */
-function sendToAcceptors(step: Step): void {
+function sendToAcceptors(step: PaxosStepContext): void {
   const { state, effects } = step;
-  for (const acceptor of state.acceptors) sendToAcceptor(step, acceptor);
-  effects.push({ type: 'setTimer', timer: ballotTimer, afterMs: state.options.retryMs });
+  for (const acceptor of state.acceptors) sendPhaseRequestToAcceptor(step, acceptor);
+  effects.push({ type: 'setTimer', timer: ballotTimerName, afterMs: state.options.retryMs });
 }
 
 /** Sends the current phase's request to one acceptor, unless it has already responded. */
-export function sendToAcceptor(step: Step, acceptor: NodeId): void {
+export function sendPhaseRequestToAcceptor(step: PaxosStepContext, acceptor: NodeId): void {
   const message = requestTo(step, acceptor);
-  if (message !== null) send(step, acceptor, message, step.state.proposerWrite);
+  if (message !== null) sendMessage(step, acceptor, message, step.state.proposerWrite);
 }
 
-function requestTo({ state }: Step, acceptor: NodeId): PaxosMessage | null {
+function requestTo({ state }: PaxosStepContext, acceptor: NodeId): PaxosMessage | null {
   const { proposer, learner, acceptors } = state;
   const { ballot } = proposer;
   if (!acceptors.includes(acceptor)) return null;
@@ -70,7 +70,7 @@ function requestTo({ state }: Step, acceptor: NodeId): PaxosMessage | null {
  * highest-numbered proposal that they report. If they report none, it proposes its user's value, or else the
  * undecided value that it has seen accepted.
  */
-export function onPromise(step: Step, from: NodeId, { ballot, accepted }: PromiseMessage): void {
+export function onPromise(step: PaxosStepContext, from: NodeId, { ballot, accepted }: PromiseMessage): void {
   const { proposer, learner, acceptors } = step.state;
   const current = proposer.ballot;
   if (current.phase !== 'preparing' || current.ballot !== ballot || !acceptors.includes(from)) return;
@@ -80,8 +80,8 @@ export function onPromise(step: Step, from: NodeId, { ballot, accepted }: Promis
   const highest = highestProposal(promises);
   const value = highest?.value ?? proposer.value ?? highestProposal(Object.values(learner.accepted))?.value;
   assert(value !== undefined, 'a proposer has a value when it starts a ballot');
-  if (highest === null) note(step, 'value-free', { ballot, ...summarizeValue(value) });
-  else note(step, 'value-bound', { ballot, ...summarizeValue(value), earlier: highest.ballot });
+  if (highest === null) addTraceNote(step, 'value-free', { ballot, ...summarizeValue(value) });
+  else addTraceNote(step, 'value-bound', { ballot, ...summarizeValue(value), earlier: highest.ballot });
   proposer.ballot = { phase: 'accepting', ballot, value };
   sendToAcceptors(step);
 }
@@ -95,30 +95,34 @@ function highestProposal(promises: readonly (Proposal | null)[]): Proposal | nul
 }
 
 /** Abandons a ballot that an acceptor has rejected, and schedules a higher one after a random backoff. */
-export function onRefused(step: Step, from: NodeId, { ballot, promised }: Refused): void {
+export function onRefused(
+  step: PaxosStepContext,
+  from: NodeId,
+  { ballot, promised }: BallotRefusedMessage,
+): void {
   const { state, effects } = step;
   const { proposer, acceptors, options, random } = state;
   const current = proposer.ballot;
   if (!('ballot' in current) || current.ballot !== ballot || !acceptors.includes(from)) return;
-  if (!admitJump(state, promised, ballot)) return;
+  if (!admitCounterJump(state, promised, ballot)) return;
   proposer.highestRejection = promised;
   proposer.preempted += 1;
-  note(step, 'pre-empted', { ballot, promised, from });
+  addTraceNote(step, 'pre-empted', { ballot, promised, from });
   if (options.backoffMs === 0) return startBallot(step);
   proposer.ballot = { phase: 'waiting' };
   const maxBackoffMs = options.backoffMs * 2 ** Math.min(proposer.preempted - 1, maxBackoffDoublings);
-  effects.push({ type: 'setTimer', timer: ballotTimer, afterMs: nextInt(random, 1, maxBackoffMs) });
+  effects.push({ type: 'setTimer', timer: ballotTimerName, afterMs: nextInt(random, 1, maxBackoffMs) });
 }
 
-export function onBallotTimeout(step: Step): void {
+export function onBallotTimeout(step: PaxosStepContext): void {
   const { phase } = step.state.proposer.ballot;
   if (phase === 'waiting') startBallot(step);
   else if (phase !== 'idle') sendToAcceptors(step);
 }
 
 /** Makes the proposer idle and cancels its retry timer. */
-export function endBallot({ state, effects }: Step): void {
+export function endBallot({ state, effects }: PaxosStepContext): void {
   state.proposer.ballot = { phase: 'idle' };
   state.proposer.preempted = 0;
-  effects.push({ type: 'cancelTimer', timer: ballotTimer });
+  effects.push({ type: 'cancelTimer', timer: ballotTimerName });
 }

@@ -1,14 +1,14 @@
-import type { Protocol, Senders } from '../../core/index.js';
-import { describe } from './describe.js';
-import { PaxosChecker } from './invariants.js';
+import type { PermittedSenderTable, Protocol } from '../../core/index.js';
+import { describePaxosMessage } from './describe.js';
+import { PaxosInvariantChecker } from './invariants.js';
 import { manifest } from './manifest.js';
 import { type PaxosMessage, parseMessage } from './messages.js';
-import { mutator } from './mutator.js';
-import { type PaxosOptions, sampleOptions } from './options.js';
+import { paxosByzantineMutator } from './mutator.js';
+import { type PaxosOptions, samplePaxosOptions } from './options.js';
 import { paxosServer } from './paxos.js';
 import type { PaxosState } from './state.js';
 
-const senders: Senders<PaxosMessage> = {
+const senders: PermittedSenderTable<PaxosMessage> = {
   ask: 'participant',
   propose: 'participant',
   prepare: 'server',
@@ -25,15 +25,15 @@ export const paxos: Protocol<PaxosState, never, PaxosMessage, PaxosOptions> = {
   instances: { server: { ...manifest.instances.server, process: paxosServer } },
   parseMessage,
   senderOf: ({ type }) => senders[type],
-  mutator: { ...manifest.mutator, ...mutator },
-  describe,
+  mutator: { ...manifest.mutator, ...paxosByzantineMutator },
+  describe: describePaxosMessage,
   faultModel: {
     ...manifest.faultModel,
-    sampleOptions,
+    sampleOptions: samplePaxosOptions,
   },
   invariants: {
     ...manifest.invariants,
-    createChecker: (voters, options) => new PaxosChecker(voters, options),
+    createChecker: (voters, options) => new PaxosInvariantChecker(voters, options),
     evidenceNotes: ['accepted', 'chosen'],
   },
 };

@@ -1,28 +1,28 @@
 import * as v from 'valibot';
 import { CounterSchema, type DiskContents } from '../../core/index.js';
-import { acceptorKey } from './acceptor.js';
-import { chosenKey, deliveryOf, scheduleAsk } from './learner.js';
+import { acceptorStorageKey } from './acceptor.js';
+import { chosenValueStorageKey, convertValueToDelivery, scheduleChosenValuePoll } from './learner.js';
 import { proposalSchema } from './messages.js';
-import { proposerKey } from './proposer.js';
-import type { Step } from './step.js';
+import { proposerStorageKey } from './proposer.js';
+import type { PaxosStepContext } from './step.js';
 
 const diskSchema = v.object({
-  [acceptorKey]: v.optional(
+  [acceptorStorageKey]: v.optional(
     v.strictObject({ promised: CounterSchema, accepted: v.nullable(proposalSchema) }),
     {
       promised: 0,
       accepted: null,
     },
   ),
-  [proposerKey]: v.optional(CounterSchema, 0),
-  [chosenKey]: v.optional(v.nullable(proposalSchema), null),
+  [proposerStorageKey]: v.optional(CounterSchema, 0),
+  [chosenValueStorageKey]: v.optional(v.nullable(proposalSchema), null),
 });
 
 /**
  * Restores the promise, the accepted proposal, the last ballot and the chosen value from disk. Throws if the
  * disk contents are invalid.
  */
-export function onStart(step: Step, disk: DiskContents): void {
+export function onStart(step: PaxosStepContext, disk: DiskContents): void {
   const { state, effects } = step;
   const { self, voters, acceptor, proposer, learner } = state;
   const stored = v.parse(diskSchema, disk.values);
@@ -32,9 +32,9 @@ export function onStart(step: Step, disk: DiskContents): void {
   if (acceptor.accepted !== null) learner.accepted[self] = acceptor.accepted;
   for (const peer of voters) if (peer !== self) effects.push({ type: 'connect', peer });
   learner.chosen = stored.chosen;
-  if (stored.chosen === null) return scheduleAsk(step);
+  if (stored.chosen === null) return scheduleChosenValuePoll(step);
   effects.push({
     type: 'indicate',
-    output: { type: 'recovery', deliveries: [deliveryOf(stored.chosen.value)] },
+    output: { type: 'recovery', deliveries: [convertValueToDelivery(stored.chosen.value)] },
   });
 }

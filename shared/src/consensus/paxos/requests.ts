@@ -1,17 +1,17 @@
-import { type NodeId, pick, type RequestId } from '../../core/index.js';
-import type { Value } from './messages.js';
+import { type NodeId, pickRandom, type RequestId } from '../../core/index.js';
+import type { PaxosValue } from './messages.js';
 import { proposeValue } from './proposer.js';
-import { type Step, send } from './step.js';
+import { type PaxosStepContext, sendMessage } from './step.js';
 import { encodeDecision } from './value.js';
 
 const requestTimer = 'request';
-export const forwardTimer = 'forward';
+export const valueForwardingTimerName = 'forward';
 
 /** Maximum number of user requests that may wait for the decision. Further requests are refused as `busy`. */
 const maxPendingRequests = 256;
 
 /** Handles a user's proposal. The reply contains the chosen value, which may be a different one. */
-export function onPropose(step: Step, request: RequestId, payload: Uint8Array): void {
+export function onPropose(step: PaxosStepContext, request: RequestId, payload: Uint8Array): void {
   const { state, effects, now } = step;
   const { requests, options, learner, self } = state;
   if (learner.chosen !== null) {
@@ -28,10 +28,10 @@ export function onPropose(step: Step, request: RequestId, payload: Uint8Array): 
 }
 
 /**
- * Proposes the value on a proposer. Any other node forwards it repeatedly, because the proposer that receives
- * it may crash.
+ * Proposes the value if this node is a proposer. Otherwise it forwards the value to a proposer repeatedly,
+ * because that proposer may crash.
  */
-function proposeOrForward(step: Step, value: Value): void {
+function proposeOrForward(step: PaxosStepContext, value: PaxosValue): void {
   const { proposers, proposer, self } = step.state;
   if (proposers.includes(self)) return proposeValue(step, value);
   if (proposer.value !== null) return;
@@ -39,24 +39,25 @@ function proposeOrForward(step: Step, value: Value): void {
   forwardValue(step);
 }
 
-export function forwardValue(step: Step): void {
+export function forwardValue(step: PaxosStepContext): void {
   const { state, effects } = step;
   const { proposer, proposers, peers, random, options } = state;
   if (proposer.value === null) return;
   const known: readonly NodeId[] = proposers.filter((node) => peers.includes(node));
-  if (known.length > 0) send(step, pick(random, known), { type: 'propose', value: proposer.value });
-  effects.push({ type: 'setTimer', timer: forwardTimer, afterMs: options.retryMs });
+  if (known.length > 0)
+    sendMessage(step, pickRandom(random, known), { type: 'propose', value: proposer.value });
+  effects.push({ type: 'setTimer', timer: valueForwardingTimerName, afterMs: options.retryMs });
 }
 
-export function replyToAll({ state, effects }: Step, value: Value): void {
+export function replyToPendingRequests({ state, effects }: PaxosStepContext, value: PaxosValue): void {
   const result = encodeDecision(value);
   for (const { request } of state.requests.splice(0)) effects.push({ type: 'reply', request, result });
   effects.push({ type: 'cancelTimer', timer: requestTimer });
-  effects.push({ type: 'cancelTimer', timer: forwardTimer });
+  effects.push({ type: 'cancelTimer', timer: valueForwardingTimerName });
 }
 
 /** Fails the requests whose deadline has passed. Their values may still be chosen later. */
-export function onRequestTimeout(step: Step): void {
+export function onRequestTimeout(step: PaxosStepContext): void {
   const { effects, now } = step;
   const { requests } = step.state;
   for (let [oldest] = requests; oldest !== undefined && oldest.untilMs <= now; [oldest] = requests) {
@@ -66,7 +67,7 @@ export function onRequestTimeout(step: Step): void {
   scheduleRequestTimeout(step);
 }
 
-function scheduleRequestTimeout({ state, effects, now }: Step): void {
+function scheduleRequestTimeout({ state, effects, now }: PaxosStepContext): void {
   const [oldest] = state.requests;
   if (oldest === undefined) return;
   effects.push({ type: 'setTimer', timer: requestTimer, afterMs: Math.max(1, oldest.untilMs - now) });

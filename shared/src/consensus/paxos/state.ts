@@ -1,6 +1,6 @@
 import {
+  type CounterJumpGuard,
   type Epoch,
-  type JumpGuard,
   type NodeId,
   type ProcessInit,
   type RandomState,
@@ -8,7 +8,7 @@ import {
   seedRandom,
   type WriteId,
 } from '../../core/index.js';
-import type { Proposal, Value } from './messages.js';
+import type { PaxosValue, Proposal } from './messages.js';
 import type { PaxosOptions } from './options.js';
 import { assignRoles, type PaxosRoles } from './roles.js';
 
@@ -32,14 +32,14 @@ export type BallotState =
       readonly ballot: Epoch;
       readonly promises: { [acceptor: NodeId]: Proposal | null };
     }
-  | { readonly phase: 'accepting'; readonly ballot: Epoch; readonly value: Value };
+  | { readonly phase: 'accepting'; readonly ballot: Epoch; readonly value: PaxosValue };
 
 export type Proposer = {
   /**
    * The value to propose if no earlier proposal constrains the choice. It is the local user's or a forwarded
    * one, or null if there is none.
    */
-  value: Value | null;
+  value: PaxosValue | null;
   ballot: BallotState;
   /** The last ballot that this proposer started. It is persisted before use, so that it is never reused. */
   lastBallot: Epoch;
@@ -53,14 +53,17 @@ export type Learner = {
   /** The highest-numbered proposal that each acceptor is known to have accepted. */
   readonly accepted: { [acceptor: NodeId]: Proposal };
   chosen: Proposal | null;
-  /** True if, at the last poll, this learner knew of an accepted value but of no chosen one. */
+  /**
+   * True if this learner knew of an accepted value but of no chosen one when it last asked a voter for the
+   * outcome.
+   */
   wasUndecided: boolean;
 };
 
 /** A user's request that is waiting for the chosen value, with its deadline. */
 export type PendingProposal = { readonly request: RequestId; readonly untilMs: number };
 
-export type PaxosState = JumpGuard &
+export type PaxosState = CounterJumpGuard &
   PaxosRoles & {
     readonly self: NodeId;
     readonly voters: readonly NodeId[];

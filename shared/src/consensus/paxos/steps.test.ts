@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { type Effect, emptyDisk, nextInt, seedRandom } from '../../core/index.js';
-import { bytes, formatEffects, ProcessHarness } from '../../testing/index.js';
-import type { PaxosMessage, Value } from './messages.js';
+import { encodeTestPayload, formatEffects, ProcessHarness } from '../../testing/index.js';
+import type { PaxosMessage, PaxosValue } from './messages.js';
 import { parseOptions } from './options.js';
 import { paxosServer } from './paxos.js';
 import { maxBackoffDoublings } from './proposer.js';
@@ -15,9 +15,12 @@ type Case = readonly [
   expectedEffects: readonly string[],
 ];
 
-const red: Value = { by: 'b', payload: bytes('red') };
-const own: Value = { by: 'a', payload: bytes('own') };
-/** Value summaries as they appear in notes: the submitter, a hexadecimal preview and a digest. */
+const red: PaxosValue = { by: 'b', payload: encodeTestPayload('red') };
+const own: PaxosValue = { by: 'a', payload: encodeTestPayload('own') };
+/**
+ * The text with which trace events describe the test value "red": its submitter, its bytes in hexadecimal and
+ * its digest.
+ */
 const redSummary = 'by b, value 726564, digest b1f51a511f1da0cd';
 const ownSummary = 'by a, value 6f776e, digest 5b3975651c3cab92';
 const ownAnswer = JSON.stringify(String.fromCharCode(...encodeDecision(own)));
@@ -41,7 +44,10 @@ const deliver = (from: string, message: PaxosMessage) => (a: Server) => a.delive
 const fire = (timer: string, afterMs: number) => (a: Server) => a.fire(timer, afterMs);
 const propose = (request: number, text: string) => (a: Server) => a.propose(request, text);
 
-/** Reproduces the server's random numbers in order, one for each inclusive range. */
+/**
+ * Returns the random numbers that the server under test will generate, in order, one for each inclusive
+ * range.
+ */
 function expectedSamples(...ranges: readonly (readonly [number, number])[]): readonly number[] {
   const random = seedRandom(1, 'paxos');
   return ranges.map(([from, to]) => nextInt(random, from, to));
@@ -131,7 +137,7 @@ test('a proposer retries unanswered requests until a value is chosen, then annou
   ]);
 });
 
-test('an acceptor persists its promises and votes, and starts a ballot to finish an undecided value', () => {
+test('an acceptor persists its promises and acceptances, and starts its own ballot if an accepted value is not chosen', () => {
   const [soonAgain, alone] = expectedSamples([400, 800], [400, 800]);
   const [idle, soon, first, again, second, later, third, last] = expectedSamples(
     [4_000, 8_000],
@@ -298,7 +304,7 @@ test('with separate roles, proposers do not accept and acceptors do not propose'
   const roles = { proposers: 1, valueBytesMax: 1_024 };
   const proposer = createNode(['a', 'b', 'c'], roles);
   proposer.start('b', 'c');
-  const large: Value = { by: 'c', payload: new Uint8Array(1_025) };
+  const large: PaxosValue = { by: 'c', payload: new Uint8Array(1_025) };
   runCases(proposer, [
     [deliver('a', { type: 'prepare', ballot: 1 }), []],
     [deliver('a', { type: 'accept', ballot: 1, value: own }), []],
@@ -331,7 +337,7 @@ test('with separate roles, proposers do not accept and acceptors do not propose'
   expect([first, second]).toEqual([0, 0]);
   acceptor.start('b', 'c');
   runCases(acceptor, [
-    [deliver('c', { type: 'propose', value: { by: 'c', payload: bytes('x') } }), []],
+    [deliver('c', { type: 'propose', value: { by: 'c', payload: encodeTestPayload('x') } }), []],
     [propose(1, 'own'), ['request in 60000 ms', `b <- propose, ${ownShown}`, 'forward in 300 ms']],
     [propose(2, 'other'), []],
     [down('b'), []],
@@ -345,7 +351,7 @@ test('with separate roles, proposers do not accept and acceptors do not propose'
   expect(formatEffects(acceptor.fire('ask', 800)).filter((line) => line.startsWith('ballot'))).toEqual([]);
 });
 
-test('a non-voter forwards its user’s value, and voters ignore its protocol messages', () => {
+test('a non-voter forwards its user’s value to a proposer, while voters ignore its other Paxos messages', () => {
   const tab = createNode(['b', 'c', 'd']);
   tab.start('b', 'e');
   runCases(tab, [
@@ -368,13 +374,13 @@ test('a non-voter forwards its user’s value, and voters ignore its protocol me
   tab.deliver('b', { type: 'chosen', ballot: 1, value: red });
   runCases(tab, [[up('f'), []]]);
   voter.deliver('b', { type: 'chosen', ballot: 2, value: red });
-  const late = { by: 'tab', payload: bytes('late') };
+  const late = { by: 'tab', payload: encodeTestPayload('late') };
   runCases(voter, [
     [deliver('tab', { type: 'propose', value: late }), [`tab <- chosen, ballot 2, ${redShown}`]],
   ]);
 });
 
-test('times out each request at its own deadline, and refuses reads and control requests', () => {
+test('a node times out each proposal at its own deadline, and refuses reads and administrative requests', () => {
   const a = createNode(['b', 'a', 'c'], { requestTimeoutMs: 1_000, proposers: 1 });
   a.start();
   runCases(a, [
@@ -385,7 +391,7 @@ test('times out each request at its own deadline, and refuses reads and control 
     [fire('request', 200), ['request in 100 ms']],
     [fire('request', 100), ['refuse, request 2, error timeout']],
     [
-      (each) => each.step({ type: 'read', request: 3, operation: bytes('x') }),
+      (each) => each.step({ type: 'read', request: 3, operation: encodeTestPayload('x') }),
       ['refuse, request 3, error unsupported'],
     ],
     [

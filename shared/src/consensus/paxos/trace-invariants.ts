@@ -1,7 +1,7 @@
 import { getInvariant, type TraceInvariant } from '../../core/index.js';
-import { invariants } from './invariant-definitions.js';
+import { paxosInvariants } from './invariant-definitions.js';
 
-const invariant = (name: string) => getInvariant(invariants, name);
+const invariant = (name: string) => getInvariant(paxosInvariants, name);
 
 /** The Paxos invariants that can be checked from the accepted and learned values in traces. */
 export const traceInvariants: readonly TraceInvariant[] = [

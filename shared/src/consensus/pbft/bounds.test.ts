@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { batchDigest } from './digests.js';
+import { computeBatchDigest } from './digests.js';
 import type { Batch, PbftMessage } from './messages.js';
 import { createStatusMessage } from './status.js';
 import {
   makeCertificate,
+  makeNewView,
+  makePrePrepare,
   makePrepare,
   makeProposal,
   makeRequest,
-  newView,
-  prePrepare,
-  TestGroup,
-  viewChange,
+  makeViewChange,
+  TestReplicaGroup,
 } from './testing/index.js';
 
 const [a, b] = [makeRequest('a', 1), makeRequest('b', 1)];
@@ -19,8 +19,8 @@ const [a, b] = [makeRequest('a', 1), makeRequest('b', 1)];
  * Creates a group in which only r1 is correct. The test sends all messages in the names of the other
  * replicas.
  */
-function backup(given: ConstructorParameters<typeof TestGroup>[1] = {}): TestGroup {
-  const group = new TestGroup(4, given);
+function backup(given: ConstructorParameters<typeof TestReplicaGroup>[1] = {}): TestReplicaGroup {
+  const group = new TestReplicaGroup(4, given);
   for (const id of ['r0', 'r2', 'r3']) group.markByzantine(id);
   return group;
 }
@@ -29,20 +29,24 @@ function backup(given: ConstructorParameters<typeof TestGroup>[1] = {}): TestGro
  * Creates a group in which `r2` has entered view 1, whose Byzantine primary has proposed these sequence
  * numbers in its NEW-VIEW.
  */
-const entered = (sequences: readonly number[]): TestGroup => {
-  const group = new TestGroup(4, { checkpointInterval: 16, window: 64 });
+const entered = (sequences: readonly number[]): TestReplicaGroup => {
+  const group = new TestReplicaGroup(4, { checkpointInterval: 16, window: 64 });
   group.markByzantine('r1');
   const certificates = sequences.map((sequence) =>
     makeCertificate('r0', ['r2', 'r3'], makeProposal(0, sequence, [a])),
   );
-  const viewChanges = [viewChange('r0', 1), viewChange('r1', 1), viewChange('r3', 1, certificates)];
+  const viewChanges = [
+    makeViewChange('r0', 1),
+    makeViewChange('r1', 1),
+    makeViewChange('r3', 1, certificates),
+  ];
   for (const each of viewChanges) group.sendFrom('r1', { type: 'viewChange', viewChange: each }, 'r2');
-  group.sendFrom('r1', newView('r1', 1, viewChanges), 'r2');
+  group.sendFrom('r1', makeNewView('r1', 1, viewChanges), 'r2');
   return group;
 };
 
-it('replaces a silent primary in time even if an impatient client keeps filling its request quota', () => {
-  const group = new TestGroup(4, { viewTimeoutMs: 10_000 });
+it('a backup replaces a silent primary in time even if a client keeps replacing its pending requests with new ones', () => {
+  const group = new TestReplicaGroup(4, { viewTimeoutMs: 10_000 });
   group.crash('r0');
   for (let second = 0; second < 11; second++) {
     group.sendRequest('client', 'r1', 'r2', 'r3');
@@ -57,7 +61,11 @@ it('replaces a silent primary in time even if an impatient client keeps filling 
 
 describe('batching', () => {
   it('limits the bytes in a batch, and sends a larger request in a batch of its own', () => {
-    const group = new TestGroup(4, { requestsPerBatchMax: 64, bytesPerBatchMax: 1_024, pipelineMax: 1 });
+    const group = new TestReplicaGroup(4, {
+      requestsPerBatchMax: 64,
+      bytesPerBatchMax: 1_024,
+      pipelineMax: 1,
+    });
     const sizes = [1, 1_024, 1, 1_023, 1, 2_000, 1];
     sizes.forEach((size, i) => {
       group.sendFrom(`c${i}`, { type: 'request', request: makeRequest(`c${i}`, 1, 'x'.repeat(size)) }, 'r0');
@@ -75,7 +83,7 @@ describe('batching', () => {
 
   it('ignores a batch that does not match an accepted digest', () => {
     const group = backup();
-    const lacking = { ...prePrepare('r0', 0, 1, [a]), batch: [b] };
+    const lacking = { ...makePrePrepare('r0', 0, 1, [a]), batch: [b] };
     group.sendFrom('r0', lacking, 'r1');
     expect(group.nodesThatNoted('wrong-digest')).toEqual(['r1']);
     group.sendFrom('r3', { type: 'batch', batch: [a] }, 'r1');
@@ -85,22 +93,26 @@ describe('batching', () => {
 
 describe('a missing batch referenced by a NEW-VIEW', () => {
   it('is requested immediately, and accepted from a retransmitted pre-prepare only if the digest matches', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.markByzantine('r1');
     const prepared = makeCertificate('r0', ['r2', 'r3'], makeProposal(0, 1, [a]));
-    const viewChanges = [viewChange('r0', 1), viewChange('r1', 1), viewChange('r3', 1, [prepared])];
+    const viewChanges = [
+      makeViewChange('r0', 1),
+      makeViewChange('r1', 1),
+      makeViewChange('r3', 1, [prepared]),
+    ];
     for (const each of viewChanges) group.sendFrom('r1', { type: 'viewChange', viewChange: each }, 'r2');
-    group.sendFrom('r1', newView('r1', 1, viewChanges), 'r2');
+    group.sendFrom('r1', makeNewView('r1', 1, viewChanges), 'r2');
     expect(group.notes.filter(({ code }) => code === 'batch-missing')).toEqual([
       { node: 'r2', code: 'batch-missing', data: { view: 1, sequence: 1 } },
     ]);
     // The view may time out before the next status tick.
     const asked = group.inFlightOfType('status').filter(({ from }) => from === 'r2');
-    const missing = [batchDigest([a])];
+    const missing = [computeBatchDigest([a])];
     expect(asked.map(({ to, message }) => [to, message])).toMatchObject(
       ['r0', 'r1', 'r3'].map((to) => [to, { missing, phases: [0] }]),
     );
-    const again = prePrepare('r1', 1, 1, [a]);
+    const again = makePrePrepare('r1', 1, 1, [a]);
     group.sendFrom('r3', { ...again, batch: [b] }, 'r2');
     expect(group.state('r2').slots[1]?.batch).toBeNull();
     group.sendFrom('r3', again, 'r2');
@@ -110,16 +122,16 @@ describe('a missing batch referenced by a NEW-VIEW', () => {
   it('is no longer requested after the replica leaves the view', () => {
     const group = entered([1, 2]);
     expect(createStatusMessage(group.state('r2'))).toMatchObject({
-      missing: [batchDigest([a]), batchDigest([a])],
+      missing: [computeBatchDigest([a]), computeBatchDigest([a])],
     });
     for (const signer of ['r0', 'r1'])
-      group.sendFrom('r1', { type: 'viewChange', viewChange: viewChange(signer, 3) }, 'r2');
+      group.sendFrom('r1', { type: 'viewChange', viewChange: makeViewChange(signer, 3) }, 'r2');
     expect(createStatusMessage(group.state('r2'))).toMatchObject({ view: 3, isActive: false, missing: [] });
   });
 });
 
 describe('a batch that a NEW-VIEW assigns to many sequence numbers', () => {
-  it('fills at most sixteen slots per step, to bound the size of the disk write', () => {
+  it('is stored for at most sixteen sequence numbers at a time, to bound the size of one disk write', () => {
     const group = entered(Array.from({ length: 20 }, (_, i) => i + 1));
     const filled = (): number =>
       Object.values(group.state('r2').slots).filter(({ batch }) => batch !== null).length;
@@ -131,7 +143,7 @@ describe('a batch that a NEW-VIEW assigns to many sequence numbers', () => {
   });
 });
 
-describe('messages from other views', () => {
+describe('a replica that receives messages from other views', () => {
   const body = makeProposal(0, 1, [a]);
   it('does not replace a stored PREPARE or COMMIT with one from an older view', () => {
     const group = backup();
@@ -162,7 +174,7 @@ describe('messages from other views', () => {
   });
 
   it('ignores a PREPARE or COMMIT from an earlier view', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.sendRequest('client', ...group.ids);
     for (const id of ['r1', 'r2', 'r3']) group.fire(id, 'view');
     group.settle();
@@ -194,14 +206,14 @@ describe('messages from other views', () => {
         }) => `${view}/${sequence}`,
       );
     // r1 is itself the primary of view 1, and later views may never start.
-    group.sendFrom('r3', prePrepare('r2', 2, 1, [a]), 'r1');
-    group.sendFrom('r3', prePrepare('r1', 1, 1, [a]), 'r1');
+    group.sendFrom('r3', makePrePrepare('r2', 2, 1, [a]), 'r1');
+    group.sendFrom('r3', makePrePrepare('r1', 1, 1, [a]), 'r1');
     expect(early()).toEqual([]);
-    const other = new TestGroup(4, { checkpointInterval: 16, window: 64 });
+    const other = new TestReplicaGroup(4, { checkpointInterval: 16, window: 64 });
     other.markByzantine('r1');
     for (let sequence = 1; sequence <= 10; sequence++)
-      other.sendFrom('r1', prePrepare('r1', 1, sequence, [a]), 'r2');
-    other.sendFrom('r1', prePrepare('r1', 1, 5, [b]), 'r2');
+      other.sendFrom('r1', makePrePrepare('r1', 1, sequence, [a]), 'r2');
+    other.sendFrom('r1', makePrePrepare('r1', 1, 5, [b]), 'r2');
     expect(
       other.state('r2').early.map(
         ({
@@ -213,21 +225,21 @@ describe('messages from other views', () => {
     ).toEqual([3, 4, 6, 7, 8, 9, 10, 5]);
     // The replica leaves view 1 before it has started.
     for (const signer of ['r0', 'r1'])
-      other.sendFrom('r1', { type: 'viewChange', viewChange: viewChange(signer, 3) }, 'r2');
+      other.sendFrom('r1', { type: 'viewChange', viewChange: makeViewChange(signer, 3) }, 'r2');
     expect(other.state('r2')).toMatchObject({ view: 3, isActive: false });
-    other.sendFrom('r3', prePrepare('r3', 3, 1, [a]), 'r2');
+    other.sendFrom('r3', makePrePrepare('r3', 3, 1, [a]), 'r2');
     expect(other.state('r2').early).toHaveLength(1);
   });
 });
 
-describe('a slot', () => {
-  it('stores at most five accepted batches and never evicts the one that prepared', () => {
-    const group = new TestGroup(4);
+describe('a slot (a replica’s state for one sequence number)', () => {
+  it('stores at most five accepted batches, and never evicts the batch that has a prepared certificate', () => {
+    const group = new TestReplicaGroup(4);
     for (const id of ['r0', 'r1', 'r3']) group.markByzantine(id);
     const state = group.state('r2');
     const batches = Array.from({ length: 9 }, (_, i) => [makeRequest('c', i + 1)]);
-    const digests = batches.map(batchDigest);
-    group.sendFrom('r0', prePrepare('r0', 0, 1, batches[0] ?? []), 'r2');
+    const digests = batches.map(computeBatchDigest);
+    group.sendFrom('r0', makePrePrepare('r0', 0, 1, batches[0] ?? []), 'r2');
     group.flush('r2');
     for (const from of ['r1', 'r3'])
       group.sendFrom(
@@ -241,7 +253,7 @@ describe('a slot', () => {
     const accepts = (view: number, batch: Batch): void => {
       state.view = view;
       const primary = group.ids[view % 4] ?? '';
-      if (primary !== 'r2') group.sendFrom(primary, prePrepare(primary, view, 1, batch), 'r2');
+      if (primary !== 'r2') group.sendFrom(primary, makePrePrepare(primary, view, 1, batch), 'r2');
     };
     const kept = (): readonly number[] =>
       (state.slots[1]?.storedBatches ?? []).map(({ digest }) => digests.indexOf(digest));

@@ -12,8 +12,8 @@ import {
   makePrepare,
   makeProposal,
   makeRequest,
-  makeStatement,
-  viewChange,
+  makeSignedStatement,
+  makeViewChange,
 } from './testing/index.js';
 
 const group = createReplicaGroup(['r0', 'r1', 'r2', 'r3']);
@@ -22,7 +22,7 @@ const body = makeProposal(2, 5, [makeRequest('a', 1)]);
 const digest = 'd'.repeat(64);
 const other = 'e'.repeat(64);
 const checkpointFrom = (signer: string, sequence = 4, what = digest): SignedCheckpoint =>
-  makeStatement(signer, 'checkpoint', { sequence, digest: what });
+  makeSignedStatement(signer, 'checkpoint', { sequence, digest: what });
 
 describe('validatePreparedCertificate (section 4.4)', () => {
   it('requires a pre-prepare and enough prepares to form a quorum', () => {
@@ -33,7 +33,7 @@ describe('validatePreparedCertificate (section 4.4)', () => {
     );
   });
 
-  it('rejects a certificate that is not from an earlier view', () => {
+  it('rejects a certificate whose view is not earlier than the view being entered', () => {
     expect(validatePreparedCertificate(group, makeCertificate('r2', ['r0', 'r1'], body), 2)).toBe(
       'certificate is not from an earlier view',
     );
@@ -56,7 +56,7 @@ describe('checkpoint proofs (section 4.3)', () => {
   const fault = (sequence: number, what: string, proof: readonly SignedCheckpoint[]): string | null =>
     validateCheckpointProof(group, { sequence, digest: what, proof }, 4, 3);
 
-  it('requires matching statements from the given number of replicas', () => {
+  it('require matching signed CHECKPOINT messages from the given number of replicas', () => {
     expect(
       fault(
         4,
@@ -73,7 +73,7 @@ describe('checkpoint proofs (section 4.3)', () => {
     ).toBe('proof is for a different checkpoint');
   });
 
-  it('accepts the initial checkpoint only with an empty digest and proof', () => {
+  it('are valid for the initial checkpoint only if the digest and the list of signatures are empty', () => {
     expect(fault(0, '', [])).toBeNull();
     expect(fault(0, digest, [])).toBe('initial checkpoint must have no digest or proof');
     expect(fault(0, '', [checkpointFrom('r0', 0, '')])).toBe(
@@ -81,7 +81,7 @@ describe('checkpoint proofs (section 4.3)', () => {
     );
   });
 
-  it('builds a proof only from matching statements of distinct replicas', () => {
+  it('are built only from matching CHECKPOINT messages of distinct replicas', () => {
     const made = [
       checkpointFrom('r0'),
       checkpointFrom('r0'),
@@ -104,14 +104,14 @@ describe('validateViewChange (section 4.4)', () => {
   const stable = { sequence: 4, digest, proof: ['r0', 'r1', 'r2'].map((id) => checkpointFrom(id)) };
 
   it('requires certificates to be between the watermarks, in order and without duplicates', () => {
-    expect(validateViewChange(group, viewChange('r1', 3, at(5, 7, 12), stable), bounds)).toBeNull();
+    expect(validateViewChange(group, makeViewChange('r1', 3, at(5, 7, 12), stable), bounds)).toBeNull();
     for (const sequences of [[4], [13], [5, 5], [6, 5]])
-      expect(validateViewChange(group, viewChange('r1', 3, at(...sequences), stable), bounds)).toBe(
+      expect(validateViewChange(group, makeViewChange('r1', 3, at(...sequences), stable), bounds)).toBe(
         'certificates are out of order or outside the window',
       );
   });
 
   it('rejects a VIEW-CHANGE signed by a non-replica', () => {
-    expect(validateViewChange(group, viewChange('x', 3), bounds)).toBe('signer is not a replica');
+    expect(validateViewChange(group, makeViewChange('x', 3), bounds)).toBe('signer is not a replica');
   });
 });

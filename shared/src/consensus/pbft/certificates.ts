@@ -1,4 +1,4 @@
-import { byzantineFaultsTolerated, byzantineQuorum, type Epoch, type NodeId } from '../../core/index.js';
+import { byzantineFaultsTolerated, byzantineQuorumSize, type Epoch, type NodeId } from '../../core/index.js';
 import type {
   PreparedCertificate,
   SignedCheckpoint,
@@ -17,11 +17,11 @@ export type ReplicaGroup = {
 
 export function createReplicaGroup(replicas: readonly NodeId[]): ReplicaGroup {
   const { length } = replicas;
-  return { replicas, maxFaulty: byzantineFaultsTolerated(length), quorum: byzantineQuorum(length) };
+  return { replicas, maxFaulty: byzantineFaultsTolerated(length), quorum: byzantineQuorumSize(length) };
 }
 
 /** Returns the primary of a view, which is replica `view mod n` (section 4). */
-export function primaryOf({ replicas }: ReplicaGroup, view: Epoch): NodeId {
+export function getPrimaryForView({ replicas }: ReplicaGroup, view: Epoch): NodeId {
   return replicas[view % replicas.length] ?? '';
 }
 
@@ -37,7 +37,7 @@ export function validatePreparedCertificate(
 ): string | null {
   const { view, sequence, digest } = prePrepare.body;
   if (view >= before) return 'certificate is not from an earlier view';
-  const primary = primaryOf(group, view);
+  const primary = getPrimaryForView(group, view);
   if (prePrepare.signer !== primary) return 'pre-prepare is not signed by the primary';
   const backups = new Set<NodeId>();
   for (const { signer, body } of prepares) {

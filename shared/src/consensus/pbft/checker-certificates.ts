@@ -1,5 +1,5 @@
 import type { Epoch, NodeId } from '../../core/index.js';
-import { nullDigest } from './digests.js';
+import { nullRequestDigest } from './digests.js';
 import type { PreparedCertificate, ProposalBody, SignedViewChange, StableCheckpoint } from './messages.js';
 import type { NewViewRecord } from './state.js';
 
@@ -7,14 +7,14 @@ import type { NewViewRecord } from './state.js';
  * The replica group as the invariant checker sees it. The checker implements section 4 independently of the
  * replicas, so that it does not share their bugs.
  */
-export type CheckerGroup = { readonly replicas: readonly NodeId[]; readonly quorum: number };
+export type InvariantCheckerReplicaGroup = { readonly replicas: readonly NodeId[]; readonly quorum: number };
 
 /**
  * Checks a prepared certificate that a replica has accepted (section 4.2). Returns a description of the
  * problem, or null.
  */
 export function checkCertificate(
-  { replicas, quorum }: CheckerGroup,
+  { replicas, quorum }: InvariantCheckerReplicaGroup,
   { prePrepare, prepares }: PreparedCertificate,
 ): string | null {
   const { view, sequence, digest } = prePrepare.body;
@@ -36,7 +36,7 @@ export function checkCertificate(
  * description of the problem, or null.
  */
 export function checkCheckpointProof(
-  { replicas, quorum }: CheckerGroup,
+  { replicas, quorum }: InvariantCheckerReplicaGroup,
   { sequence, digest, proof }: StableCheckpoint,
   needed = quorum,
 ): string | null {
@@ -50,7 +50,10 @@ export function checkCheckpointProof(
  * Checks a NEW-VIEW against the VIEW-CHANGE messages that it references (section 4.4). Returns a description
  * of the problem, or null.
  */
-export function checkNewView(group: CheckerGroup, { newView, viewChanges }: NewViewRecord): string | null {
+export function checkNewView(
+  group: InvariantCheckerReplicaGroup,
+  { newView, viewChanges }: NewViewRecord,
+): string | null {
   const { view, prePrepares } = newView.body;
   const signers = new Set(viewChanges.map(({ signer }) => signer));
   if (signers.size < group.quorum) return `started with view changes from only ${signers.size} replicas`;
@@ -71,7 +74,11 @@ export function checkNewView(group: CheckerGroup, { newView, viewChanges }: NewV
   return null;
 }
 
-function checkViewChange(group: CheckerGroup, { body }: SignedViewChange, view: Epoch): string | null {
+function checkViewChange(
+  group: InvariantCheckerReplicaGroup,
+  { body }: SignedViewChange,
+  view: Epoch,
+): string | null {
   if (body.view !== view) return `for view ${body.view}`;
   const reason = checkCheckpointProof(group, body.stable);
   if (reason !== null) return `with a checkpoint ${reason}`;
@@ -95,7 +102,7 @@ function checkRequiredPrePrepare(
   const required = here
     .filter(({ prePrepare }) => prePrepare.body.view === newest)
     .map(({ prePrepare }) => prePrepare.body.digest);
-  if (here.length === 0) required.push(nullDigest);
+  if (here.length === 0) required.push(nullRequestDigest);
   if (required.includes(given.digest)) return null;
   return `started with ${given.digest.slice(0, 8)} at ${sequence}, but ${required[0]?.slice(0, 8)} prepared in view ${newest}`;
 }

@@ -1,23 +1,23 @@
 import {
   createDiskMirror,
   type DiskMirror,
-  durableValueAfter,
   type Effect,
   type Epoch,
+  getDurableValueAfterWrite,
   type NodeId,
   type WriteId,
 } from '../../core/index.js';
 import type { InvariantName } from './invariant-descriptions.js';
 import type {
+  CheckpointStateMetadata,
   Digest,
   PbftMessage,
   PreparedCertificate,
   ProposalBody,
-  Sequence,
+  SequenceNumber,
   SignedNewView,
   SignedViewChange,
   StableCheckpoint,
-  StateMeta,
 } from './messages.js';
 import type { PbftState } from './state.js';
 
@@ -30,10 +30,10 @@ export type ReplicaHistory = {
   /** The digests that the replica has durably accepted, keyed by view and sequence number. */
   readonly acceptedDigests: Map<string, Digest>;
   view: Epoch;
-  low: Sequence;
-  lastSubmitted: Sequence;
+  low: SequenceNumber;
+  lastSubmitted: SequenceNumber;
   submittedIndex: number;
-  executed: Sequence;
+  executed: SequenceNumber;
 };
 
 export function createReplicaHistory(): ReplicaHistory {
@@ -48,29 +48,32 @@ export function createReplicaHistory(): ReplicaHistory {
   };
 }
 
-/** Maximum number of sequence numbers that the checker tracks. It spans many watermark windows. */
+/**
+ * Maximum number of sequence numbers that the invariant checker tracks. It is many times the distance between
+ * PBFT's low and high watermarks.
+ */
 export const maxTrackedSlots = 8_192;
 
-export function resetAfterRestart(memory: ReplicaHistory): void {
+export function resetHistoryAfterRestart(memory: ReplicaHistory): void {
   const persisted = memory.mirror.values.get('view') as PersistedView | undefined;
   memory.view = persisted?.view ?? 0;
   memory.low = (memory.mirror.values.get('stable') as StableCheckpoint | undefined)?.sequence ?? 0;
-  resetToSnapshot(memory);
+  resetHistoryToSnapshot(memory);
 }
 
 /** Returns the metadata stored with the snapshot on a node's disk, if there is a snapshot. */
-export function snapshotMetaOf({ snapshot }: DiskMirror): StateMeta | undefined {
-  return snapshot?.meta as StateMeta | undefined;
+export function getSnapshotMetadata({ snapshot }: DiskMirror): CheckpointStateMetadata | undefined {
+  return snapshot?.meta as CheckpointStateMetadata | undefined;
 }
 
 /** Resets the recorded execution progress to that of the snapshot on disk. */
-export function resetToSnapshot(memory: ReplicaHistory): void {
-  memory.lastSubmitted = snapshotMetaOf(memory.mirror)?.sequence ?? 0;
-  memory.submittedIndex = snapshotMetaOf(memory.mirror)?.index ?? 0;
+export function resetHistoryToSnapshot(memory: ReplicaHistory): void {
+  memory.lastSubmitted = getSnapshotMetadata(memory.mirror)?.sequence ?? 0;
+  memory.submittedIndex = getSnapshotMetadata(memory.mirror)?.index ?? 0;
   memory.executed = memory.lastSubmitted;
 }
 
-export function recordProgress(memory: ReplicaHistory, state: PbftState): void {
+export function recordReplicaProgress(memory: ReplicaHistory, state: PbftState): void {
   memory.view = state.view;
   memory.low = state.stable.sequence;
   memory.lastSubmitted = state.lastSubmitted;
@@ -101,7 +104,7 @@ export function checkNoConflictingAccept(
   memory: ReplicaHistory,
   { view, sequence, digest }: ProposalBody,
 ): InvariantFinding | null {
-  const key = acceptedDigestKey(view, sequence);
+  const key = getAcceptedDigestKey(view, sequence);
   const known = memory.acceptedDigests.get(key);
   memory.acceptedDigests.set(key, digest);
   if (known === undefined || known === digest) return null;
@@ -120,7 +123,7 @@ export function checkViewChangeSent(
   { body }: SignedViewChange,
   after: WriteId,
 ): InvariantFinding | null {
-  const persisted = durableValueAfter(memory.mirror, after, 'view') as PersistedView | undefined;
+  const persisted = getDurableValueAfterWrite(memory.mirror, after, 'view') as PersistedView | undefined;
   if ((persisted?.view ?? 0) < body.view) {
     return ['durable-before-send', `sends VIEW-CHANGE for view ${body.view} before persisting the view`];
   }
@@ -137,7 +140,7 @@ export function checkViewChangeSent(
   return null;
 }
 
-export function checkEntriesConsecutive(
+export function checkLogEntriesAreConsecutive(
   memory: ReplicaHistory,
   entries: Extract<Effect<PbftMessage>, { type: 'commit' }>['entries'],
 ): InvariantFinding | null {
@@ -150,7 +153,7 @@ export function checkEntriesConsecutive(
   return null;
 }
 
-export function acceptedDigestKey(view: Epoch, sequence: Sequence): string {
+export function getAcceptedDigestKey(view: Epoch, sequence: SequenceNumber): string {
   return `${view}/${sequence}`;
 }
 

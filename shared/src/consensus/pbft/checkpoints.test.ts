@@ -2,16 +2,16 @@ import { describe, expect, it } from 'vitest';
 import type { SignedCheckpoint } from './messages.js';
 import {
   type InFlightMessage,
+  makeNewView,
+  makePrePrepare,
   makeRequest,
-  makeStatement,
-  newView,
-  prePrepare,
-  TestGroup,
-  viewChange,
+  makeSignedStatement,
+  makeViewChange,
+  TestReplicaGroup,
 } from './testing/index.js';
 
 const all = ['r0', 'r1', 'r2', 'r3'];
-const lowWatermarks = (group: TestGroup): readonly number[] =>
+const lowWatermarks = (group: TestReplicaGroup): readonly number[] =>
   all.map((id) => group.state(id).stable.sequence);
 const without =
   (id: string) =>
@@ -19,16 +19,16 @@ const without =
     from !== id && to !== id;
 
 describe('checkpoints (section 4.3)', () => {
-  it('makes a checkpoint stable with a quorum of statements and discards the slots below it', () => {
-    const group = new TestGroup();
+  it('a replica that has a quorum of CHECKPOINT messages marks the checkpoint stable and discards earlier slots', () => {
+    const group = new TestReplicaGroup();
     group.orderRequests(4, 'r0');
     expect(lowWatermarks(group)).toEqual([4, 4, 4, 4]);
     expect(Object.keys(group.state('r2').slots)).toEqual([]);
     expect(group.state('r2').stable.proof).toHaveLength(3);
   });
 
-  it('broadcasts CHECKPOINT only after the snapshot is durable', () => {
-    const group = new TestGroup();
+  it('a replica broadcasts CHECKPOINT only after its snapshot is durable', () => {
+    const group = new TestReplicaGroup();
     group.orderRequests(3, 'r0');
     group.sendRequest('client', 'r0');
     group.settle(({ message }) => message.type !== 'commit');
@@ -49,8 +49,8 @@ describe('checkpoints (section 4.3)', () => {
     expect(group.inFlightOfType('checkpoint').map(({ from }) => from)).toEqual(['r1', 'r1', 'r1']);
   });
 
-  it('stops the primary at the high watermark until a checkpoint becomes stable', () => {
-    const group = new TestGroup();
+  it('the primary stops proposing at the high watermark until a checkpoint becomes stable', () => {
+    const group = new TestReplicaGroup();
     const noCheckpoint = ({ message }: InFlightMessage): boolean => message.type !== 'checkpoint';
     group.orderRequests(12, 'r0', noCheckpoint);
     expect(group.executed()).toEqual([8, 8, 8, 8]);
@@ -60,11 +60,11 @@ describe('checkpoints (section 4.3)', () => {
     expect(lowWatermarks(group)).toEqual([12, 12, 12, 12]);
   });
 
-  it('does not count a CHECKPOINT with a different digest towards stability', () => {
-    const group = new TestGroup();
+  it('a CHECKPOINT with a different digest does not count towards making a checkpoint stable', () => {
+    const group = new TestReplicaGroup();
     group.markByzantine('r3');
     group.orderRequests(4, 'r0', without('r2'));
-    const wrongCheckpoint = makeStatement('r3', 'checkpoint', { sequence: 4, digest: 'f'.repeat(64) });
+    const wrongCheckpoint = makeSignedStatement('r3', 'checkpoint', { sequence: 4, digest: 'f'.repeat(64) });
     for (let i = 0; i < 3; i++)
       group.sendFrom('r3', { type: 'checkpoint', checkpoints: [wrongCheckpoint] }, 'r0', 'r1');
     expect(group.state('r0').stable.sequence).toBe(0);
@@ -72,14 +72,14 @@ describe('checkpoints (section 4.3)', () => {
     expect([group.state('r0').stable.sequence, group.state('r2').executed]).toEqual([4, 4]);
   });
 
-  it('stores only two of a Byzantine replica’s far-future checkpoints and does not advance the watermark', () => {
-    const group = new TestGroup();
+  it('a replica stores only two of a Byzantine replica’s far-future checkpoints, and keeps its watermarks', () => {
+    const group = new TestReplicaGroup();
     group.markByzantine('r3');
     for (let i = 1; i <= 200; i++) {
       const body = { sequence: 4 * i, digest: 'f'.repeat(64) };
       group.sendFrom(
         'r3',
-        { type: 'checkpoint', checkpoints: [makeStatement('r3', 'checkpoint', body)] },
+        { type: 'checkpoint', checkpoints: [makeSignedStatement('r3', 'checkpoint', body)] },
         'r1',
       );
     }
@@ -87,8 +87,8 @@ describe('checkpoints (section 4.3)', () => {
     expect(group.state('r1').stable.sequence).toBe(0);
   });
 
-  it('resumes a restarted replica from its checkpoint and the batches it prepared since', () => {
-    const group = new TestGroup();
+  it('a restarted replica resumes from its checkpoint and the batches that it prepared after that checkpoint', () => {
+    const group = new TestReplicaGroup();
     group.orderRequests(6, 'r0');
     group.crash('r2');
     group.restart('r2');
@@ -99,8 +99,8 @@ describe('checkpoints (section 4.3)', () => {
   });
 });
 
-it('does not broadcast CHECKPOINT if a NEW-VIEW made the checkpoint stable before the local snapshot was written', () => {
-  const group = new TestGroup();
+it('a replica sends no CHECKPOINT if a NEW-VIEW made the checkpoint stable before its own snapshot was written', () => {
+  const group = new TestReplicaGroup();
   group.orderRequests(3, 'r0');
   group.sendRequest('client', 'r0');
   // Only r3 has a slow disk.
@@ -111,26 +111,26 @@ it('does not broadcast CHECKPOINT if a NEW-VIEW made the checkpoint stable befor
   }
   expect(group.state('r3')).toMatchObject({ executed: 4, snapshot: null, stable: { sequence: 0 } });
   const { stable } = group.state('r0');
-  const viewChanges = ['r0', 'r1', 'r2'].map((signer) => viewChange(signer, 1, [], stable));
+  const viewChanges = ['r0', 'r1', 'r2'].map((signer) => makeViewChange(signer, 1, [], stable));
   for (const each of viewChanges) group.sendFrom('r1', { type: 'viewChange', viewChange: each }, 'r3');
-  group.sendFrom('r1', newView('r1', 1, viewChanges), 'r3');
+  group.sendFrom('r1', makeNewView('r1', 1, viewChanges), 'r3');
   expect(group.state('r3')).toMatchObject({ view: 1, stable: { sequence: 4 }, fetch: null });
   group.flush('r3');
   expect(group.state('r3').snapshot?.meta.sequence).toBe(4);
   expect(group.inFlightOfType('checkpoint')).toEqual([]);
 });
 
-describe('CHECKPOINT statements from other replicas', () => {
+describe('a replica that receives CHECKPOINT messages', () => {
   const digest = 'd'.repeat(64);
   const checkpointFrom = (signer: string, sequence: number, what = digest): SignedCheckpoint =>
-    makeStatement(signer, 'checkpoint', { sequence, digest: what });
-  const sendCheckpoints = (group: TestGroup, ...checkpoints: readonly SignedCheckpoint[]): void =>
+    makeSignedStatement(signer, 'checkpoint', { sequence, digest: what });
+  const sendCheckpoints = (group: TestReplicaGroup, ...checkpoints: readonly SignedCheckpoint[]): void =>
     group.sendFrom('r3', { type: 'checkpoint', checkpoints }, 'r1');
-  const known = (group: TestGroup, id = 'r3'): readonly number[] =>
+  const known = (group: TestReplicaGroup, id = 'r3'): readonly number[] =>
     (group.state('r1').checkpoints[id] ?? []).map(({ body }) => body.sequence);
 
-  it('keeps the first statement per sequence number, and only the newest that fit in the window', () => {
-    const group = new TestGroup(4, { checkpointInterval: 4, window: 12 });
+  it('keeps each sender’s first CHECKPOINT per sequence number, for only as many as fit between the watermarks', () => {
+    const group = new TestReplicaGroup(4, { checkpointInterval: 4, window: 12 });
     for (const sequence of [12, 4, 8]) sendCheckpoints(group, checkpointFrom('r3', sequence));
     expect(known(group)).toEqual([4, 8, 12]);
     sendCheckpoints(group, checkpointFrom('r3', 8, 'e'.repeat(64)));
@@ -141,8 +141,8 @@ describe('CHECKPOINT statements from other replicas', () => {
     expect(known(group)).toEqual([8, 12, 16]);
   });
 
-  it('ignores statements from non-replicas and for sequence numbers that are not checkpoints', () => {
-    const group = new TestGroup();
+  it('ignores those from non-replicas and those for sequence numbers that are not checkpoints', () => {
+    const group = new TestReplicaGroup();
     sendCheckpoints(
       group,
       checkpointFrom('r3', 3),
@@ -153,8 +153,8 @@ describe('CHECKPOINT statements from other replicas', () => {
     expect(group.state('r1').checkpoints).toEqual({ r2: [checkpointFrom('r2', 8)] });
   });
 
-  it('discards statements at or below the stable checkpoint', () => {
-    const group = new TestGroup();
+  it('discards those at or below its stable checkpoint', () => {
+    const group = new TestReplicaGroup();
     sendCheckpoints(group, checkpointFrom('r3', 8));
     group.orderRequests(4, 'r0');
     expect([known(group), known(group, 'r2'), known(group, 'r1')]).toEqual([[8], [], []]);
@@ -162,8 +162,8 @@ describe('CHECKPOINT statements from other replicas', () => {
     expect(known(group, 'r2')).toEqual([]);
   });
 
-  it('remembers the highest proven checkpoint that this replica has not reached', () => {
-    const group = new TestGroup();
+  it('remembers the highest checkpoint that a quorum has signed but that it has not reached itself', () => {
+    const group = new TestReplicaGroup();
     const proofOf = (sequence: number): SignedCheckpoint[] =>
       ['r0', 'r2', 'r3'].map((signer) => checkpointFrom(signer, sequence));
     sendCheckpoints(group, ...proofOf(8));
@@ -174,7 +174,7 @@ describe('CHECKPOINT statements from other replicas', () => {
   });
 
   it('rejects a proof with a mismatched digest or a duplicate signer', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     sendCheckpoints(
       group,
       checkpointFrom('r0', 4),
@@ -187,9 +187,9 @@ describe('CHECKPOINT statements from other replicas', () => {
   });
 
   it.each([4, 8])(
-    'reports divergence when a quorum’s digest differs from the local state (after %i requests)',
+    'reports that its state has diverged when a quorum signs a different digest (after %i requests)',
     (ordered) => {
-      const group = new TestGroup();
+      const group = new TestReplicaGroup();
       group.orderRequests(ordered, 'r0', ({ message }) => message.type !== 'checkpoint');
       sendCheckpoints(group, ...['r0', 'r2', 'r3'].map((signer) => checkpointFrom(signer, 4)));
       expect(group.notes).toContainEqual({ node: 'r1', code: 'state-diverged', data: { sequence: 4 } });
@@ -201,8 +201,8 @@ describe('CHECKPOINT statements from other replicas', () => {
 describe('a replica that lags behind a stable checkpoint', () => {
   const isNoCommit = ({ to, message }: InFlightMessage): boolean => to !== 'r3' || message.type !== 'commit';
 
-  it('waits three status ticks for messages in flight before it requests a state transfer', () => {
-    const group = new TestGroup();
+  it('waits three status intervals for delayed messages before it requests a state transfer', () => {
+    const group = new TestReplicaGroup();
     group.orderRequests(4, 'r0', isNoCommit);
     expect(group.state('r3')).toMatchObject({ executed: 0, ahead: { sequence: 4 } });
     const lowWatermarks = [1, 2, 3].map(() => {
@@ -215,7 +215,7 @@ describe('a replica that lags behind a stable checkpoint', () => {
   });
 
   it('continues its state transfer when a later checkpoint becomes stable', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.orderRequests(4, 'r0', isNoCommit);
     for (let i = 0; i < 3; i++) group.fire('r3', 'status');
     group.orderRequests(4, 'r0', ({ from, to }) => from !== 'r3' && to !== 'r3');
@@ -229,7 +229,7 @@ describe('a replica that lags behind a stable checkpoint', () => {
   });
 
   it('discards its pending votes for slots below the new low watermark', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.orderRequests(3, 'r0', isNoCommit);
     group.sendRequest('client', 'r0');
     for (const id of ['r0', 'r1', 'r2']) group.flush(id);
@@ -237,7 +237,7 @@ describe('a replica that lags behind a stable checkpoint', () => {
     for (const flight of group.flights.splice(0)) (flight.to === 'r3' ? toR3 : group.flights).push(flight);
     for (const flight of toR3) group.deliver(flight);
     const proof = ['r0', 'r1', 'r2'].map((signer) =>
-      makeStatement(signer, 'checkpoint', { sequence: 4, digest: 'd'.repeat(64) }),
+      makeSignedStatement(signer, 'checkpoint', { sequence: 4, digest: 'd'.repeat(64) }),
     );
     group.sendFrom('r0', { type: 'checkpoint', checkpoints: proof }, 'r3');
     for (let i = 0; i < 3; i++) group.fire('r3', 'status');
@@ -247,8 +247,8 @@ describe('a replica that lags behind a stable checkpoint', () => {
     expect(group.state('r3')).toMatchObject({ slots: {}, durability: { marks: [] } });
   });
 
-  it('requests no state transfer if it reaches the checkpoint by itself, and resets its tick count', () => {
-    const group = new TestGroup();
+  it('requests no state transfer if it reaches the checkpoint by itself in time', () => {
+    const group = new TestReplicaGroup();
     const late: InFlightMessage[] = [];
     group.orderRequests(4, 'r0', (flight) => {
       if (!isNoCommit(flight)) late.push(flight);
@@ -267,11 +267,11 @@ describe('a replica that lags behind a stable checkpoint', () => {
 });
 
 describe('watermarks', () => {
-  it('allocates no slots for a Byzantine primary’s messages above the high watermark', () => {
-    const group = new TestGroup();
+  it('a replica stores nothing for a Byzantine primary’s messages above the high watermark', () => {
+    const group = new TestReplicaGroup();
     group.markByzantine('r0');
     for (let sequence = 9; sequence <= 400; sequence++) {
-      group.sendFrom('r0', prePrepare('r0', 0, sequence, [makeRequest('a', sequence)]), 'r1');
+      group.sendFrom('r0', makePrePrepare('r0', 0, sequence, [makeRequest('a', sequence)]), 'r1');
       group.sendFrom('r0', { type: 'commit', view: 0, sequence, digest: 'f'.repeat(64) }, 'r1');
     }
     expect(Object.keys(group.state('r1').slots)).toEqual([]);

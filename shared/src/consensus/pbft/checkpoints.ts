@@ -1,10 +1,17 @@
-import { assert, note } from '../../core/index.js';
+import { addTraceNote, assert } from '../../core/index.js';
 import { findCheckpointProof, validateCheckpointProof } from './certificates.js';
-import { stateDigest } from './digests.js';
+import { computeStateDigest } from './digests.js';
 import type { CheckpointBody, CheckpointMessage, SignedCheckpoint, StableCheckpoint } from './messages.js';
 import type { PbftState } from './state.js';
-import { broadcast, createStatement, isReplica, persistValue, type Step, stableKey } from './step.js';
-import { serveFetchers, startFetch } from './transfer.js';
+import {
+  broadcast,
+  createUnsignedStatement,
+  isReplica,
+  type PbftStepContext,
+  persistValue,
+  stableCheckpointStorageKey,
+} from './step.js';
+import { serveStateTransferRequests, startStateTransfer } from './transfer.js';
 
 /**
  * Number of status timer ticks for which a lagging replica tries to reach a stable checkpoint by itself
@@ -13,17 +20,17 @@ import { serveFetchers, startFetch } from './transfer.js';
 const maxTicksBehind = 3;
 
 /** Broadcasts this replica's CHECKPOINT now that its snapshot is durable (section 4.3). */
-export function onSnapshotTaken(step: Step, snapshotDigest: string): void {
+export function onSnapshotTaken(step: PbftStepContext, snapshotDigest: string): void {
   const { state } = step;
   const { pendingSnapshot: meta } = state;
   assert(meta !== null, 'a snapshot was taken without being requested');
   state.pendingSnapshot = null;
-  const digest = stateDigest(snapshotDigest, meta);
+  const digest = computeStateDigest(snapshotDigest, meta);
   state.snapshot = { meta, digest };
   const statement = recordOwnCheckpoint(state, { sequence: meta.sequence, digest });
   if (statement === null) return;
   broadcast(step, { type: 'checkpoint', checkpoints: [statement] });
-  tallyCheckpoints(step, meta.sequence);
+  countCheckpointVotes(step, meta.sequence);
 }
 
 /**
@@ -32,7 +39,7 @@ export function onSnapshotTaken(step: Step, snapshotDigest: string): void {
  */
 export function recordOwnCheckpoint(state: PbftState, body: CheckpointBody): SignedCheckpoint | null {
   if (body.sequence <= state.stable.sequence) return null;
-  const statement = createStatement(state, 'checkpoint', body);
+  const statement = createUnsignedStatement(state, 'checkpoint', body);
   storeCheckpoint(state, statement);
   return statement;
 }
@@ -41,7 +48,7 @@ export function recordOwnCheckpoint(state: PbftState, body: CheckpointBody): Sig
  * Handles a CHECKPOINT message, which carries either one statement or a forwarded quorum of statements
  * (section 4.3).
  */
-export function onCheckpoint(step: Step, { checkpoints }: CheckpointMessage): void {
+export function onCheckpoint(step: PbftStepContext, { checkpoints }: CheckpointMessage): void {
   const { state } = step;
   const sequences = new Set<number>();
   for (const statement of checkpoints) {
@@ -51,16 +58,16 @@ export function onCheckpoint(step: Step, { checkpoints }: CheckpointMessage): vo
     if (body.sequence > state.stable.sequence && storeCheckpoint(state, statement))
       sequences.add(body.sequence);
   }
-  for (const sequence of sequences) tallyCheckpoints(step, sequence);
+  for (const sequence of sequences) countCheckpointVotes(step, sequence);
   acceptForwardedProof(step, checkpoints);
 }
 
 /**
- * Accepts a forwarded quorum of statements as a proof on its own. Counting the stored statements is not
- * enough, because a Byzantine signer may have sent this replica a different digest earlier, and only the
- * first is stored.
+ * Accepts a quorum of signed CHECKPOINT messages that another replica has forwarded as proof of a stable
+ * checkpoint. They are checked as a set, apart from those already stored. Only one is stored per signer, and
+ * a Byzantine signer may have sent this replica a different digest earlier.
  */
-function acceptForwardedProof(step: Step, checkpoints: readonly SignedCheckpoint[]): void {
+function acceptForwardedProof(step: PbftStepContext, checkpoints: readonly SignedCheckpoint[]): void {
   const { group, options } = step.state;
   const [first] = checkpoints;
   if (first === undefined || checkpoints.length < group.quorum) return;
@@ -88,43 +95,43 @@ function storeCheckpoint({ checkpoints, options }: PbftState, statement: SignedC
  * Counts the matching CHECKPOINT statements for `sequence`. A quorum makes the checkpoint stable, and f + 1
  * allow pending state transfer requests to be served.
  */
-export function tallyCheckpoints(step: Step, sequence: number): void {
+export function countCheckpointVotes(step: PbftStepContext, sequence: number): void {
   const { state } = step;
   const stable = findCheckpointProof(state.group.quorum, Object.values(state.checkpoints).flat(), sequence);
   if (stable !== null) onCheckpointProven(step, stable);
-  serveFetchers(step);
+  serveStateTransferRequests(step);
 }
 
 /**
  * Handles a checkpoint that a quorum has signed. It becomes stable locally once this replica has reached it
  * too.
  */
-export function onCheckpointProven(step: Step, stable: StableCheckpoint): void {
+export function onCheckpointProven(step: PbftStepContext, stable: StableCheckpoint): void {
   const { state } = step;
   if (stable.sequence <= state.stable.sequence) return;
   const own = state.checkpoints[state.self]?.find(({ body }) => body.sequence === stable.sequence);
   // This replica has already passed the checkpoint, but has discarded its own statement for it.
   if (own === undefined && (state.snapshot?.meta.sequence ?? 0) > stable.sequence)
-    return makeStable(step, stable);
+    return markCheckpointStable(step, stable);
   if (own === undefined) {
     if (stable.sequence > (state.ahead?.sequence ?? 0)) state.ahead = stable;
     return;
   }
-  if (own.body.digest === stable.digest) return makeStable(step, stable);
+  if (own.body.digest === stable.digest) return markCheckpointStable(step, stable);
   // The digests can differ only with more than f Byzantine replicas, or after a local fault.
-  note(step, 'state-diverged', { sequence: stable.sequence });
+  addTraceNote(step, 'state-diverged', { sequence: stable.sequence });
 }
 
 /**
  * Advances the low watermark to this checkpoint and discards everything below it (section 4.3). Starts a
  * state transfer if this replica has not reached the checkpoint.
  */
-export function makeStable(step: Step, stable: StableCheckpoint): void {
+export function markCheckpointStable(step: PbftStepContext, stable: StableCheckpoint): void {
   const { state } = step;
   // Trim the proof to exactly one quorum of distinct replicas, because VIEW-CHANGE messages carry it and have
   // a limit on signatures.
   state.stable = findCheckpointProof(state.group.quorum, stable.proof, stable.sequence) ?? stable;
-  persistValue(step, stableKey, state.stable);
+  persistValue(step, stableCheckpointStorageKey, state.stable);
   for (const sequence of Object.keys(state.slots)) {
     if (Number(sequence) <= stable.sequence) delete state.slots[Number(sequence)];
   }
@@ -135,15 +142,15 @@ export function makeStable(step: Step, stable: StableCheckpoint): void {
   }
   if ((state.ahead?.sequence ?? 0) <= stable.sequence) state.ahead = null;
   state.nextSequence = Math.max(state.nextSequence, stable.sequence + 1);
-  note(step, 'checkpoint-stable', { sequence: stable.sequence });
-  if (state.lastSubmitted < stable.sequence) startFetch(step);
+  addTraceNote(step, 'checkpoint-stable', { sequence: stable.sequence });
+  if (state.lastSubmitted < stable.sequence) startStateTransfer(step);
 }
 
 /**
  * Counts the status ticks for which this replica lags behind a stable checkpoint, and eventually starts a
  * state transfer. The other replicas may have discarded the messages that it would need to catch up.
  */
-export function catchUpIfBehind(step: Step): void {
+export function startStateTransferIfBehind(step: PbftStepContext): void {
   const { state } = step;
   const { ahead } = state;
   if (ahead === null || state.executed >= ahead.sequence || state.fetch !== null) {
@@ -153,5 +160,5 @@ export function catchUpIfBehind(step: Step): void {
   state.aheadTicks += 1;
   if (state.aheadTicks < maxTicksBehind || state.installing !== null) return;
   state.aheadTicks = 0;
-  makeStable(step, ahead);
+  markCheckpointStable(step, ahead);
 }

@@ -1,5 +1,5 @@
 import type { Effect, Epoch, NodeId, RequestId, WriteId } from '../../core/index.js';
-import { emptySessionResources, type SessionResources } from '../client/index.js';
+import { createEmptySessionResources, type SessionResources } from '../client/index.js';
 import { createReplicaGroup, type ReplicaGroup } from './certificates.js';
 import type { PbftMessage, Request } from './messages.js';
 import type { PbftOptions } from './options.js';
@@ -9,7 +9,7 @@ import type { PbftOptions } from './options.js';
  * or renews a session.
  */
 export type PendingOperation = {
-  /** Increases with each operation. */
+  /** The operation's id, which increases with each operation of this client. */
   readonly id: number;
   readonly request: RequestId | null;
   readonly mode: 'write' | 'read' | 'openSession';
@@ -26,7 +26,7 @@ export type PendingOperation = {
  * One replica's reply to an operation. `tentativeIn` is the view in which the replica executed it tentatively
  * (prepared but not committed), or null if the result is final.
  */
-export type ReplyVote = { readonly result: Uint8Array; readonly tentativeIn: Epoch | null };
+export type ReplicaReply = { readonly result: Uint8Array; readonly tentativeIn: Epoch | null };
 
 /**
  * A request that has been sent, with the replies received for each of its operations. It is retransmitted
@@ -43,7 +43,7 @@ export type InFlightRequest = {
    */
   readonly operations: (PendingOperation | null)[];
   /** For each operation, the latest reply from each replica. */
-  readonly votes: { [replica: NodeId]: ReplyVote }[];
+  readonly votes: { [replica: NodeId]: ReplicaReply }[];
   resendAt: number;
   attempts: number;
   /** Number of attempts after which the request may be reissued under a new request number. */
@@ -81,13 +81,13 @@ export type ClientState = {
   wakeAt: number | null;
 };
 
-export type ClientStep = {
+export type PbftClientStepContext = {
   readonly state: ClientState;
   readonly now: number;
   readonly effects: Effect<PbftMessage>[];
 };
 
-export const incarnationWrite: WriteId = 1;
+export const incarnationWriteId: WriteId = 1;
 
 export function createClient(self: NodeId, voters: readonly NodeId[], options: PbftOptions): ClientState {
   return {
@@ -101,7 +101,7 @@ export function createClient(self: NodeId, voters: readonly NodeId[], options: P
     session: null,
     isOpening: false,
     nextSequence: 1,
-    ownership: emptySessionResources(),
+    ownership: createEmptySessionResources(),
     views: {},
     connectedPeers: [],
     waiting: [],

@@ -1,5 +1,5 @@
 import {
-  clientInstance,
+  clientInstanceName,
   type Effect,
   type NodeId,
   type Observation,
@@ -7,33 +7,33 @@ import {
   type ProcessEvent,
   type RequestError,
   type RequestId,
-  serverInstance,
+  serverInstanceName,
 } from '../../core/index.js';
 import {
   encodeEnvelope,
   encodeOpenSession,
+  isEncodedWatchCommand,
   isExpiryClaim,
-  isWatch,
-  sessionRenewal,
+  sessionRenewalOperation,
   tryDecodeAnswer,
 } from '../../store/index.js';
 import {
   applySessionUpdate,
-  completeRenewal,
   dropSessionResources,
+  handleRenewalResponse,
   maxRenewalsInFlight,
-  recordProposal,
   scheduleRenewal,
+  updateRenewalForCommand,
 } from '../client/index.js';
-import { primaryOf } from './certificates.js';
+import { getPrimaryForView } from './certificates.js';
 import {
   type ClientState,
-  type ClientStep,
   createClient,
   type InFlightRequest,
-  incarnationWrite,
+  incarnationWriteId,
+  type PbftClientStepContext,
   type PendingOperation,
-  type ReplyVote,
+  type ReplicaReply,
 } from './client-state.js';
 import {
   maxOperationsPerRequest,
@@ -42,21 +42,21 @@ import {
   type ReadReplyMessage,
   type ReplyMessage,
   type Request,
-  requestBytesTarget,
+  targetRequestSizeBytes,
 } from './messages.js';
 import type { PbftOptions } from './options.js';
-import { agreedResult, highestConfirmedView } from './votes.js';
+import { findAgreedResult, findHighestConfirmedView } from './votes.js';
 
 const retryTimer = 'retry';
 const incarnationKey = 'incarnation';
 /**
- * Size of the range of request numbers reserved for each incarnation. It is small enough that all request
- * numbers are safe integers.
+ * Request numbers reserved for each period between restarts. It is small enough that all request numbers are
+ * safe integers.
  */
 const requestsPerIncarnation = 2 ** 32;
 /**
- * Attempts before a request may be reissued. By then the request has been sent to all replicas twice, and
- * they have had time to reply.
+ * Number of attempts before a request may be resent under a new number. By then it has been sent to all
+ * replicas twice, and they have had time to reply.
  */
 const attemptsBeforeReissue = 3;
 
@@ -71,7 +71,7 @@ export const pbftClient: Process<ClientState, PbftMessage, PbftOptions> = {
 };
 
 function step(state: ClientState, event: ProcessEvent<PbftMessage>): Effect<PbftMessage>[] {
-  const step: ClientStep = { state, now: event.now, effects: [] };
+  const step: PbftClientStepContext = { state, now: event.now, effects: [] };
   switch (event.type) {
     case 'start':
       startIncarnation(step, event.disk.values[incarnationKey]);
@@ -106,17 +106,17 @@ function step(state: ClientState, event: ProcessEvent<PbftMessage>): Effect<Pbft
   return step.effects;
 }
 
-function startIncarnation(step: ClientStep, stored: unknown): void {
+function startIncarnation(step: PbftClientStepContext, stored: unknown): void {
   const { state } = step;
   state.incarnation = (typeof stored === 'number' ? stored : 0) + 1;
   state.nextNumber = state.incarnation * requestsPerIncarnation + 1;
   state.nextRead = state.nextNumber;
   const ops = [{ kind: 'set', key: incarnationKey, value: state.incarnation }] as const;
-  step.effects.push({ type: 'persist', write: incarnationWrite, ops });
+  step.effects.push({ type: 'persist', write: incarnationWriteId, ops });
 }
 
 function submitOperation(
-  step: ClientStep,
+  step: PbftClientStepContext,
   request: RequestId,
   mode: 'write' | 'read',
   operation: Uint8Array,
@@ -135,7 +135,7 @@ function submitOperation(
     step.effects.push({ type: 'reply', request, result: operation });
     return;
   }
-  recordProposal(step, operation);
+  updateRenewalForCommand(step, operation);
   // A read-only request carries no watch events, so a client with ephemeral entries or watches has its reads
   // ordered.
   const isOrdered = mode === 'read' && state.ownership.sessionMs > 0;
@@ -151,7 +151,7 @@ function pendingOperations({ waiting, inFlight }: ClientState): readonly Pending
 }
 
 function enqueue(
-  step: ClientStep,
+  step: PbftClientStepContext,
   request: RequestId | null,
   mode: PendingOperation['mode'],
   operation: Uint8Array,
@@ -168,7 +168,7 @@ function enqueue(
  * Renews the session when it is due, if the client has ephemeral entries or watches. The reply also carries
  * pending watch events.
  */
-function renewIfDue(step: ClientStep): void {
+function renewIfDue(step: PbftClientStepContext): void {
   const { ownership, session, options } = step.state;
   if (ownership.sessionMs === 0 || session === null) return;
   // Rate-limit early renewals, so that a Byzantine replica cannot cause endless writes by repeatedly
@@ -183,7 +183,7 @@ function renewIfDue(step: ClientStep): void {
   ownership.hasPendingEvents = false;
   ownership.polledAt = step.now;
   scheduleRenewal(ownership, step.now);
-  enqueue(step, null, 'write', sessionRenewal);
+  enqueue(step, null, 'write', sessionRenewalOperation);
 }
 
 function isRenewal({ request, mode }: PendingOperation): boolean {
@@ -194,19 +194,19 @@ function isRenewal({ request, mode }: PendingOperation): boolean {
  * Queues the command that opens a session. Other commands wait for its result. The nonce is unique to this
  * incarnation.
  */
-function openSession(step: ClientStep): void {
+function openSession(step: PbftClientStepContext): void {
   const { state } = step;
   state.isOpening = true;
   const nonce = `${state.incarnation}/${state.nextId}`;
   enqueue(step, null, 'openSession', encodeOpenSession(state.self, nonce));
 }
 
-function refuse(step: ClientStep, request: RequestId, error: RequestError): void {
+function refuse(step: PbftClientStepContext, request: RequestId, error: RequestError): void {
   step.effects.push({ type: 'refuse', request, error });
 }
 
 /** Sends queued operations, as far as the limits on requests in flight allow. */
-function sendWaiting(step: ClientStep): void {
+function sendWaiting(step: PbftClientStepContext): void {
   const { state } = step;
   if (state.options.readOnlyOptimisation) sendReads(step);
   // Section 4.1: a client has one outstanding request at a time. Operations that arrive meanwhile are
@@ -232,14 +232,14 @@ function takeNextOperations(state: ClientState): PendingOperation[] {
       continue;
     }
     bytes += next.operation.length;
-    if (bytes > requestBytesTarget && taken.length > 0) break;
+    if (bytes > targetRequestSizeBytes && taken.length > 0) break;
     taken.push(next);
     waiting.splice(at, 1);
   }
   return taken;
 }
 
-function sendRequest(step: ClientStep, asked: readonly PendingOperation[]): void {
+function sendRequest(step: PbftClientStepContext, asked: readonly PendingOperation[]): void {
   const { state } = step;
   for (const each of asked) {
     if (each.mode === 'openSession') continue;
@@ -247,7 +247,7 @@ function sendRequest(step: ClientStep, asked: readonly PendingOperation[]): void
     state.nextSequence += 1;
   }
   const sent = createRequest(state, asked);
-  const primary = primaryOf(state.group, highestConfirmedView(state.group, state.views));
+  const primary = getPrimaryForView(state.group, findHighestConfirmedView(state.group, state.views));
   const isReachable = primary === state.self || state.connectedPeers.includes(primary);
   transmit(step, sent, isReachable ? [primary] : state.group.replicas);
 }
@@ -259,7 +259,7 @@ function createRequest(state: ClientState, asked: readonly PendingOperation[]): 
   const number = state.nextNumber++;
   const request: Request = {
     signer: state.self,
-    instance: clientInstance,
+    instance: clientInstanceName,
     statement: 'request',
     body: { number, operations },
     signature: null,
@@ -315,7 +315,7 @@ function firstUnanswered(
 }
 
 /** Sends queued read-only requests to all replicas at once (section 5.1.3). */
-function sendReads(step: ClientStep): void {
+function sendReads(step: PbftClientStepContext): void {
   const { state } = step;
   let readsInFlight = state.inFlight.filter(({ read }) => read !== null).length;
   for (let at = 0; at < state.waiting.length && readsInFlight < maxReadsPerClient; ) {
@@ -332,7 +332,7 @@ function sendReads(step: ClientStep): void {
   }
 }
 
-function transmit(step: ClientStep, sent: InFlightRequest, to: readonly NodeId[]): void {
+function transmit(step: PbftClientStepContext, sent: InFlightRequest, to: readonly NodeId[]): void {
   const { retryMinMs, retryMaxMs } = step.state.options;
   const { request, read, number } = sent;
   const message: PbftMessage | null =
@@ -346,9 +346,9 @@ function transmit(step: ClientStep, sent: InFlightRequest, to: readonly NodeId[]
     step.effects.push({
       type: 'send',
       to: replica,
-      instance: serverInstance,
+      instance: serverInstanceName,
       message,
-      after: incarnationWrite,
+      after: incarnationWriteId,
     });
   }
   sent.resendAt = step.now + Math.min(retryMaxMs, retryMinMs * 2 ** Math.min(sent.attempts, 16));
@@ -356,7 +356,7 @@ function transmit(step: ClientStep, sent: InFlightRequest, to: readonly NodeId[]
   scheduleRetry(step, sent.resendAt);
 }
 
-function onDeliver(step: ClientStep, from: NodeId, message: PbftMessage): void {
+function onDeliver(step: PbftClientStepContext, from: NodeId, message: PbftMessage): void {
   if (message.type !== 'reply' && message.type !== 'readReply') return;
   const { state } = step;
   state.views[from] = Math.max(state.views[from] ?? 0, message.view);
@@ -373,7 +373,7 @@ function onDeliver(step: ClientStep, from: NodeId, message: PbftMessage): void {
 
 function votesIn(
   message: ReplyMessage | ReadReplyMessage,
-): readonly { readonly place: number; readonly vote: ReplyVote }[] {
+): readonly { readonly place: number; readonly vote: ReplicaReply }[] {
   // Replies to a read-only request count together, whichever views they come from.
   if (message.type === 'readReply')
     return [{ place: 0, vote: { result: message.result, tentativeIn: readView } }];
@@ -383,19 +383,19 @@ function votesIn(
 }
 
 /**
- * Placeholder sequence number that marks a read as one that must be ordered. The read gets its real number
- * when it is sent.
+ * Placeholder sequence number for a read that must go through consensus like a write. The read gets its real
+ * number when it is sent.
  */
 const toBeOrdered = -1;
 /** Placeholder view for replies to read-only requests, which belong to no view. */
 const readView = -1;
 
 function countReply(
-  step: ClientStep,
+  step: PbftClientStepContext,
   sent: InFlightRequest,
   from: NodeId,
   place: number,
-  given: ReplyVote,
+  given: ReplicaReply,
 ): void {
   const { state } = step;
   const asked = sent.operations[place];
@@ -404,7 +404,7 @@ function countReply(
   votes[from] = given;
   // Read-only requests cannot observe sessions, so opening a session does not need a full quorum of replies.
   const needsQuorum = state.options.readOnlyOptimisation && asked.mode !== 'openSession';
-  const result = agreedResult(state.group, votes, needsQuorum);
+  const result = findAgreedResult(state.group, votes, needsQuorum);
   if (result === null) return;
   // The result could reveal a change before its watch event is delivered, so the read must be ordered.
   if (sent.request === null && state.ownership.sessionMs > 0) return orderRead(step, sent);
@@ -414,11 +414,11 @@ function countReply(
   else onResult(step, asked, result);
 }
 
-function reply(step: ClientStep, { request }: PendingOperation, result: Uint8Array): void {
+function reply(step: PbftClientStepContext, { request }: PendingOperation, result: Uint8Array): void {
   if (request !== null) step.effects.push({ type: 'reply', request, result });
 }
 
-function onOpened(step: ClientStep, result: Uint8Array): void {
+function onOpened(step: PbftClientStepContext, result: Uint8Array): void {
   const { state } = step;
   const answer = tryDecodeAnswer(result);
   state.isOpening = false;
@@ -427,11 +427,11 @@ function onOpened(step: ClientStep, result: Uint8Array): void {
   state.nextSequence = 1;
 }
 
-function onResult(step: ClientStep, asked: PendingOperation, result: Uint8Array): void {
+function onResult(step: PbftClientStepContext, asked: PendingOperation, result: Uint8Array): void {
   const answer = tryDecodeAnswer(result);
   if (answer?.kind === 'result') {
     applySessionUpdate(step, answer.update, asked.sequence);
-    if (isRenewal(asked)) completeRenewal(step, answer.update, isWatching(step.state), asked.sequence);
+    if (isRenewal(asked)) handleRenewalResponse(step, answer.update, isWatching(step.state), asked.sequence);
     return reply(step, asked, answer.result);
   }
   // A renewal is always well formed, so a rejected renewal means that the session is unusable. Retrying would
@@ -442,14 +442,14 @@ function onResult(step: ClientStep, asked: PendingOperation, result: Uint8Array)
 }
 
 function isWatching(state: ClientState): boolean {
-  return pendingOperations(state).some(({ operation }) => isWatch(operation));
+  return pendingOperations(state).some(({ operation }) => isEncodedWatchCommand(operation));
 }
 
 /**
  * Handles the expiry of the session. The store no longer knows which of its commands were executed, so
  * commands already sent fail with `session-expired`. Unsent commands move to a new session.
  */
-function expireSession(step: ClientStep): void {
+function expireSession(step: PbftClientStepContext): void {
   const { state } = step;
   if (state.session === null) return;
   state.session = null;
@@ -463,7 +463,7 @@ function expireSession(step: ClientStep): void {
     });
   }
   removeDone(state);
-  for (const { operation } of state.waiting) recordProposal(step, operation);
+  for (const { operation } of state.waiting) updateRenewalForCommand(step, operation);
   if (!state.isOpening && state.waiting.length > 0) openSession(step);
 }
 
@@ -471,7 +471,7 @@ function expireSession(step: ClientStep): void {
  * Fails operations that are past their deadline, and retransmits overdue requests to all replicas (section
  * 4.1).
  */
-function onRetryTimeout(step: ClientStep): void {
+function onRetryTimeout(step: PbftClientStepContext): void {
   const { state, now } = step;
   state.wakeAt = null;
   expireOperations(step);
@@ -491,7 +491,7 @@ function onRetryTimeout(step: ClientStep): void {
  * Requeues a read-only request so that it is ordered like a write. This is the fallback when replies differ
  * because of a concurrent write, or too few arrive.
  */
-function orderRead(step: ClientStep, sent: InFlightRequest): void {
+function orderRead(step: PbftClientStepContext, sent: InFlightRequest): void {
   const { state } = step;
   state.inFlight.splice(state.inFlight.indexOf(sent), 1);
   for (const asked of sent.operations) {
@@ -507,14 +507,14 @@ function orderRead(step: ClientStep, sent: InFlightRequest): void {
 function shouldReissue({ group }: ClientState, it: InFlightRequest): boolean {
   if (it.attempts < it.reissueAfterAttempts) return false;
   return it.votes.every(
-    (each, place) => it.operations[place] === null || agreedResult(group, each, false) !== null,
+    (each, place) => it.operations[place] === null || findAgreedResult(group, each, false) !== null,
   );
 }
 
 /**
- * Reissues the remaining operations under a new request number. This is needed when a result requires a
- * quorum of replies and a missing replica may have left the view alone. A new request starts every replica's
- * timer, so all change view together if it cannot be ordered. The store deduplicates the commands.
+ * Resends a request's unanswered operations under a new request number. This helps when a result needs a
+ * quorum of replies and one replica has started a view change alone. A new request starts every replica's
+ * timer, so all of them change view if it cannot be ordered. The store deduplicates the commands.
  */
 function reissue(state: ClientState, sent: InFlightRequest): InFlightRequest {
   const open = sent.operations.flatMap((asked, place) => (asked === null ? [] : [{ asked, place }]));
@@ -534,7 +534,7 @@ function reissue(state: ClientState, sent: InFlightRequest): InFlightRequest {
   return next;
 }
 
-function expireOperations(step: ClientStep): void {
+function expireOperations(step: PbftClientStepContext): void {
   const { state, now } = step;
   for (let at = state.waiting.length - 1; at >= 0; at--) {
     const asked = state.waiting[at];
@@ -556,13 +556,13 @@ function expireOperations(step: ClientStep): void {
  * Extends the deadline of an `openSession` operation while user commands still wait for the session. Returns
  * whether the deadline was extended.
  */
-function extendSessionDeadline({ state, now }: ClientStep, asked: PendingOperation): boolean {
+function extendSessionDeadline({ state, now }: PbftClientStepContext, asked: PendingOperation): boolean {
   const isWanted = asked.mode === 'openSession' && state.waiting.some(({ request }) => request !== null);
   if (isWanted) asked.deadlineAt = now + state.options.requestTimeoutMs;
   return isWanted;
 }
 
-function timeOut(step: ClientStep, { request, mode }: PendingOperation): void {
+function timeOut(step: PbftClientStepContext, { request, mode }: PendingOperation): void {
   if (request !== null) refuse(step, request, 'timeout');
   else if (mode === 'openSession') step.state.isOpening = false;
 }
@@ -576,18 +576,18 @@ function removeDone(state: ClientState): void {
  * If the link to the primary goes down, retransmits requests to all replicas immediately, because they may
  * have been lost with the link.
  */
-function onPeerDown(step: ClientStep, peer: NodeId): void {
+function onPeerDown(step: PbftClientStepContext, peer: NodeId): void {
   const { state } = step;
   const at = state.connectedPeers.indexOf(peer);
   if (at >= 0) state.connectedPeers.splice(at, 1);
-  if (primaryOf(state.group, highestConfirmedView(state.group, state.views)) !== peer) return;
+  if (getPrimaryForView(state.group, findHighestConfirmedView(state.group, state.views)) !== peer) return;
   for (const sent of state.inFlight) {
     if (sent.request !== null && sent.attempts === 1) transmit(step, sent, state.group.replicas);
   }
 }
 
 /** Ensures that the retry timer fires no later than `at`. The timer's handler checks all deadlines. */
-function scheduleRetry(step: ClientStep, at: number): void {
+function scheduleRetry(step: PbftClientStepContext, at: number): void {
   const { state, now } = step;
   if (state.wakeAt !== null && state.wakeAt <= at) return;
   state.wakeAt = at;
@@ -595,11 +595,11 @@ function scheduleRetry(step: ClientStep, at: number): void {
 }
 
 function observe(state: ClientState): Observation {
-  const view = highestConfirmedView(state.group, state.views);
+  const view = findHighestConfirmedView(state.group, state.views);
   return {
     role: 'client',
     epoch: view,
-    leader: primaryOf(state.group, view),
+    leader: getPrimaryForView(state.group, view),
     firstIndex: 1,
     lastIndex: 0,
     commitIndex: 0,

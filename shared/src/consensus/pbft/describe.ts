@@ -1,11 +1,11 @@
-import type { MessageInfo } from '../../core/index.js';
+import type { MessageDisplayInfo } from '../../core/index.js';
 import type { PbftMessage, ProposalBody } from './messages.js';
 
 /** Number of hex digits of a digest that the UI displays. */
 const shortDigestLength = 8;
 
 /** Summarises a PBFT message for display in the UI. */
-export function describe(message: PbftMessage): MessageInfo {
+export function describePbftMessage(message: PbftMessage): MessageDisplayInfo {
   const { type } = message;
   const kind = type.charAt(0).toUpperCase() + type.slice(1);
   const base = { kind, epoch: 0, entries: 0 };
@@ -60,7 +60,11 @@ export function describe(message: PbftMessage): MessageInfo {
   }
 }
 
-function describeProposal({ view, sequence, digest }: ProposalBody): Pick<MessageInfo, 'epoch' | 'summary'> {
+function describeProposal({
+  view,
+  sequence,
+  digest,
+}: ProposalBody): Pick<MessageDisplayInfo, 'epoch' | 'summary'> {
   return { epoch: view, summary: { sequence, digest: shortDigest(digest) } };
 }
 

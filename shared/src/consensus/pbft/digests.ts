@@ -1,18 +1,25 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { encodeCanonical } from '../../wire/index.js';
-import type { Batch, CheckpointBody, Digest, NewViewBody, SignedViewChange, StateMeta } from './messages.js';
+import type {
+  Batch,
+  CheckpointBody,
+  CheckpointStateMetadata,
+  Digest,
+  NewViewBody,
+  SignedViewChange,
+} from './messages.js';
 
 /**
- * Returns the SHA-256 digest of a labelled value. Callers leave signatures out, because the runtime adds them
- * on sending and a replica's copy of its own statement has none.
+ * Returns the SHA-256 digest of `label` together with `value`. Callers leave signatures out of the value,
+ * because messages are signed only when sent, so a replica's copy of its own message has none.
  */
 function digestOf(label: string, value: unknown): Digest {
   return bytesToHex(sha256(encodeCanonical([label, value])));
 }
 
 /** Returns the digest of a batch of requests, in order. The empty batch represents the null request. */
-export function batchDigest(batch: Batch): Digest {
+export function computeBatchDigest(batch: Batch): Digest {
   return digestOf(
     'batch',
     batch.map(({ signer, body }) => [signer, body.number, body.operations]),
@@ -20,18 +27,18 @@ export function batchDigest(batch: Batch): Digest {
 }
 
 /** The digest of the null request (section 4.4). */
-export const nullDigest: Digest = batchDigest([]);
+export const nullRequestDigest: Digest = computeBatchDigest([]);
 
 /**
  * Returns the digest that a CHECKPOINT carries. It covers the store's snapshot and the replica's own
  * metadata.
  */
-export function stateDigest(snapshotDigest: string, meta: StateMeta): Digest {
+export function computeStateDigest(snapshotDigest: string, meta: CheckpointStateMetadata): Digest {
   return digestOf('state', [snapshotDigest, meta]);
 }
 
 /** Returns the digest of a VIEW-CHANGE's contents, ignoring signatures. */
-export function viewChangeDigest({ signer, body }: SignedViewChange): Digest {
+export function computeViewChangeDigest({ signer, body }: SignedViewChange): Digest {
   const { view, stable, prepared } = body;
   const checkpoint = ({ sequence, digest }: CheckpointBody): unknown => [sequence, digest];
   return digestOf('view-change', [
@@ -48,6 +55,6 @@ export function viewChangeDigest({ signer, body }: SignedViewChange): Digest {
 }
 
 /** Returns the digest of a NEW-VIEW's contents (the paper's sets V and O), ignoring signatures. */
-export function newViewDigest({ view, viewChanges, prePrepares }: NewViewBody): Digest {
+export function computeNewViewDigest({ view, viewChanges, prePrepares }: NewViewBody): Digest {
   return digestOf('new-view', [view, viewChanges, prePrepares.map(({ signer, body }) => [signer, body])]);
 }

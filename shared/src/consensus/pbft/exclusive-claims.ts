@@ -1,23 +1,23 @@
 import * as v from 'valibot';
-import { type ExclusiveClaim, type NodeId, type Signed, serverInstance } from '../../core/index.js';
-import { createReplicaGroup, primaryOf } from './certificates.js';
-import { newViewDigest } from './digests.js';
+import { type NodeId, type Signed, type SignedClaim, serverInstanceName } from '../../core/index.js';
+import { createReplicaGroup, getPrimaryForView } from './certificates.js';
+import { computeNewViewDigest } from './digests.js';
 import type { CheckpointBody, NewViewBody, ProposalBody } from './messages.js';
 import { checkpointBodySchema, newViewBodySchema, proposalBodySchema } from './schemas.js';
 
 /**
- * Maps a signed statement to the claim that a correct replica makes at most once, for equivocation detection.
- * A replica signs one digest per view and sequence number (PRE-PREPARE, PREPARE), one digest per checkpoint,
- * and one NEW-VIEW per view, because it persists each before sending. A PREPARE also implies the primary's
- * PRE-PREPARE.
+ * Returns what a signed message commits its signer to, so that two conflicting messages can be detected as
+ * equivocation. A correct replica signs one digest per view and sequence number (PRE-PREPARE, PREPARE), one
+ * digest per checkpoint, and one NEW-VIEW per view, because it persists each before sending. A PREPARE also
+ * implies the primary's PRE-PREPARE.
  *
  * Returns null for a VIEW-CHANGE, which may legitimately differ after a restart, and for a client request.
  */
-export function exclusiveClaimOf(
+export function extractPbftEquivocationClaim(
   { signer, instance, statement, body }: Signed<unknown>,
   voters: readonly NodeId[],
-): ExclusiveClaim | null {
-  if (instance !== serverInstance || !voters.includes(signer)) return null;
+): SignedClaim | null {
+  if (instance !== serverInstanceName || !voters.includes(signer)) return null;
   switch (statement) {
     case 'pre-prepare':
       return v.is(proposalBodySchema, body) ? prePrepareClaim(body) : null;
@@ -32,20 +32,20 @@ export function exclusiveClaimOf(
   }
 }
 
-function prePrepareClaim({ view, sequence, digest }: ProposalBody): ExclusiveClaim {
+function prePrepareClaim({ view, sequence, digest }: ProposalBody): SignedClaim {
   return { slot: `pre-prepare ${view}/${sequence}`, what: digest };
 }
 
-function prepareClaim(body: ProposalBody, voters: readonly NodeId[]): ExclusiveClaim {
+function prepareClaim(body: ProposalBody, voters: readonly NodeId[]): SignedClaim {
   const { view, sequence, digest } = body;
-  const basis = { signer: primaryOf(createReplicaGroup(voters), view), ...prePrepareClaim(body) };
+  const basis = { signer: getPrimaryForView(createReplicaGroup(voters), view), ...prePrepareClaim(body) };
   return { slot: `prepare ${view}/${sequence}`, what: digest, basis };
 }
 
-function checkpointClaim({ sequence, digest }: CheckpointBody): ExclusiveClaim {
+function checkpointClaim({ sequence, digest }: CheckpointBody): SignedClaim {
   return { slot: `checkpoint ${sequence}`, what: digest };
 }
 
-function newViewClaim(body: NewViewBody): ExclusiveClaim {
-  return { slot: `new-view ${body.view}`, what: newViewDigest(body) };
+function newViewClaim(body: NewViewBody): SignedClaim {
+  return { slot: `new-view ${body.view}`, what: computeNewViewDigest(body) };
 }

@@ -1,21 +1,21 @@
 import { type ApplyResult, assert } from '../../core/index.js';
-import { isOwnCommand } from '../../store/index.js';
-import type { Batch, StateMeta } from './messages.js';
-import { recordIfNotStale } from './newest-requests.js';
+import { mayClientSubmitCommand } from '../../store/index.js';
+import type { Batch, CheckpointStateMetadata } from './messages.js';
+import { recordRequestIfNotStale } from './newest-requests.js';
 import { completeRequests, sendTentativeReplies } from './requests.js';
 import { isCommitted, isPrepared } from './slots.js';
 import type { PbftState } from './state.js';
-import { isPrimary, type Step, sendToClient } from './step.js';
+import { isPrimary, type PbftStepContext, sendToClient } from './step.js';
 
 type Entry = { readonly index: number; readonly epoch: number; readonly command: Uint8Array | null };
-/** Maximum number of view boundaries in the log that are kept for display. */
+/** Maximum number of log positions at which the view changed that a replica remembers for display. */
 const maxDisplayedEpochs = 64;
 
 /**
  * Passes committed batches to the store in sequence number order (section 4.2). Each operation becomes one
  * log entry, and so does the null request.
  */
-export function executeCommitted(step: Step): void {
+export function executeCommittedBatches(step: PbftStepContext): void {
   const { state } = step;
   const entries: Entry[] = [];
   while (state.installing === null && !isAtCheckpoint(state)) {
@@ -50,9 +50,9 @@ function submitToStore(state: PbftState, sequence: number, batch: Batch, entries
 }
 
 /**
- * Converts a batch to log entries, numbered from `first`. An operation becomes a no-op if its request is
- * stale, if it uses another client's name, or if it is an expiry claim from a non-replica. No client waits
- * for those results.
+ * Converts a batch to log entries, numbered from `first`. An operation becomes a no-op if its client has had
+ * a newer request executed, if it uses another client's name, or if a non-replica asks to expire a session.
+ * No client waits for those results.
  */
 function entriesOf(
   { view, newest, group }: Pick<PbftState, 'view' | 'newest' | 'group'>,
@@ -61,10 +61,11 @@ function entriesOf(
 ): readonly Entry[] {
   const entries: Entry[] = [];
   for (const request of batch) {
-    const isPast = !recordIfNotStale(newest, request);
+    const isPast = !recordRequestIfNotStale(newest, request);
     for (const operation of request.body.operations) {
       const mayClaim = group.replicas.includes(request.signer);
-      const command = isPast || !isOwnCommand(request.signer, operation, mayClaim) ? null : operation;
+      const command =
+        isPast || !mayClientSubmitCommand(request.signer, operation, mayClaim) ? null : operation;
       entries.push({ index: first + entries.length, epoch: view, command });
     }
   }
@@ -77,7 +78,7 @@ function entriesOf(
  * 5.1.2). The prepared certificate is already durable and will appear in any view change, so a quorum of
  * tentative replies is as strong as a quorum of commits.
  */
-export function executeTentatively(step: Step): void {
+export function executeTentatively(step: PbftStepContext): void {
   const { state } = step;
   const isFree = state.tentative === null && state.installing === null && !isAtCheckpoint(state);
   if (!state.options.tentativeExecution || !isFree) return;
@@ -104,7 +105,7 @@ export function executeTentatively(step: Step): void {
  * may never commit. The client may already have a quorum of tentative replies, however, so reads are held
  * back until that sequence number is executed.
  */
-export function rollBack(step: Step): void {
+export function rollBackTentativeExecution(step: PbftStepContext): void {
   const { state } = step;
   if (state.tentative === null) return;
   state.readsFrom = Math.max(state.readsFrom, state.tentative.sequence);
@@ -112,7 +113,7 @@ export function rollBack(step: Step): void {
   step.effects.push({ type: 'rollback' });
 }
 
-function onExecutedTentatively(step: Step, outcomes: readonly ApplyResult[]): void {
+function onExecutedTentatively(step: PbftStepContext, outcomes: readonly ApplyResult[]): void {
   const { tentative } = step.state;
   const isCurrent = tentative !== null && !tentative.isAnswered && outcomes.length === tentative.entries;
   // The batch was rolled back or committed before the store returned its results.
@@ -126,7 +127,11 @@ function onExecutedTentatively(step: Step, outcomes: readonly ApplyResult[]): vo
 }
 
 /** Handles results from the store and replies to the clients of each completed batch. */
-export function onExecuted(step: Step, outcomes: readonly ApplyResult[], isTentative: boolean): void {
+export function onExecuted(
+  step: PbftStepContext,
+  outcomes: readonly ApplyResult[],
+  isTentative: boolean,
+): void {
   if (isTentative) return onExecutedTentatively(step, outcomes);
   const { state } = step;
   if (isPrimary(state)) notifyWatchers(step, outcomes);
@@ -152,7 +157,7 @@ export function onExecuted(step: Step, outcomes: readonly ApplyResult[], isTenta
  * session renewal, which needs f + 1 matching replies. A client that misses the notification gets the events
  * at its next regular renewal.
  */
-function notifyWatchers(step: Step, outcomes: readonly ApplyResult[]): void {
+function notifyWatchers(step: PbftStepContext, outcomes: readonly ApplyResult[]): void {
   const { view } = step.state;
   for (const { clientsToNotify = [] } of outcomes)
     for (const client of clientsToNotify)
@@ -160,12 +165,12 @@ function notifyWatchers(step: Step, outcomes: readonly ApplyResult[]): void {
 }
 
 /** Requests a snapshot when execution has reached a multiple of the checkpoint interval (section 4.3). */
-export function takeCheckpointIfDue(step: Step): void {
+export function takeCheckpointIfDue(step: PbftStepContext): void {
   const { state } = step;
   const isBusy =
     state.pendingSnapshot !== null || state.executed !== state.lastSubmitted || state.installing !== null;
   if (isBusy || !isAtCheckpoint(state)) return;
-  const meta: StateMeta = {
+  const meta: CheckpointStateMetadata = {
     sequence: state.executed,
     index: state.appliedIndex,
     newest: [...state.newest],

@@ -1,20 +1,20 @@
-import { assert, type NodeId, note } from '../../core/index.js';
+import { addTraceNote, assert, type NodeId } from '../../core/index.js';
 import { validateCheckpointProof } from './certificates.js';
-import { onCheckpointProven, recordOwnCheckpoint, tallyCheckpoints } from './checkpoints.js';
-import { stateDigest } from './digests.js';
-import { rollBack } from './execution.js';
-import type { StateMessage } from './messages.js';
-import { broadcast, type Step } from './step.js';
-import { endFetch, startFetch } from './transfer.js';
+import { countCheckpointVotes, onCheckpointProven, recordOwnCheckpoint } from './checkpoints.js';
+import { computeStateDigest } from './digests.js';
+import { rollBackTentativeExecution } from './execution.js';
+import type { StateTransferMessage } from './messages.js';
+import { broadcast, type PbftStepContext } from './step.js';
+import { endStateTransfer, startStateTransfer } from './transfer.js';
 
 /**
  * Handles a state transfer (section 4.6.2). The sender need not be trusted, because f + 1 CHECKPOINT
  * statements authenticate the snapshot's bytes.
  */
-export function onState(
-  step: Step,
+export function onStateTransfer(
+  step: PbftStepContext,
   from: NodeId,
-  { checkpoint, meta }: StateMessage,
+  { checkpoint, meta }: StateTransferMessage,
   snapshotDigest: string,
 ): void {
   const { state } = step;
@@ -28,14 +28,14 @@ export function onState(
       state.options.checkpointInterval,
       state.group.maxFaulty + 1,
     ) ??
-    (meta.sequence === sequence && stateDigest(snapshotDigest, meta) === checkpoint.digest
+    (meta.sequence === sequence && computeStateDigest(snapshotDigest, meta) === checkpoint.digest
       ? null
       : 'state does not match the checkpoint digest');
   if (isBusy || !isWanted || problem !== null) {
-    if (problem !== null) note(step, 'state-refused', { from, sequence, why: problem });
+    if (problem !== null) addTraceNote(step, 'state-refused', { from, sequence, why: problem });
     return;
   }
-  rollBack(step);
+  rollBackTentativeExecution(step);
   state.installing = { checkpoint, meta };
   step.effects.push({ type: 'installSnapshot', index: meta.index, meta, ops: [] });
 }
@@ -44,7 +44,7 @@ export function onState(
  * Moves the replica to the checkpoint whose snapshot is now in the store and on disk. Waiting requests are
  * dropped, because the snapshot may already include them. Their clients will retransmit.
  */
-export function onSnapshotInstalled(step: Step): void {
+export function onSnapshotInstalled(step: PbftStepContext): void {
   const { state } = step;
   const { installing } = state;
   assert(installing !== null, 'a snapshot was installed without being requested');
@@ -62,16 +62,16 @@ export function onSnapshotInstalled(step: Step): void {
   const statement = recordOwnCheckpoint(state, { sequence, digest });
   if (statement !== null) broadcast(step, { type: 'checkpoint', checkpoints: [statement] });
   if (proof.length >= state.group.quorum) onCheckpointProven(step, checkpoint);
-  tallyCheckpoints(step, sequence);
-  if (state.executed >= state.stable.sequence) endFetch(step);
-  else startFetch(step);
+  countCheckpointVotes(step, sequence);
+  if (state.executed >= state.stable.sequence) endStateTransfer(step);
+  else startStateTransfer(step);
 }
 
 /**
  * Handles a corrupt or invalid snapshot. The replica's state is unchanged, and the state transfer continues
  * with the next replica.
  */
-export function onSnapshotRejected(step: Step): void {
+export function onSnapshotRejected(step: PbftStepContext): void {
   assert(step.state.installing !== null, 'a snapshot was rejected without being requested');
   step.state.installing = null;
 }

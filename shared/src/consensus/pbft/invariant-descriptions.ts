@@ -26,7 +26,8 @@ const descriptions = {
   watermarks:
     'A replica holds and accepts only sequence numbers between its watermarks. The low watermark is a checkpoint and never decreases.',
   'view-monotonic': 'A replica never returns to an earlier view, even across crashes.',
-  'no-messages-in-old-view': 'A replica that has started a view change sends no more messages for earlier views.',
+  'no-messages-in-old-view':
+    'A replica that has started a view change sends no more messages for earlier views.',
   'catches-up': 'Once faults stop, every replica reaches the latest stable checkpoint.',
   'durable-before-send': 'A replica persists its state before it sends a message that depends on it.',
 } as const;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type DiskOp, type Effect, emptyDisk, type ProcessEvent } from '../../core/index.js';
-import { nullDigest } from './digests.js';
-import { PbftChecker } from './invariants.js';
+import { nullRequestDigest } from './digests.js';
+import { PbftInvariantChecker } from './invariants.js';
 import type { Batch, PbftMessage, PreparedCertificate, StableCheckpoint } from './messages.js';
 import { parseOptions } from './options.js';
 import { pbftReplica } from './replica.js';
@@ -9,12 +9,12 @@ import { getOrCreateSlot } from './slots.js';
 import { initialCheckpoint, type PbftState } from './state.js';
 import {
   makeCertificate,
+  makePrePrepare,
   makePrepare,
   makeProposal,
   makeRequest,
-  makeStatement,
-  prePrepare,
-  viewChange,
+  makeSignedStatement,
+  makeViewChange,
 } from './testing/index.js';
 
 const voters = ['r0', 'r1', 'r2', 'r3'];
@@ -27,7 +27,7 @@ const tick: ProcessEvent<PbftMessage> = { type: 'timeout', now: 1, timer: 'statu
  * Wraps a checker with four freshly started replicas. Each test feeds it steps that violate one invariant.
  */
 class CheckerHarness {
-  readonly checker = new PbftChecker(voters, options);
+  readonly checker = new PbftInvariantChecker(voters, options);
   readonly #states = new Map<string, PbftState>();
   #write = 0;
 
@@ -53,7 +53,9 @@ class CheckerHarness {
     return this.checkStep(node, tick, [{ type: 'send', to: 'r0', message }]);
   }
 
-  /** Writes a value and completes the write. */
+  /**
+   * Simulates a replica's completed disk write. Returns the name of the invariant that it violates, or null.
+   */
   writes(node: string, key: string, value: unknown): string | null {
     this.#write += 1;
     const ops: DiskOp[] = [{ kind: 'set', key, value }];
@@ -63,7 +65,7 @@ class CheckerHarness {
 
   accepts(node: string, batch: Batch, view = 0, sequence = 1): string | null {
     this.state(node).view = Math.max(view, this.state(node).view);
-    const message = prePrepare(voters[view % 4] ?? '', view, sequence, batch);
+    const message = makePrePrepare(voters[view % 4] ?? '', view, sequence, batch);
     getOrCreateSlot(this.state(node), sequence).accepted = message.prePrepare;
     return this.writes(node, `accepted/${sequence % 8}`, message.prePrepare);
   }
@@ -85,7 +87,7 @@ class CheckerHarness {
 
 const both = makeProposal(0, 1, a);
 
-describe('PbftChecker', () => {
+describe('PbftInvariantChecker', () => {
   it('reports no violation when all replicas accept a batch and three persist its certificate', () => {
     expect(new CheckerHarness().commits(a, 'r0', 'r1', 'r2')).toBeNull();
   });
@@ -119,7 +121,7 @@ describe('PbftChecker', () => {
     expect(harness.prepares('r1', made)).toBe('prepared-needs-quorum');
   });
 
-  it('detects a certificate with a prepare that its signer never made', () => {
+  it('detects a certificate that contains a PREPARE that its supposed signer never sent', () => {
     const harness = new CheckerHarness();
     for (const node of ['r0', 'r1']) harness.accepts(node, a);
     expect(harness.prepares('r1', makeCertificate('r0', ['r1', 'r2'], both))).toBe('prepared-needs-quorum');
@@ -129,11 +131,11 @@ describe('PbftChecker', () => {
     const harness = new CheckerHarness();
     expect(harness.accepts('r1', a)).toBeNull();
     expect(harness.accepts('r1', b)).toBe('no-contradiction');
-    const other = prePrepare('r2', 0, 2, a).prePrepare;
+    const other = makePrePrepare('r2', 0, 2, a).prePrepare;
     expect(harness.writes('r3', 'accepted/2', other)).toBe('only-primary-proposes');
   });
 
-  it('detects a pre-prepare outside the watermarks and a misaligned low watermark', () => {
+  it('detects a pre-prepare outside the watermarks, and a low watermark that is not at a checkpoint', () => {
     expect(new CheckerHarness().accepts('r1', a, 0, 9)).toBe('watermarks');
     const harness = new CheckerHarness();
     harness.state('r1').stable = { sequence: 3, digest: 'd', proof: [] };
@@ -147,7 +149,7 @@ describe('PbftChecker', () => {
     expect(harness.accepts('r2', b, 1)).toBe('committed-survives');
   });
 
-  it('detects a conflict with a committed batch even if the later view accepted its batch first', () => {
+  it('detects a later view’s conflicting batch even if it was accepted before the earlier view’s batch committed', () => {
     const harness = new CheckerHarness();
     harness.commits(a, 'r0', 'r1');
     harness.accepts('r3', b, 1);
@@ -155,22 +157,24 @@ describe('PbftChecker', () => {
   });
 
   const newViewWith = (digest: string, ...signers: readonly string[]) => ({
-    newView: makeStatement('r1', 'new-view', {
+    newView: makeSignedStatement('r1', 'new-view', {
       view: 1,
       viewChanges: [],
-      prePrepares: [makeStatement('r1', 'pre-prepare', { view: 1, sequence: 1, digest })],
+      prePrepares: [makeSignedStatement('r1', 'pre-prepare', { view: 1, sequence: 1, digest })],
     }),
-    viewChanges: signers.map((signer) => viewChange(signer, 1, [makeCertificate('r0', ['r1', 'r2'], both)])),
+    viewChanges: signers.map((signer) =>
+      makeViewChange(signer, 1, [makeCertificate('r0', ['r1', 'r2'], both)]),
+    ),
   });
 
   it.each([
     ['too few view changes', newViewWith(both.digest, 'r1', 'r2')],
-    ['a batch other than the prepared one', newViewWith(nullDigest, 'r1', 'r2', 'r3')],
+    ['a batch other than the prepared one', newViewWith(nullRequestDigest, 'r1', 'r2', 'r3')],
     [
       'a missing pre-prepare',
       {
         ...newViewWith(both.digest, 'r1', 'r2', 'r3'),
-        newView: makeStatement('r1', 'new-view', { view: 1, viewChanges: [], prePrepares: [] }),
+        newView: makeSignedStatement('r1', 'new-view', { view: 1, viewChanges: [], prePrepares: [] }),
       },
     ],
   ])('detects a NEW-VIEW with %s', (_what, value) => {
@@ -185,10 +189,10 @@ describe('PbftChecker', () => {
     harness.commits(a, 'r1');
     harness.state('r1').view = 1;
     harness.writes('r1', 'view', { view: 1, isActive: false });
-    expect(harness.sends('r1', { type: 'viewChange', viewChange: viewChange('r1', 1) })).toBe(
+    expect(harness.sends('r1', { type: 'viewChange', viewChange: makeViewChange('r1', 1) })).toBe(
       'view-change-complete',
     );
-    const whole = viewChange('r1', 1, [makeCertificate('r0', ['r1', 'r2'], both)]);
+    const whole = makeViewChange('r1', 1, [makeCertificate('r0', ['r1', 'r2'], both)]);
     expect(harness.sends('r1', { type: 'viewChange', viewChange: whole })).toBeNull();
   });
 
@@ -201,7 +205,9 @@ describe('PbftChecker', () => {
     harness.accepts('r1', a);
     expect(harness.sends('r1', { type: 'prepare', prepare: makePrepare('r1', both) })).toBeNull();
     harness.state('r1').isActive = false;
-    expect(harness.sends('r1', { type: 'prepare', prepare: makePrepare('r1', both) })).toBe('no-messages-in-old-view');
+    expect(harness.sends('r1', { type: 'prepare', prepare: makePrepare('r1', both) })).toBe(
+      'no-messages-in-old-view',
+    );
   });
 
   it('detects a view number that decreases across a crash', () => {
@@ -299,10 +305,10 @@ describe('PbftChecker', () => {
   const checkpoint = { sequence: 4, digest: 'd'.repeat(64) };
   const provenBy = (...signers: readonly string[]): StableCheckpoint => ({
     ...checkpoint,
-    proof: signers.map((signer) => makeStatement(signer, 'checkpoint', checkpoint)),
+    proof: signers.map((signer) => makeSignedStatement(signer, 'checkpoint', checkpoint)),
   });
 
-  it('detects a stable checkpoint or an installed state with too few signatures', () => {
+  it('detects a stable checkpoint or a transferred state that too few replicas have signed', () => {
     const harness = new CheckerHarness();
     expect(harness.writes('r1', 'stable', provenBy('r1', 'r2', 'r2'))).toBe('stable-needs-quorum');
     expect(harness.writes('r1', 'stable', provenBy('r1', 'r2', 'r3'))).toBeNull();
@@ -319,7 +325,7 @@ describe('PbftChecker', () => {
     const states = (node: string, digest: string): string | null =>
       harness.sends(node, {
         type: 'checkpoint',
-        checkpoints: [makeStatement(node, 'checkpoint', { ...checkpoint, digest })],
+        checkpoints: [makeSignedStatement(node, 'checkpoint', { ...checkpoint, digest })],
       });
     expect(states('r1', checkpoint.digest)).toBe('durable-before-send');
     const meta = { sequence: 4, index: 4, sessions: [], newest: [] };
@@ -339,7 +345,7 @@ describe('PbftChecker', () => {
     expect(harness.accepts('r3', b)).toBeNull();
   });
 
-  it('detects a replica that is still behind a stable checkpoint at quiescence', () => {
+  it('detects a replica that is still behind a stable checkpoint once the simulation has settled', () => {
     const harness = new CheckerHarness();
     expect(harness.checker.atQuiescence(voters)).toBeNull();
     harness.state('r0').stable = { sequence: 4, digest: 'a'.repeat(64), proof: [] };

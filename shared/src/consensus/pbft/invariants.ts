@@ -1,51 +1,51 @@
 import {
-  beginWrites,
   byzantineFaultsTolerated,
-  byzantineQuorum,
-  completeWrites,
-  durableValueAfter,
+  byzantineQuorumSize,
   type Effect,
   type Epoch,
   evictOldest,
+  getDurableValueAfterWrite,
   type Invariant,
   type InvariantChecker,
   type NodeId,
   type ProcessEvent,
+  recordCompletedWrites,
+  recordStartedWrites,
   type Violation,
   type WriteId,
 } from '../../core/index.js';
 import {
-  type CheckerGroup,
   checkCertificate,
   checkCheckpointProof,
   checkNewView,
+  type InvariantCheckerReplicaGroup,
 } from './checker-certificates.js';
 import {
   abbreviateDigest,
-  acceptedDigestKey,
-  checkEntriesConsecutive,
+  checkLogEntriesAreConsecutive,
   checkNewViewProposals,
   checkNoConflictingAccept,
   checkViewChangeSent,
   createReplicaHistory,
+  getAcceptedDigestKey,
+  getSnapshotMetadata,
   type InvariantFinding,
   maxTrackedSlots,
   type ReplicaHistory,
-  recordProgress,
-  resetAfterRestart,
-  resetToSnapshot,
-  snapshotMetaOf,
+  recordReplicaProgress,
+  resetHistoryAfterRestart,
+  resetHistoryToSnapshot,
 } from './checker-replica.js';
 import { pbftInvariants } from './invariant-descriptions.js';
 import type {
+  CheckpointStateMetadata,
   Digest,
   PbftMessage,
   PreparedCertificate,
   ProposalBody,
-  Sequence,
+  SequenceNumber,
   SignedPrePrepare,
   StableCheckpoint,
-  StateMeta,
 } from './messages.js';
 import type { PbftOptions } from './options.js';
 import type { NewViewRecord, PbftState } from './state.js';
@@ -69,17 +69,17 @@ type SequenceRecord = {
  * Checks PBFT's invariants after every step of a correct replica, and ignores Byzantine replicas. The cost of
  * a check is proportional to what the step changed.
  */
-export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
+export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMessage> {
   readonly invariants: readonly Invariant[] = pbftInvariants;
-  readonly #group: CheckerGroup;
+  readonly #group: InvariantCheckerReplicaGroup;
   readonly #window: number;
   readonly #interval: number;
   readonly #nodes = new Map<NodeId, ReplicaHistory>();
-  readonly #records = new Map<Sequence, SequenceRecord>();
+  readonly #records = new Map<SequenceNumber, SequenceRecord>();
   readonly #byzantineNodes = new Set<NodeId>();
 
   constructor(voters: readonly NodeId[], options: PbftOptions) {
-    this.#group = { replicas: voters, quorum: byzantineQuorum(voters.length) };
+    this.#group = { replicas: voters, quorum: byzantineQuorumSize(voters.length) };
     this.#window = options.window;
     this.#interval = options.checkpointInterval;
   }
@@ -92,16 +92,16 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
   ): Violation | null {
     if (this.#byzantineNodes.has(node)) return null;
     const memory = this.#memoryOf(node);
-    const durable = completeWrites(memory.mirror, event);
-    if (event.type === 'start') resetAfterRestart(memory);
-    else if (event.type === 'snapshotInstalled') resetToSnapshot(memory);
-    beginWrites(memory.mirror, effects);
+    const durable = recordCompletedWrites(memory.mirror, event);
+    if (event.type === 'start') resetHistoryAfterRestart(memory);
+    else if (event.type === 'snapshotInstalled') resetHistoryToSnapshot(memory);
+    recordStartedWrites(memory.mirror, effects);
     let found: InvariantFinding | null = null;
     for (const { key, value } of durable) found ??= this.#checkDurable(node, memory, key, value);
     found ??= this.#checkState(memory, state);
     for (const effect of effects) found ??= this.#checkEffect(node, memory, state, effect);
     found ??= this.#checkExecuted(node, memory, state);
-    recordProgress(memory, state);
+    recordReplicaProgress(memory, state);
     return found === null ? null : { invariant: found[0], node, reason: found[1] };
   }
 
@@ -145,7 +145,7 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
     return memory;
   }
 
-  #recordOf(sequence: Sequence): SequenceRecord {
+  #recordOf(sequence: SequenceNumber): SequenceRecord {
     let record = this.#records.get(sequence);
     if (record === undefined) {
       record = { prepared: new Map(), accepted: null, committed: null, executed: null, checkpoint: null };
@@ -189,7 +189,7 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
     return this.#commit(sequence, view, digest);
   }
 
-  #commit(sequence: Sequence, view: Epoch, digest: Digest): InvariantFinding | null {
+  #commit(sequence: SequenceNumber, view: Epoch, digest: Digest): InvariantFinding | null {
     const record = this.#recordOf(sequence);
     const { committed, accepted } = record;
     if (committed !== null && committed.digest !== digest) {
@@ -224,9 +224,9 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
       case 'commit':
         return effect.isTentative
           ? this.#checkTentative(memory, state, effect.entries)
-          : checkEntriesConsecutive(memory, effect.entries);
+          : checkLogEntriesAreConsecutive(memory, effect.entries);
       case 'installSnapshot':
-        return this.#checkInstalled(effect.meta as StateMeta, state);
+        return this.#checkInstalled(effect.meta as CheckpointStateMetadata, state);
       default:
         return null;
     }
@@ -290,7 +290,7 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
     for (const { signer } of [certificate.prePrepare, ...certificate.prepares]) {
       const statements = this.#nodes.get(signer)?.acceptedDigests;
       const isKnown =
-        statements === undefined || statements.get(acceptedDigestKey(view, sequence)) === digest;
+        statements === undefined || statements.get(getAcceptedDigestKey(view, sequence)) === digest;
       if (!isKnown)
         return [
           'prepared-needs-quorum',
@@ -342,7 +342,7 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
     ];
   }
 
-  #checkInstalled(meta: StateMeta, { installing }: PbftState): InvariantFinding | null {
+  #checkInstalled(meta: CheckpointStateMetadata, { installing }: PbftState): InvariantFinding | null {
     const checkpoint = installing?.checkpoint;
     const weak = byzantineFaultsTolerated(this.#group.replicas.length) + 1;
     const reason =
@@ -371,7 +371,10 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
           : null;
       case 'newView': {
         const { view } = message.newView.body;
-        const held = durableValueAfter(memory.mirror, after, 'newView') as NewViewRecord | null | undefined;
+        const held = getDurableValueAfterWrite(memory.mirror, after, 'newView') as
+          | NewViewRecord
+          | null
+          | undefined;
         if (message.newView.signer !== node || held?.newView.body.view === view) return null;
         return ['durable-before-send', `sends NEW-VIEW for view ${view} before persisting it`];
       }
@@ -398,7 +401,7 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
         'no-messages-in-old-view',
         `sends a message for ${sequence} in view ${view} after moving to view ${state.view}`,
       ];
-    const held = durableValueAfter(memory.mirror, after, this.#key('accepted', sequence)) as
+    const held = getDurableValueAfterWrite(memory.mirror, after, this.#key('accepted', sequence)) as
       | SignedPrePrepare
       | undefined;
     const persisted = held?.body;
@@ -418,8 +421,11 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
   ): InvariantFinding | null {
     const { view, sequence, digest } = body;
     if (view !== state.view || !state.isActive)
-      return ['no-messages-in-old-view', `sends COMMIT for ${sequence} in view ${view} after moving to view ${state.view}`];
-    const held = durableValueAfter(memory.mirror, after, this.#key('prepared', sequence)) as
+      return [
+        'no-messages-in-old-view',
+        `sends COMMIT for ${sequence} in view ${view} after moving to view ${state.view}`,
+      ];
+    const held = getDurableValueAfterWrite(memory.mirror, after, this.#key('prepared', sequence)) as
       | PreparedCertificate
       | undefined;
     const persisted = held?.prePrepare.body;
@@ -437,7 +443,7 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
     checkpoints: Extract<PbftMessage, { type: 'checkpoint' }>['checkpoints'],
   ): InvariantFinding | null {
     for (const { body } of checkpoints) {
-      if ((snapshotMetaOf(mirror)?.sequence ?? 0) < body.sequence) {
+      if ((getSnapshotMetadata(mirror)?.sequence ?? 0) < body.sequence) {
         return ['durable-before-send', `announces a checkpoint at ${body.sequence} before persisting it`];
       }
       const record = this.#recordOf(body.sequence);
@@ -508,12 +514,17 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
     return this.#commit(sequence, view, digest);
   }
 
-  #key(what: 'accepted' | 'prepared', sequence: Sequence): string {
+  #key(what: 'accepted' | 'prepared', sequence: SequenceNumber): string {
     return `${what}/${sequence % this.#window}`;
   }
 }
 
-function conflictingPrepared(view: Epoch, sequence: Sequence, one: Digest, other: Digest): InvariantFinding {
+function conflictingPrepared(
+  view: Epoch,
+  sequence: SequenceNumber,
+  one: Digest,
+  other: Digest,
+): InvariantFinding {
   return [
     'one-prepared',
     `${abbreviateDigest(one)} and ${abbreviateDigest(other)} prepared at ${sequence} in view ${view}`,

@@ -1,5 +1,5 @@
-import { byzantineFaultsTolerated, byzantineQuorum, type ProtocolManifest } from '../../core/index.js';
-import { exclusiveClaimOf } from './exclusive-claims.js';
+import { byzantineFaultsTolerated, byzantineQuorumSize, type ProtocolManifest } from '../../core/index.js';
+import { extractPbftEquivocationClaim } from './exclusive-claims.js';
 import { maxReplicas, type PbftMessage } from './messages.js';
 import { type PbftOptions, parseOptions } from './options.js';
 import { traceInvariants } from './trace-invariants.js';
@@ -18,10 +18,10 @@ export const manifest = {
   parseOptions,
   // Every Byzantine strategy applies to PBFT.
   mutator: {},
-  signed: { claimOf: exclusiveClaimOf },
+  signed: { claimOf: extractPbftEquivocationClaim },
   faultModel: {
     // The remaining replicas must still form a quorum.
-    maxCrashes: (voters) => voters - byzantineQuorum(voters),
+    maxCrashes: (voters) => voters - byzantineQuorumSize(voters),
     // With the read-only optimisation every result needs a quorum of replies, which Byzantine replicas can
     // prevent by sending wrong results.
     maxByzantineNodes: (voters, { readOnlyOptimisation }) =>

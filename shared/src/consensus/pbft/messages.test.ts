@@ -1,36 +1,40 @@
 import { describe, expect, it } from 'vitest';
-import { clientInstance, MessageError, serverInstance } from '../../core/index.js';
+import { clientInstanceName, InvalidMessageError, serverInstanceName } from '../../core/index.js';
 import { encodeValue, maxFrameBytes } from '../../wire/index.js';
-import { describe as describeMessage } from './describe.js';
-import { viewChangeDigest } from './digests.js';
+import { describePbftMessage as describeMessage } from './describe.js';
+import { computeViewChangeDigest } from './digests.js';
 import {
-  maxSignaturesPerMessage,
-  maxWindow,
+  computeMaxSignaturesPerMessage,
+  getSignedStatements,
+  maxWatermarkWindow,
   type PbftMessage,
   type Request,
-  signedParts,
 } from './messages.js';
 import { parseMessage } from './schemas.js';
 import { initialCheckpoint } from './state.js';
 import {
   makeCertificate,
+  makePrePrepare,
   makePrepare,
   makeProposal,
   makeRequest,
-  makeStatement,
-  prePrepare,
-  viewChange,
+  makeSignedStatement,
+  makeViewChange,
 } from './testing/index.js';
 
 const batch = [makeRequest('a', 1)];
 const body = makeProposal(3, 7, batch);
 const digest = 'd'.repeat(64);
-const stable = { sequence: 4, digest, proof: [makeStatement('r1', 'checkpoint', { sequence: 4, digest })] };
-const asked = viewChange('r2', 4, [makeCertificate('r3', ['r1', 'r2'], body)], stable);
+const stable = {
+  sequence: 4,
+  digest,
+  proof: [makeSignedStatement('r1', 'checkpoint', { sequence: 4, digest })],
+};
+const asked = makeViewChange('r2', 4, [makeCertificate('r3', ['r1', 'r2'], body)], stable);
 
 const messages: readonly PbftMessage[] = [
   { type: 'request', request: makeRequest('a', 1) },
-  prePrepare('r3', 3, 7, batch),
+  makePrePrepare('r3', 3, 7, batch),
   { type: 'prepare', prepare: makePrepare('r1', body) },
   { type: 'commit', ...body },
   { type: 'reply', view: 3, number: 1, tentative: false, results: [{ at: 0, result: Uint8Array.of(1) }] },
@@ -40,10 +44,10 @@ const messages: readonly PbftMessage[] = [
   { type: 'viewChange', viewChange: asked },
   {
     type: 'newView',
-    newView: makeStatement('r0', 'new-view', {
+    newView: makeSignedStatement('r0', 'new-view', {
       view: 4,
-      viewChanges: [['r2', viewChangeDigest(asked)] as const],
-      prePrepares: [makeStatement('r0', 'pre-prepare', { ...body, view: 4 })],
+      viewChanges: [['r2', computeViewChangeDigest(asked)] as const],
+      prePrepares: [makeSignedStatement('r0', 'pre-prepare', { ...body, view: 4 })],
     }),
   },
   { type: 'batch', batch },
@@ -75,23 +79,26 @@ function large(client: string, number: number, count: number): Request {
   return { ...makeRequest(client, number), body: { number, operations } };
 }
 const instanceOf = ({ type }: PbftMessage): string =>
-  type === 'reply' || type === 'readReply' ? clientInstance : serverInstance;
+  type === 'reply' || type === 'readReply' ? clientInstanceName : serverInstanceName;
 
 describe('PBFT messages', () => {
   it.each(messages.map((message) => [message.type, message] as const))(
-    'parses %s unchanged, and rejects it with an extra field or for the wrong instance',
+    '%s is parsed unchanged, but rejected if it has an extra field or the wrong kind of receiver',
     (_type, message) => {
       expect(parseMessage(structuredClone(message), instanceOf(message))).toEqual(message);
-      const other = instanceOf(message) === clientInstance ? serverInstance : clientInstance;
-      expect(() => parseMessage(message, other)).toThrow(MessageError);
-      expect(() => parseMessage({ ...message, more: 1 }, instanceOf(message))).toThrow(MessageError);
+      const other = instanceOf(message) === clientInstanceName ? serverInstanceName : clientInstanceName;
+      expect(() => parseMessage(message, other)).toThrow(InvalidMessageError);
+      expect(() => parseMessage({ ...message, more: 1 }, instanceOf(message))).toThrow(InvalidMessageError);
       expect(describeMessage(message).kind.toLowerCase()).toBe(message.type.toLowerCase());
     },
   );
 
-  it('lists the signed statements of each message type, outermost first', () => {
+  it('`getSignedStatements` lists the signed parts of each message type, outermost first', () => {
     const counts = Object.fromEntries(
-      messages.map((message) => [message.type, signedParts(message).map(({ statement }) => statement)]),
+      messages.map((message) => [
+        message.type,
+        getSignedStatements(message).map(({ statement }) => statement),
+      ]),
     );
     expect(counts).toEqual({
       request: ['request'],
@@ -112,10 +119,13 @@ describe('PBFT messages', () => {
   });
 
   it.each([
-    ['a statement of the wrong type', { type: 'prepare', prepare: makeStatement('r1', 'pre-prepare', body) }],
+    [
+      'a statement of the wrong type',
+      { type: 'prepare', prepare: makeSignedStatement('r1', 'pre-prepare', body) },
+    ],
     [
       'a request signed by a server instance',
-      { type: 'request', request: { ...makeRequest('a', 1), instance: serverInstance } },
+      { type: 'request', request: { ...makeRequest('a', 1), instance: serverInstanceName } },
     ],
     ['an invalid digest', { type: 'commit', ...body, digest: 'x' }],
     ['a digest that is too long', { type: 'commit', ...body, digest: `${digest}d` }],
@@ -138,9 +148,12 @@ describe('PBFT messages', () => {
     ['a request that is too large', { type: 'request', request: large('a', 1, 3) }],
     [
       'a batch that is too large',
-      { ...prePrepare('r3', 3, 7, batch), batch: Array.from({ length: 5 }, (_, i) => large('a', i, 1)) },
+      { ...makePrePrepare('r3', 3, 7, batch), batch: Array.from({ length: 5 }, (_, i) => large('a', i, 1)) },
     ],
-    ['too many requests', { ...prePrepare('r3', 3, 7, batch), batch: Array(257).fill(makeRequest('a', 1)) }],
+    [
+      'too many requests',
+      { ...makePrePrepare('r3', 3, 7, batch), batch: Array(257).fill(makeRequest('a', 1)) },
+    ],
     [
       'a signature that is too long',
       { type: 'prepare', prepare: { ...makePrepare('r1', body), signature: new Uint8Array(200) } },
@@ -148,20 +161,20 @@ describe('PBFT messages', () => {
     ['an unknown type', { type: 'prePrepared' }],
     ['a null body', null],
   ])('rejects a message with %s', (_what, message) => {
-    expect(() => parseMessage(message, serverInstance)).toThrow(MessageError);
+    expect(() => parseMessage(message, serverInstanceName)).toThrow(InvalidMessageError);
   });
 
-  it('accepts signatures, requests and batches exactly up to their size limits', () => {
+  it('signatures, requests and batches are accepted exactly up to their size limits', () => {
     const sized = (...sizes: readonly number[]): Request => ({
       ...makeRequest('a', 1),
       body: { number: 1, operations: sizes.map((size) => new Uint8Array(size)) },
     });
     const isTaken = (message: unknown): boolean => {
       try {
-        parseMessage(message, serverInstance);
+        parseMessage(message, serverInstanceName);
         return true;
       } catch (error) {
-        if (error instanceof MessageError) return false;
+        if (error instanceof InvalidMessageError) return false;
         throw error;
       }
     };
@@ -183,14 +196,14 @@ describe('PBFT messages', () => {
     expect(batches.map((each) => isTaken({ type: 'batch', batch: each }))).toEqual([true, false]);
   });
 
-  it('fits the largest VIEW-CHANGE of sixteen replicas into one frame', () => {
+  it('the largest possible VIEW-CHANGE with sixteen replicas fits into one network frame', () => {
     const long = 'x'.repeat(26);
     const seal = <Body>(statement: string, what: Body) => ({
-      ...makeStatement(long, statement, what),
+      ...makeSignedStatement(long, statement, what),
       signature: new Uint8Array(64),
     });
     const full = { view: 2 ** 40, sequence: 2 ** 40, digest };
-    const prepared = Array.from({ length: maxWindow }, () => ({
+    const prepared = Array.from({ length: maxWatermarkWindow }, () => ({
       prePrepare: seal('pre-prepare', full),
       prepares: Array.from({ length: 10 }, () => seal('prepare', full)),
     }));
@@ -198,10 +211,12 @@ describe('PBFT messages', () => {
     const message: PbftMessage = { type: 'viewChange', viewChange: largest };
     expect(encodeValue(message).length).toBeLessThan(maxFrameBytes);
     // With the 11 statements of a checkpoint proof, which this message omits, it reaches the signature limit.
-    expect(signedParts(message).length + 11).toBe(maxSignaturesPerMessage(16, { window: maxWindow }));
+    expect(getSignedStatements(message).length + 11).toBe(
+      computeMaxSignaturesPerMessage(16, { window: maxWatermarkWindow }),
+    );
   });
 
-  it('gives equal view changes the same digest regardless of their signatures', () => {
+  it('equal VIEW-CHANGE messages have the same digest regardless of their signatures', () => {
     const [certified] = asked.body.prepared;
     const sealed = {
       ...asked,
@@ -219,24 +234,24 @@ describe('PBFT messages', () => {
               ],
       },
     };
-    expect(viewChangeDigest(sealed)).toBe(viewChangeDigest(asked));
+    expect(computeViewChangeDigest(sealed)).toBe(computeViewChangeDigest(asked));
   });
 
-  it('gives view changes different digests if they differ in anything but signatures', () => {
+  it('VIEW-CHANGE messages have different digests if they differ in anything but signatures', () => {
     const other = 'e'.repeat(64);
     const proofOf = (signer: string, stated: string) => [
-      makeStatement(signer, 'checkpoint', { sequence: 4, digest: stated }),
+      makeSignedStatement(signer, 'checkpoint', { sequence: 4, digest: stated }),
     ];
     const differing = [
       asked,
       { ...asked, signer: 'r1' },
-      viewChange('r2', 5, asked.body.prepared, stable),
+      makeViewChange('r2', 5, asked.body.prepared, stable),
       ...[
         { ...stable, sequence: 8 },
         { ...stable, digest: other },
         { ...stable, proof: proofOf('r0', digest) },
         { ...stable, proof: proofOf('r1', other) },
-      ].map((checkpoint) => viewChange('r2', 4, asked.body.prepared, checkpoint)),
+      ].map((checkpoint) => makeViewChange('r2', 4, asked.body.prepared, checkpoint)),
       ...[
         [],
         [makeCertificate('r0', ['r1', 'r2'], body)],
@@ -244,7 +259,7 @@ describe('PBFT messages', () => {
         [
           {
             ...makeCertificate('r3', ['r1', 'r2'], body),
-            prePrepare: makeStatement('r3', 'pre-prepare', { ...body, view: 2 }),
+            prePrepare: makeSignedStatement('r3', 'pre-prepare', { ...body, view: 2 }),
           },
         ],
         [
@@ -253,8 +268,8 @@ describe('PBFT messages', () => {
             prepares: ['r1', 'r2'].map((id) => makePrepare(id, { ...body, digest })),
           },
         ],
-      ].map((prepared) => viewChange('r2', 4, prepared, stable)),
+      ].map((prepared) => makeViewChange('r2', 4, prepared, stable)),
     ];
-    expect(new Set(differing.map(viewChangeDigest)).size).toBe(differing.length);
+    expect(new Set(differing.map(computeViewChangeDigest)).size).toBe(differing.length);
   });
 });

@@ -1,7 +1,7 @@
-import { byzantineQuorum, type Epoch, type Index, type NodeId, type Signed } from '../../core/index.js';
+import { byzantineQuorumSize, type Epoch, type Index, type NodeId, type Signed } from '../../core/index.js';
 
 /** The position of a batch in the total order, starting at 1. Zero means "before the first batch". */
-export type Sequence = number;
+export type SequenceNumber = number;
 /** A SHA-256 hash in hexadecimal. */
 export type Digest = string;
 
@@ -19,20 +19,24 @@ export type Request = Signed<RequestBody>;
 export type Batch = readonly Request[];
 
 /** The empty batch that represents the null request. */
-export const nullBatch: Batch = [];
+export const nullRequestBatch: Batch = [];
 
 /**
  * The body of a PRE-PREPARE or PREPARE. It assigns the batch with this digest to a sequence number in a view
  * (section 4.2).
  */
-export type ProposalBody = { readonly view: Epoch; readonly sequence: Sequence; readonly digest: Digest };
+export type ProposalBody = {
+  readonly view: Epoch;
+  readonly sequence: SequenceNumber;
+  readonly digest: Digest;
+};
 export type SignedPrePrepare = Signed<ProposalBody>;
 export type SignedPrepare = Signed<ProposalBody>;
 /**
  * The body of a CHECKPOINT (section 4.3). The digest covers the store and the replica's metadata after
  * executing `sequence`.
  */
-export type CheckpointBody = { readonly sequence: Sequence; readonly digest: Digest };
+export type CheckpointBody = { readonly sequence: SequenceNumber; readonly digest: Digest };
 export type SignedCheckpoint = Signed<CheckpointBody>;
 
 /**
@@ -49,7 +53,8 @@ export type PreparedCertificate = {
  */
 export type StableCheckpoint = CheckpointBody & { readonly proof: readonly SignedCheckpoint[] };
 /**
- * The body of a VIEW-CHANGE (section 4.4). `stable` is the paper's n and C, and `prepared` is the paper's P.
+ * The body of a VIEW-CHANGE (PBFT paper, section 4.4). `stable` is the sender's last stable checkpoint with
+ * its proof, and `prepared` lists its prepared certificates for later sequence numbers.
  */
 export type ViewChangeBody = {
   readonly view: Epoch;
@@ -58,9 +63,9 @@ export type ViewChangeBody = {
 };
 export type SignedViewChange = Signed<ViewChangeBody>;
 /**
- * The body of a NEW-VIEW (section 4.4). `prePrepares` is the paper's O. `viewChanges` is the paper's V,
- * listed by signer and digest because the full messages would not fit into one frame. The primary sends those
- * messages just before the NEW-VIEW.
+ * The body of a NEW-VIEW (PBFT paper, section 4.4). `prePrepares` are the proposals carried into the new
+ * view. `viewChanges` lists the VIEW-CHANGE messages that justify it, by signer and digest, because the full
+ * messages would not fit into one frame. The primary sends those messages just before the NEW-VIEW.
  */
 export type NewViewBody = {
   readonly view: Epoch;
@@ -132,13 +137,13 @@ export type StatusMessage = {
   readonly view: Epoch;
   /** False while the sender is waiting for a NEW-VIEW. */
   readonly isActive: boolean;
-  readonly stable: Sequence;
-  readonly executed: Sequence;
+  readonly stable: SequenceNumber;
+  readonly executed: SequenceNumber;
   /**
    * The first sequence number that the sender has not committed in this view. It may have executed it in an
    * earlier view.
    */
-  readonly open: Sequence;
+  readonly open: SequenceNumber;
   /**
    * The phase of each sequence number from `open` onwards: 0 unknown, 1 pre-prepared, 2 prepared, 3
    * committed.
@@ -150,30 +155,30 @@ export type StatusMessage = {
   readonly viewChanges: readonly NodeId[];
 };
 /** Requests a state transfer for the checkpoint at this sequence number or a later one (section 4.6.2). */
-export type FetchMessage = { readonly type: 'fetch'; readonly sequence: Sequence };
+export type StateTransferRequest = { readonly type: 'fetch'; readonly sequence: SequenceNumber };
 /**
  * Accompanies a snapshot in a state transfer. It carries the checkpoint's proof and the metadata that the
  * checkpoint's digest also covers.
  */
-export type StateMessage = {
+export type StateTransferMessage = {
   readonly type: 'state';
   readonly checkpoint: StableCheckpoint;
-  readonly meta: StateMeta;
+  readonly meta: CheckpointStateMetadata;
 };
 /**
  * The replicated state outside the store: the last executed sequence number, its log index, and each client's
  * latest request.
  */
-export type StateMeta = {
-  readonly sequence: Sequence;
+export type CheckpointStateMetadata = {
+  readonly sequence: SequenceNumber;
   readonly index: Index;
-  readonly newest: readonly NewestRequest[];
+  readonly newest: readonly LatestExecutedRequest[];
 };
 /**
  * The number of a client's latest executed request (the paper's last timestamp, section 4.1). Older requests
  * from that client are no longer executed.
  */
-export type NewestRequest = { readonly client: NodeId; readonly number: number };
+export type LatestExecutedRequest = { readonly client: NodeId; readonly number: number };
 
 export type PbftMessage =
   | RequestMessage
@@ -188,8 +193,8 @@ export type PbftMessage =
   | NewViewMessage
   | BatchMessage
   | StatusMessage
-  | FetchMessage
-  | StateMessage;
+  | StateTransferRequest
+  | StateTransferMessage;
 
 /**
  * Maximum number of replicas. Certificates grow with the number of replicas, and a VIEW-CHANGE must fit into
@@ -198,13 +203,13 @@ export type PbftMessage =
 export const maxReplicas = 16;
 /**
  * Maximum number of operations in one request. The client also stops adding operations at
- * `requestBytesTarget` bytes, although a single operation may be larger.
+ * `targetRequestSizeBytes` bytes, although a single operation may be larger.
  */
 export const maxOperationsPerRequest = 256;
-export const requestBytesTarget = 128 * 1024;
+export const targetRequestSizeBytes = 128 * 1024;
 /**
- * Hard limits on the operation bytes in a request and in a batch. Each must fit into one frame together with
- * its envelope.
+ * Maximum total bytes of the operations in one request. Like a batch, a request must fit into one network
+ * frame together with its headers.
  */
 export const maxRequestBytes = 512 * 1024;
 export const maxBatchBytes = 1024 * 1024;
@@ -218,17 +223,17 @@ export const maxReadsPerClient = 64;
 /** Maximum number of requests in one batch. */
 export const maxBatchRequests = 256;
 /** Maximum number of sequence numbers between the low and high watermarks. */
-export const maxWindow = 512;
+export const maxWatermarkWindow = 512;
 /**
  * Maximum number of clients whose latest request is remembered. The least recently active client is evicted
  * first.
  */
-export const maxClients = 1_024;
+export const maxTrackedClients = 1_024;
 /** Maximum bytes of results in one reply. A single larger result is sent alone. */
 export const maxReplyBytes = 128 * 1024;
 
 /** Returns the signed statements in a message, outermost first. */
-export function signedParts(message: PbftMessage): readonly Signed<unknown>[] {
+export function getSignedStatements(message: PbftMessage): readonly Signed<unknown>[] {
   switch (message.type) {
     case 'request':
       return [message.request];
@@ -267,6 +272,9 @@ function viewChangeParts(viewChange: SignedViewChange): readonly Signed<unknown>
  * checkpoint and for each prepared batch in the window. With a small window and few replicas, a full batch
  * can have more.
  */
-export function maxSignaturesPerMessage(voters: number, { window }: { readonly window: number }): number {
-  return 1 + Math.max(byzantineQuorum(voters) * (window + 1), maxBatchRequests);
+export function computeMaxSignaturesPerMessage(
+  voters: number,
+  { window }: { readonly window: number },
+): number {
+  return 1 + Math.max(byzantineQuorumSize(voters) * (window + 1), maxBatchRequests);
 }

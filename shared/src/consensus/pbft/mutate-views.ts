@@ -1,13 +1,13 @@
 import {
-  byzantineQuorum,
+  byzantineQuorumSize,
   evictOldest,
   type MutationContext,
   type NodeId,
   nextInt,
-  pick,
+  pickRandom,
 } from '../../core/index.js';
-import { nullDigest } from './digests.js';
-import { forgedStatement, ownStatement, randomDigest } from './fake-statements.js';
+import { nullRequestDigest } from './digests.js';
+import { createForgedStatement, createOwnStatement, randomDigest } from './fake-statements.js';
 import type {
   NewViewMessage,
   PbftMessage,
@@ -25,7 +25,7 @@ const maxRememberedMessages = 512;
  * Remembers pre-prepares and the replica's own earlier VIEW-CHANGE messages, from which invalid or outdated
  * certificates can be built later.
  */
-export function rememberForViewChange(
+export function rememberMessageForFakeViewChange(
   message: PbftMessage,
   { self, savedMessages }: MutationContext<PbftMessage>,
 ): void {
@@ -68,12 +68,14 @@ const fabricateCertificate: ViewChangeMutation = (body, context) => {
   const prepares = voters
     .filter((voter) => voter !== primary)
     .map((voter) =>
-      voter === self ? ownStatement(context, 'prepare', made) : forgedStatement(voter, 'prepare', made),
+      voter === self
+        ? createOwnStatement(context, 'prepare', made)
+        : createForgedStatement(voter, 'prepare', made),
     );
   const prePrepare =
     primary === self
-      ? ownStatement(context, 'pre-prepare', made)
-      : forgedStatement(primary, 'pre-prepare', made);
+      ? createOwnStatement(context, 'pre-prepare', made)
+      : createForgedStatement(primary, 'pre-prepare', made);
   return { ...body, prepared: [...body.prepared, { prePrepare, prepares }] };
 };
 
@@ -98,12 +100,12 @@ const useOutdatedCertificates: ViewChangeMutation = (body, { savedMessages }) =>
 const substituteNullRequest: ViewChangeMutation = (body, context) => {
   const { self, voters } = context;
   const isOwn = ({ prePrepare }: PreparedCertificate): boolean =>
-    primaryAmong(voters, prePrepare.body.view) === self && prePrepare.body.digest !== nullDigest;
+    primaryAmong(voters, prePrepare.body.view) === self && prePrepare.body.digest !== nullRequestDigest;
   if (!body.prepared.some(isOwn)) return null;
   const changed = (certificate: PreparedCertificate): PreparedCertificate => {
-    const prePrepare = ownStatement(context, 'pre-prepare', {
+    const prePrepare = createOwnStatement(context, 'pre-prepare', {
       ...certificate.prePrepare.body,
-      digest: nullDigest,
+      digest: nullRequestDigest,
     });
     return isOwn(certificate) ? { ...certificate, prePrepare } : certificate;
   };
@@ -124,9 +126,9 @@ const duplicateOwnPrepare: ViewChangeMutation = (body, context) => {
     return isOpen ? [message.prePrepare] : [];
   });
   if (open.length === 0) return null;
-  const prePrepare = pick(random, open);
-  const prepare = ownStatement(context, 'prepare', prePrepare.body);
-  const duplicates = Array.from({ length: byzantineQuorum(voters.length) - 1 }, () => prepare);
+  const prePrepare = pickRandom(random, open);
+  const prepare = createOwnStatement(context, 'prepare', prePrepare.body);
+  const duplicates = Array.from({ length: byzantineQuorumSize(voters.length) - 1 }, () => prepare);
   const sequenceOf = (certificate: PreparedCertificate): number => certificate.prePrepare.body.sequence;
   const prepared = [...body.prepared, { prePrepare, prepares: duplicates }];
   return { ...body, prepared: prepared.sort((a, b) => sequenceOf(a) - sequenceOf(b)) };
@@ -152,10 +154,10 @@ export function mutateViewChange(
   if (viewChange.signer !== context.self) return null;
   const { body } = viewChange;
   const mutated =
-    pick(context.random, viewChangeMutations)(body, context) ?? omitAllCertificates(body, context);
+    pickRandom(context.random, viewChangeMutations)(body, context) ?? omitAllCertificates(body, context);
   return mutated === null
     ? null
-    : { type: 'viewChange', viewChange: ownStatement(context, 'view-change', mutated) };
+    : { type: 'viewChange', viewChange: createOwnStatement(context, 'view-change', mutated) };
 }
 
 /**
@@ -172,9 +174,9 @@ export function mutateNewView(
   const prePrepares = isDropped
     ? body.prePrepares.slice(0, -1)
     : body.prePrepares.map((each) =>
-        ownStatement(context, 'pre-prepare', { ...each.body, digest: nullDigest }),
+        createOwnStatement(context, 'pre-prepare', { ...each.body, digest: nullRequestDigest }),
       );
-  return { type: 'newView', newView: ownStatement(context, 'new-view', { ...body, prePrepares }) };
+  return { type: 'newView', newView: createOwnStatement(context, 'new-view', { ...body, prePrepares }) };
 }
 
 function primaryAmong(voters: readonly NodeId[], view: number): NodeId {

@@ -1,24 +1,24 @@
 import { describe, expect, it } from 'vitest';
 import {
-  clientInstance,
+  clientInstanceName,
   type MutationContext,
   type MutationKind,
   seedRandom,
-  serverInstance,
+  serverInstanceName,
 } from '../../core/index.js';
 import { validateViewChange } from './certificates.js';
-import { batchDigest } from './digests.js';
-import { type PbftMessage, signedParts } from './messages.js';
+import { computeBatchDigest } from './digests.js';
+import { getSignedStatements, type PbftMessage } from './messages.js';
 import { pbftMutator } from './mutator.js';
 import { parseMessage } from './schemas.js';
 import {
   makeCertificate,
+  makePrePrepare,
   makePrepare,
   makeProposal,
   makeRequest,
-  makeStatement,
-  prePrepare,
-  viewChange,
+  makeSignedStatement,
+  makeViewChange,
 } from './testing/index.js';
 
 const voters = ['r0', 'r1', 'r2', 'r3'];
@@ -32,22 +32,22 @@ const context = (self = 'r0', seed = 1): MutationContext<PbftMessage> => ({
   reorderedDigests: new Map(),
   savedMessages: new Map(),
 });
-const asked = viewChange('r0', 4, [makeCertificate('r0', ['r1', 'r2'], body)]);
+const asked = makeViewChange('r0', 4, [makeCertificate('r0', ['r1', 'r2'], body)]);
 const of: { readonly [type: string]: PbftMessage } = {
-  prePrepare: prePrepare('r0', 0, 5, batch),
+  prePrepare: makePrePrepare('r0', 0, 5, batch),
   prepare: { type: 'prepare', prepare: makePrepare('r0', body) },
   commit: { type: 'commit', ...body },
   checkpoint: {
     type: 'checkpoint',
-    checkpoints: [makeStatement('r0', 'checkpoint', { sequence: 4, digest })],
+    checkpoints: [makeSignedStatement('r0', 'checkpoint', { sequence: 4, digest })],
   },
   viewChange: { type: 'viewChange', viewChange: asked },
   newView: {
     type: 'newView',
-    newView: makeStatement('r0', 'new-view', {
+    newView: makeSignedStatement('r0', 'new-view', {
       view: 4,
       viewChanges: [],
-      prePrepares: [makeStatement('r0', 'pre-prepare', { ...body, view: 4 })],
+      prePrepares: [makeSignedStatement('r0', 'pre-prepare', { ...body, view: 4 })],
     }),
   },
   reply: {
@@ -75,7 +75,7 @@ const mutationCases: readonly (readonly [string, MutationKind])[] = [
 
 describe('PBFT message mutator', () => {
   it.each(mutationCases)(
-    'turns a %s into a valid message in the node’s own name with mutation %s, leaving the original unchanged',
+    'turns a copy of a %s into a valid message from the same sender under the %s mutation',
     (type, mutation) => {
       const original = of[type];
       if (original === undefined) throw new Error(`no fixture for ${type}`);
@@ -85,30 +85,31 @@ describe('PBFT message mutator', () => {
         expect(mutated).not.toBeNull();
         if (mutated === null) continue;
         expect(original).toEqual(before);
-        const to = mutated.type === 'reply' || mutated.type === 'readReply' ? clientInstance : serverInstance;
+        const to =
+          mutated.type === 'reply' || mutated.type === 'readReply' ? clientInstanceName : serverInstanceName;
         expect(parseMessage(structuredClone(mutated), to)).toEqual(mutated);
-        const [outer] = signedParts(mutated);
+        const [outer] = getSignedStatements(mutated);
         expect([outer?.signer ?? 'r0', outer?.signature ?? null]).toEqual(['r0', null]);
       }
     },
   );
 
-  it('equivocates on new proposals but not on the pre-prepares of a NEW-VIEW', () => {
+  it('sends conflicting versions of new proposals, but not of the pre-prepares in a NEW-VIEW', () => {
     const begins = of['newView'];
     if (begins === undefined) throw new Error('the newView fixture is missing');
     const byzantineContext = context('r0');
     pbftMutator.recordProposal(begins, byzantineContext);
-    const again = prePrepare('r0', 4, 5, batch);
+    const again = makePrePrepare('r0', 4, 5, batch);
     pbftMutator.recordProposal(again, byzantineContext);
     const vote: PbftMessage = { type: 'commit', ...body, view: 4 };
     for (const original of [again, vote])
       expect(pbftMutator.mutate(original, 'reorder', byzantineContext)).toBeNull();
-    const next = prePrepare('r0', 4, 6, batch);
+    const next = makePrePrepare('r0', 4, 6, batch);
     pbftMutator.recordProposal(next, byzantineContext);
     expect(pbftMutator.mutate(next, 'reorder', byzantineContext)).not.toBeNull();
   });
 
-  it('uses the same conflicting digest in proposals and votes at every node that has seen the proposal', () => {
+  it('makes all Byzantine nodes that have seen a proposal use the same conflicting digest for it', () => {
     const [original, vote, commit] = [of['prePrepare'], of['prepare'], of['commit']];
     if (original === undefined || vote === undefined || commit === undefined)
       throw new Error('a message fixture is missing');
@@ -117,7 +118,7 @@ describe('PBFT message mutator', () => {
     for (const each of [primary, other]) pbftMutator.recordProposal(original, each);
     const mutated = pbftMutator.mutate(original, 'reorder', primary);
     const sent = mutated?.type === 'prePrepare' ? mutated : null;
-    expect(sent?.prePrepare.body.digest).toBe(batchDigest([...batch].reverse()));
+    expect(sent?.prePrepare.body.digest).toBe(computeBatchDigest([...batch].reverse()));
     const ownVote: PbftMessage = { type: 'prepare', prepare: makePrepare('r3', body) };
     const mutatedVote = pbftMutator.mutate(ownVote, 'reorder', other);
     expect(mutatedVote?.type === 'prepare' ? mutatedVote.prepare.body.digest : null).toBe(
@@ -128,9 +129,9 @@ describe('PBFT message mutator', () => {
     expect(pbftMutator.mutate(commit, 'reorder', context('r3'))).toBeNull();
   });
 
-  it('swaps the order of two consecutive single requests consistently at all Byzantine nodes', () => {
+  it('makes all Byzantine nodes swap two consecutive one-request batches in the same way', () => {
     const [one, two] = [makeRequest('a', 1), makeRequest('b', 1)];
-    const proposals = [prePrepare('r0', 0, 5, [one]), prePrepare('r0', 0, 6, [two])];
+    const proposals = [makePrePrepare('r0', 0, 5, [one]), makePrePrepare('r0', 0, 6, [two])];
     for (const byzantineContext of [context('r0'), context('r3', 9)]) {
       const sent = proposals.map((original) => {
         pbftMutator.recordProposal(original, byzantineContext);
@@ -138,7 +139,7 @@ describe('PBFT message mutator', () => {
         const mutated = pbftMutator.mutate(vote, 'reorder', byzantineContext);
         return mutated?.type === 'commit' ? mutated.digest : null;
       });
-      expect(sent).toEqual([batchDigest([]), batchDigest([two, one])]);
+      expect(sent).toEqual([computeBatchDigest([]), computeBatchDigest([two, one])]);
     }
     const primary = context('r0');
     for (const original of proposals) pbftMutator.recordProposal(original, primary);
@@ -146,14 +147,15 @@ describe('PBFT message mutator', () => {
     expect(last).toMatchObject({ batch: [two, one] });
   });
 
-  it('does not mutate statements signed by other nodes, and impersonates them only with an invalid signature', () => {
+  it('never alters a message signed by another node, and can impersonate a node only with an invalid signature', () => {
     for (const [type, mutation] of mutationCases) {
       const original = of[type];
-      if (original === undefined || signedParts(original).length === 0 || type === 'checkpoint') continue;
+      if (original === undefined || getSignedStatements(original).length === 0 || type === 'checkpoint')
+        continue;
       expect(pbftMutator.mutate(original, mutation, context('r3'))).toBeNull();
       const made = pbftMutator.impersonate(original, 'r2', context('r3'));
       if (made === null) continue;
-      const [outer] = signedParts(made);
+      const [outer] = getSignedStatements(made);
       expect(outer).toMatchObject({ signer: 'r2', signature: new Uint8Array(8) });
     }
   });
@@ -164,16 +166,16 @@ describe('PBFT message mutator', () => {
     const before = makeCertificate('r0', ['r1', 'r2'], makeProposal(0, 6, batch));
     const original: PbftMessage = {
       type: 'viewChange',
-      viewChange: viewChange('r0', 4, [makeCertificate('r0', ['r1', 'r2'], body), again]),
+      viewChange: makeViewChange('r0', 4, [makeCertificate('r0', ['r1', 'r2'], body), again]),
     };
     const seen = new Set<string>();
     for (let seed = 1; seed <= 60; seed++) {
       const byzantineContext = context('r0', seed);
       pbftMutator.recordProposal(
-        { type: 'viewChange', viewChange: viewChange('r0', 1, [before]) },
+        { type: 'viewChange', viewChange: makeViewChange('r0', 1, [before]) },
         byzantineContext,
       );
-      pbftMutator.recordProposal(prePrepare('r1', 1, 7, batch), byzantineContext);
+      pbftMutator.recordProposal(makePrePrepare('r1', 1, 7, batch), byzantineContext);
       const mutated = pbftMutator.mutate(original, 'omit', byzantineContext);
       if (mutated?.type !== 'viewChange') throw new Error('the mutation changed the message type');
       const { prepared } = mutated.viewChange.body;

@@ -2,7 +2,7 @@ import {
   corruptBytes,
   type Epoch,
   evictOldest,
-  type MessageClass,
+  type MessageClassification,
   type MessageMutator,
   type MutationContext,
   type MutationKind,
@@ -11,18 +11,18 @@ import {
   type RandomState,
 } from '../../core/index.js';
 import { describeEntry } from '../../store/index.js';
-import { batchDigest } from './digests.js';
-import { forgedStatement, ownStatement, randomDigest } from './fake-statements.js';
+import { computeBatchDigest } from './digests.js';
+import { createForgedStatement, createOwnStatement, randomDigest } from './fake-statements.js';
 import {
   type Batch,
   type Digest,
-  nullBatch,
+  nullRequestBatch,
   type PbftMessage,
   type PrePrepareMessage,
   type ProposalBody,
   type ReplyMessage,
 } from './messages.js';
-import { mutateNewView, mutateViewChange, rememberForViewChange } from './mutate-views.js';
+import { mutateNewView, mutateViewChange, rememberMessageForFakeViewChange } from './mutate-views.js';
 
 /** The message mutator that Byzantine nodes use to corrupt PBFT messages. */
 export const pbftMutator: MessageMutator<PbftMessage> = {
@@ -33,7 +33,7 @@ export const pbftMutator: MessageMutator<PbftMessage> = {
   impersonate,
 };
 
-function classify(message: PbftMessage, voters: readonly NodeId[]): MessageClass {
+function classify(message: PbftMessage, voters: readonly NodeId[]): MessageClassification {
   const leaderOf = (view: Epoch): NodeId | null => voters[view % voters.length] ?? null;
   switch (message.type) {
     case 'prePrepare':
@@ -57,7 +57,7 @@ function classify(message: PbftMessage, voters: readonly NodeId[]): MessageClass
 }
 
 function recordProposal(message: PbftMessage, context: MutationContext<PbftMessage>): void {
-  rememberForViewChange(message, context);
+  rememberMessageForFakeViewChange(message, context);
   const { reorderedDigests } = context;
   const note = (body: ProposalBody, other: Digest): void => {
     const key = orderKey(body);
@@ -67,7 +67,7 @@ function recordProposal(message: PbftMessage, context: MutationContext<PbftMessa
   };
   if (message.type === 'prePrepare') {
     if (isHeldBack(message)) context.savedMessages.set(heldKey(message.prePrepare.body), message);
-    note(message.prePrepare.body, batchDigest(conflictingBatch(message, context)));
+    note(message.prePrepare.body, computeBatchDigest(conflictingBatch(message, context)));
   }
   // Every replica recomputes a NEW-VIEW's pre-prepares, so they cannot be equivocated. Voting for another
   // digest would only stall some replicas.
@@ -75,7 +75,10 @@ function recordProposal(message: PbftMessage, context: MutationContext<PbftMessa
     for (const { body } of message.newView.body.prePrepares) note(body, body.digest);
 }
 
-/** Returns the key of a proposal in the table of conflicting digests. The key includes the view. */
+/**
+ * Returns the map key under which a Byzantine replica remembers the conflicting digest for a proposal. It
+ * combines the view, sequence number and digest.
+ */
 function orderKey({ view, sequence, digest }: ProposalBody): string {
   return `${view}/${sequence}/${digest}`;
 }
@@ -85,8 +88,9 @@ const maxRememberedProposals = 1_024;
 
 /**
  * Builds the conflicting batch that an equivocating primary sends, using only real requests signed by their
- * clients. A batch of several requests is reversed. Of two consecutive single requests, the first is
- * postponed until after the second. A single request that follows a larger batch is duplicated.
+ * clients. A batch of several requests is reversed. When two consecutive batches have one request each, the
+ * first request is postponed until after the second. A one-request batch that follows a larger batch has its
+ * request duplicated.
  */
 function conflictingBatch(
   message: PrePrepareMessage,
@@ -96,9 +100,9 @@ function conflictingBatch(
   // Colluders may have joined or restarted at different times, so they cannot rely on earlier proposals. They
   // replace a batch with the null request, and skip session maintenance so that the first conflict is about a
   // user's command.
-  if (isColluding === true) return hasWrite(batch) ? nullBatch : batch;
+  if (isColluding === true) return hasWrite(batch) ? nullRequestBatch : batch;
   if (batch.length > 1) return [...batch].reverse();
-  if (isHeldBack(message)) return nullBatch;
+  if (isHeldBack(message)) return nullRequestBatch;
   const { view, sequence } = prePrepare.body;
   const before = savedMessages.get(heldKey({ view, sequence: sequence - 1 }));
   return [...batch, ...(before?.type === 'prePrepare' ? before.batch : batch)];
@@ -108,7 +112,9 @@ function hasWrite(batch: Batch): boolean {
   return batch.some(({ body }) => body.operations.some((operation) => describeEntry(operation) !== null));
 }
 
-/** Returns whether an equivocating primary postpones this request: a single request at an odd sequence number. */
+/**
+ * Returns whether an equivocating primary postpones this request: a single request at an odd sequence number.
+ */
 function isHeldBack({ batch, prePrepare }: PrePrepareMessage): boolean {
   return batch.length === 1 && prePrepare.body.sequence % 2 === 1;
 }
@@ -130,7 +136,7 @@ function mutate(
       const changed = signer === context.self ? mutateProposalBody(body, mutation, context) : null;
       return changed === null
         ? null
-        : { type: 'prepare', prepare: ownStatement(context, 'prepare', changed) };
+        : { type: 'prepare', prepare: createOwnStatement(context, 'prepare', changed) };
     }
     case 'commit': {
       const { view, sequence, digest } = message;
@@ -145,7 +151,7 @@ function mutate(
       if (mutation !== 'alter-state') return null;
       const mutated = message.checkpoints.map(({ signer, body, ...rest }) =>
         signer === context.self
-          ? ownStatement(context, 'checkpoint', { ...body, digest: randomDigest(context.random) })
+          ? createOwnStatement(context, 'checkpoint', { ...body, digest: randomDigest(context.random) })
           : { signer, body, ...rest },
       );
       return { type: 'checkpoint', checkpoints: mutated };
@@ -172,12 +178,12 @@ function mutatePrePrepare(
     const changed = mutateProposalBody(prePrepare.body, mutation, context);
     return changed === null
       ? null
-      : { ...message, prePrepare: ownStatement(context, 'pre-prepare', changed) };
+      : { ...message, prePrepare: createOwnStatement(context, 'pre-prepare', changed) };
   }
   const batch = conflictingBatch(message, context);
-  const body = { ...prePrepare.body, digest: batchDigest(batch) };
+  const body = { ...prePrepare.body, digest: computeBatchDigest(batch) };
   if (context.reorderedDigests.get(orderKey(prePrepare.body)) === prePrepare.body.digest) return null;
-  return { type: 'prePrepare', prePrepare: ownStatement(context, 'pre-prepare', body), batch };
+  return { type: 'prePrepare', prePrepare: createOwnStatement(context, 'pre-prepare', body), batch };
 }
 
 function mutateProposalBody(
@@ -217,7 +223,7 @@ function voteFor(message: PbftMessage, context: MutationContext<PbftMessage>): r
         : null;
   if (body === null) return [];
   return [
-    { type: 'prepare', prepare: ownStatement(context, 'prepare', body) },
+    { type: 'prepare', prepare: createOwnStatement(context, 'prepare', body) },
     { type: 'commit', ...body },
   ];
 }
@@ -225,15 +231,15 @@ function voteFor(message: PbftMessage, context: MutationContext<PbftMessage>): r
 function impersonate(message: PbftMessage, as: NodeId): PbftMessage | null {
   switch (message.type) {
     case 'prePrepare':
-      return { ...message, prePrepare: forgedStatement(as, 'pre-prepare', message.prePrepare.body) };
+      return { ...message, prePrepare: createForgedStatement(as, 'pre-prepare', message.prePrepare.body) };
     case 'prepare':
-      return { ...message, prepare: forgedStatement(as, 'prepare', message.prepare.body) };
+      return { ...message, prepare: createForgedStatement(as, 'prepare', message.prepare.body) };
     case 'viewChange':
-      return { ...message, viewChange: forgedStatement(as, 'view-change', message.viewChange.body) };
+      return { ...message, viewChange: createForgedStatement(as, 'view-change', message.viewChange.body) };
     case 'checkpoint':
       return {
         ...message,
-        checkpoints: message.checkpoints.map(({ body }) => forgedStatement(as, 'checkpoint', body)),
+        checkpoints: message.checkpoints.map(({ body }) => createForgedStatement(as, 'checkpoint', body)),
       };
     default:
       return null;

@@ -1,12 +1,12 @@
-import { type Epoch, type NodeId, note } from '../../core/index.js';
-import { primaryOf, type ReplicaGroup } from './certificates.js';
-import { makeStable } from './checkpoints.js';
-import { nullDigest, viewChangeDigest } from './digests.js';
-import { rollBack } from './execution.js';
+import { addTraceNote, type Epoch, type NodeId } from '../../core/index.js';
+import { getPrimaryForView, type ReplicaGroup } from './certificates.js';
+import { markCheckpointStable } from './checkpoints.js';
+import { computeViewChangeDigest, nullRequestDigest } from './digests.js';
+import { rollBackTentativeExecution } from './execution.js';
 import {
   type Batch,
   type Digest,
-  nullBatch,
+  nullRequestBatch,
   type PreparedCertificate,
   type ProposalBody,
   type SignedNewView,
@@ -15,20 +15,27 @@ import {
 } from './messages.js';
 import { acceptPrePrepare, processEarlyPrePrepares } from './normal-case.js';
 import { resubmitPendingRequests } from './requests.js';
-import { findStoredBatch, getOrCreateSlot, isInWindow, slotsOf } from './slots.js';
-import { initialCheckpoint, type NewViewRecord, type PbftState, type Slot } from './state.js';
-import { broadcast, createStatement, isPrimary, persistView, type Step, viewTimer } from './step.js';
+import { findStoredBatch, getOrCreateSlot, getSortedSlots, isBetweenWatermarks } from './slots.js';
+import { initialCheckpoint, type NewViewRecord, type PbftState, type SequenceSlot } from './state.js';
+import {
+  broadcast,
+  createUnsignedStatement,
+  isPrimary,
+  type PbftStepContext,
+  persistView,
+  viewTimerName,
+} from './step.js';
 
 /**
  * The contents that a valid NEW-VIEW must have (section 4.4). Every replica computes them from the set V of
  * view changes instead of trusting the primary.
  */
 export type NewViewContents = {
-  /** The latest stable checkpoint in V (the paper's min-s). */
+  /** The latest stable checkpoint in any of the VIEW-CHANGE messages (min-s in the PBFT paper). */
   readonly stable: StableCheckpoint;
   /**
-   * For each sequence number up to the paper's max-s, the batch that prepared in the highest view, or the
-   * null request.
+   * The proposals that the new view starts with. For each sequence number up to the highest prepared one,
+   * this is the batch that prepared in the highest view, or a no-op if none did.
    */
   readonly proposals: readonly ProposalBody[];
 };
@@ -55,7 +62,7 @@ export function computeNewViewContents(
   }
   const proposals: ProposalBody[] = [];
   for (let sequence = stable.sequence + 1; sequence <= last; sequence++) {
-    const digest = newest.get(sequence)?.prePrepare.body.digest ?? nullDigest;
+    const digest = newest.get(sequence)?.prePrepare.body.digest ?? nullRequestDigest;
     proposals.push({ view, sequence, digest });
   }
   return { stable, proposals };
@@ -65,7 +72,7 @@ export function computeNewViewContents(
  * Enters the pending view and broadcasts NEW-VIEW, if this replica is its primary and has a quorum of
  * VIEW-CHANGE messages.
  */
-export function sendNewViewIfReady(step: Step): void {
+export function sendNewViewIfReady(step: PbftStepContext): void {
   const { state } = step;
   const { view, group, self } = state;
   if (state.isActive || !isPrimary(state)) return;
@@ -73,11 +80,11 @@ export function sendNewViewIfReady(step: Step): void {
   const all = [self, ...others].flatMap((replica) => viewChangeFor(state, replica, view) ?? []);
   if (all.length < group.quorum || all[0]?.signer !== self) return;
   const viewChanges = all.slice(0, group.quorum);
-  const newView = createStatement(state, 'new-view', {
+  const newView = createUnsignedStatement(state, 'new-view', {
     view,
-    viewChanges: viewChanges.map((each) => [each.signer, viewChangeDigest(each)] as const),
+    viewChanges: viewChanges.map((each) => [each.signer, computeViewChangeDigest(each)] as const),
     prePrepares: computeNewViewContents(view, viewChanges).proposals.map((body) =>
-      createStatement(state, 'pre-prepare', body),
+      createUnsignedStatement(state, 'pre-prepare', body),
     ),
   });
   enterView(step, { newView, viewChanges });
@@ -105,19 +112,19 @@ export type NewViewOutcome = 'entered' | 'ignored' | 'incomplete' | 'refused';
  * Validates a NEW-VIEW at a backup, and enters the view if its pre-prepares are exactly those that follow
  * from its view changes (section 4.4).
  */
-export function onNewView(step: Step, newView: SignedNewView): NewViewOutcome {
+export function onNewView(step: PbftStepContext, newView: SignedNewView): NewViewOutcome {
   const { state } = step;
   const { view } = newView.body;
   const isAwaited = view > state.view || (view === state.view && !state.isActive);
-  if (!isAwaited || view === 0 || newView.signer !== primaryOf(state.group, view)) return 'ignored';
+  if (!isAwaited || view === 0 || newView.signer !== getPrimaryForView(state.group, view)) return 'ignored';
   if (newView.signer === state.self) return 'ignored';
   const viewChanges = resolveViewChanges(state, newView);
   if (viewChanges === null) {
-    note(step, 'new-view-incomplete', { view, from: newView.signer });
+    addTraceNote(step, 'new-view-incomplete', { view, from: newView.signer });
     return 'incomplete';
   }
   if (!isValidNewView(state.group, newView, viewChanges)) {
-    note(step, 'new-view-refused', { view, from: newView.signer });
+    addTraceNote(step, 'new-view-refused', { view, from: newView.signer });
     return 'refused';
   }
   enterView(step, { newView, viewChanges });
@@ -133,7 +140,7 @@ function resolveViewChanges(state: PbftState, { body }: SignedNewView): readonly
   for (const [signer, digest] of body.viewChanges) {
     const { latest = null, earlier = null } = state.viewChanges[signer] ?? {};
     const viewChange = [latest, earlier].find(
-      (each) => each?.body.view === body.view && viewChangeDigest(each) === digest,
+      (each) => each?.body.view === body.view && computeViewChangeDigest(each) === digest,
     );
     if (!viewChange) return null;
     named.push(viewChange);
@@ -159,39 +166,39 @@ function isValidNewView(
 }
 
 /** Enters a new view. The NEW-VIEW's pre-prepares replace the uncommitted proposals of earlier views. */
-function enterView(step: Step, newViewRecord: NewViewRecord): void {
+function enterView(step: PbftStepContext, newViewRecord: NewViewRecord): void {
   const { state } = step;
   const { body } = newViewRecord.newView;
   state.view = body.view;
   state.isActive = true;
-  rollBack(step);
+  rollBackTentativeExecution(step);
   state.newViewRecord = newViewRecord;
   state.timer = 'none';
   state.timedRequest = null;
-  step.effects.push({ type: 'cancelTimer', timer: viewTimer });
+  step.effects.push({ type: 'cancelTimer', timer: viewTimerName });
   persistView(step);
   const { stable } = computeNewViewContents(body.view, newViewRecord.viewChanges);
-  if (stable.sequence > state.stable.sequence) makeStable(step, stable);
+  if (stable.sequence > state.stable.sequence) markCheckpointStable(step, stable);
   const proposed = acceptNewViewPrePrepares(step, newViewRecord.newView);
   resubmitPendingRequests(step, proposed);
   processEarlyPrePrepares(step);
-  note(step, 'view-entered', { view: state.view, prePrepares: body.prePrepares.length });
+  addTraceNote(step, 'view-entered', { view: state.view, prePrepares: body.prePrepares.length });
 }
 
 /**
- * Accepts the NEW-VIEW's pre-prepares that lie between the watermarks. Returns the requests in those of their
- * batches that are available locally.
+ * Accepts the NEW-VIEW's pre-prepares that lie between the watermarks. Returns the requests that they
+ * propose, except for those in batches that this replica does not have.
  */
-function acceptNewViewPrePrepares(step: Step, { body }: SignedNewView): Batch {
+function acceptNewViewPrePrepares(step: PbftStepContext, { body }: SignedNewView): Batch {
   const { state } = step;
   const requests: Batch[number][] = [];
   let last = state.stable.sequence;
   for (const prePrepare of body.prePrepares) {
     const { sequence, digest } = prePrepare.body;
     last = Math.max(last, sequence);
-    if (!isInWindow(state, sequence)) continue;
+    if (!isBetweenWatermarks(state, sequence)) continue;
     const slot = getOrCreateSlot(state, sequence);
-    const batch = knownBatch(slot, digest);
+    const batch = findBatchInSlot(slot, digest);
     acceptPrePrepare(step, slot, prePrepare, batch);
     if (batch !== null) requests.push(...batch);
   }
@@ -203,13 +210,13 @@ function acceptNewViewPrePrepares(step: Step, { body }: SignedNewView): Batch {
  * Returns the batch with this digest if the slot has it, or null. A replica always has the batch for its own
  * prepared certificate.
  */
-export function knownBatch(slot: Slot, digest: Digest): Batch | null {
-  return digest === nullDigest ? nullBatch : findStoredBatch(slot, digest);
+export function findBatchInSlot(slot: SequenceSlot, digest: Digest): Batch | null {
+  return digest === nullRequestDigest ? nullRequestBatch : findStoredBatch(slot, digest);
 }
 
 /** Returns the digests of the batches that this replica must fetch before it can send a PREPARE for them. */
-export function missingBatches(state: PbftState): readonly Digest[] {
-  return slotsOf(state).flatMap(({ accepted, batch }) =>
+export function getMissingBatchDigests(state: PbftState): readonly Digest[] {
+  return getSortedSlots(state).flatMap(({ accepted, batch }) =>
     accepted !== null && batch === null && accepted.body.view === state.view ? [accepted.body.digest] : [],
   );
 }

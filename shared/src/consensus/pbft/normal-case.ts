@@ -1,6 +1,6 @@
-import { type Epoch, type NodeId, note } from '../../core/index.js';
-import { primaryOf } from './certificates.js';
-import { batchDigest, nullDigest } from './digests.js';
+import { addTraceNote, type Epoch, type NodeId } from '../../core/index.js';
+import { getPrimaryForView } from './certificates.js';
+import { computeBatchDigest, nullRequestDigest } from './digests.js';
 import type {
   Batch,
   BatchMessage,
@@ -12,34 +12,41 @@ import type {
   SignedPrePrepare,
   SignedPrepare,
 } from './messages.js';
-import { getOrCreateSlot, isAccepted, isInWindow, isPrepared, matchingPrepares, slotsOf } from './slots.js';
-import type { PbftState, PendingVote, Slot } from './state.js';
+import {
+  getMatchingPrepares,
+  getOrCreateSlot,
+  getSortedSlots,
+  hasAcceptedPrePrepare,
+  isBetweenWatermarks,
+  isPrepared,
+} from './slots.js';
+import type { PbftState, SequenceSlot, VoteAwaitingDiskWrite } from './state.js';
 import {
   broadcast,
-  createStatement,
+  createUnsignedStatement,
+  getSlotStorageKey,
   isPrimary,
   isReplica,
+  type PbftStepContext,
   persistValue,
-  type Step,
-  slotKey,
 } from './step.js';
 
 /**
  * At the primary, assigns sequence numbers to batches of pending requests, up to the high watermark and the
  * pipeline limit (section 4.2).
  */
-export function proposeBatches(step: Step): void {
+export function proposeBatches(step: PbftStepContext): void {
   const { state } = step;
   const { options, stable } = state;
-  while (isPrimary(state) && state.isActive && isInWindow(state, state.nextSequence)) {
+  while (isPrimary(state) && state.isActive && isBetweenWatermarks(state, state.nextSequence)) {
     const inFlight = state.nextSequence - 1 - Math.max(state.executed, stable.sequence);
     if (inFlight >= options.pipelineMax) return;
     const batch = nextBatch(step);
     if (batch.length === 0) return;
     const sequence = state.nextSequence;
     state.nextSequence += 1;
-    const body: ProposalBody = { view: state.view, sequence, digest: batchDigest(batch) };
-    const prePrepare = createStatement(state, 'pre-prepare', body);
+    const body: ProposalBody = { view: state.view, sequence, digest: computeBatchDigest(batch) };
+    const prePrepare = createUnsignedStatement(state, 'pre-prepare', body);
     const slot = getOrCreateSlot(state, sequence);
     acceptPrePrepare(step, slot, prePrepare, batch);
     // Persist before sending, so that a primary that restarts in the same view cannot propose a different
@@ -48,7 +55,7 @@ export function proposeBatches(step: Step): void {
   }
 }
 
-function nextBatch(step: Step): Batch {
+function nextBatch(step: PbftStepContext): Batch {
   const { waiting, options } = step.state;
   const batch: Batch[number][] = [];
   let bytes = 0;
@@ -67,29 +74,30 @@ function nextBatch(step: Step): Batch {
  * Accepts a PRE-PREPARE if it meets the conditions of section 4.2. Any replica may forward it, because the
  * primary has signed it.
  */
-export function onPrePrepare(step: Step, { prePrepare, batch }: PrePrepareMessage): void {
+export function onPrePrepare(step: PbftStepContext, { prePrepare, batch }: PrePrepareMessage): void {
   const { state } = step;
   const { view, sequence, digest } = prePrepare.body;
-  const isOfPrimary = prePrepare.signer === primaryOf(state.group, view) && prePrepare.signer !== state.self;
+  const isOfPrimary =
+    prePrepare.signer === getPrimaryForView(state.group, view) && prePrepare.signer !== state.self;
   if (isOfPrimary && isOfNextView(state, view))
     return bufferEarlyPrePrepare(state, { type: 'prePrepare', prePrepare, batch });
   if (!state.isActive || view !== state.view || !isOfPrimary) return;
-  if (!isInWindow(state, sequence)) return;
+  if (!isBetweenWatermarks(state, sequence)) return;
   const known = state.slots[sequence];
-  if (known !== undefined && isAccepted(state, known)) {
+  if (known !== undefined && hasAcceptedPrePrepare(state, known)) {
     if (known.accepted?.body.digest !== digest) {
-      note(step, 'conflicting-pre-prepare', { view, sequence, from: prePrepare.signer });
-    } else if (known.batch === null && batchDigest(batch) === digest) acceptBatch(step, known, batch);
+      addTraceNote(step, 'conflicting-pre-prepare', { view, sequence, from: prePrepare.signer });
+    } else if (known.batch === null && computeBatchDigest(batch) === digest) acceptBatch(step, known, batch);
     return;
   }
-  if (batchDigest(batch) !== digest)
-    return note(step, 'wrong-digest', { view, sequence, from: prePrepare.signer });
+  if (computeBatchDigest(batch) !== digest)
+    return addTraceNote(step, 'wrong-digest', { view, sequence, from: prePrepare.signer });
   acceptPrePrepare(step, getOrCreateSlot(state, sequence), prePrepare, batch);
 }
 
 /**
- * Maximum number of pre-prepares buffered until their view's NEW-VIEW arrives. A primary sends at most one
- * pipeline of them before the backups respond.
+ * Maximum number of pre-prepares buffered until their view's NEW-VIEW arrives. Few are needed, because a
+ * primary limits how many batches it proposes before the backups respond.
  */
 const maxEarlyPrePrepares = 8;
 
@@ -98,8 +106,8 @@ function isOfNextView({ view, isActive }: PbftState, of: Epoch): boolean {
 }
 
 /**
- * Buffers a pre-prepare that arrives before its NEW-VIEW. If it were dropped, only status messages would
- * recover it. With f Byzantine replicas the next view change could start before that, repeatedly.
+ * Buffers a pre-prepare that arrives before the NEW-VIEW of its view. If it were dropped, the replica would
+ * have to wait for a retransmission. With f Byzantine replicas, every view could time out during that wait.
  */
 function bufferEarlyPrePrepare(state: PbftState, message: PrePrepareMessage): void {
   const { view, sequence } = message.prePrepare.body;
@@ -110,7 +118,7 @@ function bufferEarlyPrePrepare(state: PbftState, message: PrePrepareMessage): vo
 }
 
 /** Processes the pre-prepares that were buffered before their view started. */
-export function processEarlyPrePrepares(step: Step): void {
+export function processEarlyPrePrepares(step: PbftStepContext): void {
   const { early } = step.state;
   step.state.early = [];
   for (const message of early) onPrePrepare(step, message);
@@ -121,8 +129,8 @@ export function processEarlyPrePrepares(step: Step): void {
  * batch arrives.
  */
 export function acceptPrePrepare(
-  step: Step,
-  slot: Slot,
+  step: PbftStepContext,
+  slot: SequenceSlot,
   prePrepare: SignedPrePrepare,
   batch: Batch | null,
 ): void {
@@ -134,13 +142,14 @@ export function acceptPrePrepare(
   if (batch !== null) acceptBatch(step, slot, batch);
   else {
     state.lacksBatch = true;
-    note(step, 'batch-missing', { view: state.view, sequence: slot.sequence });
+    addTraceNote(step, 'batch-missing', { view: state.view, sequence: slot.sequence });
   }
 }
 
 /**
- * Maximum number of batches stored per slot. To get a batch evicted, a Byzantine replica would have to
- * withhold its certificate for this many views.
+ * Maximum number of batches stored for one sequence number, each accepted in a different view. A batch that
+ * is still needed is evicted only if a Byzantine replica withholds its prepared certificate for this many
+ * views.
  */
 export const maxBatchesPerSlot = 5;
 
@@ -148,11 +157,11 @@ export const maxBatchesPerSlot = 5;
  * Persists a batch unless the slot already has it, so that a later view that accepts it again only writes the
  * pre-prepare. The batch that prepared is never evicted.
  */
-function storeBatch(step: Step, slot: Slot, digest: Digest, batch: Batch): void {
+function storeBatch(step: PbftStepContext, slot: SequenceSlot, digest: Digest, batch: Batch): void {
   const { storedBatches, prepared, sequence } = slot;
   const known = storedBatches.find((each) => each.digest === digest);
   const others = storedBatches.filter((each) => each !== known);
-  if (known !== undefined || digest === nullDigest) {
+  if (known !== undefined || digest === nullRequestDigest) {
     if (known !== undefined) slot.storedBatches = [...others, known];
     return;
   }
@@ -162,47 +171,52 @@ function storeBatch(step: Step, slot: Slot, digest: Digest, batch: Batch): void 
     place = others.splice(oldest, 1)[0]?.place ?? place;
   }
   slot.storedBatches = [...others, { digest, batch, place }];
-  persistValue(step, slotKey(step.state, `batch-${place}`, sequence), { sequence, batch });
+  persistValue(step, getSlotStorageKey(step.state, `batch-${place}`, sequence), { sequence, batch });
 }
 
 /**
  * Persists an accepted pre-prepare with its batch. A backup sends PREPARE only once the write is durable, so
  * that it cannot contradict itself after a restart.
  */
-function acceptBatch(step: Step, slot: Slot, batch: Batch): void {
+function acceptBatch(step: PbftStepContext, slot: SequenceSlot, batch: Batch): void {
   const { state } = step;
   const { accepted } = slot;
   if (accepted === null) return;
   slot.batch = batch;
   storeBatch(step, slot, accepted.body.digest, batch);
-  const write = persistValue(step, slotKey(state, 'accepted', slot.sequence), accepted);
+  const write = persistValue(step, getSlotStorageKey(state, 'accepted', slot.sequence), accepted);
   addPendingVote(step, { write, sequence: slot.sequence, view: accepted.body.view, what: 'accepted' });
   if (accepted.signer === state.self) return;
-  slot.ownPrepare = createStatement(state, 'prepare', accepted.body);
+  slot.ownPrepare = createUnsignedStatement(state, 'prepare', accepted.body);
   broadcast(step, { type: 'prepare', prepare: slot.ownPrepare }, write);
 }
 
 /**
- * Maximum number of slots that one received batch fills in a step. A step's changes go to disk in a single
- * write of limited size.
+ * Maximum number of sequence numbers for which one received batch is stored while handling a single event.
+ * All changes from one event go to disk in a single write of limited size.
  */
 const maxSlotsFilledPerStep = 16;
 
 /** Handles a batch that this replica knew only by its digest. */
-export function onBatch(step: Step, { batch }: BatchMessage): void {
-  const digest = batchDigest(batch);
-  const isWanted = (slot: Slot): boolean =>
-    slot.batch === null && isAccepted(step.state, slot) && slot.accepted?.body.digest === digest;
-  for (const slot of slotsOf(step.state).filter(isWanted).slice(0, maxSlotsFilledPerStep))
+export function onBatch(step: PbftStepContext, { batch }: BatchMessage): void {
+  const digest = computeBatchDigest(batch);
+  const isWanted = (slot: SequenceSlot): boolean =>
+    slot.batch === null && hasAcceptedPrePrepare(step.state, slot) && slot.accepted?.body.digest === digest;
+  for (const slot of getSortedSlots(step.state).filter(isWanted).slice(0, maxSlotsFilledPerStep))
     acceptBatch(step, slot, batch);
 }
 
 /** Records a backup's PREPARE for the current view or a later one (section 4.2). */
-export function onPrepare(step: Step, prepare: SignedPrepare): void {
+export function onPrepare(step: PbftStepContext, prepare: SignedPrepare): void {
   const { state } = step;
   const { signer, body } = prepare;
-  const isOfBackup = isReplica(state, signer) && signer !== primaryOf(state.group, body.view);
-  if (!isOfBackup || signer === state.self || body.view < state.view || !isInWindow(state, body.sequence))
+  const isOfBackup = isReplica(state, signer) && signer !== getPrimaryForView(state.group, body.view);
+  if (
+    !isOfBackup ||
+    signer === state.self ||
+    body.view < state.view ||
+    !isBetweenWatermarks(state, body.sequence)
+  )
     return;
   const slot = getOrCreateSlot(state, body.sequence);
   const before = slot.prepares[signer];
@@ -212,10 +226,14 @@ export function onPrepare(step: Step, prepare: SignedPrepare): void {
   markPreparedIfQuorum(step, slot);
 }
 
-export function onCommit(step: Step, from: NodeId, { view, sequence, digest }: CommitMessage): void {
+export function onCommit(
+  step: PbftStepContext,
+  from: NodeId,
+  { view, sequence, digest }: CommitMessage,
+): void {
   const { state } = step;
   if (!isReplica(state, from) || from === state.self) return;
-  if (view < state.view || !isInWindow(state, sequence)) return;
+  if (view < state.view || !isBetweenWatermarks(state, sequence)) return;
   const { commits } = getOrCreateSlot(state, sequence);
   if ((commits[from]?.view ?? -1) > view) return;
   commits[from] = { view, digest };
@@ -225,19 +243,19 @@ export function onCommit(step: Step, from: NodeId, { view, sequence, digest }: C
  * Marks the slot as prepared once it has a quorum (section 4.2). The certificate is persisted before COMMIT
  * is sent, because a view change must find every batch that may have committed.
  */
-export function markPreparedIfQuorum(step: Step, slot: Slot): void {
+export function markPreparedIfQuorum(step: PbftStepContext, slot: SequenceSlot): void {
   const { state } = step;
   const { accepted, batch, isAcceptedDurable } = slot;
-  if (!isAccepted(state, slot) || isPrepared(state, slot)) return;
+  if (!hasAcceptedPrePrepare(state, slot) || isPrepared(state, slot)) return;
   if (accepted === null || batch === null || !isAcceptedDurable) return;
-  const prepares = matchingPrepares(state, slot).slice(0, state.group.quorum - 1);
+  const prepares = getMatchingPrepares(state, slot).slice(0, state.group.quorum - 1);
   if (prepares.length < state.group.quorum - 1) return;
   const certificate: PreparedCertificate = { prePrepare: accepted, prepares };
   slot.prepared = certificate;
   slot.preparedBatch = batch;
   slot.isPreparedDurable = false;
   const { view, sequence, digest } = accepted.body;
-  const write = persistValue(step, slotKey(state, 'prepared', sequence), certificate);
+  const write = persistValue(step, getSlotStorageKey(state, 'prepared', sequence), certificate);
   addPendingVote(step, { write, sequence, view, what: 'prepared' });
   broadcast(step, { type: 'commit', view, sequence, digest }, write);
 }
@@ -246,7 +264,7 @@ export function markPreparedIfQuorum(step: Step, slot: Slot): void {
  * Handles the completion of a write and all earlier ones. This replica's own PREPARE and COMMIT votes that
  * depended on them now count.
  */
-export function onPersisted(step: Step, write: number): void {
+export function onPersisted(step: PbftStepContext, write: number): void {
   const { state } = step;
   const { durability } = state;
   durability.durableWrite = write;
@@ -260,7 +278,11 @@ export function onPersisted(step: Step, write: number): void {
   durability.marks.splice(0, done);
 }
 
-function countOwnVote(step: Step, slot: Slot, { view, what }: PendingVote): void {
+function countOwnVote(
+  step: PbftStepContext,
+  slot: SequenceSlot,
+  { view, what }: VoteAwaitingDiskWrite,
+): void {
   const { self } = step.state;
   if (what === 'accepted' && slot.accepted?.body.view === view && slot.batch !== null) {
     slot.isAcceptedDurable = true;
@@ -272,7 +294,7 @@ function countOwnVote(step: Step, slot: Slot, { view, what }: PendingVote): void
   }
 }
 
-function addPendingVote(step: Step, made: PendingVote): void {
+function addPendingVote(step: PbftStepContext, made: VoteAwaitingDiskWrite): void {
   step.state.durability.marks.push(made);
 }
 

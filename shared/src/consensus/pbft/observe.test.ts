@@ -2,9 +2,14 @@ import { describe, expect, it } from 'vitest';
 import { maxObservedSlots } from '../../core/index.js';
 import { pbftClient } from './client.js';
 import type { PbftMessage } from './messages.js';
-import { observe, roleStatus } from './observe.js';
-import { viewTimer } from './step.js';
-import { createReadyClient, encodeTestResult, type InFlightMessage, TestGroup } from './testing/index.js';
+import { getLeadershipStatus, summarizePbftState } from './observe.js';
+import { viewTimerName } from './step.js';
+import {
+  createClientWithSession,
+  encodeTestResult,
+  type InFlightMessage,
+  TestReplicaGroup,
+} from './testing/index.js';
 
 const all = ['r0', 'r1', 'r2', 'r3'];
 const only =
@@ -12,8 +17,8 @@ const only =
   ({ message }: InFlightMessage): boolean =>
     types.includes(message.type);
 
-it('reports the primary that a client assumes and its pending operations', () => {
-  const client = createReadyClient({ readOnlyOptimisation: true });
+it('a client’s state summary includes its presumed primary and its pending operations', () => {
+  const client = createClientWithSession({ readOnlyOptimisation: true });
   client.read();
   for (let i = 0; i < 3; i++) client.propose();
   for (const from of ['r0', 'r1']) client.receiveReply(from, 0, encodeTestResult(0), { view: 5 });
@@ -26,11 +31,11 @@ it('reports the primary that a client assumes and its pending operations', () =>
   });
 });
 
-describe('observing a replica', () => {
+describe('a replica’s state summary for the UI', () => {
   it('counts the prepares of a slot, including the pre-prepare', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.orderRequests(1, 'r0', only('prePrepare'));
-    expect(observe(group.state('r1')).slots).toMatchObject({
+    expect(summarizePbftState(group.state('r1')).slots).toMatchObject({
       low: 0,
       executed: 0,
       last: 1,
@@ -40,48 +45,50 @@ describe('observing a replica', () => {
   });
 
   it('counts the commits of a slot and reports when it is executed', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.orderRequests(1, 'r0', only('prePrepare', 'prepare'));
-    expect(observe(group.state('r1')).slots?.shown).toMatchObject([
+    expect(summarizePbftState(group.state('r1')).slots?.shown).toMatchObject([
       { phase: 'prepared', prepares: 4, commits: 1 },
     ]);
-    const undisturbed = new TestGroup();
+    const undisturbed = new TestReplicaGroup();
     undisturbed.orderRequests(1, 'r0');
-    expect(observe(undisturbed.state('r1')).slots).toMatchObject({
+    expect(summarizePbftState(undisturbed.state('r1')).slots).toMatchObject({
       executed: 1,
       shown: [{ phase: 'executed', prepares: 4, commits: 4 }],
     });
   });
 
   it('reports a tentatively executed slot as tentative', () => {
-    const group = new TestGroup(4, { tentativeExecution: true });
+    const group = new TestReplicaGroup(4, { tentativeExecution: true });
     group.orderRequests(1, 'r0', only('prePrepare', 'prepare'));
-    expect(observe(group.state('r1')).slots?.shown).toMatchObject([{ phase: 'tentative', commits: 1 }]);
+    expect(summarizePbftState(group.state('r1')).slots?.shown).toMatchObject([
+      { phase: 'tentative', commits: 1 },
+    ]);
   });
 
   it('shows the prepared slots and the VIEW-CHANGE votes during a view change', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.sendRequest('client', ...all);
     group.settle(only('prePrepare', 'prepare'));
-    group.fire('r1', viewTimer);
+    group.fire('r1', viewTimerName);
     group.settle(() => false);
-    const shown = observe(group.state('r1'));
+    const shown = summarizePbftState(group.state('r1'));
     expect(shown).toMatchObject({ role: 'view-change', epoch: 1, leader: null, votesNeeded: 3 });
-    expect(roleStatus(group.state('r1'))).toEqual({ role: 'view-change', epoch: 1, leader: null });
+    expect(getLeadershipStatus(group.state('r1'))).toEqual({ role: 'view-change', epoch: 1, leader: null });
     expect(shown.votes).toEqual({ r1: 'yes' });
     expect(shown.slots?.shown).toMatchObject([{ sequence: 1, phase: 'prepared', epoch: 0, prepares: 4 }]);
   });
 
   it('reports the role, view and primary of each replica', () => {
-    const group = new TestGroup();
-    expect(roleStatus(group.state('r0'))).toEqual({ role: 'primary', epoch: 0, leader: 'r0' });
-    expect(roleStatus(group.state('r1'))).toEqual({ role: 'backup', epoch: 0, leader: 'r0' });
+    const group = new TestReplicaGroup();
+    expect(getLeadershipStatus(group.state('r0'))).toEqual({ role: 'primary', epoch: 0, leader: 'r0' });
+    expect(getLeadershipStatus(group.state('r1'))).toEqual({ role: 'backup', epoch: 0, leader: 'r0' });
   });
 
   it('shows only slots above the stable checkpoint', () => {
-    const group = new TestGroup(4, { checkpointInterval: 2, window: 4 });
+    const group = new TestReplicaGroup(4, { checkpointInterval: 2, window: 4 });
     group.orderRequests(3, 'r0');
-    expect(observe(group.state('r1')).slots).toMatchObject({
+    expect(summarizePbftState(group.state('r1')).slots).toMatchObject({
       low: 2,
       high: 6,
       shown: [{ sequence: 3, phase: 'executed' }],
@@ -89,10 +96,10 @@ describe('observing a replica', () => {
   });
 
   it('limits the number of slots shown, starting with the first unexecuted one', () => {
-    const group = new TestGroup(4, { pipelineMax: 64, window: 64, checkpointInterval: 32 });
+    const group = new TestReplicaGroup(4, { pipelineMax: 64, window: 64, checkpointInterval: 32 });
     for (let i = 0; i < 40; i++) group.sendRequest(`client ${i}`, 'r0');
     group.settle(() => false);
-    const { slots } = observe(group.state('r0'));
+    const { slots } = summarizePbftState(group.state('r0'));
     expect(slots?.last).toBe(40);
     expect(slots?.shown.map(({ sequence }) => sequence)).toEqual(
       Array.from({ length: maxObservedSlots }, (_, i) => i + 1),

@@ -8,10 +8,10 @@ import {
   type ObservedSlots,
   type SlotPhase,
 } from '../../core/index.js';
-import { primaryOf } from './certificates.js';
+import { getPrimaryForView } from './certificates.js';
 import type { ProposalBody } from './messages.js';
-import { phaseOf, slotsOf } from './slots.js';
-import type { PbftState, Slot } from './state.js';
+import { getSlotPhase, getSortedSlots } from './slots.js';
+import type { PbftState, SequenceSlot } from './state.js';
 import { isPrimary } from './step.js';
 
 /** Maximum number of executed sequence numbers that the UI displays. */
@@ -20,20 +20,20 @@ const maxExecutedSlotsShown = 6;
 export const shortDigestLength = 8;
 
 /** Returns the replica's role, view and primary. The primary is null during a view change. */
-export function roleStatus(state: PbftState): LeadershipStatus {
+export function getLeadershipStatus(state: PbftState): LeadershipStatus {
   const { view, isActive, group } = state;
   return {
     role: isActive ? (isPrimary(state) ? 'primary' : 'backup') : 'view-change',
     epoch: view,
-    leader: isActive ? primaryOf(group, view) : null,
+    leader: isActive ? getPrimaryForView(group, view) : null,
   };
 }
 
 /** Returns the summary of a replica's state that the UI displays. */
-export function observe(state: PbftState): Observation {
+export function summarizePbftState(state: PbftState): Observation {
   const { isActive, stable, executed, group, waiting } = state;
   return {
-    ...roleStatus(state),
+    ...getLeadershipStatus(state),
     // The displayed log covers the entries whose view is known. All of them have been passed to the store.
     firstIndex: state.epochs[0]?.[0] ?? state.submittedIndex + 1,
     lastIndex: state.submittedIndex,
@@ -73,7 +73,7 @@ function describeSlots(state: PbftState): ObservedSlots {
   const { stable, options, executed, group } = state;
   const shown: ObservedSlot[] = [];
   let last = executed;
-  for (const slot of slotsOf(state)) {
+  for (const slot of getSortedSlots(state)) {
     if (slot.sequence <= executed - maxExecutedSlotsShown) continue;
     const phase = displayPhase(state, slot);
     if (phase === null) continue;
@@ -94,7 +94,7 @@ function describeSlots(state: PbftState): ObservedSlots {
  * Describes one slot, counting the votes that match its latest pre-prepare and view. During a view change it
  * shows the certificate that the replica carries into the next view.
  */
-function describeSlot(state: PbftState, slot: Slot, phase: SlotPhase): ObservedSlot {
+function describeSlot(state: PbftState, slot: SequenceSlot, phase: SlotPhase): ObservedSlot {
   const { accepted, prepared, sequence } = slot;
   const { view, digest } = proposalOf(state, slot);
   const isOfAccepted = accepted?.body.view === view;
@@ -112,9 +112,13 @@ function describeSlot(state: PbftState, slot: Slot, phase: SlotPhase): ObservedS
   };
 }
 
-/** Counts the prepares that `matchingPrepares` would return, without allocating a list. */
-function countPrepares({ group }: PbftState, { prepares }: Slot, { view, digest }: ProposalBody): number {
-  const primary = primaryOf(group, view);
+/** Counts the slot's PREPARE messages that match the given view and digest, without allocating a list. */
+function countPrepares(
+  { group }: PbftState,
+  { prepares }: SequenceSlot,
+  { view, digest }: ProposalBody,
+): number {
+  const primary = getPrimaryForView(group, view);
   let count = 0;
   for (const replica of group.replicas) {
     const body = prepares[replica]?.body;
@@ -123,8 +127,12 @@ function countPrepares({ group }: PbftState, { prepares }: Slot, { view, digest 
   return count;
 }
 
-/** Counts the commits that `matchingCommits` would return, without allocating a list. */
-function countCommits({ group }: PbftState, { commits }: Slot, { view, digest }: ProposalBody): number {
+/** Counts the slot's COMMIT messages that match the given view and digest, without allocating a list. */
+function countCommits(
+  { group }: PbftState,
+  { commits }: SequenceSlot,
+  { view, digest }: ProposalBody,
+): number {
   let count = 0;
   for (const replica of group.replicas) {
     const commit = commits[replica];
@@ -137,14 +145,14 @@ function countCommits({ group }: PbftState, { commits }: Slot, { view, digest }:
  * Returns the proposal accepted in the current view, or else that of the latest prepared certificate, which
  * is all that survives a view change.
  */
-function proposalOf(state: PbftState, { accepted, prepared }: Slot): ProposalBody {
+function proposalOf(state: PbftState, { accepted, prepared }: SequenceSlot): ProposalBody {
   const isOfView = accepted?.body.view === state.view;
   const proposal = isOfView || prepared === null ? accepted : prepared.prePrepare;
   assert(proposal !== null, 'a slot with a phase must have a proposal');
   return proposal.body;
 }
 
-function displayPhase(state: PbftState, slot: Slot): SlotPhase | null {
+function displayPhase(state: PbftState, slot: SequenceSlot): SlotPhase | null {
   const { sequence } = slot;
   if (slot.accepted === null && slot.prepared === null) return null;
   if (sequence <= state.executed) return 'executed';
@@ -152,7 +160,7 @@ function displayPhase(state: PbftState, slot: Slot): SlotPhase | null {
   if (state.tentative?.sequence === sequence) return 'tentative';
   const isOfView = state.isActive && slot.accepted?.body.view === state.view;
   if (isOfView && slot.batch === null) return 'batch-missing';
-  const phase = phaseOf(state, slot);
+  const phase = getSlotPhase(state, slot);
   if (phase > 0) return (['pre-prepared', 'prepared', 'committed'] as const)[phase - 1] ?? null;
   if (slot.prepared !== null) return 'prepared';
   return slot.accepted !== null && !state.isActive ? 'pre-prepared' : null;

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { OptionsError, seedRandom } from '../../core/index.js';
 import { parseOptionsTable } from '../../testing/index.js';
 import { defaultOptions, type PbftOptions, parseOptions } from './options.js';
-import { sampleOptions } from './sample-options.js';
+import { samplePbftOptions } from './sample-options.js';
 
 const rows = parseOptionsTable(readFileSync(new URL('README.md', import.meta.url), 'utf8'));
 
@@ -29,11 +29,11 @@ test.each<[string, Partial<PbftOptions>]>([
     { viewTimeoutMs: 100, viewTimeoutMaxMs: 399, statusMs: 100 },
   ],
   ['a minimum retry delay above the maximum', { retryMinMs: 1_001, retryMaxMs: 1_000 }],
-])('rejects %s', (_what, given) => {
+])('option validation rejects %s', (_what, given) => {
   expect(() => parseOptions(given)).toThrow(OptionsError);
 });
 
-test('accepts options exactly at their limits', () => {
+test('option validation accepts values exactly at their limits', () => {
   const given = {
     checkpointInterval: 16,
     window: 32,
@@ -46,9 +46,9 @@ test('accepts options exactly at their limits', () => {
   expect(parseOptions(given)).toEqual({ ...defaultOptions, ...given });
 });
 
-test('samples only valid options, covering both short and long status intervals', () => {
+test('randomly sampled options are valid, and cover both short and long status intervals', () => {
   const random = seedRandom(1, 'options');
-  const sampled = Array.from({ length: 300 }, () => sampleOptions(random));
+  const sampled = Array.from({ length: 300 }, () => samplePbftOptions(random));
   for (const options of sampled) expect(parseOptions(options)).toEqual(options);
   const ratios = sampled.map(({ statusMs, viewTimeoutMaxMs }) => viewTimeoutMaxMs / statusMs);
   expect(Math.min(...ratios)).toBeLessThan(4.1);

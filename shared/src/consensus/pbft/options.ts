@@ -1,12 +1,12 @@
 import { OptionsError, parseNamedOptions } from '../../core/index.js';
 import { type ClientOptions, checkClientOptions, clientOptionSpecs } from '../client/index.js';
-import { maxBatchRequests, maxClients, maxRequestsPerClient, maxWindow } from './messages.js';
+import { maxBatchRequests, maxRequestsPerClient, maxTrackedClients, maxWatermarkWindow } from './messages.js';
 
 /** PBFT's options. Durations are in milliseconds of cluster time, and each field's name includes its unit. */
 export type PbftOptions = ClientOptions & {
   /**
-   * Maximum number of requests and of bytes in one batch. A single request above the byte limit forms its own
-   * batch.
+   * Maximum number of requests in one batch. Batches also have a byte limit, and a single request above that
+   * limit forms its own batch.
    */
   readonly requestsPerBatchMax: number;
   readonly bytesPerBatchMax: number;
@@ -50,11 +50,11 @@ export type PbftOptions = ClientOptions & {
 const optionSpecs = {
   requestsPerBatchMax: { defaultValue: 64, min: 1, max: maxBatchRequests },
   bytesPerBatchMax: { defaultValue: 256 * 1024, min: 1_024, max: 512 * 1024 },
-  pipelineMax: { defaultValue: 8, min: 1, max: maxWindow },
+  pipelineMax: { defaultValue: 8, min: 1, max: maxWatermarkWindow },
   // Section 4.3 uses 128 and 256. Students submit few commands and should still see a checkpoint, which also
   // lets a misled replica catch up.
-  checkpointInterval: { defaultValue: 16, min: 1, max: maxWindow / 2 },
-  window: { defaultValue: 64, min: 2, max: maxWindow },
+  checkpointInterval: { defaultValue: 16, min: 1, max: maxWatermarkWindow / 2 },
+  window: { defaultValue: 64, min: 2, max: maxWatermarkWindow },
   viewTimeoutMs: { defaultValue: 1_000, min: 50, max: 60_000 },
   viewTimeoutMaxMs: { defaultValue: 16_000, min: 50, max: 600_000 },
   statusMs: { defaultValue: 150, min: 20, max: 5_000 },
@@ -63,7 +63,7 @@ const optionSpecs = {
   pendingRequestsMax: {
     defaultValue: 1_024,
     min: 16 * maxRequestsPerClient,
-    max: maxClients * maxRequestsPerClient,
+    max: maxTrackedClients * maxRequestsPerClient,
   },
   tentativeExecution: false,
   readOnlyOptimisation: false,

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { batchDigest } from './digests.js';
+import { computeBatchDigest } from './digests.js';
 import {
   type InFlightMessage,
+  makePrePrepare,
   makePrepare,
   makeProposal,
   makeRequest,
-  prePrepare,
-  TestGroup,
+  TestReplicaGroup,
 } from './testing/index.js';
 
 const backups = ['r1', 'r2', 'r3'];
-const views = (group: TestGroup, ids = group.ids): readonly (readonly [number, boolean])[] =>
+const views = (group: TestReplicaGroup, ids = group.ids): readonly (readonly [number, boolean])[] =>
   ids.map((id) => [group.state(id).view, group.state(id).isActive]);
 const without =
   (...ids: readonly string[]) =>
@@ -18,8 +18,8 @@ const without =
     !ids.includes(from) && !ids.includes(to);
 
 describe('recovery from crashes and message loss', () => {
-  it('completes no view change with two of four replicas, and completes it once a third restarts', () => {
-    const group = new TestGroup();
+  it('a view change stalls with two of four replicas running, and completes once a third restarts', () => {
+    const group = new TestReplicaGroup();
     group.orderRequests(1, 'r0');
     group.crash('r0');
     group.crash('r1');
@@ -36,8 +36,8 @@ describe('recovery from crashes and message loss', () => {
     expect(backups.map((id) => group.state(id).executed)).toEqual([2, 2, 2]);
   });
 
-  it('retransmits a NEW-VIEW that no backup received', () => {
-    const group = new TestGroup(4, { viewTimeoutMs: 5_000 });
+  it('the primary retransmits a NEW-VIEW that no backup received', () => {
+    const group = new TestReplicaGroup(4, { viewTimeoutMs: 5_000 });
     group.crash('r0');
     group.sendRequest('client', ...backups);
     for (const id of backups) group.fire(id, 'view');
@@ -52,8 +52,8 @@ describe('recovery from crashes and message loss', () => {
     expect(backups.map((id) => group.state(id).executed)).toEqual([1, 1, 1]);
   });
 
-  it('makes progress under a new primary that lacks the checkpoint its view starts from', () => {
-    const group = new TestGroup();
+  it('the group makes progress under a new primary that lacks the checkpoint from which its view starts', () => {
+    const group = new TestReplicaGroup();
     group.orderRequests(5, 'r0', without('r1'));
     expect(group.state('r1').executed).toBe(0);
     group.crash('r0');
@@ -65,8 +65,8 @@ describe('recovery from crashes and message loss', () => {
     expect(new Set(backups.map((id) => group.store(id).digest())).size).toBe(1);
   });
 
-  it('lets a new primary propose up to its pipeline limit before its state transfer completes', () => {
-    const group = new TestGroup(4, { pipelineMax: 2 });
+  it('a new primary can propose batches before its own state transfer completes', () => {
+    const group = new TestReplicaGroup(4, { pipelineMax: 2 });
     group.orderRequests(5, 'r0', without('r1'));
     group.crash('r0');
     group.sendRequest('client', ...backups);
@@ -77,8 +77,8 @@ describe('recovery from crashes and message loss', () => {
     expect(group.state('r2').executed).toBe(6);
   });
 
-  it('brings a replica that missed two view changes into the current view', () => {
-    const group = new TestGroup(7);
+  it('a replica that missed two view changes joins the current view', () => {
+    const group = new TestReplicaGroup(7);
     const others = group.ids.slice(0, 6);
     for (const view of [1, 2]) {
       group.sendRequest('client', ...others);
@@ -92,8 +92,8 @@ describe('recovery from crashes and message loss', () => {
     expect(group.executed()).toEqual(group.ids.map(() => 2));
   });
 
-  it('makes checkpoints stable before and after a view change', () => {
-    const group = new TestGroup();
+  it('checkpoints become stable both before and after a view change', () => {
+    const group = new TestReplicaGroup();
     group.orderRequests(4, 'r0');
     group.crash('r0');
     group.sendRequest('client', ...backups);
@@ -105,8 +105,8 @@ describe('recovery from crashes and message loss', () => {
     );
   });
 
-  it('recovers batches that were above the high watermark once the watermark advances', () => {
-    const group = new TestGroup(4, { pipelineMax: 16 });
+  it('a replica recovers batches that were above its high watermark once the watermark advances', () => {
+    const group = new TestReplicaGroup(4, { pipelineMax: 16 });
     // r3 misses the other replicas' checkpoints, so its window ends at 8 while theirs ends at 12.
     const toAll = ({ to, message }: InFlightMessage): boolean => to !== 'r3' || message.type !== 'checkpoint';
     group.orderRequests(9, 'r0', toAll);
@@ -116,8 +116,8 @@ describe('recovery from crashes and message loss', () => {
     expect(group.nodesThatNoted('state-sent')).toEqual([]);
   });
 
-  it('retransmits a whole window of missed slots in response to one status message', () => {
-    const group = new TestGroup(4, { checkpointInterval: 64, window: 128 });
+  it('one status message makes other replicas retransmit all missed messages between the watermarks', () => {
+    const group = new TestReplicaGroup(4, { checkpointInterval: 64, window: 128 });
     group.orderRequests(50, 'r0', without('r3'));
     expect(group.executed()).toEqual([50, 50, 50, 0]);
     // An idle replica sends its status only every eighth tick.
@@ -125,8 +125,8 @@ describe('recovery from crashes and message loss', () => {
     expect(group.executed()).toEqual([50, 50, 50, 50]);
   });
 
-  it('orders a request that only one backup received, even if the client never retransmits', () => {
-    const group = new TestGroup();
+  it('a request that only one backup received is ordered, even if the client never retransmits', () => {
+    const group = new TestReplicaGroup();
     group.sendRequest('client', 'r2');
     group.settle(({ message }) => message.type !== 'request');
     expect(group.executed()).toEqual([0, 0, 0, 0]);
@@ -136,8 +136,8 @@ describe('recovery from crashes and message loss', () => {
   });
 });
 
-it('builds no prepared certificate from prepares without a pre-prepare', () => {
-  const group = new TestGroup();
+it('a replica builds no prepared certificate from prepares without a pre-prepare', () => {
+  const group = new TestReplicaGroup();
   group.markByzantine('r0');
   group.markByzantine('r2');
   group.markByzantine('r3');
@@ -148,7 +148,7 @@ it('builds no prepared certificate from prepares without a pre-prepare', () => {
   group.settle();
   expect(group.state('r1').slots[1]).toMatchObject({ prepared: null, accepted: null });
   expect(group.inFlightOfType('commit')).toEqual([]);
-  group.sendFrom('r0', prePrepare('r0', 0, 1, batch), 'r1');
+  group.sendFrom('r0', makePrePrepare('r0', 0, 1, batch), 'r1');
   group.flush('r1');
-  expect(group.state('r1').slots[1]?.prepared?.prePrepare.body.digest).toBe(batchDigest(batch));
+  expect(group.state('r1').slots[1]?.prepared?.prePrepare.body.digest).toBe(computeBatchDigest(batch));
 });

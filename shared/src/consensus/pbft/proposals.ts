@@ -1,5 +1,5 @@
-import type { DiskOp, Proposal } from '../../core/index.js';
-import { nullDigest } from './digests.js';
+import type { AcceptedCommandBatch, DiskOp } from '../../core/index.js';
+import { nullRequestDigest } from './digests.js';
 import type { Batch, SignedPrePrepare } from './messages.js';
 import { shortDigestLength } from './observe.js';
 
@@ -7,7 +7,7 @@ import { shortDigestLength } from './observe.js';
  * Extracts the accepted pre-prepares and their batches from a replica's disk writes. It skips a pre-prepare
  * whose batch is already on disk, because that batch was reported in an earlier view.
  */
-export function proposalsIn(writes: readonly DiskOp[]): readonly Proposal[] {
+export function extractProposalsFromDiskWrites(writes: readonly DiskOp[]): readonly AcceptedCommandBatch[] {
   const values = writes.flatMap((write) => (write.kind === 'set' ? [write] : []));
   const batches = new Map<number, Batch>();
   for (const { key, value } of values) {
@@ -18,7 +18,7 @@ export function proposalsIn(writes: readonly DiskOp[]): readonly Proposal[] {
   return values.flatMap(({ key, value }) => {
     if (!key.startsWith('accepted/')) return [];
     const { view: epoch, sequence, digest } = (value as SignedPrePrepare).body;
-    const batch = digest === nullDigest ? [] : batches.get(sequence);
+    const batch = digest === nullRequestDigest ? [] : batches.get(sequence);
     if (batch === undefined) return [];
     const commands = batch.flatMap(({ body }) => body.operations);
     return [{ sequence, epoch, digest: digest.slice(0, shortDigestLength), commands }];

@@ -1,19 +1,19 @@
-import type { Protocol, Senders } from '../../core/index.js';
+import type { PermittedSenderTable, Protocol } from '../../core/index.js';
 import { pbftClient } from './client.js';
 import type { ClientState } from './client-state.js';
-import { describe } from './describe.js';
-import { PbftChecker } from './invariants.js';
+import { describePbftMessage } from './describe.js';
+import { PbftInvariantChecker } from './invariants.js';
 import { manifest } from './manifest.js';
-import { maxSignaturesPerMessage, type PbftMessage, signedParts } from './messages.js';
+import { computeMaxSignaturesPerMessage, getSignedStatements, type PbftMessage } from './messages.js';
 import { pbftMutator } from './mutator.js';
 import type { PbftOptions } from './options.js';
-import { proposalsIn } from './proposals.js';
+import { extractProposalsFromDiskWrites } from './proposals.js';
 import { pbftReplica } from './replica.js';
-import { sampleOptions } from './sample-options.js';
+import { samplePbftOptions } from './sample-options.js';
 import { parseMessage } from './schemas.js';
 import type { PbftState } from './state.js';
 
-const senders: Senders<PbftMessage> = {
+const senders: PermittedSenderTable<PbftMessage> = {
   request: 'participant',
   read: 'participant',
   prePrepare: 'server',
@@ -42,12 +42,12 @@ export const pbft: Protocol<PbftState, ClientState, PbftMessage, PbftOptions> = 
   senderOf: ({ type }) => senders[type],
   signed: {
     ...manifest.signed,
-    statementsIn: signedParts,
-    maxStatements: maxSignaturesPerMessage,
+    statementsIn: getSignedStatements,
+    maxStatements: computeMaxSignaturesPerMessage,
     provesSnapshots: true,
   },
-  describe,
-  proposalsIn,
+  describe: describePbftMessage,
+  proposalsIn: extractProposalsFromDiskWrites,
   faultModel: {
     ...manifest.faultModel,
     // A request needs three round trips, which must fit within the view timeout (section 4.4).
@@ -56,10 +56,10 @@ export const pbft: Protocol<PbftState, ClientState, PbftMessage, PbftOptions> = 
       heartbeatMs: statusMs,
       toleratesPartialConnectivity: true,
     }),
-    sampleOptions,
+    sampleOptions: samplePbftOptions,
   },
   invariants: {
     ...manifest.invariants,
-    createChecker: (voters, options) => new PbftChecker(voters, options),
+    createChecker: (voters, options) => new PbftInvariantChecker(voters, options),
   },
 };

@@ -2,21 +2,21 @@ import { describe, expect, it } from 'vitest';
 import { encodeEnvelope, encodeOperation } from '../../store/index.js';
 import { parseOptions } from './options.js';
 import { pbftReplica } from './replica.js';
-import { TestGroup } from './testing/index.js';
+import { TestReplicaGroup } from './testing/index.js';
 
 const read = { type: 'read', number: 1, operation: encodeOperation({ op: 'get', path: '/a' }) } as const;
-const readers = (group: TestGroup): readonly string[] => group.reads.map(({ from }) => from);
+const readers = (group: TestReplicaGroup): readonly string[] => group.reads.map(({ from }) => from);
 
 describe('read-only requests (section 5.1.3)', () => {
   it('every replica answers a read from its own store', () => {
-    const group = new TestGroup(4, { readOnlyOptimisation: true });
+    const group = new TestReplicaGroup(4, { readOnlyOptimisation: true });
     group.orderRequests(2, 'r0');
     group.sendFrom('client', read, ...group.ids);
     expect(readers(group)).toEqual(group.ids);
   });
 
-  it('ignores a read that uses another client’s session', () => {
-    const group = new TestGroup(4, { readOnlyOptimisation: true });
+  it('a replica ignores a read that uses another client’s session', () => {
+    const group = new TestReplicaGroup(4, { readOnlyOptimisation: true });
     const envelope = {
       client: 'other',
       session: 1,
@@ -28,8 +28,8 @@ describe('read-only requests (section 5.1.3)', () => {
     expect(readers(group)).toEqual([]);
   });
 
-  it('ignores reads after a restart until the store has caught up', () => {
-    const group = new TestGroup(4, { readOnlyOptimisation: true });
+  it('a restarted replica ignores reads until its store has caught up', () => {
+    const group = new TestReplicaGroup(4, { readOnlyOptimisation: true });
     group.orderRequests(2, 'r0');
     group.crash('r1');
     group.restart('r1');
@@ -40,8 +40,8 @@ describe('read-only requests (section 5.1.3)', () => {
     expect(readers(group)).toEqual(['r1']);
   });
 
-  it('ignores reads after a view change has rolled back a tentatively answered request', () => {
-    const group = new TestGroup(4, { readOnlyOptimisation: true, tentativeExecution: true });
+  it('a replica ignores reads after a view change has rolled back a request that it had already answered', () => {
+    const group = new TestReplicaGroup(4, { readOnlyOptimisation: true, tentativeExecution: true });
     const asked = group.sendRequest('client', ...group.ids);
     group.settle(({ message }) => message.type !== 'commit');
     expect(group.replies.map(({ message }) => message.tentative)).toEqual([true, true, true, true]);
@@ -56,7 +56,7 @@ describe('read-only requests (section 5.1.3)', () => {
     expect(readers(group)).toEqual(group.ids);
   });
 
-  it('limits pending reads per client, so that one client cannot block others', () => {
+  it('a replica limits pending reads per client, so that one client cannot block others', () => {
     const options = parseOptions({ readOnlyOptimisation: true });
     const replica = pbftReplica.create({
       self: 'r0',
@@ -80,8 +80,8 @@ describe('read-only requests (section 5.1.3)', () => {
     ).toEqual([]);
   });
 
-  it('drops reads when 1,024 are already pending', () => {
-    const group = new TestGroup(4, { readOnlyOptimisation: true });
+  it('a replica drops reads when 1,024 are already pending', () => {
+    const group = new TestReplicaGroup(4, { readOnlyOptimisation: true });
     const { reads } = group.state('r1');
     for (let query = -1_023; query < 0; query++) reads.push({ query, client: `c${query}`, number: 1 });
     group.sendFrom('a', read, 'r1');
@@ -92,8 +92,8 @@ describe('read-only requests (section 5.1.3)', () => {
     expect(group.notes).toEqual([{ node: 'r1', code: 'read-refused', data: { client: 'a', number: 1 } }]);
   });
 
-  it('ignores reads while a snapshot is being installed', () => {
-    const group = new TestGroup(4, { readOnlyOptimisation: true });
+  it('a replica ignores reads while a snapshot is being installed', () => {
+    const group = new TestReplicaGroup(4, { readOnlyOptimisation: true });
     group.orderRequests(4, 'r0', ({ from, to }) => from !== 'r3' && to !== 'r3');
     group.sendFrom('r3', { type: 'fetch', sequence: 4 }, 'r0');
     for (const flight of group.inFlightOfType('state')) group.deliver(flight);
@@ -104,8 +104,8 @@ describe('read-only requests (section 5.1.3)', () => {
     expect(readers(group)).toEqual(['r3']);
   });
 
-  it('ignores reads when the optimisation is off', () => {
-    const group = new TestGroup();
+  it('a replica ignores read-only requests when the read-only optimisation is off', () => {
+    const group = new TestReplicaGroup();
     group.orderRequests(1, 'r0');
     group.sendFrom('client', read, ...group.ids);
     expect(readers(group)).toEqual([]);

@@ -1,7 +1,7 @@
-import { type NodeId, note } from '../../core/index.js';
-import { isOwnCommand } from '../../store/index.js';
+import { addTraceNote, type NodeId } from '../../core/index.js';
+import { mayClientSubmitCommand } from '../../store/index.js';
 import { maxReadsPerClient, type ReadMessage } from './messages.js';
-import { type Step, sendToClient } from './step.js';
+import { type PbftStepContext, sendToClient } from './step.js';
 
 /**
  * Maximum number of reads that wait for the store. Further reads are dropped, and their clients fall back to
@@ -14,16 +14,20 @@ const maxPendingReads = 1_024;
  * The result is not stale, because a quorum of matching replies shares a correct replica with the quorum that
  * acknowledged any write.
  */
-export function onRead(step: Step, client: NodeId, { number, operation }: ReadMessage): void {
+export function onReadOnlyRequest(
+  step: PbftStepContext,
+  client: NodeId,
+  { number, operation }: ReadMessage,
+): void {
   const { state } = step;
-  if (!isOwnCommand(client, operation, false)) return;
+  if (!mayClientSubmitCommand(client, operation, false)) return;
   // After a restart or a rollback, the store may lack a write that was already acknowledged. The client can
   // still have the read ordered.
   const isBehind = state.installing !== null || state.lastSubmitted < state.readsFrom;
   if (!state.options.readOnlyOptimisation || isBehind) return;
   const ofClient = state.reads.filter((read) => read.client === client).length;
   if (state.reads.length >= maxPendingReads || ofClient >= maxReadsPerClient)
-    return note(step, 'read-refused', { client, number });
+    return addTraceNote(step, 'read-refused', { client, number });
   const query = state.nextQuery++;
   // The read must reflect tentative replies, so it waits until those requests commit (section 5.1.3).
   const atIndex = state.submittedIndex + (state.tentative?.entries ?? 0);
@@ -31,7 +35,7 @@ export function onRead(step: Step, client: NodeId, { number, operation }: ReadMe
   step.effects.push({ type: 'query', query, operation, atIndex });
 }
 
-export function onQueried(step: Step, query: number, result: Uint8Array): void {
+export function onStoreQueryResult(step: PbftStepContext, query: number, result: Uint8Array): void {
   const { reads, view } = step.state;
   const at = reads.findIndex((read) => read.query === query);
   const [read] = at < 0 ? [] : reads.splice(at, 1);

@@ -6,11 +6,11 @@ import type { PbftState } from './state.js';
 import {
   type InFlightMessage,
   makeCertificate,
+  makePrePrepare,
   makeProposal,
   makeRequest,
-  makeStatement,
-  prePrepare,
-  TestGroup,
+  makeSignedStatement,
+  TestReplicaGroup,
 } from './testing/index.js';
 
 /** Extracts the state on which a replica's votes depend. A restart must not change it. */
@@ -25,16 +25,16 @@ function durableStateOf({ view, isActive, newViewRecord, stable, slots, snapshot
   return { view, isActive, newViewRecord, stable, places, snapshot };
 }
 
-function restart(group: TestGroup, id: string): PbftState {
+function restart(group: TestReplicaGroup, id: string): PbftState {
   group.flush(id);
   group.crash(id);
   group.restart(id);
   return group.state(id);
 }
 
-describe('replica restart', () => {
+describe('a restarted replica', () => {
   it.each(['r0', 'r2'])('restores the votes that %s had sent', (id) => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.orderRequests(5, 'r0');
     group.orderRequests(1, 'r0', ({ message }) => message.type !== 'commit');
     group.orderRequests(1, 'r0', ({ message }) => message.type === 'prePrepare');
@@ -50,7 +50,7 @@ describe('replica restart', () => {
   });
 
   it('restores the current view, including slots whose batches were missing', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     // r2 never receives the first batch, which prepares at r3.
     group.sendRequest('client', 'r0');
     group.settle(
@@ -71,8 +71,8 @@ describe('replica restart', () => {
     expect(group.state('r2').executed).toBe(2);
   });
 
-  it('restores the NEW-VIEW’s batches and continues after the last sequence number of that view', () => {
-    const group = new TestGroup();
+  it('restores the NEW-VIEW’s batches and continues after the last sequence number that it assigned', () => {
+    const group = new TestReplicaGroup();
     const backups = ['r1', 'r2', 'r3'];
     // The first request prepares. The others reach only r1 and are never seen again.
     group.sendRequest('client', 'r0');
@@ -96,13 +96,13 @@ describe('replica restart', () => {
   });
 
   it('restores all slots between the watermarks', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.orderRequests(8, 'r0', ({ message }) => message.type !== 'checkpoint');
     expect(Object.keys(restart(group, 'r1').slots)).toHaveLength(8);
   });
 
   it('resumes a view change that was in progress', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.orderRequests(1, 'r0');
     group.sendRequest('client', 'r2');
     group.fire('r2', 'view');
@@ -112,7 +112,7 @@ describe('replica restart', () => {
   });
 
   it('ignores slot data on disk from before the last stable checkpoint', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.orderRequests(9, 'r0');
     const state = restart(group, 'r1');
     expect(Object.keys(state.slots)).toEqual(['9']);
@@ -121,7 +121,7 @@ describe('replica restart', () => {
   });
 
   it('starts a state transfer if it is behind its stable checkpoint', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.orderRequests(4, 'r0', ({ from, to }: InFlightMessage) => from !== 'r3' && to !== 'r3');
     group.sendFrom('r0', { type: 'checkpoint', checkpoints: group.state('r0').stable.proof }, 'r3');
     for (let i = 0; i < 3; i++) group.fire('r3', 'status');
@@ -133,7 +133,7 @@ describe('replica restart', () => {
   });
 });
 
-describe('invalid disk contents', () => {
+describe('a replica that validates its disk contents on start-up', () => {
   const start = (values: { readonly [key: string]: unknown }): unknown => {
     const options = parseOptions({});
     const voters = ['r0', 'r1', 'r2', 'r3'];
@@ -142,7 +142,7 @@ describe('invalid disk contents', () => {
   };
   const batch = [makeRequest('a', 1)];
   const body = makeProposal(0, 1, batch);
-  const { prePrepare: accepted } = prePrepare('r0', 0, 1, batch);
+  const { prePrepare: accepted } = makePrePrepare('r0', 0, 1, batch);
   const prepared = makeCertificate('r0', ['r1', 'r2'], body);
   const kept = { sequence: 1, batch };
 
@@ -153,7 +153,7 @@ describe('invalid disk contents', () => {
     ['an empty NEW-VIEW record', { newView: {} }],
     [
       'a prepare in place of a pre-prepare',
-      { 'accepted/1': makeStatement('r0', 'prepare', body), 'batch-0/1': kept },
+      { 'accepted/1': makeSignedStatement('r0', 'prepare', body), 'batch-0/1': kept },
     ],
     ['a certificate without prepares', { 'prepared/1': { prePrepare: accepted }, 'batch-0/1': kept }],
     ['a batch without a sequence number', { 'batch-0/1': { batch } }],

@@ -1,9 +1,9 @@
 import * as v from 'valibot';
 import { assert, type DiskContents } from '../../core/index.js';
 import { recordOwnCheckpoint } from './checkpoints.js';
-import { batchDigest, stateDigest } from './digests.js';
+import { computeBatchDigest, computeStateDigest } from './digests.js';
 import type { SignedPrePrepare } from './messages.js';
-import { knownBatch } from './new-view.js';
+import { findBatchInSlot } from './new-view.js';
 import { maxBatchesPerSlot } from './normal-case.js';
 import {
   batchSchema,
@@ -14,9 +14,16 @@ import {
   stateMetaSchema,
   viewChangeSchema,
 } from './schemas.js';
-import { getOrCreateSlot, isInWindow, slotsOf } from './slots.js';
-import type { PbftState, Slot, StoredBatch } from './state.js';
-import { createStatement, newViewKey, type SlotKey, slotKey, stableKey, viewKey } from './step.js';
+import { getOrCreateSlot, getSortedSlots, isBetweenWatermarks } from './slots.js';
+import type { PbftState, SequenceSlot, StoredBatch } from './state.js';
+import {
+  createUnsignedStatement,
+  getSlotStorageKey,
+  newViewStorageKey,
+  type SlotStorageKeyPrefix,
+  stableCheckpointStorageKey,
+  viewStorageKey,
+} from './step.js';
 
 const nonNegativeInteger = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const viewSchema = v.strictObject({ view: nonNegativeInteger, isActive: v.boolean() });
@@ -34,18 +41,19 @@ const noStoredBatch = { sequence: 0, batch: [] };
  */
 export function recoverFromDisk(state: PbftState, disk: DiskContents): void {
   const { values } = disk;
-  const stored = values[viewKey];
+  const stored = values[viewStorageKey];
   if (stored !== undefined) Object.assign(state, v.parse(viewSchema, stored));
-  if (values[stableKey] !== undefined) state.stable = v.parse(stableCheckpointSchema, values[stableKey]);
-  if (values[newViewKey] !== undefined)
-    state.newViewRecord = v.parse(newViewRecordSchema, values[newViewKey]);
+  if (values[stableCheckpointStorageKey] !== undefined)
+    state.stable = v.parse(stableCheckpointSchema, values[stableCheckpointStorageKey]);
+  if (values[newViewStorageKey] !== undefined)
+    state.newViewRecord = v.parse(newViewRecordSchema, values[newViewStorageKey]);
   recoverSnapshot(state, disk);
   const { low, high } = { low: state.stable.sequence, high: state.stable.sequence + state.options.window };
   for (let sequence = low + 1; sequence <= high; sequence++) recoverSlot(state, values, sequence);
-  const prepared = slotsOf(state).filter((slot) => slot.prepared !== null);
+  const prepared = getSortedSlots(state).filter((slot) => slot.prepared !== null);
   state.readsFrom = prepared.at(-1)?.sequence ?? low;
   if (state.isActive) recoverView(state);
-  const taken = slotsOf(state).filter(({ accepted }) => accepted?.body.view === state.view);
+  const taken = getSortedSlots(state).filter(({ accepted }) => accepted?.body.view === state.view);
   state.nextSequence = (taken.at(-1)?.sequence ?? low) + 1;
 }
 
@@ -53,7 +61,7 @@ function recoverSnapshot(state: PbftState, { snapshot }: DiskContents): void {
   if (snapshot === null) return;
   const meta = v.parse(stateMetaSchema, snapshot.meta);
   assert(snapshot.digest !== undefined, 'the runtime must supply the digest of a snapshot on disk');
-  const digest = stateDigest(snapshot.digest, meta);
+  const digest = computeStateDigest(snapshot.digest, meta);
   state.snapshot = { meta, digest };
   state.lastSubmitted = meta.sequence;
   state.executed = meta.sequence;
@@ -64,12 +72,12 @@ function recoverSnapshot(state: PbftState, { snapshot }: DiskContents): void {
 }
 
 function recoverSlot(state: PbftState, values: DiskContents['values'], sequence: number): void {
-  const read = (what: SlotKey): unknown => values[slotKey(state, what, sequence)];
+  const read = (what: SlotStorageKeyPrefix): unknown => values[getSlotStorageKey(state, what, sequence)];
   const kept: StoredBatch[] = [];
   for (let place = 0; place < maxBatchesPerSlot; place++) {
     const stored = read(`batch-${place}`);
     const { sequence: of, batch } = stored === undefined ? noStoredBatch : v.parse(storedBatchSchema, stored);
-    if (of === sequence) kept.push({ digest: batchDigest(batch), batch, place });
+    if (of === sequence) kept.push({ digest: computeBatchDigest(batch), batch, place });
   }
   if (kept.length > 0) getOrCreateSlot(state, sequence).storedBatches = kept;
   const accepted = read('accepted') === undefined ? null : v.parse(prePrepareSchema, read('accepted'));
@@ -83,29 +91,29 @@ function recoverSlot(state: PbftState, values: DiskContents['values'], sequence:
   slot.prepared = certificate;
   slot.isPreparedDurable = true;
   slot.commits[state.self] = { view, digest };
-  slot.preparedBatch = knownBatch(slot, digest);
+  slot.preparedBatch = findBatchInSlot(slot, digest);
   assert(slot.preparedBatch !== null, 'the batch of a persisted certificate is missing from disk');
 }
 
-function recoverAccepted(state: PbftState, slot: Slot, prePrepare: SignedPrePrepare): void {
-  const batch = knownBatch(slot, prePrepare.body.digest);
+function recoverAccepted(state: PbftState, slot: SequenceSlot, prePrepare: SignedPrePrepare): void {
+  const batch = findBatchInSlot(slot, prePrepare.body.digest);
   assert(batch !== null, 'the batch of a persisted pre-prepare is missing from disk');
   slot.accepted = prePrepare;
   slot.batch = batch;
   slot.isAcceptedDurable = true;
   if (prePrepare.signer === state.self) return;
-  slot.ownPrepare = createStatement(state, 'prepare', prePrepare.body);
+  slot.ownPrepare = createUnsignedStatement(state, 'prepare', prePrepare.body);
   slot.prepares[state.self] = slot.ownPrepare;
 }
 
 /**
- * Accepts again those pre-prepares of the NEW-VIEW whose batches were missing, because they were not
- * persisted individually.
+ * Restores, from the persisted NEW-VIEW, the pre-prepares whose batches this replica lacked before the
+ * restart. Those pre-prepares have no disk record of their own.
  */
 function recoverView(state: PbftState): void {
   for (const prePrepare of state.newViewRecord?.newView.body.prePrepares ?? []) {
     const { sequence, view } = prePrepare.body;
-    if (!isInWindow(state, sequence)) continue;
+    if (!isBetweenWatermarks(state, sequence)) continue;
     const slot = getOrCreateSlot(state, sequence);
     if (slot.accepted?.body.view === view) continue;
     slot.accepted = prePrepare;

@@ -1,7 +1,7 @@
 import { assert, type Effect, type NodeId, type Process, type ProcessEvent } from '../../core/index.js';
 import { onCheckpoint, onSnapshotTaken } from './checkpoints.js';
-import { executeCommitted, executeTentatively, onExecuted, takeCheckpointIfDue } from './execution.js';
-import { onSnapshotInstalled, onSnapshotRejected, onState } from './install.js';
+import { executeCommittedBatches, executeTentatively, onExecuted, takeCheckpointIfDue } from './execution.js';
+import { onSnapshotInstalled, onSnapshotRejected, onStateTransfer } from './install.js';
 import type { PbftMessage } from './messages.js';
 import {
   markPreparedIfQuorum,
@@ -12,12 +12,12 @@ import {
   onPrepare,
   proposeBatches,
 } from './normal-case.js';
-import { observe, roleStatus } from './observe.js';
+import { getLeadershipStatus, summarizePbftState } from './observe.js';
 import type { PbftOptions } from './options.js';
-import { onQueried, onRead } from './reads.js';
+import { onReadOnlyRequest, onStoreQueryResult } from './reads.js';
 import { recoverFromDisk } from './recovery.js';
 import { onRequest } from './requests.js';
-import { slotsOf } from './slots.js';
+import { getSortedSlots } from './slots.js';
 import { createState, type PbftState } from './state.js';
 import {
   createStatusMessage,
@@ -26,11 +26,24 @@ import {
   requestMissingBatches,
   startStatusTimer,
 } from './status.js';
-import { broadcast, fetchTimer, isReplica, type Step, send, statusTimer, viewTimer } from './step.js';
-import { onFetch, onFetchTimeout, onSnapshotSent, startFetch } from './transfer.js';
+import {
+  broadcast,
+  isReplica,
+  type PbftStepContext,
+  sendToReplica,
+  stateTransferTimerName,
+  statusTimerName,
+  viewTimerName,
+} from './step.js';
+import {
+  onSnapshotSent,
+  onStateTransferRequest,
+  onStateTransferTimeout,
+  startStateTransfer,
+} from './transfer.js';
 import {
   createOwnViewChange,
-  followLoneViewChange,
+  joinSingleReplicaViewChange,
   onNewView,
   onViewChange,
   onViewTimeout,
@@ -41,14 +54,14 @@ import {
 export const pbftReplica: Process<PbftState, PbftMessage, PbftOptions> = {
   create: createState,
   step,
-  observe,
-  leadershipStatus: roleStatus,
+  observe: summarizePbftState,
+  leadershipStatus: getLeadershipStatus,
 };
 
 function step(state: PbftState, event: ProcessEvent<PbftMessage>): Effect<PbftMessage>[] {
-  const current: Step = { state, now: event.now, effects: [], ops: null };
+  const current: PbftStepContext = { state, now: event.now, effects: [], ops: null };
   handle(current, event);
-  executeCommitted(current);
+  executeCommittedBatches(current);
   takeCheckpointIfDue(current);
   executeTentatively(current);
   proposeBatches(current);
@@ -57,7 +70,7 @@ function step(state: PbftState, event: ProcessEvent<PbftMessage>): Effect<PbftMe
   return current.effects;
 }
 
-function handle(step: Step, event: ProcessEvent<PbftMessage>): void {
+function handle(step: PbftStepContext, event: ProcessEvent<PbftMessage>): void {
   const { state } = step;
   switch (event.type) {
     case 'start':
@@ -72,9 +85,9 @@ function handle(step: Step, event: ProcessEvent<PbftMessage>): void {
     case 'executed':
       return onExecuted(step, event.outcomes, event.isTentative ?? false);
     case 'queried':
-      return onQueried(step, event.query, event.result);
+      return onStoreQueryResult(step, event.query, event.result);
     case 'peerUp':
-      if (isReplica(state, event.peer)) send(step, event.peer, createStatusMessage(state));
+      if (isReplica(state, event.peer)) sendToReplica(step, event.peer, createStatusMessage(state));
       return;
     case 'snapshotTaken':
       assert(event.digest !== undefined, 'the runtime must supply the digest of a snapshot');
@@ -105,15 +118,20 @@ function handle(step: Step, event: ProcessEvent<PbftMessage>): void {
  * Resumes from the recovered state: rechecks whether accepted slots have prepared, or resends VIEW-CHANGE if
  * a view change was in progress.
  */
-function afterStart(step: Step): void {
+function afterStart(step: PbftStepContext): void {
   const { state } = step;
   startStatusTimer(step);
-  if (state.isActive) for (const slot of slotsOf(state)) markPreparedIfQuorum(step, slot);
+  if (state.isActive) for (const slot of getSortedSlots(state)) markPreparedIfQuorum(step, slot);
   else broadcast(step, { type: 'viewChange', viewChange: createOwnViewChange(state) });
-  if (state.executed < state.stable.sequence) startFetch(step);
+  if (state.executed < state.stable.sequence) startStateTransfer(step);
 }
 
-function onDeliver(step: Step, from: NodeId, message: PbftMessage, snapshotDigest: string | undefined): void {
+function onDeliver(
+  step: PbftStepContext,
+  from: NodeId,
+  message: PbftMessage,
+  snapshotDigest: string | undefined,
+): void {
   switch (message.type) {
     case 'request':
       return onRequest(step, from, message.request);
@@ -124,7 +142,7 @@ function onDeliver(step: Step, from: NodeId, message: PbftMessage, snapshotDiges
     case 'commit':
       return onCommit(step, from, message);
     case 'read':
-      return onRead(step, from, message);
+      return onReadOnlyRequest(step, from, message);
     case 'checkpoint':
       return onCheckpoint(step, message);
     case 'viewChange':
@@ -136,10 +154,10 @@ function onDeliver(step: Step, from: NodeId, message: PbftMessage, snapshotDiges
     case 'status':
       return onStatus(step, from, message);
     case 'fetch':
-      return onFetch(step, from, message);
+      return onStateTransferRequest(step, from, message);
     case 'state':
       // A state message is useless without its snapshot.
-      if (snapshotDigest !== undefined) onState(step, from, message, snapshotDigest);
+      if (snapshotDigest !== undefined) onStateTransfer(step, from, message, snapshotDigest);
       return;
     case 'reply':
     case 'readReply':
@@ -147,12 +165,12 @@ function onDeliver(step: Step, from: NodeId, message: PbftMessage, snapshotDiges
   }
 }
 
-function onTimeout(step: Step, timer: string): void {
-  if (timer === viewTimer) return onViewTimeout(step);
-  if (timer === statusTimer) {
+function onTimeout(step: PbftStepContext, timer: string): void {
+  if (timer === viewTimerName) return onViewTimeout(step);
+  if (timer === statusTimerName) {
     onStatusTimeout(step);
-    return followLoneViewChange(step);
+    return joinSingleReplicaViewChange(step);
   }
-  assert(timer === fetchTimer, `unknown timer: ${timer}`);
-  return onFetchTimeout(step);
+  assert(timer === stateTransferTimerName, `unknown timer: ${timer}`);
+  return onStateTransferTimeout(step);
 }

@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import type { Effect } from '../../core/index.js';
-import { bytes, ProcessHarness } from '../../testing/index.js';
-import { maxClients, maxReplyBytes, type PbftMessage, type Request } from './messages.js';
+import { encodeTestPayload, ProcessHarness } from '../../testing/index.js';
+import { maxReplyBytes, maxTrackedClients, type PbftMessage, type Request } from './messages.js';
 import { type PbftOptions, parseOptions } from './options.js';
 import { pbftReplica } from './replica.js';
 import type { PbftState } from './state.js';
-import { formatEffectsCompactly, makeRequest, prePrepare, TestGroup } from './testing/index.js';
+import { formatEffectsCompactly, makePrePrepare, makeRequest, TestReplicaGroup } from './testing/index.js';
 
 const all = ['r0', 'r1', 'r2', 'r3'];
 
-describe('request handling', () => {
+describe('a replica that handles client requests', () => {
   it('resends the cached reply for a repeated request without executing it again', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     const asked = group.sendRequest('client', 'r0');
     group.settle();
     group.sendFrom('client', { type: 'request', request: asked }, ...all);
@@ -20,8 +20,8 @@ describe('request handling', () => {
     expect(group.replies).toHaveLength(8);
   });
 
-  it('orders an executed request again for a backup that lost the reply, at most once per view', () => {
-    const group = new TestGroup();
+  it('orders an already executed request again, at most once per view, for a backup that has lost its cached reply', () => {
+    const group = new TestReplicaGroup();
     const asked = group.sendRequest('client', 'r0');
     group.settle();
     for (let i = 0; i < 3; i++) {
@@ -32,8 +32,8 @@ describe('request handling', () => {
     expect(group.replies).toHaveLength(8);
   });
 
-  it('does not order a stale request that a replica replays', () => {
-    const group = new TestGroup();
+  it('does not order a client’s superseded request when another replica replays it', () => {
+    const group = new TestReplicaGroup();
     const first = group.sendRequest('client', 'r0');
     group.settle();
     group.orderRequests(1, 'r0');
@@ -42,8 +42,8 @@ describe('request handling', () => {
     expect(group.executed()).toEqual([2, 2, 2, 2]);
   });
 
-  it('does not start a view change for a stale request, even after a restart', () => {
-    const group = new TestGroup();
+  it('does not start a view change for a client’s superseded request, even after a restart', () => {
+    const group = new TestReplicaGroup();
     const first = group.sendRequest('client', 'r0');
     group.settle();
     group.orderRequests(3, 'r0');
@@ -58,8 +58,8 @@ describe('request handling', () => {
     expect(group.ids.map((id) => group.state(id).view)).toEqual([0, 0, 0, 0]);
   });
 
-  it('limits each client to its quota of pending requests and keeps the newest', () => {
-    const group = new TestGroup(4, { pipelineMax: 1 });
+  it('keeps only a limited number of pending requests per client, preferring the newest', () => {
+    const group = new TestReplicaGroup(4, { pipelineMax: 1 });
     for (let i = 0; i < 100; i++) group.sendRequest('flooder', 'r1');
     const numbers = group.state('r1').waiting.map(({ request }) => request.body.number);
     // The first request stays because the view timer is running for it.
@@ -72,7 +72,7 @@ describe('request handling', () => {
   });
 
   it('evicts a client’s lowest-numbered pending request regardless of arrival order', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     const asks = (...numbers: readonly number[]): readonly number[] => {
       for (const number of numbers)
         group.sendFrom('c', { type: 'request', request: makeRequest('c', number) }, 'r1');
@@ -85,7 +85,7 @@ describe('request handling', () => {
   });
 
   it('keeps other clients’ pending requests when one client’s request is executed', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.sendFrom('a', { type: 'request', request: makeRequest('a', 1) }, 'r1');
     group.flights.length = 0;
     group.sendFrom('c', { type: 'request', request: makeRequest('c', 5) }, 'r0');
@@ -94,7 +94,7 @@ describe('request handling', () => {
   });
 
   it('distinguishes two clients’ requests with the same number after a view change', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     const backups = ['r1', 'r2', 'r3'];
     group.sendFrom('a', { type: 'request', request: makeRequest('a', 1) }, 'r0');
     group.settle(({ message }) => message.type !== 'commit');
@@ -106,7 +106,7 @@ describe('request handling', () => {
   });
 
   it('does not let a client force a view change with requests that the primary dropped or considers stale', () => {
-    const group = new TestGroup(4, { pipelineMax: 1 });
+    const group = new TestReplicaGroup(4, { pipelineMax: 1 });
     const asks = (first: number, count: number, ...to: readonly string[]): void => {
       for (let number = first; number < first + count; number++)
         group.sendFrom('byzantine', { type: 'request', request: makeRequest('byzantine', number) }, ...to);
@@ -128,7 +128,7 @@ describe('request handling', () => {
   });
 
   it('drops new requests when the pending queue is full', () => {
-    const group = new TestGroup(4, { pendingRequestsMax: 128 });
+    const group = new TestReplicaGroup(4, { pendingRequestsMax: 128 });
     for (let i = 0; i < 150; i++) group.sendRequest(`c${i}`, 'r2');
     expect(group.state('r2').waiting).toHaveLength(128);
     expect(group.nodesThatNoted('request-refused')).toHaveLength(22);
@@ -139,7 +139,7 @@ describe('request handling', () => {
   });
 
   it('accepts a request only from its client or from a replica that forwards it', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.sendFrom('stranger', { type: 'request', request: makeRequest('client', 1) }, 'r0');
     expect(group.state('r0').waiting).toEqual([]);
     group.sendFrom('r2', { type: 'request', request: makeRequest('client', 1) }, 'r0');
@@ -148,14 +148,14 @@ describe('request handling', () => {
   });
 });
 
-describe('request handling at a backup', () => {
-  const effectsOf = (group: TestGroup, from: string, asked: Request): readonly string[] =>
+describe('a backup that handles client requests', () => {
+  const effectsOf = (group: TestReplicaGroup, from: string, asked: Request): readonly string[] =>
     formatEffectsCompactly(
       group.step('r2', { type: 'deliver', from, message: { type: 'request', request: asked } }),
     );
 
   it('forwards a request to the primary each time its client sends it, but not when a replica does', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     const passedOn = 'r0 <- request, request {a 1}';
     expect(effectsOf(group, 'r1', makeRequest('a', 1))).toEqual(['view in 1000 ms']);
     expect(effectsOf(group, 'a', makeRequest('a', 1))).toEqual([passedOn]);
@@ -164,7 +164,7 @@ describe('request handling at a backup', () => {
   });
 
   it('queues requests during a view change and forwards them to the new primary', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.sendRequest('a', 'r1', 'r2', 'r3');
     group.fire('r2', 'view');
     expect(effectsOf(group, 'b', makeRequest('b', 1))).toEqual([]);
@@ -174,7 +174,7 @@ describe('request handling at a backup', () => {
   });
 
   it('resends a cached reply only when the client itself repeats the request', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     const asked = group.sendRequest('client', 'r0');
     group.settle();
     expect(effectsOf(group, 'r1', asked)).toEqual([]);
@@ -195,7 +195,7 @@ class SingleReplica extends ProcessHarness<PbftState, PbftMessage> {
   ask(client: string, number: number, operations = 1): Effect<PbftMessage>[] {
     const body = {
       number,
-      operations: Array.from({ length: operations }, (_, i) => bytes(`${number}/${i}`)),
+      operations: Array.from({ length: operations }, (_, i) => encodeTestPayload(`${number}/${i}`)),
     };
     this.deliver(client, { type: 'request', request: { ...makeRequest(client, number), body } });
     return this.flush();
@@ -219,7 +219,7 @@ const partsOf = (effects: readonly Effect<PbftMessage>[]): readonly (readonly nu
       : [],
   );
 
-describe('replies', () => {
+describe('a replica that replies to clients', () => {
   it('replies only after the store has returned all results of the batch', () => {
     const replica = new SingleReplica();
     replica.ask('c', 1, 3);
@@ -285,19 +285,19 @@ describe('replies', () => {
   it('evicts the least recently active client when the reply cache exceeds its client limit', () => {
     const replica = new SingleReplica({ checkpointInterval: 256, window: 512, requestsPerBatchMax: 1 });
     replica.state.replies['silent'] = { number: 1, results: [], bytes: 0, orderedAgainIn: -1 };
-    for (let i = 1; i < maxClients; i++)
+    for (let i = 1; i < maxTrackedClients; i++)
       replica.state.replies[`c${i}`] = { number: 1, results: [], bytes: 0, orderedAgainIn: -1 };
     replica.ask('c1', 2);
     replica.execute(0);
-    expect(Object.keys(replica.state.replies)).toHaveLength(maxClients);
+    expect(Object.keys(replica.state.replies)).toHaveLength(maxTrackedClients);
     replica.ask('new', 1);
     replica.execute(0);
     const clients = Object.keys(replica.state.replies);
-    expect([clients.length, clients[0], clients.at(-1)]).toEqual([maxClients, 'c2', 'new']);
+    expect([clients.length, clients[0], clients.at(-1)]).toEqual([maxTrackedClients, 'c2', 'new']);
   });
 });
 
-describe('log entries passed to the store', () => {
+describe('a replica that converts batches to log entries', () => {
   const entriesIn = (effects: readonly Effect<PbftMessage>[]): readonly unknown[] =>
     effects.flatMap((effect) =>
       effect.type === 'commit'
@@ -305,19 +305,19 @@ describe('log entries passed to the store', () => {
         : [],
     );
 
-  it('creates one entry per operation, and a no-op for a stale request', () => {
+  it('creates one entry per operation, and a no-op for a request that its client has superseded', () => {
     const replica = new SingleReplica();
     expect(entriesIn(replica.ask('a', 5, 2))).toEqual([
       [1, 0, true],
       [2, 0, true],
     ]);
     replica.execute(1, 1);
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.orderRequests(2, 'r0');
     group.markByzantine('r0');
     group.sendFrom(
       'r0',
-      prePrepare('r0', 0, 3, [makeRequest('client', 1), makeRequest('client', 3)]),
+      makePrePrepare('r0', 0, 3, [makeRequest('client', 1), makeRequest('client', 3)]),
       'r1',
       'r2',
       'r3',
@@ -335,7 +335,7 @@ describe('log entries passed to the store', () => {
     expect(answered).toEqual([1, 2, 3]);
   });
 
-  it('remembers the last 64 view boundaries in the log', () => {
+  it('remembers the last 64 log positions at which the view changed', () => {
     const replica = new SingleReplica({ checkpointInterval: 256, window: 512 });
     const order = (view: number): void => {
       replica.state.view = view;

@@ -1,16 +1,16 @@
-import { type NodeId, note } from '../../core/index.js';
-import { primaryOf } from './certificates.js';
+import { addTraceNote, type NodeId } from '../../core/index.js';
+import { getPrimaryForView } from './certificates.js';
 import {
   type Batch,
-  maxClients,
   maxReplyBytes,
   maxRequestsPerClient,
+  maxTrackedClients,
   type ReplyMessage,
   type Request,
   type RequestKey,
 } from './messages.js';
 import type { CachedReply, PbftState, PendingRequest } from './state.js';
-import { isPrimary, isReplica, type Step, send, sendToClient } from './step.js';
+import { isPrimary, isReplica, type PbftStepContext, sendToClient, sendToReplica } from './step.js';
 
 /** Maximum total size of cached replies. The least recently active client is evicted first. */
 const maxCachedReplyBytes = 8 * 1024 * 1024;
@@ -21,7 +21,7 @@ const maxForwardedRequests = 64;
  * Handles a request from its client, or one that a backup has forwarded to the primary (sections 4.1 and
  * 4.4).
  */
-export function onRequest(step: Step, from: NodeId, request: Request): void {
+export function onRequest(step: PbftStepContext, from: NodeId, request: Request): void {
   const { state } = step;
   const { signer: client, body } = request;
   const isFromClient = from === client;
@@ -36,7 +36,7 @@ export function onRequest(step: Step, from: NodeId, request: Request): void {
   const isKnown = state.waiting.some((waiting) => matchesRequest(waiting, { client, number: body.number }));
   if (!isKnown && !enqueueRequest(step, request)) return;
   if (isFromClient && !isPrimary(state) && state.isActive) {
-    send(step, primaryOf(state.group, state.view), { type: 'request', request });
+    sendToReplica(step, getPrimaryForView(state.group, state.view), { type: 'request', request });
   }
 }
 
@@ -57,14 +57,14 @@ function shouldOrderAgain(state: PbftState, cached: CachedReply, isFromClient: b
   return true;
 }
 
-function enqueueRequest(step: Step, request: Request): boolean {
+function enqueueRequest(step: PbftStepContext, request: Request): boolean {
   const { waiting, options, timedRequest } = step.state;
   const { signer: client, body } = request;
   if (
     !evictForRequest(waiting, timedRequest, client, body.number) ||
     waiting.length >= options.pendingRequestsMax
   ) {
-    note(step, 'request-refused', { client, number: body.number, waiting: waiting.length });
+    addTraceNote(step, 'request-refused', { client, number: body.number, waiting: waiting.length });
     return false;
   }
   const bytes = body.operations.reduce((sum, { length }) => sum + length, 0);
@@ -73,12 +73,13 @@ function enqueueRequest(step: Step, request: Request): boolean {
 }
 
 /**
- * Makes space in a client's quota by evicting its oldest pending request, which a correct client has
- * abandoned. Returns false if the new request is the oldest.
+ * Makes room for a new request by evicting the same client's oldest pending request, which a correct client
+ * no longer waits for. Returns false if the new request is itself the oldest.
  *
  * Rejecting the newest instead would let a client fill its quota at the primary only, then send the backups
  * one more request and force a view change. The request that the view timer runs for is never evicted,
- * because an impatient client would keep resetting the timer and a silent primary would never be replaced.
+ * because a client that keeps sending would keep resetting the timer and a silent primary would never be
+ * replaced.
  */
 function evictForRequest(
   waiting: PendingRequest[],
@@ -100,7 +101,11 @@ export function matchesRequest({ request }: PendingRequest, { client, number }: 
 }
 
 /** Sends tentative replies for a tentatively executed batch. Its requests remain pending. */
-export function sendTentativeReplies(step: Step, requests: Batch, results: readonly Uint8Array[]): void {
+export function sendTentativeReplies(
+  step: PbftStepContext,
+  requests: Batch,
+  results: readonly Uint8Array[],
+): void {
   let place = 0;
   for (const { signer: client, body } of requests) {
     const own = results.slice(place, place + body.operations.length);
@@ -114,7 +119,7 @@ export function sendTentativeReplies(step: Step, requests: Batch, results: reado
  * unless tentative replies were already sent.
  */
 export function completeRequests(
-  step: Step,
+  step: PbftStepContext,
   requests: Batch,
   results: readonly Uint8Array[],
   isAnswered: boolean,
@@ -156,7 +161,7 @@ function cacheReply(state: PbftState, client: NodeId, number: number, results: r
   delete state.replies[client];
   state.replies[client] = { number, results, bytes, orderedAgainIn };
   const clients = Object.keys(state.replies);
-  let tooMany = clients.length - maxClients;
+  let tooMany = clients.length - maxTrackedClients;
   for (const oldest of clients) {
     if ((tooMany <= 0 && state.replyBytes <= maxCachedReplyBytes) || oldest === client) return;
     state.replyBytes -= state.replies[oldest]?.bytes ?? 0;
@@ -170,7 +175,7 @@ function cacheReply(state: PbftState, client: NodeId, number: number, results: r
  * arrive, and the client would retry forever.
  */
 function sendReply(
-  step: Step,
+  step: PbftStepContext,
   client: NodeId,
   number: number,
   results: readonly Uint8Array[],
@@ -194,10 +199,11 @@ function sendReply(
 }
 
 /**
- * On entering a view, marks only the NEW-VIEW's requests as proposed. A backup also forwards its pending
- * requests, because the new primary may not have them.
+ * Resets the pending requests on entering a view: those in the NEW-VIEW count as proposed, and all others
+ * must be proposed again. A backup also forwards its pending requests, because the new primary may not have
+ * them.
  */
-export function resubmitPendingRequests(step: Step, proposed: Batch): void {
+export function resubmitPendingRequests(step: PbftStepContext, proposed: Batch): void {
   const { state } = step;
   for (const waiting of state.waiting) {
     const { signer: client, body } = waiting.request;
@@ -206,7 +212,7 @@ export function resubmitPendingRequests(step: Step, proposed: Batch): void {
     );
   }
   if (isPrimary(state)) return;
-  const primary = primaryOf(state.group, state.view);
+  const primary = getPrimaryForView(state.group, state.view);
   for (const { request } of state.waiting.slice(0, maxForwardedRequests))
-    send(step, primary, { type: 'request', request });
+    sendToReplica(step, primary, { type: 'request', request });
 }

@@ -1,21 +1,21 @@
 import * as v from 'valibot';
 import {
-  clientInstance,
+  clientInstanceName,
   createMessageParser,
   type InstanceName,
-  MessageError,
+  InvalidMessageError,
   maxCounter,
-  NodeNameSchema,
-  serverInstance,
+  ReceivedNodeIdSchema,
+  serverInstanceName,
 } from '../../core/index.js';
 import {
   maxBatchBytes,
   maxBatchRequests,
-  maxClients,
   maxOperationsPerRequest,
   maxReplicas,
   maxRequestBytes,
-  maxWindow,
+  maxTrackedClients,
+  maxWatermarkWindow,
   type PbftMessage,
   type RequestBody,
 } from './messages.js';
@@ -27,10 +27,11 @@ const maxSignatureBytes = 128;
 
 const nonNegativeInteger = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(maxCounter));
 /**
- * A request number has the client's incarnation in its upper bits, so it can exceed the usual counter limit.
+ * Schema of a client's request number. It allows any non-negative safe integer, because the upper bits hold
+ * the client's restart count.
  */
 const requestNumber = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
-const nodeId = NodeNameSchema;
+const nodeId = ReceivedNodeIdSchema;
 const positive = v.pipe(nonNegativeInteger, v.minValue(1));
 const bytes = v.instance(Uint8Array);
 const digest = v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/, 'a digest has 64 hexadecimal digits'));
@@ -65,7 +66,7 @@ function bytesIn({ operations }: RequestBody): number {
 
 const request = signed(
   'request',
-  clientInstance,
+  clientInstanceName,
   v.pipe(
     v.strictObject({
       number: requestNumber,
@@ -85,9 +86,9 @@ export const batchSchema = v.pipe(
 const proposal = { view: nonNegativeInteger, sequence: positive, digest };
 export const proposalBodySchema = v.strictObject(proposal);
 export const checkpointBodySchema = v.strictObject({ sequence: positive, digest });
-export const prePrepareSchema = signed('pre-prepare', serverInstance, proposalBodySchema);
-const prepareSchema = signed('prepare', serverInstance, proposalBodySchema);
-const checkpointSchema = signed('checkpoint', serverInstance, checkpointBodySchema);
+export const prePrepareSchema = signed('pre-prepare', serverInstanceName, proposalBodySchema);
+const prepareSchema = signed('prepare', serverInstanceName, proposalBodySchema);
+const checkpointSchema = signed('checkpoint', serverInstanceName, checkpointBodySchema);
 const proof = v.pipe(v.array(checkpointSchema), v.maxLength(maxReplicas));
 export const certificateSchema = v.strictObject({
   prePrepare: prePrepareSchema,
@@ -101,23 +102,26 @@ export const stableCheckpointSchema = v.strictObject({
 });
 export const viewChangeSchema = signed(
   'view-change',
-  serverInstance,
+  serverInstanceName,
   v.strictObject({
     view: positive,
     stable: stableCheckpointSchema,
-    prepared: v.pipe(v.array(certificateSchema), v.maxLength(maxWindow)),
+    prepared: v.pipe(v.array(certificateSchema), v.maxLength(maxWatermarkWindow)),
   }),
 );
 export const newViewBodySchema = v.strictObject({
   view: positive,
   viewChanges: v.pipe(v.array(v.tuple([nodeId, digest])), v.maxLength(maxReplicas)),
-  prePrepares: v.pipe(v.array(prePrepareSchema), v.maxLength(maxWindow)),
+  prePrepares: v.pipe(v.array(prePrepareSchema), v.maxLength(maxWatermarkWindow)),
 });
-export const newViewSchema = signed('new-view', serverInstance, newViewBodySchema);
+export const newViewSchema = signed('new-view', serverInstanceName, newViewBodySchema);
 export const stateMetaSchema = v.strictObject({
   sequence: nonNegativeInteger,
   index: nonNegativeInteger,
-  newest: v.pipe(v.array(v.strictObject({ client: nodeId, number: requestNumber })), v.maxLength(maxClients)),
+  newest: v.pipe(
+    v.array(v.strictObject({ client: nodeId, number: requestNumber })),
+    v.maxLength(maxTrackedClients),
+  ),
 });
 
 const results = v.pipe(
@@ -167,8 +171,8 @@ const schemas = {
     stable: nonNegativeInteger,
     executed: nonNegativeInteger,
     open: positive,
-    phases: v.pipe(v.array(v.pipe(nonNegativeInteger, v.maxValue(3))), v.maxLength(maxWindow)),
-    missing: v.pipe(v.array(digest), v.maxLength(maxWindow)),
+    phases: v.pipe(v.array(v.pipe(nonNegativeInteger, v.maxValue(3))), v.maxLength(maxWatermarkWindow)),
+    missing: v.pipe(v.array(digest), v.maxLength(maxWatermarkWindow)),
     viewChanges: v.pipe(v.array(nodeId), v.maxLength(maxReplicas)),
   }),
   fetch: v.strictObject({ type: v.literal('fetch'), sequence: positive }),
@@ -185,11 +189,11 @@ const clientMessageTypes: readonly PbftMessage['type'][] = ['reply', 'readReply'
 const parse = createMessageParser<PbftMessage>('PBFT', schemas);
 
 /**
- * Validates a decoded message. Throws a `MessageError` with the reason if it is not a valid PBFT message for
- * the receiving instance.
+ * Validates a decoded message. Throws a `InvalidMessageError` with the reason if it is not a valid PBFT
+ * message for its receiver `to`, which is a client or a replica.
  */
 export function parseMessage(given: unknown, to: InstanceName): PbftMessage {
   const message = parse(given);
-  if (clientMessageTypes.includes(message.type) === (to === clientInstance)) return message;
-  throw new MessageError(`${message.type} is not for an instance ${to}`);
+  if (clientMessageTypes.includes(message.type) === (to === clientInstanceName)) return message;
+  throw new InvalidMessageError(`${message.type} is not for an instance ${to}`);
 }

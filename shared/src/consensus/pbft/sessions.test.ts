@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { clientInstance } from '../../core/index.js';
+import { clientInstanceName } from '../../core/index.js';
 import {
   createStore,
   decodeAnswer,
@@ -8,7 +8,7 @@ import {
   encodeOperation,
 } from '../../store/index.js';
 import type { Request } from './messages.js';
-import { makeProposal, prePrepare, TestGroup } from './testing/index.js';
+import { makePrePrepare, makeProposal, TestReplicaGroup } from './testing/index.js';
 
 const all = ['r0', 'r1', 'r2', 'r3'];
 const put = (client: string, session: number, sequence: number, value: number): Uint8Array =>
@@ -23,7 +23,7 @@ const put = (client: string, session: number, sequence: number, value: number): 
 function asked(client: string, number: number, ...operations: readonly Uint8Array[]): Request {
   return {
     signer: client,
-    instance: clientInstance,
+    instance: clientInstanceName,
     statement: 'request',
     body: { number, operations },
     signature: null,
@@ -31,19 +31,19 @@ function asked(client: string, number: number, ...operations: readonly Uint8Arra
 }
 
 /** Returns the kinds of the results in r1's last reply. */
-function lastAnswers(group: TestGroup): readonly string[] {
+function lastAnswers(group: TestReplicaGroup): readonly string[] {
   const last = group.replies.filter(({ from }) => from === 'r1').at(-1);
   return (last?.message.results ?? []).map(({ result }) => decodeAnswer(result).kind);
 }
 
-function submit(group: TestGroup, request: Request): void {
+function submit(group: TestReplicaGroup, request: Request): void {
   group.sendFrom(request.signer, { type: 'request', request }, 'r0');
   group.settle();
 }
 
 describe('sessions under PBFT', () => {
-  it('does not let a client use another client’s session', () => {
-    const group = new TestGroup();
+  it('a client cannot use another client’s session', () => {
+    const group = new TestReplicaGroup();
     submit(group, asked('a', 1, encodeOpenSession('a', 'a')));
     expect(lastAnswers(group)).toEqual(['opened']);
     submit(group, asked('b', 1, put('b', 1, 1, 666)));
@@ -60,8 +60,8 @@ describe('sessions under PBFT', () => {
     expect(group.store('r3').digest()).toBe(other.digest());
   });
 
-  it('opens a session and executes a command only once when the primary orders the request again', () => {
-    const group = new TestGroup();
+  it('a request that the primary orders twice opens only one session or executes its command only once', () => {
+    const group = new TestReplicaGroup();
     const open = asked('a', 1, encodeOpenSession('a', 'a'));
     const write = asked('a', 2, put('a', 1, 1, 1));
     const answers = (number: number) =>
@@ -78,8 +78,8 @@ describe('sessions under PBFT', () => {
     for (const number of [1, 2]) expect(answers(number)).toEqual([answers(number)[0], answers(number)[0]]);
   });
 
-  it('includes sessions in a state transfer', () => {
-    const group = new TestGroup();
+  it('a state transfer includes the client sessions', () => {
+    const group = new TestReplicaGroup();
     const reaches = ({ from, to }: { from: string; to: string }): boolean => from !== 'r3' && to !== 'r3';
     group.sendFrom('a', { type: 'request', request: asked('a', 1, encodeOpenSession('a', 'a')) }, 'r0');
     group.settle(reaches);
@@ -90,8 +90,8 @@ describe('sessions under PBFT', () => {
     expect(new Set(all.map((id) => group.store(id).digest())).size).toBe(1);
   });
 
-  it('evicts only a client’s own sessions when it opens too many', () => {
-    const group = new TestGroup();
+  it('a client that opens too many sessions evicts only its own', () => {
+    const group = new TestReplicaGroup();
     submit(group, asked('correct', 1, encodeOpenSession('correct', 'a')));
     const opening = Array.from({ length: 256 }, (_, i) => encodeOpenSession('greedy', `${i}`));
     for (let number = 1; number <= 5; number++) submit(group, asked('greedy', number, ...opening));
@@ -99,15 +99,15 @@ describe('sessions under PBFT', () => {
     expect(lastAnswers(group)).toEqual(['result']);
   });
 
-  it('keeps a session when a Byzantine primary replays the client’s old requests', () => {
-    const group = new TestGroup();
+  it('a session survives when a Byzantine primary replays the client’s old requests', () => {
+    const group = new TestReplicaGroup();
     const openings = [1, 2, 3, 4, 5, 6].map((number) =>
       asked('a', number, encodeOpenSession('a', `${number}`)),
     );
     for (const each of openings) submit(group, each);
     submit(group, asked('a', 7, put('a', 6, 1, 1)));
     group.markByzantine('r0');
-    group.sendFrom('r0', prePrepare('r0', 0, 8, openings.slice(0, 4)), 'r1', 'r2', 'r3');
+    group.sendFrom('r0', makePrePrepare('r0', 0, 8, openings.slice(0, 4)), 'r1', 'r2', 'r3');
     group.sendFrom('r0', { type: 'commit', ...makeProposal(0, 8, openings.slice(0, 4)) }, 'r1', 'r2', 'r3');
     group.settle();
     group.sendFrom('a', { type: 'request', request: asked('a', 8, put('a', 6, 2, 2)) }, 'r1', 'r2', 'r3');

@@ -1,21 +1,21 @@
 import type { NodeId } from '../../core/index.js';
-import { primaryOf } from './certificates.js';
-import type { Batch, Digest, Sequence, SignedPrepare } from './messages.js';
-import type { PbftState, Slot } from './state.js';
+import { getPrimaryForView } from './certificates.js';
+import type { Batch, Digest, SequenceNumber, SignedPrepare } from './messages.js';
+import type { PbftState, SequenceSlot } from './state.js';
 
 /**
  * Returns whether a sequence number lies between the watermarks: h < n <= h + L (section 4.2). The limit
  * prevents a faulty primary from exhausting the sequence numbers.
  */
-export function isInWindow({ stable, options }: PbftState, sequence: Sequence): boolean {
+export function isBetweenWatermarks({ stable, options }: PbftState, sequence: SequenceNumber): boolean {
   return sequence > stable.sequence && sequence <= stable.sequence + options.window;
 }
 
 /** Returns the slot for a sequence number between the watermarks, creating it if necessary. */
-export function getOrCreateSlot(state: PbftState, sequence: Sequence): Slot {
+export function getOrCreateSlot(state: PbftState, sequence: SequenceNumber): SequenceSlot {
   const known = state.slots[sequence];
   if (known !== undefined) return known;
-  const slot: Slot = {
+  const slot: SequenceSlot = {
     sequence,
     accepted: null,
     batch: null,
@@ -33,20 +33,23 @@ export function getOrCreateSlot(state: PbftState, sequence: Sequence): Slot {
 }
 
 /** Returns all slots in sequence number order. */
-export function slotsOf(state: PbftState): readonly Slot[] {
+export function getSortedSlots(state: PbftState): readonly SequenceSlot[] {
   return Object.values(state.slots);
 }
 
 /** Returns whether the slot has an accepted pre-prepare from the current view. */
-export function isAccepted(state: PbftState, slot: Slot): boolean {
+export function hasAcceptedPrePrepare(state: PbftState, slot: SequenceSlot): boolean {
   return slot.accepted?.body.view === state.view && state.isActive;
 }
 
 /** Returns the backups' prepares that match the slot's accepted pre-prepare, in replica order. */
-export function matchingPrepares(state: PbftState, { accepted, prepares }: Slot): readonly SignedPrepare[] {
+export function getMatchingPrepares(
+  state: PbftState,
+  { accepted, prepares }: SequenceSlot,
+): readonly SignedPrepare[] {
   if (accepted === null) return [];
   const { view, digest } = accepted.body;
-  const primary = primaryOf(state.group, view);
+  const primary = getPrimaryForView(state.group, view);
   return state.group.replicas.flatMap((replica) => {
     const prepare = prepares[replica];
     if (prepare === undefined || replica === primary) return [];
@@ -58,12 +61,12 @@ export function matchingPrepares(state: PbftState, { accepted, prepares }: Slot)
  * Returns whether the slot has prepared in the current view: it has a pre-prepare and enough matching
  * prepares to form a quorum (section 4.2).
  */
-export function isPrepared(state: PbftState, slot: Slot): boolean {
+export function isPrepared(state: PbftState, slot: SequenceSlot): boolean {
   return state.isActive && slot.prepared?.prePrepare.body.view === state.view;
 }
 
 /** Returns the replicas whose COMMIT matches the slot's prepared certificate. */
-export function matchingCommits(state: PbftState, { prepared, commits }: Slot): readonly NodeId[] {
+export function getMatchingCommits(state: PbftState, { prepared, commits }: SequenceSlot): readonly NodeId[] {
   if (prepared === null) return [];
   const { view, digest } = prepared.prePrepare.body;
   return state.group.replicas.filter((replica) => {
@@ -76,22 +79,22 @@ export function matchingCommits(state: PbftState, { prepared, commits }: Slot): 
  * The paper's committed-local predicate (section 4.2): the slot has prepared and has a quorum of matching
  * commits. The certificate must also be durable, so that every executed batch can be recovered after a crash.
  */
-export function isCommitted(state: PbftState, slot: Slot): boolean {
+export function isCommitted(state: PbftState, slot: SequenceSlot): boolean {
   return (
     isPrepared(state, slot) &&
     slot.isPreparedDurable &&
-    matchingCommits(state, slot).length >= state.group.quorum
+    getMatchingCommits(state, slot).length >= state.group.quorum
   );
 }
 
 /** Returns the slot's phase in the current view: 0 unknown, 1 pre-prepared, 2 prepared, 3 committed. */
-export function phaseOf(state: PbftState, slot: Slot | undefined): 0 | 1 | 2 | 3 {
-  if (slot === undefined || !isAccepted(state, slot) || slot.batch === null) return 0;
+export function getSlotPhase(state: PbftState, slot: SequenceSlot | undefined): 0 | 1 | 2 | 3 {
+  if (slot === undefined || !hasAcceptedPrePrepare(state, slot) || slot.batch === null) return 0;
   if (!isPrepared(state, slot)) return 1;
   return isCommitted(state, slot) ? 3 : 2;
 }
 
 /** Returns the slot's stored batch with this digest, or null. */
-export function findStoredBatch({ storedBatches }: Slot, digest: Digest): Batch | null {
+export function findStoredBatch({ storedBatches }: SequenceSlot, digest: Digest): Batch | null {
   return storedBatches.find((each) => each.digest === digest)?.batch ?? null;
 }

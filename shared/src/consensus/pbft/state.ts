@@ -1,8 +1,8 @@
 import {
   assert,
+  type CounterJumpGuard,
   type Epoch,
   type Index,
-  type JumpGuard,
   type NodeId,
   type ProcessInit,
   type WriteId,
@@ -10,28 +10,31 @@ import {
 import { createReplicaGroup, type ReplicaGroup } from './certificates.js';
 import type {
   Batch,
+  CheckpointStateMetadata,
   Digest,
-  NewestRequest,
+  LatestExecutedRequest,
   PrePrepareMessage,
   PreparedCertificate,
   Request,
-  Sequence,
+  SequenceNumber,
   SignedCheckpoint,
   SignedNewView,
   SignedPrePrepare,
   SignedPrepare,
   SignedViewChange,
   StableCheckpoint,
-  StateMeta,
 } from './messages.js';
 import type { PbftOptions } from './options.js';
 
-/** A batch with its digest and its position among the batches that its slot stores on disk. */
+/**
+ * A batch of requests that is stored on disk for one sequence number, with its digest. `place` distinguishes
+ * its disk key from those of other batches stored for that sequence number.
+ */
 export type StoredBatch = { readonly digest: Digest; readonly batch: Batch; readonly place: number };
 
 /** A replica's state for one sequence number between the watermarks (section 4.2). */
-export type Slot = {
-  readonly sequence: Sequence;
+export type SequenceSlot = {
+  readonly sequence: SequenceNumber;
   /** The most recently accepted pre-prepare. `batch` is its batch, or null while only the digest is known. */
   accepted: SignedPrePrepare | null;
   batch: Batch | null;
@@ -56,9 +59,9 @@ export type Slot = {
   preparedBatch: Batch | null;
   isPreparedDurable: boolean;
   /**
-   * The batches accepted in this slot in any view, newest last. A certificate that only a Byzantine replica
-   * holds can revive one of them, so replicas that voted for it must keep it until the next stable checkpoint
-   * (section 4.3).
+   * The batches accepted for this sequence number in any view, newest last. They are kept until the next
+   * stable checkpoint (section 4.3), because a Byzantine replica may hold the only prepared certificate for
+   * one of them and present it in a later view change.
    */
   storedBatches: readonly StoredBatch[];
 };
@@ -77,14 +80,15 @@ export type CachedReply = {
   readonly results: readonly Uint8Array[];
   readonly bytes: number;
   /**
-   * The last view in which the primary ordered this request again for replicas that lost the reply, or -1.
+   * The last view in which the primary ordered this executed request again so that replicas could regain a
+   * lost reply, or -1 if it never did.
    */
   orderedAgainIn: Epoch;
 };
 
 /** A committed batch that the store is executing, with its number of log entries and the results so far. */
 export type ExecutingBatch = {
-  readonly sequence: Sequence;
+  readonly sequence: SequenceNumber;
   readonly requests: Batch;
   readonly results: Uint8Array[];
   readonly entries: number;
@@ -93,19 +97,19 @@ export type ExecutingBatch = {
 };
 
 /** A batch that has prepared but not committed, and that the store is executing tentatively. */
-export type TentativeBatch = Omit<ExecutingBatch, 'isAnswered'> & {
+export type TentativelyExecutedBatch = Omit<ExecutingBatch, 'isAnswered'> & {
   readonly view: Epoch;
   readonly digest: Digest;
   isAnswered: boolean;
 };
 
 /** The metadata and checkpoint digest of this replica's durable snapshot. */
-export type LocalSnapshot = { readonly meta: StateMeta; readonly digest: Digest };
+export type LocalSnapshot = { readonly meta: CheckpointStateMetadata; readonly digest: Digest };
 
 /** This replica's own vote for a slot, which counts only once the given write is durable. */
-export type PendingVote = {
+export type VoteAwaitingDiskWrite = {
   readonly write: WriteId;
-  readonly sequence: Sequence;
+  readonly sequence: SequenceNumber;
   readonly view: Epoch;
   readonly what: 'accepted' | 'prepared';
 };
@@ -119,7 +123,7 @@ export type NewViewRecord = {
   readonly viewChanges: readonly SignedViewChange[];
 };
 
-export type PbftState = JumpGuard & {
+export type PbftState = CounterJumpGuard & {
   readonly self: NodeId;
   readonly options: PbftOptions;
   readonly group: ReplicaGroup;
@@ -139,23 +143,29 @@ export type PbftState = JumpGuard & {
    * catch up.
    */
   ahead: StableCheckpoint | null;
-  /** Number of consecutive status ticks for which this replica has lagged behind the `ahead` checkpoint. */
+  /**
+   * Number of consecutive status timer ticks for which this replica has lagged behind a checkpoint that a
+   * quorum has reached.
+   */
   aheadTicks: number;
-  readonly slots: { [sequence: Sequence]: Slot };
+  readonly slots: { [sequence: SequenceNumber]: SequenceSlot };
   /** The next sequence number that this replica assigns as primary. */
-  nextSequence: Sequence;
+  nextSequence: SequenceNumber;
   /** The last sequence number passed to the store. `executed` is the last one that the store has finished. */
-  lastSubmitted: Sequence;
-  executed: Sequence;
+  lastSubmitted: SequenceNumber;
+  executed: SequenceNumber;
   submittedIndex: Index;
   appliedIndex: Index;
-  /** For each run of log entries executed in the same view, the first index and the view. */
+  /**
+   * The views in which the log's entries were executed, as `[first log index, view]` pairs with one pair per
+   * view.
+   */
   readonly epochs: [Index, Epoch][];
   readonly executing: ExecutingBatch[];
   /** The tentatively executed batch, if any. It is always the one after `lastSubmitted`. */
-  tentative: TentativeBatch | null;
+  tentative: TentativelyExecutedBatch | null;
   /** Each client's latest executed request, with the most recently active client last. */
-  newest: NewestRequest[];
+  newest: LatestExecutedRequest[];
   readonly waiting: PendingRequest[];
   /** The cached reply to each client's latest request, with the most recently answered client last. */
   readonly replies: { [client: NodeId]: CachedReply };
@@ -168,8 +178,8 @@ export type PbftState = JumpGuard & {
   /** Number of consecutive views that executed nothing. The view timeout doubles with each. */
   failedViews: number;
   /**
-   * The time since which another replica has been waiting for a later view. It is tracked only with the
-   * read-only optimisation.
+   * The time at which this replica first saw another replica request a later view, or null. It is tracked
+   * only with the read-only optimisation.
    */
   laterViewSeenAt: number | null;
   timer: 'none' | 'request' | 'new-view';
@@ -180,21 +190,18 @@ export type PbftState = JumpGuard & {
   /** The latest CHECKPOINT statements from each replica, in sequence number order. */
   readonly checkpoints: { [replica: NodeId]: SignedCheckpoint[] };
   snapshot: LocalSnapshot | null;
-  pendingSnapshot: StateMeta | null;
-  installing: { readonly checkpoint: StableCheckpoint; readonly meta: StateMeta } | null;
+  pendingSnapshot: CheckpointStateMetadata | null;
+  installing: { readonly checkpoint: StableCheckpoint; readonly meta: CheckpointStateMetadata } | null;
   /** The state transfer in progress, if any. Replicas are asked for the state one after another. */
-  fetch: { readonly sequence: Sequence; attempts: number } | null;
-  /**
-   * The replicas to which a snapshot is being sent. `fetchers` lists those that wait until the latest
-   * snapshot has a proof.
-   */
+  fetch: { readonly sequence: SequenceNumber; attempts: number } | null;
+  /** The replicas to which this replica is currently sending a snapshot. */
   readonly sending: NodeId[];
-  readonly fetchers: { readonly node: NodeId; readonly sequence: Sequence }[];
+  readonly fetchers: { readonly node: NodeId; readonly sequence: SequenceNumber }[];
   /**
    * Read-only requests are ignored until this sequence number has been executed again. Clients may have
    * received replies for it before a restart or a rollback.
    */
-  readsFrom: Sequence;
+  readsFrom: SequenceNumber;
   readonly reads: { readonly query: number; readonly client: NodeId; readonly number: number }[];
   nextQuery: number;
   readonly durability: {
@@ -202,10 +209,13 @@ export type PbftState = JumpGuard & {
     durableWrite: WriteId;
     /** The most recent write that persisted the view. */
     viewWrite: WriteId;
-    readonly marks: PendingVote[];
+    readonly marks: VoteAwaitingDiskWrite[];
   };
   statusTicks: number;
-  /** True if the current step accepted a pre-prepare whose batch is missing. */
+  /**
+   * True if, while handling the current event, the replica accepted a pre-prepare whose batch it does not
+   * have.
+   */
   lacksBatch: boolean;
   /** A summary of this replica's progress at the previous status tick, used to detect a stall. */
   lastProgress: string;

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { batchDigest } from './digests.js';
+import { computeBatchDigest } from './digests.js';
 import type { StatusMessage } from './messages.js';
 import { createStatusMessage } from './status.js';
 import {
   formatEffectsCompactly,
   type InFlightMessage,
+  makePrePrepare,
   makePrepare,
   makeProposal,
   makeRequest,
-  prePrepare,
-  TestGroup,
-  viewChange,
+  makeViewChange,
+  TestReplicaGroup,
 } from './testing/index.js';
 
 const withoutR3 = ({ from, to }: InFlightMessage): boolean => from !== 'r3' && to !== 'r3';
@@ -26,9 +26,9 @@ const status: StatusMessage = {
   viewChanges: [],
 };
 
-describe('status message contents', () => {
+describe('a replica’s status message', () => {
   it('reports the phase of each slot in the current view, starting at the first uncommitted one', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     expect(createStatusMessage(group.state('r1'))).toEqual(status);
     group.orderRequests(1, 'r0');
     group.orderRequests(1, 'r0', ({ to, message }) => to !== 'r1' || message.type !== 'commit');
@@ -43,14 +43,14 @@ describe('status message contents', () => {
     });
   });
 
-  it('lists the received view changes only during a view change', () => {
-    const group = new TestGroup(7);
+  it('lists the received VIEW-CHANGE messages only during a view change', () => {
+    const group = new TestReplicaGroup(7);
     group.orderRequests(1, 'r0');
-    group.sendFrom('r3', { type: 'viewChange', viewChange: viewChange('r3', 2) }, 'r5');
+    group.sendFrom('r3', { type: 'viewChange', viewChange: makeViewChange('r3', 2) }, 'r5');
     expect(createStatusMessage(group.state('r5'))).toMatchObject({ phases: [], viewChanges: [] });
     group.sendRequest('client', 'r5');
     group.fire('r5', 'view');
-    group.sendFrom('r2', { type: 'viewChange', viewChange: viewChange('r2', 1) }, 'r5');
+    group.sendFrom('r2', { type: 'viewChange', viewChange: makeViewChange('r2', 1) }, 'r5');
     expect(createStatusMessage(group.state('r5'))).toEqual({
       ...status,
       view: 1,
@@ -61,9 +61,9 @@ describe('status message contents', () => {
   });
 });
 
-describe('sending status messages', () => {
+describe('a replica with a periodic status timer', () => {
   /** Fires the status timer `count` times, and returns how many status messages each tick sent. */
-  function ticks(group: TestGroup, id: string, count: number): readonly number[] {
+  function ticks(group: TestReplicaGroup, id: string, count: number): readonly number[] {
     return Array.from({ length: count }, () => {
       const before = group.inFlightOfType('status').length;
       group.fire(id, 'status');
@@ -75,27 +75,27 @@ describe('sending status messages', () => {
     ({ message }: InFlightMessage): boolean =>
       !types.includes(message.type);
 
-  it('broadcasts the status every eighth tick when idle', () => {
-    const group = new TestGroup();
+  it('broadcasts its status on every eighth timer tick when idle', () => {
+    const group = new TestReplicaGroup();
     group.orderRequests(1, 'r0');
     expect(ticks(group, 'r1', 16)).toEqual([0, 0, 0, 0, 0, 0, 0, 3, 0, 0, 0, 0, 0, 0, 0, 3]);
   });
 
   it('sends the status to a newly connected replica but not to a client', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     const sent = ['r2', 'x'].map((peer) => group.step('r1', { type: 'peerUp', peer }));
     expect(sent).toEqual([[{ type: 'send', to: 'r2', message: status }], []]);
   });
 
   it('broadcasts the status after a tick without progress, but not after one with progress', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.fire('r1', 'status');
     // r1 now has the batch but lacks the other replicas' prepares.
     group.orderRequests(1, 'r0', ({ message }) => message.type === 'prePrepare');
     expect(ticks(group, 'r1', 2)).toEqual([0, 3]);
   });
 
-  it.each<[string, (group: TestGroup) => void]>([
+  it.each<[string, (group: TestReplicaGroup) => void]>([
     ['a request is pending', (group) => group.sendRequest('client', 'r1')],
     [
       'an accepted batch has not committed',
@@ -127,21 +127,21 @@ describe('sending status messages', () => {
       },
     ],
   ])('broadcasts the status when stalled because %s', (_why, happens) => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     happens(group);
     expect(ticks(group, 'r1', 2)).toEqual([0, 3]);
   });
 
   it('broadcasts the status while waiting for a state transfer', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.orderRequests(4, 'r0', ({ to, message }) => to !== 'r3' || message.type === 'checkpoint');
     // The third tick starts the state transfer, which counts as progress.
     expect(ticks(group, 'r3', 4)).toEqual([0, 3, 0, 3]);
     expect(group.state('r3')).toMatchObject({ ahead: null, fetch: { sequence: 4 } });
   });
 
-  it('does not treat votes from an earlier view as a stall', () => {
-    const group = new TestGroup();
+  it('does not consider itself stalled because of leftover votes from an earlier view', () => {
+    const group = new TestReplicaGroup();
     const given = makeProposal(0, 5, [makeRequest('a', 1)]);
     group.sendFrom('r3', { type: 'prepare', prepare: makePrepare('r3', given) }, 'r2');
     group.sendFrom('r3', { type: 'commit', ...given }, 'r2');
@@ -155,8 +155,8 @@ describe('sending status messages', () => {
     expect(ticks(group, 'r2', 1)).toEqual([3]);
   });
 
-  it('forwards the timed request to the primary again once half of the view timeout has passed', () => {
-    const group = new TestGroup(4, { viewTimeoutMs: 1_000 });
+  it('forwards a pending request to the primary again once half of the view timeout has passed', () => {
+    const group = new TestReplicaGroup(4, { viewTimeoutMs: 1_000 });
     const sent = (): readonly (readonly string[])[] =>
       group.inFlightOfType('request').map(({ from, to }) => [from, to]);
     group.sendRequest('client', 'r0', 'r1');
@@ -170,10 +170,10 @@ describe('sending status messages', () => {
   });
 });
 
-describe('answering status messages', () => {
+describe('a replica that receives a status message', () => {
   /** Delivers a status message (from `r3` by default) to a replica, and returns its effects as text. */
   function answer(
-    group: TestGroup,
+    group: TestReplicaGroup,
     id: string,
     given: Partial<StatusMessage>,
     from = 'r3',
@@ -185,7 +185,7 @@ describe('answering status messages', () => {
   }
 
   it('answers a replica at most four times per status interval', () => {
-    const group = new TestGroup(4, { statusMs: 100 });
+    const group = new TestReplicaGroup(4, { statusMs: 100 });
     group.orderRequests(1, 'r0', withoutR3);
     const answers = [0, 24, 1, 24, 1].map((ms) => {
       group.nowMs += ms;
@@ -195,14 +195,14 @@ describe('answering status messages', () => {
   });
 
   it('ignores a status from a non-replica or from itself', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.orderRequests(1, 'r0', withoutR3);
     expect(answer(group, 'r1', {}, 'x')).toEqual([]);
     expect(answer(group, 'r1', {}, 'r1')).toEqual([]);
   });
 
-  it('retransmits only the messages that the sender lacks for each slot', () => {
-    const group = new TestGroup();
+  it('retransmits only the messages that the sender lacks for each sequence number', () => {
+    const group = new TestReplicaGroup();
     group.orderRequests(3, 'r0', withoutR3);
     expect(answer(group, 'r0', { phases: [0, 1, 2] })).toEqual([
       'r3 <- prePrepare, prePrepare {r0 pre-prepare 0/1 A}, batch [{client 1}]',
@@ -219,22 +219,22 @@ describe('answering status messages', () => {
   });
 
   it('does not retransmit votes that are not yet durable', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.markByzantine('r0');
-    group.sendFrom('r0', prePrepare('r0', 0, 1, [makeRequest('a', 1)]), 'r1');
+    group.sendFrom('r0', makePrePrepare('r0', 0, 1, [makeRequest('a', 1)]), 'r1');
     for (let turn = 0; turn < 4; turn++) expect(answer(group, 'r1', {})).toEqual([]);
   });
 
-  it('retransmits a PRE-PREPARE from the primary every time, and from each backup in turn', () => {
-    const group = new TestGroup();
+  it('always retransmits a missing PRE-PREPARE as the primary, but takes turns with the others as a backup', () => {
+    const group = new TestReplicaGroup();
     group.orderRequests(1, 'r0', withoutR3);
     const countRetransmissions = (id: string): number =>
       [0, 1, 2, 3].filter(() => answer(group, id, {}).some((line) => line.includes('prePrepare'))).length;
     expect(['r0', 'r1', 'r2'].map(countRetransmissions)).toEqual([4, 1, 1]);
   });
 
-  it('retransmits only one slot when the same status is repeated', () => {
-    const group = new TestGroup();
+  it('retransmits messages for only one sequence number when the same status is repeated', () => {
+    const group = new TestReplicaGroup();
     group.orderRequests(3, 'r0', withoutR3);
     const commits = (phases: readonly number[]): number =>
       answer(group, 'r1', { phases }).filter((line) => line.includes('commit')).length;
@@ -242,7 +242,7 @@ describe('answering status messages', () => {
   });
 
   it('sends the stable checkpoint’s proof, or its own CHECKPOINT if that is not stable yet', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.orderRequests(4, 'r0', withoutR3);
     const proof = '{r1 checkpoint 4 A} {r0 checkpoint 4 A} {r2 checkpoint 4 A}';
     expect(answer(group, 'r1', {})).toEqual([`r3 <- checkpoint, checkpoints [${proof}]`]);
@@ -255,22 +255,22 @@ describe('answering status messages', () => {
     expect(answer(group, 'r1', { stable: 8, open: 5, phases })).toEqual([]);
   });
 
-  it('sends the missing batches that it has', () => {
-    const group = new TestGroup();
+  it('sends those batches that the sender lacks and that it has itself', () => {
+    const group = new TestReplicaGroup();
     group.orderRequests(2, 'r0', withoutR3);
-    const digests = [2, 9, 1].map((number) => batchDigest([makeRequest('client', number)]));
+    const digests = [2, 9, 1].map((number) => computeBatchDigest([makeRequest('client', number)]));
     const [second, first] = [2, 1].map((number) => `r3 <- batch, batch [{client ${number}}]`);
     expect(answer(group, 'r1', { phases: [3, 3], missing: digests })).toEqual([second, first]);
     expect(answer(group, 'r1', { phases: [3, 3], missing: digests })).toEqual([second]);
   });
 
   it('stops sending batches once an answer reaches one megabyte', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.markByzantine('r0');
     const half = new Uint8Array(512 * 1024);
     const missing = [1, 2, 3].map((number) => {
       const batch = [{ ...makeRequest('a', number), body: { number, operations: [half] } }];
-      const message = prePrepare('r0', 0, number, batch);
+      const message = makePrePrepare('r0', 0, number, batch);
       group.sendFrom('r0', message, 'r1');
       return message.prePrepare.body.digest;
     });
@@ -285,15 +285,15 @@ describe('answering status messages', () => {
     expect(kinds({ phases: [1, 1, 1] })).toEqual(['prepare', 'prepare', 'prepare']);
   });
 
-  it('retransmits the NEW-VIEW from the primary every time, and from each backup in turn', () => {
-    const group = new TestGroup();
+  it('always retransmits a missing NEW-VIEW as the primary, but takes turns with the others as a backup', () => {
+    const group = new TestReplicaGroup();
     group.sendRequest('client', 'r0', 'r1', 'r2');
     for (const id of ['r0', 'r1', 'r2']) group.fire(id, 'view');
     group.settle(withoutR3);
     expect(group.state('r2')).toMatchObject({ view: 1, isActive: true });
     const sent = ['viewChange', 'viewChange', 'viewChange', 'newView'];
     // View 0 has no NEW-VIEW, even if a Byzantine replica claims to be waiting for one.
-    expect(answer(new TestGroup(), 'r0', { isActive: false })).toEqual([]);
+    expect(answer(new TestReplicaGroup(), 'r0', { isActive: false })).toEqual([]);
     const countRetransmissions = (id: string, given: Partial<StatusMessage>): readonly number[] =>
       [0, 1, 2, 3].map(() => {
         const kinds = answer(group, id, given).map((line) => /<- (\w+)/.exec(line)?.[1]);
@@ -307,7 +307,7 @@ describe('answering status messages', () => {
   });
 
   it('resends its VIEW-CHANGE during a view change unless the sender already has it', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.orderRequests(1, 'r0', withoutR3);
     group.sendRequest('client', 'r2');
     group.fire('r2', 'view');

@@ -1,18 +1,25 @@
 import type { NodeId } from '../../core/index.js';
-import { primaryOf } from './certificates.js';
-import { catchUpIfBehind } from './checkpoints.js';
-import type { Batch, Digest, Sequence, StatusMessage } from './messages.js';
-import { missingBatches } from './new-view.js';
+import { getPrimaryForView } from './certificates.js';
+import { startStateTransferIfBehind } from './checkpoints.js';
+import type { Batch, Digest, SequenceNumber, StatusMessage } from './messages.js';
+import { getMissingBatchDigests } from './new-view.js';
 import { matchesRequest } from './requests.js';
-import { findStoredBatch, isAccepted, isPrepared, phaseOf, slotsOf } from './slots.js';
-import type { PbftState, Slot } from './state.js';
-import { broadcast, isPrimary, isReplica, type Step, send, statusTimer } from './step.js';
+import { findStoredBatch, getSlotPhase, getSortedSlots, hasAcceptedPrePrepare, isPrepared } from './slots.js';
+import type { PbftState, SequenceSlot } from './state.js';
+import {
+  broadcast,
+  isPrimary,
+  isReplica,
+  type PbftStepContext,
+  sendToReplica,
+  statusTimerName,
+} from './step.js';
 
-/** An idle replica broadcasts its status only once in this many ticks. */
+/** Number of status timer ticks between two status broadcasts of an idle replica. */
 const idleFactor = 8;
 /**
- * Limit on the batch bytes retransmitted in response to one status message, although a single batch may be
- * larger. Statements are small in comparison.
+ * Maximum bytes of batches retransmitted in response to one status message, although a single batch may be
+ * larger. Other retransmitted messages are small and not counted.
  */
 const maxBatchBytesPerAnswer = 1024 * 1024;
 
@@ -21,9 +28,9 @@ const maxBatchBytesPerAnswer = 1024 * 1024;
  * version of the paper, section 5.2). A replica that is making progress does not ask, because that would only
  * duplicate messages in flight.
  */
-export function onStatusTimeout(step: Step): void {
+export function onStatusTimeout(step: PbftStepContext): void {
   const { state } = step;
-  catchUpIfBehind(step);
+  startStateTransferIfBehind(step);
   const progress = progressOf(state);
   const isStalled = isBusy(state) && progress === state.lastProgress;
   state.lastProgress = progress;
@@ -40,26 +47,26 @@ export function onStatusTimeout(step: Step): void {
  * Immediately requests the batches that a NEW-VIEW references and this replica lacks, because the view may
  * time out before the next status tick.
  */
-export function requestMissingBatches(step: Step): void {
+export function requestMissingBatches(step: PbftStepContext): void {
   if (!step.state.lacksBatch) return;
   step.state.lacksBatch = false;
   broadcast(step, createStatusMessage(step.state));
 }
 
 /**
- * Forwards the timed request to the primary again before the view timer expires, because the primary's queue
- * may have been full earlier.
+ * Forwards the request for which the view timer is running to the primary again, before that timer expires.
+ * The primary's queue may have been full the first time.
  */
-function remindPrimary(step: Step): void {
+function remindPrimary(step: PbftStepContext): void {
   const { timedRequest, waiting, isActive, group, view } = step.state;
   if (timedRequest === null || step.now < timedRequest.remindAt || !isActive || isPrimary(step.state)) return;
   const awaited = waiting.find((each) => matchesRequest(each, timedRequest));
   if (awaited !== undefined)
-    send(step, primaryOf(group, view), { type: 'request', request: awaited.request });
+    sendToReplica(step, getPrimaryForView(group, view), { type: 'request', request: awaited.request });
 }
 
-export function startStatusTimer(step: Step): void {
-  step.effects.push({ type: 'setTimer', timer: statusTimer, afterMs: step.state.options.statusMs });
+export function startStatusTimer(step: PbftStepContext): void {
+  step.effects.push({ type: 'setTimer', timer: statusTimerName, afterMs: step.state.options.statusMs });
 }
 
 export function createStatusMessage(state: PbftState): StatusMessage {
@@ -67,9 +74,9 @@ export function createStatusMessage(state: PbftState): StatusMessage {
   const open = firstOpen(state);
   const phases: number[] = [];
   if (isActive) {
-    const last = slotsOf(state).at(-1)?.sequence ?? 0;
+    const last = getSortedSlots(state).at(-1)?.sequence ?? 0;
     for (let sequence = open; sequence <= last; sequence++)
-      phases.push(phaseOf(state, state.slots[sequence]));
+      phases.push(getSlotPhase(state, state.slots[sequence]));
   }
   const known = Object.values(viewChanges).filter(({ latest }) => latest.body.view === view);
   return {
@@ -80,7 +87,7 @@ export function createStatusMessage(state: PbftState): StatusMessage {
     executed,
     open,
     phases,
-    missing: missingBatches(state),
+    missing: getMissingBatchDigests(state),
     viewChanges: isActive ? [] : known.map(({ latest }) => latest.signer),
   };
 }
@@ -92,16 +99,16 @@ export function createStatusMessage(state: PbftState): StatusMessage {
 function progressOf(state: PbftState): string {
   const { view, isActive, stable, executed } = state;
   const open = firstOpen(state);
-  return [view, isActive, stable.sequence, executed, open, phaseOf(state, state.slots[open])].join(' ');
+  return [view, isActive, stable.sequence, executed, open, getSlotPhase(state, state.slots[open])].join(' ');
 }
 
 /**
  * Returns the first sequence number that has not committed in the current view. It may have been executed in
  * an earlier view, but other replicas may still need this replica's votes to commit it.
  */
-function firstOpen(state: PbftState): Sequence {
+function firstOpen(state: PbftState): SequenceNumber {
   let open = state.stable.sequence + 1;
-  while (phaseOf(state, state.slots[open]) === 3) open += 1;
+  while (getSlotPhase(state, state.slots[open]) === 3) open += 1;
   return open;
 }
 
@@ -109,10 +116,10 @@ function firstOpen(state: PbftState): Sequence {
  * Returns whether the slot has a pre-prepare or a vote from the current view or a later one, but has not
  * committed.
  */
-function isInProgress(state: PbftState, slot: Slot): boolean {
-  if (phaseOf(state, slot) === 3) return false;
+function isInProgress(state: PbftState, slot: SequenceSlot): boolean {
+  if (getSlotPhase(state, slot) === 3) return false;
   const votes = [...Object.values(slot.prepares).map(({ body }) => body), ...Object.values(slot.commits)];
-  return isAccepted(state, slot) || votes.some(({ view }) => view >= state.view);
+  return hasAcceptedPrePrepare(state, slot) || votes.some(({ view }) => view >= state.view);
 }
 
 function isBusy(state: PbftState): boolean {
@@ -121,7 +128,7 @@ function isBusy(state: PbftState): boolean {
   return (
     !isActive ||
     waiting.length > 0 ||
-    slotsOf(state).some((slot) => isInProgress(state, slot)) ||
+    getSortedSlots(state).some((slot) => isInProgress(state, slot)) ||
     ahead !== null ||
     fetch !== null ||
     isUnstable
@@ -129,7 +136,7 @@ function isBusy(state: PbftState): boolean {
 }
 
 /** Answers a status message by retransmitting the messages that its sender is missing. */
-export function onStatus(step: Step, from: NodeId, status: StatusMessage): void {
+export function onStatus(step: PbftStepContext, from: NodeId, status: StatusMessage): void {
   const { state } = step;
   const last = state.lastStatusAnswered[from];
   const isTooSoon = last !== undefined && step.now - last.at < state.options.statusMs / 4;
@@ -147,24 +154,24 @@ export function onStatus(step: Step, from: NodeId, status: StatusMessage): void 
   else if (status.view === state.view && state.isActive) resendSlots(step, from, status, maxSlots);
 }
 
-function resendCheckpoint(step: Step, from: NodeId, { stable }: StatusMessage): void {
+function resendCheckpoint(step: PbftStepContext, from: NodeId, { stable }: StatusMessage): void {
   const { state } = step;
   if (stable < state.stable.sequence)
-    send(step, from, { type: 'checkpoint', checkpoints: state.stable.proof });
+    sendToReplica(step, from, { type: 'checkpoint', checkpoints: state.stable.proof });
   const own = state.checkpoints[state.self]?.filter(({ body }) => body.sequence > stable) ?? [];
-  if (own.length > 0) send(step, from, { type: 'checkpoint', checkpoints: own });
+  if (own.length > 0) sendToReplica(step, from, { type: 'checkpoint', checkpoints: own });
 }
 
-function resendBatches(step: Step, from: NodeId, missing: readonly Digest[]): void {
+function resendBatches(step: PbftStepContext, from: NodeId, missing: readonly Digest[]): void {
   let bytes = 0;
   for (const digest of missing) {
     if (bytes >= maxBatchBytesPerAnswer) return;
-    const batch = slotsOf(step.state).reduce<Batch | null>(
+    const batch = getSortedSlots(step.state).reduce<Batch | null>(
       (found, slot) => found ?? findStoredBatch(slot, digest),
       null,
     );
     if (batch === null) continue;
-    send(step, from, { type: 'batch', batch });
+    sendToReplica(step, from, { type: 'batch', batch });
     bytes += bytesOf(batch);
   }
 }
@@ -173,37 +180,42 @@ function bytesOf(batch: Batch): number {
   return batch.flatMap(({ body }) => body.operations).reduce((sum, { length }) => sum + length, 0);
 }
 
-function resendView(step: Step, from: NodeId, status: StatusMessage): void {
+function resendView(step: PbftStepContext, from: NodeId, status: StatusMessage): void {
   const { state } = step;
   const { newViewRecord, durability } = state;
   const after = durability.viewWrite;
   if (state.isActive) {
     if (newViewRecord === null || !shouldRetransmit(step, state.view)) return;
     for (const viewChange of newViewRecord.viewChanges)
-      send(step, from, { type: 'viewChange', viewChange }, after);
-    send(step, from, { type: 'newView', newView: newViewRecord.newView }, after);
+      sendToReplica(step, from, { type: 'viewChange', viewChange }, after);
+    sendToReplica(step, from, { type: 'newView', newView: newViewRecord.newView }, after);
     return;
   }
   const own = state.viewChanges[state.self]?.latest;
   if (own === undefined || (status.view === state.view && status.viewChanges.includes(state.self))) return;
-  send(step, from, { type: 'viewChange', viewChange: own }, after);
+  sendToReplica(step, from, { type: 'viewChange', viewChange: own }, after);
 }
 
 /**
  * Returns whether this replica should retransmit the primary's messages. The primary always does, and the
  * others take turns by their local clocks in case the primary is ignoring a replica.
  */
-function shouldRetransmit({ state, now }: Step, about: number): boolean {
+function shouldRetransmit({ state, now }: PbftStepContext, about: number): boolean {
   const { replicas } = state.group;
   const turn = Math.floor(now / state.options.statusMs);
   return isPrimary(state) || replicas[(about + turn) % replicas.length] === state.self;
 }
 
-function resendSlots(step: Step, from: NodeId, { open, phases }: StatusMessage, maxSlots: number): void {
+function resendSlots(
+  step: PbftStepContext,
+  from: NodeId,
+  { open, phases }: StatusMessage,
+  maxSlots: number,
+): void {
   const { state } = step;
   let [slotCount, bytes] = [0, 0];
-  for (const slot of slotsOf(state)) {
-    if (slot.sequence < open || !isAccepted(state, slot)) continue;
+  for (const slot of getSortedSlots(state)) {
+    if (slot.sequence < open || !hasAcceptedPrePrepare(state, slot)) continue;
     const phase = phases[slot.sequence - open] ?? 0;
     if (phase === 3) continue;
     resendSlot(step, from, slot, phase);
@@ -217,7 +229,7 @@ function resendSlots(step: Step, from: NodeId, { open, phases }: StatusMessage, 
  * Retransmits the messages that a replica lacks for one slot. Besides the primary, one backup in turn
  * forwards the pre-prepare, in case the primary withheld it.
  */
-function resendSlot(step: Step, from: NodeId, slot: Slot, phase: number): void {
+function resendSlot(step: PbftStepContext, from: NodeId, slot: SequenceSlot, phase: number): void {
   const { state } = step;
   const { accepted, batch, ownPrepare, isAcceptedDurable, sequence } = slot;
   if (
@@ -227,11 +239,11 @@ function resendSlot(step: Step, from: NodeId, slot: Slot, phase: number): void {
     isAcceptedDurable &&
     shouldRetransmit(step, sequence)
   ) {
-    send(step, from, { type: 'prePrepare', prePrepare: accepted, batch });
+    sendToReplica(step, from, { type: 'prePrepare', prePrepare: accepted, batch });
   }
   if (phase < 2 && ownPrepare !== null && isAcceptedDurable)
-    send(step, from, { type: 'prepare', prepare: ownPrepare });
+    sendToReplica(step, from, { type: 'prepare', prepare: ownPrepare });
   if (isPrepared(state, slot) && slot.isPreparedDurable && slot.prepared !== null) {
-    send(step, from, { type: 'commit', ...slot.prepared.prePrepare.body });
+    sendToReplica(step, from, { type: 'commit', ...slot.prepared.prePrepare.body });
   }
 }

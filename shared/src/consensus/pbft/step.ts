@@ -1,68 +1,74 @@
 import {
   addDiskOp,
-  clientInstance,
+  clientInstanceName,
   type DiskOp,
+  type DiskWritingStepContext,
   type NodeId,
   type Signed,
-  serverInstance,
+  serverInstanceName,
   type WriteId,
-  type WritingStepContext,
 } from '../../core/index.js';
-import { primaryOf } from './certificates.js';
+import { getPrimaryForView } from './certificates.js';
 import type { PbftMessage, ReadReplyMessage, ReplyMessage } from './messages.js';
 import type { PbftState } from './state.js';
 
-export type Step = WritingStepContext<PbftState, PbftMessage>;
+export type PbftStepContext = DiskWritingStepContext<PbftState, PbftMessage>;
 
 /** Name of the timer that runs while the replica waits for a request to be executed or for a NEW-VIEW. */
-export const viewTimer = 'view';
-export const statusTimer = 'status';
-export const fetchTimer = 'fetch';
+export const viewTimerName = 'view';
+export const statusTimerName = 'status';
+export const stateTransferTimerName = 'fetch';
 
-/**
- * The keys under which a replica persists its state. A slot's keys are reused once the low watermark has
- * passed it.
- */
-export const viewKey = 'view';
-export const newViewKey = 'newView';
-export const stableKey = 'stable';
-export type SlotKey = 'accepted' | 'prepared' | `batch-${number}`;
-export function slotKey(state: PbftState, what: SlotKey, sequence: number): string {
+/** The disk key under which a replica persists its view. */
+export const viewStorageKey = 'view';
+export const newViewStorageKey = 'newView';
+export const stableCheckpointStorageKey = 'stable';
+export type SlotStorageKeyPrefix = 'accepted' | 'prepared' | `batch-${number}`;
+export function getSlotStorageKey(state: PbftState, what: SlotStorageKeyPrefix, sequence: number): string {
   return `${what}/${sequence % state.options.window}`;
 }
 
 /** Creates an unsigned statement from this replica. The runtime signs it when it is sent. */
-export function createStatement<Body>(state: PbftState, statement: string, body: Body): Signed<Body> {
-  return { signer: state.self, instance: serverInstance, statement, body, signature: null };
+export function createUnsignedStatement<Body>(state: PbftState, statement: string, body: Body): Signed<Body> {
+  return { signer: state.self, instance: serverInstanceName, statement, body, signature: null };
 }
 
 /** Sends a message to a replica. If `after` is given, the message is held until that write is durable. */
-export function send(step: Step, to: NodeId, message: PbftMessage, after: WriteId = 0): void {
+export function sendToReplica(
+  step: PbftStepContext,
+  to: NodeId,
+  message: PbftMessage,
+  after: WriteId = 0,
+): void {
   const waits = after > step.state.durability.durableWrite;
   step.effects.push(waits ? { type: 'send', to, message, after } : { type: 'send', to, message });
 }
 
-export function sendToClient(step: Step, to: NodeId, message: ReplyMessage | ReadReplyMessage): void {
-  step.effects.push({ type: 'send', to, instance: clientInstance, message });
+export function sendToClient(
+  step: PbftStepContext,
+  to: NodeId,
+  message: ReplyMessage | ReadReplyMessage,
+): void {
+  step.effects.push({ type: 'send', to, instance: clientInstanceName, message });
 }
 
 /**
  * Sends a message to all other replicas. If `after` is given, the messages are held until that write is
  * durable.
  */
-export function broadcast(step: Step, message: PbftMessage, after: WriteId = 0): void {
+export function broadcast(step: PbftStepContext, message: PbftMessage, after: WriteId = 0): void {
   const { self, group } = step.state;
-  for (const to of group.replicas) if (to !== self) send(step, to, message, after);
+  for (const to of group.replicas) if (to !== self) sendToReplica(step, to, message, after);
 }
 
 /**
  * Persists the current or pending view and its NEW-VIEW. Returns the id of the write, which messages about
  * the view must wait for.
  */
-export function persistView(step: Step): WriteId {
+export function persistView(step: PbftStepContext): WriteId {
   const { view, isActive, newViewRecord, durability } = step.state;
-  persistValue(step, newViewKey, newViewRecord);
-  durability.viewWrite = persistValue(step, viewKey, { view, isActive });
+  persistValue(step, newViewStorageKey, newViewRecord);
+  durability.viewWrite = persistValue(step, viewStorageKey, { view, isActive });
   return durability.viewWrite;
 }
 
@@ -70,7 +76,7 @@ export function persistView(step: Step): WriteId {
  * Adds a key and value to this step's disk write, replacing any earlier value for the key. Returns the id of
  * the write.
  */
-export function persistValue(step: Step, key: string, value: unknown): WriteId {
+export function persistValue(step: PbftStepContext, key: string, value: unknown): WriteId {
   const op: DiskOp = { kind: 'set', key, value };
   const earlier = step.ops?.findIndex((other) => other.kind === 'set' && other.key === key) ?? -1;
   if (step.ops === null || earlier < 0) return addDiskOp(step, op);
@@ -79,7 +85,7 @@ export function persistValue(step: Step, key: string, value: unknown): WriteId {
 }
 
 export function isPrimary(state: PbftState): boolean {
-  return primaryOf(state.group, state.view) === state.self;
+  return getPrimaryForView(state.group, state.view) === state.self;
 }
 
 export function isReplica(state: PbftState, node: NodeId): boolean {

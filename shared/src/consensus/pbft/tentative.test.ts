@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { decodeAnswer, encodeOpenSession } from '../../store/index.js';
-import { batchDigest } from './digests.js';
-import { type InFlightMessage, makeRequest, prePrepare, TestGroup } from './testing/index.js';
+import { computeBatchDigest } from './digests.js';
+import { type InFlightMessage, makePrePrepare, makeRequest, TestReplicaGroup } from './testing/index.js';
 
 const backups = ['r1', 'r2', 'r3'];
 const noCommit = ({ message }: InFlightMessage): boolean => message.type !== 'commit';
-const answersOf = (group: TestGroup, id: string): readonly boolean[] =>
+const answersOf = (group: TestReplicaGroup, id: string): readonly boolean[] =>
   group.replies.filter(({ from }) => from === id).map(({ message }) => message.tentative);
 
-describe('tentative execution (section 5.1.2)', () => {
+describe('tentative execution (executing a request before it commits, section 5.1.2)', () => {
   it('replies once a request has prepared, and does not reply again when it commits', () => {
-    const group = new TestGroup(4, { tentativeExecution: true });
+    const group = new TestReplicaGroup(4, { tentativeExecution: true });
     group.sendRequest('client', 'r0');
     group.settle(noCommit);
     expect(group.executed()).toEqual([0, 0, 0, 0]);
@@ -21,7 +21,11 @@ describe('tentative execution (section 5.1.2)', () => {
   });
 
   it('sends each client in a batch its own results', () => {
-    const group = new TestGroup(4, { tentativeExecution: true, requestsPerBatchMax: 4, pipelineMax: 1 });
+    const group = new TestReplicaGroup(4, {
+      tentativeExecution: true,
+      requestsPerBatchMax: 4,
+      pipelineMax: 1,
+    });
     for (const client of ['first', 'a', 'b', 'c']) {
       const operations = [encodeOpenSession(client, client)];
       const asked = { ...makeRequest(client, 1), body: { number: 1, operations } };
@@ -39,7 +43,7 @@ describe('tentative execution (section 5.1.2)', () => {
   });
 
   it('sends a final reply when the client repeats a committed request', () => {
-    const group = new TestGroup(4, { tentativeExecution: true });
+    const group = new TestReplicaGroup(4, { tentativeExecution: true });
     const asked = group.sendRequest('client', 'r0');
     group.settle();
     group.sendFrom('client', { type: 'request', request: asked }, 'r2');
@@ -47,7 +51,7 @@ describe('tentative execution (section 5.1.2)', () => {
   });
 
   it('executes a batch tentatively only after all earlier batches have committed', () => {
-    const group = new TestGroup(4, { tentativeExecution: true });
+    const group = new TestReplicaGroup(4, { tentativeExecution: true });
     group.sendRequest('a', 'r0');
     group.sendRequest('b', 'r0');
     group.settle(noCommit);
@@ -57,8 +61,8 @@ describe('tentative execution (section 5.1.2)', () => {
     expect(group.executed()).toEqual([2, 2, 2, 2]);
   });
 
-  it('rolls back on a view change, after which a different batch may be ordered', () => {
-    const group = new TestGroup(4, { tentativeExecution: true });
+  it('is rolled back on a view change, after which a different batch may be ordered', () => {
+    const group = new TestReplicaGroup(4, { tentativeExecution: true });
     const asked = group.sendRequest('client', 'r0');
     // Only r3 prepares and executes the request. The others start the next view without it.
     group.settle(
@@ -72,11 +76,11 @@ describe('tentative execution (section 5.1.2)', () => {
     group.advanceTime(3_000);
     expect(new Set(group.ids.map((id) => group.store(id).digest())).size).toBe(1);
     const first = group.state('r2').slots[1]?.accepted?.body.digest;
-    expect(first).not.toBe(batchDigest([asked]));
+    expect(first).not.toBe(computeBatchDigest([asked]));
   });
 
-  it('makes a read-only request wait for tentatively answered writes', () => {
-    const group = new TestGroup(4, { tentativeExecution: true, readOnlyOptimisation: true });
+  it('makes a read-only request wait for writes that were answered but have not committed', () => {
+    const group = new TestReplicaGroup(4, { tentativeExecution: true, readOnlyOptimisation: true });
     group.sendRequest('client', 'r0');
     group.settle(noCommit);
     const effects = group.step('r1', {
@@ -88,14 +92,14 @@ describe('tentative execution (section 5.1.2)', () => {
   });
 
   it('is off by default', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.sendRequest('client', 'r0');
     group.settle(noCommit);
     expect(group.replies).toEqual([]);
   });
 
-  it('replies once, and only when the store’s results match the current tentative batch', () => {
-    const group = new TestGroup(4, { tentativeExecution: true });
+  it('replies to the client once, and only for store results that belong to the batch being executed tentatively', () => {
+    const group = new TestReplicaGroup(4, { tentativeExecution: true });
     const deliverResults = (id: string, ...indexes: readonly number[]): number => {
       const outcomes = indexes.map((index) => ({ index, result: Uint8Array.of(1) }));
       return group.step(id, { type: 'executed', outcomes, digest: '', isTentative: true }).length;
@@ -116,8 +120,8 @@ describe('tentative execution (section 5.1.2)', () => {
     expect(answersOf(group, 'r1')).toEqual([true]);
   });
 
-  it('does not execute a stale request tentatively', () => {
-    const group = new TestGroup(4, { tentativeExecution: true });
+  it('skips a request that its client has superseded', () => {
+    const group = new TestReplicaGroup(4, { tentativeExecution: true });
     group.orderRequests(2, 'r0');
     group.markByzantine('r0');
     const commands: boolean[] = [];
@@ -128,7 +132,7 @@ describe('tentative execution (section 5.1.2)', () => {
     };
     group.sendFrom(
       'r0',
-      prePrepare('r0', 0, 3, [makeRequest('client', 1), makeRequest('client', 3)]),
+      makePrePrepare('r0', 0, 3, [makeRequest('client', 1), makeRequest('client', 3)]),
       'r1',
       'r2',
       'r3',
@@ -138,7 +142,7 @@ describe('tentative execution (section 5.1.2)', () => {
   });
 
   it('ignores the store’s tentative results after leaving the view', () => {
-    const group = new TestGroup(4, { tentativeExecution: true });
+    const group = new TestReplicaGroup(4, { tentativeExecution: true });
     group.sendRequest('client', ...group.ids);
     group.settle(noCommit);
     group.fire('r1', 'view');
@@ -149,7 +153,7 @@ describe('tentative execution (section 5.1.2)', () => {
   });
 
   it('does not execute past a checkpoint until its snapshot has been requested', () => {
-    const group = new TestGroup(4, { tentativeExecution: true });
+    const group = new TestReplicaGroup(4, { tentativeExecution: true });
     group.orderRequests(3, 'r0');
     for (let i = 0; i < 2; i++) group.sendRequest('client', 'r0');
     const done: string[] = [];

@@ -3,10 +3,11 @@ import process from 'node:process';
 import { expect, test } from 'vitest';
 import { encodeOperation } from '../../store/index.js';
 import type { PbftMessage } from './messages.js';
-import { type InFlightMessage, recordTranscript, TestGroup } from './testing/index.js';
+import { type InFlightMessage, recordTranscript, TestReplicaGroup } from './testing/index.js';
 
 /**
- * With `QUORATE_REWRITE=1` the test overwrites the transcript files. Review the diff before committing it.
+ * True if `QUORATE_REWRITE=1` is set, which makes the test overwrite the expected transcript files. Review
+ * the diff before committing it.
  */
 const rewrites = process.env['QUORATE_REWRITE'] === '1';
 const small = { checkpointInterval: 2, window: 4 };
@@ -19,7 +20,7 @@ const without =
 /** Each scenario runs on a group of four replicas and returns the transcript of one of them. */
 const scenarios: { readonly [name: string]: () => readonly string[] } = {
   'a-backup': () => {
-    const group = new TestGroup(4, small);
+    const group = new TestReplicaGroup(4, small);
     const lines = recordTranscript(group, 'r1');
     group.sendRequest('client', 'r1');
     group.settle();
@@ -28,14 +29,14 @@ const scenarios: { readonly [name: string]: () => readonly string[] } = {
     return lines;
   },
   'a-primary': () => {
-    const group = new TestGroup(4, { ...small, pipelineMax: 2, requestsPerBatchMax: 2 });
+    const group = new TestReplicaGroup(4, { ...small, pipelineMax: 2, requestsPerBatchMax: 2 });
     const lines = recordTranscript(group, 'r0');
     for (const client of ['a', 'b', 'c', 'd', 'e']) group.sendRequest(client, 'r0');
     group.settle();
     return lines;
   },
   'a-new-primary': () => {
-    const group = new TestGroup(4, small);
+    const group = new TestReplicaGroup(4, small);
     const lines = recordTranscript(group, 'r1');
     // The second batch prepares but the first does not, so the null request replaces the first.
     const isFirst = ({ message }: InFlightMessage): boolean =>
@@ -48,7 +49,7 @@ const scenarios: { readonly [name: string]: () => readonly string[] } = {
     return lines;
   },
   'a-backup-in-a-new-view': () => {
-    const group = new TestGroup(4, small);
+    const group = new TestReplicaGroup(4, small);
     const lines = recordTranscript(group, 'r2');
     group.sendRequest('a', 'r0');
     group.settle(
@@ -60,21 +61,21 @@ const scenarios: { readonly [name: string]: () => readonly string[] } = {
     return lines;
   },
   'lagging-replica': () => {
-    const group = new TestGroup(4, small);
+    const group = new TestReplicaGroup(4, small);
     group.orderRequests(3, 'r0', without('r3'));
     const lines = recordTranscript(group, 'r3');
     group.advanceTime(2_200);
     return lines;
   },
   'helping-a-lagging-replica': () => {
-    const group = new TestGroup(4, small);
+    const group = new TestReplicaGroup(4, small);
     group.orderRequests(3, 'r0', without('r3'));
     const lines = recordTranscript(group, 'r0');
     group.advanceTime(2_200);
     return lines;
   },
   'lost-messages': () => {
-    const group = new TestGroup(4, small);
+    const group = new TestReplicaGroup(4, small);
     const lines = recordTranscript(group, 'r1');
     group.sendRequest('client', 'r0');
     group.settle(({ to }) => to !== 'r3' && to !== 'r2');
@@ -82,7 +83,7 @@ const scenarios: { readonly [name: string]: () => readonly string[] } = {
     return lines;
   },
   'a-restart': () => {
-    const group = new TestGroup(4, small);
+    const group = new TestReplicaGroup(4, small);
     group.orderRequests(3, 'r0');
     group.sendRequest('client', 'r0');
     group.settle(({ message }) => message.type !== 'commit');
@@ -93,7 +94,7 @@ const scenarios: { readonly [name: string]: () => readonly string[] } = {
     return lines;
   },
   'tentative-execution': () => {
-    const group = new TestGroup(4, { ...small, tentativeExecution: true, readOnlyOptimisation: true });
+    const group = new TestReplicaGroup(4, { ...small, tentativeExecution: true, readOnlyOptimisation: true });
     const lines = recordTranscript(group, 'r1');
     group.sendRequest('client', ...group.ids);
     group.settle(({ message }) => message.type !== 'commit');

@@ -1,15 +1,15 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { describe, expect, it } from 'vitest';
-import { stateDigest } from './digests.js';
-import type { StateMessage } from './messages.js';
+import { computeStateDigest } from './digests.js';
+import type { StateTransferMessage } from './messages.js';
 import {
   type InFlightMessage,
-  makeStatement,
-  newView,
+  makeNewView,
+  makeSignedStatement,
+  makeViewChange,
   recordTranscript,
-  TestGroup,
-  viewChange,
+  TestReplicaGroup,
 } from './testing/index.js';
 
 const without =
@@ -19,8 +19,8 @@ const without =
 
 describe('state transfer (section 4.6.2)', () => {
   /** Creates a group in which r3 has missed all messages up to and beyond the stable checkpoint at 4. */
-  const behind = (): TestGroup => {
-    const group = new TestGroup();
+  const behind = (): TestReplicaGroup => {
+    const group = new TestReplicaGroup();
     group.orderRequests(5, 'r0', without('r3'));
     return group;
   };
@@ -38,8 +38,8 @@ describe('state transfer (section 4.6.2)', () => {
   });
 
   it('accepts a forwarded checkpoint proof even if one signer sent this replica a different digest', () => {
-    const group = new TestGroup();
-    const falseData = makeStatement('r2', 'checkpoint', { sequence: 4, digest: 'f'.repeat(64) });
+    const group = new TestReplicaGroup();
+    const falseData = makeSignedStatement('r2', 'checkpoint', { sequence: 4, digest: 'f'.repeat(64) });
     group.sendFrom('r2', { type: 'checkpoint', checkpoints: [falseData] }, 'r3');
     group.orderRequests(5, 'r0', without('r3'));
     // Towards the other replicas r2 behaves correctly, so its statement is part of their proof.
@@ -49,12 +49,12 @@ describe('state transfer (section 4.6.2)', () => {
     expect(group.state('r3').executed).toBe(5);
   });
 
-  it('trims a padded checkpoint proof to one quorum of statements', () => {
-    const group = new TestGroup();
+  it('trims a checkpoint proof with surplus signatures to exactly one quorum', () => {
+    const group = new TestReplicaGroup();
     const isCheckpoint = ({ message }: InFlightMessage): boolean => message.type === 'checkpoint';
     group.orderRequests(4, 'r0', (flight) => !isCheckpoint(flight));
     // r3 has sent r1 a different digest, so r1 cannot count r3's statement and must use the forwarded proof.
-    const falseData = makeStatement('r3', 'checkpoint', { sequence: 4, digest: 'f'.repeat(64) });
+    const falseData = makeSignedStatement('r3', 'checkpoint', { sequence: 4, digest: 'f'.repeat(64) });
     group.sendFrom('r3', { type: 'checkpoint', checkpoints: [falseData] }, 'r1');
     const proof = ['r0', 'r1', 'r3'].flatMap((id) => group.state(id).checkpoints[id] ?? []);
     expect(proof).toHaveLength(3);
@@ -81,8 +81,8 @@ describe('state transfer (section 4.6.2)', () => {
   });
 
   const expectStateRejected = (
-    group: TestGroup,
-    change: (message: StateMessage, data: Uint8Array) => InFlightMessage,
+    group: TestReplicaGroup,
+    change: (message: StateTransferMessage, data: Uint8Array) => InFlightMessage,
   ): void => {
     group.advanceTime(4_000, ({ snapshot }) => snapshot === undefined);
     const { snapshot } = group.state('r0');
@@ -124,8 +124,11 @@ describe('state transfer (section 4.6.2)', () => {
   it('rejects a matching snapshot whose proof has only f signers', () => {
     const falseData = Uint8Array.of(1, 2, 3);
     expectStateRejected(behind(), ({ meta }) => {
-      const body = { sequence: 4, digest: stateDigest(bytesToHex(sha256(falseData)), meta) };
-      const proof = [makeStatement('r1', 'checkpoint', body), makeStatement('r1', 'checkpoint', body)];
+      const body = { sequence: 4, digest: computeStateDigest(bytesToHex(sha256(falseData)), meta) };
+      const proof = [
+        makeSignedStatement('r1', 'checkpoint', body),
+        makeSignedStatement('r1', 'checkpoint', body),
+      ];
       return {
         from: 'r1',
         to: 'r3',
@@ -135,8 +138,8 @@ describe('state transfer (section 4.6.2)', () => {
     });
   });
 
-  it('accepts a state that f + 1 replicas have signed but that is not stable yet', () => {
-    const group = new TestGroup();
+  it('accepts a snapshot whose checkpoint f + 1 replicas have signed but that is not stable yet', () => {
+    const group = new TestReplicaGroup();
     group.orderRequests(4, 'r0', without('r3'));
     group.crash('r2');
     const noProof = ({ message }: InFlightMessage): boolean =>
@@ -151,8 +154,11 @@ describe('state transfer (section 4.6.2)', () => {
   });
 });
 
-/** Returns the message with a replica's latest state for `r3`, without delivering it. */
-function stateOf(group: TestGroup, from = 'r0'): InFlightMessage {
+/**
+ * Returns the state transfer message that carries replica `from`'s latest snapshot to `r3`, without
+ * delivering it.
+ */
+function stateOf(group: TestReplicaGroup, from = 'r0'): InFlightMessage {
   group.sendFrom('r3', { type: 'fetch', sequence: 1 }, from);
   const [flight] = group.inFlightOfType('state');
   if (flight === undefined) throw new Error(`${from} has no proven state`);
@@ -161,14 +167,14 @@ function stateOf(group: TestGroup, from = 'r0'): InFlightMessage {
 }
 
 /** Sends `r3` the stable checkpoint's proof and fires its status timer until it starts a state transfer. */
-function overtake(group: TestGroup): void {
+function overtake(group: TestReplicaGroup): void {
   group.sendFrom('r0', { type: 'checkpoint', checkpoints: group.state('r0').stable.proof }, 'r3');
   for (let i = 0; i < 3; i++) group.fire('r3', 'status');
 }
 
-describe('requesting the state', () => {
+describe('a replica that requests a state transfer', () => {
   it('asks each replica in turn, with a timeout, until the state arrives', () => {
-    const group = new TestGroup(4, { fetchMs: 500 });
+    const group = new TestReplicaGroup(4, { fetchMs: 500 });
     group.orderRequests(5, 'r0', without('r3'));
     overtake(group);
     const asked = (): readonly object[] =>
@@ -187,11 +193,12 @@ describe('requesting the state', () => {
   });
 });
 
-describe('sending the state', () => {
-  const sentTo = (group: TestGroup): readonly string[] => group.inFlightOfType('state').map(({ to }) => to);
+describe('a replica that serves a state transfer', () => {
+  const sentTo = (group: TestReplicaGroup): readonly string[] =>
+    group.inFlightOfType('state').map(({ to }) => to);
 
   it('sends the state only to replicas, with one transfer per replica at a time', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.orderRequests(4, 'r0');
     for (const from of ['r3', 'r3', 'r2', 'x', 'r0'])
       group.sendFrom(from, { type: 'fetch', sequence: 4 }, 'r0');
@@ -203,7 +210,7 @@ describe('sending the state', () => {
   });
 
   it('sends the state only if its snapshot is at the requested checkpoint or later', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.orderRequests(4, 'r0');
     group.sendFrom('r3', { type: 'fetch', sequence: 8 }, 'r0');
     group.orderRequests(4, 'r0');
@@ -215,7 +222,7 @@ describe('sending the state', () => {
   });
 
   it('defers sending the state until f + 1 replicas have signed its checkpoint', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.orderRequests(4, 'r0', ({ message }) => message.type !== 'checkpoint');
     // A request for a checkpoint that this replica has not reached is not queued.
     group.sendFrom('r1', { type: 'fetch', sequence: 8 }, 'r0');
@@ -229,9 +236,9 @@ describe('sending the state', () => {
   });
 });
 
-describe('installing a received state', () => {
+describe('a replica that installs a transferred state', () => {
   it('replaces the local state and makes the checkpoint stable if a quorum has signed it', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.orderRequests(5, 'r0', without('r3'));
     group.sendRequest('client', 'r3');
     const lines = recordTranscript(group, 'r3');
@@ -261,7 +268,7 @@ describe('installing a received state', () => {
   });
 
   it('does not make the checkpoint stable, or fetch again, if only f + 1 replicas have signed it', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.orderRequests(
       4,
       'r0',
@@ -273,7 +280,7 @@ describe('installing a received state', () => {
   });
 
   it('makes an earlier checkpoint stable after installing a later state that is not stable yet', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.orderRequests(4, 'r0', without('r3'));
     const { proof } = group.state('r0').stable;
     group.orderRequests(4, 'r0', (flight) => without('r3')(flight) && flight.message.type !== 'checkpoint');
@@ -288,7 +295,7 @@ describe('installing a received state', () => {
   });
 
   it('starts another transfer if a later checkpoint became stable during installation', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.orderRequests(4, 'r0', without('r3'));
     const early = stateOf(group);
     group.orderRequests(4, 'r0', without('r3'));
@@ -301,8 +308,8 @@ describe('installing a received state', () => {
     expect(group.state('r3')).toMatchObject({ executed: 4, stable: { sequence: 8 }, fetch: { sequence: 8 } });
   });
 
-  it('ignores a state that is already executed, or that arrives during another installation', () => {
-    const group = new TestGroup();
+  it('ignores a snapshot that it has already executed past, or that arrives during another installation', () => {
+    const group = new TestReplicaGroup();
     group.orderRequests(4, 'r0');
     const early = stateOf(group);
     group.deliver(early);
@@ -321,7 +328,7 @@ describe('installing a received state', () => {
   });
 
   it('ignores a state older than the stable checkpoint', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.orderRequests(4, 'r0', without('r3'));
     const early = stateOf(group);
     group.orderRequests(4, 'r0', without('r3'));
@@ -331,21 +338,21 @@ describe('installing a received state', () => {
   });
 
   it('starts another transfer if a NEW-VIEW with a later checkpoint arrives during installation', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.orderRequests(4, 'r0', without('r3'));
     const early = stateOf(group);
     group.orderRequests(4, 'r0', without('r3'));
     group.deliver(early);
     const { stable } = group.state('r0');
-    const viewChanges = ['r0', 'r1', 'r2'].map((signer) => viewChange(signer, 1, [], stable));
+    const viewChanges = ['r0', 'r1', 'r2'].map((signer) => makeViewChange(signer, 1, [], stable));
     for (const each of viewChanges) group.sendFrom('r1', { type: 'viewChange', viewChange: each }, 'r3');
-    group.sendFrom('r1', newView('r1', 1, viewChanges), 'r3');
+    group.sendFrom('r1', makeNewView('r1', 1, viewChanges), 'r3');
     group.flush('r3');
     expect(group.state('r3')).toMatchObject({ executed: 4, stable: { sequence: 8 }, fetch: { sequence: 8 } });
   });
 
   it('does not install a state while the store is executing or taking a snapshot', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     const isFourth = ({ to, message }: InFlightMessage): boolean =>
       to === 'r3' && message.type === 'commit' && message.sequence === 4;
     const late: InFlightMessage[] = [];
@@ -371,7 +378,7 @@ describe('installing a received state', () => {
   it.each([false, true])(
     'executes no batches while a state is being installed (tentative execution: %s)',
     (tentative) => {
-      const group = new TestGroup(4, { tentativeExecution: tentative });
+      const group = new TestReplicaGroup(4, { tentativeExecution: tentative });
       const late: InFlightMessage[] = [];
       group.orderRequests(5, 'r0', (flight) => {
         const isLate = flight.to === 'r3' && flight.message.type === 'commit';
@@ -395,8 +402,8 @@ describe('installing a received state', () => {
     },
   );
 
-  it('leaves the replica unchanged when the snapshot is missing or corrupt', () => {
-    const group = new TestGroup();
+  it('keeps its own state when the snapshot is missing or corrupt', () => {
+    const group = new TestReplicaGroup();
     group.orderRequests(4, 'r0', without('r3'));
     const whole = stateOf(group);
     const effects = group.step('r3', {

@@ -1,61 +1,65 @@
-import { type NodeId, note } from '../../core/index.js';
+import { addTraceNote, type NodeId } from '../../core/index.js';
 import { findCheckpointProof } from './certificates.js';
-import type { FetchMessage, StableCheckpoint } from './messages.js';
+import type { StableCheckpoint, StateTransferRequest } from './messages.js';
 import type { PbftState } from './state.js';
-import { fetchTimer, isReplica, type Step, send } from './step.js';
+import { isReplica, type PbftStepContext, sendToReplica, stateTransferTimerName } from './step.js';
 
 /**
  * Starts a state transfer for the stable checkpoint or a later one, asking one replica at a time (section
  * 4.6.2).
  */
-export function startFetch(step: Step): void {
+export function startStateTransfer(step: PbftStepContext): void {
   const { state } = step;
   state.fetch = { sequence: state.stable.sequence, attempts: state.fetch?.attempts ?? 0 };
   sendFetch(step);
 }
 
 /** Asks the next replica for the state, because the previous one did not deliver it in time. */
-export function onFetchTimeout(step: Step): void {
+export function onStateTransferTimeout(step: PbftStepContext): void {
   const { fetch } = step.state;
   if (fetch === null) return;
   fetch.attempts += 1;
   sendFetch(step);
 }
 
-function sendFetch(step: Step): void {
+function sendFetch(step: PbftStepContext): void {
   const { fetch, self, group, options } = step.state;
   const others = group.replicas.filter((replica) => replica !== self);
   const from = others[(group.replicas.indexOf(self) + (fetch?.attempts ?? 0)) % others.length];
   if (fetch === null || from === undefined) return;
-  send(step, from, { type: 'fetch', sequence: fetch.sequence });
-  step.effects.push({ type: 'setTimer', timer: fetchTimer, afterMs: options.fetchMs });
-  note(step, 'state-requested', { from, sequence: fetch.sequence });
+  sendToReplica(step, from, { type: 'fetch', sequence: fetch.sequence });
+  step.effects.push({ type: 'setTimer', timer: stateTransferTimerName, afterMs: options.fetchMs });
+  addTraceNote(step, 'state-requested', { from, sequence: fetch.sequence });
 }
 
-export function endFetch(step: Step): void {
+export function endStateTransfer(step: PbftStepContext): void {
   step.state.fetch = null;
-  step.effects.push({ type: 'cancelTimer', timer: fetchTimer });
+  step.effects.push({ type: 'cancelTimer', timer: stateTransferTimerName });
 }
 
 /**
  * Handles a state transfer request. The latest snapshot is sent once enough CHECKPOINT statements prove it.
  */
-export function onFetch(step: Step, from: NodeId, { sequence }: FetchMessage): void {
+export function onStateTransferRequest(
+  step: PbftStepContext,
+  from: NodeId,
+  { sequence }: StateTransferRequest,
+): void {
   const { state } = step;
   if (!isReplica(state, from) || from === state.self) return;
   if ((state.snapshot?.meta.sequence ?? 0) < sequence) return;
   const known = state.fetchers.findIndex(({ node }) => node === from);
   if (known >= 0) state.fetchers.splice(known, 1);
   state.fetchers.push({ node: from, sequence });
-  serveFetchers(step);
+  serveStateTransferRequests(step);
 }
 
 /**
- * Sends the latest snapshot to the replicas that requested it, once f + 1 statements prove it. The runtime
- * keeps only that snapshot, which need not be stable yet. Waiting for a quorum could deadlock if the
- * requester is needed to complete it.
+ * Sends the latest snapshot to the replicas that requested it, once f + 1 replicas have signed its
+ * checkpoint. Only the latest snapshot is kept, and its checkpoint need not be stable yet. Waiting for a full
+ * quorum of signatures could deadlock if that quorum needs the requester.
  */
-export function serveFetchers(step: Step): void {
+export function serveStateTransferRequests(step: PbftStepContext): void {
   const { state } = step;
   const { snapshot, fetchers, sending } = state;
   if (fetchers.length === 0 || snapshot === null) return;
@@ -66,7 +70,7 @@ export function serveFetchers(step: Step): void {
     sending.push(node);
     const message = { type: 'state', checkpoint, meta: snapshot.meta } as const;
     step.effects.push({ type: 'sendSnapshot', to: node, message });
-    note(step, 'state-sent', { to: node, sequence: checkpoint.sequence });
+    addTraceNote(step, 'state-sent', { to: node, sequence: checkpoint.sequence });
   }
 }
 
@@ -80,7 +84,7 @@ function provenSnapshot({ snapshot, stable, group, checkpoints }: PbftState): St
   return findCheckpointProof(group.maxFaulty + 1, Object.values(checkpoints).flat(), sequence);
 }
 
-export function onSnapshotSent(step: Step, to: NodeId): void {
+export function onSnapshotSent(step: PbftStepContext, to: NodeId): void {
   const { sending } = step.state;
   const at = sending.indexOf(to);
   if (at >= 0) sending.splice(at, 1);

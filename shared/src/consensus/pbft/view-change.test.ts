@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
-import { maxCounter, maxJump } from '../../core/index.js';
-import { batchDigest, nullDigest } from './digests.js';
+import { maxCounter, maxCounterJump } from '../../core/index.js';
+import { computeBatchDigest, nullRequestDigest } from './digests.js';
 import type { Batch } from './messages.js';
 import type { PbftState } from './state.js';
 import {
   type InFlightMessage,
   makeCertificate,
+  makePrePrepare,
   makePrepare,
   makeProposal,
   makeRequest,
-  makeStatement,
-  prePrepare,
-  TestGroup,
-  viewChange,
+  makeSignedStatement,
+  makeViewChange,
+  TestReplicaGroup,
 } from './testing/index.js';
 
 const backups = ['r1', 'r2', 'r3'];
@@ -21,7 +21,7 @@ const digestAt = (state: PbftState, sequence: number): string | undefined =>
 
 describe('view change (section 4.4)', () => {
   it('replaces a silent primary, and the new primary orders the pending requests', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.crash('r0');
     group.sendRequest('client', ...backups);
     group.advanceTime(5_000);
@@ -30,7 +30,7 @@ describe('view change (section 4.4)', () => {
   });
 
   it('skips a view whose primary is also down', () => {
-    const group = new TestGroup(7);
+    const group = new TestReplicaGroup(7);
     group.crash('r0');
     group.crash('r1');
     const others = group.ids.slice(2);
@@ -42,7 +42,7 @@ describe('view change (section 4.4)', () => {
   });
 
   it('makes the primary leave its own view when a backup has left and no quorum remains', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.crash('r3');
     group.sendRequest('client', 'r0', 'r1', 'r2');
     // Only r1 receives commits. Then r2, whose COMMIT r0 would need, leaves the view.
@@ -58,15 +58,15 @@ describe('view change (section 4.4)', () => {
   });
 
   it('does not make the primary leave its view while no backup has left', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.sendRequest('client', 'r0');
     group.advanceTime(10_000, () => false);
     expect([group.state('r0').view, group.state('r0').isActive]).toEqual([0, true]);
     expect(group.timers('r0')).toContain('view');
   });
 
-  it('doubles the timeout after each failed view up to a limit, and resets it after an execution', () => {
-    const group = new TestGroup(7, { viewTimeoutMs: 100, viewTimeoutMaxMs: 300, statusMs: 50 });
+  it('doubles the view timeout after each failed view up to a limit, and resets it once a request is executed', () => {
+    const group = new TestReplicaGroup(7, { viewTimeoutMs: 100, viewTimeoutMaxMs: 300, statusMs: 50 });
     const waits: number[] = [];
     const isNoNewView = ({ message }: InFlightMessage): boolean => message.type !== 'newView';
     const others = group.ids.slice(1);
@@ -84,15 +84,15 @@ describe('view change (section 4.4)', () => {
     expect(group.timerRemainingMs('r6', 'view')).toBe(100);
   });
 
-  it('joins a view change once f + 1 other replicas request one, choosing their lowest view', () => {
-    const group = new TestGroup();
+  it('is joined by a replica once f + 1 others request one, at the lowest view that they request', () => {
+    const group = new TestReplicaGroup();
     group.markByzantine('r2');
     group.markByzantine('r3');
-    group.sendFrom('r3', { type: 'viewChange', viewChange: viewChange('r3', 9) }, 'r1');
+    group.sendFrom('r3', { type: 'viewChange', viewChange: makeViewChange('r3', 9) }, 'r1');
     expect(group.state('r1').view).toBe(0);
-    group.sendFrom('r3', { type: 'viewChange', viewChange: viewChange('r3', 12) }, 'r1');
+    group.sendFrom('r3', { type: 'viewChange', viewChange: makeViewChange('r3', 12) }, 'r1');
     expect(group.state('r1').view).toBe(0);
-    group.sendFrom('r2', { type: 'viewChange', viewChange: viewChange('r2', 5) }, 'r1');
+    group.sendFrom('r2', { type: 'viewChange', viewChange: makeViewChange('r2', 5) }, 'r1');
     expect([group.state('r1').view, group.state('r1').isActive]).toEqual([5, false]);
   });
 
@@ -100,7 +100,7 @@ describe('view change (section 4.4)', () => {
     ['follows a single replica’s view change after a delay when the read-only optimisation is on', true, 1],
     ['does not follow a single replica’s view change when the read-only optimisation is off', false, 0],
   ])('%s', (_what, readOnlyOptimisation, view) => {
-    const group = new TestGroup(4, { readOnlyOptimisation });
+    const group = new TestReplicaGroup(4, { readOnlyOptimisation });
     group.sendRequest('client', 'r3');
     group.settle(({ to }) => to === 'r3');
     group.fire('r3', 'view');
@@ -112,13 +112,13 @@ describe('view change (section 4.4)', () => {
     expect(group.state('r3').isActive).toBe(readOnlyOptimisation);
   });
 
-  it('follows fewer than f + 1 replicas to their lowest view after the maximum view timeout', () => {
-    const group = new TestGroup(7, { readOnlyOptimisation: true });
+  it('is joined after the maximum view timeout even if fewer than f + 1 replicas request it, at their lowest view', () => {
+    const group = new TestReplicaGroup(7, { readOnlyOptimisation: true });
     for (const [signer, view] of [
       ['r5', 4],
       ['r6', 3],
     ] as const)
-      group.sendFrom(signer, { type: 'viewChange', viewChange: viewChange(signer, view) }, 'r0');
+      group.sendFrom(signer, { type: 'viewChange', viewChange: makeViewChange(signer, view) }, 'r0');
     const views = [0, group.options.viewTimeoutMaxMs - 1, 1].map((ms) => {
       group.nowMs += ms;
       group.fire('r0', 'status');
@@ -127,24 +127,30 @@ describe('view change (section 4.4)', () => {
     expect(views).toEqual([0, 0, 3]);
   });
 
-  it('does not follow a Byzantine replica to the maximum view number', () => {
-    const group = new TestGroup(4, { readOnlyOptimisation: true });
+  it('is not joined when a Byzantine replica requests the maximum view number', () => {
+    const group = new TestReplicaGroup(4, { readOnlyOptimisation: true });
     group.markByzantine('r3');
-    group.sendFrom('r3', { type: 'viewChange', viewChange: viewChange('r3', maxCounter) }, 'r0', 'r1', 'r2');
+    group.sendFrom(
+      'r3',
+      { type: 'viewChange', viewChange: makeViewChange('r3', maxCounter) },
+      'r0',
+      'r1',
+      'r2',
+    );
     group.advanceTime(2 * group.options.viewTimeoutMaxMs);
     expect(group.ids.map((id) => group.state(id).view)).toEqual([0, 0, 0, 0]);
   });
 
-  it('joins a far higher view once f + 1 replicas have repeated their VIEW-CHANGE', () => {
-    const group = new TestGroup();
-    const view = 2 * maxJump + 1;
+  it('to a far higher view is joined once f + 1 replicas have repeated their VIEW-CHANGE', () => {
+    const group = new TestReplicaGroup();
+    const view = 2 * maxCounterJump + 1;
     for (const replica of ['r2', 'r2', 'r2', 'r3', 'r3', 'r3'])
-      group.sendFrom(replica, { type: 'viewChange', viewChange: viewChange(replica, view) }, 'r0');
+      group.sendFrom(replica, { type: 'viewChange', viewChange: makeViewChange(replica, view) }, 'r0');
     expect(group.state('r0').view).toBe(view);
   });
 
-  it('persists the view before sending VIEW-CHANGE, and resends it and ignores the old view after a restart', () => {
-    const group = new TestGroup();
+  it('is persisted before VIEW-CHANGE is sent, so that a restarted replica resends it and ignores the old view', () => {
+    const group = new TestReplicaGroup();
     group.orderRequests(1, 'r0');
     group.sendRequest('client', 'r1');
     group.flights.length = 0;
@@ -158,13 +164,13 @@ describe('view change (section 4.4)', () => {
     expect([group.state('r1').view, group.state('r1').isActive]).toEqual([1, false]);
     expect(group.inFlightOfType('viewChange')).toHaveLength(3);
     group.flights.length = 0;
-    group.sendFrom('r0', prePrepare('r0', 0, 2, [makeRequest('b', 1)]), 'r1');
+    group.sendFrom('r0', makePrePrepare('r0', 0, 2, [makeRequest('b', 1)]), 'r1');
     group.flush('r1');
     expect(group.inFlightOfType('prepare')).toEqual([]);
   });
 
   it('does not start the NEW-VIEW timer until a quorum has reached the view', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.sendRequest('client', 'r2');
     group.fire('r2', 'view');
     group.advanceTime(20_000, ({ from }) => from !== 'r2');
@@ -173,7 +179,7 @@ describe('view change (section 4.4)', () => {
   });
 
   it('preserves a batch that prepared at only one replica', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     const asked = group.sendRequest('client', 'r0');
     // Only r3 receives enough prepares, no replica receives a commit, and then the primary crashes.
     group.settle(
@@ -184,13 +190,13 @@ describe('view change (section 4.4)', () => {
     group.sendRequest('other', ...backups);
     group.advanceTime(10_000);
     expect(backups.map((id) => digestAt(group.state(id), 1))).toEqual(
-      backups.map(() => batchDigest([asked])),
+      backups.map(() => computeBatchDigest([asked])),
     );
     expect(backups.map((id) => group.state(id).executed)).toEqual([2, 2, 2]);
   });
 
   it('keeps a certificate’s batch across a restart even if a later view accepted another batch', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     const asked = group.sendRequest('client', 'r0');
     group.settle(
       ({ to, message }) => message.type !== 'commit' && (message.type !== 'prepare' || to === 'r3'),
@@ -201,7 +207,11 @@ describe('view change (section 4.4)', () => {
     for (const id of ['r1', 'r2']) group.fire(id, 'view');
     group.settle(({ from, to, message }) => from !== 'r3' && !(to === 'r3' && message.type === 'prepare'));
     const prepared = group.state('r3').slots[1]?.prepared?.prePrepare.body;
-    expect([group.state('r3').view, prepared?.view, prepared?.digest]).toEqual([1, 0, batchDigest([asked])]);
+    expect([group.state('r3').view, prepared?.view, prepared?.digest]).toEqual([
+      1,
+      0,
+      computeBatchDigest([asked]),
+    ]);
     expect(digestAt(group.state('r3'), 1)).not.toBe(prepared?.digest);
     group.crash('r3');
     group.restart('r3');
@@ -209,7 +219,7 @@ describe('view change (section 4.4)', () => {
   });
 
   it('accepts a pre-prepare that arrived before its NEW-VIEW once the NEW-VIEW arrives', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.crash('r0');
     group.sendRequest('client', ...backups);
     for (const id of backups) group.fire(id, 'view');
@@ -228,7 +238,7 @@ describe('view change (section 4.4)', () => {
   });
 
   it('does not write a stored batch to disk again in a new view', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     const isAgreed = ({ message }: InFlightMessage): boolean => message.type !== 'commit';
     for (let i = 0; i < 8; i++) group.sendRequest('client', ...group.ids);
     group.settle(isAgreed);
@@ -240,8 +250,8 @@ describe('view change (section 4.4)', () => {
     expect(group.written('r3').filter((key) => key.startsWith('accepted'))).toHaveLength(16);
   });
 
-  it('re-proposes a batch from a withheld certificate even if the certificate’s holder withholds the batch', () => {
-    const group = new TestGroup();
+  it('re-proposes a batch even if the only replica with its prepared certificate withholds the batch', () => {
+    const group = new TestReplicaGroup();
     const asked = group.sendRequest('client', 'r0');
     group.settle(
       ({ to, message }) => message.type !== 'commit' && (message.type !== 'prepare' || to === 'r3'),
@@ -255,7 +265,7 @@ describe('view change (section 4.4)', () => {
     );
     const correct = ['r0', 'r1', 'r2'];
     expect(correct.map((id) => group.state(id).view)).toEqual([1, 1, 1]);
-    expect(correct.map((id) => digestAt(group.state(id), 1) === batchDigest([asked]))).toEqual([
+    expect(correct.map((id) => digestAt(group.state(id), 1) === computeBatchDigest([asked]))).toEqual([
       false,
       false,
       false,
@@ -272,13 +282,13 @@ describe('view change (section 4.4)', () => {
     }
     group.advanceTime(10_000, (flight) => !isWithheld(flight));
     expect(correct.map((id) => digestAt(group.state(id), 1))).toEqual(
-      correct.map(() => batchDigest([asked])),
+      correct.map(() => computeBatchDigest([asked])),
     );
     expect(correct.map((id) => group.state(id).executed)).toEqual([1, 1, 1]);
   });
 
   it('fills a gap in the sequence numbers with the null request', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.sendRequest('a', 'r0');
     group.sendRequest('b', 'r0');
     const isFirst = ({ message }: InFlightMessage): boolean =>
@@ -288,17 +298,17 @@ describe('view change (section 4.4)', () => {
     group.crash('r0');
     group.sendRequest('c', ...backups);
     group.advanceTime(10_000);
-    expect(digestAt(group.state('r2'), 1)).toBe(nullDigest);
+    expect(digestAt(group.state('r2'), 1)).toBe(nullRequestDigest);
     expect(backups.map((id) => group.state(id).executed)).toEqual([3, 3, 3]);
   });
 
   it('recovers from a primary that sent conflicting proposals to two sides of a partition', () => {
-    const group = new TestGroup(7);
+    const group = new TestReplicaGroup(7);
     group.markByzantine('r0');
     const correct = group.ids.slice(1);
     const [a, b]: Batch[] = [[makeRequest('a', 1)], [makeRequest('b', 1)]];
-    group.sendFrom('r0', prePrepare('r0', 0, 1, a ?? []), 'r1', 'r2', 'r3');
-    group.sendFrom('r0', prePrepare('r0', 0, 1, b ?? []), 'r4', 'r5', 'r6');
+    group.sendFrom('r0', makePrePrepare('r0', 0, 1, a ?? []), 'r1', 'r2', 'r3');
+    group.sendFrom('r0', makePrePrepare('r0', 0, 1, b ?? []), 'r4', 'r5', 'r6');
     const side = (id: string): boolean => ['r1', 'r2', 'r3'].includes(id);
     group.settle(({ from, to }) => side(from) === side(to));
     expect(correct.map((id) => group.state(id).executed)).toEqual([0, 0, 0, 0, 0, 0]);
@@ -309,8 +319,8 @@ describe('view change (section 4.4)', () => {
     expect(correct.every((id) => group.state(id).executed >= 1)).toBe(true);
   });
 
-  it('recovers lost votes for a batch executed in an earlier view, so that others can commit it in this view', () => {
-    const group = new TestGroup(4, { viewTimeoutMs: 60_000, viewTimeoutMaxMs: 60_000 });
+  it('retransmits lost votes for a batch executed in an earlier view, so that others can commit it in the new view', () => {
+    const group = new TestReplicaGroup(4, { viewTimeoutMs: 60_000, viewTimeoutMaxMs: 60_000 });
     group.sendRequest('client', 'r0');
     group.settle(({ to, message }) => !(to === 'r2' && message.type === 'commit'));
     expect(group.executed()).toEqual([1, 1, 0, 1]);
@@ -326,7 +336,7 @@ describe('view change (section 4.4)', () => {
   });
 
   it('completes a view change after all replicas restart in the middle of it', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.orderRequests(2, 'r0');
     group.crash('r0');
     group.sendRequest('client', ...backups);
@@ -343,7 +353,7 @@ describe('view change (section 4.4)', () => {
   });
 
   it('lets a restarted replica enter a view whose NEW-VIEW references its VIEW-CHANGE from before the restart', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     // r3 misses the other replicas' checkpoints, so its VIEW-CHANGE does not include them.
     group.orderRequests(4, 'r0', ({ to, message }) => to !== 'r3' || message.type !== 'checkpoint');
     group.crash('r0');
@@ -370,7 +380,7 @@ describe('view change (section 4.4)', () => {
   });
 
   it('delivers the NEW-VIEW through backups to a replica that missed it, after the primary has crashed', () => {
-    const group = new TestGroup(7);
+    const group = new TestReplicaGroup(7);
     group.crash('r0');
     const others = group.ids.slice(1);
     group.sendRequest('client', ...others);
@@ -403,9 +413,9 @@ describe('a VIEW-CHANGE from a Byzantine replica', () => {
     ],
     ['a sequence number above the window', makeCertificate('r0', ['r1', 'r2'], { ...body, sequence: 9 })],
   ])('is rejected if it has %s', (_what, fabricated) => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.markByzantine('r3');
-    group.sendFrom('r3', { type: 'viewChange', viewChange: viewChange('r3', 1, [fabricated]) }, 'r1');
+    group.sendFrom('r3', { type: 'viewChange', viewChange: makeViewChange('r3', 1, [fabricated]) }, 'r1');
     expect(group.notes).toMatchObject([
       { node: 'r1', code: 'view-change-refused', data: { from: 'r3', view: 1, fault: expect.any(String) } },
     ]);
@@ -418,23 +428,23 @@ describe('a VIEW-CHANGE from a Byzantine replica', () => {
     ['statements from non-replicas', ['r1', 'r2', 'x'], 4],
     ['a sequence number that is not a checkpoint', ['r1', 'r2', 'r3'], 3],
   ])('is rejected if its checkpoint proof has %s', (_what, signers, sequence) => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.markByzantine('r3');
     const checkpoint = { sequence, digest: 'd'.repeat(64) };
-    const proof = signers.map((signer) => makeStatement(signer, 'checkpoint', checkpoint));
+    const proof = signers.map((signer) => makeSignedStatement(signer, 'checkpoint', checkpoint));
     group.sendFrom(
       'r3',
-      { type: 'viewChange', viewChange: viewChange('r3', 1, [], { ...checkpoint, proof }) },
+      { type: 'viewChange', viewChange: makeViewChange('r3', 1, [], { ...checkpoint, proof }) },
       'r1',
     );
     expect(group.nodesThatNoted('view-change-refused')).toEqual(['r1']);
   });
 
   it('uses bounded memory however many are sent', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.markByzantine('r3');
     for (let view = 1; view <= 500; view++) {
-      group.sendFrom('r3', { type: 'viewChange', viewChange: viewChange('r3', view) }, 'r1');
+      group.sendFrom('r3', { type: 'viewChange', viewChange: makeViewChange('r3', view) }, 'r1');
     }
     expect(group.state('r1').view).toBe(0);
     expect(Object.keys(group.state('r1').viewChanges)).toEqual(['r3']);
@@ -442,9 +452,9 @@ describe('a VIEW-CHANGE from a Byzantine replica', () => {
   });
 
   it('is stored together with one earlier VIEW-CHANGE from the same replica', () => {
-    const group = new TestGroup(7);
+    const group = new TestReplicaGroup(7);
     const views = [3, 2, 6, 4, 6].map((view) => {
-      group.sendFrom('r3', { type: 'viewChange', viewChange: viewChange('r3', view) }, 'r1');
+      group.sendFrom('r3', { type: 'viewChange', viewChange: makeViewChange('r3', view) }, 'r1');
       const { latest, earlier } = group.state('r1').viewChanges['r3'] ?? {};
       return [latest?.body.view, earlier?.body.view];
     });
@@ -457,9 +467,9 @@ describe('a VIEW-CHANGE from a Byzantine replica', () => {
     ]);
   });
 
-  it('is ignored if its view has already started or it is in the receiver’s own name', () => {
-    const group = new TestGroup();
-    group.sendFrom('r3', { type: 'viewChange', viewChange: viewChange('r1', 2) }, 'r1');
+  it('is ignored if its view has already started or it names the receiver as its signer', () => {
+    const group = new TestReplicaGroup();
+    group.sendFrom('r3', { type: 'viewChange', viewChange: makeViewChange('r1', 2) }, 'r1');
     expect(group.state('r1').viewChanges).toEqual({});
     group.sendRequest('client', ...group.ids);
     for (const id of backups) group.fire(id, 'view');
@@ -467,7 +477,7 @@ describe('a VIEW-CHANGE from a Byzantine replica', () => {
     const latest = (): unknown => group.state('r2').viewChanges['r3']?.latest;
     const before = latest();
     expect(group.state('r2')).toMatchObject({ view: 1, isActive: true });
-    const again = viewChange('r3', 1, [makeCertificate('r0', ['r1', 'r2'], body)]);
+    const again = makeViewChange('r3', 1, [makeCertificate('r0', ['r1', 'r2'], body)]);
     group.sendFrom('r3', { type: 'viewChange', viewChange: again }, 'r2');
     expect(latest()).toBe(before);
   });
@@ -475,7 +485,7 @@ describe('a VIEW-CHANGE from a Byzantine replica', () => {
 
 describe('the view timer', () => {
   it('runs for one request at a time, and restarts for the next when that request is executed', () => {
-    const group = new TestGroup(4, { viewTimeoutMs: 1_000 });
+    const group = new TestReplicaGroup(4, { viewTimeoutMs: 1_000 });
     group.orderRequests(1, 'r0');
     expect(group.timers('r1')).not.toContain('view');
     group.sendRequest('a', 'r1');
@@ -489,7 +499,7 @@ describe('the view timer', () => {
   });
 
   it('has no effect when it fires after its view has ended', () => {
-    const group = new TestGroup();
+    const group = new TestReplicaGroup();
     group.sendRequest('client', ...group.ids);
     for (const id of backups) group.fire(id, 'view');
     group.settle();

@@ -1,14 +1,21 @@
-import { admitJump, type Epoch, note } from '../../core/index.js';
+import { addTraceNote, admitCounterJump, type Epoch } from '../../core/index.js';
 import { validateViewChange } from './certificates.js';
 import { onCheckpointProven } from './checkpoints.js';
-import { viewChangeDigest } from './digests.js';
-import { rollBack } from './execution.js';
+import { computeViewChangeDigest } from './digests.js';
+import { rollBackTentativeExecution } from './execution.js';
 import type { PreparedCertificate, SignedNewView, SignedViewChange } from './messages.js';
 import { onNewView as judgeNewView, sendNewViewIfReady } from './new-view.js';
 import { matchesRequest } from './requests.js';
-import { slotsOf } from './slots.js';
+import { getSortedSlots } from './slots.js';
 import type { PbftState } from './state.js';
-import { broadcast, createStatement, isPrimary, persistView, type Step, viewTimer } from './step.js';
+import {
+  broadcast,
+  createUnsignedStatement,
+  isPrimary,
+  type PbftStepContext,
+  persistView,
+  viewTimerName,
+} from './step.js';
 
 /** The reason why a replica starts a view change. */
 type ViewChangeReason =
@@ -22,18 +29,18 @@ type ViewChangeReason =
  * Leaves the current view and broadcasts VIEW-CHANGE for `view` (section 4.4). From then on the replica
  * accepts no messages of earlier views, even after a restart.
  */
-export function startViewChange(step: Step, view: Epoch, reason: ViewChangeReason): void {
+export function startViewChange(step: PbftStepContext, view: Epoch, reason: ViewChangeReason): void {
   const { state } = step;
   state.view = view;
   state.isActive = false;
-  rollBack(step);
+  rollBackTentativeExecution(step);
   state.newViewRecord = null;
   state.failedViews += 1;
   stopTimer(step);
   const write = persistView(step);
   const viewChange = createOwnViewChange(state);
   broadcast(step, { type: 'viewChange', viewChange }, write);
-  note(step, 'view-change', { view, reason });
+  addTraceNote(step, 'view-change', { view, reason });
   afterViewChanges(step);
 }
 
@@ -44,24 +51,25 @@ export function startViewChange(step: Step, view: Epoch, reason: ViewChangeReaso
 export function createOwnViewChange(state: PbftState): SignedViewChange {
   const { view, stable, self } = state;
   const prepared: PreparedCertificate[] = [];
-  for (const slot of slotsOf(state)) {
+  for (const slot of getSortedSlots(state)) {
     if (slot.prepared !== null && slot.prepared.prePrepare.body.view < view) prepared.push(slot.prepared);
   }
-  const viewChange = createStatement(state, 'view-change', { view, stable, prepared });
+  const viewChange = createUnsignedStatement(state, 'view-change', { view, stable, prepared });
   state.viewChanges[self] = { latest: viewChange, earlier: null };
   return viewChange;
 }
 
 /** Handles a VIEW-CHANGE, received directly or forwarded. It counts only if its certificates are valid. */
-export function onViewChange(step: Step, viewChange: SignedViewChange): void {
+export function onViewChange(step: PbftStepContext, viewChange: SignedViewChange): void {
   const { state } = step;
   const { signer, body } = viewChange;
   if (body.view < state.view || (body.view === state.view && state.isActive)) return;
   if (signer === state.self && body.view !== state.view) return;
-  if (!admitJump(state, body.view, state.view)) return;
+  if (!admitCounterJump(state, body.view, state.view)) return;
   const { checkpointInterval: interval, window } = state.options;
   const fault = validateViewChange(state.group, viewChange, { interval, window });
-  if (fault !== null) return note(step, 'view-change-refused', { from: signer, view: body.view, fault });
+  if (fault !== null)
+    return addTraceNote(step, 'view-change-refused', { from: signer, view: body.view, fault });
   storeViewChange(state, viewChange);
   onCheckpointProven(step, body.stable);
   afterViewChanges(step);
@@ -82,13 +90,13 @@ function storeViewChange(state: PbftState, viewChange: SignedViewChange): void {
   // After a restart this replica creates a new VIEW-CHANGE, but the NEW-VIEW may reference the one from
   // before the restart.
   const isOwnFromBeforeRestart =
-    signer === state.self && viewChangeDigest(latest) !== viewChangeDigest(viewChange);
+    signer === state.self && computeViewChangeDigest(latest) !== computeViewChangeDigest(viewChange);
   if (body.view < latest.body.view || isOwnFromBeforeRestart) known.earlier = viewChange;
   else if (body.view === latest.body.view) known.latest = viewChange;
   else state.viewChanges[signer] = { latest: viewChange, earlier: latest };
 }
 
-function afterViewChanges(step: Step): void {
+function afterViewChanges(step: PbftStepContext): void {
   if (joinViewChange(step)) return;
   sendNewViewIfReady(step);
   const { state } = step;
@@ -102,7 +110,7 @@ function afterViewChanges(step: Step): void {
  * Joins a view change once f + 1 replicas have moved to later views, because at least one of them is correct
  * (section 4.5.2). Moves to the lowest of their views, and returns whether it did.
  */
-function joinViewChange(step: Step): boolean {
+function joinViewChange(step: PbftStepContext): boolean {
   const { state } = step;
   const later = laterViews(state);
   if (later.length < state.group.maxFaulty + 1) return false;
@@ -119,11 +127,12 @@ function laterViews({ viewChanges, view, group, self }: PbftState): readonly Epo
 }
 
 /**
- * Follows a replica that has left the view alone, if the read-only optimisation is on. Clients then need a
- * quorum of replies (section 5.1.3), and that replica executes nothing. The others wait for the maximum view
- * timeout first, which limits how often a Byzantine replica can force view changes.
+ * Joins a view change that fewer than f + 1 replicas have started, if the read-only optimisation is on.
+ * Clients then need a quorum of replies (section 5.1.3), and a replica that has left the view sends none.
+ * This replica first waits for the maximum view timeout, which limits how often a Byzantine replica can force
+ * view changes.
  */
-export function followLoneViewChange(step: Step): void {
+export function joinSingleReplicaViewChange(step: PbftStepContext): void {
   const { state, now } = step;
   const { options, isActive } = state;
   const later = options.readOnlyOptimisation && isActive ? laterViews(state) : [];
@@ -139,7 +148,7 @@ function countViewChanges({ viewChanges, group }: PbftState, view: Epoch): numbe
   return group.replicas.filter((replica) => (viewChanges[replica]?.latest.body.view ?? -1) >= view).length;
 }
 
-export function onNewView(step: Step, newView: SignedNewView): void {
+export function onNewView(step: PbftStepContext, newView: SignedNewView): void {
   const { state } = step;
   const outcome = judgeNewView(step, newView);
   if (outcome !== 'refused' || newView.body.view !== state.view) return;
@@ -151,7 +160,7 @@ export function onNewView(step: Step, newView: SignedNewView): void {
  * Starts a view change because a request was not executed in time or a NEW-VIEW did not arrive in time
  * (sections 4.4 and 4.5.2).
  */
-export function onViewTimeout(step: Step): void {
+export function onViewTimeout(step: PbftStepContext): void {
   const { state } = step;
   const { timer } = state;
   state.timer = 'none';
@@ -174,7 +183,7 @@ function mayStartViewChange(state: PbftState): boolean {
  * Keeps the view timer running for one pending request at a time (section 4.4). The primary runs the timer
  * too; see `mayStartViewChange`.
  */
-export function updateRequestTimer(step: Step): void {
+export function updateRequestTimer(step: PbftStepContext): void {
   const { state } = step;
   if (!state.isActive) return;
   const { timedRequest, waiting } = state;
@@ -188,17 +197,17 @@ export function updateRequestTimer(step: Step): void {
 }
 
 /** Starts the view timer with exponential backoff, and returns the timeout in milliseconds. */
-function startTimer(step: Step, timer: 'request' | 'new-view'): number {
+function startTimer(step: PbftStepContext, timer: 'request' | 'new-view'): number {
   const { state } = step;
   const { viewTimeoutMs, viewTimeoutMaxMs } = state.options;
   state.timer = timer;
   const afterMs = Math.min(viewTimeoutMaxMs, viewTimeoutMs * 2 ** Math.min(state.failedViews, 32));
-  step.effects.push({ type: 'setTimer', timer: viewTimer, afterMs });
+  step.effects.push({ type: 'setTimer', timer: viewTimerName, afterMs });
   return afterMs;
 }
 
-function stopTimer(step: Step): void {
+function stopTimer(step: PbftStepContext): void {
   step.state.timer = 'none';
   step.state.timedRequest = null;
-  step.effects.push({ type: 'cancelTimer', timer: viewTimer });
+  step.effects.push({ type: 'cancelTimer', timer: viewTimerName });
 }

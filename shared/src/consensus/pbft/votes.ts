@@ -12,7 +12,7 @@ type Votes = InFlightRequest['votes'][number];
  * replies need a quorum, because a read could otherwise miss a write that only f + 1 replicas have executed
  * (section 5.1.3).
  */
-export function agreedResult(group: ReplicaGroup, votes: Votes, needsQuorum: boolean): Uint8Array | null {
+export function findAgreedResult(group: ReplicaGroup, votes: Votes, needsQuorum: boolean): Uint8Array | null {
   const all = Object.values(votes);
   for (const { result, tentativeIn } of all) {
     const equal = all.filter((vote) => equalBytes(vote.result, result));
@@ -28,7 +28,7 @@ export function agreedResult(group: ReplicaGroup, votes: Votes, needsQuorum: boo
  * Returns the highest view that at least f + 1 replicas have reported, so that Byzantine replicas alone
  * cannot redirect the client.
  */
-export function highestConfirmedView(
+export function findHighestConfirmedView(
   group: ReplicaGroup,
   views: { readonly [replica: NodeId]: Epoch },
 ): Epoch {

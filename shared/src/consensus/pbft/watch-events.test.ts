@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest';
 import { encodeAnswer, encodeOperation } from '../../store/index.js';
-import { createReadyClient, incarnationBase, requestsIn } from './testing/index.js';
+import { createClientWithSession, firstRequestNumberOffset, getSentRequests } from './testing/index.js';
 
-test('rate-limits session renewals when one replica keeps announcing watch events', () => {
-  const client = createReadyClient();
+test('a PBFT client limits how often it polls when one replica keeps announcing watch events', () => {
+  const client = createClientWithSession();
   client.propose(new Uint8Array(encodeOperation({ op: 'watch', path: '/a', of: 'value' })));
   const update = { sessionMs: 60_000, events: [] };
   const quiet = encodeAnswer({ kind: 'result', result: Uint8Array.of(0), update });
-  for (const from of ['r0', 'r1', 'r2']) client.receiveReply(from, incarnationBase + 3, quiet);
+  for (const from of ['r0', 'r1', 'r2']) client.receiveReply(from, firstRequestNumberOffset + 3, quiet);
   let renewals = 0;
   for (let ms = 0; ms < 1_000; ms += 10) {
     const nudge = { type: 'reply', view: 0, number: 0, tentative: false, results: [] } as const;
     const nudged = client.step({ type: 'deliver', now: client.nowMs, from: 'r3', message: nudge });
-    const asked = requestsIn([...nudged, ...client.advanceTime(10)]);
+    const asked = getSentRequests([...nudged, ...client.advanceTime(10)]);
     const number = asked[0]?.request.body.number;
     if (number === undefined) continue;
     renewals += 1;
@@ -22,13 +22,15 @@ test('rate-limits session renewals when one replica keeps announcing watch event
   expect(renewals).toBeLessThanOrEqual(5);
 });
 
-test('delivers a watch event exactly once, after f + 1 replicas report it', () => {
-  const client = createReadyClient();
+test('a PBFT client delivers a watch event exactly once, after f + 1 replicas report it', () => {
+  const client = createClientWithSession();
   client.propose(new Uint8Array(encodeOperation({ op: 'watch', path: '/a', of: 'value' })));
   const notificationsAfterReply = (from: string, watch: number): readonly unknown[] => {
     const update = { sessionMs: 60_000, events: [[1, watch, 9]] } as const;
     const answer = encodeAnswer({ kind: 'result', result: Uint8Array.of(0), update });
-    return client.receiveReply(from, incarnationBase + 3, answer).filter(({ type }) => type === 'notify');
+    return client
+      .receiveReply(from, firstRequestNumberOffset + 3, answer)
+      .filter(({ type }) => type === 'notify');
   };
   expect([
     notificationsAfterReply('r3', 5),
@@ -41,14 +43,14 @@ test('delivers a watch event exactly once, after f + 1 replicas report it', () =
   expect(notificationsAfterReply('r2', 4)).toEqual([]);
 });
 
-test('stops renewing a session after a renewal is rejected', () => {
-  const client = createReadyClient();
+test('a PBFT client stops renewing its session after a renewal is rejected', () => {
+  const client = createClientWithSession();
   client.propose(new Uint8Array(encodeOperation({ op: 'watch', path: '/a', of: 'value' })));
   const update = { sessionMs: 3_000, events: [] };
   for (const from of ['r0', 'r1', 'r2'])
     client.receiveReply(
       from,
-      incarnationBase + 3,
+      firstRequestNumberOffset + 3,
       encodeAnswer({ kind: 'result', result: Uint8Array.of(0), update }),
     );
   const refused = encodeAnswer({
@@ -57,7 +59,7 @@ test('stops renewing a session after a renewal is rejected', () => {
   });
   let renewals = 0;
   for (let ms = 0; ms < 10_000; ms += 100) {
-    const number = requestsIn(client.advanceTime(100))[0]?.request.body.number;
+    const number = getSentRequests(client.advanceTime(100))[0]?.request.body.number;
     if (number === undefined) continue;
     renewals += 1;
     for (const from of ['r0', 'r1', 'r2']) client.receiveReply(from, number, refused);

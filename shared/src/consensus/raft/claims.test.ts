@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { claims } from './claims.js';
+import { extractRaftEquivocationClaims } from './claims.js';
 import type { RaftMessage } from './messages.js';
 
 const command = (term: number, ...bytes: number[]) =>
@@ -15,9 +15,9 @@ const append = (term: number, ...entries: Extract<RaftMessage, { type: 'appendEn
     round: 1,
   }) as const satisfies RaftMessage;
 const claimsOf = (message: RaftMessage, self = 'a') =>
-  claims(message, self).map(({ slot, what }) => [slot, what()]);
+  extractRaftEquivocationClaims(message, self).map(({ slot, what }) => [slot, what()]);
 
-it('AppendEntries yields one claim per entry of the leader’s own term, and none for older entries', () => {
+it('equivocation detection tracks the entries of the leader’s own term in AppendEntries, but not older entries', () => {
   const both = claimsOf(append(3, command(2, 1), command(3, 2)));
   expect(both.map(([slot]) => slot)).toEqual(['entry 3/6']);
   expect(claimsOf(append(3, command(3, 1), command(3, 2)))[1]).toEqual(both[0]);
@@ -25,7 +25,7 @@ it('AppendEntries yields one claim per entry of the leader’s own term, and non
   expect(claimsOf(append(3, command(2, 1), { term: 3, kind: 'noop' }))).not.toEqual(both);
 });
 
-it('a granted vote yields a claim, but a rejection or a pre-vote does not', () => {
+it('equivocation detection tracks a granted vote, but not a rejection or a pre-vote', () => {
   expect(claimsOf({ type: 'requestVoteResponse', term: 3, voteGranted: true }, 'b')).toEqual([
     ['vote 3', 'b'],
   ]);

@@ -9,11 +9,12 @@ import type { RaftMessage } from './messages.js';
 const digestBytes = 8;
 
 /**
- * Extracts the claims that a correct Raft server never contradicts (Figure 2): a leader has one entry per
- * index in its term, and a voter has one vote per term. Entries from earlier terms are skipped, because the
- * sender did not create them.
+ * Returns the statements in a message that are used to detect equivocation: the entry that a leader has at
+ * each index in its term, and the candidate that a server votes for in a term. A correct server never
+ * contradicts these (Raft paper, Figure 2). Entries from earlier terms are skipped, because the sender did
+ * not create them.
  */
-export function claims(message: RaftMessage, self: NodeId): readonly LazyClaim[] {
+export function extractRaftEquivocationClaims(message: RaftMessage, self: NodeId): readonly LazyClaim[] {
   switch (message.type) {
     case 'appendEntries': {
       const { term, prevLogIndex, entries } = message;

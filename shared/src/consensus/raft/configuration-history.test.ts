@@ -2,18 +2,18 @@ import { describe, expect, it } from 'vitest';
 import type { RaftMessage } from './messages.js';
 import { raftServer } from './raft.js';
 import {
-  append,
-  command,
-  configurationEntry,
+  commandEntry,
+  completeWrite,
   createServer,
+  createServerWithConfiguration,
   deliver,
-  jointConfiguration,
-  notes,
-  nowMs,
-  persisted,
-  serverWithConfiguration,
-  stableConfiguration,
+  getTraceNotes,
+  makeAppendEntries,
+  makeConfigurationEntry,
+  makeJointConfiguration,
+  makeStableConfiguration,
   step,
+  testNowMs,
 } from './testing/index.js';
 
 describe('the latest configuration in the log (section 6)', () => {
@@ -22,73 +22,86 @@ describe('the latest configuration in the log (section 6)', () => {
     deliver(
       state,
       'b',
-      append([configurationEntry(1, stableConfiguration('a', 'd'))], { prevLogIndex: 1, prevLogTerm: 1 }),
+      makeAppendEntries([makeConfigurationEntry(1, makeStableConfiguration('a', 'd'))], {
+        prevLogIndex: 1,
+        prevLogTerm: 1,
+      }),
     );
-    expect(state).toMatchObject({ configuration: stableConfiguration('a', 'd'), commitIndex: 0 });
-    const effects = deliver(state, 'c', append([command(2)], { term: 2, prevLogIndex: 1, prevLogTerm: 1 }));
-    expect(state.configuration).toEqual(stableConfiguration('a', 'b', 'c'));
-    expect(notes(effects)).toContainEqual({ code: 'configuration-rolled-back', data: { voters: 'a b c' } });
+    expect(state).toMatchObject({ configuration: makeStableConfiguration('a', 'd'), commitIndex: 0 });
+    const effects = deliver(
+      state,
+      'c',
+      makeAppendEntries([commandEntry(2)], { term: 2, prevLogIndex: 1, prevLogTerm: 1 }),
+    );
+    expect(state.configuration).toEqual(makeStableConfiguration('a', 'b', 'c'));
+    expect(getTraceNotes(effects)).toContainEqual({
+      code: 'configuration-rolled-back',
+      data: { voters: 'a b c' },
+    });
   });
 
-  it('reverts to the last remaining configuration when several are truncated', () => {
+  it('becomes the last remaining configuration when several later ones are truncated', () => {
     const state = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] });
     const entries = [
-      configurationEntry(1, stableConfiguration('a', 'b')),
-      configurationEntry(1, stableConfiguration('a')),
-      configurationEntry(1, stableConfiguration('a', 'd')),
+      makeConfigurationEntry(1, makeStableConfiguration('a', 'b')),
+      makeConfigurationEntry(1, makeStableConfiguration('a')),
+      makeConfigurationEntry(1, makeStableConfiguration('a', 'd')),
     ];
-    deliver(state, 'b', append(entries));
-    deliver(state, 'c', append([command(2)], { term: 2, prevLogIndex: 1, prevLogTerm: 1 }));
-    expect(state.configuration).toEqual(stableConfiguration('a', 'b'));
+    deliver(state, 'b', makeAppendEntries(entries));
+    deliver(state, 'c', makeAppendEntries([commandEntry(2)], { term: 2, prevLogIndex: 1, prevLogTerm: 1 }));
+    expect(state.configuration).toEqual(makeStableConfiguration('a', 'b'));
   });
 
   it('is restored from the log after a restart', () => {
     const disk = {
       values: { hardState: { currentTerm: 1, votedFor: null } },
-      log: [{ index: 1, value: configurationEntry(1, stableConfiguration('a', 'd')) }],
+      log: [{ index: 1, value: makeConfigurationEntry(1, makeStableConfiguration('a', 'd')) }],
       snapshot: null,
     };
     const state = createServer({ voters: ['a', 'b', 'c'] });
-    step(state, { type: 'start', now: nowMs, disk });
-    expect(state.configuration).toEqual(stableConfiguration('a', 'd'));
+    step(state, { type: 'start', now: testNowMs, disk });
+    expect(state.configuration).toEqual(makeStableConfiguration('a', 'd'));
   });
 });
 
-it('prunes configurations older than the last applied one', () => {
+it('is kept, while configurations older than the last applied one are pruned', () => {
   const state = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] });
   const entries = [
-    configurationEntry(1, stableConfiguration('a', 'b')),
-    configurationEntry(1, stableConfiguration('a', 'b', 'c')),
-    configurationEntry(1, stableConfiguration('a', 'c')),
+    makeConfigurationEntry(1, makeStableConfiguration('a', 'b')),
+    makeConfigurationEntry(1, makeStableConfiguration('a', 'b', 'c')),
+    makeConfigurationEntry(1, makeStableConfiguration('a', 'c')),
   ];
-  deliver(state, 'b', append(entries, { leaderCommit: 2 }));
+  deliver(state, 'b', makeAppendEntries(entries, { leaderCommit: 2 }));
   const outcomes = [1, 2].map((index) => ({ index, result: new Uint8Array() }));
-  step(state, { type: 'executed', now: nowMs, outcomes, digest: '' });
+  step(state, { type: 'executed', now: testNowMs, outcomes, digest: '' });
   expect(state.configurations.map(({ index }) => index)).toEqual([0, 1, 2, 3]);
   deliver(
     state,
     'b',
-    append([configurationEntry(1, stableConfiguration('a'))], { prevLogIndex: 3, prevLogTerm: 1 }),
+    makeAppendEntries([makeConfigurationEntry(1, makeStableConfiguration('a'))], {
+      prevLogIndex: 3,
+      prevLogTerm: 1,
+    }),
   );
   expect(state.configurations.map(({ index }) => index)).toEqual([2, 3, 4]);
 });
 
-describe('snapshots and configurations', () => {
+describe('a server that takes or installs snapshots', () => {
   it('stores the configuration at the snapshot index, not a later one from the log', () => {
     const state = createServer(
       { currentTerm: 1, voters: ['a', 'b', 'c'] },
       { snapshotEveryEntries: 2, snapshotTrailingEntries: 0 },
     );
-    const passed = jointConfiguration(['a', 'b', 'c'], ['a', 'd']);
+    const passed = makeJointConfiguration(['a', 'b', 'c'], ['a', 'd']);
     const entries = [
-      configurationEntry(1, passed),
-      command(1),
-      configurationEntry(1, stableConfiguration('a', 'd')),
+      makeConfigurationEntry(1, passed),
+      commandEntry(1),
+      makeConfigurationEntry(1, makeStableConfiguration('a', 'd')),
     ];
-    deliver(state, 'b', append(entries, { leaderCommit: 2 }));
-    persisted(state, 1);
+    deliver(state, 'b', makeAppendEntries(entries, { leaderCommit: 2 }));
+    completeWrite(state, 1);
     const outcomes = [1, 2].map((index) => ({ index, result: new Uint8Array() }));
-    const effects = step(state, { type: 'executed', now: nowMs, outcomes, digest: '' });
+    const effects = step(state, { type: 'executed', now: testNowMs, outcomes, digest: '' });
     expect(effects).toMatchObject([
       {
         type: 'takeSnapshot',
@@ -99,18 +112,22 @@ describe('snapshots and configurations', () => {
   });
 
   it('restores a joint configuration from a snapshot and falls back to it after a truncation', () => {
-    const passed = jointConfiguration(['a', 'b', 'c'], ['a', 'd']);
+    const passed = makeJointConfiguration(['a', 'b', 'c'], ['a', 'd']);
     const configuration = { term: 1, index: 1, configuration: passed };
     const meta = { lastIncludedTerm: 1, configuration, compactedIndex: 2, compactedTerm: 1 };
     const disk = {
       values: { hardState: { currentTerm: 1, votedFor: null } },
-      log: [{ index: 3, value: configurationEntry(1, stableConfiguration('a', 'd')) }],
+      log: [{ index: 3, value: makeConfigurationEntry(1, makeStableConfiguration('a', 'd')) }],
       snapshot: { index: 2, meta },
     };
     const state = createServer({ voters: ['a', 'b', 'c'] });
-    step(state, { type: 'start', now: nowMs, disk });
-    expect(state.configuration).toEqual(stableConfiguration('a', 'd'));
-    deliver(state, 'b', append([command(2)], { term: 2, prevLogIndex: 2, prevLogTerm: 1, leaderCommit: 2 }));
+    step(state, { type: 'start', now: testNowMs, disk });
+    expect(state.configuration).toEqual(makeStableConfiguration('a', 'd'));
+    deliver(
+      state,
+      'b',
+      makeAppendEntries([commandEntry(2)], { term: 2, prevLogIndex: 2, prevLogTerm: 1, leaderCommit: 2 }),
+    );
     expect(state.configuration).toEqual(passed);
   });
 
@@ -119,10 +136,14 @@ describe('snapshots and configurations', () => {
     deliver(
       state,
       'b',
-      append([command(1), command(1), configurationEntry(1, stableConfiguration('a', 'e'))]),
+      makeAppendEntries([
+        commandEntry(1),
+        commandEntry(1),
+        makeConfigurationEntry(1, makeStableConfiguration('a', 'e')),
+      ]),
     );
-    persisted(state, 1);
-    const configuration = { term: 1, index: 2, configuration: stableConfiguration('a', 'd') };
+    completeWrite(state, 1);
+    const configuration = { term: 1, index: 2, configuration: makeStableConfiguration('a', 'd') };
     const message: RaftMessage = {
       type: 'installSnapshot',
       term: 1,
@@ -130,23 +151,23 @@ describe('snapshots and configurations', () => {
       lastIncludedTerm: 1,
       configuration,
     };
-    step(state, { type: 'deliver', now: nowMs, from: 'b', message, snapshot: {} });
-    step(state, { type: 'snapshotInstalled', now: nowMs, index: 2 });
-    expect(state.configuration).toEqual(stableConfiguration('a', 'e'));
-    deliver(state, 'b', append([command(2)], { term: 2, prevLogIndex: 2, prevLogTerm: 1 }));
-    expect(state.configuration).toEqual(stableConfiguration('a', 'd'));
+    step(state, { type: 'deliver', now: testNowMs, from: 'b', message, snapshot: {} });
+    step(state, { type: 'snapshotInstalled', now: testNowMs, index: 2 });
+    expect(state.configuration).toEqual(makeStableConfiguration('a', 'e'));
+    deliver(state, 'b', makeAppendEntries([commandEntry(2)], { term: 2, prevLogIndex: 2, prevLogTerm: 1 }));
+    expect(state.configuration).toEqual(makeStableConfiguration('a', 'd'));
   });
 });
 
-describe('the observed configuration', () => {
+describe('the configuration in a server’s state summary', () => {
   it('lists voters and learners, and incoming voters during joint consensus', () => {
     const learning = raftServer.observe(
-      serverWithConfiguration({ voters: ['a', 'b'], incoming: null, learners: ['c'] }),
+      createServerWithConfiguration({ voters: ['a', 'b'], incoming: null, learners: ['c'] }),
     );
     expect(learning).toMatchObject({ voters: ['a', 'b'], learners: ['c'] });
     expect(learning.incoming).toBeUndefined();
     const overlapping = raftServer.observe(
-      serverWithConfiguration(jointConfiguration(['a', 'b'], ['b', 'c'])),
+      createServerWithConfiguration(makeJointConfiguration(['a', 'b'], ['b', 'c'])),
     );
     expect(overlapping).toMatchObject({ voters: ['a', 'b'], incoming: ['b', 'c'], learners: [] });
   });

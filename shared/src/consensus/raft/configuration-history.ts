@@ -1,6 +1,6 @@
 import { assert, type Epoch, type Index, type NodeId } from '../../core/index.js';
 import type { ConfigurationId } from '../client/index.js';
-import { type Configuration, type ConfigurationEntry, isVoter, votersOf } from './configuration.js';
+import { type Configuration, type ConfigurationEntry, getAllVoters, isVoter } from './configuration.js';
 import type { RaftState } from './state.js';
 
 /**
@@ -47,13 +47,13 @@ export function restoreConfigurations(
 }
 
 /** Returns the configuration in effect at `index`, which a snapshot at that index must include. */
-export function configurationAt({ configurations }: RaftState, index: Index): ConfigurationEntry {
+export function getConfigurationAtIndex({ configurations }: RaftState, index: Index): ConfigurationEntry {
   const found = configurations.findLast((entered) => entered.index <= index);
   assert(found !== undefined, 'the configuration at a committed index is known');
   return found;
 }
 
-export function latestConfiguration({ configurations }: RaftState): ConfigurationEntry {
+export function getLatestConfiguration({ configurations }: RaftState): ConfigurationEntry {
   return latestOf(configurations);
 }
 
@@ -63,19 +63,19 @@ export function latestConfiguration({ configurations }: RaftState): Configuratio
  * one with that entry (dissertation 4.2.2).
  */
 export function mayBeCandidate(state: RaftState): boolean {
-  const committed = configurationAt(state, state.commitIndex).index;
+  const committed = getConfigurationAtIndex(state, state.commitIndex).index;
   return state.configurations.some(
     ({ index, configuration }) => index >= committed && isVoter(configuration, state.self),
   );
 }
 
 /** Returns the id and the voters of the latest configuration, committed or not, for clients to contact. */
-export function serversOf(state: RaftState): {
+export function getServersForClients(state: RaftState): {
   readonly configuration: ConfigurationId;
   readonly servers: readonly NodeId[];
 } {
-  const { term, index, configuration } = latestConfiguration(state);
-  return { configuration: { term, index }, servers: votersOf(configuration) };
+  const { term, index, configuration } = getLatestConfiguration(state);
+  return { configuration: { term, index }, servers: getAllVoters(configuration) };
 }
 
 function pruneBefore({ configurations }: RaftState, index: Index): void {

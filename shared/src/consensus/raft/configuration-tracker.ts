@@ -36,17 +36,23 @@ function stable(voters: readonly NodeId[]): Configuration {
   return { voters, incoming: null, learners: [] };
 }
 
-export function latestTracked(tracker: ConfigurationTracker): ConfigurationEntry {
+export function getLatestTrackedConfiguration(tracker: ConfigurationTracker): ConfigurationEntry {
   return tracker.entered.at(-1) ?? { term: 0, index: 0, configuration: stable([]) };
 }
 
 /** Returns the latest configuration at or before `index`, or null if it is no longer tracked. */
-export function trackedAt(tracker: ConfigurationTracker, index: Index): ConfigurationEntry | null {
+export function findTrackedConfiguration(
+  tracker: ConfigurationTracker,
+  index: Index,
+): ConfigurationEntry | null {
   return tracker.entered.findLast((entered) => entered.index <= index) ?? null;
 }
 
-/** Updates the tracker with one step, and returns the configurations that the step appended. */
-export function trackStep(
+/**
+ * Updates the tracked configurations after a node has handled one event, and returns the configurations that
+ * the node appended to its log.
+ */
+export function updateConfigurationTracker(
   tracker: ConfigurationTracker,
   voters: readonly NodeId[],
   event: ProcessEvent<RaftMessage>,
@@ -83,7 +89,7 @@ function trackOps(tracker: ConfigurationTracker, ops: Persist['ops']): Configura
       const entry = op.value as LogEntry;
       if (entry.kind !== 'configuration') continue;
       const now = { term: entry.term, index: op.index, configuration: entry.configuration };
-      entered.push({ before: latestTracked(tracker), now });
+      entered.push({ before: getLatestTrackedConfiguration(tracker), now });
       tracker.entered.push(now);
       if (tracker.entered.length > maxConfigurations) tracker.entered.shift();
     }
@@ -113,20 +119,20 @@ function installed(tracker: ConfigurationTracker): void {
 }
 
 /**
- * Returns whether the matching nodes form a quorum. It deliberately duplicates `isQuorum`, so that the
- * checker can find bugs in that function.
+ * Returns whether the nodes that satisfy `holds` form a quorum. It deliberately duplicates `isQuorum`, so
+ * that the invariant checker can find bugs in that function.
  */
 export function hasQuorum({ voters, incoming }: Configuration, holds: (node: NodeId) => boolean): boolean {
   return [voters, incoming ?? voters].every((side) => side.filter(holds).length >= majority(side.length));
 }
 
 /** Returns whether `next` may follow `before`. Voters may change only through a joint configuration. */
-export function isValidTransition(before: Configuration, next: Configuration): boolean {
+export function isValidConfigurationTransition(before: Configuration, next: Configuration): boolean {
   if (before.incoming === null) return sameNodes(before.voters, next.voters);
   return next.incoming === null && sameNodes(before.incoming, next.voters);
 }
 
-export function sameConfiguration(a: Configuration, b: Configuration): boolean {
+export function isSameConfiguration(a: Configuration, b: Configuration): boolean {
   const bothJoint = a.incoming !== null && b.incoming !== null && sameNodes(a.incoming, b.incoming);
   const sameIncoming = bothJoint || (a.incoming === null && b.incoming === null);
   return sameIncoming && sameNodes(a.voters, b.voters) && sameNodes(a.learners, b.learners);

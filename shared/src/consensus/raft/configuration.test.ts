@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { isQuorum, quorumValue, replicationTargets } from './configuration.js';
+import { computeQuorumValue, getReplicationTargets, isQuorum } from './configuration.js';
 
 const nodes = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6', 'n7'];
 const some = fc.subarray(nodes, { minLength: 1 });
@@ -11,13 +11,13 @@ const configurations = fc.record({
 });
 const valuesOf = fc.array(fc.nat(6), { minLength: nodes.length, maxLength: nodes.length });
 
-it('lists a server that is in both halves of a joint configuration only once', () => {
+it('a server that is both an old and a new voter of a joint configuration is listed only once', () => {
   const configuration = { voters: ['a', 'b', 'c'], incoming: ['b', 'c', 'd'], learners: [] };
-  expect(replicationTargets(configuration, 'b')).toEqual(['a', 'c', 'd']);
+  expect(getReplicationTargets(configuration, 'b')).toEqual(['a', 'c', 'd']);
 });
 
 describe('configuration quorums', () => {
-  it('any two quorums share a voter in each half of a joint configuration', () => {
+  it('any two quorums of a joint configuration share one of the old voters and one of the new voters', () => {
     fc.assert(
       fc.property(configurations, fc.subarray(nodes), fc.subarray(nodes), (configuration, a, b) => {
         const isOne = (set: readonly string[]): boolean =>
@@ -30,11 +30,11 @@ describe('configuration quorums', () => {
     );
   });
 
-  it('quorumValue returns the largest value that a quorum has reached, ignoring learners', () => {
+  it('`computeQuorumValue` returns the largest value that a quorum has reached, ignoring learners', () => {
     fc.assert(
       fc.property(configurations, valuesOf, (configuration, values) => {
         const valueAt = (node: string): number => values[nodes.indexOf(node)] ?? 0;
-        const reached = quorumValue(configuration, valueAt);
+        const reached = computeQuorumValue(configuration, valueAt);
         expect(isQuorum(configuration, (node) => valueAt(node) >= reached)).toBe(true);
         expect(isQuorum(configuration, (node) => valueAt(node) > reached)).toBe(false);
       }),

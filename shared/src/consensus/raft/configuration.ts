@@ -6,9 +6,9 @@ import type { ConfigurationId } from '../client/index.js';
  * in section 6), also a majority of `incoming`. All quorum calculations are in this file.
  */
 export type Configuration = {
-  /** The voting members. This is C_old while `incoming` is set. */
+  /** The voting members. During a membership change (joint consensus), these are the old voters. */
   readonly voters: readonly NodeId[];
-  /** C_new in a joint configuration, otherwise null. */
+  /** The new voters during a membership change (C_new of a joint configuration), otherwise null. */
   readonly incoming: readonly NodeId[] | null;
   /** Non-voting members, which receive the log but do not count towards a quorum (dissertation 4.2.1). */
   readonly learners: readonly NodeId[];
@@ -16,7 +16,7 @@ export type Configuration = {
 
 export type ConfigurationEntry = ConfigurationId & { readonly configuration: Configuration };
 
-export function configurationOf(voters: readonly NodeId[]): Configuration {
+export function createConfiguration(voters: readonly NodeId[]): Configuration {
   return { voters, incoming: null, learners: [] };
 }
 
@@ -24,20 +24,23 @@ export function isVoter({ voters, incoming }: Configuration, node: NodeId): bool
   return voters.includes(node) || (incoming?.includes(node) ?? false);
 }
 
-/** Returns the voters of both halves of a configuration, without duplicates. */
-export function votersOf({ voters, incoming }: Configuration): readonly NodeId[] {
+/**
+ * Returns all voters of a configuration without duplicates, including both the old and the new voters of a
+ * joint configuration.
+ */
+export function getAllVoters({ voters, incoming }: Configuration): readonly NodeId[] {
   if (incoming === null) return voters;
   return [...voters, ...incoming.filter((node) => !voters.includes(node))];
 }
 
 /** Returns the servers from which a candidate requests votes. */
-export function otherVoters(configuration: Configuration, self: NodeId): readonly NodeId[] {
-  return votersOf(configuration).filter((voter) => voter !== self);
+export function getOtherVoters(configuration: Configuration, self: NodeId): readonly NodeId[] {
+  return getAllVoters(configuration).filter((voter) => voter !== self);
 }
 
 /** Returns the servers to which a leader replicates its log: the other voters and the learners. */
-export function replicationTargets(configuration: Configuration, self: NodeId): readonly NodeId[] {
-  return [...votersOf(configuration), ...configuration.learners].filter((node) => node !== self);
+export function getReplicationTargets(configuration: Configuration, self: NodeId): readonly NodeId[] {
+  return [...getAllVoters(configuration), ...configuration.learners].filter((node) => node !== self);
 }
 
 /** Returns whether the nodes that satisfy `predicate` form a quorum. */
@@ -46,7 +49,10 @@ export function isQuorum({ voters, incoming }: Configuration, predicate: (node: 
 }
 
 /** Returns the largest value, such as a match index, that a quorum of nodes has reached. */
-export function quorumValue({ voters, incoming }: Configuration, value: (node: NodeId) => number): number {
+export function computeQuorumValue(
+  { voters, incoming }: Configuration,
+  value: (node: NodeId) => number,
+): number {
   const reached = majorityValue(voters, value);
   return incoming === null ? reached : Math.min(reached, majorityValue(incoming, value));
 }

@@ -1,21 +1,26 @@
-import { clientInstance, type NodeId } from '../../core/index.js';
-import { type ConfigurationId, type ControlRequest, isNewerConfiguration, maxHops } from '../client/index.js';
+import { clientInstanceName, type NodeId } from '../../core/index.js';
+import {
+  type ConfigurationId,
+  type ControlRequest,
+  isNewerConfiguration,
+  maxForwardingHops,
+} from '../client/index.js';
 import { isVoter } from './configuration.js';
-import { latestConfiguration, serversOf } from './configuration-history.js';
+import { getLatestConfiguration, getServersForClients } from './configuration-history.js';
 import { onReconfigure } from './membership.js';
-import { respondToControl } from './requests.js';
+import { respondToControlRequest } from './requests.js';
 import type { LeaderRole, RaftState } from './state.js';
-import { type Step, send } from './step.js';
+import { type RaftStepContext, send } from './step.js';
 import { onTransferLeadership } from './transfer.js';
 
 /** Handles an administrator's request on the leader, or forwards it to the leader from another server. */
-export function onControlRequest(step: Step, message: ControlRequest): void {
+export function onControlRequest(step: RaftStepContext, message: ControlRequest): void {
   const { role } = step.state;
   const { client, hops, request, configuration } = message;
   sendClusterServers(step, client, configuration);
   if (role.name === 'leader') return onControl(step, role, message);
-  const leader = forwardingTarget(step.state, hops);
-  if (leader === null) return respondToControl(step, [{ client, request }], 'retry');
+  const leader = getForwardingTarget(step.state, hops);
+  if (leader === null) return respondToControlRequest(step, [{ client, request }], 'retry');
   send(step, leader, { ...message, hops: hops + 1 });
 }
 
@@ -23,11 +28,11 @@ export function onControlRequest(step: Step, message: ControlRequest): void {
  * Returns the leader to forward a request to, or null if the client must retry by itself. Only voters
  * forward, because the leader accepts forwarded requests only from voters.
  */
-export function forwardingTarget({ configuration, self, leader }: RaftState, hops: number): NodeId | null {
-  return hops < maxHops && isVoter(configuration, self) ? leader : null;
+export function getForwardingTarget({ configuration, self, leader }: RaftState, hops: number): NodeId | null {
+  return hops < maxForwardingHops && isVoter(configuration, self) ? leader : null;
 }
 
-function onControl(step: Step, leader: LeaderRole, message: ControlRequest): void {
+function onControl(step: RaftStepContext, leader: LeaderRole, message: ControlRequest): void {
   const { client, request, action, configuration } = message;
   const requester = { client, request };
   switch (action.kind) {
@@ -42,9 +47,9 @@ function onControl(step: Step, leader: LeaderRole, message: ControlRequest): voi
  * Sends the current servers to a client whose configuration is out of date, so that it knows whose responses
  * to accept (dissertation 6.1).
  */
-export function sendClusterServers(step: Step, client: NodeId, known: ConfigurationId): void {
+export function sendClusterServers(step: RaftStepContext, client: NodeId, known: ConfigurationId): void {
   const { state } = step;
-  if (!isNewerConfiguration(latestConfiguration(state), known)) return;
-  const message = { type: 'clusterServers', ...serversOf(state) } as const;
-  step.effects.push({ type: 'send', to: client, instance: clientInstance, message });
+  if (!isNewerConfiguration(getLatestConfiguration(state), known)) return;
+  const message = { type: 'clusterServers', ...getServersForClients(state) } as const;
+  step.effects.push({ type: 'send', to: client, instance: clientInstanceName, message });
 }

@@ -1,9 +1,9 @@
-import type { MessageInfo } from '../../core/index.js';
+import type { MessageDisplayInfo } from '../../core/index.js';
 import { describeClientMessage } from '../client/index.js';
 import type { RaftMessage } from './messages.js';
 
 /** Summarises a Raft message for display. */
-export function describe(message: RaftMessage): MessageInfo {
+export function describeRaftMessage(message: RaftMessage): MessageDisplayInfo {
   const { type } = message;
   const kind = type.charAt(0).toUpperCase() + type.slice(1);
   switch (message.type) {

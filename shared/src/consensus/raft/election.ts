@@ -1,6 +1,11 @@
-import { type NodeId, note, type WriteId } from '../../core/index.js';
-import { isBlockedByGrant, noGrant, sendWhenDurable, waitOutLease } from '../log/index.js';
-import { isQuorum, isVoter, otherVoters } from './configuration.js';
+import { addTraceNote, type NodeId, type WriteId } from '../../core/index.js';
+import {
+  blockElectionsForLeaseDuration,
+  isCandidateBlockedByLease,
+  noLeaseGrant,
+  sendWhenDurable,
+} from '../log/index.js';
+import { getOtherVoters, isQuorum, isVoter } from './configuration.js';
 import { mayBeCandidate } from './configuration-history.js';
 import { becomeFollower } from './follower.js';
 import { becomeLeader } from './leader.js';
@@ -12,14 +17,14 @@ import type {
   RequestVoteResponse,
   ServerMessage,
 } from './messages.js';
-import type { CandidateRole, Role, Votes } from './state.js';
-import { persistHardState, resetElectionTimer, type Step, send } from './step.js';
+import type { CandidateRole, RaftRole, VoteResponses } from './state.js';
+import { persistHardState, type RaftStepContext, resetElectionTimer, send } from './step.js';
 
 /**
  * Starts a PreVote or an election after a whole election timeout without a message from the leader (section
  * 5.2).
  */
-export function onElectionTimeout(step: Step): void {
+export function onElectionTimeout(step: RaftStepContext): void {
   const { state } = step;
   if (state.role.name === 'leader') return;
   // The log is about to be replaced. The timer keeps running even on a non-voter, which the snapshot may make a voter.
@@ -32,25 +37,25 @@ export function onElectionTimeout(step: Step): void {
   else startElection(step);
 }
 
-function noteFailedElection(step: Step, role: Role): void {
+function noteFailedElection(step: RaftStepContext, role: RaftRole): void {
   if (role.name !== 'candidate' && role.name !== 'pre-candidate') return;
   const answers = Object.values(role.votes);
   const yes = answers.filter((answer) => answer === 'yes').length;
   const data = { term: step.state.currentTerm, yes, no: answers.length - yes };
-  note(step, role.name === 'candidate' ? 'election-not-won' : 'pre-vote-not-won', data);
+  addTraceNote(step, role.name === 'candidate' ? 'election-not-won' : 'pre-vote-not-won', data);
 }
 
 /**
  * Starts a PreVote, which checks whether this node could win an election without increasing any term
  * (dissertation 9.6).
  */
-function startPreVote(step: Step): void {
+function startPreVote(step: RaftStepContext): void {
   const { state } = step;
   resetElectionTimer(step);
-  const votes: Votes = { [state.self]: 'yes' };
+  const votes: VoteResponses = { [state.self]: 'yes' };
   state.role = { name: 'pre-candidate', votes };
   const { currentTerm: term, log } = state;
-  for (const node of otherVoters(state.configuration, state.self)) {
+  for (const node of getOtherVoters(state.configuration, state.self)) {
     send(step, node, { type: 'requestPreVote', term, ...lastLogOf(log) });
   }
   if (hasVoteQuorum(step, votes)) startElection(step);
@@ -61,17 +66,17 @@ function startPreVote(step: Step): void {
  * requests votes once the new term is durable. No election starts at the maximum safe integer, a term that
  * only a Byzantine node can bring about.
  */
-function startElection(step: Step, leadershipTransfer = false): void {
+function startElection(step: RaftStepContext, leadershipTransfer = false): void {
   const { state } = step;
   resetElectionTimer(step);
-  if (state.currentTerm >= Number.MAX_SAFE_INTEGER) return note(step, 'no-term-left', {});
+  if (state.currentTerm >= Number.MAX_SAFE_INTEGER) return addTraceNote(step, 'no-term-left', {});
   state.currentTerm += 1;
   state.votedFor = state.self;
   state.leader = null;
   const ownVote = persistHardState(step);
   state.role = { name: 'candidate', votes: {}, ownVote };
   const { currentTerm: term, log } = state;
-  for (const node of otherVoters(state.configuration, state.self)) {
+  for (const node of getOtherVoters(state.configuration, state.self)) {
     sendWhenDurable(step, node, { type: 'requestVote', term, ...lastLogOf(log), leadershipTransfer });
   }
 }
@@ -84,26 +89,30 @@ function lastLogOf(log: logs.Log): Pick<RequestVote, 'lastLogIndex' | 'lastLogTe
  * Starts an election immediately because the leader is transferring leadership to this node (dissertation
  * 3.10). It skips PreVote, which the other servers would reject while the leader is active.
  */
-export function onTimeoutNow(step: Step, from: NodeId): void {
+export function onTimeoutNow(step: RaftStepContext, from: NodeId): void {
   const { state } = step;
   if (state.role.name === 'leader' || state.installing !== null || !mayBeCandidate(state)) return;
-  note(step, 'timeout-now', { from, term: state.currentTerm });
+  addTraceNote(step, 'timeout-now', { from, term: state.currentTerm });
   startElection(step, true);
 }
 
 /** Counts the candidate's own vote once that vote is durable. */
-export function onOwnVote(step: Step, { votes, ownVote }: CandidateRole, write: WriteId): void {
+export function onOwnVotePersisted(
+  step: RaftStepContext,
+  { votes, ownVote }: CandidateRole,
+  write: WriteId,
+): void {
   if (write < ownVote) return;
   votes[step.state.self] = 'yes';
   if (hasVoteQuorum(step, votes)) becomeLeader(step);
 }
 
-function hasVoteQuorum(step: Step, votes: Votes): boolean {
+function hasVoteQuorum(step: RaftStepContext, votes: VoteResponses): boolean {
   return isQuorum(step.state.configuration, (node) => votes[node] === 'yes');
 }
 
 /** Handles a PreVote request of any term. It does not change this node's term or vote. */
-export function onRequestPreVote(step: Step, from: NodeId, message: RequestPreVote): void {
+export function onRequestPreVote(step: RaftStepContext, from: NodeId, message: RequestPreVote): void {
   const { state } = step;
   const refusal = voteRejectionReason(step, from, message);
   noteVote(step, 'pre-vote', from, message.term + 1, refusal);
@@ -117,7 +126,11 @@ export function onRequestPreVote(step: Step, from: NodeId, message: RequestPreVo
   });
 }
 
-export function onRequestPreVoteResponse(step: Step, from: NodeId, message: RequestPreVoteResponse): void {
+export function onRequestPreVoteResponse(
+  step: RaftStepContext,
+  from: NodeId,
+  message: RequestPreVoteResponse,
+): void {
   const { role, currentTerm } = step.state;
   if (role.name !== 'pre-candidate' || message.requestTerm !== currentTerm) return;
   if (!isVoter(step.state.configuration, from)) return;
@@ -126,7 +139,7 @@ export function onRequestPreVoteResponse(step: Step, from: NodeId, message: Requ
 }
 
 /** Handles a RequestVote RPC (Figure 2). The caller has already brought this node's term up to date. */
-export function onRequestVote(step: Step, from: NodeId, message: RequestVote): void {
+export function onRequestVote(step: RaftStepContext, from: NodeId, message: RequestVote): void {
   const { state } = step;
   const { votedFor, currentTerm: term } = state;
   const refusal = voteRejectionReason(step, from, message);
@@ -141,7 +154,11 @@ export function onRequestVote(step: Step, from: NodeId, message: RequestVote): v
   sendWhenDurable(step, from, { type: 'requestVoteResponse', term, voteGranted: refusal === null });
 }
 
-export function onRequestVoteResponse(step: Step, from: NodeId, message: RequestVoteResponse): void {
+export function onRequestVoteResponse(
+  step: RaftStepContext,
+  from: NodeId,
+  message: RequestVoteResponse,
+): void {
   const { role } = step.state;
   if (role.name !== 'candidate' || !isVoter(step.state.configuration, from)) return;
   role.votes[from] = message.voteGranted ? 'yes' : 'no';
@@ -156,7 +173,7 @@ type VoteRejection = 'older-term' | 'already-voted' | 'leader-active' | 'log-old
  * leases depend on, except during a leadership transfer.
  */
 function voteRejectionReason(
-  step: Step,
+  step: RaftStepContext,
   candidate: NodeId,
   request: RequestPreVote | RequestVote,
 ): VoteRejection | null {
@@ -168,23 +185,23 @@ function voteRejectionReason(
   // Section 5.2: one vote per term, first come, first served.
   if (isVote && votedFor !== null && votedFor !== candidate) return 'already-voted';
   // Section 5.4.1: a log that is as up to date as a quorum's contains every committed entry.
-  if (logs.isUpToDate(log, lastLogTerm, lastLogIndex)) return null;
+  if (logs.isOtherLogUpToDate(log, lastLogTerm, lastLogIndex)) return null;
   return lastLogTerm < logs.lastTerm(log) ? 'log-older' : 'log-shorter';
 }
 
-function hasActiveLeader({ state, now }: Step, candidate: NodeId): boolean {
+function hasActiveLeader({ state, now }: RaftStepContext, candidate: NodeId): boolean {
   return (
     state.options.checkQuorum &&
-    (state.role.name === 'leader' || isBlockedByGrant(candidate, state.grant, now))
+    (state.role.name === 'leader' || isCandidateBlockedByLease(candidate, state.grant, now))
   );
 }
 
 /**
- * Returns whether this node's lease grant forbids it to start an election. The election timer normally
- * outlasts the grant, but a user can fire it by hand in a paused cluster. Without leases the election
- * proceeds and the other servers reject it.
+ * Returns whether a lease that this node has granted to the leader forbids it to start an election. The
+ * election timer normally outlasts the lease, but a user can fire it by hand in a paused cluster. Without
+ * leases the election proceeds and the other servers reject it.
  */
-function isOwnElectionBlocked(step: Step): boolean {
+function isOwnElectionBlocked(step: RaftStepContext): boolean {
   const { options, self, currentTerm: term, log } = step.state;
   if (!options.leaseReads) return false;
   const refusal = voteRejectionReason(step, self, { type: 'requestPreVote', term, ...lastLogOf(log) });
@@ -196,7 +213,11 @@ function isOwnElectionBlocked(step: Step): boolean {
  * Returns whether a higher-term RequestVote must be ignored because a leader is active (dissertation 4.2.3).
  * Adopting its term would depose that leader, so the request gets no response.
  */
-export function isDisruptive(step: Step, from: NodeId, message: ServerMessage): boolean {
+export function isDisruptiveVoteRequest(
+  step: RaftStepContext,
+  from: NodeId,
+  message: ServerMessage,
+): boolean {
   if (message.type !== 'requestVote' || message.term <= step.state.currentTerm) return false;
   const isRefused = voteRejectionReason(step, from, message) === 'leader-active';
   if (isRefused) noteVote(step, 'vote', from, message.term, 'leader-active');
@@ -204,24 +225,24 @@ export function isDisruptive(step: Step, from: NodeId, message: ServerMessage): 
 }
 
 function noteVote(
-  step: Step,
+  step: RaftStepContext,
   kind: 'vote' | 'pre-vote',
   to: NodeId,
   term: number,
   refusal: VoteRejection | null,
 ): void {
-  if (refusal === null) note(step, `${kind}-granted`, { to, term });
-  else note(step, `${kind}-refused`, { to, term, reason: refusal });
+  if (refusal === null) addTraceNote(step, `${kind}-granted`, { to, term });
+  else addTraceNote(step, `${kind}-refused`, { to, term, reason: refusal });
 }
 
 /**
- * Reverts to follower after the node has slept, because the leader may have changed. With lease reads on, the
- * node first waits out a whole grant.
+ * Reverts to follower after the device has slept, because the leader may have changed. With lease reads on,
+ * the node also takes no part in elections for one lease duration.
  */
-export function forgetLeader(step: Step): void {
+export function forgetLeader(step: RaftStepContext): void {
   const { state, now } = step;
-  state.grant = noGrant;
-  waitOutLease(state, now, null);
+  state.grant = noLeaseGrant;
+  blockElectionsForLeaseDuration(state, now, null);
   if (state.role.name !== 'follower') becomeFollower(step, null);
   else resetElectionTimer(step);
 }

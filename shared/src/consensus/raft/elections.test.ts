@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import type { AppendEntries, RequestVote } from './messages.js';
 import {
+  completeWrite,
   createServer,
   deliver,
   electAsLeader,
-  essentialEffects,
-  notes,
-  nowMs,
-  persisted,
+  fireTimer,
+  getEssentialEffects,
+  getSentMessages,
+  getTraceNotes,
   SlowLinks,
-  sent,
   TestCluster,
-  timeout,
+  testNowMs,
 } from './testing/index.js';
 
 const vote = (term: number, lastLogIndex = 0, lastLogTerm = 0): RequestVote => ({
@@ -40,7 +40,7 @@ const electionTimer = { type: 'setTimer', timer: 'election', afterMs: 150 };
 describe('terms (5.1: "if a server’s current term is smaller, it updates its current term to the larger value")', () => {
   it('a follower persists a higher term and clears its vote before it responds', () => {
     const state = createServer({ currentTerm: 1, votedFor: 'c' });
-    expect(essentialEffects(deliver(state, 'b', heartbeat(3)))).toEqual([
+    expect(getEssentialEffects(deliver(state, 'b', heartbeat(3)))).toEqual([
       { type: 'persist', write: 1, ops: [hardState(3, null)] },
       electionTimer,
       {
@@ -55,9 +55,9 @@ describe('terms (5.1: "if a server’s current term is smaller, it updates its c
 
   it('a candidate that sees a higher term becomes a follower', () => {
     const state = createServer({ currentTerm: 1 }, { preVote: false });
-    timeout(state, 'election');
+    fireTimer(state, 'election');
     const effects = deliver(state, 'b', { type: 'requestVoteResponse', term: 7, voteGranted: false });
-    expect(essentialEffects(effects)).toEqual([{ type: 'persist', write: 2, ops: [hardState(7, null)] }]);
+    expect(getEssentialEffects(effects)).toEqual([{ type: 'persist', write: 2, ops: [hardState(7, null)] }]);
     expect(state.role).toEqual({ name: 'follower' });
   });
 
@@ -72,20 +72,20 @@ describe('terms (5.1: "if a server’s current term is smaller, it updates its c
       conflictIndex: 1,
       round: 0,
     });
-    expect(essentialEffects(effects)).toEqual([
+    expect(getEssentialEffects(effects)).toEqual([
       { type: 'persist', write: 3, ops: [hardState(9, null)] },
       { type: 'cancelTimer', timer: 'heartbeat' },
       electionTimer,
     ]);
     expect(state.role).toEqual({ name: 'follower' });
-    expect(notes(effects)).toEqual([
+    expect(getTraceNotes(effects)).toEqual([
       { code: 'stepped-down', data: { was: 'leader', reason: 'higher-term', term: 9, from: 'b' } },
     ]);
   });
 
   it('rejects a request with a stale term and includes the current term in the response', () => {
     const state = createServer({ currentTerm: 5 });
-    expect(essentialEffects(deliver(state, 'b', heartbeat(4)))).toEqual([
+    expect(getEssentialEffects(deliver(state, 'b', heartbeat(4)))).toEqual([
       {
         type: 'send',
         to: 'b',
@@ -100,7 +100,7 @@ describe('terms (5.1: "if a server’s current term is smaller, it updates its c
         },
       },
     ]);
-    expect(sent(deliver(state, 'b', vote(4)))).toEqual([
+    expect(getSentMessages(deliver(state, 'b', vote(4)))).toEqual([
       { to: 'b', message: { type: 'requestVoteResponse', term: 5, voteGranted: false } },
     ]);
     expect(state.leader).toBeNull();
@@ -108,7 +108,7 @@ describe('terms (5.1: "if a server’s current term is smaller, it updates its c
 
   it('ignores a vote response from an earlier term', () => {
     const state = createServer({ currentTerm: 5 }, { preVote: false });
-    timeout(state, 'election');
+    fireTimer(state, 'election');
     expect(deliver(state, 'b', { type: 'requestVoteResponse', term: 5, voteGranted: true })).toEqual([]);
     expect(state.role).toMatchObject({ name: 'candidate', votes: {} });
   });
@@ -121,12 +121,12 @@ describe('terms (5.1: "if a server’s current term is smaller, it updates its c
 
   it('does not count votes or pre-votes from non-voters', () => {
     const state = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] }, { preVote: false });
-    timeout(state, 'election');
-    persisted(state, 1);
+    fireTimer(state, 'election');
+    completeWrite(state, 1);
     deliver(state, 'stranger', { type: 'requestVoteResponse', term: 2, voteGranted: true });
     expect(state.role).toMatchObject({ name: 'candidate', votes: { a: 'yes' } });
     const asking = createServer({ voters: ['a', 'b', 'c'] });
-    timeout(asking, 'election');
+    fireTimer(asking, 'election');
     const yes = { type: 'requestPreVoteResponse', term: 0, requestTerm: 0, voteGranted: true } as const;
     expect(deliver(asking, 'stranger', yes)).toEqual([]);
     expect(asking.role).toEqual({ name: 'pre-candidate', votes: { a: 'yes' } });
@@ -137,7 +137,7 @@ describe('starting an election (5.2)', () => {
   it('a follower that times out requests pre-votes without changing its term or vote (dissertation 9.6)', () => {
     const state = createServer({ currentTerm: 2, terms: [1, 2] });
     const message = { type: 'requestPreVote', term: 2, lastLogIndex: 2, lastLogTerm: 2 };
-    expect(essentialEffects(timeout(state, 'election'))).toEqual([
+    expect(getEssentialEffects(fireTimer(state, 'election'))).toEqual([
       electionTimer,
       ...['b', 'c', 'd', 'e'].map((to) => ({ type: 'send', to, message })),
     ]);
@@ -153,7 +153,7 @@ describe('starting an election (5.2)', () => {
       lastLogTerm: 2,
       leadershipTransfer: false,
     };
-    expect(essentialEffects(timeout(state, 'election'))).toEqual([
+    expect(getEssentialEffects(fireTimer(state, 'election'))).toEqual([
       electionTimer,
       { type: 'persist', write: 1, ops: [hardState(3, 'a')] },
       ...['b', 'c', 'd', 'e'].map((to) => ({ type: 'send', to, message, after: 1 })),
@@ -164,14 +164,14 @@ describe('starting an election (5.2)', () => {
     const state = createServer({ currentTerm: 1 }, { preVote: false });
     deliver(state, 'b', { ...heartbeat(1), entries: [{ term: 1, kind: 'noop' }] }, 0);
     const { lastWrite } = state.durability;
-    const effects = timeout(state, 'election');
-    expect(sent(effects)[0]?.message).toMatchObject({ type: 'requestVote', lastLogIndex: 1 });
+    const effects = fireTimer(state, 'election');
+    expect(getSentMessages(effects)[0]?.message).toMatchObject({ type: 'requestVote', lastLogIndex: 1 });
     for (const effect of effects) if (effect.type === 'send') expect(effect.after).toBeGreaterThan(lastWrite);
   });
 
   it('starts an election on a quorum of pre-votes, not counting rejections or stale responses', () => {
     const state = createServer({ currentTerm: 2 });
-    timeout(state, 'election');
+    fireTimer(state, 'election');
     const answer = (from: string, requestTerm: number, voteGranted: boolean) =>
       deliver(state, from, { type: 'requestPreVoteResponse', term: 2, requestTerm, voteGranted });
     expect(answer('b', 1, true)).toEqual([]);
@@ -184,23 +184,23 @@ describe('starting an election (5.2)', () => {
 
   it('does not start an election if the term is the largest safe integer', () => {
     const state = createServer({ currentTerm: Number.MAX_SAFE_INTEGER }, { preVote: false });
-    const effects = timeout(state, 'election');
-    expect(sent(effects)).toEqual([]);
-    expect(notes(effects).map(({ code }) => code)).toContain('no-term-left');
+    const effects = fireTimer(state, 'election');
+    expect(getSentMessages(effects)).toEqual([]);
+    expect(getTraceNotes(effects).map(({ code }) => code)).toContain('no-term-left');
     expect(state.currentTerm).toBe(Number.MAX_SAFE_INTEGER);
   });
 
   it('counts the candidate’s own vote only once it is durable', () => {
     const state = createServer({ voters: ['a'] });
-    timeout(state, 'election');
+    fireTimer(state, 'election');
     expect(state.role).toMatchObject({ name: 'candidate', votes: {} });
-    persisted(state, 1);
+    completeWrite(state, 1);
     expect(state.role.name).toBe('leader');
   });
 
   it('restarts the election timer after winning the PreVote (Figure 2)', () => {
     const state = createServer({ voters: ['a', 'b', 'c'] });
-    timeout(state, 'election');
+    fireTimer(state, 'election');
     const yes = { type: 'requestPreVoteResponse', term: 0, requestTerm: 0, voteGranted: true } as const;
     expect(deliver(state, 'b', yes)).toContainEqual(electionTimer);
     const cluster = new TestCluster(3);
@@ -209,11 +209,11 @@ describe('starting an election (5.2)', () => {
     expect(cluster.nowMs - begunAt).toBeLessThan(1_000);
   });
 
-  it('records the vote counts of a failed PreVote at the next timeout', () => {
+  it('records a failed PreVote’s vote counts in the trace at the next election timeout', () => {
     const state = createServer({ currentTerm: 2 });
-    timeout(state, 'election');
+    fireTimer(state, 'election');
     deliver(state, 'b', { type: 'requestPreVoteResponse', term: 2, requestTerm: 2, voteGranted: false });
-    expect(notes(timeout(state, 'election'))).toEqual([
+    expect(getTraceNotes(fireTimer(state, 'election'))).toEqual([
       { code: 'pre-vote-not-won', data: { term: 2, yes: 1, no: 1 } },
     ]);
   });
@@ -222,7 +222,7 @@ describe('starting an election (5.2)', () => {
     const state = createServer({}, { electionTimeoutMinMs: 100, electionTimeoutMaxMs: 109 });
     const sampled = new Set<number>();
     for (let i = 0; i < 300; i++) {
-      for (const effect of timeout(state, 'election'))
+      for (const effect of fireTimer(state, 'election'))
         if (effect.type === 'setTimer') sampled.add(effect.afterMs);
     }
     expect([...sampled].sort((x, y) => x - y)).toEqual([100, 101, 102, 103, 104, 105, 106, 107, 108, 109]);
@@ -232,7 +232,7 @@ describe('starting an election (5.2)', () => {
 describe('voting (5.2, 5.4.1)', () => {
   it('persists a vote for the first candidate before it responds', () => {
     const state = createServer({ currentTerm: 3 });
-    expect(essentialEffects(deliver(state, 'b', vote(3)))).toEqual([
+    expect(getEssentialEffects(deliver(state, 'b', vote(3)))).toEqual([
       { type: 'persist', write: 1, ops: [hardState(3, 'b')] },
       electionTimer,
       {
@@ -248,10 +248,10 @@ describe('voting (5.2, 5.4.1)', () => {
     const state = createServer({ currentTerm: 3 });
     deliver(state, 'b', vote(3));
     const effects = deliver(state, 'c', vote(3));
-    expect(sent(effects)).toEqual([
+    expect(getSentMessages(effects)).toEqual([
       { to: 'c', message: { type: 'requestVoteResponse', term: 3, voteGranted: false } },
     ]);
-    expect(notes(effects)).toEqual([
+    expect(getTraceNotes(effects)).toEqual([
       { code: 'vote-refused', data: { to: 'c', term: 3, reason: 'already-voted' } },
     ]);
     expect(state.votedFor).toBe('b');
@@ -259,15 +259,15 @@ describe('voting (5.2, 5.4.1)', () => {
 
   it('remembers its vote across a restart', () => {
     const state = createServer({ currentTerm: 3, votedFor: 'b' });
-    expect(sent(deliver(state, 'c', vote(3)))[0]?.message).toMatchObject({ voteGranted: false });
-    expect(sent(deliver(state, 'b', vote(3)))[0]?.message).toMatchObject({ voteGranted: true });
+    expect(getSentMessages(deliver(state, 'c', vote(3)))[0]?.message).toMatchObject({ voteGranted: false });
+    expect(getSentMessages(deliver(state, 'b', vote(3)))[0]?.message).toMatchObject({ voteGranted: true });
   });
 
   it('grants a repeated request from the same candidate without another disk write', () => {
     const state = createServer({ currentTerm: 3 });
     deliver(state, 'b', vote(3));
-    persisted(state, 1);
-    expect(essentialEffects(deliver(state, 'b', vote(3)))).toEqual([
+    completeWrite(state, 1);
+    expect(getEssentialEffects(deliver(state, 'b', vote(3)))).toEqual([
       electionTimer,
       { type: 'send', to: 'b', message: { type: 'requestVoteResponse', term: 3, voteGranted: true } },
     ]);
@@ -281,8 +281,8 @@ describe('voting (5.2, 5.4.1)', () => {
     ['a later last term and a shorter log', [1, 3, 3], vote(5, 1, 4), null],
   ] as const)('applies the up-to-date rule to a candidate with %s', (_what, terms, message, refusal) => {
     const effects = deliver(createServer({ currentTerm: 3, terms }), 'b', message);
-    expect(sent(effects)[0]?.message).toMatchObject({ voteGranted: refusal === null });
-    expect(notes(effects)[0]).toMatchObject(
+    expect(getSentMessages(effects)[0]?.message).toMatchObject({ voteGranted: refusal === null });
+    expect(getTraceNotes(effects)[0]).toMatchObject(
       refusal === null ? { code: 'vote-granted' } : { code: 'vote-refused', data: { reason: refusal } },
     );
   });
@@ -291,7 +291,7 @@ describe('voting (5.2, 5.4.1)', () => {
     const state = createServer({ currentTerm: 2 });
     for (const from of ['b', 'c']) {
       expect(
-        essentialEffects(
+        getEssentialEffects(
           deliver(state, from, { type: 'requestPreVote', term: 4, lastLogIndex: 0, lastLogTerm: 0 }),
         ),
       ).toEqual([
@@ -309,11 +309,15 @@ describe('voting (5.2, 5.4.1)', () => {
     const state = createServer({ currentTerm: 2 });
     deliver(state, 'e', heartbeat(2));
     const ask = { type: 'requestPreVote', term: 2, lastLogIndex: 5, lastLogTerm: 2 } as const;
-    expect(sent(deliver(state, 'b', ask, nowMs + 149))[0]?.message).toMatchObject({ voteGranted: false });
-    expect(essentialEffects(deliver(state, 'b', vote(3, 5, 2), nowMs + 149))).toEqual([]);
+    expect(getSentMessages(deliver(state, 'b', ask, testNowMs + 149))[0]?.message).toMatchObject({
+      voteGranted: false,
+    });
+    expect(getEssentialEffects(deliver(state, 'b', vote(3, 5, 2), testNowMs + 149))).toEqual([]);
     expect(state.currentTerm).toBe(2);
-    expect(sent(deliver(state, 'b', ask, nowMs + 150))[0]?.message).toMatchObject({ voteGranted: true });
-    expect(sent(deliver(state, 'b', vote(3, 5, 2), nowMs + 150))[0]?.message).toMatchObject({
+    expect(getSentMessages(deliver(state, 'b', ask, testNowMs + 150))[0]?.message).toMatchObject({
+      voteGranted: true,
+    });
+    expect(getSentMessages(deliver(state, 'b', vote(3, 5, 2), testNowMs + 150))[0]?.message).toMatchObject({
       voteGranted: true,
     });
   });
@@ -322,12 +326,12 @@ describe('voting (5.2, 5.4.1)', () => {
 describe('the outcome of an election (5.2)', () => {
   const candidate = () => {
     const state = createServer({ currentTerm: 1, terms: [1] }, { preVote: false });
-    timeout(state, 'election');
-    persisted(state, 1);
+    fireTimer(state, 'election');
+    completeWrite(state, 1);
     return state;
   };
 
-  it('(a) a candidate with a majority becomes leader, then persists and replicates a no-op', () => {
+  it('a candidate with a majority becomes leader, then persists and replicates a no-op', () => {
     const state = candidate();
     deliver(state, 'b', { type: 'requestVoteResponse', term: 2, voteGranted: true });
     const entry = { term: 2, kind: 'noop' };
@@ -341,7 +345,7 @@ describe('the outcome of an election (5.2)', () => {
       round: 0,
     };
     expect(
-      essentialEffects(deliver(state, 'c', { type: 'requestVoteResponse', term: 2, voteGranted: true })),
+      getEssentialEffects(deliver(state, 'c', { type: 'requestVoteResponse', term: 2, voteGranted: true })),
     ).toEqual([
       { type: 'cancelTimer', timer: 'election' },
       { type: 'setTimer', timer: 'heartbeat', afterMs: 50 },
@@ -357,7 +361,7 @@ describe('the outcome of an election (5.2)', () => {
     expect(state.role.name).toBe('candidate');
   });
 
-  it('(b) a candidate becomes a follower on AppendEntries from a leader of the same term', () => {
+  it('a candidate becomes a follower on AppendEntries from a leader of the same term', () => {
     const state = candidate();
     const notification = {
       type: 'send',
@@ -369,13 +373,13 @@ describe('the outcome of an election (5.2)', () => {
     expect(deliver(state, 'd', heartbeat(2))).not.toContainEqual(expect.objectContaining(notification));
   });
 
-  it('(b) a candidate stays a candidate on AppendEntries from an earlier term', () => {
+  it('a candidate stays a candidate on AppendEntries from an earlier term', () => {
     const state = candidate();
     deliver(state, 'd', heartbeat(1));
     expect(state.role.name).toBe('candidate');
   });
 
-  it('(c) split votes repeat indefinitely when timeouts are not randomised', () => {
+  it('split votes repeat indefinitely when timeouts are not randomised', () => {
     const fixed = { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 150, preVote: false };
     const cluster = new TestCluster(4, fixed);
     // All timers fire before any message is delivered, so every node votes for itself.
@@ -387,7 +391,7 @@ describe('the outcome of an election (5.2)', () => {
     expect(cluster.state('s1').currentTerm).toBe(30);
   });
 
-  it('(c) randomised timeouts resolve a split vote', () => {
+  it('randomised timeouts resolve a split vote', () => {
     const cluster = new TestCluster(4, { preVote: false });
     for (const id of cluster.ids) cluster.fire(id, 'election');
     cluster.settle();
@@ -399,7 +403,7 @@ describe('the outcome of an election (5.2)', () => {
 describe('heartbeats (5.2, Figure 2: "repeat during idle periods to prevent election timeouts")', () => {
   it('a leader keeps sending heartbeats to all followers, so that none starts an election', () => {
     const state = electAsLeader(createServer({ currentTerm: 1 }));
-    const beats = sent(timeout(state, 'heartbeat')).map(({ to, message }) => [to, message.type]);
+    const beats = getSentMessages(fireTimer(state, 'heartbeat')).map(({ to, message }) => [to, message.type]);
     expect(beats).toEqual(['b', 'c', 'd', 'e'].map((to) => [to, 'appendEntries']));
     const cluster = new TestCluster(5);
     cluster.elect('s2');
@@ -451,7 +455,7 @@ describe('CheckQuorum (dissertation 6.2)', () => {
       [301, 'follower'],
     ] as const) {
       const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, options));
-      timeout(state, 'heartbeat', nowMs + ms);
+      fireTimer(state, 'heartbeat', testNowMs + ms);
       expect(state.role.name).toBe(role);
     }
   });

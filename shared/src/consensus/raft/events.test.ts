@@ -1,35 +1,35 @@
 import { describe, expect, it } from 'vitest';
 import type { ProcessEvent } from '../../core/index.js';
-import { maxHops } from '../client/index.js';
+import { maxForwardingHops } from '../client/index.js';
 import type { RaftMessage } from './messages.js';
 import {
-  append,
-  appendAccepted,
+  completeWrite,
   createServer,
   deliver,
   electAsLeader,
-  nowMs,
-  persisted,
-  sent,
+  fireTimer,
+  getSentMessages,
+  makeAppendEntries,
+  makeAppendSuccess,
   step,
-  timeout,
+  testNowMs,
 } from './testing/index.js';
 
 type Event = ProcessEvent<RaftMessage>;
 const voters = ['a', 'b', 'c'];
 const follower = () => {
   const state = createServer({ currentTerm: 1, voters });
-  deliver(state, 'b', append([]));
+  deliver(state, 'b', makeAppendEntries([]));
   return state;
 };
 const leader = () => {
   const state = electAsLeader(createServer({ voters }));
-  deliver(state, 'b', appendAccepted(1, 1));
+  deliver(state, 'b', makeAppendSuccess(1, 1));
   return state;
 };
 const from = (node: string, message: RaftMessage): Event => ({
   type: 'deliver',
-  now: nowMs,
+  now: testNowMs,
   from: node,
   message,
 });
@@ -38,15 +38,15 @@ const configuration = { term: 0, index: 0 };
 const installed: RaftMessage = { type: 'installSnapshotResponse', term: 1, matchIndex: 1 };
 
 const ignoredByAll: readonly [string, Event][] = [
-  ['an unknown timer', { type: 'timeout', now: nowMs, timer: 'retry' }],
-  ['a proposal meant for the client Process', { type: 'propose', now: nowMs, request: 1, operation }],
-  ['a read meant for the client Process', { type: 'read', now: nowMs, request: 1, operation }],
-  ['a failure detector’s suspicion', { type: 'suspect', now: nowMs, node: 'b' }],
-  ['a failed connection', { type: 'connectFailed', now: nowMs, peer: 'b' }],
-  ['a new link to a non-member', { type: 'peerUp', now: nowMs, peer: 'stranger' }],
+  ['an unknown timer', { type: 'timeout', now: testNowMs, timer: 'retry' }],
+  ['a proposal meant for the client Process', { type: 'propose', now: testNowMs, request: 1, operation }],
+  ['a read meant for the client Process', { type: 'read', now: testNowMs, request: 1, operation }],
+  ['a failure detector’s suspicion', { type: 'suspect', now: testNowMs, node: 'b' }],
+  ['a failed connection', { type: 'connectFailed', now: testNowMs, peer: 'b' }],
+  ['a new link to a non-member', { type: 'peerUp', now: testNowMs, peer: 'stranger' }],
   [
     'the end of a snapshot transfer to a non-member',
-    { type: 'snapshotSent', now: nowMs, to: 'stranger', ok: false },
+    { type: 'snapshotSent', now: testNowMs, to: 'stranger', ok: false },
   ],
   [
     'responses meant for the client Process',
@@ -56,7 +56,7 @@ const ignoredByAll: readonly [string, Event][] = [
     'a server list meant for the client Process',
     from('b', { type: 'clusterServers', configuration, servers: voters }),
   ],
-  ['an AppendEntries response from a non-member', from('stranger', appendAccepted(1, 1))],
+  ['an AppendEntries response from a non-member', from('stranger', makeAppendSuccess(1, 1))],
   ['an InstallSnapshot response from a non-member', from('stranger', installed)],
   [
     'InstallSnapshot without snapshot data',
@@ -70,11 +70,14 @@ const ignoredByAll: readonly [string, Event][] = [
   ],
 ];
 const leaderOnlyEvents: readonly [string, Event][] = [
-  ['a leader’s heartbeat timer', { type: 'timeout', now: nowMs, timer: 'heartbeat' }],
-  ['a leader’s commit timer', { type: 'timeout', now: nowMs, timer: 'commit' }],
-  ['a query result from the store', { type: 'queried', now: nowMs, query: 1, index: 0, result: operation }],
-  ['the end of a snapshot transfer', { type: 'snapshotSent', now: nowMs, to: 'b', ok: false }],
-  ['an acknowledgement', from('b', appendAccepted(0, 1))],
+  ['a leader’s heartbeat timer', { type: 'timeout', now: testNowMs, timer: 'heartbeat' }],
+  ['a leader’s commit timer', { type: 'timeout', now: testNowMs, timer: 'commit' }],
+  [
+    'a query result from the store',
+    { type: 'queried', now: testNowMs, query: 1, index: 0, result: operation },
+  ],
+  ['the end of a snapshot transfer', { type: 'snapshotSent', now: testNowMs, to: 'b', ok: false }],
+  ['an acknowledgement', from('b', makeAppendSuccess(0, 1))],
   ['an InstallSnapshot response', from('b', installed)],
 ];
 
@@ -92,18 +95,18 @@ describe('events that a Raft server ignores', () => {
 });
 
 describe('a follower’s link to the leader', () => {
-  it('forgets the leader when its link goes down, until the next AppendEntries', () => {
+  it('makes the follower forget the leader when it goes down, until the next AppendEntries', () => {
     const state = follower();
     for (const [type, peer] of [
       ['peerUp', 'b'],
       ['peerDown', 'c'],
     ] as const) {
-      step(state, { type, now: nowMs, peer });
+      step(state, { type, now: testNowMs, peer });
       expect(state.leader).toBe('b');
     }
-    step(state, { type: 'peerDown', now: nowMs, peer: 'b' });
+    step(state, { type: 'peerDown', now: testNowMs, peer: 'b' });
     expect(state.leader).toBeNull();
-    deliver(state, 'b', append([]));
+    deliver(state, 'b', makeAppendEntries([]));
     expect(state.leader).toBe('b');
   });
 });
@@ -126,14 +129,16 @@ describe('request forwarding (dissertation 6.2)', () => {
   ])(
     'a follower forwards %s request to the leader, or asks for a retry at the hop limit or without a leader',
     (_whose, ask) => {
-      expect(sent(deliver(follower(), 'z', ask(0)))).toEqual([{ to: 'b', message: ask(1) }]);
+      expect(getSentMessages(deliver(follower(), 'z', ask(0)))).toEqual([{ to: 'b', message: ask(1) }]);
       const retry = [{ to: 'z', message: { responses: [{ request: 1, status: 'retry' }] } }];
-      expect(sent(deliver(follower(), 'c', ask(maxHops)))).toMatchObject(retry);
-      expect(sent(deliver(createServer({ voters }), 'z', ask(0)))).toMatchObject(retry);
+      expect(getSentMessages(deliver(follower(), 'c', ask(maxForwardingHops)))).toMatchObject(retry);
+      expect(getSentMessages(deliver(createServer({ voters }), 'z', ask(0)))).toMatchObject(retry);
       // The leader rejects requests forwarded by a non-voter, so the client is redirected instead.
       const removed = createServer({ voters: ['b', 'c', 'd'] });
-      deliver(removed, 'b', append([]));
-      expect(sent(deliver(removed, 'z', ask(0)))).toMatchObject([{ to: 'z', message: { leader: 'b' } }]);
+      deliver(removed, 'b', makeAppendEntries([]));
+      expect(getSentMessages(deliver(removed, 'z', ask(0)))).toMatchObject([
+        { to: 'z', message: { leader: 'b' } },
+      ]);
     },
   );
 });
@@ -156,20 +161,20 @@ describe('requests that impersonate another client', () => {
   });
 });
 
-it('a follower only resets its election timer after its clock jumps', () => {
-  expect(step(follower(), { type: 'clockJumped', now: nowMs, byMs: 60_000 })).toEqual([
+it('a follower reacts to a clock jump only by resetting its election timer', () => {
+  expect(step(follower(), { type: 'clockJumped', now: testNowMs, byMs: 60_000 })).toEqual([
     { type: 'setTimer', timer: 'election', afterMs: 150 },
   ]);
 });
 
-describe('a speed change', () => {
+describe('a change of a node’s clock speed', () => {
   it('affects neither the leader’s role nor a follower’s timer when lease reads are off', () => {
-    const speedChange = { type: 'clockJumped', now: nowMs, byMs: 0 } as const;
+    const speedChange = { type: 'clockJumped', now: testNowMs, byMs: 0 } as const;
     const state = leader();
     expect(step(state, speedChange)).toEqual([]);
     expect(state.role.name).toBe('leader');
     expect(step(follower(), speedChange)).toEqual([]);
-    persisted(state, state.durability.lastWrite);
-    expect(timeout(state, 'heartbeat')).not.toEqual([]);
+    completeWrite(state, state.durability.lastWrite);
+    expect(fireTimer(state, 'heartbeat')).not.toEqual([]);
   });
 });

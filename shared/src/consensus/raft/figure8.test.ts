@@ -10,8 +10,8 @@ const isAppend = ({ message }: InFlightMessage) =>
   message.type === 'appendEntries' || message.type === 'appendEntriesResponse';
 
 /**
- * A message filter that delivers votes among `voters` but entries only among `copies`, so that replication
- * stops part-way.
+ * Returns a message filter that delivers vote messages only among the nodes in `voters`, and log entries only
+ * among the nodes in `copies`, so that replication stops part-way.
  */
 const votesAndCopies =
   (voters: readonly string[], copies: readonly string[]) =>
@@ -19,8 +19,8 @@ const votesAndCopies =
     only(...(isAppend(flight) ? copies : voters))(flight);
 
 /**
- * Elects `id` in exactly `term`, as the figure requires. Its elections in earlier terms fail because the
- * votes are already cast.
+ * Makes server `id` the leader of exactly `term`, as Figure 8 of the Raft paper requires. Its elections in
+ * earlier terms fail because the votes are already cast.
  */
 const electIn = (
   cluster: TestCluster,

@@ -2,18 +2,18 @@ import { describe, expect, it } from 'vitest';
 import { lastIndex } from './log.js';
 import type { RaftMessage } from './messages.js';
 import {
-  appendAccepted,
+  completeWrite,
+  createFilterExcludingNodes,
   createServer,
   deliver,
   electAsLeader,
-  excludingNodes,
-  nowMs,
-  persisted,
+  fireTimer,
+  getSentMessages,
+  makeAppendSuccess,
   SlowLinks,
-  sent,
   step,
   TestCluster,
-  timeout,
+  testNowMs,
 } from './testing/index.js';
 
 const write = (request: number, bytes = 1): RaftMessage => ({
@@ -24,17 +24,17 @@ const write = (request: number, bytes = 1): RaftMessage => ({
   requests: [{ request, mode: 'write', body: new Uint8Array(bytes) }],
 });
 const isBusy = (effects: ReturnType<typeof deliver>) =>
-  sent(effects).some(
+  getSentMessages(effects).some(
     ({ message }) =>
       message.type === 'clientResponses' && message.responses.some(({ status }) => status === 'busy'),
   );
 
 describe('leader flow control', () => {
-  it('reopens the in-flight window after all its messages are lost', () => {
+  it('resumes sending to a follower after all in-flight messages to it are lost', () => {
     const cluster = new TestCluster(3, { inflightMessagesMax: 2 });
     cluster.elect('s1');
     const requests = [1, 2, 3, 4].flatMap((i) => cluster.propose('s1', `${i}`));
-    cluster.settle(excludingNodes('s1'));
+    cluster.settle(createFilterExcludingNodes('s1'));
     cluster.advance(250);
     expect(requests.map((request) => cluster.statusesOf(request))).toEqual([['ok'], ['ok'], ['ok'], ['ok']]);
   });
@@ -56,9 +56,9 @@ describe('leader flow control', () => {
     expect(cluster.notes).toContainEqual({ node: 's1', code: 'snapshot-sent' });
   });
 
-  it('responds busy beyond the uncommitted byte limit, and accepts writes again after a commit', () => {
+  it('responds `busy` to writes until a commit brings the log below the uncommitted byte limit', () => {
     const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, { uncommittedBytesMax: 2_400 }));
-    deliver(state, 'b', appendAccepted(1, 1));
+    deliver(state, 'b', makeAppendSuccess(1, 1));
     const ask = (...numbers: readonly number[]) => {
       const requests = numbers.map((request) => ({
         request,
@@ -71,7 +71,7 @@ describe('leader flow control', () => {
         hops: 0,
         configuration: { term: 0, index: 0 },
       } as const;
-      return sent(deliver(state, 'z', { ...message, requests })).flatMap(({ message: answer }) =>
+      return getSentMessages(deliver(state, 'z', { ...message, requests })).flatMap(({ message: answer }) =>
         answer.type === 'clientResponses'
           ? answer.responses.map(({ request, status }) => [request, status])
           : [],
@@ -82,27 +82,27 @@ describe('leader flow control', () => {
       [4, 'busy'],
     ]);
     expect(ask(5)).toEqual([[5, 'busy']]);
-    persisted(state, state.durability.lastWrite);
-    deliver(state, 'b', appendAccepted(3, 1));
+    completeWrite(state, state.durability.lastWrite);
+    deliver(state, 'b', makeAppendSuccess(3, 1));
     const outcomes = [2, 3].map((index) => ({ index, result: new Uint8Array() }));
-    step(state, { type: 'executed', now: nowMs, outcomes, digest: '' });
+    step(state, { type: 'executed', now: testNowMs, outcomes, digest: '' });
     expect(ask(6)).toEqual([]);
     expect(ask(7, 8)).toEqual([[8, 'busy']]);
   });
 
-  it('batches commit notices and sends none to an unresponsive follower', () => {
+  it('combines commit index updates into fewer messages, and sends none to an unresponsive follower', () => {
     const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, { commitNoticeMs: 5 }));
     const isNoticeSet = (effects: ReturnType<typeof deliver>) =>
       effects.some((effect) => effect.type === 'setTimer' && effect.timer === 'commit');
-    expect(isNoticeSet(deliver(state, 'b', appendAccepted(1, 1)))).toBe(true);
+    expect(isNoticeSet(deliver(state, 'b', makeAppendSuccess(1, 1)))).toBe(true);
     deliver(state, 'z', write(1));
-    persisted(state, state.durability.lastWrite);
-    expect(isNoticeSet(deliver(state, 'b', appendAccepted(2, 1)))).toBe(false);
-    expect(isNoticeSet(timeout(state, 'commit'))).toBe(true);
-    expect(sent(timeout(state, 'commit')).map(({ to }) => to)).toEqual(['b']);
+    completeWrite(state, state.durability.lastWrite);
+    expect(isNoticeSet(deliver(state, 'b', makeAppendSuccess(2, 1)))).toBe(false);
+    expect(isNoticeSet(fireTimer(state, 'commit'))).toBe(true);
+    expect(getSentMessages(fireTimer(state, 'commit')).map(({ to }) => to)).toEqual(['b']);
     deliver(state, 'z', write(2));
-    persisted(state, state.durability.lastWrite);
-    expect(isNoticeSet(deliver(state, 'b', appendAccepted(3, 1)))).toBe(true);
+    completeWrite(state, state.durability.lastWrite);
+    expect(isNoticeSet(deliver(state, 'b', makeAppendSuccess(3, 1)))).toBe(true);
   });
 
   it('a new leader with too many uncommitted entries accepts no write until they commit', () => {
@@ -113,7 +113,7 @@ describe('leader flow control', () => {
       ),
     );
     expect(isBusy(deliver(state, 'z', write(1)))).toBe(true);
-    deliver(state, 'b', appendAccepted(67, 2));
+    deliver(state, 'b', makeAppendSuccess(67, 2));
     expect(isBusy(deliver(state, 'z', write(2)))).toBe(false);
     expect(lastIndex(state.log)).toBe(68);
   });
@@ -121,13 +121,13 @@ describe('leader flow control', () => {
   it('accepts and replicates a write that exceeds all byte limits if no other write is pending', () => {
     const options = { uncommittedBytesMax: 1_024, inflightBytesMax: 1_024, bytesPerMessageMax: 1_024 };
     const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, options));
-    deliver(state, 'b', appendAccepted(1, 1));
-    expect(sent(deliver(state, 'z', write(1, 5_000)))).toMatchObject([
+    deliver(state, 'b', makeAppendSuccess(1, 1));
+    expect(getSentMessages(deliver(state, 'z', write(1, 5_000)))).toMatchObject([
       { to: 'b', message: { type: 'appendEntries', prevLogIndex: 1, entries: [{ kind: 'command' }] } },
     ]);
     expect(isBusy(deliver(state, 'z', write(2)))).toBe(true);
-    persisted(state, state.durability.lastWrite);
-    deliver(state, 'b', appendAccepted(2, 1));
+    completeWrite(state, state.durability.lastWrite);
+    deliver(state, 'b', makeAppendSuccess(2, 1));
     expect(isBusy(deliver(state, 'z', write(3)))).toBe(false);
   });
 });

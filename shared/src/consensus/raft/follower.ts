@@ -1,28 +1,28 @@
-import { assert, type Epoch, type Index, type NodeId, note } from '../../core/index.js';
+import { addTraceNote, assert, type Epoch, type Index, type NodeId } from '../../core/index.js';
 import { notifyLocalClientOfLeader } from '../client/index.js';
-import { grantLease, recordLeaderSpeed, type Speed, sendWhenDurable } from '../log/index.js';
+import { type ClockSpeed, grantLease, recordLeaderClockSpeed, sendWhenDurable } from '../log/index.js';
 import * as logs from './log.js';
 import type { AppendEntries, AppendEntriesRejected } from './messages.js';
-import { rejectPendingRequests, respondToTransfer } from './requests.js';
+import { rejectPendingRequests, respondToLeadershipTransfer } from './requests.js';
 import {
   appendToLog,
-  commitTimer,
+  commitTimerName,
   commitUpTo,
-  heartbeatTimer,
+  heartbeatTimerName,
   persistHardState,
+  type RaftStepContext,
   resetElectionTimer,
-  type Step,
   truncateLog,
 } from './step.js';
 
 /** Adopts a higher term, clears the vote and converts to follower (section 5.1). */
-export function adoptTerm(step: Step, term: Epoch, from: NodeId): void {
+export function adoptTerm(step: RaftStepContext, term: Epoch, from: NodeId): void {
   const { state } = step;
   assert(term > state.currentTerm, 'an adopted term is higher than the current term');
   const { role, leader } = state;
   if (role.name !== 'follower')
-    note(step, 'stepped-down', { was: role.name, reason: 'higher-term', term, from });
-  else if (leader !== null) note(step, 'term-raised', { term, from, leader });
+    addTraceNote(step, 'stepped-down', { was: role.name, reason: 'higher-term', term, from });
+  else if (leader !== null) addTraceNote(step, 'term-raised', { term, from, leader });
   state.currentTerm = term;
   state.votedFor = null;
   persistHardState(step);
@@ -33,7 +33,7 @@ export function adoptTerm(step: Step, term: Epoch, from: NodeId): void {
  * Converts to follower. A former leader also responds to its pending client requests and restarts its
  * election timer.
  */
-export function becomeFollower(step: Step, leader: NodeId | null): void {
+export function becomeFollower(step: RaftStepContext, leader: NodeId | null): void {
   const { state } = step;
   const { role } = state;
   state.role = { name: 'follower' };
@@ -42,14 +42,14 @@ export function becomeFollower(step: Step, leader: NodeId | null): void {
   if (isNewLeader) notifyLocalClientOfLeader(step);
   if (role.name !== 'leader') return;
   rejectPendingRequests(step, role);
-  step.effects.push({ type: 'cancelTimer', timer: heartbeatTimer });
-  if (role.noticeIndex !== null) step.effects.push({ type: 'cancelTimer', timer: commitTimer });
+  step.effects.push({ type: 'cancelTimer', timer: heartbeatTimerName });
+  if (role.noticeIndex !== null) step.effects.push({ type: 'cancelTimer', timer: commitTimerName });
   resetElectionTimer(step);
 }
 
 /** Makes the leader step down within its current term. */
-export function stepDown(step: Step, reason: 'no-quorum' | 'clock-jumped' | 'removed'): void {
-  note(step, 'stepped-down', { was: 'leader', reason, term: step.state.currentTerm, from: null });
+export function stepDown(step: RaftStepContext, reason: 'no-quorum' | 'clock-jumped' | 'removed'): void {
+  addTraceNote(step, 'stepped-down', { was: 'leader', reason, term: step.state.currentTerm, from: null });
   becomeFollower(step, null);
 }
 
@@ -58,22 +58,22 @@ export function stepDown(step: Step, reason: 'no-quorum' | 'clock-jumped' | 'rem
  * election timer. Returns false if this node is itself the leader of that term, which only a Byzantine node
  * can cause.
  */
-export function acceptLeader(step: Step, from: NodeId, speed?: Speed): boolean {
+export function acceptLeader(step: RaftStepContext, from: NodeId, speed?: ClockSpeed): boolean {
   const { state } = step;
   if (state.role.name === 'leader') {
-    note(step, 'second-leader', { from, term: state.currentTerm });
+    addTraceNote(step, 'second-leader', { from, term: state.currentTerm });
     return false;
   }
   becomeFollower(step, from);
-  respondToTransfer(step);
-  recordLeaderSpeed(step, state.currentTerm, speed);
+  respondToLeadershipTransfer(step);
+  recordLeaderClockSpeed(step, state.currentTerm, speed);
   grantLease(state, step.now, null);
   resetElectionTimer(step);
   return true;
 }
 
 /** Handles an AppendEntries RPC (Figure 2). */
-export function onAppendEntries(step: Step, from: NodeId, message: AppendEntries): void {
+export function onAppendEntries(step: RaftStepContext, from: NodeId, message: AppendEntries): void {
   const { state } = step;
   if (!acceptLeader(step, from, message.speed)) return;
   const { prevLogIndex, entries, leaderCommit, round } = message;
@@ -107,18 +107,18 @@ type Conflict = Pick<AppendEntriesRejected, 'conflictTerm' | 'conflictIndex'>;
  * Performs the consistency check (AppendEntries rule 2). Returns null if the log has `prevLogTerm` at
  * `prevLogIndex`, and otherwise the backtracking hint from the end of section 5.3.
  */
-function findConflict(step: Step, { prevLogIndex, prevLogTerm }: AppendEntries): Conflict | null {
+function findConflict(step: RaftStepContext, { prevLogIndex, prevLogTerm }: AppendEntries): Conflict | null {
   const { log, commitIndex } = step.state;
   // Committed entries, including compacted ones, always match the leader's log.
   if (prevLogIndex <= commitIndex) return null;
   if (prevLogIndex > logs.lastIndex(log)) return conflictAtLogEnd(step);
-  const conflictTerm = logs.termAt(log, prevLogIndex);
+  const conflictTerm = logs.getTermAtIndex(log, prevLogIndex);
   if (conflictTerm === prevLogTerm) return null;
-  const conflictIndex = Math.max(logs.firstIndexOfTermAt(log, prevLogIndex), commitIndex + 1);
+  const conflictIndex = Math.max(logs.findFirstIndexWithSameTerm(log, prevLogIndex), commitIndex + 1);
   return { conflictTerm, conflictIndex };
 }
 
-function conflictAtLogEnd(step: Step): Conflict {
+function conflictAtLogEnd(step: RaftStepContext): Conflict {
   return { conflictTerm: null, conflictIndex: logs.lastIndex(step.state.log) + 1 };
 }
 
@@ -127,7 +127,7 @@ function conflictAtLogEnd(step: Step): Conflict {
  * the log, because a delayed message may be shorter than the log. Returns the id of the write, or 0 if there
  * are no new entries.
  */
-function storeEntries(step: Step, { prevLogIndex, entries }: AppendEntries): number {
+function storeEntries(step: RaftStepContext, { prevLogIndex, entries }: AppendEntries): number {
   const { log, commitIndex } = step.state;
   const known = countExistingEntries(log, prevLogIndex, entries);
   if (known === entries.length) return 0;
@@ -135,8 +135,8 @@ function storeEntries(step: Step, { prevLogIndex, entries }: AppendEntries): num
   const last = logs.lastIndex(log);
   if (firstNew <= last) {
     assert(firstNew > commitIndex, 'a committed entry is never truncated');
-    const data = { from: firstNew, to: last, term: logs.termAt(log, firstNew) };
-    note(step, 'log-truncated', data);
+    const data = { from: firstNew, to: last, term: logs.getTermAtIndex(log, firstNew) };
+    addTraceNote(step, 'log-truncated', data);
     truncateLog(step, firstNew);
   }
   return appendToLog(step, entries.slice(known));
@@ -145,6 +145,6 @@ function storeEntries(step: Step, { prevLogIndex, entries }: AppendEntries): num
 /** Returns how many leading `entries` are already in the log or its snapshot. */
 function countExistingEntries(log: logs.Log, prevLogIndex: Index, entries: readonly logs.LogEntry[]): number {
   let known = Math.min(entries.length, Math.max(0, log.offset - prevLogIndex));
-  while (logs.termAt(log, prevLogIndex + known + 1) === entries[known]?.term) known += 1;
+  while (logs.getTermAtIndex(log, prevLogIndex + known + 1) === entries[known]?.term) known += 1;
   return known;
 }

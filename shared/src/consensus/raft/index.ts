@@ -1,4 +1,4 @@
-export { manifest as raftFacts } from './manifest.js';
+export { manifest as raftManifest } from './manifest.js';
 export type { RaftMessage } from './messages.js';
 export type { RaftOptions } from './options.js';
 export { raft } from './protocol.js';

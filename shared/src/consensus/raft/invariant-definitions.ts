@@ -29,4 +29,4 @@ const descriptions = {
 export type InvariantName = keyof typeof descriptions;
 
 /** Raft's invariants: the safety properties of Figure 3, and further checks on the implementation. */
-export const invariants = defineInvariants(descriptions);
+export const raftInvariants = defineInvariants(descriptions);

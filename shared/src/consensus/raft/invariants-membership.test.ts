@@ -3,7 +3,7 @@ import type { Epoch, NodeId } from '../../core/index.js';
 import type { Configuration } from './configuration.js';
 import type { LogEntry } from './log.js';
 import type { SnapshotMeta } from './state.js';
-import { CheckerHarness, command, harnessVoters, neutralEvent } from './testing/index.js';
+import { commandEntry, harnessVoters, placeholderEvent, RaftCheckerHarness } from './testing/index.js';
 
 const stable = (voters: readonly NodeId[], learners: readonly NodeId[] = []): Configuration => ({
   voters,
@@ -22,30 +22,30 @@ const entry = (term: Epoch, configuration: Configuration): LogEntry => ({
 });
 
 /** Creates a cluster in which `a` leads term 1 and has committed its first entry. */
-function leading(): CheckerHarness {
-  const harness = new CheckerHarness();
+function leading(): RaftCheckerHarness {
+  const harness = new RaftCheckerHarness();
   harness.lead('a', 1);
-  for (const node of harnessVoters) harness.append(node, [command(1)]);
+  for (const node of harnessVoters) harness.append(node, [commandEntry(1)]);
   expect(harness.commit('a', 1)).toBeNull();
   return harness;
 }
 
 describe('the Raft invariant checker during reconfiguration', () => {
   it('detects a leader elected by a minority', () => {
-    expect(new CheckerHarness().lead('a', 1, ['a'])).toBe('election-needs-quorum');
-    expect(new CheckerHarness().lead('a', 1, ['a', 'c'])).toBeNull();
+    expect(new RaftCheckerHarness().lead('a', 1, ['a'])).toBe('election-needs-quorum');
+    expect(new RaftCheckerHarness().lead('a', 1, ['a', 'c'])).toBeNull();
   });
 
   it('detects a leader elected by only the old voters of a joint configuration', () => {
-    const harness = new CheckerHarness();
+    const harness = new RaftCheckerHarness();
     harness.append('a', [entry(1, joint(['a', 'b', 'c'], ['a', 'd', 'e']))]);
     expect(harness.lead('a', 2, ['a', 'b', 'c'])).toBe('election-needs-quorum');
   });
 
-  it('detects a commit that counts a learner', () => {
+  it('detects a commit that counts a non-voting learner towards the quorum', () => {
     const harness = leading();
     expect(harness.append('a', [entry(1, stable(['a', 'b', 'c'], ['d']))])).toBeNull();
-    harness.append('d', [command(1), entry(1, stable(['a', 'b', 'c'], ['d']))]);
+    harness.append('d', [commandEntry(1), entry(1, stable(['a', 'b', 'c'], ['d']))]);
     expect(harness.commit('a', 2)).toBe('commit-needs-quorum');
   });
 
@@ -74,7 +74,7 @@ describe('the Raft invariant checker during reconfiguration', () => {
       compactedIndex: 0,
       compactedTerm: 0,
     };
-    expect(harness.check('b', neutralEvent, [{ type: 'takeSnapshot', index: 1, meta, ops: [] }])).toBe(
+    expect(harness.check('b', placeholderEvent, [{ type: 'takeSnapshot', index: 1, meta, ops: [] }])).toBe(
       'configuration-in-force',
     );
   });
@@ -98,7 +98,7 @@ describe('the Raft invariant checker during reconfiguration', () => {
     expect(leading().append('a', [entry(1, stable(['a', 'b']))])).toBe('joint-first');
   });
 
-  it('detects a C_new that differs from the incoming voters of the joint configuration', () => {
+  it('detects a final configuration (C_new) whose voters differ from the new voters of the joint configuration', () => {
     const harness = leading();
     const passed = entry(1, joint(['a', 'b', 'c'], ['a', 'b']));
     for (const node of harnessVoters) harness.append(node, [passed]);

@@ -1,15 +1,22 @@
 import { describe, expect, it } from 'vitest';
 import { emptyDisk } from '../../core/index.js';
 import { initialConfigurationId } from '../client/index.js';
-import { configurationOf } from './configuration.js';
-import { invariants } from './invariant-definitions.js';
+import { createConfiguration } from './configuration.js';
+import { raftInvariants } from './invariant-definitions.js';
 import * as logs from './log.js';
-import { CheckerHarness, command, harnessVoters, neutralEvent, nowMs, TestCluster } from './testing/index.js';
+import {
+  commandEntry,
+  harnessVoters,
+  placeholderEvent,
+  RaftCheckerHarness,
+  TestCluster,
+  testNowMs,
+} from './testing/index.js';
 
 describe('the Raft invariant checker', () => {
   it('gives each invariant a unique name and a description', () => {
-    expect(new Set(invariants.map(({ name }) => name)).size).toBe(invariants.length);
-    for (const { description } of invariants) expect(description).toMatch(/^[A-Zs].*\.$/);
+    expect(new Set(raftInvariants.map(({ name }) => name)).size).toBe(raftInvariants.length);
+    for (const { description } of raftInvariants) expect(description).toMatch(/^[A-Zs].*\.$/);
   });
 
   it('reports no violation for a correct cluster', () => {
@@ -25,14 +32,14 @@ describe('the Raft invariant checker', () => {
   });
 
   it('detects two leaders in one term', () => {
-    const harness = new CheckerHarness();
+    const harness = new RaftCheckerHarness();
     expect(harness.lead('a', 2)).toBeNull();
     expect(harness.lead('b', 3)).toBeNull();
     expect(harness.lead('c', 2)).toBe('election-safety');
   });
 
   it('detects a second vote in the same term', () => {
-    const harness = new CheckerHarness();
+    const harness = new RaftCheckerHarness();
     Object.assign(harness.state('a'), { currentTerm: 1, votedFor: 'b' });
     expect(harness.check('a')).toBeNull();
     harness.state('a').votedFor = 'c';
@@ -40,32 +47,32 @@ describe('the Raft invariant checker', () => {
   });
 
   it('detects a durable vote that changes across a restart', () => {
-    const harness = new CheckerHarness();
+    const harness = new RaftCheckerHarness();
     Object.assign(harness.state('a'), { currentTerm: 1, votedFor: 'b' });
     const value = { currentTerm: 1, votedFor: 'b' };
-    harness.check('a', neutralEvent, [
+    harness.check('a', placeholderEvent, [
       { type: 'persist', write: 1, ops: [{ kind: 'set', key: 'hardState', value }] },
     ]);
-    harness.check('a', { type: 'persisted', now: nowMs, write: 1 });
+    harness.check('a', { type: 'persisted', now: testNowMs, write: 1 });
     harness.checker.afterCrash('a');
     Object.assign(harness.state('a'), { currentTerm: 1, votedFor: 'c' });
     const disk = { ...emptyDisk, values: { hardState: value } };
-    expect(harness.check('a', { type: 'start', now: nowMs, disk })).toBe('one-vote-per-term');
+    expect(harness.check('a', { type: 'start', now: testNowMs, disk })).toBe('one-vote-per-term');
   });
 
   it('allows a different vote if a crash lost the first one before it was durable', () => {
-    const harness = new CheckerHarness();
+    const harness = new RaftCheckerHarness();
     Object.assign(harness.state('a'), { currentTerm: 1, votedFor: 'b' });
     harness.check('a');
     harness.checker.afterCrash('a');
     Object.assign(harness.state('a'), { currentTerm: 0, votedFor: null });
-    expect(harness.check('a', { type: 'start', now: nowMs, disk: emptyDisk })).toBeNull();
+    expect(harness.check('a', { type: 'start', now: testNowMs, disk: emptyDisk })).toBeNull();
     Object.assign(harness.state('a'), { currentTerm: 1, votedFor: 'c' });
     expect(harness.check('a')).toBeNull();
   });
 
   it('detects a decreasing term', () => {
-    const harness = new CheckerHarness();
+    const harness = new RaftCheckerHarness();
     harness.state('a').currentTerm = 4;
     expect(harness.check('a')).toBeNull();
     harness.state('a').currentTerm = 3;
@@ -73,32 +80,32 @@ describe('the Raft invariant checker', () => {
   });
 
   it('detects a leader that truncates its own log', () => {
-    const harness = new CheckerHarness();
-    harness.append('a', [command(1), command(1)]);
+    const harness = new RaftCheckerHarness();
+    harness.append('a', [commandEntry(1), commandEntry(1)]);
     harness.lead('a', 2);
-    logs.truncateFrom(harness.state('a').log, 2);
+    logs.truncateLogFrom(harness.state('a').log, 2);
     expect(harness.check('a')).toBe('leader-append-only');
   });
 
   it('detects different commands with the same index and term', () => {
-    const harness = new CheckerHarness();
-    expect(harness.append('a', [command(1, 'x')])).toBeNull();
-    expect(harness.append('b', [command(1, 'x')])).toBeNull();
-    expect(harness.append('c', [command(1, 'y')])).toBe('log-matching');
+    const harness = new RaftCheckerHarness();
+    expect(harness.append('a', [commandEntry(1, 'x')])).toBeNull();
+    expect(harness.append('b', [commandEntry(1, 'x')])).toBeNull();
+    expect(harness.append('c', [commandEntry(1, 'y')])).toBe('log-matching');
   });
 
   it('detects equal entries whose preceding entries differ', () => {
-    const harness = new CheckerHarness();
-    harness.append('a', [command(1), command(3)]);
-    harness.append('b', [command(2)]);
-    expect(harness.append('b', [command(3)])).toBe('log-matching');
+    const harness = new RaftCheckerHarness();
+    harness.append('a', [commandEntry(1), commandEntry(3)]);
+    harness.append('b', [commandEntry(2)]);
+    expect(harness.append('b', [commandEntry(3)])).toBe('log-matching');
   });
 
   const committed = () => {
-    const harness = new CheckerHarness();
+    const harness = new RaftCheckerHarness();
     harness.lead('a', 1);
-    harness.append('a', [command(1, 'x')]);
-    harness.append('b', [command(1, 'x')]);
+    harness.append('a', [commandEntry(1, 'x')]);
+    harness.append('b', [commandEntry(1, 'x')]);
     expect(harness.commit('a', 1)).toBeNull();
     return harness;
   };
@@ -108,89 +115,89 @@ describe('the Raft invariant checker', () => {
     expect(harness.lead('c', 2)).toBe('leader-completeness');
   });
 
-  it('detects a leader that lacks an entry whose commit is observed after the election', () => {
-    const harness = new CheckerHarness();
+  it('detects a leader that lacks a committed entry, even if the checker sees the commit only after the election', () => {
+    const harness = new RaftCheckerHarness();
     harness.lead('a', 1);
-    harness.append('a', [command(1)]);
-    harness.append('b', [command(1)]);
+    harness.append('a', [commandEntry(1)]);
+    harness.append('b', [commandEntry(1)]);
     expect(harness.lead('c', 2)).toBeNull();
     expect(harness.commit('a', 1)).toBe('leader-completeness');
   });
 
   it('detects different entries applied at the same index', () => {
     const harness = committed();
-    harness.append('c', [command(2, 'y')]);
+    harness.append('c', [commandEntry(2, 'y')]);
     expect(harness.commit('c', 1)).toBe('state-machine-safety');
   });
 
   it('detects a server that skips an entry when applying', () => {
     const harness = committed();
     const entries = [{ index: 2, epoch: 1, command: null }];
-    expect(harness.check('b', neutralEvent, [{ type: 'commit', entries }])).toBe('state-machine-safety');
+    expect(harness.check('b', placeholderEvent, [{ type: 'commit', entries }])).toBe('state-machine-safety');
   });
 
   it('detects a commit of an entry that is not durable on a quorum', () => {
-    const harness = new CheckerHarness();
+    const harness = new RaftCheckerHarness();
     harness.lead('a', 1);
-    harness.append('a', [command(1)]);
-    harness.append('b', [command(1)], false);
+    harness.append('a', [commandEntry(1)]);
+    harness.append('b', [commandEntry(1)], false);
     expect(harness.commit('a', 1)).toBe('commit-needs-quorum');
   });
 
   it('detects a leader that commits an entry of an earlier term by counting replicas', () => {
-    const harness = new CheckerHarness();
-    for (const node of harnessVoters) harness.append(node, [command(1)]);
+    const harness = new RaftCheckerHarness();
+    for (const node of harnessVoters) harness.append(node, [commandEntry(1)]);
     harness.lead('a', 2);
     expect(harness.commit('a', 1)).toBe('commit-needs-quorum');
   });
 
   it('detects a follower whose commit index is ahead of every leader’s', () => {
     const harness = committed();
-    harness.append('b', [command(1)]);
+    harness.append('b', [commandEntry(1)]);
     expect(harness.commit('b', 2)).toBe('commit-needs-quorum');
   });
 
   const ask = { type: 'requestVoteResponse', term: 1, voteGranted: true } as const;
 
   it('detects a vote or acknowledgement that is sent before it is durable', () => {
-    const harness = new CheckerHarness();
+    const harness = new RaftCheckerHarness();
     Object.assign(harness.state('a'), { currentTerm: 1, votedFor: 'b' });
     const value = { currentTerm: 1, votedFor: 'b' };
     const persist = { type: 'persist', write: 1, ops: [{ kind: 'set', key: 'hardState', value }] } as const;
     const vote = { type: 'send', to: 'b', message: ask } as const;
-    expect(harness.check('a', neutralEvent, [persist, { ...vote, after: 1 }])).toBeNull();
-    expect(harness.check('a', neutralEvent, [vote])).toBe('durable-before-send');
-    harness.check('a', { type: 'persisted', now: nowMs, write: 1 });
-    expect(harness.check('a', neutralEvent, [vote])).toBeNull();
-    expect(harness.check('a', neutralEvent, [{ ...vote, to: 'c' }])).toBe('durable-before-send');
+    expect(harness.check('a', placeholderEvent, [persist, { ...vote, after: 1 }])).toBeNull();
+    expect(harness.check('a', placeholderEvent, [vote])).toBe('durable-before-send');
+    harness.check('a', { type: 'persisted', now: testNowMs, write: 1 });
+    expect(harness.check('a', placeholderEvent, [vote])).toBeNull();
+    expect(harness.check('a', placeholderEvent, [{ ...vote, to: 'c' }])).toBe('durable-before-send');
     const accepted = { type: 'appendEntriesResponse', success: true, term: 1, round: 0 } as const;
     const acknowledge = (matchIndex: number) =>
-      harness.check('a', neutralEvent, [{ type: 'send', to: 'c', message: { ...accepted, matchIndex } }]);
+      harness.check('a', placeholderEvent, [{ type: 'send', to: 'c', message: { ...accepted, matchIndex } }]);
     expect(acknowledge(0)).toBeNull();
     expect(acknowledge(1)).toBe('durable-before-send');
-    harness.append('a', [command(1)]);
+    harness.append('a', [commandEntry(1)]);
     expect(acknowledge(1)).toBeNull();
   });
 
-  it('detects a durable index that is ahead of the disk', () => {
-    const harness = new CheckerHarness();
-    harness.append('a', [command(1)]);
+  it('detects a server that treats an entry as durable before it is on disk', () => {
+    const harness = new RaftCheckerHarness();
+    harness.append('a', [commandEntry(1)]);
     harness.state('a').durability.durableIndex = 1;
     expect(harness.check('a')).toBeNull();
-    harness.append('a', [command(1)], false);
+    harness.append('a', [commandEntry(1)], false);
     harness.state('a').durability.durableIndex = 2;
     expect(harness.check('a')).toBe('durable-before-send');
   });
 
   it('detects a vote for a candidate whose log is behind', () => {
-    const harness = new CheckerHarness();
-    harness.append('a', [command(1), command(2)]);
+    const harness = new RaftCheckerHarness();
+    harness.append('a', [commandEntry(1), commandEntry(2)]);
     const voteFor = (lastLogTerm: number, lastLogIndex: number) => {
       const asked = { type: 'requestVote', term: 0, lastLogTerm, lastLogIndex } as const;
       const message = { ...asked, leadershipTransfer: false };
       const granted = { type: 'requestVoteResponse', term: 0, voteGranted: true } as const;
       const answer = { type: 'send', to: 'b', message: granted } as const;
-      return harness.check('a', { type: 'deliver', now: nowMs, from: 'b', message }, [answer]);
+      return harness.check('a', { type: 'deliver', now: testNowMs, from: 'b', message }, [answer]);
     };
     expect(voteFor(2, 2)).not.toBe('vote-for-newer-logs');
     expect(voteFor(3, 1)).not.toBe('vote-for-newer-logs');
@@ -204,7 +211,7 @@ describe('the Raft invariant checker', () => {
     expect(harness.check('a')).toBe('index-order');
     const meta = {
       lastIncludedTerm: 1,
-      configuration: { ...initialConfigurationId, configuration: configurationOf(harnessVoters) },
+      configuration: { ...initialConfigurationId, configuration: createConfiguration(harnessVoters) },
       compactedIndex: 0,
       compactedTerm: 0,
     };
@@ -220,6 +227,6 @@ describe('the Raft invariant checker', () => {
     expect(harness.check('a')).toBe('commit-monotonic');
     harness.checker.afterCrash('a');
     Object.assign(harness.state('a'), { role: { name: 'follower' }, commitIndex: 0, dispatchedIndex: 0 });
-    expect(harness.check('a', { type: 'start', now: nowMs, disk: emptyDisk })).toBeNull();
+    expect(harness.check('a', { type: 'start', now: testNowMs, disk: emptyDisk })).toBeNull();
   });
 });

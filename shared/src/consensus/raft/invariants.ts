@@ -1,34 +1,34 @@
 import {
-  beginWrites,
-  completeWrites,
   createDiskMirror,
   type DiskMirror,
-  durableLastIndexAfter,
   type Effect,
   type Epoch,
   equalBytes,
   evictOldest,
+  getDurableLastIndexAfterWrite,
   type Index,
   type InvariantChecker,
   type NodeId,
   type ProcessEvent,
+  recordCompletedWrites,
+  recordStartedWrites,
   type Violation,
 } from '../../core/index.js';
 import {
   type ConfigurationTracker,
   type ConfigurationTransition,
   createConfigurationTracker,
+  findTrackedConfiguration,
+  getLatestTrackedConfiguration,
   hasQuorum,
-  isValidTransition,
-  latestTracked,
-  sameConfiguration,
-  trackedAt,
-  trackStep,
+  isSameConfiguration,
+  isValidConfigurationTransition,
+  updateConfigurationTracker,
 } from './configuration-tracker.js';
-import { type InvariantName, invariants } from './invariant-definitions.js';
-import { type LogEntry, lastIndex, lastTerm, termAt } from './log.js';
+import { type InvariantName, raftInvariants } from './invariant-definitions.js';
+import { getTermAtIndex, type LogEntry, lastIndex, lastTerm } from './log.js';
 import type { RaftMessage } from './messages.js';
-import { durableHardState, durableHardStateAfter, hasDurableEntry } from './mirror.js';
+import { getPersistedTermAndVote, getPersistedTermAndVoteAfterWrite, hasDurableEntry } from './mirror.js';
 import type { RaftState, SnapshotMeta } from './state.js';
 
 type NodeHistory = {
@@ -52,8 +52,8 @@ type Finding = readonly [invariant: InvariantName, reason: string];
  * Checks Raft's safety invariants after each step. The cost depends on the entries that the step appends or
  * commits, not on the log's length.
  */
-export class RaftChecker implements InvariantChecker<RaftState, RaftMessage> {
-  readonly invariants = invariants;
+export class RaftInvariantChecker implements InvariantChecker<RaftState, RaftMessage> {
+  readonly invariants = raftInvariants;
   readonly #voters: readonly NodeId[];
   readonly #nodes = new Map<NodeId, NodeHistory>();
   readonly #leaders = new Map<Epoch, NodeId>();
@@ -85,12 +85,12 @@ export class RaftChecker implements InvariantChecker<RaftState, RaftMessage> {
     effects: readonly Effect<RaftMessage>[],
   ): Violation | null {
     const history = this.#historyOf(node);
-    completeWrites(history.mirror, event);
+    recordCompletedWrites(history.mirror, event);
     this.#rememberVote(node, history.mirror);
     if (event.type === 'start') resetAfterRestart(history, state);
     if (event.type === 'snapshotInstalled') history.dispatchedIndex = event.index;
-    beginWrites(history.mirror, effects);
-    const entered = trackStep(history.seen, this.#voters, event, effects);
+    recordStartedWrites(history.mirror, effects);
+    const entered = updateConfigurationTracker(history.seen, this.#voters, event, effects);
     const found =
       checkTermAndVote(history, state) ??
       checkVote(state, event, effects) ??
@@ -128,7 +128,7 @@ export class RaftChecker implements InvariantChecker<RaftState, RaftMessage> {
   }
 
   #rememberVote(node: NodeId, mirror: DiskMirror): void {
-    const { currentTerm, votedFor } = durableHardState(mirror);
+    const { currentTerm, votedFor } = getPersistedTermAndVote(mirror);
     if (votedFor === null) return;
     let votes = this.#votes.get(currentTerm);
     if (votes === undefined) {
@@ -157,7 +157,12 @@ export class RaftChecker implements InvariantChecker<RaftState, RaftMessage> {
       return ['election-safety', `${other} and ${node} are both leaders of term ${term}`];
     this.#leaders.set(term, node);
     const votes = this.#votes.get(term);
-    if (!hasQuorum(latestTracked(history.seen).configuration, (voter) => votes?.get(voter) === node)) {
+    if (
+      !hasQuorum(
+        getLatestTrackedConfiguration(history.seen).configuration,
+        (voter) => votes?.get(voter) === node,
+      )
+    ) {
       const voters = [...(votes ?? [])].filter(([, votedFor]) => votedFor === node).map(([voter]) => voter);
       return [
         'election-needs-quorum',
@@ -188,7 +193,7 @@ export class RaftChecker implements InvariantChecker<RaftState, RaftMessage> {
       for (const op of effect.ops) {
         if (op.kind !== 'append') continue;
         const entry = op.value as LogEntry;
-        const prevTerm: Epoch | null = previous ?? termAt(state.log, op.index - 1);
+        const prevTerm: Epoch | null = previous ?? getTermAtIndex(state.log, op.index - 1);
         previous = entry.term;
         const found = this.#checkMatching(op.index, entry, prevTerm ?? 0);
         if (found !== null) return found;
@@ -228,7 +233,7 @@ export class RaftChecker implements InvariantChecker<RaftState, RaftMessage> {
   ): Finding | null {
     const { commitIndex, log, role } = state;
     if (commitIndex <= history.commitIndex) return null;
-    const term = termAt(log, commitIndex);
+    const term = getTermAtIndex(log, commitIndex);
     if (role.name !== 'leader') {
       if (commitIndex <= this.#highestCommit.index) return null;
       return ['commit-needs-quorum', `${node} commits ${commitIndex}, which no leader has committed`];
@@ -244,7 +249,7 @@ export class RaftChecker implements InvariantChecker<RaftState, RaftMessage> {
       return mirror !== undefined && hasDurableEntry(mirror, commitIndex, term);
     };
     // Use the configuration from before this step, because the commit itself may have triggered a new one.
-    const { configuration } = entered[0]?.before ?? latestTracked(history.seen);
+    const { configuration } = entered[0]?.before ?? getLatestTrackedConfiguration(history.seen);
     if (!hasQuorum(configuration, holds)) {
       const holders = [...this.#nodes.keys()].filter(holds).join(', ');
       return ['commit-needs-quorum', `${node} commits ${commitIndex}, which is durable only on (${holders})`];
@@ -318,9 +323,12 @@ function createHistory(voters: readonly NodeId[]): NodeHistory {
   };
 }
 
-/** Resets a node's history after a restart. Monotonicity is then checked against the durable state only. */
+/**
+ * Resets the checker's record of a restarted node. Values that must never decrease are then compared only
+ * with what the node had on disk.
+ */
 function resetAfterRestart(history: NodeHistory, state: RaftState): void {
-  const { currentTerm, votedFor } = durableHardState(history.mirror);
+  const { currentTerm, votedFor } = getPersistedTermAndVote(history.mirror);
   history.term = currentTerm;
   history.votedFor = votedFor;
   history.isLeader = false;
@@ -369,11 +377,11 @@ function checkChanges(state: RaftState, entered: readonly ConfigurationTransitio
       const reason = `appends a configuration at ${now.index} while the one at ${before.index} is not committed`;
       return ['one-change-at-a-time', reason];
     }
-    if (termAt(log, commitIndex) !== currentTerm) {
-      const reason = `appends a configuration at ${now.index} while the last committed entry, ${commitIndex}, is from term ${termAt(log, commitIndex)}`;
+    if (getTermAtIndex(log, commitIndex) !== currentTerm) {
+      const reason = `appends a configuration at ${now.index} while the last committed entry, ${commitIndex}, is from term ${getTermAtIndex(log, commitIndex)}`;
       return ['change-needs-own-commit', reason];
     }
-    if (!isValidTransition(before.configuration, now.configuration)) {
+    if (!isValidConfigurationTransition(before.configuration, now.configuration)) {
       return [
         'joint-first',
         `the configuration at ${now.index} is not a valid successor of the one at ${before.index}`,
@@ -388,16 +396,16 @@ function checkCurrentConfiguration(
   state: RaftState,
   effects: readonly Effect<RaftMessage>[],
 ): Finding | null {
-  const { index, configuration } = latestTracked(seen);
-  if (configuration !== state.configuration && !sameConfiguration(configuration, state.configuration)) {
+  const { index, configuration } = getLatestTrackedConfiguration(seen);
+  if (configuration !== state.configuration && !isSameConfiguration(configuration, state.configuration)) {
     return ['configuration-in-force', `uses a configuration other than the latest one, at entry ${index}`];
   }
   for (const effect of effects) {
     if (effect.type !== 'takeSnapshot') continue;
     const meta = effect.meta as SnapshotMeta;
-    const held = trackedAt(seen, effect.index);
+    const held = findTrackedConfiguration(seen, effect.index);
     const { index: carried, configuration: shown } = meta.configuration;
-    if (held === null || (held.index === carried && sameConfiguration(held.configuration, shown))) continue;
+    if (held === null || (held.index === carried && isSameConfiguration(held.configuration, shown))) continue;
     const reason = `the snapshot at ${effect.index} contains the wrong configuration, from entry ${carried}`;
     return ['configuration-in-force', reason];
   }
@@ -429,8 +437,8 @@ function checkPromises(mirror: DiskMirror, effects: readonly Effect<RaftMessage>
     if (effect.type !== 'send' || !('term' in effect.message) || effect.message.type === 'requestPreVote')
       continue;
     const { message, to, after = 0 } = effect;
-    const { currentTerm: held, votedFor } = durableHardStateAfter(mirror, after);
-    const heldIndex = durableLastIndexAfter(mirror, after);
+    const { currentTerm: held, votedFor } = getPersistedTermAndVoteAfterWrite(mirror, after);
+    const heldIndex = getDurableLastIndexAfterWrite(mirror, after);
     if (message.term > held)
       return [
         'durable-before-send',
@@ -454,7 +462,7 @@ function checkPromises(mirror: DiskMirror, effects: readonly Effect<RaftMessage>
  */
 function checkDurable(mirror: DiskMirror, { durability, log }: RaftState): Finding | null {
   const { durableIndex } = durability;
-  const term = termAt(log, durableIndex);
+  const term = getTermAtIndex(log, durableIndex);
   if (term === null || durableIndex === 0 || hasDurableEntry(mirror, durableIndex, term)) return null;
   return [
     'durable-before-send',

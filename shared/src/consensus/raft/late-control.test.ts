@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { initialConfigurationId } from '../client/index.js';
-import { configurationOf } from './configuration.js';
+import { createConfiguration } from './configuration.js';
 import type { RaftMessage } from './messages.js';
 import { TestCluster } from './testing/index.js';
 
@@ -19,10 +19,10 @@ describe('a delayed or duplicate reconfiguration request', () => {
     cluster.elect('s1');
     cluster.step('s1', { type: 'deliver', from: 'z', message: late });
     cluster.advance(1_000);
-    expect(cluster.state('s1').configuration).toEqual(configurationOf(['s1', 's2', 's4']));
+    expect(cluster.state('s1').configuration).toEqual(createConfiguration(['s1', 's2', 's4']));
     cluster.reconfigure('s1', 's1', 's2', 's3');
     cluster.advance(1_000);
-    const agreed = configurationOf(['s1', 's2', 's3']);
+    const agreed = createConfiguration(['s1', 's2', 's3']);
     expect(cluster.state('s1').configuration).toEqual(agreed);
     cluster.step('s1', { type: 'deliver', from: 'z', message: late });
     expect(cluster.responses.at(-1)).toEqual({ request: 7, status: 'retry' });

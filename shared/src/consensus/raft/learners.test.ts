@@ -2,39 +2,39 @@ import { describe, expect, it } from 'vitest';
 import type { Configuration } from './configuration.js';
 import type { RaftMessage } from './messages.js';
 import {
-  append,
-  appendAccepted,
-  configurationEntry,
+  completeWrite,
   createServer,
+  createServerWithConfiguration,
   deliver,
   electAsLeader,
-  jointConfiguration,
-  notes,
-  nowMs,
-  persisted,
-  reconfigure,
-  sent,
-  serverWithConfiguration,
-  stableConfiguration,
+  fireTimer,
+  getSentMessages,
+  getTraceNotes,
+  makeAppendEntries,
+  makeAppendSuccess,
+  makeConfigurationEntry,
+  makeJointConfiguration,
+  makeReconfigureRequest,
+  makeStableConfiguration,
   TestCluster,
-  timeout,
+  testNowMs,
   voteGrantedResponse,
 } from './testing/index.js';
 
-describe('learners (dissertation 4.2.1)', () => {
+describe('non-voting learners during a membership change (Raft dissertation, section 4.2.1)', () => {
   const learning: Configuration = { voters: ['a', 'b', 'c'], incoming: null, learners: ['d', 'e'] };
 
   it('do not count towards election or commit quorums', () => {
-    const state = serverWithConfiguration(learning, { preVote: false });
-    timeout(state, 'election');
-    persisted(state, state.durability.lastWrite);
+    const state = createServerWithConfiguration(learning, { preVote: false });
+    fireTimer(state, 'election');
+    completeWrite(state, state.durability.lastWrite);
     for (const from of ['d', 'e']) deliver(state, from, voteGrantedResponse(2));
     expect(state.role.name).toBe('candidate');
     deliver(state, 'b', voteGrantedResponse(2));
-    persisted(state, state.durability.lastWrite);
-    for (const from of ['d', 'e']) deliver(state, from, appendAccepted(2, 2));
+    completeWrite(state, state.durability.lastWrite);
+    for (const from of ['d', 'e']) deliver(state, from, makeAppendSuccess(2, 2));
     expect(state.commitIndex).toBe(0);
-    deliver(state, 'c', appendAccepted(2, 2));
+    deliver(state, 'c', makeAppendSuccess(2, 2));
     expect(state.commitIndex).toBe(2);
   });
 
@@ -43,10 +43,10 @@ describe('learners (dissertation 4.2.1)', () => {
     deliver(
       state,
       'b',
-      append([configurationEntry(1, { voters: ['b', 'c'], incoming: null, learners: ['a'] })]),
+      makeAppendEntries([makeConfigurationEntry(1, { voters: ['b', 'c'], incoming: null, learners: ['a'] })]),
       0,
     );
-    expect(timeout(state, 'election')).toEqual([]);
+    expect(fireTimer(state, 'election')).toEqual([]);
     const lastLog = { lastLogIndex: 1, lastLogTerm: 1, leadershipTransfer: false };
     deliver(state, 'c', { type: 'requestVote', term: 2, ...lastLog });
     expect(state).toMatchObject({ currentTerm: 2, votedFor: 'c' });
@@ -58,28 +58,28 @@ describe('learners (dissertation 4.2.1)', () => {
     expect(cluster.state('s4')).toMatchObject({ role: { name: 'follower' }, currentTerm: 0 });
   });
 
-  it('starts another catch-up round for a learner whose round exceeded an election timeout', () => {
+  it('the leader starts another catch-up round for a learner whose last round took longer than an election timeout', () => {
     const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }));
-    deliver(state, 'b', appendAccepted(1, 1));
-    deliver(state, 'z', reconfigure(7, 'a', 'b', 'd'));
-    persisted(state, state.durability.lastWrite);
-    deliver(state, 'b', appendAccepted(2, 1));
-    deliver(state, 'd', appendAccepted(2, 1), nowMs + 1_000);
+    deliver(state, 'b', makeAppendSuccess(1, 1));
+    deliver(state, 'z', makeReconfigureRequest(7, 'a', 'b', 'd'));
+    completeWrite(state, state.durability.lastWrite);
+    deliver(state, 'b', makeAppendSuccess(2, 1));
+    deliver(state, 'd', makeAppendSuccess(2, 1), testNowMs + 1_000);
     expect(state.role).toMatchObject({ change: { newcomers: [{ node: 'd', round: 2, isCaughtUp: false }] } });
-    deliver(state, 'd', appendAccepted(2, 1), nowMs + 1_001);
-    expect(state.configuration).toEqual(jointConfiguration(['a', 'b', 'c'], ['a', 'b', 'd']));
+    deliver(state, 'd', makeAppendSuccess(2, 1), testNowMs + 1_001);
+    expect(state.configuration).toEqual(makeJointConfiguration(['a', 'b', 'c'], ['a', 'b', 'd']));
   });
 
-  it('aborts the change when a learner needs too many catch-up rounds', () => {
+  it('the leader aborts the change when a learner needs too many catch-up rounds', () => {
     const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, { catchUpRoundsMax: 3 }));
-    deliver(state, 'b', appendAccepted(1, 1));
-    deliver(state, 'z', reconfigure(7, 'a', 'b', 'd'));
-    persisted(state, state.durability.lastWrite);
-    deliver(state, 'b', appendAccepted(2, 1));
+    deliver(state, 'b', makeAppendSuccess(1, 1));
+    deliver(state, 'z', makeReconfigureRequest(7, 'a', 'b', 'd'));
+    completeWrite(state, state.durability.lastWrite);
+    deliver(state, 'b', makeAppendSuccess(2, 1));
     const answers = [1, 2, 3].map((round) =>
-      deliver(state, 'd', appendAccepted(2, 1), nowMs + 1_000 * round),
+      deliver(state, 'd', makeAppendSuccess(2, 1), testNowMs + 1_000 * round),
     );
-    expect(answers.map(notes)).toEqual([
+    expect(answers.map(getTraceNotes)).toEqual([
       [],
       [],
       [
@@ -88,35 +88,37 @@ describe('learners (dissertation 4.2.1)', () => {
       ],
     ]);
     // Removing the learners has no requester, so its completion sends no response.
-    persisted(state, state.durability.lastWrite);
-    expect(sent(deliver(state, 'b', appendAccepted(3, 1))).map(({ to }) => to)).not.toContain(undefined);
+    completeWrite(state, state.durability.lastWrite);
+    expect(getSentMessages(deliver(state, 'b', makeAppendSuccess(3, 1))).map(({ to }) => to)).not.toContain(
+      undefined,
+    );
     expect(state.role).toMatchObject({ change: null });
   });
 
-  it('does not abort a change past its deadline while all required voters are responsive', () => {
+  it('the leader does not abort an overdue change while all required voters are responsive', () => {
     const state = electAsLeader(
       createServer({ currentTerm: 1, terms: [1], voters: ['a', 'b', 'c'] }, { catchUpTimeoutMs: 10 }),
     );
-    for (const from of ['b', 'c']) deliver(state, from, appendAccepted(1, 2));
-    deliver(state, 'z', reconfigure(7, 'a', 'b'));
-    expect(notes(timeout(state, 'heartbeat', nowMs + 50))).toEqual([]);
+    for (const from of ['b', 'c']) deliver(state, from, makeAppendSuccess(1, 2));
+    deliver(state, 'z', makeReconfigureRequest(7, 'a', 'b'));
+    expect(getTraceNotes(fireTimer(state, 'heartbeat', testNowMs + 50))).toEqual([]);
     expect(state.role).toMatchObject({ change: { target: ['a', 'b'] } });
   });
 
-  it('aborts the change if a new server never responds, and allows the next change', () => {
+  it('the leader aborts the change if a new server never responds, and allows the next change', () => {
     const cluster = new TestCluster(5, { catchUpTimeoutMs: 2_000 }, 1, 3);
     cluster.elect('s1');
     cluster.crash('s4');
     const dead = cluster.reconfigure('s1', 's1', 's2', 's4');
     cluster.advance(3_000);
     expect(cluster.responses).toContainEqual({ request: dead, status: 'refused', reason: 'not-caught-up' });
-    expect(cluster.state('s1').configuration).toEqual(stableConfiguration('s1', 's2', 's3'));
+    expect(cluster.state('s1').configuration).toEqual(makeStableConfiguration('s1', 's2', 's3'));
     const next = cluster.reconfigure('s1', 's1', 's2', 's5');
     cluster.advance(1_000);
     expect(cluster.responses).toContainEqual({ request: next, status: 'ok', result: new Uint8Array() });
   });
 
-  it('cancels a pending change when a request asks for the current voters', () => {
+  it('the leader cancels a pending change when a request asks to keep the current voters', () => {
     const cluster = new TestCluster(5, {}, 1, 3);
     cluster.elect('s1');
     cluster.crash('s4');
@@ -127,17 +129,17 @@ describe('learners (dissertation 4.2.1)', () => {
     cluster.advance(1_000);
     expect(cluster.statusesOf(dead)).toEqual(['not-caught-up']);
     expect(cluster.statusesOf(off)).toEqual(['ok']);
-    expect(cluster.state('s1').configuration).toEqual(stableConfiguration('s1', 's2', 's3'));
+    expect(cluster.state('s1').configuration).toEqual(makeStableConfiguration('s1', 's2', 's3'));
     const next = cluster.reconfigure('s1', 's1', 's2', 's5');
     cluster.advance(1_000);
     expect(cluster.statusesOf(next)).toEqual(['ok']);
   });
 
-  it('does not cancel a change for a request that predates the learners’ configuration', () => {
+  it('the leader does not cancel a change for a request that was made before the learners were added', () => {
     const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }));
-    deliver(state, 'b', appendAccepted(1, 1));
-    deliver(state, 'z', reconfigure(7, 'a', 'b', 'd'));
-    expect(sent(deliver(state, 'z', reconfigure(8, 'a', 'b', 'c')))).toContainEqual({
+    deliver(state, 'b', makeAppendSuccess(1, 1));
+    deliver(state, 'z', makeReconfigureRequest(7, 'a', 'b', 'd'));
+    expect(getSentMessages(deliver(state, 'z', makeReconfigureRequest(8, 'a', 'b', 'c')))).toContainEqual({
       to: 'z',
       message: expect.objectContaining({ responses: [{ request: 8, status: 'retry' }] }),
     });
@@ -145,7 +147,7 @@ describe('learners (dissertation 4.2.1)', () => {
   });
 
   it.each(['constructor', 'toString'])(
-    'treats a learner named %s, like an inherited object property, as an ordinary node',
+    'a learner whose id is %s, the name of an inherited object property, is treated like any other node',
     (name) => {
       const cluster = new TestCluster(3);
       cluster.elect('s1');
@@ -156,7 +158,7 @@ describe('learners (dissertation 4.2.1)', () => {
     },
   );
 
-  it('sends a snapshot to a learner that needs compacted entries', () => {
+  it('the leader sends a snapshot to a learner that needs compacted entries', () => {
     const cluster = new TestCluster(4, { snapshotEveryEntries: 5, snapshotTrailingEntries: 0 }, 1, 3);
     cluster.elect('s1');
     for (let i = 0; i < 20; i++) {
@@ -167,10 +169,10 @@ describe('learners (dissertation 4.2.1)', () => {
     cluster.advance(1_000);
     expect(cluster.responses).toContainEqual({ request, status: 'ok', result: new Uint8Array() });
     expect(cluster.state('s4').snapshot).not.toBeNull();
-    expect(cluster.state('s4').configuration).toEqual(stableConfiguration('s1', 's2', 's3', 's4'));
+    expect(cluster.state('s4').configuration).toEqual(makeStableConfiguration('s1', 's2', 's3', 's4'));
   });
 
-  it('adds a server after all the initial voters have left', () => {
+  it('a server can be added after all the initial voters have left', () => {
     const cluster = new TestCluster(6, {}, 1, 2);
     cluster.elect('s1');
     cluster.reconfigure('s1', 's3', 's4');
@@ -180,12 +182,12 @@ describe('learners (dissertation 4.2.1)', () => {
     const request = cluster.reconfigure(cluster.leader() ?? '', 's3', 's4', 's5');
     cluster.advance(1_000);
     expect(cluster.responses).toContainEqual({ request, status: 'ok', result: new Uint8Array() });
-    expect(cluster.state('s5').configuration).toEqual(stableConfiguration('s3', 's4', 's5'));
+    expect(cluster.state('s5').configuration).toEqual(makeStableConfiguration('s3', 's4', 's5'));
   });
 });
 
 describe('a reconfiguration that would lose the quorum (dissertation 4.2.1)', () => {
-  it('aborts the change if new servers crash after catching up', () => {
+  it('is aborted if the new servers crash after catching up', () => {
     const cluster = new TestCluster(6, { catchUpTimeoutMs: 5_000 }, 1, 3);
     cluster.elect('s1');
     cluster.crash('s6');
@@ -196,7 +198,7 @@ describe('a reconfiguration that would lose the quorum (dissertation 4.2.1)', ()
     cluster.restart('s6');
     cluster.advance(5_000);
     expect(cluster.statusesOf(change)).toEqual(['not-caught-up']);
-    expect(cluster.state('s1').configuration).toEqual(stableConfiguration('s1', 's2', 's3'));
+    expect(cluster.state('s1').configuration).toEqual(makeStableConfiguration('s1', 's2', 's3'));
     const [request] = cluster.propose('s1', 'x');
     cluster.settle();
     expect(cluster.statusesOf(request)).toEqual(['ok']);
@@ -211,12 +213,12 @@ describe('a reconfiguration that would lose the quorum (dissertation 4.2.1)', ()
     cluster.advance(5_000);
     expect(cluster.state('s1')).toMatchObject({
       role: { name: 'leader' },
-      configuration: stableConfiguration('s1', 's2', 's3'),
+      configuration: makeStableConfiguration('s1', 's2', 's3'),
     });
     cluster.restart('s3');
     cluster.advance(500);
     expect(cluster.statusesOf(change)).toEqual(['ok']);
-    expect(cluster.state('s3').configuration).toEqual(stableConfiguration('s1', 's3'));
+    expect(cluster.state('s3').configuration).toEqual(makeStableConfiguration('s1', 's3'));
   });
 
   it('waits for all new servers, even if the responsive ones form a majority', () => {
@@ -238,43 +240,46 @@ describe('a reconfiguration that would lose the quorum (dissertation 4.2.1)', ()
     cluster.elect('s1');
     cluster.reconfigure('s1', 's1', 's3');
     cluster.settle();
-    expect(cluster.state('s1').configuration).toEqual(stableConfiguration('s1', 's2', 's3'));
+    expect(cluster.state('s1').configuration).toEqual(makeStableConfiguration('s1', 's2', 's3'));
   });
 
-  it('names the slow learner at the deadline, but never aborts once joint consensus has begun', () => {
+  it('is aborted at its deadline with an error that names the slow learner, unless joint consensus has begun', () => {
     const state = electAsLeader(
       createServer({ voters: ['a', 'b', 'c'] }, { catchUpTimeoutMs: 10, checkQuorum: false }),
     );
-    for (const from of ['b', 'c']) deliver(state, from, appendAccepted(1, 1));
-    deliver(state, 'z', reconfigure(7, 'a', 'd'));
-    persisted(state, state.durability.lastWrite);
-    deliver(state, 'b', appendAccepted(2, 1));
-    const codes = (effects: ReturnType<typeof deliver>) => notes(effects).map(({ code }) => code);
-    expect(codes(timeout(state, 'heartbeat', nowMs + 9))).toEqual([]);
-    expect(notes(timeout(state, 'heartbeat', nowMs + 10))).toContainEqual({
+    for (const from of ['b', 'c']) deliver(state, from, makeAppendSuccess(1, 1));
+    deliver(state, 'z', makeReconfigureRequest(7, 'a', 'd'));
+    completeWrite(state, state.durability.lastWrite);
+    deliver(state, 'b', makeAppendSuccess(2, 1));
+    const codes = (effects: ReturnType<typeof deliver>) => getTraceNotes(effects).map(({ code }) => code);
+    expect(codes(fireTimer(state, 'heartbeat', testNowMs + 9))).toEqual([]);
+    expect(getTraceNotes(fireTimer(state, 'heartbeat', testNowMs + 10))).toContainEqual({
       code: 'learner-too-slow',
       data: { nodes: 'd' },
     });
-    persisted(state, state.durability.lastWrite);
-    deliver(state, 'b', appendAccepted(3, 1));
-    deliver(state, 'z', { ...reconfigure(8, 'a', 'c'), configuration: { term: 1, index: 3 } } as RaftMessage);
-    expect(state.configuration).toEqual(jointConfiguration(['a', 'b', 'c'], ['a', 'c']));
-    expect(codes(timeout(state, 'heartbeat', nowMs + 5_000))).toEqual([]);
+    completeWrite(state, state.durability.lastWrite);
+    deliver(state, 'b', makeAppendSuccess(3, 1));
+    deliver(state, 'z', {
+      ...makeReconfigureRequest(8, 'a', 'c'),
+      configuration: { term: 1, index: 3 },
+    } as RaftMessage);
+    expect(state.configuration).toEqual(makeJointConfiguration(['a', 'b', 'c'], ['a', 'c']));
+    expect(codes(fireTimer(state, 'heartbeat', testNowMs + 5_000))).toEqual([]);
   });
 
-  it('names only the unresponsive voter when it aborts a change', () => {
+  it('is aborted with an error that names only the unresponsive voter', () => {
     const state = electAsLeader(
       createServer({ voters: ['a', 'b', 'c'] }, { catchUpTimeoutMs: 10, checkQuorum: false }),
     );
-    deliver(state, 'b', appendAccepted(1, 1));
-    deliver(state, 'z', reconfigure(7, 'a', 'c'));
-    expect(notes(timeout(state, 'heartbeat', nowMs + 10))).toContainEqual({
+    deliver(state, 'b', makeAppendSuccess(1, 1));
+    deliver(state, 'z', makeReconfigureRequest(7, 'a', 'c'));
+    expect(getTraceNotes(fireTimer(state, 'heartbeat', testNowMs + 10))).toContainEqual({
       code: 'learner-too-slow',
       data: { nodes: 'c' },
     });
   });
 
-  it('refuses the change and keeps the voters if a required voter never returns', () => {
+  it('is refused, leaving the voters unchanged, if a required voter never returns', () => {
     const cluster = new TestCluster(3, { catchUpTimeoutMs: 2_000 });
     cluster.elect('s1');
     cluster.crash('s3');

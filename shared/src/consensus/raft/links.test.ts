@@ -7,7 +7,7 @@ describe('elections with partial connectivity', () => {
   it.each<[string, (flight: InFlightMessage) => boolean]>([
     ['a chain', ({ from, to }) => Math.abs(numberOf(from) - numberOf(to)) === 1],
     ['a hub', ({ from, to }) => from === 's3' || to === 's3'],
-  ])('%s of five nodes elects a stable leader', (_what, reaches) => {
+  ])('five nodes connected as %s elect a stable leader', (_what, reaches) => {
     const cluster = new TestCluster(5);
     cluster.advance(3_000, reaches);
     const leader = cluster.leader() ?? '';

@@ -1,17 +1,23 @@
 import { assert, type Epoch, type Index } from '../../core/index.js';
-import { appendEntry, type Log as LogOf, lastIndex, lastPosition, positionAt } from '../log/index.js';
+import {
+  appendEntry,
+  getLastLogPosition,
+  getLogPosition,
+  type Log as LogOf,
+  lastIndex,
+} from '../log/index.js';
 import type { Configuration } from './configuration.js';
 
 export {
-  bytesBetween,
-  compactionPoint,
-  compactTo,
+  compactLog,
   createLog,
-  entryAt,
+  findCompactionIndex,
+  getEntryBatch,
+  getLogEntry,
   lastIndex,
-  resetTo,
-  sliceFrom,
-  truncateFrom,
+  resetLog,
+  sumEntryBytesInRange,
+  truncateLogFrom,
 } from '../log/index.js';
 
 /** A Raft log entry. Commands are opaque to Raft. */
@@ -25,26 +31,26 @@ export type LogEntry =
 export type Log = LogOf<{ readonly term: Epoch }, LogEntry>;
 
 export function lastTerm(log: Log): Epoch {
-  return lastPosition(log).term;
+  return getLastLogPosition(log).term;
 }
 
 /** Returns the term at `index`, or null if `index` is before the log's offset or beyond its end. */
-export function termAt(log: Log, index: Index): Epoch | null {
-  return positionAt(log, index)?.term ?? null;
+export function getTermAtIndex(log: Log, index: Index): Epoch | null {
+  return getLogPosition(log, index)?.term ?? null;
 }
 
-export function append(log: Log, entry: LogEntry): Index {
+export function appendRaftEntry(log: Log, entry: LogEntry): Index {
   assert(entry.term >= lastTerm(log), 'terms in a log never decrease');
-  return appendEntry(log, entry, entry.term, entryBytes(entry));
+  return appendEntry(log, entry, entry.term, estimateEntryBytes(entry));
 }
 
 /** Returns the first uncompacted index that has the same term as the entry at `index`. */
-export function firstIndexOfTermAt(log: Log, index: Index): Index {
+export function findFirstIndexWithSameTerm(log: Log, index: Index): Index {
   return log.epochRuns.findLast(([first]) => first <= index)?.[0] ?? index;
 }
 
 /** Returns the last index up to `limit` whose entry has `term`, or null if there is none. */
-export function lastIndexOfTerm(log: Log, term: Epoch, limit: Index): Index | null {
+export function findLastIndexOfTerm(log: Log, term: Epoch, limit: Index): Index | null {
   const at = log.epochRuns.findLastIndex(([first, held]) => held === term && first <= limit);
   if (at < 0) return null;
   const next = log.epochRuns[at + 1]?.[0] ?? lastIndex(log) + 1;
@@ -55,7 +61,7 @@ export function lastIndexOfTerm(log: Log, term: Epoch, limit: Index): Index | nu
  * Returns whether the other log is at least as up to date as `log` (section 5.4.1). The later last term wins,
  * and then the longer log.
  */
-export function isUpToDate(log: Log, otherLastTerm: Epoch, otherLastIndex: Index): boolean {
+export function isOtherLogUpToDate(log: Log, otherLastTerm: Epoch, otherLastIndex: Index): boolean {
   const ownTerm = lastTerm(log);
   return otherLastTerm > ownTerm || (otherLastTerm === ownTerm && otherLastIndex >= lastIndex(log));
 }
@@ -64,7 +70,7 @@ export function isUpToDate(log: Log, otherLastTerm: Epoch, otherLastIndex: Index
 const maxConfigurationBytes = 2_048;
 
 /** Returns a close upper bound on an entry's encoded size in bytes, including field names. */
-export function entryBytes(entry: LogEntry): number {
+export function estimateEntryBytes(entry: LogEntry): number {
   const fieldsBytes = 40;
   if (entry.kind === 'command') return fieldsBytes + entry.command.length;
   return entry.kind === 'configuration' ? maxConfigurationBytes : fieldsBytes;

@@ -1,7 +1,7 @@
 import { type ProtocolManifest, unsignedMutationStrategies } from '../../core/index.js';
 import { maxVoters } from '../client/index.js';
-import { leaseInvariants } from '../log/index.js';
-import { claims } from './claims.js';
+import { getLeaseInvariants } from '../log/index.js';
+import { extractRaftEquivocationClaims } from './claims.js';
 import type { RaftMessage } from './messages.js';
 import { parseOptions, type RaftOptions } from './options.js';
 import { traceInvariants } from './trace-invariants.js';
@@ -22,5 +22,8 @@ export const manifest = {
   mutator: { strategies: unsignedMutationStrategies },
   faultModel: {},
   // Raft trusts its servers, so no message is signed.
-  invariants: { traceInvariants: (options) => [...traceInvariants, ...leaseInvariants(options)], claims },
+  invariants: {
+    traceInvariants: (options) => [...traceInvariants, ...getLeaseInvariants(options)],
+    claims: extractRaftEquivocationClaims,
+  },
 } satisfies ProtocolManifest<RaftMessage, RaftOptions>;

@@ -2,25 +2,25 @@ import { describe, expect, it } from 'vitest';
 import { raftServer } from './raft.js';
 import type { RaftState } from './state.js';
 import {
-  appendAccepted,
-  configurationsInLog,
+  completeWrite,
+  createFilterExcludingNodes,
   createServer,
+  createServerWithConfiguration,
   deliver,
-  dropCNewEntries,
+  dropFinalConfigurationEntries,
   electAsLeader,
-  excludingNodes,
+  fireTimer,
+  getConfigurationsInLog,
+  getSentMessages,
+  getTraceNotes,
   type InFlightMessage,
-  jointConfiguration,
-  notes,
-  nowMs,
-  persisted,
-  reconfigure,
+  makeAppendSuccess,
+  makeJointConfiguration,
+  makeReconfigureRequest,
+  makeStableConfiguration,
   SlowLinks,
-  sent,
-  serverWithConfiguration,
-  stableConfiguration,
   TestCluster,
-  timeout,
+  testNowMs,
   voteGrantedResponse,
 } from './testing/index.js';
 
@@ -35,19 +35,19 @@ describe('changing the voters (section 6, dissertation 4.3)', () => {
     const next = ['s1', 's4', 's5'];
     const passed = [
       { voters: old, incoming: null, learners: ['s4', 's5'] },
-      jointConfiguration(old, next),
-      stableConfiguration(...next),
+      makeJointConfiguration(old, next),
+      makeStableConfiguration(...next),
     ];
     expect(cluster.responses).toContainEqual({ request, status: 'ok', result: new Uint8Array() });
-    for (const id of cluster.ids) expect(configurationsInLog(cluster, id)).toEqual(passed);
+    for (const id of cluster.ids) expect(getConfigurationsInLog(cluster, id)).toEqual(passed);
   });
 
-  it('responds immediately to a request for the current voters, without changing the log', () => {
+  it('the leader completes a request for the unchanged set of voters immediately, without appending to the log', () => {
     const cluster = new TestCluster(3);
     cluster.elect('s1');
     const request = cluster.reconfigure('s1', 's3', 's2', 's1');
     expect(cluster.responses).toContainEqual({ request, status: 'ok', result: new Uint8Array() });
-    expect(configurationsInLog(cluster, 's1')).toEqual([]);
+    expect(getConfigurationsInLog(cluster, 's1')).toEqual([]);
   });
 
   it('a follower forwards a reconfiguration request to the leader', () => {
@@ -58,7 +58,7 @@ describe('changing the voters (section 6, dissertation 4.3)', () => {
     expect(cluster.responses).toContainEqual({ request, status: 'ok', result: new Uint8Array() });
   });
 
-  it('refuses a different concurrent change, and completes a duplicate request with the first', () => {
+  it('during a change, the leader refuses a different change, but answers a duplicate request along with the original', () => {
     const cluster = new TestCluster(4, {}, 1, 3);
     cluster.elect('s1');
     const first = cluster.reconfigure('s1', 's1', 's2', 's4');
@@ -77,46 +77,48 @@ describe('changing the voters (section 6, dissertation 4.3)', () => {
 
   it('appends no configuration until the leader has committed an entry of its own term', () => {
     const state = electAsLeader(createServer({ currentTerm: 1, terms: [1], voters: ['a', 'b', 'c'] }));
-    deliver(state, 'b', appendAccepted(1, state.currentTerm));
-    deliver(state, 'z', reconfigure(7, 'a', 'b'));
+    deliver(state, 'b', makeAppendSuccess(1, state.currentTerm));
+    deliver(state, 'z', makeReconfigureRequest(7, 'a', 'b'));
     expect(state.log.entries.some(({ kind }) => kind === 'configuration')).toBe(false);
-    deliver(state, 'b', appendAccepted(2, state.currentTerm));
-    expect(state.configuration).toEqual(jointConfiguration(['a', 'b', 'c'], ['a', 'b']));
+    deliver(state, 'b', makeAppendSuccess(2, state.currentTerm));
+    expect(state.configuration).toEqual(makeJointConfiguration(['a', 'b', 'c'], ['a', 'b']));
   });
 
   it('records each step of a reconfiguration and its participants in the trace', () => {
     const state = electAsLeader(createServer({ voters: ['a', 'b'] }));
-    deliver(state, 'b', appendAccepted(1, 1));
+    deliver(state, 'b', makeAppendSuccess(1, 1));
     const steps = [
-      deliver(state, 'z', reconfigure(7, 'a', 'c')),
-      persisted(state, state.durability.lastWrite),
-      deliver(state, 'b', appendAccepted(2, 1)),
+      deliver(state, 'z', makeReconfigureRequest(7, 'a', 'c')),
+      completeWrite(state, state.durability.lastWrite),
+      deliver(state, 'b', makeAppendSuccess(2, 1)),
       // A catch-up round covers the whole log as it was when the round began, so one of two entries is not
       // enough.
-      deliver(state, 'c', appendAccepted(1, 1)),
-      deliver(state, 'c', appendAccepted(2, 1), nowMs + 150),
-      persisted(state, state.durability.lastWrite),
-      deliver(state, 'b', appendAccepted(3, 1)),
-      deliver(state, 'c', appendAccepted(3, 1)),
+      deliver(state, 'c', makeAppendSuccess(1, 1)),
+      deliver(state, 'c', makeAppendSuccess(2, 1), testNowMs + 150),
+      completeWrite(state, state.durability.lastWrite),
+      deliver(state, 'b', makeAppendSuccess(3, 1)),
+      deliver(state, 'c', makeAppendSuccess(3, 1)),
     ];
-    expect(steps.map((effects) => notes(effects).filter(({ code }) => code !== 'committed'))).toEqual([
-      [{ code: 'learners-added', data: { learners: 'c' } }],
-      [],
-      [],
-      [],
+    expect(steps.map((effects) => getTraceNotes(effects).filter(({ code }) => code !== 'committed'))).toEqual(
       [
-        { code: 'learner-caught-up', data: { node: 'c', round: 1 } },
-        { code: 'joint-entered', data: { voters: 'a b', incoming: 'a c' } },
+        [{ code: 'learners-added', data: { learners: 'c' } }],
+        [],
+        [],
+        [],
+        [
+          { code: 'learner-caught-up', data: { node: 'c', round: 1 } },
+          { code: 'joint-entered', data: { voters: 'a b', incoming: 'a c' } },
+        ],
+        [],
+        [],
+        [{ code: 'configuration-entered', data: { voters: 'a c' } }],
       ],
-      [],
-      [],
-      [{ code: 'configuration-entered', data: { voters: 'a c' } }],
-    ]);
+    );
     expect(state.role).toMatchObject({ others: ['c', 'b'] });
-    persisted(state, state.durability.lastWrite);
-    deliver(state, 'c', appendAccepted(4, 1));
+    completeWrite(state, state.durability.lastWrite);
+    deliver(state, 'c', makeAppendSuccess(4, 1));
     expect(Object.keys(raftServer.observe(state).progress ?? {})).toEqual(['c']);
-    expect(deliver(state, 'b', appendAccepted(3, 1))).toEqual([]);
+    expect(deliver(state, 'b', makeAppendSuccess(3, 1))).toEqual([]);
   });
 
   it('a leader that steps down asks the requester to retry', () => {
@@ -129,13 +131,13 @@ describe('changing the voters (section 6, dissertation 4.3)', () => {
 });
 
 describe('joint consensus', () => {
-  const passed = jointConfiguration(['a', 'b', 'c'], ['a', 'd', 'e']);
+  const passed = makeJointConfiguration(['a', 'b', 'c'], ['a', 'd', 'e']);
 
   it('a candidate needs majorities of both the old and the new voters', () => {
     const candidate = (): RaftState => {
-      const state = serverWithConfiguration(passed, { preVote: false });
-      timeout(state, 'election');
-      persisted(state, state.durability.lastWrite);
+      const state = createServerWithConfiguration(passed, { preVote: false });
+      fireTimer(state, 'election');
+      completeWrite(state, state.durability.lastWrite);
       return state;
     };
     const old = candidate();
@@ -151,30 +153,30 @@ describe('joint consensus', () => {
   });
 
   it('commits an entry only when majorities of both the old and the new voters have it', () => {
-    const state = serverWithConfiguration(passed, { preVote: false });
-    timeout(state, 'election');
-    persisted(state, state.durability.lastWrite);
+    const state = createServerWithConfiguration(passed, { preVote: false });
+    fireTimer(state, 'election');
+    completeWrite(state, state.durability.lastWrite);
     for (const from of ['b', 'd']) deliver(state, from, voteGrantedResponse(2));
-    for (const from of ['d', 'e']) deliver(state, from, appendAccepted(2, 2));
-    persisted(state, state.durability.lastWrite);
+    for (const from of ['d', 'e']) deliver(state, from, makeAppendSuccess(2, 2));
+    completeWrite(state, state.durability.lastWrite);
     expect(state.commitIndex).toBe(0);
-    deliver(state, 'b', appendAccepted(2, 2));
+    deliver(state, 'b', makeAppendSuccess(2, 2));
     expect(state.commitIndex).toBe(2);
   });
 
   it('confirms reads with a majority of the new voters once C_new is appended', () => {
-    const state = serverWithConfiguration(passed, { preVote: false });
-    timeout(state, 'election');
-    persisted(state, state.durability.lastWrite);
+    const state = createServerWithConfiguration(passed, { preVote: false });
+    fireTimer(state, 'election');
+    completeWrite(state, state.durability.lastWrite);
     for (const from of ['b', 'd']) deliver(state, from, voteGrantedResponse(2));
-    persisted(state, state.durability.lastWrite);
-    for (const from of ['b', 'd']) deliver(state, from, appendAccepted(2, 2));
+    completeWrite(state, state.durability.lastWrite);
+    for (const from of ['b', 'd']) deliver(state, from, makeAppendSuccess(2, 2));
     const read = { request: 1, mode: 'read' as const, body: new Uint8Array() };
     const about = { client: 'z', hops: 0, configuration: { term: 0, index: 0 } };
     deliver(state, 'z', { type: 'clientRequests', ...about, requests: [read] });
-    expect(state.configuration).toEqual(stableConfiguration('a', 'd', 'e'));
-    expect(deliver(state, 'b', appendAccepted(2, 2, 1)).some(({ type }) => type === 'query')).toBe(false);
-    expect(deliver(state, 'd', appendAccepted(2, 2, 1)).some(({ type }) => type === 'query')).toBe(true);
+    expect(state.configuration).toEqual(makeStableConfiguration('a', 'd', 'e'));
+    expect(deliver(state, 'b', makeAppendSuccess(2, 2, 1)).some(({ type }) => type === 'query')).toBe(false);
+    expect(deliver(state, 'd', makeAppendSuccess(2, 2, 1)).some(({ type }) => type === 'query')).toBe(true);
   });
 
   it('a leader steps down if only the old voters respond', () => {
@@ -182,12 +184,12 @@ describe('joint consensus', () => {
     cluster.elect('s1');
     cluster.reconfigure('s1', 's1', 's4', 's5');
     const oldOnly = (flight: InFlightMessage): boolean =>
-      cluster.state('s1').configuration.incoming === null || excludingNodes('s4', 's5')(flight);
+      cluster.state('s1').configuration.incoming === null || createFilterExcludingNodes('s4', 's5')(flight);
     cluster.advance(1_000, oldOnly);
     expect(cluster.notes).toContainEqual({ node: 's1', code: 'stepped-down' });
     expect(cluster.leader()).toBeNull();
     expect(cluster.state('s1').configuration).toEqual(
-      jointConfiguration(['s1', 's2', 's3'], ['s1', 's4', 's5']),
+      makeJointConfiguration(['s1', 's2', 's3'], ['s1', 's4', 's5']),
     );
   });
 
@@ -195,13 +197,13 @@ describe('joint consensus', () => {
     const cluster = new TestCluster(5, {}, 1, 3);
     cluster.elect('s1');
     cluster.reconfigure('s1', 's2', 's4', 's5');
-    cluster.advance(200, dropCNewEntries);
-    expect(cluster.state('s1').configuration).toEqual(stableConfiguration('s2', 's4', 's5'));
+    cluster.advance(200, dropFinalConfigurationEntries);
+    expect(cluster.state('s1').configuration).toEqual(makeStableConfiguration('s2', 's4', 's5'));
     cluster.crash('s1');
     cluster.advance(2_000);
     const leader = cluster.leader();
     expect(leader).not.toBeNull();
-    expect(cluster.state(leader ?? '').configuration).toEqual(stableConfiguration('s2', 's4', 's5'));
+    expect(cluster.state(leader ?? '').configuration).toEqual(makeStableConfiguration('s2', 's4', 's5'));
   });
 });
 
@@ -221,7 +223,7 @@ describe('an interrupted reconfiguration', () => {
     cluster.transfer('s1', 's4');
     links.advance(1_000);
     expect(cluster.leader()).toBe('s4');
-    expect(cluster.state('s4').configuration).toEqual(stableConfiguration('s2', 's3', 's4'));
+    expect(cluster.state('s4').configuration).toEqual(makeStableConfiguration('s2', 's3', 's4'));
   });
 
   it('completes after all servers crash and restart during joint consensus', () => {
@@ -234,7 +236,7 @@ describe('an interrupted reconfiguration', () => {
     for (const id of cluster.ids) cluster.restart(id);
     cluster.advance(2_000);
     expect(cluster.state(cluster.leader() ?? '').configuration).toEqual(
-      stableConfiguration('s1', 's4', 's5'),
+      makeStableConfiguration('s1', 's4', 's5'),
     );
   });
 
@@ -277,17 +279,17 @@ describe('an interrupted reconfiguration', () => {
 
 describe('clients after a reconfiguration (dissertation 6.1)', () => {
   it('a follower sends the current servers only to a client with an outdated configuration', () => {
-    const state = serverWithConfiguration(stableConfiguration('a', 'd'));
+    const state = createServerWithConfiguration(makeStableConfiguration('a', 'd'));
     const requests = [{ request: 1, mode: 'write' as const, body: new Uint8Array() }];
     const about = { client: 'z', hops: 0, configuration: { term: 0, index: 0 } };
     const effects = deliver(state, 'z', { type: 'clientRequests', ...about, requests });
-    expect(sent(effects)).toContainEqual({
+    expect(getSentMessages(effects)).toContainEqual({
       to: 'z',
       message: { type: 'clusterServers', configuration: { term: 1, index: 1 }, servers: ['a', 'd'] },
     });
     const known = { ...about, configuration: { term: 1, index: 1 } };
-    expect(sent(deliver(state, 'z', { type: 'clientRequests', ...known, requests }))).toMatchObject([
-      { message: { type: 'clientRequests' } },
-    ]);
+    expect(
+      getSentMessages(deliver(state, 'z', { type: 'clientRequests', ...known, requests })),
+    ).toMatchObject([{ message: { type: 'clientRequests' } }]);
   });
 });

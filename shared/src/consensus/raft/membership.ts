@@ -1,22 +1,27 @@
-import { type NodeId, note } from '../../core/index.js';
+import { addTraceNote, type NodeId } from '../../core/index.js';
 import { type ConfigurationId, isNewerConfiguration } from '../client/index.js';
 import { endLease } from '../log/index.js';
 import {
   areSameNodes,
   type Configuration,
-  configurationOf,
+  createConfiguration,
+  getReplicationTargets,
   isQuorum,
   isVoter,
-  replicationTargets,
 } from './configuration.js';
-import { latestConfiguration } from './configuration-history.js';
+import { getLatestConfiguration } from './configuration-history.js';
 import * as logs from './log.js';
-import { isRecentlyActive, progressOf } from './progress.js';
-import { confirmRound } from './reads.js';
-import { appendAsLeader, replicate, sendHeartbeat, syncProgressWithConfiguration } from './replication.js';
-import { addRequester, respondToControl } from './requests.js';
-import type { CatchUpProgress, ControlRequester, LeaderRole, Reconfiguration } from './state.js';
-import type { Step } from './step.js';
+import { getFollowerProgress, isRecentlyActive } from './progress.js';
+import { confirmReadIndexRound } from './reads.js';
+import {
+  appendAsLeader,
+  replicateToAllFollowers,
+  sendHeartbeat,
+  syncProgressWithConfiguration,
+} from './replication.js';
+import { addControlRequester, respondToControlRequest } from './requests.js';
+import type { AdminRequestId, CatchUpProgress, LeaderRole, Reconfiguration } from './state.js';
+import type { RaftStepContext } from './step.js';
 import { handOverLeadership } from './transfer.js';
 
 /**
@@ -28,30 +33,31 @@ import { handOverLeadership } from './transfer.js';
  * retry, so that a delayed or duplicate request cannot undo a later change.
  */
 export function onReconfigure(
-  step: Step,
+  step: RaftStepContext,
   leader: LeaderRole,
-  requester: ControlRequester,
+  requester: AdminRequestId,
   target: readonly NodeId[],
   known: ConfigurationId,
 ): void {
   const { state, now } = step;
   const { change } = leader;
   const pendingTarget = change?.target ?? state.configuration.incoming;
-  if (leader.transfer !== null) return respondToControl(step, [requester], 'busy');
+  if (leader.transfer !== null) return respondToControlRequest(step, [requester], 'busy');
   const isOther = pendingTarget !== null && !areSameNodes(pendingTarget, target);
   if (isOther && !canCancelChange(state.configuration, target)) {
-    return respondToControl(step, [requester], 'change-in-progress');
+    return respondToControlRequest(step, [requester], 'change-in-progress');
   }
   if (change !== null && !isOther) {
-    if (!addRequester(change.requesters, requester)) respondToControl(step, [requester], 'busy');
+    if (!addControlRequester(change.requesters, requester))
+      respondToControlRequest(step, [requester], 'busy');
     return;
   }
-  if (isNewerConfiguration(latestConfiguration(state), known))
-    return respondToControl(step, [requester], 'retry');
+  if (isNewerConfiguration(getLatestConfiguration(state), known))
+    return respondToControlRequest(step, [requester], 'retry');
   if (change !== null) return abortChange(step, leader, change, [requester]);
   const deadlineAt = now + state.options.catchUpTimeoutMs;
   leader.change = { target, requesters: [requester], newcomers: null, deadlineAt };
-  advanceChange(step, leader);
+  advanceReconfiguration(step, leader);
 }
 
 /**
@@ -67,11 +73,11 @@ function canCancelChange({ voters, incoming }: Configuration, target: readonly N
  * committed, and until the leader has committed an entry of its own term and so knows which configuration is
  * committed.
  */
-export function advanceChange(step: Step, leader: LeaderRole): void {
+export function advanceReconfiguration(step: RaftStepContext, leader: LeaderRole): void {
   const { state } = step;
   const { configuration, commitIndex, currentTerm, log, self } = state;
-  if (leader.transfer !== null || latestConfiguration(state).index > commitIndex) return;
-  if (logs.termAt(log, commitIndex) !== currentTerm) return;
+  if (leader.transfer !== null || getLatestConfiguration(state).index > commitIndex) return;
+  if (logs.getTermAtIndex(log, commitIndex) !== currentTerm) return;
   releaseRemovedServers(step, leader);
   if (configuration.incoming !== null) return leaveJoint(step, leader, configuration.incoming);
   finishIfReached(step, leader);
@@ -80,34 +86,34 @@ export function advanceChange(step: Step, leader: LeaderRole): void {
   else if (leader.change !== null) advanceTowardsTarget(step, leader, leader.change);
 }
 
-function finishIfReached(step: Step, leader: LeaderRole): void {
+function finishIfReached(step: RaftStepContext, leader: LeaderRole): void {
   const { voters, learners } = step.state.configuration;
   const { change } = leader;
   if (change === null || learners.length > 0 || !areSameNodes(voters, change.target)) return;
   leader.change = null;
-  respondToControl(step, change.requesters, 'done');
+  respondToControlRequest(step, change.requesters, 'done');
 }
 
 /** Appends C_new after C_old,new is committed, even if an earlier leader began the change. */
-function leaveJoint(step: Step, leader: LeaderRole, voters: readonly NodeId[]): void {
-  note(step, 'configuration-entered', { voters: voters.join(' ') });
+function leaveJoint(step: RaftStepContext, leader: LeaderRole, voters: readonly NodeId[]): void {
+  addTraceNote(step, 'configuration-entered', { voters: voters.join(' ') });
   appendConfiguration(step, leader, { voters, incoming: null, learners: [] });
 }
 
-function advanceTowardsTarget(step: Step, leader: LeaderRole, change: Reconfiguration): void {
+function advanceTowardsTarget(step: RaftStepContext, leader: LeaderRole, change: Reconfiguration): void {
   const { state } = step;
   const { voters, learners } = state.configuration;
   const { target } = change;
   const newcomers = target.filter((node) => !voters.includes(node));
   if (!newcomers.every((node) => learners.includes(node))) {
-    note(step, 'learners-added', { learners: newcomers.join(' ') });
+    addTraceNote(step, 'learners-added', { learners: newcomers.join(' ') });
     return appendConfiguration(step, leader, { voters, incoming: null, learners: newcomers });
   }
   // The voters already match, so only the learners of an earlier attempt remain to be removed.
   if (areSameNodes(voters, target)) return leaveJoint(step, leader, voters);
   change.newcomers ??= newcomers.map((node) => beginCatchUp(step, node));
   if (nodesBlockingChange(step, leader, change).length > 0) return;
-  note(step, 'joint-entered', { voters: voters.join(' '), incoming: target.join(' ') });
+  addTraceNote(step, 'joint-entered', { voters: voters.join(' '), incoming: target.join(' ') });
   appendConfiguration(step, leader, { voters, incoming: target, learners: [] });
 }
 
@@ -117,7 +123,7 @@ function advanceTowardsTarget(step: Step, leader: LeaderRole, change: Reconfigur
  * The leader waits instead of refusing, because a reloading tab returns within seconds.
  */
 function nodesBlockingChange(
-  step: Step,
+  step: RaftStepContext,
   leader: LeaderRole,
   { target, newcomers }: Reconfiguration,
 ): readonly NodeId[] {
@@ -127,7 +133,9 @@ function nodesBlockingChange(
     node === self || ((leader.progress[node]?.matchIndex ?? 0) > 0 && isRecentlyActive(step, leader, node));
   const learning = (newcomers ?? []).filter(({ node, isCaughtUp }) => !isCaughtUp || !isResponsive(node));
   if (learning.length > 0) return learning.map(({ node }) => node);
-  return isQuorum(configurationOf(target), isResponsive) ? [] : target.filter((node) => !isResponsive(node));
+  return isQuorum(createConfiguration(target), isResponsive)
+    ? []
+    : target.filter((node) => !isResponsive(node));
 }
 
 /**
@@ -135,47 +143,47 @@ function nodesBlockingChange(
  * commits, so that they learn of their removal. Pending reads are rechecked, because they may already have a
  * quorum in the new configuration.
  */
-function appendConfiguration(step: Step, leader: LeaderRole, configuration: Configuration): void {
+function appendConfiguration(step: RaftStepContext, leader: LeaderRole, configuration: Configuration): void {
   const { currentTerm: term } = step.state;
   appendAsLeader(step, leader, [{ term, kind: 'configuration', configuration }]);
   endLease(leader.lease);
   syncProgressWithConfiguration(step, leader, leader.others);
-  replicate(step, leader);
-  confirmRound(step, leader);
+  replicateToAllFollowers(step, leader);
+  confirmReadIndexRound(step, leader);
 }
 
 /**
  * Sends removed servers one last heartbeat to show that their removal is committed, which stops them from
  * starting elections.
  */
-function releaseRemovedServers(step: Step, leader: LeaderRole): void {
+function releaseRemovedServers(step: RaftStepContext, leader: LeaderRole): void {
   const { configuration, self } = step.state;
-  const members = replicationTargets(configuration, self);
+  const members = getReplicationTargets(configuration, self);
   const leaving = leader.others.filter((node) => !members.includes(node));
   if (leaving.length === 0) return;
   for (const node of leaving) sendHeartbeat(step, leader, node);
   syncProgressWithConfiguration(step, leader);
 }
 
-function beginCatchUp({ state, now }: Step, node: NodeId): CatchUpProgress {
+function beginCatchUp({ state, now }: RaftStepContext, node: NodeId): CatchUpProgress {
   return { node, round: 1, roundStartedAt: now, roundEnd: logs.lastIndex(state.log), isCaughtUp: false };
 }
 
 /**
- * Advances a learner's catch-up after it acknowledges entries. It has caught up once it completes a round
- * within an election timeout (dissertation 4.2.1).
+ * Updates a new non-voting server's catch-up progress after it acknowledges entries. It has caught up once it
+ * completes one round of replication within an election timeout (Raft dissertation, section 4.2.1).
  */
-export function advanceCatchUp(step: Step, leader: LeaderRole, node: NodeId): void {
+export function advanceLearnerCatchUp(step: RaftStepContext, leader: LeaderRole, node: NodeId): void {
   const { state, now } = step;
   const { change } = leader;
   const catchUp = change?.newcomers?.find((newcomer) => newcomer.node === node);
   if (change === null || catchUp === undefined || catchUp.isCaughtUp) return;
-  if (progressOf(leader, node).matchIndex < catchUp.roundEnd) return;
+  if (getFollowerProgress(leader, node).matchIndex < catchUp.roundEnd) return;
   const { options } = state;
   if (now - catchUp.roundStartedAt <= options.electionTimeoutMinMs) {
     catchUp.isCaughtUp = true;
-    note(step, 'learner-caught-up', { node, round: catchUp.round });
-    advanceChange(step, leader);
+    addTraceNote(step, 'learner-caught-up', { node, round: catchUp.round });
+    advanceReconfiguration(step, leader);
   } else if (catchUp.round < options.catchUpRoundsMax) {
     catchUp.round += 1;
     catchUp.roundStartedAt = now;
@@ -186,7 +194,7 @@ export function advanceCatchUp(step: Step, leader: LeaderRole, node: NodeId): vo
 /**
  * Advances the current reconfiguration on each heartbeat, and aborts it if its catch-up deadline has passed.
  */
-export function tickReconfiguration(step: Step, leader: LeaderRole): void {
+export function advanceOrAbortReconfiguration(step: RaftStepContext, leader: LeaderRole): void {
   const { change } = leader;
   const { voters, incoming } = step.state.configuration;
   const isLate = change !== null && step.now >= change.deadlineAt;
@@ -194,16 +202,16 @@ export function tickReconfiguration(step: Step, leader: LeaderRole): void {
     const missing = nodesBlockingChange(step, leader, change);
     if (missing.length > 0) return abortSlowChange(step, leader, change, missing);
   }
-  advanceChange(step, leader);
+  advanceReconfiguration(step, leader);
 }
 
 function abortSlowChange(
-  step: Step,
+  step: RaftStepContext,
   leader: LeaderRole,
   change: Reconfiguration,
   missing: readonly NodeId[],
 ): void {
-  note(step, 'learner-too-slow', { nodes: missing.join(' ') });
+  addTraceNote(step, 'learner-too-slow', { nodes: missing.join(' ') });
   abortChange(step, leader, change, []);
 }
 
@@ -212,13 +220,13 @@ function abortSlowChange(
  * block all later changes.
  */
 function abortChange(
-  step: Step,
+  step: RaftStepContext,
   leader: LeaderRole,
   { requesters, deadlineAt }: Reconfiguration,
-  nextRequesters: ControlRequester[],
+  nextRequesters: AdminRequestId[],
 ): void {
   const { voters } = step.state.configuration;
-  respondToControl(step, requesters, 'not-caught-up');
+  respondToControlRequest(step, requesters, 'not-caught-up');
   leader.change = { target: voters, requesters: nextRequesters, newcomers: null, deadlineAt };
-  advanceChange(step, leader);
+  advanceReconfiguration(step, leader);
 }

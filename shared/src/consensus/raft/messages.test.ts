@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { decodeValue, encodeValue } from '../../wire/index.js';
-import { describe as describeMessage } from './describe.js';
+import { describeRaftMessage as describeMessage } from './describe.js';
 import { parseMessage, type RaftMessage } from './messages.js';
 import { defaultOptions, parseOptions } from './options.js';
 import { raft } from './protocol.js';
-import { command } from './testing/index.js';
+import { commandEntry } from './testing/index.js';
 
 const messages: readonly RaftMessage[] = [
   { type: 'requestPreVote', term: 1, lastLogIndex: 2, lastLogTerm: 1 },
@@ -18,7 +18,7 @@ const messages: readonly RaftMessage[] = [
     prevLogTerm: 1,
     entries: [
       { term: 2, kind: 'noop' },
-      command(2),
+      commandEntry(2),
       { term: 2, kind: 'configuration', configuration: { voters: ['a'], incoming: null, learners: [] } },
     ],
     leaderCommit: 1,
@@ -99,24 +99,24 @@ describe('Raft messages', () => {
     ['a duplicate voter', { ...messages[12], action: { kind: 'reconfigure', voters: ['a', 'a'] } }],
     ['no voters', { ...messages[12], action: { kind: 'reconfigure', voters: [] } }],
     ['an extra field', { ...messages[2], candidateId: 'b' }],
-    ['an entry from a future term', { ...messages[4], entries: [command(3)] }],
+    ['an entry from a future term', { ...messages[4], entries: [commandEntry(3)] }],
     ['a snapshot from a future term', { ...messages[7], lastIncludedTerm: 3 }],
     ['a negative term', { ...messages[2], term: -1 }],
     ['a fraction', { ...messages[2], term: 1.5 }],
     ['a match index on a rejection', { ...messages[6], matchIndex: 3 }],
     ['an unknown kind of entry', { ...messages[4], entries: [{ term: 1, kind: 'strange' }] }],
-    ['too many entries', { ...messages[4], entries: Array.from({ length: 4_097 }, () => command(1)) }],
+    ['too many entries', { ...messages[4], entries: Array.from({ length: 4_097 }, () => commandEntry(1)) }],
     [
       'an oversized command',
       { ...messages[4], entries: [{ term: 1, kind: 'command', command: new Uint8Array(300_000) }] },
     ],
     ['an empty request list', { ...messages[9], requests: [] }],
     ['too many hops', { ...messages[9], hops: 3 }],
-  ])('rejects %s with a MessageError', (_what, body) => {
-    expect(() => parseMessage(body)).toThrow(expect.objectContaining({ name: 'MessageError' }));
+  ])('rejects %s with a InvalidMessageError', (_what, body) => {
+    expect(() => parseMessage(body)).toThrow(expect.objectContaining({ name: 'InvalidMessageError' }));
   });
 
-  it('describes messages with the names from the paper', () => {
+  it('are displayed under their names from the Raft paper', () => {
     expect(messages.map((message) => describeMessage(message).kind)).toEqual([
       'RequestPreVote',
       'RequestPreVoteResponse',
@@ -156,12 +156,12 @@ describe('Raft messages', () => {
     ]);
   });
 
-  it('contains no signed statements', () => {
+  it('contain no signatures', () => {
     expect(raft.signed).toBeUndefined();
   });
 });
 
-describe('Raft options', () => {
+describe('Raft option parsing', () => {
   it('fills in defaults for omitted options', () => {
     expect(parseOptions(undefined)).toEqual(defaultOptions);
     expect(parseOptions({ heartbeatMs: 20 })).toEqual({ ...defaultOptions, heartbeatMs: 20 });

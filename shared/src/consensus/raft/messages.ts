@@ -2,17 +2,17 @@ import * as v from 'valibot';
 import { createMessageParser, type Epoch, type Index } from '../../core/index.js';
 import {
   type ClientMessage,
-  clientSchemas,
+  clientMessageSchemas,
   commandSchema,
   configurationIdSchema,
-  nodesSchema,
+  nodeIdListSchema,
   votersSchema,
 } from '../client/index.js';
-import { type Speed, speedSchema } from '../log/index.js';
+import { type ClockSpeed, clockSpeedSchema } from '../log/index.js';
 import type { ConfigurationEntry } from './configuration.js';
 import type { LogEntry } from './log.js';
 
-/**
+/*
  * The messages omit the paper's `candidateId` and `leaderId`, because the runtime supplies the authenticated
  * sender.
  */
@@ -67,8 +67,11 @@ export type AppendEntries = {
   readonly entries: readonly LogEntry[];
   readonly leaderCommit: Index;
   readonly round: number;
-  /** The speed of the leader's clock, which decides how long the receiver's lease grant lasts. Absent means real time. */
-  readonly speed?: Speed;
+  /**
+   * The speed of the leader's clock relative to real time, or absent for normal speed. It determines how long
+   * the receiver must honour the leader's lease.
+   */
+  readonly speed?: ClockSpeed;
 };
 export type AppendEntriesAccepted = {
   readonly type: 'appendEntriesResponse';
@@ -130,10 +133,10 @@ const nonNegativeInt = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 export const configurationSchema = v.strictObject({
   voters: votersSchema,
   incoming: v.nullable(votersSchema),
-  learners: nodesSchema,
+  learners: nodeIdListSchema,
 });
 
-export const configurationAtSchema = v.strictObject({
+export const configurationEntrySchema = v.strictObject({
   ...configurationIdSchema.entries,
   configuration: configurationSchema,
 });
@@ -148,14 +151,18 @@ export const logEntrySchema = v.variant('kind', [
   }),
 ]);
 
-/** Such an entry would bypass the bound on term jumps, and its log would look the most up to date in every later election. */
+/**
+ * The validation error for a message with an entry whose term is higher than the leader's. Such an entry
+ * would bypass the limit on term increases, and would make its log look the most up to date in every later
+ * election.
+ */
 const futureTerm = 'an entry has a higher term than its leader';
 
 const lastLog = { term: nonNegativeInt, lastLogIndex: nonNegativeInt, lastLogTerm: nonNegativeInt };
 
-/** Validates a decoded frame body as a Raft message. Throws `MessageError` if it is invalid. */
+/** Validates a decoded frame body as a Raft message. Throws `InvalidMessageError` if it is invalid. */
 export const parseMessage = createMessageParser<RaftMessage>('Raft', {
-  ...clientSchemas,
+  ...clientMessageSchemas,
   requestPreVote: v.strictObject({ type: v.literal('requestPreVote'), ...lastLog }),
   requestPreVoteResponse: v.strictObject({
     type: v.literal('requestPreVoteResponse'),
@@ -183,7 +190,7 @@ export const parseMessage = createMessageParser<RaftMessage>('Raft', {
       entries: v.pipe(v.array(logEntrySchema), v.maxLength(maxEntries)),
       leaderCommit: nonNegativeInt,
       round: nonNegativeInt,
-      speed: v.exactOptional(speedSchema),
+      speed: v.exactOptional(clockSpeedSchema),
     }),
     v.check(({ term, entries }) => entries.every((entry) => entry.term <= term), futureTerm),
   ),
@@ -211,7 +218,7 @@ export const parseMessage = createMessageParser<RaftMessage>('Raft', {
       term: nonNegativeInt,
       lastIncludedIndex: nonNegativeInt,
       lastIncludedTerm: nonNegativeInt,
-      configuration: configurationAtSchema,
+      configuration: configurationEntrySchema,
     }),
     v.check(
       ({ term, lastIncludedTerm, configuration }) => Math.max(lastIncludedTerm, configuration.term) <= term,

@@ -1,8 +1,8 @@
 import {
   type DiskMirror,
-  durableLogEntry,
-  durableValueAfter,
   type Epoch,
+  getDurableLogEntry,
+  getDurableValueAfterWrite,
   type Index,
   type NodeId,
   type WriteId,
@@ -15,17 +15,17 @@ type HardState = { readonly currentTerm: Epoch; readonly votedFor: NodeId | null
 const noHardState: HardState = { currentTerm: 0, votedFor: null };
 
 /** Returns the term and vote on a node's disk. */
-export function durableHardState({ values }: DiskMirror): HardState {
+export function getPersistedTermAndVote({ values }: DiskMirror): HardState {
   return (values.get(hardStateKey) as HardState | undefined) ?? noHardState;
 }
 
 /** Returns the term and vote that are guaranteed to be on disk once the write `after` has completed. */
-export function durableHardStateAfter(mirror: DiskMirror, after: WriteId): HardState {
-  return (durableValueAfter(mirror, after, hardStateKey) as HardState | undefined) ?? noHardState;
+export function getPersistedTermAndVoteAfterWrite(mirror: DiskMirror, after: WriteId): HardState {
+  return (getDurableValueAfterWrite(mirror, after, hardStateKey) as HardState | undefined) ?? noHardState;
 }
 
 /** Returns whether the disk has an entry of `term` at `index`, or a snapshot that covers that index. */
 export function hasDurableEntry(mirror: DiskMirror, index: Index, term: Epoch): boolean {
-  const entry = durableLogEntry(mirror, index) as LogEntry | undefined;
+  const entry = getDurableLogEntry(mirror, index) as LogEntry | undefined;
   return index <= (mirror.snapshot?.index ?? 0) || entry?.term === term;
 }

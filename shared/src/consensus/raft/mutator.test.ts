@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { type MutationContext, seedRandom } from '../../core/index.js';
 import { parseMessage, type RaftMessage } from './messages.js';
-import { mutator } from './mutator.js';
-import { command } from './testing/index.js';
+import { raftByzantineMutator } from './mutator.js';
+import { commandEntry } from './testing/index.js';
 
 const context = (): MutationContext => ({
   self: 'a',
@@ -16,18 +16,18 @@ const append = (...texts: readonly string[]): RaftMessage => ({
   term: 2,
   prevLogIndex: 4,
   prevLogTerm: 1,
-  entries: [{ term: 2, kind: 'noop' }, ...texts.map((text) => command(2, text))],
+  entries: [{ term: 2, kind: 'noop' }, ...texts.map((text) => commandEntry(2, text))],
   leaderCommit: 4,
   round: 0,
 });
 
 describe('the Raft message mutator', () => {
   it('replaces commands while keeping their terms and indexes', () => {
-    const swapped = mutator.mutate(append('x', 'y'), 'reorder', context());
+    const swapped = raftByzantineMutator.mutate(append('x', 'y'), 'reorder', context());
     expect(swapped).toEqual(append('y', 'x'));
-    const alone = mutator.mutate(append('x'), 'reorder', context());
+    const alone = raftByzantineMutator.mutate(append('x'), 'reorder', context());
     expect(alone).toMatchObject({ entries: [{ kind: 'noop' }, { term: 2, kind: 'noop' }] });
-    expect(mutator.mutate(append('x'), 'alter-digest', context())).not.toEqual(append('x'));
+    expect(raftByzantineMutator.mutate(append('x'), 'alter-digest', context())).not.toEqual(append('x'));
   });
 
   it('inflates the match index and inverts votes', () => {
@@ -38,19 +38,22 @@ describe('the Raft message mutator', () => {
       matchIndex: 5,
       round: 0,
     };
-    const claimed = mutator.mutate(copies, 'alter-digest', context());
+    const claimed = raftByzantineMutator.mutate(copies, 'alter-digest', context());
     expect(
       claimed?.type === 'appendEntriesResponse' && claimed.success ? claimed.matchIndex : 0,
     ).toBeGreaterThan(5);
     const vote: RaftMessage = { type: 'requestVoteResponse', term: 2, voteGranted: false };
-    expect(mutator.mutate(vote, 'alter-digest', context())).toEqual({ ...vote, voteGranted: true });
+    expect(raftByzantineMutator.mutate(vote, 'alter-digest', context())).toEqual({
+      ...vote,
+      voteGranted: true,
+    });
   });
 
   it('makes a candidate claim a longer and newer log', () => {
     const asked = { term: 9, lastLogIndex: 4, lastLogTerm: 2, leadershipTransfer: false };
     const original: RaftMessage = { type: 'requestVote', ...asked };
-    expect(mutator.classify(original, [])).toMatchObject({ kind: 'view-change' });
-    expect(mutator.mutate(original, 'omit', context())).toEqual({
+    expect(raftByzantineMutator.classify(original, [])).toMatchObject({ kind: 'view-change' });
+    expect(raftByzantineMutator.mutate(original, 'omit', context())).toEqual({
       ...original,
       lastLogIndex: 1_004,
       lastLogTerm: 8,
@@ -64,19 +67,21 @@ describe('the Raft message mutator', () => {
       leader: 'a',
       responses: [{ request: 1, status: 'ok', result: Uint8Array.of(4) }],
     };
-    const mutation = mutator.mutate(original, 'alter-result', context());
+    const mutation = raftByzantineMutator.mutate(original, 'alter-result', context());
     expect(mutation).toMatchObject({ responses: [{ request: 1, status: 'ok' }] });
     expect(mutation).not.toEqual(original);
   });
 
   it('grants every vote and acknowledges every entry', () => {
     expect(
-      mutator.voteFor(
+      raftByzantineMutator.voteFor(
         { type: 'requestVote', term: 3, lastLogIndex: 0, lastLogTerm: 0, leadershipTransfer: false },
         context(),
       ),
     ).toEqual([{ type: 'requestVoteResponse', term: 3, voteGranted: true }]);
-    expect(mutator.voteFor(append('x'), context())).toMatchObject([{ success: true, matchIndex: 6 }]);
+    expect(raftByzantineMutator.voteFor(append('x'), context())).toMatchObject([
+      { success: true, matchIndex: 6 },
+    ]);
   });
 
   it('produces messages that pass validation, and cannot impersonate other nodes', () => {
@@ -84,9 +89,9 @@ describe('the Raft message mutator', () => {
       [append('x', 'y'), 'reorder'],
       [append('x'), 'alter-digest'],
     ] as const) {
-      const mutated = mutator.mutate(original, mutation, context());
+      const mutated = raftByzantineMutator.mutate(original, mutation, context());
       expect(parseMessage(structuredClone(mutated))).toEqual(mutated);
     }
-    expect(mutator.impersonate(append('x'), 'b', context())).toBeNull();
+    expect(raftByzantineMutator.impersonate(append('x'), 'b', context())).toBeNull();
   });
 });

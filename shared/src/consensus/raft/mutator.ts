@@ -1,6 +1,6 @@
 import {
   corruptBytes,
-  type MessageClass,
+  type MessageClassification,
   type MessageMutator,
   type MutationContext,
   type MutationKind,
@@ -16,7 +16,7 @@ import type { AppendEntries, RaftMessage, RequestPreVote, RequestVote } from './
  * and its equivocation can be detected but not proved. Impersonation is impossible because the link
  * identifies the sender. Raft has no checkpoints to falsify.
  */
-export const mutator: MessageMutator<RaftMessage> = {
+export const raftByzantineMutator: MessageMutator<RaftMessage> = {
   classify,
   recordProposal: () => undefined,
   mutate,
@@ -24,7 +24,7 @@ export const mutator: MessageMutator<RaftMessage> = {
   impersonate: () => null,
 };
 
-function classify(message: RaftMessage): MessageClass {
+function classify(message: RaftMessage): MessageClassification {
   switch (message.type) {
     case 'appendEntries':
       return { kind: message.entries.length > 0 ? 'proposal' : 'other', leader: null };
@@ -106,7 +106,10 @@ function corrupted(entry: LogEntry, random: RandomState): LogEntry {
   return entry.kind === 'command' ? { ...entry, command: corruptBytes(entry.command, random) } : entry;
 }
 
-/** Grants every vote request and acknowledges every AppendEntries without checking it. */
+/**
+ * Returns the replies of a Byzantine server that grants every vote request and acknowledges every
+ * AppendEntries without checking it.
+ */
 function voteFor(message: RaftMessage): readonly RaftMessage[] {
   switch (message.type) {
     case 'requestVote':

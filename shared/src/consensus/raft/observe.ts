@@ -1,17 +1,17 @@
 import type { Index, LeadershipStatus, LeaseStatus, NodeId, Observation } from '../../core/index.js';
-import { countOpenRequests } from '../client/index.js';
+import { countUnansweredRequests } from '../client/index.js';
 import { lastIndex } from './log.js';
 import type { LeaderRole, RaftState } from './state.js';
 
-export function leadershipStatus({ role, currentTerm, leader }: RaftState): LeadershipStatus {
+export function getLeadershipStatus({ role, currentTerm, leader }: RaftState): LeadershipStatus {
   return { role: role.name, epoch: currentTerm, leader };
 }
 
 /** Summarises a Raft server's state for display. */
-export function observe(state: RaftState): Observation {
+export function summarizeRaftState(state: RaftState): Observation {
   const { role, log, configuration } = state;
   return {
-    ...leadershipStatus(state),
+    ...getLeadershipStatus(state),
     firstIndex: log.offset + 1,
     lastIndex: lastIndex(log),
     commitIndex: state.commitIndex,
@@ -28,7 +28,7 @@ export function observe(state: RaftState): Observation {
       votedFor: state.votedFor,
       durableIndex: state.durability.durableIndex,
       snapshotIndex: state.snapshot?.index ?? 0,
-      pendingRequests: role.name === 'leader' ? countOpenRequests(role) : 0,
+      pendingRequests: role.name === 'leader' ? countUnansweredRequests(role) : 0,
     },
   };
 }

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { lastIndex } from './log.js';
-import type { Progress } from './state.js';
-import { excludingNodes, type InFlightMessage, SlowLinks, TestCluster } from './testing/index.js';
+import type { RaftFollowerProgress } from './state.js';
+import { createFilterExcludingNodes, type InFlightMessage, SlowLinks, TestCluster } from './testing/index.js';
 
-function progress(cluster: TestCluster, node: string): Progress | undefined {
+function progress(cluster: TestCluster, node: string): RaftFollowerProgress | undefined {
   const { role } = cluster.state(cluster.leader() ?? '');
   return role.name === 'leader' ? role.progress[node] : undefined;
 }
@@ -49,7 +49,7 @@ describe('a follower that reconnects', () => {
     const cluster = new TestCluster(3, { snapshotEveryEntries: 10, snapshotTrailingEntries: 2 });
     cluster.elect('s1');
     write(cluster, held);
-    write(cluster, 30 - held, excludingNodes('s3'));
+    write(cluster, 30 - held, createFilterExcludingNodes('s3'));
     cluster.nowMs += cluster.options.heartbeatMs;
     cluster.fire('s1', 'heartbeat');
     cluster.settle(({ message }) => message.type !== 'installSnapshotResponse');
@@ -61,7 +61,7 @@ describe('a follower that reconnects', () => {
   });
 });
 
-describe('a follower in replicate mode', () => {
+describe('a follower whose log matches the leader’s', () => {
   it('keeps receiving entries after an obsolete snapshot transfer fails', () => {
     const cluster = new TestCluster(3);
     cluster.elect('s1');
@@ -76,7 +76,7 @@ describe('a follower whose disk has lost acknowledged entries', () => {
     ['receives the lost entries again', 4_096, 11],
     ['receives the whole log if none of it is left', 4_096, 0],
     ['receives a snapshot if the leader has compacted them', 10, 11],
-  ])('%s, and counts for the next majority', (_what, snapshotEveryEntries, kept) => {
+  ])('%s, and then counts towards commit quorums again', (_what, snapshotEveryEntries, kept) => {
     const cluster = new TestCluster(3, { snapshotEveryEntries, snapshotTrailingEntries: 2 });
     cluster.elect('s1');
     write(cluster, 14);
@@ -98,7 +98,7 @@ describe('a follower that has installed a snapshot', () => {
   it('immediately receives a newer snapshot if the leader has compacted further in the meantime', () => {
     const cluster = new TestCluster(3, { snapshotEveryEntries: 10, snapshotTrailingEntries: 2 });
     cluster.elect('s1');
-    write(cluster, 30, excludingNodes('s3'));
+    write(cluster, 30, createFilterExcludingNodes('s3'));
     const links = new SlowLinks(cluster, ({ message }) => (message.type === 'installSnapshot' ? 40 : 5));
     links.advance(500, () => cluster.notes.some(({ code }) => code === 'snapshot-sent'));
     for (let i = 0; i < 20; i++) {

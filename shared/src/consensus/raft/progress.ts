@@ -1,13 +1,13 @@
 import type { NodeId } from '../../core/index.js';
 import { assert, type Index } from '../../core/index.js';
-import type { LeaderRole, Progress } from './state.js';
-import type { Step } from './step.js';
+import type { LeaderRole, RaftFollowerProgress } from './state.js';
+import type { RaftStepContext } from './step.js';
 
 /**
  * Creates a new leader's record for one follower (Figure 2: `nextIndex` follows the leader's last entry, and
  * `matchIndex` is 0).
  */
-export function createProgress(nextIndex: Index, now: number): Progress {
+export function createFollowerProgress(nextIndex: Index, now: number): RaftFollowerProgress {
   return {
     matchIndex: 0,
     nextIndex,
@@ -23,19 +23,20 @@ export function createProgress(nextIndex: Index, now: number): Progress {
   };
 }
 
-export function progressOf(leader: LeaderRole, node: NodeId): Progress {
+export function getFollowerProgress(leader: LeaderRole, node: NodeId): RaftFollowerProgress {
   const progress = leader.progress[node];
   assert(progress !== undefined, 'a leader tracks the progress of every other member');
   return progress;
 }
 
 /**
- * Returns whether `node` has responded within the maximum election timeout. A new leader starts this period
- * for every follower.
+ * Returns whether `node` has responded to the leader within the maximum election timeout. A new leader treats
+ * every follower as if it had just responded.
  */
-export function isRecentlyActive({ state, now }: Step, leader: LeaderRole, node: NodeId): boolean {
+export function isRecentlyActive({ state, now }: RaftStepContext, leader: LeaderRole, node: NodeId): boolean {
   return (
-    node === state.self || now - progressOf(leader, node).lastResponseAt <= state.options.electionTimeoutMaxMs
+    node === state.self ||
+    now - getFollowerProgress(leader, node).lastResponseAt <= state.options.electionTimeoutMaxMs
   );
 }
 
@@ -43,30 +44,33 @@ export function isRecentlyActive({ state, now }: Step, leader: LeaderRole, node:
  * Switches a follower to probe mode, which sends one message at a time to find where the logs match. Without
  * `nextIndex`, it continues an earlier probe, or restarts after `matchIndex` if it was pipelining.
  */
-export function becomeProbe(progress: Progress, nextIndex?: Index): void {
+export function enterProbeMode(progress: RaftFollowerProgress, nextIndex?: Index): void {
   const from = nextIndex ?? (progress.mode === 'replicate' ? 0 : progress.nextIndex);
   progress.nextIndex = Math.max(progress.matchIndex + 1, from);
   enterMode(progress, 'probe');
 }
 
 /** Stops sending entries to a follower until it responds to a heartbeat. */
-export function pauseReplication(progress: Progress): void {
-  becomeProbe(progress);
+export function pauseReplication(progress: RaftFollowerProgress): void {
+  enterProbeMode(progress);
   progress.isPaused = true;
 }
 
 /** Switches a follower whose log matches to replicate mode, in which entries are pipelined. */
-export function becomeReplicate(progress: Progress): void {
+export function enterReplicateMode(progress: RaftFollowerProgress): void {
   if (progress.mode !== 'replicate') enterMode(progress, 'replicate');
 }
 
 /** Switches a follower to snapshot mode, in which no entries are sent until it reports its match index. */
-export function becomeSnapshot(progress: Progress): void {
+export function enterSnapshotMode(progress: RaftFollowerProgress): void {
   enterMode(progress, 'snapshot');
 }
 
-/** Sets the mode and treats all in-flight messages as lost. */
-function enterMode(progress: Progress, mode: Progress['mode']): void {
+/**
+ * Sets how the leader replicates to a follower (probe, replicate or snapshot mode), and treats all in-flight
+ * messages to it as lost.
+ */
+function enterMode(progress: RaftFollowerProgress, mode: RaftFollowerProgress['mode']): void {
   progress.mode = mode;
   progress.isPaused = false;
   progress.installDeadline = null;

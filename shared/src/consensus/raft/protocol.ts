@@ -1,21 +1,29 @@
-import type { Protocol, Senders } from '../../core/index.js';
-import { type ClientState, clientSenders, leaderClient } from '../client/index.js';
-import { canReadByLease, leaseClockAssumptions, leaseReadNote } from '../log/index.js';
-import { describe } from './describe.js';
-import { RaftChecker } from './invariants.js';
+import type { PermittedSenderTable, Protocol } from '../../core/index.js';
+import {
+  type ClientState,
+  leaderBasedClientProcess,
+  permittedClientMessageSenders,
+} from '../client/index.js';
+import { canReadByLease, getLeaseClockAssumptions, leaseReadTraceCode } from '../log/index.js';
+import { describeRaftMessage } from './describe.js';
+import { RaftInvariantChecker } from './invariants.js';
 import type { LogEntry } from './log.js';
 import { manifest } from './manifest.js';
 import { parseMessage, type RaftMessage } from './messages.js';
-import { mutator } from './mutator.js';
+import { raftByzantineMutator } from './mutator.js';
 import type { RaftOptions } from './options.js';
 import { raftServer } from './raft.js';
-import { sampleOptions } from './sample-options.js';
+import { sampleRaftOptions } from './sample-options.js';
 import type { RaftState } from './state.js';
-import { unsafeRecovery } from './unsafe-recovery.js';
+import { convertDiskForUnsafeRecovery } from './unsafe-recovery.js';
 
-/** A server need not be in the receiver's configuration: a lagging node has to follow a leader that joined later (section 6). */
-const senders: Senders<RaftMessage> = {
-  ...clientSenders,
+/**
+ * For each type of Raft message, which kind of node may send it. A sending server need not be in the
+ * receiver's configuration, because a lagging node has to follow a leader that joined later (Raft paper,
+ * section 6).
+ */
+const senders: PermittedSenderTable<RaftMessage> = {
+  ...permittedClientMessageSenders,
   controlRequest: 'participant',
   clusterServers: 'server',
   requestPreVote: 'server',
@@ -34,12 +42,12 @@ export const raft: Protocol<RaftState, ClientState, RaftMessage, RaftOptions> = 
   ...manifest,
   instances: {
     server: { ...manifest.instances.server, process: raftServer },
-    client: { ...manifest.instances.client, process: leaderClient },
+    client: { ...manifest.instances.client, process: leaderBasedClientProcess },
   },
   parseMessage,
   senderOf: ({ type }) => senders[type],
-  mutator: { ...manifest.mutator, ...mutator },
-  describe,
+  mutator: { ...manifest.mutator, ...raftByzantineMutator },
+  describe: describeRaftMessage,
   entryIn: (write) => {
     if (write.kind !== 'append') return null;
     const entry = write.value as LogEntry;
@@ -47,9 +55,9 @@ export const raft: Protocol<RaftState, ClientState, RaftMessage, RaftOptions> = 
       ? { index: write.index, epoch: entry.term, command: entry.command }
       : null;
   },
-  unsafeRecovery,
+  unsafeRecovery: convertDiskForUnsafeRecovery,
   faultModel: {
-    clocks: leaseClockAssumptions,
+    clocks: getLeaseClockAssumptions,
     // Without PreVote, a node that can send but not receive deposes every leader. Without checkQuorum, a
     // leader that cannot receive never steps down (dissertation 6.2, 9.6).
     links: ({ electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs, preVote, checkQuorum }) => ({
@@ -59,13 +67,13 @@ export const raft: Protocol<RaftState, ClientState, RaftMessage, RaftOptions> = 
       heartbeatMs,
       toleratesPartialConnectivity: preVote && checkQuorum,
     }),
-    sampleOptions,
+    sampleOptions: sampleRaftOptions,
   },
   invariants: {
     ...manifest.invariants,
-    createChecker: (voters) => new RaftChecker(voters),
+    createChecker: (voters) => new RaftInvariantChecker(voters),
     holdsLease: (state, now) => state.role.name === 'leader' && canReadByLease(state, state.role.lease, now),
     // These notes are evidence of double votes, a second leader and stale reads.
-    evidenceNotes: ['vote-granted', 'second-leader', leaseReadNote],
+    evidenceNotes: ['vote-granted', 'second-leader', leaseReadTraceCode],
   },
 };

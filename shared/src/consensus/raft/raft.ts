@@ -1,6 +1,6 @@
 import {
   type ApplyResult,
-  admitJump,
+  admitCounterJump,
   type Effect,
   type NodeId,
   type Process,
@@ -10,25 +10,25 @@ import {
 import {
   type ClientRequests,
   isAuthorizedRequest,
-  respondRetry,
-  respondToApplied,
+  respondToAppliedWrites,
   respondToQuery,
+  respondWithRetry,
 } from '../client/index.js';
 import {
-  changeSpeed,
+  blockElectionsForLeaseDuration,
+  changeClockSpeed,
   endLease,
-  markDurable,
-  recordApplied,
+  markWritesDurable,
+  recordAppliedEntries,
   sendWhenDurable,
-  waitOutLease,
 } from '../log/index.js';
-import { votersOf } from './configuration.js';
-import { forwardingTarget, onControlRequest, sendClusterServers } from './control.js';
+import { getAllVoters } from './configuration.js';
+import { getForwardingTarget, onControlRequest, sendClusterServers } from './control.js';
 import {
   forgetLeader,
-  isDisruptive,
+  isDisruptiveVoteRequest,
   onElectionTimeout,
-  onOwnVote,
+  onOwnVotePersisted,
   onRequestPreVote,
   onRequestPreVoteResponse,
   onRequestVote,
@@ -39,17 +39,17 @@ import { adoptTerm, onAppendEntries, stepDown } from './follower.js';
 import {
   onAppendEntriesResponse,
   onClientRequests,
-  onCommitTimeout,
+  onCommitNotificationTimeout,
   onHeartbeatTimeout,
   onInstallSnapshotResponse,
-  onOwnWrite,
-  onPeerChange,
+  onOwnLogWritePersisted,
+  onPeerConnectionChange,
   onSnapshotSent,
 } from './leader.js';
 import type { RaftMessage, ServerMessage } from './messages.js';
-import { leadershipStatus, observe } from './observe.js';
+import { getLeadershipStatus, summarizeRaftState } from './observe.js';
 import type { RaftOptions } from './options.js';
-import { recover } from './recovery.js';
+import { recoverRaftState } from './recovery.js';
 import {
   onInstallSnapshot,
   onSnapshotInstalled,
@@ -57,30 +57,36 @@ import {
   onSnapshotTaken,
   takeSnapshotIfDue,
 } from './snapshots.js';
-import { createState, type LeaderRole, type RaftState } from './state.js';
-import { electionTimer, heartbeatTimer, resetElectionTimer, type Step, send } from './step.js';
+import { createRaftState, type LeaderRole, type RaftState } from './state.js';
+import {
+  electionTimerName,
+  heartbeatTimerName,
+  type RaftStepContext,
+  resetElectionTimer,
+  send,
+} from './step.js';
 
 /** The Raft server Process. It runs on every voter and on every node that may become one. */
 export const raftServer: Process<RaftState, RaftMessage, RaftOptions> = {
-  create: createState,
+  create: createRaftState,
   step,
-  observe,
-  leadershipStatus,
+  observe: summarizeRaftState,
+  leadershipStatus: getLeadershipStatus,
 };
 
 function step(state: RaftState, event: ProcessEvent<RaftMessage>): Effect<RaftMessage>[] {
-  const current: Step = { state, now: event.now, effects: [], ops: null };
+  const current: RaftStepContext = { state, now: event.now, effects: [], ops: null };
   handle(current, event);
   return current.effects;
 }
 
-function handle(step: Step, event: ProcessEvent<RaftMessage>): void {
+function handle(step: RaftStepContext, event: ProcessEvent<RaftMessage>): void {
   const { state } = step;
   const { role } = state;
   switch (event.type) {
     case 'start':
-      recover(state, event.disk);
-      waitOutLease(state, event.now, null);
+      recoverRaftState(state, event.disk);
+      blockElectionsForLeaseDuration(state, event.now, null);
       return resetElectionTimer(step);
     case 'deliver':
       // Ignore an InstallSnapshot message that arrives without snapshot data.
@@ -98,7 +104,8 @@ function handle(step: Step, event: ProcessEvent<RaftMessage>): void {
     case 'peerUp':
     case 'peerDown':
       if (role.name !== 'leader') return onLinkChange(state, event.peer, event.type === 'peerUp');
-      if (isTrackedFollower(role, event.peer)) onPeerChange(step, role, event.peer, event.type === 'peerUp');
+      if (isTrackedFollower(role, event.peer))
+        onPeerConnectionChange(step, role, event.peer, event.type === 'peerUp');
       return;
     case 'snapshotTaken':
       return onSnapshotTaken(step);
@@ -111,7 +118,7 @@ function handle(step: Step, event: ProcessEvent<RaftMessage>): void {
         onSnapshotSent(step, role, event.to, event.ok);
       return;
     case 'speedChanged':
-      return changeSpeed(state, event.now, event.speed, event.isPaused);
+      return changeClockSpeed(state, event.now, event.speed, event.isPaused);
     case 'clockJumped':
       return onClockJumped(step, event.byMs);
     // Requests arrive as messages from the client Process. Raft detects failures with its own timers.
@@ -126,10 +133,12 @@ function handle(step: Step, event: ProcessEvent<RaftMessage>): void {
 }
 
 /**
- * 0 ms means that the node resumed or changed speed. A leader ends its lease. A follower restarts its election timer, because the leader may
- * apply the same change a little later.
+ * Handles a jump of this node's clock. If the device slept (`byMs` > 0), the node becomes a follower with no
+ * known leader. `byMs` is 0 if the node was resumed or its clock speed changed. A leader then ends its lease.
+ * With lease reads on, a follower restarts its election timer, because the leader may apply the same change a
+ * little later.
  */
-function onClockJumped(step: Step, byMs: number): void {
+function onClockJumped(step: RaftStepContext, byMs: number): void {
   const { role, options } = step.state;
   if (byMs > 0) {
     if (role.name === 'leader') stepDown(step, 'clock-jumped');
@@ -151,38 +160,38 @@ function isTrackedFollower(leader: LeaderRole, node: NodeId): boolean {
   return Object.hasOwn(leader.progress, node);
 }
 
-function onTimeout(step: Step, timer: string): void {
+function onTimeout(step: RaftStepContext, timer: string): void {
   const { role } = step.state;
-  if (timer === electionTimer) return onElectionTimeout(step);
+  if (timer === electionTimerName) return onElectionTimeout(step);
   // A timer can still fire if it was cancelled just as it became due.
   if (role.name !== 'leader') return;
-  if (timer === heartbeatTimer) onHeartbeatTimeout(step, role);
-  else onCommitTimeout(step, role);
+  if (timer === heartbeatTimerName) onHeartbeatTimeout(step, role);
+  else onCommitNotificationTimeout(step, role);
 }
 
-function onExecuted(step: Step, outcomes: readonly ApplyResult[]): void {
+function onExecuted(step: RaftStepContext, outcomes: readonly ApplyResult[]): void {
   const { state } = step;
-  recordApplied(state, state.log, outcomes);
-  if (state.role.name === 'leader') respondToApplied(step, state.role, outcomes);
+  recordAppliedEntries(state, state.log, outcomes);
+  if (state.role.name === 'leader') respondToAppliedWrites(step, state.role, outcomes);
   takeSnapshotIfDue(step);
 }
 
-function onPersisted(step: Step, write: WriteId): void {
+function onPersisted(step: RaftStepContext, write: WriteId): void {
   const { state } = step;
-  markDurable(state.durability, write);
+  markWritesDurable(state.durability, write);
   const { role } = state;
-  if (role.name === 'candidate') onOwnVote(step, role, write);
-  else if (role.name === 'leader') onOwnWrite(step, role);
+  if (role.name === 'candidate') onOwnVotePersisted(step, role, write);
+  else if (role.name === 'leader') onOwnLogWritePersisted(step, role);
 }
 
-function onDeliver(step: Step, from: NodeId, message: RaftMessage): void {
+function onDeliver(step: RaftStepContext, from: NodeId, message: RaftMessage): void {
   const { configuration } = step.state;
   switch (message.type) {
     case 'clientRequests':
-      if (isAuthorizedRequest(from, message, votersOf(configuration))) onRequests(step, message);
+      if (isAuthorizedRequest(from, message, getAllVoters(configuration))) onRequests(step, message);
       return;
     case 'controlRequest':
-      if (isAuthorizedRequest(from, message, votersOf(configuration))) onControlRequest(step, message);
+      if (isAuthorizedRequest(from, message, getAllVoters(configuration))) onControlRequest(step, message);
       return;
     // These messages are for the client Process.
     case 'clientResponses':
@@ -196,12 +205,12 @@ function onDeliver(step: Step, from: NodeId, message: RaftMessage): void {
 }
 
 /** Applies the term rules of section 5.1 to a message, then dispatches it by type. */
-function onServerMessage(step: Step, from: NodeId, message: ServerMessage): void {
+function onServerMessage(step: RaftStepContext, from: NodeId, message: ServerMessage): void {
   const { state } = step;
   // Neither a PreVote request nor a disruptive candidate may increase the term.
   if (message.type === 'requestPreVote') return onRequestPreVote(step, from, message);
-  if (!admitJump(state, message.term, state.currentTerm)) return;
-  if (isDisruptive(step, from, message)) return;
+  if (!admitCounterJump(state, message.term, state.currentTerm)) return;
+  if (isDisruptiveVoteRequest(step, from, message)) return;
   if (message.term > state.currentTerm) adoptTerm(step, message.term, from);
   // Nodes with lower terms also grant pre-votes, so the response is matched by `requestTerm` instead.
   if (message.type === 'requestPreVoteResponse') return onRequestPreVoteResponse(step, from, message);
@@ -230,7 +239,7 @@ function onServerMessage(step: Step, from: NodeId, message: ServerMessage): void
 }
 
 /** Rejects a request with a stale term (section 5.1). The term in the response makes the sender step down. */
-function onStaleTerm(step: Step, from: NodeId, message: ServerMessage): void {
+function onStaleTerm(step: RaftStepContext, from: NodeId, message: ServerMessage): void {
   const { currentTerm: term, log } = step.state;
   switch (message.type) {
     case 'requestVote':
@@ -259,12 +268,12 @@ function onStaleTerm(step: Step, from: NodeId, message: ServerMessage): void {
  * Handles client requests on the leader. A follower forwards them, or asks the client to retry (dissertation
  * 6.2).
  */
-function onRequests(step: Step, message: ClientRequests): void {
+function onRequests(step: RaftStepContext, message: ClientRequests): void {
   const { role } = step.state;
   const { client, hops, requests, configuration } = message;
   sendClusterServers(step, client, configuration);
   if (role.name === 'leader') return onClientRequests(step, role, message);
-  const leader = forwardingTarget(step.state, hops);
-  if (leader === null) return respondRetry(step, client, requests);
+  const leader = getForwardingTarget(step.state, hops);
+  if (leader === null) return respondWithRetry(step, client, requests);
   send(step, leader, { ...message, hops: hops + 1 });
 }

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import type { RaftState } from './state.js';
 import {
+  completeWrite,
   createServer,
+  createServerWithConfiguration,
   deliver,
   electAsLeader,
-  nowMs,
-  persisted,
-  sent,
-  serverWithConfiguration,
+  fireTimer,
+  getSentMessages,
   step,
   TestCluster,
-  timeout,
+  testNowMs,
   voteGrantedResponse,
 } from './testing/index.js';
 
@@ -40,7 +40,7 @@ const established = () => {
   return state;
 };
 
-describe('ReadIndex (dissertation 6.4)', () => {
+describe('a leader that serves reads with ReadIndex (Raft dissertation, section 6.4)', () => {
   it('holds reads until the leader has committed an entry of its own term', () => {
     const state = electAsLeader(createServer({ currentTerm: 1, terms: [1] }));
     expect(deliver(state, 'z', reads(1))).toEqual([]);
@@ -48,7 +48,9 @@ describe('ReadIndex (dissertation 6.4)', () => {
     const effects = echo(state, 'c', 0, 2);
     expect(state.commitIndex).toBe(2);
     expect(
-      sent(effects).filter(({ message }) => message.type === 'appendEntries' && message.round === 1),
+      getSentMessages(effects).filter(
+        ({ message }) => message.type === 'appendEntries' && message.round === 1,
+      ),
     ).toHaveLength(4);
     echo(state, 'b', 1, 2);
     expect(queries(echo(state, 'c', 1, 2))).toEqual([
@@ -58,13 +60,13 @@ describe('ReadIndex (dissertation 6.4)', () => {
 
   it('queries the store only after a quorum has confirmed the leadership', () => {
     const state = established();
-    expect(sent(deliver(state, 'z', reads(1))).map(({ to, message }) => [to, message.type])).toEqual(
-      ['b', 'c', 'd', 'e'].map((to) => [to, 'appendEntries']),
-    );
+    expect(
+      getSentMessages(deliver(state, 'z', reads(1))).map(({ to, message }) => [to, message.type]),
+    ).toEqual(['b', 'c', 'd', 'e'].map((to) => [to, 'appendEntries']));
     expect(queries(echo(state, 'b', 1))).toEqual([]);
     expect(queries(echo(state, 'c', 1))).toHaveLength(1);
     const result = Uint8Array.of(7);
-    expect(step(state, { type: 'queried', now: nowMs, query: 1, index: 1, result })).toEqual([
+    expect(step(state, { type: 'queried', now: testNowMs, query: 1, index: 1, result })).toEqual([
       {
         type: 'send',
         to: 'z',
@@ -79,36 +81,36 @@ describe('ReadIndex (dissertation 6.4)', () => {
     ]);
   });
 
-  it('does not confirm a read with responses from an earlier round', () => {
+  it('does not confirm a read with responses to an earlier heartbeat round', () => {
     const state = established();
     deliver(state, 'z', reads(1));
     for (const from of ['b', 'c', 'd', 'e']) expect(queries(echo(state, from, 0))).toEqual([]);
   });
 
   it('does not count a learner’s response towards confirming a read', () => {
-    const state = serverWithConfiguration(
+    const state = createServerWithConfiguration(
       { voters: ['a', 'b', 'c'], incoming: null, learners: ['d', 'e'] },
       { preVote: false },
     );
-    timeout(state, 'election');
-    persisted(state, state.durability.lastWrite);
+    fireTimer(state, 'election');
+    completeWrite(state, state.durability.lastWrite);
     deliver(state, 'b', voteGrantedResponse(2));
     echo(state, 'b', 0, 2);
-    persisted(state, state.durability.lastWrite);
+    completeWrite(state, state.durability.lastWrite);
     deliver(state, 'z', reads(1));
     for (const from of ['d', 'e']) expect(queries(echo(state, from, 1, 2))).toEqual([]);
     expect(queries(echo(state, 'c', 1, 2))).toHaveLength(1);
   });
 
-  it('answers a duplicate read again in a separate round', () => {
+  it('answers a duplicate read again after a separate heartbeat round', () => {
     const state = established();
     deliver(state, 'z', reads(1));
     deliver(state, 'z', reads(1));
     for (const [i, round] of [1, 2].entries()) {
       echo(state, 'b', round);
       expect(queries(echo(state, 'c', round))).toMatchObject([{ query: i + 1 }]);
-      const result = step(state, { type: 'queried', now: nowMs, query: i + 1, index: 1, result: body });
-      expect(sent(result)).toMatchObject([
+      const result = step(state, { type: 'queried', now: testNowMs, query: i + 1, index: 1, result: body });
+      expect(getSentMessages(result)).toMatchObject([
         { to: 'z', message: { responses: [{ request: 1, status: 'ok' }] } },
       ]);
     }
@@ -130,7 +132,7 @@ describe('ReadIndex (dissertation 6.4)', () => {
     expect(queries(effects)).toHaveLength(1);
   });
 
-  it('batches reads that arrive during a round into the next round', () => {
+  it('makes all reads that arrive during a heartbeat round wait for the next round', () => {
     const state = established();
     deliver(state, 'z', reads(1));
     expect(deliver(state, 'z', reads(2, 3))).toEqual([]);
@@ -138,26 +140,28 @@ describe('ReadIndex (dissertation 6.4)', () => {
     const effects = echo(state, 'c', 1);
     expect(queries(effects)).toHaveLength(1);
     expect(
-      sent(effects).filter(({ message }) => message.type === 'appendEntries' && message.round === 2),
+      getSentMessages(effects).filter(
+        ({ message }) => message.type === 'appendEntries' && message.round === 2,
+      ),
     ).toHaveLength(4);
     echo(state, 'b', 2);
     expect(queries(echo(state, 'd', 2))).toHaveLength(2);
   });
 
-  it('repeats a lost round in the next heartbeats', () => {
+  it('confirms a read with its next regular heartbeats if the first ones are lost', () => {
     const state = established();
     deliver(state, 'z', reads(1));
-    const later = nowMs + state.options.heartbeatMs;
-    const messages = sent(timeout(state, 'heartbeat', later)).map(({ message }) => message);
+    const later = testNowMs + state.options.heartbeatMs;
+    const messages = getSentMessages(fireTimer(state, 'heartbeat', later)).map(({ message }) => message);
     expect(messages).toHaveLength(4);
     for (const message of messages) expect(message).toMatchObject({ type: 'appendEntries', round: 1 });
   });
 
   it('serves reads immediately in a single-voter cluster', () => {
     const state = createServer({ voters: ['a'] });
-    timeout(state, 'election');
-    persisted(state, 1);
-    persisted(state, 2);
+    fireTimer(state, 'election');
+    completeWrite(state, 1);
+    completeWrite(state, 2);
     expect(queries(deliver(state, 'z', reads(1)))).toEqual([
       { type: 'query', query: 1, operation: body, atIndex: 1 },
     ]);

@@ -1,9 +1,9 @@
 import * as v from 'valibot';
 import type { DiskContents, Epoch, Index, NodeId } from '../../core/index.js';
-import { recoverLeaderSpeed, resetToSnapshot, restoreEntries } from '../log/index.js';
+import { recoverLeaderClockSpeed, resetToSnapshot, restoreEntries } from '../log/index.js';
 import { addConfiguration, restoreConfigurations } from './configuration-history.js';
 import * as logs from './log.js';
-import { configurationAtSchema, logEntrySchema } from './messages.js';
+import { configurationEntrySchema, logEntrySchema } from './messages.js';
 import type { RaftState, SnapshotMeta } from './state.js';
 import { hardStateKey } from './step.js';
 
@@ -11,7 +11,7 @@ const nonNegativeInt = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const hardStateSchema = v.strictObject({ currentTerm: nonNegativeInt, votedFor: v.nullable(v.string()) });
 const snapshotMetaSchema = v.strictObject({
   lastIncludedTerm: nonNegativeInt,
-  configuration: configurationAtSchema,
+  configuration: configurationEntrySchema,
   compactedIndex: nonNegativeInt,
   compactedTerm: nonNegativeInt,
 });
@@ -24,7 +24,7 @@ export type PersistentState = {
 };
 
 /** Parses a server's disk contents. Throws if they are not valid Raft state. */
-export function readDisk(disk: DiskContents): PersistentState {
+export function parsePersistentState(disk: DiskContents): PersistentState {
   const value = disk.values[hardStateKey];
   const hardState =
     value === undefined ? { currentTerm: 0, votedFor: null } : v.parse(hardStateSchema, value);
@@ -36,7 +36,7 @@ export function readDisk(disk: DiskContents): PersistentState {
     { term: snapshot?.meta.compactedTerm ?? 0 },
     snapshot?.meta.compactedIndex,
   );
-  restoreEntries(log, disk, (value) => logs.append(log, v.parse(logEntrySchema, value)));
+  restoreEntries(log, disk, (value) => logs.appendRaftEntry(log, v.parse(logEntrySchema, value)));
   return { hardState, snapshot, log };
 }
 
@@ -44,11 +44,11 @@ export function readDisk(disk: DiskContents): PersistentState {
  * Restores the term, vote and log from disk after a restart (section 5.1, Figure 2). The commit index is
  * volatile and restarts at the snapshot's index. Throws if the disk does not contain valid Raft state.
  */
-export function recover(state: RaftState, disk: DiskContents): void {
-  const { hardState, snapshot, log } = readDisk(disk);
+export function recoverRaftState(state: RaftState, disk: DiskContents): void {
+  const { hardState, snapshot, log } = parsePersistentState(disk);
   state.currentTerm = hardState.currentTerm;
   state.votedFor = hardState.votedFor;
-  recoverLeaderSpeed(state, disk);
+  recoverLeaderClockSpeed(state, disk);
   if (snapshot !== null) {
     resetToSnapshot(state, snapshot);
     restoreConfigurations(state, snapshot.meta.configuration, snapshot.index, false);
@@ -57,7 +57,7 @@ export function recover(state: RaftState, disk: DiskContents): void {
   state.durability.durableIndex = logs.lastIndex(log);
   // The snapshot already includes any configuration up to its index.
   for (let index = state.commitIndex + 1; index <= logs.lastIndex(log); index++) {
-    const entry = logs.entryAt(log, index);
+    const entry = logs.getLogEntry(log, index);
     if (entry.kind === 'configuration') addConfiguration(state, entry.term, index, entry.configuration);
   }
 }

@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import {
-  appendAccepted,
+  completeWrite,
+  createFilterExcludingNodes,
   createServer,
   deliver,
-  dropCNewEntries,
+  dropFinalConfigurationEntries,
   electAsLeader,
-  excludingNodes,
   type InFlightMessage,
-  jointConfiguration,
-  nowMs,
-  persisted,
-  reconfigure,
-  stableConfiguration,
+  makeAppendSuccess,
+  makeJointConfiguration,
+  makeReconfigureRequest,
+  makeStableConfiguration,
   TestCluster,
+  testNowMs,
 } from './testing/index.js';
 
 describe('removing servers', () => {
@@ -28,15 +28,15 @@ describe('removing servers', () => {
 
   it('a leader that is not in C_new does not count its own copy towards the commit', () => {
     const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }));
-    for (const from of ['b', 'c']) deliver(state, from, appendAccepted(1, 1));
-    deliver(state, 'z', reconfigure(7, 'b', 'c'));
-    persisted(state, state.durability.lastWrite);
-    for (const from of ['b', 'c']) deliver(state, from, appendAccepted(2, 1));
-    persisted(state, state.durability.lastWrite);
-    expect(state.configuration).toEqual(stableConfiguration('b', 'c'));
-    deliver(state, 'b', appendAccepted(3, 1));
+    for (const from of ['b', 'c']) deliver(state, from, makeAppendSuccess(1, 1));
+    deliver(state, 'z', makeReconfigureRequest(7, 'b', 'c'));
+    completeWrite(state, state.durability.lastWrite);
+    for (const from of ['b', 'c']) deliver(state, from, makeAppendSuccess(2, 1));
+    completeWrite(state, state.durability.lastWrite);
+    expect(state.configuration).toEqual(makeStableConfiguration('b', 'c'));
+    deliver(state, 'b', makeAppendSuccess(3, 1));
     expect(state.commitIndex).toBe(2);
-    deliver(state, 'c', appendAccepted(3, 1));
+    deliver(state, 'c', makeAppendSuccess(3, 1));
     expect(state.commitIndex).toBe(3);
   });
 
@@ -62,7 +62,7 @@ describe('removing servers', () => {
       expect(cluster.state('s3')).toMatchObject({
         role: { name: 'follower' },
         commitIndex: 3,
-        configuration: stableConfiguration('s1', 's2'),
+        configuration: makeStableConfiguration('s1', 's2'),
       });
       expect(cluster.state('s1')).toMatchObject({ role: { name: 'leader' }, currentTerm });
     },
@@ -74,11 +74,11 @@ describe('removing servers', () => {
       const cluster = new TestCluster(4, { preVote });
       cluster.elect('s1');
       cluster.reconfigure('s1', 's1', 's2', 's3');
-      cluster.advance(1_000, excludingNodes('s4'));
-      expect(cluster.state('s1').configuration).toEqual(stableConfiguration('s1', 's2', 's3'));
+      cluster.advance(1_000, createFilterExcludingNodes('s4'));
+      expect(cluster.state('s1').configuration).toEqual(makeStableConfiguration('s1', 's2', 's3'));
       const { currentTerm } = cluster.state('s1');
       cluster.advance(10_000);
-      expect(cluster.state('s4').configuration).toEqual(stableConfiguration('s1', 's2', 's3', 's4'));
+      expect(cluster.state('s4').configuration).toEqual(makeStableConfiguration('s1', 's2', 's3', 's4'));
       expect(cluster.state('s1')).toMatchObject({ role: { name: 'leader' }, currentTerm });
     },
   );
@@ -87,14 +87,14 @@ describe('removing servers', () => {
     const cluster = new TestCluster(2);
     cluster.elect('s1');
     cluster.reconfigure('s1', 's2');
-    cluster.settle(dropCNewEntries);
-    expect(cluster.state('s1').configuration).toEqual(stableConfiguration('s2'));
-    expect(cluster.state('s2').configuration).toEqual(jointConfiguration(['s1', 's2'], ['s2']));
+    cluster.settle(dropFinalConfigurationEntries);
+    expect(cluster.state('s1').configuration).toEqual(makeStableConfiguration('s2'));
+    expect(cluster.state('s2').configuration).toEqual(makeJointConfiguration(['s1', 's2'], ['s2']));
     cluster.crash('s1');
     cluster.restart('s1');
     cluster.advance(3_000);
     expect(cluster.leader()).toBe('s2');
-    expect(cluster.state('s2').configuration).toEqual(stableConfiguration('s2'));
+    expect(cluster.state('s2').configuration).toEqual(makeStableConfiguration('s2'));
   });
 
   it('a removed node can be added again', () => {
@@ -106,10 +106,10 @@ describe('removing servers', () => {
     const request = cluster.reconfigure('s1', 's1', 's2', 's3');
     cluster.advance(1_000);
     expect(cluster.responses).toContainEqual({ request, status: 'ok', result: new Uint8Array() });
-    expect(cluster.state('s3').configuration).toEqual(stableConfiguration('s1', 's2', 's3'));
+    expect(cluster.state('s3').configuration).toEqual(makeStableConfiguration('s1', 's2', 's3'));
   });
 
-  it('removes an unreachable follower and sends it no more messages', () => {
+  it('the leader removes an unreachable follower and sends it no more messages', () => {
     const cluster = new TestCluster(3);
     cluster.elect('s1');
     cluster.crash('s3');
@@ -123,7 +123,7 @@ describe('removing servers', () => {
     expect([...reached].sort()).toEqual(['s1', 's2']);
   });
 
-  it('commits pending entries with the smaller quorum after a removal', () => {
+  it('the leader commits pending entries with the smaller quorum after a removal', () => {
     const cluster = new TestCluster(2);
     cluster.elect('s1');
     const change = cluster.reconfigure('s1', 's1');
@@ -134,13 +134,13 @@ describe('removing servers', () => {
     expect([cluster.statusesOf(change), cluster.statusesOf(request)]).toEqual([['ok'], ['ok']]);
   });
 
-  it('two of four servers commit nothing, but three elect a leader', () => {
+  it('a four-server cluster commits nothing with two servers running, but elects a leader with three', () => {
     const cluster = new TestCluster(4);
     cluster.elect('s1');
     const [lost] = cluster.propose('s1', 'x');
     cluster.advance(1_000, ({ from, to }) => from < 's3' === to < 's3');
     expect([cluster.leader(), cluster.statusesOf(lost)]).toEqual([null, ['retry']]);
-    cluster.advance(1_500, excludingNodes('s4'));
+    cluster.advance(1_500, createFilterExcludingNodes('s4'));
     expect(cluster.leader()).not.toBeNull();
   });
 
@@ -149,14 +149,14 @@ describe('removing servers', () => {
       createServer({ voters: ['a', 'b', 'c', 'd', 'e'] }, { electionTimeoutMaxMs: 300 }),
     );
     const answer = (from: string, matchIndex: number, now: number) =>
-      deliver(state, from, appendAccepted(matchIndex, 1), now);
-    for (const from of ['b', 'c', 'd', 'e']) answer(from, 1, nowMs);
-    deliver(state, 'z', reconfigure(7, 'e', 'b', 'c', 'd'));
-    persisted(state, state.durability.lastWrite);
-    for (const from of ['b', 'c', 'e']) answer(from, 2, nowMs);
-    answer('e', 3, nowMs + 10);
-    answer('b', 2, nowMs + 320);
-    for (const from of ['c', 'd']) answer(from, 3, nowMs + 320);
+      deliver(state, from, makeAppendSuccess(matchIndex, 1), now);
+    for (const from of ['b', 'c', 'd', 'e']) answer(from, 1, testNowMs);
+    deliver(state, 'z', makeReconfigureRequest(7, 'e', 'b', 'c', 'd'));
+    completeWrite(state, state.durability.lastWrite);
+    for (const from of ['b', 'c', 'e']) answer(from, 2, testNowMs);
+    answer('e', 3, testNowMs + 10);
+    answer('b', 2, testNowMs + 320);
+    for (const from of ['c', 'd']) answer(from, 3, testNowMs + 320);
     expect(state.role).toMatchObject({ name: 'leader', transfer: { to: 'c' } });
   });
 });

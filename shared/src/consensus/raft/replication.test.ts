@@ -3,19 +3,19 @@ import { lastIndex } from './log.js';
 import type { AppendEntries } from './messages.js';
 import type { RaftState } from './state.js';
 import {
-  command,
+  commandEntry,
+  completeWrite,
   createServer,
   deliver,
   electAsLeader,
-  essentialEffects,
-  notes,
-  nowMs,
-  persisted,
+  fireTimer,
+  getEssentialEffects,
+  getSentMessages,
+  getTraceNotes,
   SlowLinks,
-  sent,
   step,
   TestCluster,
-  timeout,
+  testNowMs,
 } from './testing/index.js';
 
 const append = (
@@ -29,7 +29,7 @@ const append = (
   term,
   prevLogIndex,
   prevLogTerm,
-  entries: entries.map((entryTerm) => command(entryTerm)),
+  entries: entries.map((entryTerm) => commandEntry(entryTerm)),
   leaderCommit,
   round: 0,
 });
@@ -47,8 +47,8 @@ const rejected = (term: number, prevLogIndex: number, conflictTerm: number | nul
   }) as const;
 const electionTimer = { type: 'setTimer', timer: 'election', afterMs: 150 };
 const terms = (state: RaftState) => state.log.entries.map(({ term }) => term);
-const appends = (effects: Parameters<typeof sent>[0], to: string) =>
-  sent(effects).flatMap(({ to: each, message }) =>
+const appends = (effects: Parameters<typeof getSentMessages>[0], to: string) =>
+  getSentMessages(effects).flatMap(({ to: each, message }) =>
     each === to && message.type === 'appendEntries' ? [message] : [],
   );
 const request = (request: number, text = 'x') => ({
@@ -68,14 +68,14 @@ const requests = (...numbers: readonly number[]) =>
 describe('AppendEntries at a follower (5.3, Figure 2)', () => {
   it('appends new entries and acknowledges them once they are durable', () => {
     const state = createServer({ currentTerm: 1, terms: [1] });
-    expect(essentialEffects(deliver(state, 'b', append(1, 1, 1, [1, 1])))).toEqual([
+    expect(getEssentialEffects(deliver(state, 'b', append(1, 1, 1, [1, 1])))).toEqual([
       electionTimer,
       {
         type: 'persist',
         write: 1,
         ops: [
-          { kind: 'append', index: 2, value: command(1) },
-          { kind: 'append', index: 3, value: command(1) },
+          { kind: 'append', index: 2, value: commandEntry(1) },
+          { kind: 'append', index: 3, value: commandEntry(1) },
         ],
       },
       { type: 'send', to: 'b', message: accepted(1, 3), after: 1 },
@@ -85,14 +85,18 @@ describe('AppendEntries at a follower (5.3, Figure 2)', () => {
   it('acknowledges only durable entries in response to a heartbeat', () => {
     const state = createServer({ currentTerm: 1, terms: [1] });
     deliver(state, 'b', append(1, 1, 1, [1]));
-    expect(sent(deliver(state, 'b', append(1, 2, 1, [])))).toEqual([{ to: 'b', message: accepted(1, 1) }]);
-    persisted(state, 1);
-    expect(sent(deliver(state, 'b', append(1, 2, 1, [])))).toEqual([{ to: 'b', message: accepted(1, 2) }]);
+    expect(getSentMessages(deliver(state, 'b', append(1, 2, 1, [])))).toEqual([
+      { to: 'b', message: accepted(1, 1) },
+    ]);
+    completeWrite(state, 1);
+    expect(getSentMessages(deliver(state, 'b', append(1, 2, 1, [])))).toEqual([
+      { to: 'b', message: accepted(1, 2) },
+    ]);
   });
 
   it('rejects AppendEntries whose prevLogIndex is beyond the end of its log', () => {
     const state = createServer({ currentTerm: 1, terms: [1] });
-    expect(sent(deliver(state, 'b', append(1, 5, 1, [1])))).toEqual([
+    expect(getSentMessages(deliver(state, 'b', append(1, 5, 1, [1])))).toEqual([
       { to: 'b', message: rejected(1, 5, null, 2) },
     ]);
     expect(terms(state)).toEqual([1]);
@@ -101,15 +105,17 @@ describe('AppendEntries at a follower (5.3, Figure 2)', () => {
   it('never returns a conflict hint that points to a committed entry', () => {
     const state = createServer({ currentTerm: 4, terms: [1, 2, 2, 2] });
     deliver(state, 'b', append(4, 2, 2, [], 2));
-    expect(sent(deliver(state, 'b', append(4, 4, 4, [4])))).toEqual([
+    expect(getSentMessages(deliver(state, 'b', append(4, 4, 4, [4])))).toEqual([
       { to: 'b', message: rejected(4, 4, 2, 3) },
     ]);
-    expect(sent(deliver(state, 'b', append(4, 2, 9, [])))).toEqual([{ to: 'b', message: accepted(4, 2) }]);
+    expect(getSentMessages(deliver(state, 'b', append(4, 2, 9, [])))).toEqual([
+      { to: 'b', message: accepted(4, 2) },
+    ]);
   });
 
   it('rejects a mismatched prevLogTerm and returns the first index of the conflicting term', () => {
     const state = createServer({ currentTerm: 4, terms: [1, 2, 2, 2] });
-    expect(sent(deliver(state, 'b', append(4, 4, 4, [4])))).toEqual([
+    expect(getSentMessages(deliver(state, 'b', append(4, 4, 4, [4])))).toEqual([
       { to: 'b', message: rejected(4, 4, 2, 2) },
     ]);
   });
@@ -122,16 +128,16 @@ describe('AppendEntries at a follower (5.3, Figure 2)', () => {
       write: 1,
       ops: [
         { kind: 'truncateFrom', index: 3 },
-        { kind: 'append', index: 3, value: command(3) },
-        { kind: 'append', index: 4, value: command(4) },
+        { kind: 'append', index: 3, value: commandEntry(3) },
+        { kind: 'append', index: 4, value: commandEntry(4) },
       ],
     });
     expect(terms(state)).toEqual([1, 2, 3, 4]);
     // Only the first two entries count as durable until the new write completes.
     expect(state.durability.durableIndex).toBe(2);
-    persisted(state, 1);
+    completeWrite(state, 1);
     expect(state.durability).toMatchObject({ durableIndex: 4, unstable: [] });
-    expect(notes(effects)).toEqual([{ code: 'log-truncated', data: { from: 3, to: 4, term: 2 } }]);
+    expect(getTraceNotes(effects)).toEqual([{ code: 'log-truncated', data: { from: 3, to: 4, term: 2 } }]);
   });
 
   it('advances its commit index to leaderCommit, but not beyond the entries that the message verified', () => {
@@ -154,8 +160,8 @@ describe('AppendEntries at a follower (5.3, Figure 2)', () => {
   it('acknowledges a duplicate message without changing its log', () => {
     const state = createServer({ currentTerm: 1, terms: [1] });
     deliver(state, 'b', append(1, 1, 1, [1, 1]));
-    persisted(state, 1);
-    expect(essentialEffects(deliver(state, 'b', append(1, 1, 1, [1, 1])))).toEqual([
+    completeWrite(state, 1);
+    expect(getEssentialEffects(deliver(state, 'b', append(1, 1, 1, [1, 1])))).toEqual([
       electionTimer,
       { type: 'send', to: 'b', message: accepted(1, 3) },
     ]);
@@ -163,7 +169,7 @@ describe('AppendEntries at a follower (5.3, Figure 2)', () => {
 
   it('does not rewrite entries that it already has, across several terms', () => {
     const state = createServer({ currentTerm: 4, terms: [1, 2, 3, 4] });
-    expect(essentialEffects(deliver(state, 'b', append(4, 0, 0, [1, 2, 3, 4])))).toEqual([
+    expect(getEssentialEffects(deliver(state, 'b', append(4, 0, 0, [1, 2, 3, 4])))).toEqual([
       electionTimer,
       { type: 'send', to: 'b', message: accepted(4, 4) },
     ]);
@@ -185,19 +191,21 @@ describe('AppendEntries at a follower (5.3, Figure 2)', () => {
 
   it('rejects an out-of-order message and accepts it when it is resent', () => {
     const state = createServer({ currentTerm: 1, terms: [1] });
-    expect(sent(deliver(state, 'b', append(1, 3, 1, [1])))[0]?.message).toMatchObject({ success: false });
+    expect(getSentMessages(deliver(state, 'b', append(1, 3, 1, [1])))[0]?.message).toMatchObject({
+      success: false,
+    });
     deliver(state, 'b', append(1, 1, 1, [1, 1]));
     deliver(state, 'b', append(1, 3, 1, [1]));
     expect(lastIndex(state.log)).toBe(4);
   });
 
-  it('does not treat replacement entries as durable when the write of truncated ones completes', () => {
+  it('does not treat new entries as durable when the disk write of the entries they replaced completes', () => {
     const state = createServer({ currentTerm: 2, terms: [1] });
     deliver(state, 'b', append(2, 1, 1, [2, 2, 2]));
     deliver(state, 'c', append(3, 1, 1, [3]));
-    persisted(state, 1);
+    completeWrite(state, 1);
     expect(state.durability.durableIndex).toBe(1);
-    persisted(state, 2);
+    completeWrite(state, 2);
     expect(state.durability.durableIndex).toBe(2);
   });
 });
@@ -217,9 +225,9 @@ describe('Figure 7: the six followers of the leader of term 8', () => {
     const voters = ['a', 'l', 'x'];
     const follower = createServer({ currentTerm: Math.max(...held), terms: held, voters });
     const leader = createServer({ currentTerm: 7, terms: leaderTerms, voters });
-    timeout(leader, 'election');
+    fireTimer(leader, 'election');
     deliver(leader, 'x', { type: 'requestPreVoteResponse', term: 7, requestTerm: 7, voteGranted: true });
-    persisted(leader, 1);
+    completeWrite(leader, 1);
     let effects = deliver(leader, 'x', { type: 'requestVoteResponse', term: 8, voteGranted: true });
     let roundTrips = 0;
     // The leader knows this follower as "l", and the follower knows the leader as "x". Only the logs matter
@@ -229,8 +237,8 @@ describe('Figure 7: the six followers of the leader of term 8', () => {
       if (message === undefined) break;
       roundTrips += 1;
       const answers = deliver(follower, 'x', message);
-      for (const effect of answers) if (effect.type === 'persist') persisted(follower, effect.write);
-      const [answer] = sent(answers);
+      for (const effect of answers) if (effect.type === 'persist') completeWrite(follower, effect.write);
+      const [answer] = getSentMessages(answers);
       if (answer === undefined) throw new Error('the follower did not respond');
       effects = deliver(leader, 'l', answer.message);
     }
@@ -249,7 +257,7 @@ describe('log replication at the leader (5.3)', () => {
 
   it('turns a batch of client writes into one disk write and one message per follower', () => {
     const state = leading();
-    const entries = [1, 2, 3].map(() => command(2, 'x'));
+    const entries = [1, 2, 3].map(() => commandEntry(2, 'x'));
     const message = {
       type: 'appendEntries',
       term: 2,
@@ -259,7 +267,7 @@ describe('log replication at the leader (5.3)', () => {
       leaderCommit: 2,
       round: 0,
     };
-    expect(essentialEffects(deliver(state, 'z', requests(1, 2, 3)))).toEqual([
+    expect(getEssentialEffects(deliver(state, 'z', requests(1, 2, 3)))).toEqual([
       {
         type: 'persist',
         write: 3,
@@ -275,10 +283,10 @@ describe('log replication at the leader (5.3)', () => {
     deliver(state, 'b', accepted(2, 3));
     deliver(state, 'c', accepted(2, 3));
     expect(state.commitIndex).toBe(2);
-    const effects = persisted(state, 3);
+    const effects = completeWrite(state, 3);
     expect(state.commitIndex).toBe(3);
     expect(effects.filter(({ type }) => type === 'commit')).toHaveLength(1);
-    expect(notes(effects)).toEqual([
+    expect(getTraceNotes(effects)).toEqual([
       { code: 'committed', data: { first: 3, last: 3, term: 2, holders: 'a b c' } },
     ]);
   });
@@ -293,13 +301,13 @@ describe('log replication at the leader (5.3)', () => {
   it('responds to the client once the entry has been applied', () => {
     const state = leading();
     deliver(state, 'z', requests(7));
-    persisted(state, 3);
+    completeWrite(state, 3);
     deliver(state, 'b', accepted(2, 3));
     deliver(state, 'c', accepted(2, 3));
     const result = Uint8Array.of(9);
     const effects = step(state, {
       type: 'executed',
-      now: nowMs,
+      now: testNowMs,
       outcomes: [{ index: 3, result }],
       digest: '',
     });
@@ -321,7 +329,7 @@ describe('log replication at the leader (5.3)', () => {
   it('sends followers the new commit index immediately when commitNoticeMs is 0', () => {
     const state = leading();
     deliver(state, 'z', requests(1));
-    persisted(state, 3);
+    completeWrite(state, 3);
     deliver(state, 'b', accepted(2, 3));
     const effects = deliver(state, 'c', accepted(2, 3));
     for (const to of ['b', 'c', 'd', 'e']) {
@@ -329,32 +337,32 @@ describe('log replication at the leader (5.3)', () => {
     }
   });
 
-  it('skips the delayed commit notice if new entries have carried the commit index', () => {
+  it('sends no separate commit index update if new entries have already carried the commit index', () => {
     const state = leading({ commitNoticeMs: 5 });
-    timeout(state, 'commit');
+    fireTimer(state, 'commit');
     deliver(state, 'z', requests(1));
-    persisted(state, 3);
+    completeWrite(state, 3);
     deliver(state, 'b', accepted(2, 3));
-    expect(essentialEffects(deliver(state, 'c', accepted(2, 3)))).toMatchObject([
+    expect(getEssentialEffects(deliver(state, 'c', accepted(2, 3)))).toMatchObject([
       { type: 'commit' },
       { type: 'setTimer', timer: 'commit', afterMs: 5 },
     ]);
     deliver(state, 'z', requests(2));
-    expect(timeout(state, 'commit')).toEqual([]);
+    expect(fireTimer(state, 'commit')).toEqual([]);
   });
 
-  it('postpones the commit notice while the commit index keeps advancing', () => {
+  it('postpones the separate commit index update while the commit index keeps advancing', () => {
     const state = leading({ commitNoticeMs: 5 });
-    timeout(state, 'commit');
+    fireTimer(state, 'commit');
     const commit = (index: number) => {
       deliver(state, 'z', requests(index));
-      persisted(state, index);
+      completeWrite(state, index);
       for (const follower of ['b', 'c']) deliver(state, follower, accepted(2, index));
     };
     commit(3);
     commit(4);
-    expect(timeout(state, 'commit')).toEqual([{ type: 'setTimer', timer: 'commit', afterMs: 5 }]);
-    expect(appends(timeout(state, 'commit'), 'd')).toMatchObject([{ entries: [], leaderCommit: 4 }]);
+    expect(fireTimer(state, 'commit')).toEqual([{ type: 'setTimer', timer: 'commit', afterMs: 5 }]);
+    expect(appends(fireTimer(state, 'commit'), 'd')).toMatchObject([{ entries: [], leaderCommit: 4 }]);
   });
 
   it('pipelines messages up to the in-flight limit and then batches further entries', () => {
@@ -362,7 +370,7 @@ describe('log replication at the leader (5.3)', () => {
     const counts = [1, 2, 3, 4].map((number) => appends(deliver(state, 'z', requests(number)), 'b').length);
     expect(counts).toEqual([1, 1, 0, 0]);
     expect(appends(deliver(state, 'b', accepted(2, 3)), 'b')).toMatchObject([
-      { prevLogIndex: 4, entries: [command(2, 'x'), command(2, 'x')] },
+      { prevLogIndex: 4, entries: [commandEntry(2, 'x'), commandEntry(2, 'x')] },
     ]);
     expect(appends(deliver(state, 'z', requests(5)), 'b')).toEqual([]);
   });
@@ -374,7 +382,7 @@ describe('log replication at the leader (5.3)', () => {
     expect(appends(deliver(state, 'z', requests(2)), 'b')).toEqual([]);
     expect(appends(deliver(state, 'z', requests(3)), 'b')).toEqual([]);
     expect(appends(deliver(state, 'b', accepted(2, 3)), 'b')).toMatchObject([
-      { prevLogIndex: 3, entries: [command(2, 'x'), command(2, 'x')] },
+      { prevLogIndex: 3, entries: [commandEntry(2, 'x'), commandEntry(2, 'x')] },
     ]);
     expect(appends(deliver(state, 'z', requests(4)), 'b')).toHaveLength(1);
   });
@@ -407,13 +415,16 @@ describe('log replication at the leader (5.3)', () => {
     ['after its own last entry of the conflicting term', 4, 2, 6],
     ['at the start of a conflicting term that it lacks', 3, 2, 2],
     ['after the end of the follower’s shorter log', null, 3, 3],
-  ] as const)('after a rejection, retries %s', (_what, conflictTerm, conflictIndex, nextIndex) => {
-    const state = electAsLeader(createServer({ currentTerm: 7, terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6] }));
-    deliver(state, 'b', rejected(8, 10, conflictTerm, conflictIndex));
-    expect(state.role).toMatchObject({ progress: { b: { nextIndex } } });
-  });
+  ] as const)(
+    'after a rejected AppendEntries, resumes sending %s',
+    (_what, conflictTerm, conflictIndex, nextIndex) => {
+      const state = electAsLeader(createServer({ currentTerm: 7, terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6] }));
+      deliver(state, 'b', rejected(8, 10, conflictTerm, conflictIndex));
+      expect(state.role).toMatchObject({ progress: { b: { nextIndex } } });
+    },
+  );
 
-  it('never increases nextIndex on a rejection, whatever the hint', () => {
+  it('never increases `nextIndex` on a rejection, whichever index the follower suggests', () => {
     const state = leading();
     deliver(state, 'b', rejected(2, 1, null, 1));
     deliver(state, 'z', requests(1, 2, 3));
@@ -433,7 +444,7 @@ describe('log replication at the leader (5.3)', () => {
     expect(effects).toEqual([]);
     const found = deliver(state, 'b', rejected(2, 3, null, 3));
     expect(appends(found, 'b')).toMatchObject([{ prevLogIndex: 2 }]);
-    expect(notes(found)).toEqual([
+    expect(getTraceNotes(found)).toEqual([
       { code: 'append-rejected', data: { from: 'b', prevLogIndex: 3, conflictTerm: null, nextIndex: 3 } },
     ]);
     expect(appends(deliver(state, 'z', requests(2)), 'b')).toEqual([]);
@@ -442,10 +453,10 @@ describe('log replication at the leader (5.3)', () => {
 
   it('skips the heartbeat for a follower that was recently sent entries (5.2)', () => {
     const state = leading();
-    const soon = nowMs + state.options.heartbeatMs / 2;
+    const soon = testNowMs + state.options.heartbeatMs / 2;
     deliver(state, 'z', requests(1));
-    expect(appends(timeout(state, 'heartbeat', soon - 1), 'b')).toEqual([]);
-    expect(appends(timeout(state, 'heartbeat', soon), 'b')).toHaveLength(1);
+    expect(appends(fireTimer(state, 'heartbeat', soon - 1), 'b')).toEqual([]);
+    expect(appends(fireTimer(state, 'heartbeat', soon), 'b')).toHaveLength(1);
   });
 
   it('keeps its leadership at the longest allowed heartbeat interval when writes cause skipped heartbeats', () => {
@@ -464,25 +475,25 @@ describe('log replication at the leader (5.3)', () => {
   it('sends only heartbeats to an unresponsive follower, and resumes entries when it responds', () => {
     const state = leading({ checkQuorum: false });
     deliver(state, 'z', requests(1));
-    const later = nowMs + 150;
-    expect(appends(timeout(state, 'heartbeat', later), 'b')).toMatchObject([
+    const later = testNowMs + 150;
+    expect(appends(fireTimer(state, 'heartbeat', later), 'b')).toMatchObject([
       { prevLogIndex: 2, entries: [] },
     ]);
-    expect(appends(timeout(state, 'heartbeat', later + 50), 'b')).toMatchObject([
+    expect(appends(fireTimer(state, 'heartbeat', later + 50), 'b')).toMatchObject([
       { prevLogIndex: 2, entries: [] },
     ]);
     expect(appends(deliver(state, 'z', requests(2), later + 55), 'b')).toEqual([]);
     expect(appends(deliver(state, 'b', accepted(2, 2), later + 60), 'b')).toMatchObject([
-      { prevLogIndex: 2, entries: [command(2, 'x'), command(2, 'x')] },
+      { prevLogIndex: 2, entries: [commandEntry(2, 'x'), commandEntry(2, 'x')] },
     ]);
   });
 
-  it('probes a follower as soon as its link is restored', () => {
+  it('checks where a follower’s log matches as soon as the link to it is restored', () => {
     const state = leading();
     deliver(state, 'z', requests(1));
-    step(state, { type: 'peerDown', now: nowMs, peer: 'b' });
+    step(state, { type: 'peerDown', now: testNowMs, peer: 'b' });
     expect(appends(deliver(state, 'z', requests(2)), 'b')).toEqual([]);
-    const effects = step(state, { type: 'peerUp', now: nowMs, peer: 'b' });
+    const effects = step(state, { type: 'peerUp', now: testNowMs, peer: 'b' });
     expect(appends(effects, 'b')).toMatchObject([{ prevLogIndex: 2, entries: [{}, {}] }]);
   });
 

@@ -1,22 +1,32 @@
 import { assert, type Index, type NodeId } from '../../core/index.js';
-import { announceSpeed } from '../log/index.js';
-import { replicationTargets } from './configuration.js';
+import { getClockSpeedAnnouncement } from '../log/index.js';
+import { getReplicationTargets } from './configuration.js';
 import * as logs from './log.js';
 import type { AppendEntriesRejected } from './messages.js';
-import { becomeProbe, becomeReplicate, createProgress, pauseReplication, progressOf } from './progress.js';
+import {
+  createFollowerProgress,
+  enterProbeMode,
+  enterReplicateMode,
+  getFollowerProgress,
+  pauseReplication,
+} from './progress.js';
 import { sendSnapshot } from './snapshots.js';
-import type { LeaderRole, Progress, RaftState } from './state.js';
-import { appendToLog, type Step, send } from './step.js';
+import type { LeaderRole, RaftFollowerProgress, RaftState } from './state.js';
+import { appendToLog, type RaftStepContext, send } from './step.js';
 
 /** Appends entries to the leader's own log. Call `replicate` to send them. */
-export function appendAsLeader(step: Step, leader: LeaderRole, entries: readonly logs.LogEntry[]): void {
-  for (const entry of entries) leader.uncommittedBytes += logs.entryBytes(entry);
+export function appendAsLeader(
+  step: RaftStepContext,
+  leader: LeaderRole,
+  entries: readonly logs.LogEntry[],
+): void {
+  for (const entry of entries) leader.uncommittedBytes += logs.estimateEntryBytes(entry);
   appendToLog(step, entries);
 }
 
 /** Sends each follower as many new entries as flow control allows. */
-export function replicate(step: Step, leader: LeaderRole): void {
-  for (const node of leader.others) replicateTo(step, leader, node);
+export function replicateToAllFollowers(step: RaftStepContext, leader: LeaderRole): void {
+  for (const node of leader.others) replicateToFollower(step, leader, node);
 }
 
 /**
@@ -24,18 +34,18 @@ export function replicate(step: Step, leader: LeaderRole): void {
  * servers that have yet to learn of their removal.
  */
 export function syncProgressWithConfiguration(
-  step: Step,
+  step: RaftStepContext,
   leader: LeaderRole,
   leaving: readonly NodeId[] = [],
 ): void {
   const { state, now } = step;
-  const members = replicationTargets(state.configuration, state.self);
+  const members = getReplicationTargets(state.configuration, state.self);
   leader.others = [...new Set([...members, ...leaving])];
   for (const node of leader.others) {
     // Use `Object.hasOwn`, because a node id could be the name of an inherited property such as
     // `constructor`.
     if (!Object.hasOwn(leader.progress, node))
-      leader.progress[node] = createProgress(logs.lastIndex(state.log) + 1, now);
+      leader.progress[node] = createFollowerProgress(logs.lastIndex(state.log) + 1, now);
   }
   for (const node of Object.keys(leader.progress)) {
     if (!leader.others.includes(node)) delete leader.progress[node];
@@ -46,9 +56,9 @@ export function syncProgressWithConfiguration(
  * Sends entries to a follower until its window is full. Messages are pipelined (dissertation 10.2.2), except
  * in probe mode, which sends one at a time.
  */
-export function replicateTo(step: Step, leader: LeaderRole, node: NodeId): void {
+export function replicateToFollower(step: RaftStepContext, leader: LeaderRole, node: NodeId): void {
   const { state } = step;
-  const progress = progressOf(leader, node);
+  const progress = getFollowerProgress(leader, node);
   while (progress.nextIndex <= logs.lastIndex(state.log)) {
     if (progress.mode === 'snapshot' || progress.isPaused) return;
     if (isWindowFull(state, progress)) return;
@@ -61,14 +71,19 @@ export function replicateTo(step: Step, leader: LeaderRole, node: NodeId): void 
  * Returns whether the in-flight limits are reached. The next message's size is ignored, so that one message
  * can always be sent.
  */
-function isWindowFull({ options }: RaftState, { inflight, inflightBytes }: Progress): boolean {
+function isWindowFull({ options }: RaftState, { inflight, inflightBytes }: RaftFollowerProgress): boolean {
   return inflight.length >= options.inflightMessagesMax || inflightBytes >= options.inflightBytesMax;
 }
 
-function sendEntries(step: Step, leader: LeaderRole, node: NodeId, progress: Progress): void {
+function sendEntries(
+  step: RaftStepContext,
+  leader: LeaderRole,
+  node: NodeId,
+  progress: RaftFollowerProgress,
+): void {
   const { log, options } = step.state;
   const prevLogIndex = progress.nextIndex - 1;
-  const { entries, bytes } = logs.sliceFrom(
+  const { entries, bytes } = logs.getEntryBatch(
     log,
     progress.nextIndex,
     options.entriesPerMessageMax,
@@ -88,8 +103,8 @@ function sendEntries(step: Step, leader: LeaderRole, node: NodeId, progress: Pro
  * Sends an empty AppendEntries. It prevents elections, carries the commit index and the round, and detects
  * lost entries.
  */
-export function sendHeartbeat(step: Step, leader: LeaderRole, node: NodeId): void {
-  sendAppend(step, leader, node, heartbeatPrevIndex(step.state, progressOf(leader, node)), []);
+export function sendHeartbeat(step: RaftStepContext, leader: LeaderRole, node: NodeId): void {
+  sendAppend(step, leader, node, heartbeatPrevIndex(step.state, getFollowerProgress(leader, node)), []);
 }
 
 /**
@@ -97,32 +112,32 @@ export function sendHeartbeat(step: Step, leader: LeaderRole, node: NodeId): voi
  * half an interval, unless a lease must be renewed. The gap between messages is therefore at most 1.5
  * intervals.
  */
-export function needsHeartbeat(step: Step, leader: LeaderRole, node: NodeId): boolean {
+export function needsHeartbeat(step: RaftStepContext, leader: LeaderRole, node: NodeId): boolean {
   const { options } = step.state;
-  const { mode, sentAt } = progressOf(leader, node);
+  const { mode, sentAt } = getFollowerProgress(leader, node);
   return options.leaseReads || mode !== 'replicate' || step.now - sentAt >= options.heartbeatMs / 2;
 }
 
 /**
- * Returns the `prevLogIndex` for a heartbeat. It is at least the log's offset, because earlier terms are
- * unknown.
+ * Returns the `prevLogIndex` for a heartbeat to a follower. It is never below the point up to which the log
+ * is compacted, because the terms of earlier entries are unknown.
  */
-function heartbeatPrevIndex({ log }: RaftState, progress: Progress): Index {
+function heartbeatPrevIndex({ log }: RaftState, progress: RaftFollowerProgress): Index {
   return Math.max(progress.nextIndex - 1, log.offset);
 }
 
 function sendAppend(
-  step: Step,
+  step: RaftStepContext,
   leader: LeaderRole,
   node: NodeId,
   prevLogIndex: Index,
   entries: readonly logs.LogEntry[],
 ): void {
   const { state } = step;
-  const prevLogTerm = logs.termAt(state.log, prevLogIndex);
+  const prevLogTerm = logs.getTermAtIndex(state.log, prevLogIndex);
   assert(prevLogTerm !== null, 'the leader knows the term at prevLogIndex');
   const { currentTerm: term, commitIndex: leaderCommit } = state;
-  const progress = progressOf(leader, node);
+  const progress = getFollowerProgress(leader, node);
   progress.commitSent = leaderCommit;
   progress.sentAt = step.now;
   send(step, node, {
@@ -133,12 +148,16 @@ function sendAppend(
     entries,
     leaderCommit,
     round: leader.round,
-    ...announceSpeed(state),
+    ...getClockSpeedAnnouncement(state),
   });
 }
 
 /** Records that a follower's durable log matches the leader's up to `matchIndex`. */
-export function onMatch(state: RaftState, progress: Progress, matchIndex: Index): void {
+export function recordFollowerMatchIndex(
+  state: RaftState,
+  progress: RaftFollowerProgress,
+  matchIndex: Index,
+): void {
   // Only a Byzantine follower can claim more entries than the leader has. Ignore it instead of crashing.
   if (matchIndex > logs.lastIndex(state.log)) return;
   progress.matchIndex = Math.max(progress.matchIndex, matchIndex);
@@ -151,14 +170,18 @@ export function onMatch(state: RaftState, progress: Progress, matchIndex: Index)
   }
   progress.inflight.splice(0, arrived);
   // Leave snapshot mode only if this response shows that the follower no longer needs the snapshot.
-  if (progress.mode !== 'snapshot' || progress.nextIndex > state.log.offset) becomeReplicate(progress);
+  if (progress.mode !== 'snapshot' || progress.nextIndex > state.log.offset) enterReplicateMode(progress);
 }
 
 /**
  * Moves `nextIndex` back after a rejected AppendEntries, skipping a whole term per round trip (section 5.3).
  * Returns false for a stale or duplicate rejection.
  */
-export function onRejected(state: RaftState, progress: Progress, message: AppendEntriesRejected): boolean {
+export function onAppendEntriesRejected(
+  state: RaftState,
+  progress: RaftFollowerProgress,
+  message: AppendEntriesRejected,
+): boolean {
   const { prevLogIndex, conflictTerm, conflictIndex } = message;
   if (progress.mode === 'snapshot' || prevLogIndex > logs.lastIndex(state.log)) return false;
   // The log may have been compacted since the request was sent, but the rejection still applies.
@@ -168,9 +191,9 @@ export function onRejected(state: RaftState, progress: Progress, message: Append
   // The follower has lost an entry that it had acknowledged, so discard all its earlier acknowledgements.
   if (prevLogIndex <= progress.matchIndex) progress.matchIndex = 0;
   const lastOfTerm =
-    conflictTerm === null ? null : logs.lastIndexOfTerm(state.log, conflictTerm, prevLogIndex);
+    conflictTerm === null ? null : logs.findLastIndexOfTerm(state.log, conflictTerm, prevLogIndex);
   const hinted = lastOfTerm === null ? conflictIndex : lastOfTerm + 1;
-  becomeProbe(progress, Math.min(prevLogIndex, hinted));
+  enterProbeMode(progress, Math.min(prevLogIndex, hinted));
   return true;
 }
 
@@ -178,7 +201,10 @@ export function onRejected(state: RaftState, progress: Progress, message: Append
  * Pauses replication to a follower that has stopped responding and may have lost the in-flight entries. It
  * receives only heartbeats until it responds again.
  */
-export function pauseIfUnresponsive({ now, state }: Step, progress: Progress): void {
+export function pauseReplicationIfUnresponsive(
+  { now, state }: RaftStepContext,
+  progress: RaftFollowerProgress,
+): void {
   const { mode, installDeadline, lastResponseAt } = progress;
   const isLost =
     mode === 'snapshot'

@@ -1,32 +1,47 @@
-import { type ClientResponse, type ControlRefusal, respond, respondRetryToAll } from '../client/index.js';
-import type { ControlRequester, LeaderRole } from './state.js';
-import type { Step } from './step.js';
+import {
+  type ClientResponse,
+  type ControlRefusalReason,
+  respondWithRetryToAllPending,
+  sendClientResponses,
+} from '../client/index.js';
+import type { AdminRequestId, LeaderRole } from './state.js';
+import type { RaftStepContext } from './step.js';
 
 /**
  * Asks the waiting clients and administrators to retry when the leader steps down. The response to a
  * leadership transfer is deferred until the new leader is known.
  */
-export function rejectPendingRequests(step: Step, leader: LeaderRole): void {
+export function rejectPendingRequests(step: RaftStepContext, leader: LeaderRole): void {
   step.state.pendingTransfer = leader.transfer;
-  respondRetryToAll(step, leader, leader.change?.requesters);
+  respondWithRetryToAllPending(step, leader, leader.change?.requesters);
 }
 
 /**
  * Responds to a leadership transfer request once the new leader is known. Without a definite `done`, two
  * administrators with different targets could retry for ever.
  */
-export function respondToTransfer(step: Step): void {
+export function respondToLeadershipTransfer(step: RaftStepContext): void {
   const { pendingTransfer, leader } = step.state;
   step.state.pendingTransfer = null;
   if (pendingTransfer !== null)
-    respondToControl(step, pendingTransfer.requesters, pendingTransfer.to === leader ? 'done' : 'retry');
+    respondToControlRequest(
+      step,
+      pendingTransfer.requesters,
+      pendingTransfer.to === leader ? 'done' : 'retry',
+    );
 }
 
-/** Maximum number of requests that may wait for the same change. Further requests get a `busy` response. */
+/**
+ * Maximum number of requests that may wait for the same membership change or leadership transfer. Further
+ * requests get a `busy` response.
+ */
 const maxRequesters = 64;
 
-/** Adds a requester to a change that is already in progress. Returns false if there are too many. */
-export function addRequester(requesters: ControlRequester[], requester: ControlRequester): boolean {
+/**
+ * Adds a client to those waiting for a membership change or leadership transfer that is already in progress.
+ * Returns false if too many are waiting.
+ */
+export function addControlRequester(requesters: AdminRequestId[], requester: AdminRequestId): boolean {
   if (requesters.some(({ client, request }) => client === requester.client && request === requester.request))
     return true;
   if (requesters.length >= maxRequesters) return false;
@@ -34,17 +49,18 @@ export function addRequester(requesters: ControlRequester[], requester: ControlR
   return true;
 }
 
-export type ControlResult = 'done' | 'retry' | 'busy' | ControlRefusal;
+export type ControlRequestResult = 'done' | 'retry' | 'busy' | ControlRefusalReason;
 
-export function respondToControl(
-  step: Step,
-  requesters: readonly ControlRequester[],
-  answer: ControlResult,
+export function respondToControlRequest(
+  step: RaftStepContext,
+  requesters: readonly AdminRequestId[],
+  answer: ControlRequestResult,
 ): void {
-  for (const { client, request } of requesters) respond(step, client, [controlResponse(request, answer)]);
+  for (const { client, request } of requesters)
+    sendClientResponses(step, client, [controlResponse(request, answer)]);
 }
 
-function controlResponse(request: number, answer: ControlResult): ClientResponse {
+function controlResponse(request: number, answer: ControlRequestResult): ClientResponse {
   switch (answer) {
     case 'done':
       return { request, status: 'ok', result: new Uint8Array() };

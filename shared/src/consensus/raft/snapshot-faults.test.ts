@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { excludingNodes, TestCluster } from './testing/index.js';
+import { createFilterExcludingNodes, TestCluster } from './testing/index.js';
 
 /** Creates three servers in which s1 has compacted far beyond the log of s3, which was unreachable. */
 function behind(): TestCluster {
@@ -7,7 +7,7 @@ function behind(): TestCluster {
   cluster.elect('s1');
   for (let i = 0; i < 30; i++) {
     cluster.propose('s1', `${i}`);
-    cluster.settle(excludingNodes('s3'));
+    cluster.settle(createFilterExcludingNodes('s3'));
   }
   cluster.nowMs += cluster.options.heartbeatMs;
   return cluster;
@@ -43,7 +43,7 @@ describe('snapshots with crashes and leader changes', () => {
     const { offset } = cluster.state('s1').log;
     for (let i = 0; i < 10; i++) {
       cluster.propose('s1', `${i}`);
-      cluster.settle(excludingNodes('s3'));
+      cluster.settle(createFilterExcludingNodes('s3'));
     }
     expect(cluster.state('s1').log.offset).toBeGreaterThan(offset);
     for (const answer of answers) cluster.deliver(answer);

@@ -1,23 +1,23 @@
 import { describe, expect, it } from 'vitest';
 import { emptyDisk } from '../../core/index.js';
 import { initialConfigurationId } from '../client/index.js';
-import { configurationOf } from './configuration.js';
+import { createConfiguration } from './configuration.js';
 import { lastIndex } from './log.js';
 import type { InstallSnapshot } from './messages.js';
 import { raftServer } from './raft.js';
 import type { RaftState } from './state.js';
 import {
-  command,
+  commandEntry,
+  completeWrite,
   createServer,
   deliver,
-  essentialEffects,
-  notes,
-  nowMs,
-  persisted,
-  sent,
+  fireTimer,
+  getEssentialEffects,
+  getSentMessages,
+  getTraceNotes,
   step,
   TestCluster,
-  timeout,
+  testNowMs,
 } from './testing/index.js';
 
 const voters = ['a', 'b', 'c', 'd', 'e'];
@@ -26,15 +26,15 @@ const install = (lastIncludedIndex: number, lastIncludedTerm: number, term = 3):
   term,
   lastIncludedIndex,
   lastIncludedTerm,
-  configuration: { ...initialConfigurationId, configuration: configurationOf(voters) },
+  configuration: { ...initialConfigurationId, configuration: createConfiguration(voters) },
 });
 const arrive = (state: RaftState, message: InstallSnapshot) =>
-  step(state, { type: 'deliver', now: nowMs, from: 'b', message, snapshot: {} });
+  step(state, { type: 'deliver', now: testNowMs, from: 'b', message, snapshot: {} });
 const installed = (state: RaftState, index: number) =>
-  step(state, { type: 'snapshotInstalled', now: nowMs, index });
+  step(state, { type: 'snapshotInstalled', now: testNowMs, index });
 const metaOf = (index: number, term: number) => ({
   lastIncludedTerm: term,
-  configuration: { ...initialConfigurationId, configuration: configurationOf(voters) },
+  configuration: { ...initialConfigurationId, configuration: createConfiguration(voters) },
   compactedIndex: index,
   compactedTerm: term,
 });
@@ -52,14 +52,14 @@ describe('taking snapshots (section 7)', () => {
       round: 0,
     });
     const outcomes = [1, 2, 3, 4].map((index) => ({ index, result: new Uint8Array() }));
-    return { state, effects: step(state, { type: 'executed', now: nowMs, outcomes, digest: '' }) };
+    return { state, effects: step(state, { type: 'executed', now: testNowMs, outcomes, digest: '' }) };
   };
 
-  it('takes a snapshot after enough applied entries and retains trailing entries', () => {
+  it('takes a snapshot after enough entries are applied, and keeps the last few of them in the log', () => {
     const { state, effects } = applied({ snapshotEveryEntries: 4, snapshotTrailingEntries: 2 });
     const meta = {
       lastIncludedTerm: 2,
-      configuration: { ...initialConfigurationId, configuration: configurationOf(voters) },
+      configuration: { ...initialConfigurationId, configuration: createConfiguration(voters) },
       compactedIndex: 2,
       compactedTerm: 1,
     };
@@ -67,7 +67,7 @@ describe('taking snapshots (section 7)', () => {
       { type: 'takeSnapshot', index: 4, meta, ops: [{ kind: 'compactTo', index: 2 }] },
     ]);
     expect(state.log.offset).toBe(0);
-    step(state, { type: 'snapshotTaken', now: nowMs, index: 4 });
+    step(state, { type: 'snapshotTaken', now: testNowMs, index: 4 });
     expect(state.log).toMatchObject({ offset: 2, offsetPosition: { term: 1 }, epochRuns: [[3, 2]] });
     expect(state.snapshot).toEqual({ index: 4, meta });
   });
@@ -76,8 +76,8 @@ describe('taking snapshots (section 7)', () => {
     const { state } = applied({ snapshotEveryEntries: 1 });
     expect(state.taking).not.toBeNull();
     const outcomes = [{ index: 4, result: new Uint8Array() }];
-    expect(step(state, { type: 'executed', now: nowMs, outcomes, digest: '' })).toEqual([]);
-    expect(() => step(state, { type: 'executed', now: nowMs, outcomes: [], digest: '' })).toThrow(
+    expect(step(state, { type: 'executed', now: testNowMs, outcomes, digest: '' })).toEqual([]);
+    expect(() => step(state, { type: 'executed', now: testNowMs, outcomes: [], digest: '' })).toThrow(
       'contains at least one result',
     );
   });
@@ -98,23 +98,23 @@ describe('taking snapshots (section 7)', () => {
       round: 0,
     });
     const outcomes = [{ index: 1, result: new Uint8Array() }];
-    expect(step(state, { type: 'executed', now: nowMs, outcomes, digest: '' })).toEqual([]);
+    expect(step(state, { type: 'executed', now: testNowMs, outcomes, digest: '' })).toEqual([]);
   });
 });
 
 describe('installing snapshots (Figure 13)', () => {
-  it('keeps the election timer running while it installs the snapshot that makes it a voter', () => {
+  it('keeps the election timer running while a server installs the snapshot that makes it a voter', () => {
     const state = createServer({ currentTerm: 3, voters: ['b', 'c', 'd'] });
     arrive(state, install(9, 3));
-    expect(timeout(state, 'election')).toEqual([{ type: 'setTimer', timer: 'election', afterMs: 150 }]);
+    expect(fireTimer(state, 'election')).toEqual([{ type: 'setTimer', timer: 'election', afterMs: 150 }]);
     installed(state, 9);
-    timeout(state, 'election', nowMs + 150);
+    fireTimer(state, 'election', testNowMs + 150);
     expect(state.role.name).toBe('pre-candidate');
   });
 
   it('replaces a shorter log and responds to the leader once the snapshot is durable', () => {
     const state = createServer({ currentTerm: 3, terms: [1, 1] });
-    expect(essentialEffects(arrive(state, install(9, 3)))).toEqual([
+    expect(getEssentialEffects(arrive(state, install(9, 3)))).toEqual([
       { type: 'setTimer', timer: 'election', afterMs: 150 },
       {
         type: 'installSnapshot',
@@ -124,7 +124,7 @@ describe('installing snapshots (Figure 13)', () => {
       },
     ]);
     expect(lastIndex(state.log)).toBe(2);
-    expect(essentialEffects(installed(state, 9))).toEqual([
+    expect(getEssentialEffects(installed(state, 9))).toEqual([
       { type: 'send', to: 'b', message: { type: 'installSnapshotResponse', term: 3, matchIndex: 9 } },
     ]);
     expect(state).toMatchObject({
@@ -144,12 +144,12 @@ describe('installing snapshots (Figure 13)', () => {
     expect(state.log).toMatchObject({
       offset: 2,
       offsetPosition: { term: 2 },
-      entries: [command(3), command(3)],
+      entries: [commandEntry(3), commandEntry(3)],
     });
     expect(state.durability.durableIndex).toBe(4);
   });
 
-  it('writes no log operations if the log is empty', () => {
+  it('writes no log changes to disk if the follower’s log is empty', () => {
     const effects = arrive(createServer({ currentTerm: 3 }), install(2, 2));
     expect(effects.find(({ type }) => type === 'installSnapshot')).toMatchObject({ ops: [] });
   });
@@ -172,7 +172,7 @@ describe('installing snapshots (Figure 13)', () => {
       leaderCommit: 3,
       round: 0,
     });
-    expect(essentialEffects(arrive(state, install(2, 2))).slice(1)).toEqual([
+    expect(getEssentialEffects(arrive(state, install(2, 2))).slice(1)).toEqual([
       { type: 'send', to: 'b', message: { type: 'installSnapshotResponse', term: 3, matchIndex: 3 } },
     ]);
     expect(state.installing).toBeNull();
@@ -185,15 +185,15 @@ describe('installing snapshots (Figure 13)', () => {
       term: 3,
       prevLogIndex: 1,
       prevLogTerm: 1,
-      entries: [command(3), command(3)],
+      entries: [commandEntry(3), commandEntry(3)],
       leaderCommit: 3,
       round: 0,
     });
     const effects = arrive(state, install(3, 3));
-    expect(sent(effects)).toEqual([
+    expect(getSentMessages(effects)).toEqual([
       { to: 'b', message: { type: 'installSnapshotResponse', term: 3, matchIndex: 1 } },
     ]);
-    expect(notes(effects)).toEqual([
+    expect(getTraceNotes(effects)).toEqual([
       { code: 'snapshot-stale', data: { from: 'b', index: 3, commitIndex: 3 } },
     ]);
   });
@@ -204,14 +204,14 @@ describe('installing snapshots (Figure 13)', () => {
     deliver(state, 'b', { ...message, leaderCommit: 2, round: 0 });
     arrive(state, install(9, 3));
     const outcomes = [1, 2].map((index) => ({ index, result: new Uint8Array() }));
-    expect(step(state, { type: 'executed', now: nowMs, outcomes, digest: '' })).toEqual([]);
-    step(state, { type: 'peerDown', now: nowMs, peer: 'b' });
+    expect(step(state, { type: 'executed', now: testNowMs, outcomes, digest: '' })).toEqual([]);
+    step(state, { type: 'peerDown', now: testNowMs, peer: 'b' });
     expect(installed(state, 9)).toEqual([]);
   });
 
   it('rejects a snapshot from an earlier term', () => {
     const state = createServer({ currentTerm: 4, terms: [1] });
-    expect(essentialEffects(arrive(state, install(9, 3)))).toEqual([
+    expect(getEssentialEffects(arrive(state, install(9, 3)))).toEqual([
       { type: 'send', to: 'b', message: { type: 'installSnapshotResponse', term: 4, matchIndex: 0 } },
     ]);
   });
@@ -228,28 +228,28 @@ describe('installing snapshots (Figure 13)', () => {
       round: 0,
     });
     const outcomes = [1, 2].map((index) => ({ index, result: new Uint8Array() }));
-    step(state, { type: 'executed', now: nowMs, outcomes, digest: '' });
+    step(state, { type: 'executed', now: testNowMs, outcomes, digest: '' });
     expect(state.taking?.index).toBe(2);
     expect(arrive(state, install(9, 3)).some(({ type }) => type === 'installSnapshot')).toBe(true);
-    step(state, { type: 'snapshotTaken', now: nowMs, index: 2 });
-    expect(sent(installed(state, 9))).toEqual([
+    step(state, { type: 'snapshotTaken', now: testNowMs, index: 2 });
+    expect(getSentMessages(installed(state, 9))).toEqual([
       { to: 'b', message: { type: 'installSnapshotResponse', term: 3, matchIndex: 9 } },
     ]);
     expect(state).toMatchObject({ taking: null, snapshot: { index: 9 }, log: { offset: 9 } });
   });
 
-  it('drops a second snapshot during an installation and reports the first to the new leader', () => {
+  it('ignores a second snapshot during an installation, and acknowledges the first one to the new leader', () => {
     const state = createServer({ currentTerm: 3 });
     arrive(state, install(9, 3));
     const late = {
       type: 'deliver',
-      now: nowMs,
+      now: testNowMs,
       from: 'c',
       message: install(12, 4, 4),
       snapshot: {},
     } as const;
-    expect(sent(step(state, late))).toEqual([]);
-    expect(sent(installed(state, 9))).toEqual([
+    expect(getSentMessages(step(state, late))).toEqual([]);
+    expect(getSentMessages(installed(state, 9))).toEqual([
       { to: 'c', message: { type: 'installSnapshotResponse', term: 4, matchIndex: 9 } },
     ]);
   });
@@ -257,7 +257,7 @@ describe('installing snapshots (Figure 13)', () => {
   it('keeps its state when a snapshot is corrupt, and accepts the next one', () => {
     const state = createServer({ currentTerm: 3, terms: [1, 1] });
     arrive(state, install(9, 3));
-    step(state, { type: 'snapshotRejected', now: nowMs, reason: 'digest' });
+    step(state, { type: 'snapshotRejected', now: testNowMs, reason: 'digest' });
     expect(state).toMatchObject({ installing: null, commitIndex: 0, log: { offset: 0 } });
     expect(arrive(state, install(9, 3)).some(({ type }) => type === 'installSnapshot')).toBe(true);
   });
@@ -270,12 +270,12 @@ describe('installing snapshots (Figure 13)', () => {
       term: 3,
       prevLogIndex: 2,
       prevLogTerm: 1,
-      entries: [command(3)],
+      entries: [commandEntry(3)],
       leaderCommit: 3,
       round: 0,
     } as const;
-    expect(sent(deliver(state, 'b', message))[0]?.message).toMatchObject({ success: false });
-    expect(essentialEffects(timeout(state, 'election'))).toEqual([
+    expect(getSentMessages(deliver(state, 'b', message))[0]?.message).toMatchObject({ success: false });
+    expect(getEssentialEffects(fireTimer(state, 'election'))).toEqual([
       { type: 'setTimer', timer: 'election', afterMs: 150 },
     ]);
     expect(lastIndex(state.log)).toBe(2);
@@ -348,13 +348,13 @@ describe('a follower that needs compacted entries', () => {
   it('is not sent a second snapshot when its link reconnects during the transfer', () => {
     const state = leaderSendingSnapshot(false);
     const rejection = { type: 'appendEntriesResponse', success: false, term: 3, round: 0 } as const;
-    for (const type of ['peerDown', 'peerUp'] as const) step(state, { type, now: nowMs, peer: 'b' });
+    for (const type of ['peerDown', 'peerUp'] as const) step(state, { type, now: testNowMs, peer: 'b' });
     const conflict = { prevLogIndex: 5, conflictTerm: null, conflictIndex: 1 };
     expect(deliver(state, 'b', { ...rejection, ...conflict })).toEqual([]);
     expect(modeOf(state)).toBe('snapshot');
   });
 
-  it('stays in snapshot mode until a response shows that it no longer needs the snapshot', () => {
+  it('is sent no entries until its response shows that it no longer needs the snapshot', () => {
     const state = leaderSendingSnapshot(false);
     const answer = (to: RaftState, matchIndex: number) =>
       deliver(to, 'b', { type: 'appendEntriesResponse', success: true, term: 3, matchIndex, round: 0 });
@@ -364,16 +364,18 @@ describe('a follower that needs compacted entries', () => {
     expect(modeOf(state)).toBe('replicate');
     // With no transfer in progress, the same response triggers a snapshot.
     const probing = leaderSendingSnapshot();
-    step(probing, { type: 'peerDown', now: nowMs, peer: 'b' });
+    step(probing, { type: 'peerDown', now: testNowMs, peer: 'b' });
     expect(answer(probing, 4)).toContainEqual(expect.objectContaining({ type: 'sendSnapshot', to: 'b' }));
   });
 
-  it('is probed again if it never confirms installing a received snapshot', () => {
+  it('has its log position checked again if it never confirms installing a received snapshot', () => {
     const state = leaderSendingSnapshot();
-    const before = sent(timeout(state, 'heartbeat', nowMs + 1_999)).find(({ to }) => to === 'b');
+    const before = getSentMessages(fireTimer(state, 'heartbeat', testNowMs + 1_999)).find(
+      ({ to }) => to === 'b',
+    );
     expect(before?.message).toMatchObject({ type: 'appendEntries', prevLogIndex: 5 });
     expect(modeOf(state)).toBe('snapshot');
-    timeout(state, 'heartbeat', nowMs + 2_000);
+    fireTimer(state, 'heartbeat', testNowMs + 2_000);
     expect(modeOf(state)).toBe('probe');
   });
 });
@@ -392,19 +394,19 @@ function leaderSendingSnapshot(isSent = true): RaftState {
   });
   const disk = {
     values: { hardState: { currentTerm: 2, votedFor: null } },
-    log: [{ index: 6, value: command(2) }],
+    log: [{ index: 6, value: commandEntry(2) }],
     snapshot: {
       index: 5,
       meta: {
         ...metaOf(5, 1),
-        configuration: { ...initialConfigurationId, configuration: configurationOf(['a', 'b', 'c']) },
+        configuration: { ...initialConfigurationId, configuration: createConfiguration(['a', 'b', 'c']) },
       },
     },
   };
-  raftServer.step(state, { type: 'start', now: nowMs, disk });
-  timeout(state, 'election');
+  raftServer.step(state, { type: 'start', now: testNowMs, disk });
+  fireTimer(state, 'election');
   deliver(state, 'c', { type: 'requestPreVoteResponse', term: 2, requestTerm: 2, voteGranted: true });
-  persisted(state, 1);
+  completeWrite(state, 1);
   deliver(state, 'c', { type: 'requestVoteResponse', term: 3, voteGranted: true });
   const rejection = {
     type: 'appendEntriesResponse',
@@ -415,13 +417,16 @@ function leaderSendingSnapshot(isSent = true): RaftState {
   } as const;
   const effects = deliver(state, 'b', { ...rejection, prevLogIndex: 6, conflictIndex: 1 });
   expect(effects.filter(({ type }) => type === 'sendSnapshot')).toHaveLength(1);
-  expect(notes(effects)).toContainEqual({ code: 'snapshot-sent', data: { to: 'b', index: 5, nextIndex: 1 } });
-  if (isSent) step(state, { type: 'snapshotSent', now: nowMs, to: 'b', ok: true });
+  expect(getTraceNotes(effects)).toContainEqual({
+    code: 'snapshot-sent',
+    data: { to: 'b', index: 5, nextIndex: 1 },
+  });
+  if (isSent) step(state, { type: 'snapshotSent', now: testNowMs, to: 'b', ok: true });
   deliver(
     state,
     'c',
     { type: 'appendEntriesResponse', success: true, term: 3, matchIndex: 7, round: 0 },
-    nowMs + 2_400,
+    testNowMs + 2_400,
   );
   return state;
 }
@@ -430,7 +435,7 @@ function modeOf(state: RaftState): string | undefined {
   return state.role.name === 'leader' ? state.role.progress['b']?.mode : undefined;
 }
 
-describe('recovery (Figure 2: persistent state)', () => {
+describe('a restarted server (Raft paper, Figure 2: persistent state)', () => {
   it('restores the snapshot, log, term and vote, and resets the commit index to the snapshot', () => {
     const cluster = new TestCluster(3, { snapshotEveryEntries: 5, snapshotTrailingEntries: 2 });
     cluster.elect('s1');
@@ -476,21 +481,23 @@ describe('recovery (Figure 2: persistent state)', () => {
   it('throws on startup if the disk contents are invalid', () => {
     const start = (disk: object) => {
       const state = createServer();
-      return () => raftServer.step(state, { type: 'start', now: nowMs, disk: { ...emptyDisk, ...disk } });
+      return () => raftServer.step(state, { type: 'start', now: testNowMs, disk: { ...emptyDisk, ...disk } });
     };
     expect(start({ values: { hardState: { currentTerm: -1, votedFor: null } } })).toThrow();
     expect(start({ log: [{ index: 1, value: { term: 1, kind: 'strange' } }] })).toThrow();
-    expect(start({ log: [{ index: 2, value: command(1) }] })).toThrow('the log on disk has no gaps');
+    expect(start({ log: [{ index: 2, value: commandEntry(1) }] })).toThrow('the log on disk has no gaps');
     const snapshot = { index: 3, meta: { ...metaOf(3, 1), compactedIndex: 1 } };
-    expect(start({ snapshot, log: [{ index: 2, value: command(1) }] })).toThrow('reaches the snapshot index');
+    expect(start({ snapshot, log: [{ index: 2, value: commandEntry(1) }] })).toThrow(
+      'reaches the snapshot index',
+    );
   });
 
   it('skips entries on disk that the snapshot covers', () => {
     const state = createServer();
-    const log = [1, 2, 3].map((index) => ({ index, value: command(1) }));
+    const log = [1, 2, 3].map((index) => ({ index, value: commandEntry(1) }));
     const disk = { ...emptyDisk, snapshot: { index: 2, meta: metaOf(2, 1) }, log };
-    step(state, { type: 'start', now: nowMs, disk });
-    expect(state.log).toMatchObject({ offset: 2, entries: [command(1)] });
+    step(state, { type: 'start', now: testNowMs, disk });
+    expect(state.log).toMatchObject({ offset: 2, entries: [commandEntry(1)] });
   });
 
   it('sends no vote response before the vote is durable', () => {
@@ -503,7 +510,7 @@ describe('recovery (Figure 2: persistent state)', () => {
       leadershipTransfer: false,
     });
     expect(effects.filter((effect) => effect.type === 'send' && effect.after === undefined)).toEqual([]);
-    persisted(state, 1);
+    completeWrite(state, 1);
     expect(state.durability.durableWrite).toBe(1);
   });
 });

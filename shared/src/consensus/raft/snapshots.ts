@@ -1,45 +1,45 @@
-import { assert, type DiskOp, type Epoch, type Index, type NodeId, note } from '../../core/index.js';
-import { completeSnapshot, resetToSnapshot, sendWhenDurable, snapshotIfDue } from '../log/index.js';
-import { configurationAt, restoreConfigurations } from './configuration-history.js';
+import { addTraceNote, assert, type DiskOp, type Epoch, type Index, type NodeId } from '../../core/index.js';
+import { completeSnapshot, requestSnapshotIfDue, resetToSnapshot, sendWhenDurable } from '../log/index.js';
+import { getConfigurationAtIndex, restoreConfigurations } from './configuration-history.js';
 import { acceptLeader } from './follower.js';
 import * as logs from './log.js';
 import type { InstallSnapshot } from './messages.js';
-import { becomeSnapshot } from './progress.js';
-import type { Progress } from './state.js';
-import type { Step } from './step.js';
+import { enterSnapshotMode } from './progress.js';
+import type { RaftFollowerProgress } from './state.js';
+import type { RaftStepContext } from './step.js';
 
 /**
  * Takes a snapshot if one is due, and stores the last included term and configuration with it (section 7).
  */
-export function takeSnapshotIfDue(step: Step): void {
+export function takeSnapshotIfDue(step: RaftStepContext): void {
   const { state } = step;
   const { snapshotEveryEntries: every, snapshotTrailingEntries: trailing } = state.options;
-  snapshotIfDue(step, state.log, every, trailing, (index, compactedIndex) => {
-    const lastIncludedTerm = logs.termAt(state.log, index);
-    const compactedTerm = logs.termAt(state.log, compactedIndex);
+  requestSnapshotIfDue(step, state.log, every, trailing, (index, compactedIndex) => {
+    const lastIncludedTerm = logs.getTermAtIndex(state.log, index);
+    const compactedTerm = logs.getTermAtIndex(state.log, compactedIndex);
     assert(
       lastIncludedTerm !== null && compactedTerm !== null,
       'the terms at the snapshot and compaction indexes are known',
     );
-    const configuration = configurationAt(state, index);
+    const configuration = getConfigurationAtIndex(state, index);
     return { lastIncludedTerm, configuration, compactedIndex, compactedTerm };
   });
 }
 
-export function onSnapshotTaken({ state }: Step): void {
+export function onSnapshotTaken({ state }: RaftStepContext): void {
   const { compactedIndex, compactedTerm: term } = completeSnapshot(state);
-  logs.compactTo(state.log, compactedIndex, { term });
+  logs.compactLog(state.log, compactedIndex, { term });
 }
 
 /**
  * Sends the latest snapshot to a follower that needs compacted entries. The runtime resumes an interrupted
  * transfer of the same snapshot.
  */
-export function sendSnapshot(step: Step, node: NodeId, progress: Progress): void {
+export function sendSnapshot(step: RaftStepContext, node: NodeId, progress: RaftFollowerProgress): void {
   const { state } = step;
   const { snapshot } = state;
   assert(snapshot !== null, 'a compacted log has a snapshot');
-  becomeSnapshot(progress);
+  enterSnapshotMode(progress);
   const { lastIncludedTerm, configuration } = snapshot.meta;
   const message: InstallSnapshot = {
     type: 'installSnapshot',
@@ -49,14 +49,14 @@ export function sendSnapshot(step: Step, node: NodeId, progress: Progress): void
     configuration,
   };
   step.effects.push({ type: 'sendSnapshot', to: node, message });
-  note(step, 'snapshot-sent', { to: node, index: snapshot.index, nextIndex: progress.nextIndex });
+  addTraceNote(step, 'snapshot-sent', { to: node, index: snapshot.index, nextIndex: progress.nextIndex });
 }
 
 /**
  * Handles an InstallSnapshot RPC whose data has fully arrived (Figure 13). It is dropped if another snapshot
  * is being installed, since the leader gets a response when that one finishes.
  */
-export function onInstallSnapshot(step: Step, from: NodeId, message: InstallSnapshot): void {
+export function onInstallSnapshot(step: RaftStepContext, from: NodeId, message: InstallSnapshot): void {
   const { state } = step;
   const isAccepted = acceptLeader(step, from);
   const index = message.lastIncludedIndex;
@@ -81,28 +81,31 @@ export function onInstallSnapshot(step: Step, from: NodeId, message: InstallSnap
 
 /** Returns whether the log contains the snapshot's last entry, in which case later entries are retained. */
 function keepsSuffix(log: logs.Log, index: Index, lastIncludedTerm: Epoch): boolean {
-  return logs.termAt(log, index) === lastIncludedTerm;
+  return logs.getTermAtIndex(log, index) === lastIncludedTerm;
 }
 
-/** Responds to a snapshot that covers only committed entries, so that the leader resumes sending entries. */
-function acknowledgeStaleSnapshot(step: Step, from: NodeId, index: Index): void {
+/**
+ * Replies to an InstallSnapshot RPC without installing it, because this server has already committed
+ * everything in the snapshot. The leader then resumes sending entries.
+ */
+function acknowledgeStaleSnapshot(step: RaftStepContext, from: NodeId, index: Index): void {
   const { commitIndex, currentTerm: term, durability } = step.state;
-  note(step, 'snapshot-stale', { from, index, commitIndex });
+  addTraceNote(step, 'snapshot-stale', { from, index, commitIndex });
   const matchIndex = Math.min(commitIndex, durability.durableIndex);
   sendWhenDurable(step, from, { type: 'installSnapshotResponse', term, matchIndex });
 }
 
 /** Updates the log and notifies the leader once the snapshot is in the store and on disk. */
-export function onSnapshotInstalled(step: Step): void {
+export function onSnapshotInstalled(step: RaftStepContext): void {
   const { state } = step;
   const { installing, log, durability, leader, currentTerm: term } = state;
   assert(installing !== null, 'a snapshotInstalled event follows an installSnapshot effect');
   const { index, meta } = installing;
   const covered = { term: meta.lastIncludedTerm };
   const keepSuffix = keepsSuffix(log, index, covered.term);
-  if (keepSuffix) logs.compactTo(log, index, covered);
+  if (keepSuffix) logs.compactLog(log, index, covered);
   else {
-    logs.resetTo(log, index, covered);
+    logs.resetLog(log, index, covered);
     durability.unstable.length = 0;
     durability.durableIndex = index;
   }
@@ -116,7 +119,7 @@ export function onSnapshotInstalled(step: Step): void {
 }
 
 /** Abandons a snapshot that was corrupt or did not match its message. The leader will retry. */
-export function onSnapshotRejected(step: Step): void {
+export function onSnapshotRejected(step: RaftStepContext): void {
   const { installing } = step.state;
   assert(installing !== null, 'a snapshotRejected event follows an installSnapshot effect');
   step.state.installing = null;

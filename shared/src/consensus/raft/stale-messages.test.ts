@@ -1,22 +1,22 @@
 import { describe, expect, it } from 'vitest';
 import type { AppendEntries, RaftMessage, RequestVote } from './messages.js';
 import {
-  append,
-  command,
+  commandEntry,
+  completeWrite,
   createServer,
   deliver,
   electAsLeader,
-  notes,
-  nowMs,
-  persisted,
-  sent,
+  fireTimer,
+  getSentMessages,
+  getTraceNotes,
+  makeAppendEntries,
   step,
-  timeout,
+  testNowMs,
   voteGrantedResponse,
 } from './testing/index.js';
 
 const voters = ['a', 'b', 'c'];
-const heartbeat: AppendEntries = append([]);
+const heartbeat: AppendEntries = makeAppendEntries([]);
 const vote = (term: number, lastLogIndex = 9, lastLogTerm = 9): RequestVote => ({
   type: 'requestVote',
   term,
@@ -32,9 +32,9 @@ const preVoteGranted = (requestTerm: number): RaftMessage => ({
 });
 
 describe('stale messages and timers', () => {
-  it('a leader ignores its election timer and TimeoutNow', () => {
+  it('a leader ignores its election timer and a TimeoutNow message', () => {
     const state = electAsLeader(createServer({ voters }));
-    expect(timeout(state, 'election')).toEqual([]);
+    expect(fireTimer(state, 'election')).toEqual([]);
     expect(deliver(state, 'b', { type: 'timeoutNow', term: 1 })).toEqual([]);
     expect(state).toMatchObject({ currentTerm: 1, role: { name: 'leader' } });
   });
@@ -45,7 +45,7 @@ describe('stale messages and timers', () => {
     const message = { type: 'installSnapshot', term: 1, lastIncludedIndex: 5, lastIncludedTerm: 1 } as const;
     step(state, {
       type: 'deliver',
-      now: nowMs,
+      now: testNowMs,
       from: 'b',
       message: { ...message, configuration },
       snapshot: {},
@@ -56,40 +56,40 @@ describe('stale messages and timers', () => {
   it('counts a pre-vote only in the pre-candidate role and only from a voter', () => {
     const state = createServer({ currentTerm: 1, voters });
     expect(deliver(state, 'b', preVoteGranted(1))).toEqual([]);
-    timeout(state, 'election');
+    fireTimer(state, 'election');
     expect(deliver(state, 'stranger', preVoteGranted(1))).toEqual([]);
     expect(state.role).toMatchObject({ name: 'pre-candidate', votes: { a: 'yes' } });
   });
 
-  it('does not count a candidate’s own vote when only an earlier write has completed', () => {
+  it('a candidate does not count its own vote until the disk write of that vote has completed', () => {
     const state = createServer({ currentTerm: 1, voters }, { preVote: false });
-    deliver(state, 'b', append([command(1)]), 0);
-    timeout(state, 'election');
+    deliver(state, 'b', makeAppendEntries([commandEntry(1)]), 0);
+    fireTimer(state, 'election');
     deliver(state, 'b', voteGrantedResponse(2));
-    persisted(state, 1);
+    completeWrite(state, 1);
     expect(state.role.name).toBe('candidate');
-    persisted(state, 2);
+    completeWrite(state, 2);
     expect(state.role.name).toBe('leader');
   });
 
   it('a candidate becomes a follower after its clock jumps', () => {
     const state = createServer({ currentTerm: 1, voters }, { preVote: false });
-    timeout(state, 'election');
-    step(state, { type: 'clockJumped', now: nowMs, byMs: 60_000 });
+    fireTimer(state, 'election');
+    step(state, { type: 'clockJumped', now: testNowMs, byMs: 60_000 });
     expect(state.role.name).toBe('follower');
   });
 
   it('a leader does not follow or answer a second leader of its own term', () => {
     const state = electAsLeader(createServer({ voters }));
     const effects = deliver(state, 'c', heartbeat);
-    expect(sent(effects)).toEqual([]);
-    expect(notes(effects)).toEqual([{ code: 'second-leader', data: { from: 'c', term: 1 } }]);
+    expect(getSentMessages(effects)).toEqual([]);
+    expect(getTraceNotes(effects)).toEqual([{ code: 'second-leader', data: { from: 'c', term: 1 } }]);
     expect(state.role.name).toBe('leader');
   });
 });
 
 describe('granting and rejecting votes', () => {
-  it('writes nothing to disk when it rejects a candidate', () => {
+  it('a server writes nothing to disk when it rejects a candidate', () => {
     const state = createServer({ currentTerm: 3, terms: [3], voters });
     const effects = deliver(state, 'b', vote(3, 1, 2));
     expect(effects.some(({ type }) => type === 'persist')).toBe(false);
@@ -98,19 +98,19 @@ describe('granting and rejecting votes', () => {
 
   it('rejects a pre-vote for a past term even if the candidate’s log is up to date', () => {
     const ask: RaftMessage = { type: 'requestPreVote', term: 2, lastLogIndex: 9, lastLogTerm: 9 };
-    expect(notes(deliver(createServer({ currentTerm: 3, voters }), 'b', ask))).toEqual([
+    expect(getTraceNotes(deliver(createServer({ currentTerm: 3, voters }), 'b', ask))).toEqual([
       { code: 'pre-vote-refused', data: { to: 'b', term: 3, reason: 'older-term' } },
     ]);
   });
 
-  it('grants a vote despite an active leader when checkQuorum is off', () => {
+  it('grants a vote despite an active leader when the `checkQuorum` option is off', () => {
     const state = createServer({ currentTerm: 1, voters }, { checkQuorum: false });
     deliver(state, 'b', heartbeat);
     deliver(state, 'c', vote(2));
     expect(state.votedFor).toBe('c');
   });
 
-  it('grants a vote right after starting if it knows no leader', () => {
+  it('a server that has just started and knows no leader grants a vote', () => {
     const state = createServer({ currentTerm: 1, voters });
     deliver(state, 'c', vote(2), 10);
     expect(state.votedFor).toBe('c');
@@ -120,22 +120,22 @@ describe('granting and rejecting votes', () => {
 describe('election notes in the trace', () => {
   it('records each vote’s candidate and term, and the reason for a rejection', () => {
     const state = createServer({ currentTerm: 1, voters });
-    expect(notes(deliver(state, 'b', vote(2)))).toEqual([
+    expect(getTraceNotes(deliver(state, 'b', vote(2)))).toEqual([
       { code: 'vote-granted', data: { to: 'b', term: 2 } },
     ]);
-    deliver(state, 'b', append([], { term: 2 }));
-    expect(notes(deliver(state, 'c', vote(3)))).toEqual([
+    deliver(state, 'b', makeAppendEntries([], { term: 2 }));
+    expect(getTraceNotes(deliver(state, 'c', vote(3)))).toEqual([
       { code: 'vote-refused', data: { to: 'c', term: 3, reason: 'leader-active' } },
     ]);
   });
 
   it('records the vote counts of a failed election', () => {
     const state = createServer({ currentTerm: 1 }, { preVote: false });
-    timeout(state, 'election');
-    persisted(state, state.durability.lastWrite);
+    fireTimer(state, 'election');
+    completeWrite(state, state.durability.lastWrite);
     deliver(state, 'b', voteGrantedResponse(2));
     deliver(state, 'c', { type: 'requestVoteResponse', term: 2, voteGranted: false });
-    expect(notes(timeout(state, 'election'))).toEqual([
+    expect(getTraceNotes(fireTimer(state, 'election'))).toEqual([
       { code: 'election-not-won', data: { term: 2, yes: 2, no: 1 } },
     ]);
   });
@@ -144,10 +144,10 @@ describe('election notes in the trace', () => {
     const state = createServer({ currentTerm: 1, voters });
     deliver(state, 'b', heartbeat);
     const late = { type: 'requestPreVoteResponse', term: 4, requestTerm: 1, voteGranted: false } as const;
-    expect(notes(deliver(state, 'c', late))).toEqual([
+    expect(getTraceNotes(deliver(state, 'c', late))).toEqual([
       { code: 'term-raised', data: { term: 4, from: 'c', leader: 'b' } },
     ]);
-    expect(notes(deliver(state, 'b', { type: 'timeoutNow', term: 4 }))).toEqual([
+    expect(getTraceNotes(deliver(state, 'b', { type: 'timeoutNow', term: 4 }))).toEqual([
       { code: 'timeout-now', data: { from: 'b', term: 4 } },
     ]);
   });
@@ -155,8 +155,8 @@ describe('election notes in the trace', () => {
   it('a leader that steps down records the reason and cancels its timers', () => {
     const state = electAsLeader(createServer({ voters }, { commitNoticeMs: 5 }));
     deliver(state, 'b', { type: 'appendEntriesResponse', success: true, term: 1, matchIndex: 1, round: 0 });
-    const effects = step(state, { type: 'clockJumped', now: nowMs, byMs: 60_000 });
-    expect(notes(effects)).toEqual([
+    const effects = step(state, { type: 'clockJumped', now: testNowMs, byMs: 60_000 });
+    expect(getTraceNotes(effects)).toEqual([
       { code: 'stepped-down', data: { was: 'leader', reason: 'clock-jumped', term: 1, from: null } },
     ]);
     for (const timer of ['heartbeat', 'commit'])

@@ -1,8 +1,8 @@
 import {
   assert,
+  type CounterJumpGuard,
   type Epoch,
   type Index,
-  type JumpGuard,
   type NodeId,
   type ProcessInit,
   type RandomState,
@@ -11,23 +11,23 @@ import {
 } from '../../core/index.js';
 import { initialConfigurationId } from '../client/index.js';
 import {
-  type ApplyState,
-  createApplyState,
-  createDurability,
+  createDurabilityTracker,
   createLeaseState,
-  type Durability,
-  type LeaderRequests,
+  createLogApplyProgress,
+  type DurabilityTracker,
+  type LeaderPendingRequests,
   type Lease,
   type LeaseState,
+  type LogApplyProgress,
 } from '../log/index.js';
-import { type Configuration, type ConfigurationEntry, configurationOf } from './configuration.js';
+import { type Configuration, type ConfigurationEntry, createConfiguration } from './configuration.js';
 import { createLog, type Log } from './log.js';
 import type { RaftOptions } from './options.js';
 
-export type Votes = { [node: NodeId]: 'yes' | 'no' };
+export type VoteResponses = { [node: NodeId]: 'yes' | 'no' };
 
 /** The leader's record of one follower's replication progress. */
-export type Progress = {
+export type RaftFollowerProgress = {
   /** The highest index known to be durable on the follower (Figure 2). */
   matchIndex: Index;
   /** The index of the next entry to send. In `replicate` mode it advances without waiting for responses. */
@@ -44,7 +44,10 @@ export type Progress = {
   inflightBytes: number;
   /** Time of the follower's last response, in ms. */
   lastResponseAt: number;
-  /** The highest heartbeat round that the follower has acknowledged. */
+  /**
+   * The highest heartbeat round that the follower has acknowledged. The leader numbers its rounds of
+   * heartbeats in order to confirm its leadership for reads.
+   */
   round: number;
   /** The commit index most recently sent to the follower. */
   commitSent: Index;
@@ -57,8 +60,11 @@ export type Progress = {
   installDeadline: number | null;
 };
 
-/** Identifies an administrator's request, which is answered when the change completes. */
-export type ControlRequester = { readonly client: NodeId; readonly request: number };
+/**
+ * Identifies an administrator's request to change the voters or the leader, so that the leader can respond
+ * when the change completes.
+ */
+export type AdminRequestId = { readonly client: NodeId; readonly request: number };
 
 /**
  * A new server's progress in catching up (dissertation 4.2.1). Each round replicates the entries that existed
@@ -75,7 +81,7 @@ export type CatchUpProgress = {
 /** A change of voters that the leader is carrying out. */
 export type Reconfiguration = {
   readonly target: readonly NodeId[];
-  readonly requesters: ControlRequester[];
+  readonly requesters: AdminRequestId[];
   /** The catch-up progress of the new servers, or null until they have been added as learners. */
   newcomers: CatchUpProgress[] | null;
   /** The time by which the new servers must have caught up. */
@@ -85,18 +91,21 @@ export type Reconfiguration = {
 /** A leadership transfer in progress (dissertation 3.10). */
 export type LeadershipTransfer = {
   readonly to: NodeId;
-  readonly requesters: ControlRequester[];
+  readonly requesters: AdminRequestId[];
   readonly deadlineAt: number;
   timeoutNowSent: boolean;
 };
 
-export type LeaderRole = LeaderRequests & {
+export type LeaderRole = LeaderPendingRequests & {
   readonly name: 'leader';
   /** The replication targets: the other members, and servers whose removal is not yet committed. */
   others: readonly NodeId[];
-  readonly progress: { [node: NodeId]: Progress };
+  readonly progress: { [node: NodeId]: RaftFollowerProgress };
   readonly lease: Lease;
-  /** The commit index when the commit timer was set, or null if the timer is not running. */
+  /**
+   * The commit index at the time when the leader set the timer that announces new commits to followers, or
+   * null if that timer is not running.
+   */
   noticeIndex: Index | null;
   /** Total size of the uncommitted log entries, in bytes. */
   uncommittedBytes: number;
@@ -108,16 +117,19 @@ export type LeaderRole = LeaderRequests & {
   handedOver: boolean;
 };
 
-/** The state of a candidate. Its own vote counts once the write `ownVote` is durable. */
+/**
+ * The state of a Raft candidate. `ownVote` is the id of the disk write that stores its vote for itself. That
+ * vote counts only once the write has completed.
+ */
 export type CandidateRole = {
   readonly name: 'candidate';
-  readonly votes: Votes;
+  readonly votes: VoteResponses;
   readonly ownVote: WriteId;
 };
 
-export type Role =
+export type RaftRole =
   | { readonly name: 'follower' }
-  | { readonly name: 'pre-candidate'; readonly votes: Votes }
+  | { readonly name: 'pre-candidate'; readonly votes: VoteResponses }
   | CandidateRole
   | LeaderRole;
 
@@ -134,32 +146,35 @@ export type SnapshotMeta = {
 };
 
 /** The state of a Raft server: the variables of Figure 2 plus implementation state. It is plain data. */
-export type RaftState = JumpGuard &
+export type RaftState = CounterJumpGuard &
   LeaseState &
-  ApplyState<SnapshotMeta> & {
+  LogApplyProgress<SnapshotMeta> & {
     readonly self: NodeId;
     readonly options: RaftOptions;
     readonly random: RandomState;
-    /** The latest configuration in the log. See `configuration-history.ts`. */
+    /**
+     * The latest cluster configuration (the voters and learners) in this server's log. See
+     * `configuration-history.ts`.
+     */
     configuration: Configuration;
     readonly configurations: ConfigurationEntry[];
     currentTerm: Epoch;
     votedFor: NodeId | null;
     log: Log;
-    role: Role;
+    role: RaftRole;
     leader: NodeId | null;
     /**
-     * A transfer that this node began while it was leader. Its requesters get their response once the new
-     * leader is known.
+     * A leadership transfer that this node began while it was leader. The clients that requested it get their
+     * response once the new leader is known.
      */
     pendingTransfer: Pick<LeadershipTransfer, 'to' | 'requesters'> | null;
-    readonly durability: Durability;
+    readonly durability: DurabilityTracker;
     nextQuery: number;
   };
 
-export function createState(init: ProcessInit<RaftOptions>): RaftState {
+export function createRaftState(init: ProcessInit<RaftOptions>): RaftState {
   assert(init.voters.length > 0, 'a cluster has at least one voter');
-  const configuration = configurationOf(init.voters);
+  const configuration = createConfiguration(init.voters);
   return {
     self: init.self,
     rejectedJumps: 0,
@@ -170,11 +185,11 @@ export function createState(init: ProcessInit<RaftOptions>): RaftState {
     currentTerm: 0,
     votedFor: null,
     log: createLog({ term: 0 }),
-    ...createApplyState(),
+    ...createLogApplyProgress(),
     role: { name: 'follower' },
     leader: null,
     ...createLeaseState(),
-    durability: createDurability(),
+    durability: createDurabilityTracker(),
     pendingTransfer: null,
     nextQuery: 1,
   };

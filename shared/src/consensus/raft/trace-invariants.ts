@@ -1,11 +1,11 @@
 import { getInvariant, type TraceInvariant } from '../../core/index.js';
-import { invariants } from './invariant-definitions.js';
+import { raftInvariants } from './invariant-definitions.js';
 
-const invariant = (name: string) => getInvariant(invariants, name);
+const invariant = (name: string) => getInvariant(raftInvariants, name);
 
 /**
- * The Raft invariants that can be checked from the roles, votes and digests in traces. Votes and terms are
- * compared only within an incarnation.
+ * The Raft invariants that can be checked from the nodes' traces, which record roles, votes and hashes of the
+ * store. A node's votes and terms are compared only between two of its restarts.
  */
 export const traceInvariants: readonly TraceInvariant[] = [
   { ...invariant('election-safety'), kind: 'leads', role: 'leader', rivalNote: 'second-leader' },

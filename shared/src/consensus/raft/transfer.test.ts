@@ -3,19 +3,19 @@ import type { Epoch } from '../../core/index.js';
 import type { RaftMessage } from './messages.js';
 import type { RaftState } from './state.js';
 import {
-  append,
-  configurationEntry,
+  completeWrite,
   createServer,
   deliver,
   electAsLeader,
+  fireTimer,
+  getSentMessages,
+  getTraceNotes,
   type InFlightMessage,
-  notes,
-  nowMs,
-  persisted,
-  sent,
-  stableConfiguration,
+  makeAppendEntries,
+  makeConfigurationEntry,
+  makeStableConfiguration,
   TestCluster,
-  timeout,
+  testNowMs,
 } from './testing/index.js';
 
 const transfer = (request: number, to: string): RaftMessage => ({
@@ -74,12 +74,18 @@ describe('leadership transfer (dissertation 3.10)', () => {
   it('sends TimeoutNow only after the target has the whole log', () => {
     const state = leading();
     const effects = deliver(state, 'z', transfer(7, 'b'));
-    expect(sent(effects)).not.toContainEqual({ to: 'b', message: timeoutNow(1) });
-    expect(sent(deliver(state, 'c', accepted(1, 1)))).not.toContainEqual({ to: 'b', message: timeoutNow(1) });
-    expect(sent(deliver(state, 'b', accepted(1, 1)))).toContainEqual({ to: 'b', message: timeoutNow(1) });
+    expect(getSentMessages(effects)).not.toContainEqual({ to: 'b', message: timeoutNow(1) });
+    expect(getSentMessages(deliver(state, 'c', accepted(1, 1)))).not.toContainEqual({
+      to: 'b',
+      message: timeoutNow(1),
+    });
+    expect(getSentMessages(deliver(state, 'b', accepted(1, 1)))).toContainEqual({
+      to: 'b',
+      message: timeoutNow(1),
+    });
   });
 
-  it('responds busy to writes during a transfer', () => {
+  it('the leader answers writes with a `busy` status during a transfer', () => {
     const cluster = new TestCluster(3);
     cluster.elect('s1');
     cluster.transfer('s1', 's2');
@@ -125,17 +131,17 @@ describe('leadership transfer (dissertation 3.10)', () => {
     expect(cluster.leader()).toBe('s2');
   });
 
-  it('sends TimeoutNow once and then on each heartbeat, and traces the start and the abort', () => {
+  it('the leader sends TimeoutNow once, and then repeats it on each heartbeat until the transfer is aborted', () => {
     const state = leading();
     deliver(state, 'b', accepted(1, 1));
     const isAsked = (effects: ReturnType<typeof deliver>) =>
-      sent(effects).some(({ message }) => message.type === 'timeoutNow');
+      getSentMessages(effects).some(({ message }) => message.type === 'timeoutNow');
     const begun = deliver(state, 'z', transfer(1, 'b'));
     expect(isAsked(begun)).toBe(true);
-    expect(notes(begun)).toEqual([{ code: 'transfer-began', data: { to: 'b' } }]);
+    expect(getTraceNotes(begun)).toEqual([{ code: 'transfer-began', data: { to: 'b' } }]);
     expect(isAsked(deliver(state, 'b', accepted(1, 1)))).toBe(false);
-    expect(isAsked(timeout(state, 'heartbeat', nowMs + 50))).toBe(true);
-    expect(notes(timeout(state, 'heartbeat', nowMs + 150))).toEqual([
+    expect(isAsked(fireTimer(state, 'heartbeat', testNowMs + 50))).toBe(true);
+    expect(getTraceNotes(fireTimer(state, 'heartbeat', testNowMs + 150))).toEqual([
       { code: 'transfer-aborted', data: { to: 'b' } },
     ]);
   });
@@ -143,18 +149,21 @@ describe('leadership transfer (dissertation 3.10)', () => {
   it.each<[string, object]>([
     ['a transfer', { kind: 'transferLeadership', to: 'b' }],
     ['a change of voters', { kind: 'reconfigure', voters: ['a', 'b'] }],
-  ])('queues up to 64 distinct requests for %s in progress, and responds busy to more', (_what, action) => {
-    const state = leading();
-    const ask = (request: number) =>
-      sent(deliver(state, 'z', { ...transfer(request, 'b'), action } as RaftMessage));
-    for (let request = 1; request <= 64; request++) expect(ask(request)).toEqual([]);
-    expect(ask(64)).toEqual([]);
-    const busy = (request: number) => [{ message: { responses: [{ request, status: 'busy' }] } }];
-    expect(ask(65)).toMatchObject(busy(65));
-    // The same request number from another client is a different request.
-    const other = { ...transfer(64, 'b'), client: 'y', action } as RaftMessage;
-    expect(sent(deliver(state, 'y', other))).toMatchObject(busy(64));
-  });
+  ])(
+    'queues up to 64 distinct requests for %s that is in progress, and answers further ones with `busy`',
+    (_what, action) => {
+      const state = leading();
+      const ask = (request: number) =>
+        getSentMessages(deliver(state, 'z', { ...transfer(request, 'b'), action } as RaftMessage));
+      for (let request = 1; request <= 64; request++) expect(ask(request)).toEqual([]);
+      expect(ask(64)).toEqual([]);
+      const busy = (request: number) => [{ message: { responses: [{ request, status: 'busy' }] } }];
+      expect(ask(65)).toMatchObject(busy(65));
+      // The same request number from another client is a different request.
+      const other = { ...transfer(64, 'b'), client: 'y', action } as RaftMessage;
+      expect(getSentMessages(deliver(state, 'y', other))).toMatchObject(busy(64));
+    },
+  );
 
   it('ignores TimeoutNow from an earlier term', () => {
     const state = createServer({ currentTerm: 3 });
@@ -162,10 +171,12 @@ describe('leadership transfer (dissertation 3.10)', () => {
     expect(state.role.name).toBe('follower');
   });
 
-  it('succeeds at once for the leader itself, and refuses a non-voter or a second target', () => {
+  it('a transfer to the leader itself succeeds at once, but one to a non-voter or to a second target is refused', () => {
     const state = leading();
     const answer = (effects: ReturnType<typeof deliver>) =>
-      sent(effects).flatMap(({ message }) => (message.type === 'clientResponses' ? message.responses : []));
+      getSentMessages(effects).flatMap(({ message }) =>
+        message.type === 'clientResponses' ? message.responses : [],
+      );
     expect(answer(deliver(state, 'z', transfer(1, 'a')))).toEqual([done(1)]);
     expect(answer(deliver(state, 'z', transfer(2, 'nobody')))).toEqual([
       { request: 2, status: 'refused', reason: 'bad-voters' },
@@ -177,14 +188,16 @@ describe('leadership transfer (dissertation 3.10)', () => {
     expect(answer(deliver(state, 'z', transfer(5, 'b')))).toEqual([]);
   });
 
-  it('responds busy to a reconfiguration during a transfer', () => {
+  it('the leader answers a reconfiguration request with a `busy` status during a transfer', () => {
     const state = leading();
     deliver(state, 'z', transfer(1, 'b'));
     const voters = ['a', 'b'];
     const about = { client: 'z', hops: 0, configuration: { term: 0, index: 0 } };
     const action = { kind: 'reconfigure' as const, voters };
     const effects = deliver(state, 'z', { type: 'controlRequest', ...about, request: 2, action });
-    expect(sent(effects)).toMatchObject([{ message: { responses: [{ request: 2, status: 'busy' }] } }]);
+    expect(getSentMessages(effects)).toMatchObject([
+      { message: { responses: [{ request: 2, status: 'busy' }] } },
+    ]);
     deliver(state, 'c', accepted(1, 1));
     expect(state.configuration.incoming).toBeNull();
   });
@@ -192,9 +205,9 @@ describe('leadership transfer (dissertation 3.10)', () => {
   it('appends writes again after an aborted transfer', () => {
     const state = leading();
     deliver(state, 'z', transfer(1, 'b'));
-    deliver(state, 'c', accepted(1, 1), nowMs + 140);
-    timeout(state, 'heartbeat', nowMs + 150);
-    persisted(state, state.durability.lastWrite);
+    deliver(state, 'c', accepted(1, 1), testNowMs + 140);
+    fireTimer(state, 'heartbeat', testNowMs + 150);
+    completeWrite(state, state.durability.lastWrite);
     deliver(state, 'z', write(2));
     expect(state.log.entries).toHaveLength(2);
   });
@@ -239,7 +252,9 @@ describe('leadership transfer (dissertation 3.10)', () => {
 
   it('a removed server ignores TimeoutNow', () => {
     const state = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] });
-    const removal = append([configurationEntry(1, stableConfiguration('b', 'c'))], { leaderCommit: 1 });
+    const removal = makeAppendEntries([makeConfigurationEntry(1, makeStableConfiguration('b', 'c'))], {
+      leaderCommit: 1,
+    });
     deliver(state, 'b', removal);
     expect(deliver(state, 'b', timeoutNow(1))).toEqual([]);
     expect(state).toMatchObject({ currentTerm: 1, role: { name: 'follower' } });

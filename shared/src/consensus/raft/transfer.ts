@@ -1,51 +1,61 @@
-import { type NodeId, note } from '../../core/index.js';
+import { addTraceNote, type NodeId } from '../../core/index.js';
 import { disableLease } from '../log/index.js';
 import { stepDown } from './follower.js';
 import * as logs from './log.js';
-import { isRecentlyActive, progressOf } from './progress.js';
-import { replicateTo } from './replication.js';
-import { addRequester, respondToControl } from './requests.js';
-import type { ControlRequester, LeaderRole, LeadershipTransfer } from './state.js';
-import { type Step, send } from './step.js';
+import { getFollowerProgress, isRecentlyActive } from './progress.js';
+import { replicateToFollower } from './replication.js';
+import { addControlRequester, respondToControlRequest } from './requests.js';
+import type { AdminRequestId, LeaderRole, LeadershipTransfer } from './state.js';
+import { type RaftStepContext, send } from './step.js';
 
 /**
  * Handles a request to transfer leadership to `to` (dissertation 3.10). It succeeds immediately if `to` is
  * already the leader.
  */
 export function onTransferLeadership(
-  step: Step,
+  step: RaftStepContext,
   leader: LeaderRole,
-  requester: ControlRequester,
+  requester: AdminRequestId,
   to: NodeId,
 ): void {
   const { configuration, self } = step.state;
   const { transfer } = leader;
   const { voters, incoming } = configuration;
-  if (!(incoming ?? voters).includes(to)) return respondToControl(step, [requester], 'bad-voters');
+  if (!(incoming ?? voters).includes(to)) return respondToControlRequest(step, [requester], 'bad-voters');
   if (transfer === null) {
-    if (to === self) respondToControl(step, [requester], 'done');
+    if (to === self) respondToControlRequest(step, [requester], 'done');
     else beginTransfer(step, leader, to, [requester]);
-  } else if (transfer.to !== to) respondToControl(step, [requester], 'change-in-progress');
-  else if (!addRequester(transfer.requesters, requester)) respondToControl(step, [requester], 'busy');
+  } else if (transfer.to !== to) respondToControlRequest(step, [requester], 'change-in-progress');
+  else if (!addControlRequester(transfer.requesters, requester))
+    respondToControlRequest(step, [requester], 'busy');
 }
 
 /** Starts a leadership transfer. The leader accepts no writes while the target catches up. */
-function beginTransfer(step: Step, leader: LeaderRole, to: NodeId, requesters: ControlRequester[]): void {
+function beginTransfer(
+  step: RaftStepContext,
+  leader: LeaderRole,
+  to: NodeId,
+  requesters: AdminRequestId[],
+): void {
   const deadlineAt = step.now + step.state.options.electionTimeoutMaxMs;
   leader.transfer = { to, requesters, deadlineAt, timeoutNowSent: false };
-  note(step, 'transfer-began', { to });
-  advanceTransfer(step, leader, leader.transfer);
+  addTraceNote(step, 'transfer-began', { to });
+  advanceLeadershipTransfer(step, leader, leader.transfer);
 }
 
 /** Replicates the log to the transfer's target, and sends it TimeoutNow once it has every entry. */
-export function advanceTransfer(step: Step, leader: LeaderRole, transfer: LeadershipTransfer): void {
+export function advanceLeadershipTransfer(
+  step: RaftStepContext,
+  leader: LeaderRole,
+  transfer: LeadershipTransfer,
+): void {
   if (transfer.timeoutNowSent) return;
-  const { matchIndex } = progressOf(leader, transfer.to);
-  if (matchIndex < logs.lastIndex(step.state.log)) replicateTo(step, leader, transfer.to);
+  const { matchIndex } = getFollowerProgress(leader, transfer.to);
+  if (matchIndex < logs.lastIndex(step.state.log)) replicateToFollower(step, leader, transfer.to);
   else sendTimeoutNow(step, leader, transfer);
 }
 
-function sendTimeoutNow(step: Step, leader: LeaderRole, transfer: LeadershipTransfer): void {
+function sendTimeoutNow(step: RaftStepContext, leader: LeaderRole, transfer: LeadershipTransfer): void {
   transfer.timeoutNowSent = true;
   disableLease(leader.lease);
   send(step, transfer.to, { type: 'timeoutNow', term: step.state.currentTerm });
@@ -55,7 +65,7 @@ function sendTimeoutNow(step: Step, leader: LeaderRole, transfer: LeadershipTran
  * Resends TimeoutNow on each heartbeat, and aborts the transfer if the target has not taken over within an
  * election timeout.
  */
-export function tickTransfer(step: Step, leader: LeaderRole): void {
+export function retryOrAbortTransfer(step: RaftStepContext, leader: LeaderRole): void {
   const { transfer } = leader;
   if (transfer === null) return;
   if (step.now < transfer.deadlineAt) {
@@ -63,8 +73,8 @@ export function tickTransfer(step: Step, leader: LeaderRole): void {
     return;
   }
   leader.transfer = null;
-  note(step, 'transfer-aborted', { to: transfer.to });
-  respondToControl(step, transfer.requesters, 'not-transferred');
+  addTraceNote(step, 'transfer-aborted', { to: transfer.to });
+  respondToControlRequest(step, transfer.requesters, 'not-transferred');
 }
 
 /**
@@ -72,10 +82,10 @@ export function tickTransfer(step: Step, leader: LeaderRole): void {
  * (dissertation 4.2.2). This saves an election timeout. If the transfer has already been tried, the leader
  * steps down.
  */
-export function handOverLeadership(step: Step, leader: LeaderRole): void {
+export function handOverLeadership(step: RaftStepContext, leader: LeaderRole): void {
   const { configuration } = step.state;
   const match = (node: NodeId): number =>
-    isRecentlyActive(step, leader, node) ? progressOf(leader, node).matchIndex : 0;
+    isRecentlyActive(step, leader, node) ? getFollowerProgress(leader, node).matchIndex : 0;
   const [best] = [...configuration.voters].sort((a, b) => match(b) - match(a));
   if (leader.handedOver || best === undefined) return stepDown(step, 'removed');
   leader.handedOver = true;

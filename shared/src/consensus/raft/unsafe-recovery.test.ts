@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { type DiskContents, emptyDisk } from '../../core/index.js';
-import { type Configuration, configurationOf } from './configuration.js';
+import { type Configuration, createConfiguration } from './configuration.js';
 import type { RaftState } from './state.js';
-import { command, createServer, nowMs, persisted, step, timeout } from './testing/index.js';
-import { unsafeRecovery } from './unsafe-recovery.js';
+import { commandEntry, completeWrite, createServer, fireTimer, step, testNowMs } from './testing/index.js';
+import { convertDiskForUnsafeRecovery } from './unsafe-recovery.js';
 
 const others: Configuration = { voters: ['a', 'b', 'c'], incoming: ['b', 'c', 'd'], learners: [] };
 const snapshot = {
@@ -19,9 +19,12 @@ const survivor: DiskContents = {
   values: { hardState: { currentTerm: 7, votedFor: 'b' } },
   log: [
     { index: 4, value: { term: 2, kind: 'configuration', configuration: others } },
-    { index: 5, value: command(2, 'in the snapshot') },
-    { index: 6, value: { term: 3, kind: 'configuration', configuration: configurationOf(['b', 'c', 'd']) } },
-    { index: 7, value: command(5, 'never committed, perhaps') },
+    { index: 5, value: commandEntry(2, 'in the snapshot') },
+    {
+      index: 6,
+      value: { term: 3, kind: 'configuration', configuration: createConfiguration(['b', 'c', 'd']) },
+    },
+    { index: 7, value: commandEntry(5, 'never committed, perhaps') },
   ],
   snapshot,
 };
@@ -29,33 +32,41 @@ const survivor: DiskContents = {
 /** Starts the only voter of a new run from `disk`. */
 function startSingleVoter(disk: DiskContents): RaftState {
   const state = createServer({ voters: ['a'] });
-  step(state, { type: 'start', now: nowMs, disk });
+  step(state, { type: 'start', now: testNowMs, disk });
   return state;
 }
 
 describe('unsafe recovery from a surviving log', () => {
   it('reports the last index, the last term and the highest index known to be committed', () => {
-    expect(unsafeRecovery(survivor, 'a')).toMatchObject({ lastIndex: 7, lastEpoch: 5, committedIndex: 5 });
-    expect(unsafeRecovery(emptyDisk, 'a')).toMatchObject({ lastIndex: 0, lastEpoch: 0, committedIndex: 0 });
+    expect(convertDiskForUnsafeRecovery(survivor, 'a')).toMatchObject({
+      lastIndex: 7,
+      lastEpoch: 5,
+      committedIndex: 5,
+    });
+    expect(convertDiskForUnsafeRecovery(emptyDisk, 'a')).toMatchObject({
+      lastIndex: 0,
+      lastEpoch: 0,
+      committedIndex: 0,
+    });
   });
 
   it('keeps all indexes and replaces old configurations with no-ops', () => {
-    const state = startSingleVoter(unsafeRecovery(survivor, 'a').disk);
-    expect(state.configuration).toEqual(configurationOf(['a']));
+    const state = startSingleVoter(convertDiskForUnsafeRecovery(survivor, 'a').disk);
+    expect(state.configuration).toEqual(createConfiguration(['a']));
     expect(state.log.entries).toEqual([
       { term: 2, kind: 'noop' },
-      command(2, 'in the snapshot'),
+      commandEntry(2, 'in the snapshot'),
       { term: 3, kind: 'noop' },
-      command(5, 'never committed, perhaps'),
+      commandEntry(5, 'never committed, perhaps'),
     ]);
     expect(state).toMatchObject({ currentTerm: 7, votedFor: null, commitIndex: 5, log: { offset: 3 } });
   });
 
   it('lets the survivor elect itself and commit its whole log', () => {
-    const state = startSingleVoter(unsafeRecovery(survivor, 'a').disk);
-    timeout(state, 'election');
-    persisted(state, state.durability.lastWrite);
-    const effects = persisted(state, state.durability.lastWrite);
+    const state = startSingleVoter(convertDiskForUnsafeRecovery(survivor, 'a').disk);
+    fireTimer(state, 'election');
+    completeWrite(state, state.durability.lastWrite);
+    const effects = completeWrite(state, state.durability.lastWrite);
     expect(state).toMatchObject({ role: { name: 'leader' }, currentTerm: 8, commitIndex: 8 });
     const commits = effects.flatMap((effect) => (effect.type === 'commit' ? effect.entries : []));
     expect(commits.map(({ index }) => index)).toEqual([6, 7, 8]);
@@ -63,13 +74,15 @@ describe('unsafe recovery from a surviving log', () => {
 
   it('raises the current term to the last term in the log', () => {
     const disk = { ...survivor, values: {} };
-    expect(unsafeRecovery(disk, 'a').disk.values).toEqual({ hardState: { currentTerm: 5, votedFor: null } });
+    expect(convertDiskForUnsafeRecovery(disk, 'a').disk.values).toEqual({
+      hardState: { currentTerm: 5, votedFor: null },
+    });
   });
 
   it('leaves its input unchanged, and throws on invalid disk contents', () => {
     const before = structuredClone(survivor);
-    unsafeRecovery(survivor, 'a');
+    convertDiskForUnsafeRecovery(survivor, 'a');
     expect(survivor).toEqual(before);
-    expect(() => unsafeRecovery({ ...survivor, values: { hardState: 'x' } }, 'a')).toThrow();
+    expect(() => convertDiskForUnsafeRecovery({ ...survivor, values: { hardState: 'x' } }, 'a')).toThrow();
   });
 });

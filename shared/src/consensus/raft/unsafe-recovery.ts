@@ -1,9 +1,9 @@
 import type { DiskContents, NodeId, UnsafeRecoveryResult } from '../../core/index.js';
 import { initialConfigurationId } from '../client/index.js';
-import { leaderSpeedKey } from '../log/index.js';
-import { configurationOf } from './configuration.js';
+import { leaderSpeedStorageKey } from '../log/index.js';
+import { createConfiguration } from './configuration.js';
 import * as logs from './log.js';
-import { readDisk } from './recovery.js';
+import { parsePersistentState } from './recovery.js';
 import type { SnapshotMeta } from './state.js';
 import { hardStateKey } from './step.js';
 
@@ -15,18 +15,18 @@ import { hardStateKey } from './step.js';
  * Other servers must join by reconfiguration. As initial voters with empty logs, they could elect a leader
  * that lacks the recovered data. Throws if the disk does not contain valid Raft state.
  */
-export function unsafeRecovery(disk: DiskContents, self: NodeId): UnsafeRecoveryResult {
-  const { hardState, snapshot, log } = readDisk(disk);
-  const singleVoter = { ...initialConfigurationId, configuration: configurationOf([self]) };
+export function convertDiskForUnsafeRecovery(disk: DiskContents, self: NodeId): UnsafeRecoveryResult {
+  const { hardState, snapshot, log } = parsePersistentState(disk);
+  const singleVoter = { ...initialConfigurationId, configuration: createConfiguration([self]) };
   const meta: SnapshotMeta | null =
     snapshot === null ? null : { ...snapshot.meta, configuration: singleVoter };
   const currentTerm = Math.max(hardState.currentTerm, logs.lastTerm(log));
   // The old leader may have missed the recovery, so the new run waits out the lease that this server granted to it.
-  const leaderSpeed = disk.values[leaderSpeedKey];
+  const leaderSpeed = disk.values[leaderSpeedStorageKey];
   const recovered: DiskContents = {
     values: {
       [hardStateKey]: { currentTerm, votedFor: null },
-      ...(leaderSpeed === undefined ? {} : { [leaderSpeedKey]: leaderSpeed }),
+      ...(leaderSpeed === undefined ? {} : { [leaderSpeedStorageKey]: leaderSpeed }),
     },
     log: log.entries.map((entry, i) => ({
       index: log.offset + 1 + i,

@@ -1,31 +1,31 @@
-import { type Index, kthLargest, majority, type NodeId, note } from '../../core/index.js';
+import { addTraceNote, type Index, kthLargest, majority, type NodeId } from '../../core/index.js';
 import { notifyLocalClientOfLeader } from '../client/index.js';
 import type { Ack } from './messages.js';
-import { learners } from './observers.js';
-import { confirmRound, startRound } from './reads.js';
-import { onProgress, replicateTo } from './replication.js';
+import { getFollowersAndObservers } from './observers.js';
+import { confirmReadPingRound, startReadPingRound } from './reads.js';
+import { replicateToFollower, updateFollowerProgress } from './replication.js';
 import type { FollowerProgress, LeadingRole, ZabState } from './state.js';
-import { commitUpTo, type Step, send } from './step.js';
+import { commitUpTo, send, type ZabStepContext } from './step.js';
 
 export function onAck(
-  step: Step,
+  step: ZabStepContext,
   role: LeadingRole,
   from: NodeId,
   follower: FollowerProgress,
   message: Ack,
 ): void {
-  onProgress(step, role, from, follower, message);
+  updateFollowerProgress(step, role, from, follower, message);
   advanceCommit(step, role);
-  replicateTo(step, role, from, follower);
-  confirmRound(step, role);
+  replicateToFollower(step, role, from, follower);
+  confirmReadPingRound(step, role);
 }
 
 /**
- * Commits the transactions that are durable on a quorum of servers that have adopted this epoch. Other copies
- * do not count, because the next leader could be elected without them. Committing the epoch's initial history
- * establishes the leader.
+ * Commits the transactions that a quorum of servers has stored durably. Only servers that have adopted the
+ * leader's epoch count, because the next leader could be elected without the others' copies. Once the history
+ * with which the epoch started is committed, the leader is established and serves clients.
  */
-export function advanceCommit(step: Step, role: LeadingRole): void {
+export function advanceCommit(step: ZabStepContext, role: LeadingRole): void {
   const { state } = step;
   if (role.phase === 'discovery') return;
   const ackedBy = (node: NodeId): Index => ackedIndex(state, role, node);
@@ -36,15 +36,15 @@ export function advanceCommit(step: Step, role: LeadingRole): void {
     role.phase = 'broadcast';
     state.leader = state.self;
     state.candidacyBackoff = { times: 0, untilMs: 0 };
-    note(step, 'established', { epoch: role.epoch, holders });
+    addTraceNote(step, 'established', { epoch: role.epoch, holders });
     notifyLocalClientOfLeader(step);
   }
   if (index > state.commitIndex) {
-    note(step, 'committed', { first: state.commitIndex + 1, last: index, term: role.epoch, holders });
+    addTraceNote(step, 'committed', { first: state.commitIndex + 1, last: index, term: role.epoch, holders });
     commitUpTo(step, index);
     sendCommit(step, role);
   }
-  startRound(step, role);
+  startReadPingRound(step, role);
 }
 
 /**
@@ -62,9 +62,9 @@ function ackedIndex({ self, durability }: ZabState, { followers }: LeadingRole, 
  * Sends the commit index to all synchronizing followers and observers. The index is cumulative, so a missed
  * message does no harm.
  */
-function sendCommit(step: Step, role: LeadingRole): void {
+function sendCommit(step: ZabStepContext, role: LeadingRole): void {
   const { commitIndex: index } = step.state;
-  for (const [node, { isSynchronizing }] of learners(role)) {
+  for (const [node, { isSynchronizing }] of getFollowersAndObservers(role)) {
     if (isSynchronizing) send(step, node, { type: 'commit', epoch: role.epoch, index });
   }
 }

@@ -5,10 +5,11 @@ import type { ZabMessage } from './messages.js';
 import { formatZxid } from './zxid.js';
 
 /**
- * Extracts the claims that a correct ZAB server never contradicts: one transaction per zxid, and one promised
- * leader per epoch.
+ * Extracts the claims in a ZAB message: assertions that a correct server never contradicts, and that
+ * receivers compare to detect equivocation. A server proposes one transaction per zxid, and promises each
+ * epoch to one leader.
  */
-export function claims(message: ZabMessage, self: NodeId): readonly LazyClaim[] {
+export function extractZabClaims(message: ZabMessage, self: NodeId): readonly LazyClaim[] {
   if (message.type === 'propose')
     return message.transactions.flatMap(({ zxid, command }) =>
       zxid.epoch === message.epoch

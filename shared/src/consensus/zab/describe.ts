@@ -1,10 +1,10 @@
-import type { MessageInfo } from '../../core/index.js';
+import type { MessageDisplayInfo } from '../../core/index.js';
 import { describeClientMessage } from '../client/index.js';
 import type { ZabMessage } from './messages.js';
 import { formatZxid } from './zxid.js';
 
 /** Summarises a ZAB message for display, using ZooKeeper's message names. */
-export function describe(message: ZabMessage): MessageInfo {
+export function describeZabMessage(message: ZabMessage): MessageDisplayInfo {
   switch (message.type) {
     case 'notification': {
       const { round, vote, state, history } = message;

@@ -1,21 +1,21 @@
 import { describe, expect, test } from 'vitest';
 import { emptyDisk, maxCounter } from '../../core/index.js';
-import { sentMessages } from '../../testing/index.js';
+import { extractSentMessages } from '../../testing/index.js';
 import type { ZabMessage } from './messages.js';
 import {
   acceptEpoch,
-  ack,
-  ackEpoch,
+  createEstablishedLeader,
+  createProspectiveLeader,
   createServer,
-  electAgain,
-  electionReasons,
-  establishedLeader,
+  deliverWinningVotes,
   fiveVoters,
-  propose,
-  prospectiveLeader,
-  synchronize,
+  getElectionReasons,
+  makeAck,
+  makeAckEpoch,
+  makePropose,
+  messageTypesSentTo,
+  synchronizeWithLeader,
   transaction,
-  typesSentTo,
   zxid,
 } from './testing/index.js';
 import { initialZxid } from './zxid.js';
@@ -30,7 +30,10 @@ describe('a follower in the discovery phase', () => {
     a.flush();
     // A second leader proposes the same epoch. The follower acknowledges it without promising.
     a.step({ type: 'peerDown', peer: 'c' });
-    expect(sentMessages(acceptEpoch(a, 'b', 1))).toContainEqual(['b', ackEpoch({ isPromise: false })]);
+    expect(extractSentMessages(acceptEpoch(a, 'b', 1))).toContainEqual([
+      'b',
+      makeAckEpoch({ isPromise: false }),
+    ]);
   });
 
   test('rejects an earlier epoch after a restart and reports the epoch it has promised', () => {
@@ -39,8 +42,8 @@ describe('a follower in the discovery phase', () => {
     acceptEpoch(a, 'c', 5);
     a.restart('b', 'c');
     const effects = acceptEpoch(a, 'b', 4);
-    expect(sentMessages(effects)).toContainEqual(['b', { type: 'followerInfo', acceptedEpoch: 5 }]);
-    expect(electionReasons(effects)).toEqual(['epoch-refused']);
+    expect(extractSentMessages(effects)).toContainEqual(['b', { type: 'followerInfo', acceptedEpoch: 5 }]);
+    expect(getElectionReasons(effects)).toEqual(['epoch-refused']);
   });
 
   test('leaves currentEpoch unchanged when it only promises a new epoch', () => {
@@ -51,34 +54,36 @@ describe('a follower in the discovery phase', () => {
     expect(a.state.epochs).toMatchObject({ acceptedEpoch: 1, currentEpoch: 0 });
   });
 
-  test('repeats its unanswered message on each tick', () => {
+  test('resends its unanswered discovery message to the leader on each timer tick', () => {
     const a = createServer();
     a.start('b', 'c');
     acceptEpoch(a, 'c', 0);
-    expect(sentMessages(a.fire('tick', 50))).toEqual([['c', { type: 'followerInfo', acceptedEpoch: 0 }]]);
+    expect(extractSentMessages(a.fire('tick', 50))).toEqual([
+      ['c', { type: 'followerInfo', acceptedEpoch: 0 }],
+    ]);
     a.deliver('c', { type: 'leaderInfo', epoch: 1 });
     a.flush();
-    expect(sentMessages(a.fire('tick', 50))).toEqual([['c', ackEpoch()]]);
+    expect(extractSentMessages(a.fire('tick', 50))).toEqual([['c', makeAckEpoch()]]);
   });
 
   test('starts a new election if the leader does not respond', () => {
     const a = createServer();
     a.start('b', 'c');
     acceptEpoch(a, 'c', 0);
-    expect(electionReasons(a.fire('tick', 400))).toEqual([]);
-    expect(electionReasons(a.fire('tick', 1))).toEqual(['leader-silent']);
+    expect(getElectionReasons(a.fire('tick', 400))).toEqual([]);
+    expect(getElectionReasons(a.fire('tick', 1))).toEqual(['leader-silent']);
   });
 
   test('ignores proposals, commits and pings until it has received DIFF or TRUNC', () => {
     const a = createServer();
     a.start('b', 'c');
-    synchronize(a, 'c', 1);
-    a.deliver('c', propose(1, 1, transaction(1, 1)));
+    synchronizeWithLeader(a, 'c', 1);
+    a.deliver('c', makePropose(1, 1, transaction(1, 1)));
     a.flush();
     a.step({ type: 'peerDown', peer: 'c' });
     acceptEpoch(a, 'b', 2);
     const messages: readonly ZabMessage[] = [
-      propose(2, 2, transaction(2, 1)),
+      makePropose(2, 2, transaction(2, 1)),
       { type: 'newLeader', epoch: 2, index: 1 },
       { type: 'commit', epoch: 2, index: 1 },
       { type: 'ping', epoch: 2, round: 1, committed: 1 },
@@ -97,95 +102,95 @@ describe('a follower in the discovery phase', () => {
 
 describe('a leader in the discovery phase', () => {
   test('proposes an epoch only after a majority has sent FOLLOWERINFO', () => {
-    const a = prospectiveLeader(fiveVoters);
+    const a = createProspectiveLeader(fiveVoters);
     expect(a.deliver('b', { type: 'followerInfo', acceptedEpoch: 0 })).toEqual([]);
-    expect(sentMessages(a.fire('tick', 50))).toEqual([]);
-    expect(sentMessages(a.deliver('c', { type: 'followerInfo', acceptedEpoch: 0 }))).toEqual([
+    expect(extractSentMessages(a.fire('tick', 50))).toEqual([]);
+    expect(extractSentMessages(a.deliver('c', { type: 'followerInfo', acceptedEpoch: 0 }))).toEqual([
       ['b', { type: 'leaderInfo', epoch: 1 }],
       ['c', { type: 'leaderInfo', epoch: 1 }],
     ]);
   });
 
   test('persists and proposes an epoch above all those that its followers have promised', () => {
-    const a = prospectiveLeader();
+    const a = createProspectiveLeader();
     const effects = a.deliver('b', { type: 'followerInfo', acceptedEpoch: 6 });
-    expect(sentMessages(effects)).toEqual([['b', { type: 'leaderInfo', epoch: 7 }]]);
+    expect(extractSentMessages(effects)).toEqual([['b', { type: 'leaderInfo', epoch: 7 }]]);
     expect(effects.find(({ type }) => type === 'send')).toMatchObject({
       after: a.state.durability.lastWrite,
     });
   });
 
-  test('synchronizes no follower before its own promise is durable', () => {
-    const a = prospectiveLeader();
+  test('does not start synchronizing followers until its own promise of the new epoch is on disk', () => {
+    const a = createProspectiveLeader();
     a.deliver('b', { type: 'followerInfo', acceptedEpoch: 0 });
-    expect(a.deliver('b', ackEpoch())).toEqual([]);
-    expect(typesSentTo(a.flush(), 'b')).toContain('synchronize');
+    expect(a.deliver('b', makeAckEpoch())).toEqual([]);
+    expect(messageTypesSentTo(a.flush(), 'b')).toContain('synchronize');
   });
 
-  test('steps down only when so many followers are ahead of it that no majority remains', () => {
-    const newer = ackEpoch({ last: zxid(1, 1) });
-    const a = prospectiveLeader(fiveVoters);
+  test('steps down only when so many followers have newer histories that the rest are not a majority', () => {
+    const newer = makeAckEpoch({ last: zxid(1, 1) });
+    const a = createProspectiveLeader(fiveVoters);
     for (const node of ['b', 'c', 'd']) a.deliver(node, { type: 'followerInfo', acceptedEpoch: 0 });
     a.flush();
     for (const node of ['b', 'c']) expect(a.deliver(node, newer)).toEqual([]);
-    expect(electionReasons(a.deliver('d', newer))).toEqual(['behind-followers']);
+    expect(getElectionReasons(a.deliver('d', newer))).toEqual(['behind-followers']);
     // Being behind incurs no backoff, so the server may be a candidate again immediately.
     expect(a.state.candidacyBackoff.times).toBe(0);
   });
 
-  test('steps down when the only remaining follower is ahead of it', () => {
-    const a = prospectiveLeader();
+  test('steps down when its only remaining follower has a newer history', () => {
+    const a = createProspectiveLeader();
     a.deliver('b', { type: 'followerInfo', acceptedEpoch: 0 });
     a.flush();
-    expect(a.deliver('b', ackEpoch({ currentEpoch: 1 }))).toEqual([]);
-    expect(electionReasons(a.step({ type: 'peerDown', peer: 'c' }))).toEqual(['behind-followers']);
+    expect(a.deliver('b', makeAckEpoch({ currentEpoch: 1 }))).toEqual([]);
+    expect(getElectionReasons(a.step({ type: 'peerDown', peer: 'c' }))).toEqual(['behind-followers']);
   });
 
-  test('proceeds with a majority that is not ahead, and truncates the others’ uncommitted transactions', () => {
-    const a = prospectiveLeader(fiveVoters);
+  test('proceeds if a majority has no newer history, and truncates the other followers’ uncommitted transactions', () => {
+    const a = createProspectiveLeader(fiveVoters);
     for (const node of ['b', 'c', 'd']) a.deliver(node, { type: 'followerInfo', acceptedEpoch: 0 });
     a.flush();
-    a.deliver('d', ackEpoch({ last: zxid(1, 1) }));
-    a.deliver('b', ackEpoch());
-    expect(sentMessages(a.deliver('c', ackEpoch()))).toContainEqual([
+    a.deliver('d', makeAckEpoch({ last: zxid(1, 1) }));
+    a.deliver('b', makeAckEpoch());
+    expect(extractSentMessages(a.deliver('c', makeAckEpoch()))).toContainEqual([
       'd',
       expect.objectContaining({ type: 'synchronize', of: zxid(1, 1), keep: initialZxid }),
     ]);
   });
 
   test('steps down if too many followers have promised its epoch to another leader', () => {
-    const a = prospectiveLeader(fiveVoters);
+    const a = createProspectiveLeader(fiveVoters);
     for (const node of ['b', 'c', 'd']) a.deliver(node, { type: 'followerInfo', acceptedEpoch: 0 });
     a.flush();
-    for (const node of ['b', 'c']) expect(a.deliver(node, ackEpoch({ isPromise: false }))).toEqual([]);
-    expect(electionReasons(a.deliver('d', ackEpoch({ isPromise: false })))).toEqual(['later-epoch']);
+    for (const node of ['b', 'c']) expect(a.deliver(node, makeAckEpoch({ isPromise: false }))).toEqual([]);
+    expect(getElectionReasons(a.deliver('d', makeAckEpoch({ isPromise: false })))).toEqual(['later-epoch']);
   });
 
-  test('records the epoch and steps down when a follower has promised a later one', () => {
-    const a = establishedLeader();
-    expect(electionReasons(a.deliver('c', { type: 'followerInfo', acceptedEpoch: 9 }))).toEqual([
+  test('steps down and stores the later epoch when a follower has promised an epoch later than its own', () => {
+    const a = createEstablishedLeader();
+    expect(getElectionReasons(a.deliver('c', { type: 'followerInfo', acceptedEpoch: 9 }))).toEqual([
       'later-epoch',
     ]);
     expect(a.state.epochs).toMatchObject({ acceptedEpoch: 9, acceptedFrom: null, currentEpoch: 1 });
   });
 
   test('steps down if no follower joins within syncLimit ticks', () => {
-    const a = prospectiveLeader();
-    expect(electionReasons(a.fire('tick', 400))).toEqual([]);
-    expect(electionReasons(a.fire('tick', 1))).toEqual(['no-quorum']);
+    const a = createProspectiveLeader();
+    expect(getElectionReasons(a.fire('tick', 400))).toEqual([]);
+    expect(getElectionReasons(a.fire('tick', 1))).toEqual(['no-quorum']);
   });
 
-  test('commits nothing, whatever its followers acknowledge', () => {
+  test('commits no transaction yet, even if a follower acknowledges one', () => {
     const a = createServer();
     a.start('b', 'c');
-    synchronize(a, 'c', 1);
-    a.deliver('c', propose(1, 1, transaction(1, 1)));
+    synchronizeWithLeader(a, 'c', 1);
+    a.deliver('c', makePropose(1, 1, transaction(1, 1)));
     a.flush();
     a.step({ type: 'peerDown', peer: 'c' });
-    electAgain(a, ['b']);
+    deliverWinningVotes(a, ['b']);
     a.deliver('b', { type: 'followerInfo', acceptedEpoch: 1 });
     a.flush();
-    expect(a.deliver('b', ack({ epoch: 2, index: 1, next: 2 }))).toEqual([]);
+    expect(a.deliver('b', makeAck({ epoch: 2, index: 1, next: 2 }))).toEqual([]);
   });
 
   test('proposes no epoch when the epoch counter is at its maximum', () => {
@@ -197,22 +202,22 @@ describe('a leader in the discovery phase', () => {
   });
 
   test('keeps waiting for followers after its voters disconnect', () => {
-    const a = prospectiveLeader(fiveVoters);
+    const a = createProspectiveLeader(fiveVoters);
     for (const peer of ['b', 'c', 'd']) expect(a.step({ type: 'peerDown', peer })).toEqual([]);
   });
 
   test('steps down if its followers do not answer LEADERINFO', () => {
-    const a = prospectiveLeader();
+    const a = createProspectiveLeader();
     a.deliver('b', { type: 'followerInfo', acceptedEpoch: 0 });
     a.flush();
     // The leader repeats LEADERINFO on each tick and gets no response.
-    expect(typesSentTo(a.fire('tick', 50), 'b')).toEqual(['leaderInfo']);
-    expect(electionReasons(a.fire('tick', 350))).toEqual([]);
-    expect(electionReasons(a.fire('tick', 1))).toEqual(['no-quorum']);
+    expect(messageTypesSentTo(a.fire('tick', 50), 'b')).toEqual(['leaderInfo']);
+    expect(getElectionReasons(a.fire('tick', 350))).toEqual([]);
+    expect(getElectionReasons(a.fire('tick', 1))).toEqual(['no-quorum']);
   });
 
   test('ignores a FOLLOWERINFO whose epoch is implausibly far ahead', () => {
-    const a = prospectiveLeader();
+    const a = createProspectiveLeader();
     expect(a.deliver('b', { type: 'followerInfo', acceptedEpoch: maxCounter })).toEqual([]);
   });
 });
@@ -225,14 +230,14 @@ test('throws on startup if the disk contents are invalid', () => {
 test('a restarted follower reports its persisted epoch and last zxid to the next leader', () => {
   const a = createServer();
   a.start('b', 'c');
-  synchronize(a, 'c', 1);
+  synchronizeWithLeader(a, 'c', 1);
   a.deliver('c', { type: 'propose', epoch: 1, index: 1, transactions: [transaction(1, 1)] });
   a.deliver('c', { type: 'newLeader', epoch: 1, index: 1 });
   a.flush();
   a.restart('b', 'c');
   const last = zxid(1, 1);
-  expect(sentMessages(acceptEpoch(a, 'b', 2))).toContainEqual([
+  expect(extractSentMessages(acceptEpoch(a, 'b', 2))).toContainEqual([
     'b',
-    ackEpoch({ epoch: 2, currentEpoch: 1, last }),
+    makeAckEpoch({ epoch: 2, currentEpoch: 1, last }),
   ]);
 });

@@ -1,24 +1,24 @@
 import { describe, expect, test } from 'vitest';
 import { maxCounter } from '../../core/index.js';
-import type { HistoryPosition } from './history.js';
-import type { Notification } from './messages.js';
+import type { EpochAndLastZxid } from './history.js';
+import type { ElectionNotification } from './messages.js';
 import {
   acceptEpoch,
-  ack,
-  ackEpoch,
+  createEstablishedLeader,
+  createProspectiveLeader,
   createServer,
-  electAgain,
-  electionReasons,
-  establishedLeader,
+  deliverWinningVotes,
   fiveVoters,
-  notification,
-  prospectiveLeader,
-  sentTo,
-  synchronize,
+  getElectionReasons,
+  makeAck,
+  makeAckEpoch,
+  makeNotification,
+  makeVote,
+  messagesSentTo,
+  messageTypesSentTo,
+  synchronizeWithLeader,
   type TestServer,
   transaction,
-  typesSentTo,
-  voteFor,
   zxid,
 } from './testing/index.js';
 
@@ -26,8 +26,8 @@ const voteOf = ({ state: { role } }: TestServer): string | null | undefined =>
   role.name === 'looking' ? (role.vote?.leader ?? null) : undefined;
 
 /** Returns a notification in which `node` votes for itself. */
-const candidacy = (node: string, history?: HistoryPosition): Notification =>
-  notification({ vote: voteFor(node, history), ...(history === undefined ? {} : { history }) });
+const candidacy = (node: string, history?: EpochAndLastZxid): ElectionNotification =>
+  makeNotification({ vote: makeVote(node, history), ...(history === undefined ? {} : { history }) });
 
 /** Creates a server that is connected to its four peers and is looking for a leader. */
 function looking(): TestServer {
@@ -39,26 +39,26 @@ function looking(): TestServer {
 describe('a server during leader election', () => {
   test('becomes a candidate once it has two-way contact with a majority', () => {
     const a = looking();
-    a.deliver('b', notification());
-    a.deliver('c', notification({ acked: false }));
+    a.deliver('b', makeNotification());
+    a.deliver('c', makeNotification({ acked: false }));
     expect(voteOf(a)).toBe(null);
-    a.deliver('c', notification());
+    a.deliver('c', makeNotification());
     expect(voteOf(a)).toBe('a');
   });
 
   test('does not become a candidate while too many servers have newer histories', () => {
     const a = looking();
     const more = { epoch: 0, zxid: zxid(1, 1) };
-    for (const node of ['b', 'c', 'd']) a.deliver(node, notification({ history: more }));
+    for (const node of ['b', 'c', 'd']) a.deliver(node, makeNotification({ history: more }));
     expect(voteOf(a)).toBe(null);
-    a.deliver('e', notification());
+    a.deliver('e', makeNotification());
     expect(voteOf(a)).toBe(null);
   });
 
-  test('votes only for a self-declared candidate that has two-way contact and is at least as up to date', () => {
+  test('votes for a peer only if that peer is a candidate, has two-way contact with it and is at least as up to date', () => {
     const a = createServer(fiveVoters);
     a.start('b', 'c', 'd', 'e');
-    synchronize(a, 'b', 1);
+    synchronizeWithLeader(a, 'b', 1);
     a.deliver('b', { type: 'propose', epoch: 1, index: 1, transactions: [transaction(1, 1)] });
     a.flush();
     a.step({ type: 'peerDown', peer: 'b' });
@@ -68,7 +68,7 @@ describe('a server during leader election', () => {
     a.deliver('d', { ...candidacy('d', same), round, acked: false });
     expect(voteOf(a)).toBe(null);
     // With e, a majority is no newer than a. The vote of e for b does not make b a candidate here.
-    a.deliver('e', { ...notification({ history: same, vote: voteFor('b', same) }), round });
+    a.deliver('e', { ...makeNotification({ history: same, vote: makeVote('b', same) }), round });
     expect(voteOf(a)).toBe('a');
     a.deliver('d', { ...candidacy('d', same), round });
     expect(voteOf(a)).toBe('d');
@@ -90,12 +90,12 @@ describe('a server during leader election', () => {
     expect(voteOf(a)).toBe('b');
   });
 
-  test('never changes to a worse vote within a round', () => {
+  test('never switches its vote to a less preferred candidate within an election round', () => {
     const a = looking();
     a.deliver('b', candidacy('b'));
-    expect(sentTo(a.deliver('d', candidacy('d')), 'e')).toMatchObject([{ vote: { leader: 'd' } }]);
+    expect(messagesSentTo(a.deliver('d', candidacy('d')), 'e')).toMatchObject([{ vote: { leader: 'd' } }]);
     // d now votes for e, while b and c still vote for themselves. The vote of a stays unchanged.
-    a.deliver('d', notification({ vote: voteFor('e') }));
+    a.deliver('d', makeNotification({ vote: makeVote('e') }));
     for (const node of ['b', 'c', 'b', 'c']) {
       const effects = a.deliver(node, candidacy(node));
       expect(voteOf(a)).toBe('d');
@@ -103,15 +103,15 @@ describe('a server during leader election', () => {
     }
   });
 
-  test('keeps a peer’s best vote in a round when an older notification arrives late', () => {
+  test('does not let a peer’s delayed notification replace that peer’s newer vote in the same round', () => {
     const a = looking();
-    a.deliver('b', notification());
-    a.deliver('b', notification({ acked: false }));
-    a.deliver('c', notification());
+    a.deliver('b', makeNotification());
+    a.deliver('b', makeNotification({ acked: false }));
+    a.deliver('c', makeNotification());
     expect(voteOf(a)).toBe('a');
-    a.deliver('b', notification({ vote: voteFor('a') }));
-    a.deliver('b', notification());
-    a.deliver('c', notification({ vote: voteFor('a') }));
+    a.deliver('b', makeNotification({ vote: makeVote('a') }));
+    a.deliver('b', makeNotification());
+    a.deliver('c', makeNotification({ vote: makeVote('a') }));
     expect(a.state.role).toMatchObject({ isSettling: true });
   });
 
@@ -123,30 +123,30 @@ describe('a server during leader election', () => {
 
   test('does not combine votes from different rounds', () => {
     const a = looking();
-    for (const node of ['b', 'c']) a.deliver(node, notification());
-    a.deliver('b', notification({ vote: voteFor('a') }));
+    for (const node of ['b', 'c']) a.deliver(node, makeNotification());
+    a.deliver('b', makeNotification({ vote: makeVote('a') }));
     expect(voteOf(a)).toBe('a');
-    a.deliver('c', notification({ round: 2 }));
+    a.deliver('c', makeNotification({ round: 2 }));
     expect(voteOf(a)).toBe(null);
-    a.deliver('d', notification({ round: 2 }));
-    a.deliver('c', notification({ round: 2, vote: voteFor('a') }));
+    a.deliver('d', makeNotification({ round: 2 }));
+    a.deliver('c', makeNotification({ round: 2, vote: makeVote('a') }));
     // Two votes from this round and that of b from the previous round are not a majority.
     expect(a.state.role).toMatchObject({ name: 'looking', isSettling: false });
-    a.deliver('d', notification({ round: 2, vote: voteFor('a') }));
+    a.deliver('d', makeNotification({ round: 2, vote: makeVote('a') }));
     expect(a.state.role).toMatchObject({ name: 'looking', isSettling: true });
   });
 
-  test('leads immediately if all connected voters vote for it, and otherwise after one tick', () => {
-    expect(prospectiveLeader(fiveVoters).state.role.name).toBe('leading');
+  test('becomes leader immediately if all connected voters vote for it, and after one tick if only a quorum does', () => {
+    expect(createProspectiveLeader(fiveVoters).state.role.name).toBe('leading');
     const a = looking();
-    for (const node of ['b', 'c']) a.deliver(node, notification());
-    for (const node of ['b', 'c']) a.deliver(node, notification({ vote: voteFor('a') }));
+    for (const node of ['b', 'c']) a.deliver(node, makeNotification());
+    for (const node of ['b', 'c']) a.deliver(node, makeNotification({ vote: makeVote('a') }));
     expect(a.state.role.name).toBe('looking');
     const effects = a.fire('settle', 50);
     expect(a.state.role.name).toBe('leading');
     // It announces its leadership only to servers whose notifications it has received.
-    expect(sentTo(effects, 'b')).toMatchObject([{ type: 'notification', state: 'leading' }]);
-    expect(sentTo(effects, 'd')).toEqual([]);
+    expect(messagesSentTo(effects, 'b')).toMatchObject([{ type: 'notification', state: 'leading' }]);
+    expect(messagesSentTo(effects, 'd')).toEqual([]);
   });
 
   test('becomes the established leader immediately if it is the only voter', () => {
@@ -155,10 +155,10 @@ describe('a server during leader election', () => {
     expect(a.state).toMatchObject({ role: { name: 'leading', phase: 'broadcast' }, leader: 'a' });
   });
 
-  test('switches to a better candidate that appears during the settling tick', () => {
+  test('switches to a better candidate that appears while it waits one tick before becoming leader', () => {
     const a = looking();
-    for (const node of ['b', 'c', 'e']) a.deliver(node, notification());
-    for (const node of ['b', 'c', 'e']) a.deliver(node, notification({ vote: voteFor('a') }));
+    for (const node of ['b', 'c', 'e']) a.deliver(node, makeNotification());
+    for (const node of ['b', 'c', 'e']) a.deliver(node, makeNotification({ vote: makeVote('a') }));
     expect(a.state.role).toMatchObject({ name: 'looking', isSettling: true });
     expect(a.fire('tick', 0)).toEqual([]);
     // Three of five still vote for a, but a now votes for d.
@@ -170,57 +170,59 @@ describe('a server during leader election', () => {
   test('does not become a candidate while it has a pending disk write', () => {
     const a = createServer();
     a.start('b', 'c');
-    synchronize(a, 'c', 1);
+    synchronizeWithLeader(a, 'c', 1);
     a.deliver('c', { type: 'propose', epoch: 1, index: 1, transactions: [transaction(1, 1)] });
     a.step({ type: 'peerDown', peer: 'c' });
-    a.deliver('b', notification({ round: a.state.round }));
+    a.deliver('b', makeNotification({ round: a.state.round }));
     expect(voteOf(a)).toBe(null);
-    expect(typesSentTo(a.flush(), 'b')).toEqual(['notification']);
+    expect(messageTypesSentTo(a.flush(), 'b')).toEqual(['notification']);
     expect(voteOf(a)).toBe('a');
   });
 
-  test('resends its vote periodically, and answers only the first notification from a peer', () => {
+  test('resends its vote on a timer, but does not answer a peer’s repeated notification', () => {
     const a = looking();
-    expect(sentTo(a.fire('vote', 50), 'b')).toMatchObject([{ round: 1, vote: null, acked: false }]);
-    expect(sentTo(a.deliver('b', notification({ acked: false })), 'b')).toMatchObject([{ acked: true }]);
-    expect(a.deliver('b', notification({ acked: false }))).toEqual([]);
+    expect(messagesSentTo(a.fire('vote', 50), 'b')).toMatchObject([{ round: 1, vote: null, acked: false }]);
+    expect(messagesSentTo(a.deliver('b', makeNotification({ acked: false })), 'b')).toMatchObject([
+      { acked: true },
+    ]);
+    expect(a.deliver('b', makeNotification({ acked: false }))).toEqual([]);
   });
 
   test('sends the current round to a server that is in an earlier round', () => {
     const a = looking();
-    a.deliver('b', notification({ round: 4 }));
-    const effects = a.deliver('c', notification({ round: 3, vote: voteFor('a') }));
-    expect(sentTo(effects, 'c')).toMatchObject([{ round: 4, acked: false }]);
+    a.deliver('b', makeNotification({ round: 4 }));
+    const effects = a.deliver('c', makeNotification({ round: 3, vote: makeVote('a') }));
+    expect(messagesSentTo(effects, 'c')).toMatchObject([{ round: 4, acked: false }]);
   });
 
   test('starts a new round when its candidate disconnects or times out', () => {
     const a = looking();
     a.deliver('d', candidacy('d'));
-    expect(electionReasons(a.step({ type: 'peerDown', peer: 'e' }))).toEqual([]);
-    expect(electionReasons(a.step({ type: 'peerDown', peer: 'd' }))).toEqual(['candidate-gone']);
+    expect(getElectionReasons(a.step({ type: 'peerDown', peer: 'e' }))).toEqual([]);
+    expect(getElectionReasons(a.step({ type: 'peerDown', peer: 'd' }))).toEqual(['candidate-gone']);
     expect(voteOf(a)).toBe(null);
     a.deliver('c', { ...candidacy('c'), round: 2 });
-    expect(electionReasons(a.fire('vote', 400))).toEqual([]);
+    expect(getElectionReasons(a.fire('vote', 400))).toEqual([]);
     a.deliver('c', { ...candidacy('c'), round: 2 });
-    expect(electionReasons(a.fire('vote', 400))).toEqual([]);
-    a.deliver('b', notification({ round: 2 }));
-    expect(electionReasons(a.fire('vote', 1))).toEqual(['candidate-gone']);
+    expect(getElectionReasons(a.fire('vote', 400))).toEqual([]);
+    a.deliver('b', makeNotification({ round: 2 }));
+    expect(getElectionReasons(a.fire('vote', 1))).toEqual(['candidate-gone']);
     expect(a.state.round).toBe(3);
   });
 
-  test('does not time out its candidate after its own sleep', () => {
+  test('does not treat its candidate as timed out just because its own machine slept', () => {
     const a = looking();
     a.deliver('d', candidacy('d'));
     a.nowMs += 60_000;
     a.step({ type: 'clockJumped', byMs: 60_000 });
-    expect(electionReasons(a.fire('vote', 400))).toEqual([]);
+    expect(getElectionReasons(a.fire('vote', 400))).toEqual([]);
   });
 
   test('starts a new round when its own candidacy gets no quorum in time', () => {
     const a = looking();
-    for (const node of ['b', 'c']) a.deliver(node, notification());
-    expect(electionReasons(a.fire('vote', 800))).toEqual([]);
-    expect(electionReasons(a.fire('vote', 1))).toEqual(['candidate-gone']);
+    for (const node of ['b', 'c']) a.deliver(node, makeNotification());
+    expect(getElectionReasons(a.fire('vote', 800))).toEqual([]);
+    expect(getElectionReasons(a.fire('vote', 1))).toEqual(['candidate-gone']);
   });
 });
 
@@ -229,83 +231,83 @@ describe('a server that was elected but failed to lead', () => {
    * Makes the server lose its quorum, then delivers notifications from two peers that are not ahead of it.
    */
   const lookAgain = (a: TestServer): void => {
-    expect(electionReasons(a.fire('tick', 801))).toEqual(['no-quorum']);
-    for (const node of ['b', 'c']) a.deliver(node, notification({ round: a.state.round }));
+    expect(getElectionReasons(a.fire('tick', 801))).toEqual(['no-quorum']);
+    for (const node of ['b', 'c']) a.deliver(node, makeNotification({ round: a.state.round }));
   };
   const electAfter = (a: TestServer, ms: number): void => {
     a.fire('vote', ms - 1);
     expect(voteOf(a)).toBe(null);
     a.fire('vote', 1);
     expect(voteOf(a)).toBe('a');
-    electAgain(a, ['b', 'c']);
+    deliverWinningVotes(a, ['b', 'c']);
     expect(a.state.role.name).toBe('leading');
   };
 
   test('delays its next candidacy with exponential backoff', () => {
-    const a = prospectiveLeader();
+    const a = createProspectiveLeader();
     for (const ms of [400, 800, 1_600, 3_200, 3_200]) {
       lookAgain(a);
       electAfter(a, ms);
     }
   });
 
-  test('resets its candidacy backoff once it is established', () => {
-    const a = prospectiveLeader();
+  test('resets the delay before its next candidacy once it has become an established leader', () => {
+    const a = createProspectiveLeader();
     lookAgain(a);
     electAfter(a, 400);
     a.deliver('b', { type: 'followerInfo', acceptedEpoch: 0 });
     a.flush();
-    a.deliver('b', ackEpoch());
+    a.deliver('b', makeAckEpoch());
     a.flush();
-    a.deliver('b', ack());
+    a.deliver('b', makeAck());
     expect(a.state.leader).toBe('a');
     lookAgain(a);
     expect(voteOf(a)).toBe('a');
-    electAgain(a, ['b', 'c']);
+    deliverWinningVotes(a, ['b', 'c']);
     lookAgain(a);
     electAfter(a, 400);
   });
 });
 
 describe('an existing leader during an election', () => {
-  test('announces itself in the round of a looking server, which then follows it', () => {
-    const a = establishedLeader();
-    const answer = sentTo(a.deliver('c', notification({ round: 7 })), 'c');
+  test('answers a server that is looking for a leader with that server’s round number, so that the server follows it', () => {
+    const a = createEstablishedLeader();
+    const answer = messagesSentTo(a.deliver('c', makeNotification({ round: 7 })), 'c');
     expect(answer).toMatchObject([{ state: 'leading', round: 7, acked: true }]);
     const late = createServer();
     late.start('b', 'c');
-    late.deliver('c', notification({ round: 7 }));
+    late.deliver('c', makeNotification({ round: 7 }));
     // An announcement from an earlier round may be stale, so the server asks again.
-    expect(typesSentTo(late.deliver('b', notification({ round: 6, state: 'leading' })), 'b')).toEqual([
-      'notification',
-    ]);
-    expect(typesSentTo(late.deliver('b', notification({ round: 7, state: 'leading' })), 'b')).toEqual([
-      'followerInfo',
-    ]);
+    expect(
+      messageTypesSentTo(late.deliver('b', makeNotification({ round: 6, state: 'leading' })), 'b'),
+    ).toEqual(['notification']);
+    expect(
+      messageTypesSentTo(late.deliver('b', makeNotification({ round: 7, state: 'leading' })), 'b'),
+    ).toEqual(['followerInfo']);
   });
 
   test('announces its leadership to a newly connected server', () => {
-    const a = establishedLeader();
+    const a = createEstablishedLeader();
     a.step({ type: 'peerDown', peer: 'c' });
-    expect(sentTo(a.step({ type: 'peerUp', peer: 'c' }), 'c')).toMatchObject([{ state: 'leading' }]);
+    expect(messagesSentTo(a.step({ type: 'peerUp', peer: 'c' }), 'c')).toMatchObject([{ state: 'leading' }]);
   });
 
   test('does not respond to another leader’s announcement', () => {
-    expect(establishedLeader().deliver('c', notification({ state: 'leading', vote: voteFor('c') }))).toEqual(
-      [],
-    );
+    expect(
+      createEstablishedLeader().deliver('c', makeNotification({ state: 'leading', vote: makeVote('c') })),
+    ).toEqual([]);
   });
 
-  test('makes its followers start an election when it starts looking in a newer round', () => {
+  test('causes its followers to start an election when it joins a newer election round', () => {
     const a = createServer();
     a.start('b', 'c');
-    synchronize(a, 'c', 1);
+    synchronizeWithLeader(a, 'c', 1);
     // Neither a stale notification from the leader nor one from another server has any effect.
-    a.deliver('c', notification());
-    a.deliver('b', notification({ round: 9 }));
+    a.deliver('c', makeNotification());
+    a.deliver('b', makeNotification({ round: 9 }));
     expect(a.state).toMatchObject({ round: 1, role: { name: 'following' } });
-    expect(a.deliver('c', notification({ round: 9, state: 'leading' }))).toEqual([]);
-    expect(electionReasons(a.deliver('c', notification({ round: 2 })))).toEqual(['leader-looking']);
+    expect(a.deliver('c', makeNotification({ round: 9, state: 'leading' }))).toEqual([]);
+    expect(getElectionReasons(a.deliver('c', makeNotification({ round: 2 })))).toEqual(['leader-looking']);
     expect(a.state.role).toMatchObject({ name: 'looking', notifications: { c: {} } });
   });
 });
@@ -313,8 +315,8 @@ describe('an existing leader during an election', () => {
 test('rejects an election round or an epoch that is implausibly far ahead', () => {
   const a = createServer();
   a.start('b', 'c');
-  a.deliver('b', notification({ round: maxCounter }));
+  a.deliver('b', makeNotification({ round: maxCounter }));
   expect(a.state.round).toBe(1);
-  expect(electionReasons(acceptEpoch(a, 'c', maxCounter))).toEqual(['epoch-refused']);
+  expect(getElectionReasons(acceptEpoch(a, 'c', maxCounter))).toEqual(['epoch-refused']);
   expect(a.state.epochs.acceptedEpoch).toBe(0);
 });

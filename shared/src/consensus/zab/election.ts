@@ -1,19 +1,25 @@
 import {
-  admitJump,
+  addTraceNote,
+  admitCounterJump,
   compareIds,
   majority,
   type NodeId,
-  nextCounter,
+  nextCounterValue,
   nextInt,
-  note,
 } from '../../core/index.js';
-import { respondRetryToAll } from '../client/index.js';
+import { respondWithRetryToAllPending } from '../client/index.js';
 import { becomeFollower } from './follower.js';
 import { compareHistories } from './history.js';
 import { becomeProspectiveLeader } from './leader.js';
-import type { Notification, Vote } from './messages.js';
-import { type ElectionReason, type LookingRole, ownHistory } from './state.js';
-import { type Step, send, settleTimer, tickTimer, voteTimer } from './step.js';
+import type { ElectionNotification, Vote } from './messages.js';
+import { type ElectionReason, getOwnEpochAndLastZxid, type LookingForLeaderRole } from './state.js';
+import {
+  betterCandidateTimerName,
+  resendVoteTimerName,
+  send,
+  tickTimerName,
+  type ZabStepContext,
+} from './step.js';
 import { formatZxid } from './zxid.js';
 
 /**
@@ -23,18 +29,18 @@ import { formatZxid } from './zxid.js';
 const maxBackoffDoublings = 3;
 
 /** Gives up the current role, enters the looking state and starts a new election round. */
-export function lookForLeader(step: Step, reason: ElectionReason): void {
+export function lookForLeader(step: ZabStepContext, reason: ElectionReason): void {
   const { state, effects } = step;
   // The server cannot report its history until the snapshot is installed.
   if (state.installing !== null) return;
   if (state.role.name === 'leading') {
-    respondRetryToAll(step, state.role);
+    respondWithRetryToAllPending(step, state.role);
     if (reason === 'no-quorum' && state.role.phase !== 'broadcast') backOffCandidacy(step);
   }
-  if (state.role.name !== 'looking') effects.push({ type: 'cancelTimer', timer: tickTimer });
+  if (state.role.name !== 'looking') effects.push({ type: 'cancelTimer', timer: tickTimerName });
   state.leader = null;
-  const role = enterRound(step, nextCounter(state.round));
-  note(step, 'looking', { round: state.round, reason });
+  const role = enterRound(step, nextCounterValue(state.round));
+  addTraceNote(step, 'looking', { round: state.round, reason });
   castVote(step, role);
 }
 
@@ -42,7 +48,7 @@ export function lookForLeader(step: Step, reason: ElectionReason): void {
  * Suspends this server's candidacy, with exponential backoff, after it was elected but failed to lead (for
  * example because of a slow disk). Otherwise the election would keep choosing it.
  */
-function backOffCandidacy({ state, now }: Step): void {
+function backOffCandidacy({ state, now }: ZabStepContext): void {
   const { tickMs, syncLimit } = state.options;
   const { times } = state.candidacyBackoff;
   state.candidacyBackoff = {
@@ -52,32 +58,42 @@ function backOffCandidacy({ state, now }: Step): void {
 }
 
 /** Enters an election round and discards earlier votes, so that unreachable servers stop counting. */
-function enterRound(step: Step, round: number): LookingRole {
+function enterRound(step: ZabStepContext, round: number): LookingForLeaderRole {
   const { state, now } = step;
   if (state.role.name === 'looking') stopSettling(step, state.role);
-  const role: LookingRole = { name: 'looking', vote: null, notifications: {}, isSettling: false, since: now };
+  const role: LookingForLeaderRole = {
+    name: 'looking',
+    vote: null,
+    notifications: {},
+    isSettling: false,
+    since: now,
+  };
   state.round = round;
   state.role = role;
   return role;
 }
 
 /** Sends this server's vote to all connected voters and schedules a retransmission. */
-function broadcastVote(step: Step, role: LookingRole): void {
+function broadcastVote(step: ZabStepContext, role: LookingForLeaderRole): void {
   const { state, effects } = step;
   for (const node of state.connectedVoters) sendVote(step, role, node);
   const { tickMs } = state.options;
-  effects.push({ type: 'setTimer', timer: voteTimer, afterMs: nextInt(state.random, tickMs, 2 * tickMs) });
+  effects.push({
+    type: 'setTimer',
+    timer: resendVoteTimerName,
+    afterMs: nextInt(state.random, tickMs, 2 * tickMs),
+  });
 }
 
-function sendVote(step: Step, { vote, notifications }: LookingRole, to: NodeId): void {
+function sendVote(step: ZabStepContext, { vote, notifications }: LookingForLeaderRole, to: NodeId): void {
   const { round } = step.state;
-  const history = ownHistory(step.state);
+  const history = getOwnEpochAndLastZxid(step.state);
   const acked = notifications[to] !== undefined;
   send(step, to, { type: 'notification', round, state: 'looking', history, vote, acked });
 }
 
 /** Resends the vote, or starts a new round if the vote has gone too long without producing a leader. */
-export function onVoteTimeout(step: Step, role: LookingRole): void {
+export function onVoteTimeout(step: ZabStepContext, role: LookingForLeaderRole): void {
   const { state, now } = step;
   const { tickMs, syncLimit } = state.options;
   const limitMs = tickMs * syncLimit * (role.vote?.leader === state.self ? 2 : 1);
@@ -85,21 +101,24 @@ export function onVoteTimeout(step: Step, role: LookingRole): void {
   castVote(step, role);
 }
 
-/** Updates, broadcasts and counts the vote. Counting here lets a single voter elect itself. */
-function castVote(step: Step, role: LookingRole): void {
+/**
+ * Updates this server's vote, broadcasts it and counts the votes received so far. Counting here lets the only
+ * voter of a cluster elect itself.
+ */
+function castVote(step: ZabStepContext, role: LookingForLeaderRole): void {
   updateVote(step, role);
   broadcastVote(step, role);
   countVotes(step, role);
 }
 
 /** Sends a newly connected voter this server's vote, or announces that this server is leading. */
-export function onVoterUp(step: Step, voter: NodeId): void {
+export function onVoterUp(step: ZabStepContext, voter: NodeId): void {
   const { role, round } = step.state;
   if (role.name === 'looking') sendVote(step, role, voter);
   if (role.name === 'leading') announceLeadership(step, voter, round);
 }
 
-export function onVoterDown(step: Step, role: LookingRole, voter: NodeId): void {
+export function onVoterDown(step: ZabStepContext, role: LookingForLeaderRole, voter: NodeId): void {
   delete role.notifications[voter];
   if (role.vote?.leader === voter) lookForLeader(step, 'candidate-gone');
   else countVotes(step, role);
@@ -109,19 +128,19 @@ export function onVoterDown(step: Step, role: LookingRole, voter: NodeId): void 
  * Ends the election and starts discovery as leader or follower. The leader is established only after a quorum
  * completes phases 1 and 2.
  */
-export function endElection(step: Step, role: LookingRole, leader: NodeId): void {
+export function endElection(step: ZabStepContext, role: LookingForLeaderRole, leader: NodeId): void {
   const { state, effects } = step;
-  effects.push({ type: 'cancelTimer', timer: voteTimer });
+  effects.push({ type: 'cancelTimer', timer: resendVoteTimerName });
   stopSettling(step, role);
   if (leader !== state.self) return becomeFollower(step, leader);
   becomeProspectiveLeader(step);
   for (const node of Object.keys(role.notifications)) announceLeadership(step, node, state.round);
 }
 
-export function onNotification(step: Step, from: NodeId, message: Notification): void {
+export function onNotification(step: ZabStepContext, from: NodeId, message: ElectionNotification): void {
   const { state } = step;
   const { role } = state;
-  if (state.voters.includes(from) && !admitJump(state, message.round, state.round)) return;
+  if (state.voters.includes(from) && !admitCounterJump(state, message.round, state.round)) return;
   if (role.name === 'leading') {
     if (message.state !== 'looking') return;
     // An observer's round number must not affect the voters' rounds.
@@ -147,18 +166,23 @@ export function onNotification(step: Step, from: NodeId, message: Notification):
 }
 
 /**
- * Announces this server's leadership to a looking server. It uses at least the recipient's round, because
- * older rounds are ignored.
+ * Announces this server's leadership to a server that is looking for a leader. The message carries at least
+ * the recipient's election round, because the recipient ignores older rounds.
  */
-function announceLeadership(step: Step, to: NodeId, requestRound: number): void {
+function announceLeadership(step: ZabStepContext, to: NodeId, requestRound: number): void {
   const { state } = step;
   const round = Math.max(state.round, requestRound);
-  const history = ownHistory(state);
+  const history = getOwnEpochAndLastZxid(state);
   const vote = { leader: state.self, ...history };
   send(step, to, { type: 'notification', round, state: 'leading', history, vote, acked: true });
 }
 
-function receiveVote(step: Step, before: LookingRole, from: NodeId, message: Notification): void {
+function receiveVote(
+  step: ZabStepContext,
+  before: LookingForLeaderRole,
+  from: NodeId,
+  message: ElectionNotification,
+): void {
   const { round, history, vote, acked } = message;
   const isNewRound = round > step.state.round;
   const role = isNewRound ? enterRound(step, round) : before;
@@ -176,7 +200,7 @@ function receiveVote(step: Step, before: LookingRole, from: NodeId, message: Not
 }
 
 /** Reconsiders the vote once this server's history is durable, which allows it to become a candidate. */
-export function onOwnHistoryWritten(step: Step, role: LookingRole): void {
+export function onOwnHistoryDurable(step: ZabStepContext, role: LookingForLeaderRole): void {
   if (updateVote(step, role)) broadcastVote(step, role);
   countVotes(step, role);
 }
@@ -195,10 +219,10 @@ function isBetter(a: Vote | null, b: Vote | null): boolean {
  * connected majority therefore has a candidate. Votes only improve within a round, so the election
  * terminates.
  */
-function updateVote(step: Step, role: LookingRole): boolean {
+function updateVote(step: ZabStepContext, role: LookingForLeaderRole): boolean {
   const { state, now } = step;
   const { self, voters, durability, candidacyBackoff } = state;
-  const own = { leader: self, ...ownHistory(state) };
+  const own = { leader: self, ...getOwnEpochAndLastZxid(state) };
   const reached = Object.entries(role.notifications).filter(([, { acked }]) => acked);
   const behind = reached.filter(([, { history }]) => compareHistories(history, own) <= 0);
   // A leader must write before it requests promises, so a server with pending writes leaves the candidacy to
@@ -214,7 +238,7 @@ function updateVote(step: Step, role: LookingRole): boolean {
   role.since = step.now;
   const { leader, epoch, zxid } = role.vote;
   if (leader !== self)
-    note(step, 'votes-for', { to: leader, round: state.round, epoch, zxid: formatZxid(zxid) });
+    addTraceNote(step, 'votes-for', { to: leader, round: state.round, epoch, zxid: formatZxid(zxid) });
   return true;
 }
 
@@ -222,7 +246,7 @@ function updateVote(step: Step, role: LookingRole): boolean {
  * Becomes leader once a quorum votes for this server. Unless all connected voters agree, it first waits one
  * tick for a better candidate.
  */
-function countVotes(step: Step, role: LookingRole): void {
+function countVotes(step: ZabStepContext, role: LookingForLeaderRole): void {
   const { state, effects } = step;
   const { self, connectedVoters, voters, options } = state;
   const votes = [role, ...Object.values(role.notifications)].filter(
@@ -232,10 +256,10 @@ function countVotes(step: Step, role: LookingRole): void {
   if (votes > connectedVoters.length) return endElection(step, role, self);
   if (role.isSettling) return;
   role.isSettling = true;
-  effects.push({ type: 'setTimer', timer: settleTimer, afterMs: options.tickMs });
+  effects.push({ type: 'setTimer', timer: betterCandidateTimerName, afterMs: options.tickMs });
 }
 
-function stopSettling({ effects }: Step, role: LookingRole): void {
-  if (role.isSettling) effects.push({ type: 'cancelTimer', timer: settleTimer });
+function stopSettling({ effects }: ZabStepContext, role: LookingForLeaderRole): void {
+  if (role.isSettling) effects.push({ type: 'cancelTimer', timer: betterCandidateTimerName });
   role.isSettling = false;
 }

@@ -1,7 +1,7 @@
-import { admitJump, assert, type Epoch, type NodeId, note } from '../../core/index.js';
+import { addTraceNote, admitCounterJump, assert, type Epoch, type NodeId } from '../../core/index.js';
 import { notifyLocalClientOfLeader } from '../client/index.js';
-import { lastIndex, resetTo, resetToSnapshot, sendWhenDurable, truncateAndPersist } from '../log/index.js';
-import { lastZxid, type Transaction, zxidAt } from './history.js';
+import { lastIndex, resetLog, resetToSnapshot, sendWhenDurable, truncateAndPersist } from '../log/index.js';
+import { getZxidAtIndex, lastZxid, type Transaction } from './history.js';
 import type {
   Ack,
   AckEpoch,
@@ -14,11 +14,11 @@ import type {
   Synchronize,
 } from './messages.js';
 import type { FollowingRole } from './state.js';
-import { appendTransactions, commitUpTo, type Step, tickTimer, writeEpochs } from './step.js';
+import { appendTransactions, commitUpTo, persistEpochs, tickTimerName, type ZabStepContext } from './step.js';
 import { compareZxids, formatZxid, nextZxid, type Zxid } from './zxid.js';
 
 /** Starts discovery (phase 1) as a follower by sending its accepted epoch to the prospective leader. */
-export function becomeFollower(step: Step, leader: NodeId): void {
+export function becomeFollower(step: ZabStepContext, leader: NodeId): void {
   const { state, now } = step;
   const role: FollowingRole = {
     name: 'following',
@@ -30,15 +30,18 @@ export function becomeFollower(step: Step, leader: NodeId): void {
   };
   state.role = role;
   sendDiscoveryRequest(step, role);
-  startTicking(step);
+  startTickTimer(step);
 }
 
-export function startTicking({ state, effects }: Step): void {
-  effects.push({ type: 'setTimer', timer: tickTimer, afterMs: state.options.tickMs });
+export function startTickTimer({ state, effects }: ZabStepContext): void {
+  effects.push({ type: 'setTimer', timer: tickTimerName, afterMs: state.options.tickMs });
 }
 
 /** Returns whether the leader has timed out. The timeout is suspended while a snapshot is being installed. */
-export function isLeaderSilent({ state, now }: Step, { phase, lastMessageAt }: FollowingRole): boolean {
+export function isLeaderSilent(
+  { state, now }: ZabStepContext,
+  { phase, lastMessageAt }: FollowingRole,
+): boolean {
   const { tickMs, syncLimit, initLimit } = state.options;
   const ticks = phase === 'synchronization' ? initLimit : syncLimit;
   return state.installing === null && now - lastMessageAt > ticks * tickMs;
@@ -48,7 +51,7 @@ export function isLeaderSilent({ state, now }: Step, { phase, lastMessageAt }: F
  * Sends the follower's current discovery message, FOLLOWERINFO or ACKEPOCH. It is repeated until the leader
  * responds.
  */
-export function sendDiscoveryRequest(step: Step, role: FollowingRole): void {
+export function sendDiscoveryRequest(step: ZabStepContext, role: FollowingRole): void {
   const { state } = step;
   if (role.phase !== 'discovery' || state.installing !== null) return;
   const { acceptedEpoch } = state.epochs;
@@ -56,7 +59,7 @@ export function sendDiscoveryRequest(step: Step, role: FollowingRole): void {
   else sendWhenDurable(step, role.to, ackEpochOf(step, role));
 }
 
-function ackEpochOf({ state }: Step, { epoch, to }: FollowingRole): AckEpoch {
+function ackEpochOf({ state }: ZabStepContext, { epoch, to }: FollowingRole): AckEpoch {
   const { acceptedFrom, currentEpoch } = state.epochs;
   const isPromise = acceptedFrom === to;
   return { type: 'ackEpoch', epoch, isPromise, currentEpoch, last: lastZxid(state.history) };
@@ -67,18 +70,18 @@ function ackEpochOf({ state }: Step, { epoch, to }: FollowingRole): AckEpoch {
  * implausibly high. If this epoch was promised to another leader, the follower can still join but does not
  * count towards the quorum of promises. A repeated message restarts discovery.
  */
-export function onLeaderInfo(step: Step, role: FollowingRole, { epoch }: LeaderInfo): boolean {
+export function onLeaderInfo(step: ZabStepContext, role: FollowingRole, { epoch }: LeaderInfo): boolean {
   const { state } = step;
   const { acceptedEpoch } = state.epochs;
-  if (!admitJump(state, epoch, acceptedEpoch)) return false;
+  if (!admitCounterJump(state, epoch, acceptedEpoch)) return false;
   if (epoch < acceptedEpoch) {
-    note(step, 'epoch-refused', { from: role.to, epoch, accepted: acceptedEpoch });
+    addTraceNote(step, 'epoch-refused', { from: role.to, epoch, accepted: acceptedEpoch });
     sendWhenDurable(step, role.to, { type: 'followerInfo', acceptedEpoch });
     return false;
   }
   if (epoch > acceptedEpoch) {
-    writeEpochs(step, { ...state.epochs, acceptedEpoch: epoch, acceptedFrom: role.to });
-    note(step, 'epoch-promised', { to: role.to, term: epoch });
+    persistEpochs(step, { ...state.epochs, acceptedEpoch: epoch, acceptedFrom: role.to });
+    addTraceNote(step, 'epoch-promised', { to: role.to, term: epoch });
   }
   role.epoch = epoch;
   role.phase = 'discovery';
@@ -90,34 +93,34 @@ export function onLeaderInfo(step: Step, role: FollowingRole, { epoch }: LeaderI
  * Handles DIFF or TRUNC (phase 2) by truncating the history to the prefix shared with the leader. It ignores
  * the message if the history has changed since ACKEPOCH.
  */
-export function onSynchronize(step: Step, role: FollowingRole, message: Synchronize): void {
+export function onSynchronize(step: ZabStepContext, role: FollowingRole, message: Synchronize): void {
   const { state } = step;
   const { history, commitIndex } = state;
   const { of, keep, index } = message;
   const last = lastZxid(history);
   if (role.phase !== 'discovery' || state.installing !== null || compareZxids(of, last) !== 0) return;
-  const held = zxidAt(history, index);
+  const held = getZxidAtIndex(history, index);
   assert(held !== null && compareZxids(held, keep) === 0, 'the zxid to keep is in the follower’s history');
   assert(index >= commitIndex, 'a committed transaction is never truncated');
   if (index < lastIndex(history)) {
     const data = { from: index + 1, to: lastIndex(history), after: formatZxid(keep), last: formatZxid(last) };
-    note(step, 'history-truncated', data);
+    addTraceNote(step, 'history-truncated', data);
     truncateAndPersist(step, history, index + 1);
   }
   enterSynchronization(step, role);
 }
 
 /**
- * Enters the synchronization phase once the history is a prefix of the leader's. A follower that has already
- * adopted the epoch skips NEWLEADER.
+ * Moves the follower to the synchronization phase, once its history is a prefix of the leader's. A follower
+ * that has already adopted the leader's epoch does not wait for a NEWLEADER message.
  */
-function enterSynchronization(step: Step, role: FollowingRole): void {
+function enterSynchronization(step: ZabStepContext, role: FollowingRole): void {
   role.phase = 'synchronization';
   if (step.state.epochs.currentEpoch === role.epoch) enterBroadcast(step, role);
   acknowledge(step, role);
 }
 
-function enterBroadcast(step: Step, role: FollowingRole): void {
+function enterBroadcast(step: ZabStepContext, role: FollowingRole): void {
   const { state, effects } = step;
   const { to: leader, epoch } = role;
   const isNewLeader = state.leader === null;
@@ -129,7 +132,7 @@ function enterBroadcast(step: Step, role: FollowingRole): void {
 }
 
 /** Handles SNAP by replacing the store and the whole history with the leader's snapshot. */
-export function onSnap(step: Step, role: FollowingRole, message: Snap): void {
+export function onSnap(step: ZabStepContext, role: FollowingRole, message: Snap): void {
   const { state, effects } = step;
   const { history, commitIndex } = state;
   const { of, index, zxid } = message;
@@ -149,13 +152,13 @@ export function onSnap(step: Step, role: FollowingRole, message: Snap): void {
  * Resets the history to the snapshot and resumes synchronization once the snapshot is in the store and on
  * disk.
  */
-export function onSnapshotInstalled(step: Step): void {
+export function onSnapshotInstalled(step: ZabStepContext): void {
   const { state } = step;
   const { installing, history, durability, role } = state;
   assert(installing !== null, 'a snapshotInstalled event follows an installSnapshot effect');
   const { index, meta } = installing;
   resetToSnapshot(state, installing);
-  resetTo(history, index, { zxid: meta.zxid });
+  resetLog(history, index, { zxid: meta.zxid });
   durability.unstable.length = 0;
   durability.durableIndex = index;
   if (role.name !== 'following') return;
@@ -167,7 +170,7 @@ export function onSnapshotInstalled(step: Step): void {
  * Abandons a snapshot that was corrupt or did not match its message, and returns to discovery to request
  * another.
  */
-export function onSnapshotRejected({ state }: Step): void {
+export function onSnapshotRejected({ state }: ZabStepContext): void {
   const { role } = state;
   state.installing = null;
   if (role.name === 'following') role.phase = 'discovery';
@@ -177,7 +180,7 @@ export function onSnapshotRejected({ state }: Step): void {
  * Appends and acknowledges proposed transactions. Proposals after a gap are ignored, and the leader detects
  * the gap with its next ping.
  */
-export function onPropose(step: Step, role: FollowingRole, { index, transactions }: Propose): void {
+export function onPropose(step: ZabStepContext, role: FollowingRole, { index, transactions }: Propose): void {
   const { state } = step;
   const next = lastIndex(state.history) + 1;
   if (role.phase === 'discovery' || state.installing !== null || index > next) return;
@@ -187,8 +190,8 @@ export function onPropose(step: Step, role: FollowingRole, { index, transactions
 }
 
 /**
- * Returns whether the zxids continue the history without a gap or a future epoch. Only a Byzantine leader
- * violates this, and no correct leader could extend the result.
+ * Returns whether the proposed transactions' zxids follow `last` without a gap, and none has an epoch later
+ * than `epoch`. Only a Byzantine leader sends proposals that fail this check.
  */
 function areInOrder(last: Zxid, transactions: readonly Transaction[], epoch: Epoch): boolean {
   let before = last;
@@ -200,15 +203,15 @@ function areInOrder(last: Zxid, transactions: readonly Transaction[], epoch: Epo
 }
 
 /**
- * Handles NEWLEADER. The follower adopts the epoch once it has the whole initial history, and acknowledges
- * when both are durable.
+ * Handles NEWLEADER. The follower adopts the leader's epoch once it has received the whole history with which
+ * that epoch starts. It sends an ACK when the epoch and the history are on disk.
  */
-export function onNewLeader(step: Step, role: FollowingRole, { epoch, index }: NewLeader): void {
+export function onNewLeader(step: ZabStepContext, role: FollowingRole, { epoch, index }: NewLeader): void {
   const { state } = step;
   const { epochs, history } = state;
   if (role.phase === 'discovery') return;
   if (state.installing === null && lastIndex(history) >= index && role.phase === 'synchronization') {
-    writeEpochs(step, { ...epochs, currentEpoch: epoch });
+    persistEpochs(step, { ...epochs, currentEpoch: epoch });
     enterBroadcast(step, role);
     return acknowledge(step, role, state.durability.lastWrite);
   }
@@ -216,12 +219,12 @@ export function onNewLeader(step: Step, role: FollowingRole, { epoch, index }: N
 }
 
 /** Commits transactions up to `index`, or up to the end of the local history if that is shorter. */
-export function onCommit(step: Step, role: FollowingRole, { index }: Pick<Commit, 'index'>): void {
+export function onCommit(step: ZabStepContext, role: FollowingRole, { index }: Pick<Commit, 'index'>): void {
   if (role.phase === 'discovery' || step.state.installing !== null) return;
   commitUpTo(step, Math.min(index, lastIndex(step.state.history)));
 }
 
-export function onPing(step: Step, role: FollowingRole, { round, committed }: Ping): void {
+export function onPing(step: ZabStepContext, role: FollowingRole, { round, committed }: Ping): void {
   role.round = Math.max(role.round, round);
   if (role.phase === 'discovery') return;
   onCommit(step, role, { index: committed });
@@ -229,7 +232,7 @@ export function onPing(step: Step, role: FollowingRole, { round, committed }: Pi
 }
 
 /** Acknowledges the durable history. If `write` is given, the ACK waits for that write and includes it. */
-function acknowledge(step: Step, role: FollowingRole, write = 0): void {
+function acknowledge(step: ZabStepContext, role: FollowingRole, write = 0): void {
   const { history, durability, epochs, installing } = step.state;
   const index = write > 0 ? lastIndex(history) : durability.durableIndex;
   const message: Ack = {

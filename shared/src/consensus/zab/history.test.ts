@@ -1,17 +1,22 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { compactTo, createLog, lastIndex } from '../log/index.js';
-import { append, type History, lastIndexUpToZxid, zxidAt } from './history.js';
+import { compactLog, createLog, lastIndex } from '../log/index.js';
+import {
+  appendToHistory,
+  findLastIndexUpToZxid,
+  getZxidAtIndex,
+  type TransactionHistory,
+} from './history.js';
 import { compareZxids, initialZxid, nextZxid, type Zxid } from './zxid.js';
 
 const command = Uint8Array.of(1);
 
 /** Builds a history with `counts[i]` transactions in epoch i + 1. */
-function historyOf(counts: readonly number[]): History {
-  const history: History = createLog({ zxid: initialZxid });
+function historyOf(counts: readonly number[]): TransactionHistory {
+  const history: TransactionHistory = createLog({ zxid: initialZxid });
   counts.forEach((count, i) => {
     for (let counter = 1; counter <= count; counter++)
-      append(history, { zxid: { epoch: i + 1, counter }, command });
+      appendToHistory(history, { zxid: { epoch: i + 1, counter }, command });
   });
   return history;
 }
@@ -23,11 +28,13 @@ test('finds the last transaction at or before a given zxid', () => {
   fc.assert(
     fc.property(counts, zxids, fc.nat({ max: 20 }), (given, zxid, compacted) => {
       const history = historyOf(given);
-      const all = Array.from({ length: lastIndex(history) + 1 }, (_, index) => zxidAt(history, index));
+      const all = Array.from({ length: lastIndex(history) + 1 }, (_, index) =>
+        getZxidAtIndex(history, index),
+      );
       const expected = all.findLastIndex((each) => each !== null && compareZxids(each, zxid) <= 0);
       const offset = Math.min(compacted, lastIndex(history));
-      compactTo(history, offset, { zxid: all[offset] ?? initialZxid });
-      expect(lastIndexUpToZxid(history, zxid)).toBe(expected < offset ? null : expected);
+      compactLog(history, offset, { zxid: all[offset] ?? initialZxid });
+      expect(findLastIndexUpToZxid(history, zxid)).toBe(expected < offset ? null : expected);
     }),
   );
 });
@@ -49,6 +56,6 @@ test('estimates a transaction’s size as its command plus 48 bytes', () => {
 });
 
 test('throws when an appended zxid is not after the last one', () => {
-  const again = (): unknown => append(historyOf([2]), { zxid: { epoch: 1, counter: 2 }, command });
+  const again = (): unknown => appendToHistory(historyOf([2]), { zxid: { epoch: 1, counter: 2 }, command });
   expect(again).toThrow('strictly increasing');
 });

@@ -1,4 +1,4 @@
-export { manifest as zabFacts } from './manifest.js';
+export { zabManifest } from './manifest.js';
 export type { ZabMessage } from './messages.js';
 export type { ZabOptions } from './options.js';
 export { zab } from './protocol.js';

@@ -3,16 +3,16 @@ import { lastIndex } from '../log/index.js';
 import type { Snap } from './messages.js';
 import {
   acceptEpoch,
-  ack,
   createServer,
-  electionReasons,
-  notification,
-  propose,
-  sentTo,
-  synchronize,
+  getElectionReasons,
+  makeAck,
+  makeNotification,
+  makePropose,
+  messagesSentTo,
+  messageTypesSentTo,
+  synchronizeWithLeader,
   type TestServer,
   transaction,
-  typesSentTo,
   zxid,
 } from './testing/index.js';
 import { initialZxid } from './zxid.js';
@@ -21,12 +21,12 @@ const snap = { type: 'snap', epoch: 3, of: initialZxid, index: 7, zxid: zxid(2, 
 const receive = (a: TestServer, change: Partial<Snap> = {}) =>
   a.step({ type: 'deliver', from: 'c', message: { ...snap, ...change }, snapshot: {} });
 
-/** Creates a follower with one uncommitted transaction that is installing a snapshot up to index 7. */
+/** Creates a follower that has one uncommitted transaction and is installing a snapshot up to index 7. */
 function installing(): TestServer {
   const a = createServer(undefined, { snapshotEveryTransactions: 1 });
   a.start('b', 'c');
-  synchronize(a, 'b', 1);
-  a.deliver('b', propose(1, 1, transaction(1, 1)));
+  synchronizeWithLeader(a, 'b', 1);
+  a.deliver('b', makePropose(1, 1, transaction(1, 1)));
   a.flush();
   a.step({ type: 'peerDown', peer: 'b' });
   acceptEpoch(a, 'c', 3);
@@ -37,7 +37,7 @@ function installing(): TestServer {
 describe('a follower that is installing a snapshot', () => {
   test('ignores proposals, NEWLEADER, commits and other snapshots, and sends no requests', () => {
     const a = installing();
-    a.deliver('c', propose(3, 2, transaction(3, 1)));
+    a.deliver('c', makePropose(3, 2, transaction(3, 1)));
     expect(lastIndex(a.state.history)).toBe(1);
     a.deliver('c', { type: 'newLeader', epoch: 3, index: 0 });
     expect(a.state.epochs.currentEpoch).toBe(0);
@@ -47,13 +47,13 @@ describe('a follower that is installing a snapshot', () => {
     const of = zxid(1, 1);
     expect(receive(a, { of })).toEqual([]);
     expect(a.deliver('c', { type: 'synchronize', epoch: 3, of, keep: of, index: 1 })).toEqual([]);
-    expect(sentTo(a.fire('tick', 50), 'c')).toEqual([]);
+    expect(messagesSentTo(a.fire('tick', 50), 'c')).toEqual([]);
   });
 
-  test('acknowledges none of its old history', () => {
+  test('does not acknowledge transactions of the history that the snapshot replaces', () => {
     const a = installing();
-    expect(sentTo(a.deliver('c', { type: 'ping', epoch: 3, round: 1, committed: 0 }), 'c')).toEqual([
-      ack({ epoch: 3, follows: false, index: 0, next: 8, round: 1 }),
+    expect(messagesSentTo(a.deliver('c', { type: 'ping', epoch: 3, round: 1, committed: 0 }), 'c')).toEqual([
+      makeAck({ epoch: 3, follows: false, index: 0, next: 8, round: 1 }),
     ]);
   });
 
@@ -68,32 +68,32 @@ describe('a follower that is installing a snapshot', () => {
     expect(a.step(executed)).toEqual([]);
     const b = createServer(undefined, { snapshotEveryTransactions: 1 });
     b.start('b', 'c');
-    synchronize(b, 'c', 3);
-    b.deliver('c', propose(3, 1, transaction(3, 1)));
+    synchronizeWithLeader(b, 'c', 3);
+    b.deliver('c', makePropose(3, 1, transaction(3, 1)));
     b.deliver('c', { type: 'commit', epoch: 3, index: 1 });
     expect(b.step(executed)).toMatchObject([{ type: 'takeSnapshot' }]);
     b.deliver('c', { type: 'leaderInfo', epoch: 3 });
     expect(receive(b, { of: zxid(3, 1) })).toEqual([]);
   });
 
-  test('stays with its leader until the installation ends', () => {
+  test('keeps following its leader until the installation ends', () => {
     const a = installing();
     expect(a.fire('tick', 60_000)).toEqual([{ type: 'setTimer', timer: 'tick', afterMs: 50 }]);
-    a.deliver('c', notification({ round: 9 }));
+    a.deliver('c', makeNotification({ round: 9 }));
     a.step({ type: 'peerDown', peer: 'c' });
     expect(a.state.role.name).toBe('following');
     a.step({ type: 'snapshotInstalled', index: 7 });
     // The leader timeout starts again when the installation ends.
-    expect(electionReasons(a.fire('tick', 2_000))).toEqual([]);
-    expect(electionReasons(a.fire('tick', 1))).toEqual(['leader-silent']);
+    expect(getElectionReasons(a.fire('tick', 2_000))).toEqual([]);
+    expect(getElectionReasons(a.fire('tick', 1))).toEqual(['leader-silent']);
   });
 });
 
-test('a follower ignores a snapshot that is meant for another history or is already committed', () => {
+test('a follower ignores a snapshot that was sent for a different last zxid or covers only committed transactions', () => {
   const a = createServer();
   a.start('b', 'c');
-  synchronize(a, 'c', 3);
-  a.deliver('c', propose(3, 1, transaction(3, 1), transaction(3, 2)));
+  synchronizeWithLeader(a, 'c', 3);
+  a.deliver('c', makePropose(3, 1, transaction(3, 1), transaction(3, 2)));
   a.deliver('c', { type: 'commit', epoch: 3, index: 2 });
   const of = zxid(3, 2);
   expect(receive(a, { of })).toEqual([]);
@@ -116,7 +116,7 @@ test('a follower ignores a SNAP message without snapshot data', () => {
   a.start('b', 'c');
   acceptEpoch(a, 'c', 3);
   expect(a.deliver('c', snap)).toEqual([]);
-  expect(typesSentTo(a.fire('tick', 50), 'c')).toEqual(['ackEpoch']);
+  expect(messageTypesSentTo(a.fire('tick', 50), 'c')).toEqual(['ackEpoch']);
 });
 
 test('a follower ignores a snapshot that ends in a future epoch', () => {

@@ -1,35 +1,35 @@
 import {
-  beginWrites,
-  completeWrites,
   createDiskMirror,
   type DiskMirror,
-  durableLastIndexAfter,
-  durableValueAfter,
   type Effect,
   type Epoch,
   equalBytes,
   evictOldest,
+  getDurableLastIndexAfterWrite,
+  getDurableValueAfterWrite,
   type Index,
   type InvariantChecker,
   majority,
   type NodeId,
   type ProcessEvent,
+  recordCompletedWrites,
+  recordStartedWrites,
   type Violation,
   type WrittenValue,
 } from '../../core/index.js';
 import { lastIndex } from '../log/index.js';
-import { type Transaction, zxidAt } from './history.js';
+import { getZxidAtIndex, type Transaction } from './history.js';
 import { type InvariantName, invariants } from './invariant-definitions.js';
 import type { ZabMessage } from './messages.js';
-import type { Epochs, ZabState } from './state.js';
-import { epochsKey } from './step.js';
+import type { PersistedEpochs, ZabState } from './state.js';
+import { epochsDiskKey } from './step.js';
 import { compareZxids, formatZxid, initialZxid, nextZxid, type Zxid } from './zxid.js';
 
-const noEpochs: Epochs = { acceptedEpoch: 0, acceptedFrom: null, currentEpoch: 0 };
+const noEpochs: PersistedEpochs = { acceptedEpoch: 0, acceptedFrom: null, currentEpoch: 0 };
 
 type NodeHistory = {
   readonly mirror: DiskMirror;
-  epochs: Epochs;
+  epochs: PersistedEpochs;
   isLeader: boolean;
   /** The epoch that the node is leading, from phase 2 onwards, or 0. */
   leadingEpoch: Epoch;
@@ -82,11 +82,11 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
     effects: readonly Effect<ZabMessage>[],
   ): Violation | null {
     const tracked = this.#historyOf(node);
-    const written = completeWrites(tracked.mirror, event);
+    const written = recordCompletedWrites(tracked.mirror, event);
     this.#recordDurableIndex(node, tracked);
     if (event.type === 'start') resetAfterRestart(tracked, state);
     if (event.type === 'snapshotInstalled') tracked.dispatchedIndex = event.index;
-    beginWrites(tracked.mirror, effects);
+    recordStartedWrites(tracked.mirror, effects);
     const found =
       this.#checkPromised(node, written) ??
       checkEpochs(tracked, state) ??
@@ -125,15 +125,18 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
    */
   #checkPromised(node: NodeId, written: readonly WrittenValue[]): Finding | null {
     for (const { key, value } of written) {
-      if (key !== epochsKey) continue;
-      const { acceptedEpoch, acceptedFrom } = value as Epochs;
+      if (key !== epochsDiskKey) continue;
+      const { acceptedEpoch, acceptedFrom } = value as PersistedEpochs;
       if (acceptedFrom === null) continue;
       const name = `${node} ${acceptedEpoch}`;
       const other = this.#promised.get(name) ?? acceptedFrom;
       this.#promised.set(name, acceptedFrom);
       evictOldest(this.#promised, maxPromises);
       if (other !== acceptedFrom)
-        return ['one-promise-per-epoch', `epoch ${acceptedEpoch} is promised to ${other} and ${acceptedFrom}`];
+        return [
+          'one-promise-per-epoch',
+          `epoch ${acceptedEpoch} is promised to ${other} and ${acceptedFrom}`,
+        ];
     }
     return null;
   }
@@ -166,15 +169,16 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
     }
     const { index, zxid, epoch: counted } = this.#highestCommit;
     if (counted >= epoch || index <= history.offset) return null;
-    const held = zxidAt(history, index);
+    const held = getZxidAtIndex(history, index);
     if (held !== null && compareZxids(held, zxid) === 0) return null;
     const what = `${formatZxid(zxid)}, which was committed in epoch ${counted}`;
     return ['primary-integrity', `${node} leads epoch ${epoch} without ${what}`];
   }
 
   /**
-   * Records a node's durable index in its current epoch. The record still counts after the node moves to a
-   * later epoch, because that epoch's leader has learned of its history.
+   * Records how far a node's history is durable in its current epoch. The record still counts towards that
+   * epoch's commit quorum after the node moves to a later epoch, because the later leader has learned of the
+   * node's history.
    */
   #recordDurableIndex(node: NodeId, { mirror }: NodeHistory): void {
     const { acceptedEpoch, currentEpoch } = epochsOn(mirror);
@@ -186,7 +190,7 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
       this.#durableIndexes.set(currentEpoch, held);
       evictOldest(this.#durableIndexes, maxEpochs);
     }
-    held.set(node, Math.max(held.get(node) ?? 0, durableLastIndexAfter(mirror, 0)));
+    held.set(node, Math.max(held.get(node) ?? 0, getDurableLastIndexAfterWrite(mirror, 0)));
   }
 
   /** Returns the voters whose history was durable up to `index` while they were in `epoch`. */
@@ -207,7 +211,7 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
           state,
           op.index,
           transaction,
-          before ?? zxidAt(state.history, op.index - 1) ?? initialZxid,
+          before ?? getZxidAtIndex(state.history, op.index - 1) ?? initialZxid,
         );
         if (found !== null) return found;
         before = transaction.zxid;
@@ -256,7 +260,7 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
       if (commitIndex <= this.#highestCommit.index) return null;
       return ['commit-needs-quorum', `${node} commits ${commitIndex}, which no leader has committed`];
     }
-    const zxid = zxidAt(history, commitIndex) ?? initialZxid;
+    const zxid = getZxidAtIndex(history, commitIndex) ?? initialZxid;
     const holders = this.#holdersOf(role.epoch, commitIndex);
     if (holders.length < majority(this.#voters.length)) {
       const who = holders.join(', ');
@@ -309,8 +313,8 @@ const maxEpochs = 256;
 /** Maximum number of promises retained. An epoch ends long before its promises are evicted. */
 const maxPromises = 1_024;
 
-function epochsOn({ values }: DiskMirror): Epochs {
-  return (values.get(epochsKey) as Epochs | undefined) ?? noEpochs;
+function epochsOn({ values }: DiskMirror): PersistedEpochs {
+  return (values.get(epochsDiskKey) as PersistedEpochs | undefined) ?? noEpochs;
 }
 
 function createHistory(): NodeHistory {
@@ -326,7 +330,10 @@ function createHistory(): NodeHistory {
   };
 }
 
-/** Resets a node's record after a restart. Monotonicity is then checked against the durable state only. */
+/**
+ * Resets the checker's record of a node after the node restarts. Values that must never decrease are then
+ * compared only with what was on its disk.
+ */
 function resetAfterRestart(tracked: NodeHistory, state: ZabState): void {
   tracked.epochs = epochsOn(tracked.mirror);
   tracked.isLeader = false;
@@ -371,7 +378,8 @@ function checkPromises(mirror: DiskMirror, effects: readonly Effect<ZabMessage>[
   for (const effect of effects) {
     if (effect.type !== 'send') continue;
     const { message, after = 0 } = effect;
-    const held = (durableValueAfter(mirror, after, epochsKey) as Epochs | undefined) ?? noEpochs;
+    const held =
+      (getDurableValueAfterWrite(mirror, after, epochsDiskKey) as PersistedEpochs | undefined) ?? noEpochs;
     if ('epoch' in message && message.epoch > held.acceptedEpoch)
       return [
         'durable-before-send',
@@ -383,7 +391,7 @@ function checkPromises(mirror: DiskMirror, effects: readonly Effect<ZabMessage>[
         'durable-before-send',
         `epoch ${message.epoch} is acknowledged as adopted with epoch ${held.currentEpoch} on disk`,
       ];
-    const last = durableLastIndexAfter(mirror, after);
+    const last = getDurableLastIndexAfterWrite(mirror, after);
     if (message.index > last)
       return [
         'durable-before-send',

@@ -1,21 +1,28 @@
-import { admitJump, type Epoch, majority, type NodeId, nextCounter, note } from '../../core/index.js';
-import { createLeaderRequests, lastIndex, sendWhenDurable } from '../log/index.js';
-import { startTicking } from './follower.js';
+import {
+  addTraceNote,
+  admitCounterJump,
+  type Epoch,
+  majority,
+  type NodeId,
+  nextCounterValue,
+} from '../../core/index.js';
+import { createLeaderPendingRequests, lastIndex, sendWhenDurable } from '../log/index.js';
+import { startTickTimer } from './follower.js';
 import { compareHistories } from './history.js';
 import type { AckEpoch } from './messages.js';
-import { dropSilentObservers, followerTableFor, learners } from './observers.js';
+import { dropSilentObservers, getFollowerOrObserverTable, getFollowersAndObservers } from './observers.js';
 import { sendNewLeader, sendPing, synchronizeFollower } from './replication.js';
 import {
   type ElectionReason,
   type FollowerProgress,
+  getOwnEpochAndLastZxid,
   type LeadingRole,
-  ownHistory,
   type ZabState,
 } from './state.js';
-import { type Step, writeEpochs } from './step.js';
+import { persistEpochs, type ZabStepContext } from './step.js';
 
 /** Starts discovery (phase 1) as the prospective leader. */
-export function becomeProspectiveLeader(step: Step): void {
+export function becomeProspectiveLeader(step: ZabStepContext): void {
   const { state, now } = step;
   const role: LeadingRole = {
     name: 'leading',
@@ -25,12 +32,12 @@ export function becomeProspectiveLeader(step: Step): void {
     observers: {},
     since: now,
     initialIndex: 0,
-    ...createLeaderRequests(),
+    ...createLeaderPendingRequests(),
   };
   state.role = role;
-  note(step, 'prospective-leader-elected', { round: state.round });
+  addTraceNote(step, 'prospective-leader-elected', { round: state.round });
   proposeEpoch(step, role);
-  startTicking(step);
+  startTickTimer(step);
 }
 
 function newFollower(acceptedEpoch: Epoch, now: number): FollowerProgress {
@@ -58,20 +65,21 @@ function newFollower(acceptedEpoch: Epoch, now: number): FollowerProgress {
  * and returns a reason to step down.
  */
 export function onFollowerInfo(
-  step: Step,
+  step: ZabStepContext,
   role: LeadingRole,
   from: NodeId,
   acceptedEpoch: Epoch,
 ): ElectionReason | null {
   const { epochs, voters } = step.state;
-  if (voters.includes(from) && !admitJump(step.state, acceptedEpoch, epochs.acceptedEpoch)) return null;
+  if (voters.includes(from) && !admitCounterJump(step.state, acceptedEpoch, epochs.acceptedEpoch))
+    return null;
   if (role.epoch > 0 && acceptedEpoch > role.epoch) {
     // An observer must not depose the leader. It finds the newer leader by itself.
     if (!voters.includes(from)) return null;
-    writeEpochs(step, { ...epochs, acceptedEpoch, acceptedFrom: null });
+    persistEpochs(step, { ...epochs, acceptedEpoch, acceptedFrom: null });
     return 'later-epoch';
   }
-  followerTableFor(step.state, role, from)[from] = newFollower(acceptedEpoch, step.now);
+  getFollowerOrObserverTable(step.state, role, from)[from] = newFollower(acceptedEpoch, step.now);
   if (role.epoch === 0) proposeEpoch(step, role);
   else sendWhenDurable(step, from, { type: 'leaderInfo', epoch: role.epoch });
   return null;
@@ -81,17 +89,20 @@ export function onFollowerInfo(
  * Proposes a new epoch, higher than any that the followers have promised, once a quorum has sent
  * FOLLOWERINFO.
  */
-function proposeEpoch(step: Step, role: LeadingRole): void {
+function proposeEpoch(step: ZabStepContext, role: LeadingRole): void {
   const { state } = step;
   const followers = Object.entries(role.followers);
   if (followers.length + 1 < majority(state.voters.length)) return;
   const { epochs, self } = state;
-  const epoch = nextCounter(epochs.acceptedEpoch, ...followers.map(([, { acceptedEpoch }]) => acceptedEpoch));
+  const epoch = nextCounterValue(
+    epochs.acceptedEpoch,
+    ...followers.map(([, { acceptedEpoch }]) => acceptedEpoch),
+  );
   // The counter is at its maximum, which only a Byzantine node can cause.
   if (epoch === epochs.acceptedEpoch) return;
   role.epoch = epoch;
-  writeEpochs(step, { ...epochs, acceptedEpoch: epoch, acceptedFrom: self });
-  note(step, 'epoch-promised', { to: self, term: epoch });
+  persistEpochs(step, { ...epochs, acceptedEpoch: epoch, acceptedFrom: self });
+  addTraceNote(step, 'epoch-promised', { to: self, term: epoch });
   for (const [node] of followers) sendWhenDurable(step, node, { type: 'leaderInfo', epoch });
 }
 
@@ -99,7 +110,7 @@ function proposeEpoch(step: Step, role: LeadingRole): void {
  * Handles ACKEPOCH (ACK-E in the paper). A follower that joins after discovery is synchronized immediately.
  */
 export function onAckEpoch(
-  step: Step,
+  step: ZabStepContext,
   role: LeadingRole,
   follower: FollowerProgress,
   from: NodeId,
@@ -114,11 +125,12 @@ export function onAckEpoch(
 }
 
 /**
- * Starts phase 2 once a quorum with histories no newer than the leader's has promised, which guarantees that
- * the leader has every committed transaction. Votes alone do not, because a voter may since have followed
- * another leader. Returns a reason to step down if no such quorum is possible.
+ * Starts synchronization (phase 2) once a quorum has promised the new epoch and reported histories no newer
+ * than the leader's. This guarantees that the leader has every committed transaction. Winning the election
+ * does not, because a voter may since have followed another leader. Returns a reason to step down if no such
+ * quorum is possible.
  */
-export function tryStartSynchronization(step: Step, role: LeadingRole): ElectionReason | null {
+export function tryStartSynchronization(step: ZabStepContext, role: LeadingRole): ElectionReason | null {
   const { state } = step;
   const { epochs, durability, voters, connectedVoters } = state;
   if (role.phase !== 'discovery' || role.epoch === 0) return null;
@@ -134,21 +146,21 @@ export function tryStartSynchronization(step: Step, role: LeadingRole): Election
   }
   role.phase = 'synchronization';
   role.initialIndex = lastIndex(state.history);
-  writeEpochs(step, { ...epochs, currentEpoch: role.epoch });
+  persistEpochs(step, { ...epochs, currentEpoch: role.epoch });
   for (const [node, follower] of Object.entries(role.followers))
     synchronizeFollower(step, role, node, follower);
   return null;
 }
 
 function isAheadOfLeader(state: ZabState, { currentEpoch: epoch, last }: FollowerProgress): boolean {
-  return last !== null && compareHistories({ epoch, zxid: last }, ownHistory(state)) > 0;
+  return last !== null && compareHistories({ epoch, zxid: last }, getOwnEpochAndLastZxid(state)) > 0;
 }
 
 /**
  * Pings the followers and repeats unanswered messages on each tick. Returns `no-quorum` if the leader has
  * lost its quorum or discovery has stalled.
  */
-export function onLeaderTick(step: Step, role: LeadingRole): ElectionReason | null {
+export function onLeaderTick(step: ZabStepContext, role: LeadingRole): ElectionReason | null {
   const { state, now } = step;
   const { tickMs, syncLimit, initLimit } = state.options;
   const limitMs = tickMs * (role.phase === 'synchronization' ? initLimit : syncLimit);
@@ -159,11 +171,11 @@ export function onLeaderTick(step: Step, role: LeadingRole): ElectionReason | nu
   // Discovery gets twice the limit, because it takes two round trips and a disk write.
   const isStuck = role.phase === 'discovery' && now - role.since > 2 * limitMs;
   if (isStuck || (lacksQuorum && now - role.since > limitMs)) return 'no-quorum';
-  startTicking(step);
+  startTickTimer(step);
   if (role.epoch === 0) return null;
   role.round += 1;
   dropSilentObservers(role, now, limitMs);
-  for (const [node, follower] of learners(role)) {
+  for (const [node, follower] of getFollowersAndObservers(role)) {
     if (follower.last === null) sendWhenDurable(step, node, { type: 'leaderInfo', epoch: role.epoch });
     else sendPing(step, role, node, follower);
     follower.isNewLeaderSent = false;

@@ -1,12 +1,12 @@
 import { type ProtocolManifest, unsignedMutationStrategies } from '../../core/index.js';
 import { maxVoters } from '../client/index.js';
-import { claims } from './claims.js';
+import { extractZabClaims } from './claims.js';
 import type { ZabMessage } from './messages.js';
 import { parseOptions, type ZabOptions } from './options.js';
 import { traceInvariants } from './trace-invariants.js';
 
-/** ZAB's manifest: the metadata that pages need without loading the implementation. */
-export const manifest = {
+/** ZAB's manifest: the protocol metadata that the UI can use without loading the implementation. */
+export const zabManifest = {
   name: 'zab',
   kind: 'log',
   instances: { server: { runsAt: 'servers' }, client: { runsAt: 'all' } },
@@ -20,5 +20,5 @@ export const manifest = {
   mutator: { strategies: unsignedMutationStrategies },
   faultModel: {},
   // ZAB trusts its servers, so no message is signed.
-  invariants: { traceInvariants: () => traceInvariants, claims },
+  invariants: { traceInvariants: () => traceInvariants, claims: extractZabClaims },
 } satisfies ProtocolManifest<ZabMessage, ZabOptions>;

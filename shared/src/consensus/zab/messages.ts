@@ -5,26 +5,26 @@ import {
   type Epoch,
   type Index,
   type NodeId,
-  NodeNameSchema,
+  ReceivedNodeIdSchema,
 } from '../../core/index.js';
-import { type ClientMessage, clientSchemas, commandSchema } from '../client/index.js';
-import type { HistoryPosition, Transaction } from './history.js';
+import { type ClientMessage, clientMessageSchemas, commandSchema } from '../client/index.js';
+import type { EpochAndLastZxid, Transaction } from './history.js';
 import { maxTransactionsPerMessage } from './options.js';
 import { type Zxid, zxidSchema } from './zxid.js';
 
 /** A vote in ZAB's leader election: the candidate, with its current epoch and last zxid. */
-export type Vote = HistoryPosition & { readonly leader: NodeId };
+export type Vote = EpochAndLastZxid & { readonly leader: NodeId };
 
 /**
  * A leader election message with the sender's state, history and vote in this round. `vote` is null until the
  * sender knows a candidate. `acked` is true if the sender has received a notification from the recipient in
  * this round.
  */
-export type Notification = {
+export type ElectionNotification = {
   readonly type: 'notification';
   readonly round: number;
   readonly state: 'looking' | 'leading';
-  readonly history: HistoryPosition;
+  readonly history: EpochAndLastZxid;
   readonly vote: Vote | null;
   readonly acked: boolean;
 };
@@ -47,8 +47,9 @@ export type AckEpoch = {
   readonly last: Zxid;
 };
 /**
- * DIFF or TRUNC: instructs a follower whose last zxid is `of` to keep its history up to `keep`. It is a DIFF
- * if the two are equal.
+ * The DIFF or TRUNC message, which tells a follower to keep its history up to the zxid `keep`. The field `of`
+ * is the last zxid that the follower reported. The message is a DIFF if the two are equal, and otherwise a
+ * TRUNC.
  */
 export type Synchronize = {
   readonly type: 'synchronize';
@@ -58,8 +59,8 @@ export type Synchronize = {
   readonly index: Index;
 };
 /**
- * SNAP: accompanies a snapshot for a follower whose last zxid, `of`, the leader has compacted. The runtime
- * delivers it once all the data has arrived.
+ * The SNAP message, which accompanies a snapshot. The leader sends it when it has already compacted the
+ * follower's last zxid (the field `of`). The runtime delivers it once all the snapshot data has arrived.
  */
 export type Snap = {
   readonly type: 'snap';
@@ -104,7 +105,7 @@ export type Ping = {
 
 /** A message between ZAB servers. */
 export type ServerMessage =
-  | Notification
+  | ElectionNotification
   | FollowerInfo
   | LeaderInfo
   | AckEpoch
@@ -124,15 +125,15 @@ const transactionEntries = { zxid: zxidSchema, command: commandSchema };
 /** Validates a transaction in a message or on disk. */
 export const transactionSchema = v.strictObject(transactionEntries);
 
-/** Validates a decoded frame body as a ZAB message. Throws `MessageError` if it is invalid. */
+/** Validates a decoded frame body as a ZAB message. Throws `InvalidMessageError` if it is invalid. */
 export const parseMessage = createMessageParser<ZabMessage>('ZAB', {
-  ...clientSchemas,
+  ...clientMessageSchemas,
   notification: v.strictObject({
     type: v.literal('notification'),
     round: number,
     state: v.picklist(['looking', 'leading']),
     history: v.strictObject(historyEntries),
-    vote: v.nullable(v.strictObject({ leader: NodeNameSchema, ...historyEntries })),
+    vote: v.nullable(v.strictObject({ leader: ReceivedNodeIdSchema, ...historyEntries })),
     acked: v.boolean(),
   }),
   followerInfo: v.strictObject({ type: v.literal('followerInfo'), acceptedEpoch: number }),

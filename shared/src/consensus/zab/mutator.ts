@@ -1,6 +1,6 @@
 import {
   corruptBytes,
-  type MessageClass,
+  type MessageClassification,
   type MessageMutator,
   type MutationContext,
   type MutationKind,
@@ -9,13 +9,13 @@ import {
 } from '../../core/index.js';
 import { corruptResponses } from '../client/index.js';
 import type { Transaction } from './history.js';
-import type { AckEpoch, Notification, ZabMessage } from './messages.js';
+import type { AckEpoch, ElectionNotification, ZabMessage } from './messages.js';
 
 /**
  * Mutates ZAB messages for a Byzantine node. Nothing is signed, so one node can violate safety by sending
  * different transactions with the same zxid, or by acknowledging transactions that it has not stored.
  */
-export const mutator: MessageMutator<ZabMessage> = {
+export const zabMessageMutator: MessageMutator<ZabMessage> = {
   classify,
   recordProposal: () => undefined,
   mutate,
@@ -23,7 +23,7 @@ export const mutator: MessageMutator<ZabMessage> = {
   impersonate: () => null,
 };
 
-function classify(message: ZabMessage): MessageClass {
+function classify(message: ZabMessage): MessageClassification {
   switch (message.type) {
     case 'propose':
       return { kind: 'proposal', leader: null };
@@ -65,8 +65,8 @@ function mutate(message: ZabMessage, mutation: MutationKind, { random }: Mutatio
 }
 
 /**
- * Reverses the commands and keeps the zxids in place. A single command gets a different last byte instead,
- * the same for all recipients.
+ * Returns the transactions with their commands in reverse order and their zxids unchanged. If there is only
+ * one, the last byte of its command is changed instead, in the same way for every recipient.
  */
 function reorderCommands(transactions: readonly Transaction[]): readonly Transaction[] {
   const commands = transactions.map(({ command }) => command);
@@ -86,14 +86,20 @@ function corruptTransaction({ zxid, command }: Transaction, random: RandomState)
   return { zxid, command: corruptBytes(command, random) };
 }
 
-/** Reports an empty history, which can elect a leader that lacks committed transactions. */
-function withEmptyHistory<Message extends Notification | AckEpoch>(message: Message): Message {
+/**
+ * Returns a copy of the message that falsely reports an empty history. This can get a leader elected that
+ * lacks committed transactions.
+ */
+function withEmptyHistory<Message extends ElectionNotification | AckEpoch>(message: Message): Message {
   const zxid = { epoch: 0, counter: 0 };
   if (message.type === 'ackEpoch') return { ...message, currentEpoch: 0, last: zxid };
   return { ...message, history: { epoch: 0, zxid } };
 }
 
-/** Promises every epoch and acknowledges every proposal without storing it. */
+/**
+ * Returns a Byzantine node's replies to a message: it promises any epoch, and acknowledges any proposal
+ * without storing it.
+ */
 function voteFor(message: ZabMessage): readonly ZabMessage[] {
   switch (message.type) {
     case 'leaderInfo': {

@@ -1,12 +1,12 @@
 import { type LeadershipStatus, majority, type NodeId, type Observation } from '../../core/index.js';
-import { countOpenRequests } from '../client/index.js';
+import { countUnansweredRequests } from '../client/index.js';
 import { lastIndex } from '../log/index.js';
 import { lastZxid } from './history.js';
 import type { ZabState } from './state.js';
 import { formatZxid } from './zxid.js';
 
 /** Returns the server's role, leader and epoch. The epoch is `acceptedEpoch`, which never decreases. */
-export function leadershipStatus({ role, epochs, leader, self, voters }: ZabState): LeadershipStatus {
+export function getLeadershipStatus({ role, epochs, leader, self, voters }: ZabState): LeadershipStatus {
   const isObserving = role.name === 'following' && !voters.includes(self);
   return { role: isObserving ? 'observing' : roleOf(role), epoch: epochs.acceptedEpoch, leader };
 }
@@ -17,10 +17,10 @@ function roleOf(role: ZabState['role']): string {
 }
 
 /** Summarises a ZAB server's state for display. */
-export function observe(state: ZabState): Observation {
+export function summarizeZabState(state: ZabState): Observation {
   const { history, epochs, role } = state;
   return {
-    ...leadershipStatus(state),
+    ...getLeadershipStatus(state),
     firstIndex: history.offset + 1,
     lastIndex: lastIndex(history),
     commitIndex: state.commitIndex,
@@ -36,14 +36,15 @@ export function observe(state: ZabState): Observation {
       round: state.round,
       durableIndex: state.durability.durableIndex,
       snapshotIndex: state.snapshot?.index ?? 0,
-      pendingRequests: role.name === 'leading' ? countOpenRequests(role) : 0,
+      pendingRequests: role.name === 'leading' ? countUnansweredRequests(role) : 0,
     },
   };
 }
 
 /**
- * Returns a candidate's supporters: its voters during the election, then the servers that have promised its
- * epoch, and then those that have adopted it.
+ * Returns, for display, the servers that support this server as leader. During the election these are its
+ * voters. During discovery they are the servers that have promised its epoch, and later those that have
+ * adopted it.
  */
 function observeVotes({ role, self, voters }: ZabState): Pick<Observation, 'votes' | 'votesNeeded'> {
   const votesNeeded = majority(voters.length);

@@ -2,23 +2,24 @@ import type { NodeId } from '../../core/index.js';
 import type { FollowerProgress, LeadingRole, ZabState } from './state.js';
 
 /**
- * Maximum number of observers that a leader keeps up to date. It exceeds a typical class size, and further
- * tabs read from other servers.
+ * Maximum number of observers (non-voting replicas) that a leader keeps up to date. It exceeds the number of
+ * students in a typical class. Any further tabs read from other servers.
  */
 export const maxObservers = 64;
 
 /**
- * Returns whether the leader accepts `node` as a follower or an observer. Any tab may be an observer, but
- * only with local reads on, an established leader and a free slot.
+ * Returns whether the leader accepts `node` as a follower or an observer. A non-voter is accepted as an
+ * observer only if the `localReads` option is on, the leader is established and the observer limit has not
+ * been reached.
  */
-export function mayFollow({ voters, role, options }: ZabState, node: NodeId): boolean {
+export function isAllowedToFollow({ voters, role, options }: ZabState, node: NodeId): boolean {
   if (voters.includes(node)) return true;
   if (!options.localReads || role.name !== 'leading' || role.phase !== 'broadcast') return false;
   return node in role.observers || Object.keys(role.observers).length < maxObservers;
 }
 
 /** Returns the table in which the leader tracks `node`: `followers` for a voter, otherwise `observers`. */
-export function followerTableFor(
+export function getFollowerOrObserverTable(
   { voters }: ZabState,
   role: LeadingRole,
   node: NodeId,
@@ -27,7 +28,7 @@ export function followerTableFor(
 }
 
 /** Returns all followers and observers, which both receive proposals and commits. */
-export function learners({
+export function getFollowersAndObservers({
   followers,
   observers,
 }: LeadingRole): readonly (readonly [NodeId, FollowerProgress])[] {

@@ -13,7 +13,10 @@ export type ZabOptions = ClientOptions & {
    * election.
    */
   readonly syncLimit: number;
-  /** Replaces `syncLimit` during synchronization, when followers may have a lot to receive. */
+  /**
+   * The timeout, in ticks, that applies instead of `syncLimit` during synchronization, when followers may
+   * have a lot of data to receive.
+   */
   readonly initLimit: number;
   readonly transactionsPerMessageMax: number;
   readonly bytesPerMessageMax: number;

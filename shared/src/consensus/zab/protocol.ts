@@ -1,18 +1,22 @@
-import type { Protocol, Senders } from '../../core/index.js';
-import { type ClientState, clientSenders, leaderClient } from '../client/index.js';
-import { describe } from './describe.js';
+import type { PermittedSenderTable, Protocol } from '../../core/index.js';
+import {
+  type ClientState,
+  leaderBasedClientProcess,
+  permittedClientMessageSenders,
+} from '../client/index.js';
+import { describeZabMessage } from './describe.js';
 import type { Transaction } from './history.js';
 import { ZabChecker } from './invariants.js';
-import { manifest } from './manifest.js';
+import { zabManifest } from './manifest.js';
 import { parseMessage, type ZabMessage } from './messages.js';
-import { mutator } from './mutator.js';
+import { zabMessageMutator } from './mutator.js';
 import type { ZabOptions } from './options.js';
 import { sampleOptions } from './sample-options.js';
 import type { ZabState } from './state.js';
 import { zabServer } from './zab.js';
 
-const senders: Senders<ZabMessage> = {
-  ...clientSenders,
+const senders: PermittedSenderTable<ZabMessage> = {
+  ...permittedClientMessageSenders,
   notification: 'server',
   followerInfo: 'server',
   leaderInfo: 'server',
@@ -26,8 +30,11 @@ const senders: Senders<ZabMessage> = {
   ping: 'server',
 };
 
-/** With local reads every participant is an observer. It finds and follows the leader, but never counts towards a quorum. */
-const sendersWithObservers: Senders<ZabMessage> = {
+/**
+ * The permitted senders of each message type when local reads are on. Any node may then be an observer, which
+ * finds and follows the leader but never counts towards a quorum.
+ */
+const sendersWithObservers: PermittedSenderTable<ZabMessage> = {
   ...senders,
   notification: 'participant',
   followerInfo: 'participant',
@@ -37,15 +44,15 @@ const sendersWithObservers: Senders<ZabMessage> = {
 
 /** The ZAB protocol definition, as used by the runtime and the simulator. */
 export const zab: Protocol<ZabState, ClientState, ZabMessage, ZabOptions> = {
-  ...manifest,
+  ...zabManifest,
   instances: {
-    server: { ...manifest.instances.server, process: zabServer },
-    client: { ...manifest.instances.client, process: leaderClient },
+    server: { ...zabManifest.instances.server, process: zabServer },
+    client: { ...zabManifest.instances.client, process: leaderBasedClientProcess },
   },
   parseMessage,
   senderOf: ({ type }, { localReads }) => (localReads ? sendersWithObservers : senders)[type],
-  mutator: { ...manifest.mutator, ...mutator },
-  describe,
+  mutator: { ...zabManifest.mutator, ...zabMessageMutator },
+  describe: describeZabMessage,
   entryIn: (write) => {
     if (write.kind !== 'append') return null;
     const { zxid, command } = write.value as Transaction;
@@ -60,7 +67,7 @@ export const zab: Protocol<ZabState, ClientState, ZabMessage, ZabOptions> = {
     sampleOptions,
   },
   invariants: {
-    ...manifest.invariants,
+    ...zabManifest.invariants,
     createChecker: (voters) => new ZabChecker(voters),
     evidenceNotes: ['epoch-promised'],
   },

@@ -1,9 +1,9 @@
-import { assert, type Index, type NodeId, note } from '../../core/index.js';
-import { lastIndex, sliceFrom } from '../log/index.js';
-import { lastIndexUpToZxid, zxidAt } from './history.js';
+import { addTraceNote, assert, type Index, type NodeId } from '../../core/index.js';
+import { getEntryBatch, lastIndex } from '../log/index.js';
+import { findLastIndexUpToZxid, getZxidAtIndex } from './history.js';
 import type { Ack } from './messages.js';
 import type { FollowerProgress, LeadingRole, ZabState } from './state.js';
-import { type Step, send } from './step.js';
+import { send, type ZabStepContext } from './step.js';
 import { compareZxids, formatZxid, type Zxid } from './zxid.js';
 
 /**
@@ -12,7 +12,7 @@ import { compareZxids, formatZxid, type Zxid } from './zxid.js';
  * NEWLEADER follow.
  */
 export function synchronizeFollower(
-  step: Step,
+  step: ZabStepContext,
   role: LeadingRole,
   node: NodeId,
   follower: FollowerProgress,
@@ -20,18 +20,24 @@ export function synchronizeFollower(
   const { state } = step;
   const { last } = follower;
   if (last === null || state.snapshotRecipients.includes(node)) return;
-  const keep = lastIndexUpToZxid(state.history, last);
+  const keep = findLastIndexUpToZxid(state.history, last);
   if (keep === null) return sendSnapshot(step, role, node, follower, last);
-  const zxid = zxidAt(state.history, keep);
+  const zxid = getZxidAtIndex(state.history, keep);
   assert(zxid !== null, 'the common prefix is in the leader’s history');
   send(step, node, { type: 'synchronize', epoch: role.epoch, of: last, keep: zxid, index: keep });
   // For a repeated ACKEPOCH, resending the message above is enough. Pings detect any lost proposals.
   if (follower.isSynchronizing) return;
   const mode = compareZxids(zxid, last) === 0 ? 'DIFF' : 'TRUNC';
   const lacks = lastIndex(state.history) - keep;
-  note(step, 'synchronizes', { to: node, mode, last: formatZxid(last), keep: formatZxid(zxid), lacks });
+  addTraceNote(step, 'synchronizes', {
+    to: node,
+    mode,
+    last: formatZxid(last),
+    keep: formatZxid(zxid),
+    lacks,
+  });
   startStreamingAt(follower, keep + 1);
-  replicateTo(step, role, node, follower);
+  replicateToFollower(step, role, node, follower);
 }
 
 function startStreamingAt(follower: FollowerProgress, next: Index): void {
@@ -46,7 +52,7 @@ function startStreamingAt(follower: FollowerProgress, next: Index): void {
  * Starts a transfer of the latest snapshot to a follower. Later transactions are sent after it is installed.
  */
 function sendSnapshot(
-  step: Step,
+  step: ZabStepContext,
   { epoch }: LeadingRole,
   node: NodeId,
   follower: FollowerProgress,
@@ -62,21 +68,26 @@ function sendSnapshot(
   const message = { type: 'snap', epoch, of: last, index, zxid: meta.zxid } as const;
   effects.push({ type: 'sendSnapshot', to: node, message });
   const details = { last: formatZxid(last), keep: formatZxid(meta.zxid), lacks: index };
-  note(step, 'synchronizes', { to: node, mode: 'SNAP', ...details });
+  addTraceNote(step, 'synchronizes', { to: node, mode: 'SNAP', ...details });
 }
 
 /**
  * Sends a follower the transactions that it lacks, in phase 2 or 3, pipelining up to `inflightMessagesMax`
  * messages.
  */
-export function replicateTo(step: Step, role: LeadingRole, node: NodeId, follower: FollowerProgress): void {
+export function replicateToFollower(
+  step: ZabStepContext,
+  role: LeadingRole,
+  node: NodeId,
+  follower: FollowerProgress,
+): void {
   const { history, options } = step.state;
   const { transactionsPerMessageMax, bytesPerMessageMax, inflightMessagesMax } = options;
   if (!follower.isSynchronizing) return;
   if (follower.next <= history.offset) return restartDiscovery(step, role, node, follower);
   while (follower.next <= lastIndex(history) && follower.inflight.length < inflightMessagesMax) {
     const index = follower.next;
-    const { entries: transactions } = sliceFrom(
+    const { entries: transactions } = getEntryBatch(
       history,
       index,
       transactionsPerMessageMax,
@@ -93,7 +104,7 @@ export function replicateTo(step: Step, role: LeadingRole, node: NodeId, followe
  * Restarts discovery for a follower that needs compacted transactions, so that it reports its history again.
  */
 function restartDiscovery(
-  step: Step,
+  step: ZabStepContext,
   { epoch }: LeadingRole,
   node: NodeId,
   follower: FollowerProgress,
@@ -104,7 +115,12 @@ function restartDiscovery(
 }
 
 /** Sends NEWLEADER once the follower has been sent the epoch's whole initial history. */
-export function sendNewLeader(step: Step, role: LeadingRole, node: NodeId, follower: FollowerProgress): void {
+export function sendNewLeader(
+  step: ZabStepContext,
+  role: LeadingRole,
+  node: NodeId,
+  follower: FollowerProgress,
+): void {
   const { epoch, initialIndex } = role;
   const isDue = follower.isSynchronizing && !follower.follows && follower.next > initialIndex;
   if (!isDue || follower.isNewLeaderSent) return;
@@ -113,7 +129,12 @@ export function sendNewLeader(step: Step, role: LeadingRole, node: NodeId, follo
 }
 
 /** Pings a follower. Its ACK reveals lost proposals and confirms the leadership for reads. */
-export function sendPing(step: Step, role: LeadingRole, node: NodeId, follower: FollowerProgress): void {
+export function sendPing(
+  step: ZabStepContext,
+  role: LeadingRole,
+  node: NodeId,
+  follower: FollowerProgress,
+): void {
   const { epoch, round } = role;
   follower.probe ??= { round, next: follower.next };
   send(step, node, { type: 'ping', epoch, round, committed: step.state.commitIndex });
@@ -134,8 +155,8 @@ function isReadyForProposals(
 }
 
 /** Updates a follower's progress from an ACK, and rewinds its next index if proposals were lost. */
-export function onProgress(
-  { state }: Step,
+export function updateFollowerProgress(
+  { state }: ZabStepContext,
   role: LeadingRole,
   from: NodeId,
   follower: FollowerProgress,

@@ -1,14 +1,21 @@
 import { describe, expect, test } from 'vitest';
 import { emptyDisk } from '../../core/index.js';
 import { lastIndex } from '../log/index.js';
-import { createServer, propose, synchronize, type TestServer, transaction, zxid } from './testing/index.js';
+import {
+  createServer,
+  makePropose,
+  synchronizeWithLeader,
+  type TestServer,
+  transaction,
+  zxid,
+} from './testing/index.js';
 
 /** Creates a follower with `count` transactions, all committed and passed to the store. */
 function follower(count: number, options: object): TestServer {
   const a = createServer(undefined, options);
   a.start('b', 'c');
-  synchronize(a, 'c', 1);
-  for (let index = 1; index <= count; index++) a.deliver('c', propose(1, index, transaction(1, index)));
+  synchronizeWithLeader(a, 'c', 1);
+  for (let index = 1; index <= count; index++) a.deliver('c', makePropose(1, index, transaction(1, index)));
   a.deliver('c', { type: 'commit', epoch: 1, index: count });
   a.flush();
   return a;
@@ -29,7 +36,7 @@ describe('ZAB snapshots', () => {
     ]);
   });
 
-  test('compacts the history once the snapshot is durable, retaining trailing transactions', () => {
+  test('compacts the history once the snapshot is durable, but keeps the configured number of recent transactions', () => {
     const a = follower(4, options);
     applied(a, 4);
     expect(a.state.history.offset).toBe(0);
@@ -38,11 +45,11 @@ describe('ZAB snapshots', () => {
     expect(lastIndex(a.state.history)).toBe(4);
   });
 
-  test('takes no snapshot while another is in progress or before the next threshold', () => {
+  test('takes no snapshot while another is in progress, or before enough new transactions have been applied', () => {
     const a = follower(4, options);
     applied(a, 4);
     const commit = (index: number): void => {
-      a.deliver('c', propose(1, index, transaction(1, index)));
+      a.deliver('c', makePropose(1, index, transaction(1, index)));
       a.deliver('c', { type: 'commit', epoch: 1, index });
     };
     for (const index of [5, 6, 7]) commit(index);
@@ -58,14 +65,14 @@ describe('ZAB snapshots', () => {
     expect(applied(a, 11)).toMatchObject([{ type: 'takeSnapshot', index: 11 }]);
   });
 
-  test('throws if the store reports an execution without results', () => {
+  test('throws if an `executed` event from the store contains no results', () => {
     const a = follower(1, options);
     expect(() => a.step({ type: 'executed', digest: '', outcomes: [] })).toThrow(
       'contains at least one result',
     );
   });
 
-  test('compacts nothing if the trailing limit covers the whole history', () => {
+  test('compacts nothing if the history is no longer than the number of transactions to retain', () => {
     const a = follower(3, { snapshotEveryTransactions: 3, snapshotTrailingTransactions: 3 });
     expect(applied(a, 3)).toMatchObject([{ type: 'takeSnapshot', index: 3, ops: [] }]);
   });

@@ -1,14 +1,14 @@
 import { assert } from '../../core/index.js';
-import { compactTo, completeSnapshot, snapshotIfDue } from '../log/index.js';
-import { zxidAt } from './history.js';
-import type { Step } from './step.js';
+import { compactLog, completeSnapshot, requestSnapshotIfDue } from '../log/index.js';
+import { getZxidAtIndex } from './history.js';
+import type { ZabStepContext } from './step.js';
 
-export function takeSnapshotIfDue(step: Step): void {
+export function takeSnapshotIfDue(step: ZabStepContext): void {
   const { history, options } = step.state;
   const { snapshotEveryTransactions: every, snapshotTrailingTransactions: trailing } = options;
-  snapshotIfDue(step, history, every, trailing, (index, compactedIndex) => {
-    const zxid = zxidAt(history, index);
-    const compactedZxid = zxidAt(history, compactedIndex);
+  requestSnapshotIfDue(step, history, every, trailing, (index, compactedIndex) => {
+    const zxid = getZxidAtIndex(history, index);
+    const compactedZxid = getZxidAtIndex(history, compactedIndex);
     assert(
       zxid !== null && compactedZxid !== null,
       'the zxids at the snapshot and compaction indexes are known',
@@ -17,7 +17,7 @@ export function takeSnapshotIfDue(step: Step): void {
   });
 }
 
-export function onSnapshotTaken({ state }: Step): void {
+export function onSnapshotTaken({ state }: ZabStepContext): void {
   const { compactedIndex, compactedZxid: zxid } = completeSnapshot(state);
-  compactTo(state.history, compactedIndex, { zxid });
+  compactLog(state.history, compactedIndex, { zxid });
 }

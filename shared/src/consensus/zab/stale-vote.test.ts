@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import type { Effect, NodeId } from '../../core/index.js';
-import { ProcessHarness, sentMessages } from '../../testing/index.js';
+import { extractSentMessages, ProcessHarness } from '../../testing/index.js';
 import { lastZxid } from './history.js';
 import type { ZabMessage } from './messages.js';
 import { parseOptions } from './options.js';
 import type { ZabState } from './state.js';
-import { electionReasons, fiveVoters, write, zxid } from './testing/index.js';
+import { fiveVoters, getElectionReasons, writeRequest, zxid } from './testing/index.js';
 import { zabServer } from './zab.js';
 
 type Message = readonly [from: NodeId, to: NodeId, message: ZabMessage];
@@ -20,7 +20,9 @@ class Cluster {
   );
   readonly #links = new Set<string>();
   #inFlight: Message[] = [];
-  /** Each election start as a server and a reason, such as `a leader-gone`. */
+  /**
+   * One entry for each election that was started, giving the server and the reason, such as `a leader-gone`.
+   */
   readonly reasons: string[] = [];
   /** Selects the messages to hold back instead of delivering. */
   shouldHold: (message: Message) => boolean = () => false;
@@ -59,8 +61,8 @@ class Cluster {
 
   #collectEffects(self: NodeId, effects: readonly Effect<ZabMessage>[]): void {
     const all = [...effects, ...this.server(self).flush()];
-    for (const reason of electionReasons(all)) this.reasons.push(`${self} ${reason}`);
-    for (const [to, message] of sentMessages(all)) this.#inFlight.push([self, to, message]);
+    for (const reason of getElectionReasons(all)) this.reasons.push(`${self} ${reason}`);
+    for (const [to, message] of extractSentMessages(all)) this.#inFlight.push([self, to, message]);
   }
 
   /** Delivers messages until none are in flight. */
@@ -74,7 +76,7 @@ class Cluster {
   }
 }
 
-test('a server elected by a stale vote does not truncate transactions committed since', () => {
+test('a server elected by a delayed vote does not truncate transactions that were committed after that vote was cast', () => {
   const cluster = new Cluster();
   // a receives the vote of b but not its later change. The vote of c is delayed.
   cluster.shouldHold = ([from, to, message]) => {
@@ -86,7 +88,7 @@ test('a server elected by a stale vote does not truncate transactions committed 
   expect(cluster.server('b').state.role).toMatchObject({ name: 'looking', vote: { leader: 'a' } });
   cluster.link(true, 'bd', 'be', 'de');
   expect(cluster.server('b').state).toMatchObject({ leader: 'e', role: { name: 'following' } });
-  cluster.deliver(['z', 'e', write(1)]);
+  cluster.deliver(['z', 'e', writeRequest(1)]);
   for (const name of ['b', 'd', 'e'])
     expect(lastZxid(cluster.server(name).state.history)).toEqual(zxid(1, 1));
   cluster.deliver(...cluster.held.filter(([from]) => from === 'c'));

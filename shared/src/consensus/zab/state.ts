@@ -1,8 +1,8 @@
 import {
   assert,
+  type CounterJumpGuard,
   type Epoch,
   type Index,
-  type JumpGuard,
   type NodeId,
   type ProcessInit,
   type RandomState,
@@ -10,20 +10,20 @@ import {
 } from '../../core/index.js';
 import type { PendingQuery } from '../client/index.js';
 import {
-  type ApplyState,
-  createApplyState,
-  createDurability,
+  createDurabilityTracker,
   createLog,
-  type Durability,
-  type LeaderRequests,
+  createLogApplyProgress,
+  type DurabilityTracker,
+  type LeaderPendingRequests,
+  type LogApplyProgress,
 } from '../log/index.js';
-import { type History, type HistoryPosition, lastZxid } from './history.js';
+import { type EpochAndLastZxid, lastZxid, type TransactionHistory } from './history.js';
 import type { Vote } from './messages.js';
 import type { ZabOptions } from './options.js';
 import { initialZxid, type Zxid } from './zxid.js';
 
 /** The phases 1 to 3 of the ZAB paper. */
-export type Phase = 'discovery' | 'synchronization' | 'broadcast';
+export type ZabPhase = 'discovery' | 'synchronization' | 'broadcast';
 
 /** The reason why a server has started a leader election. */
 export type ElectionReason =
@@ -39,16 +39,17 @@ export type ElectionReason =
 
 /** The history and vote that another server has reported in the current election round. */
 export type ReceivedVote = {
-  readonly history: HistoryPosition;
+  readonly history: EpochAndLastZxid;
   readonly vote: Vote | null;
   /**
-   * True if that server has also received this server's notification, so the link works in both directions.
+   * True if the sender of this vote has also received this server's election notification, which shows that
+   * the link works in both directions.
    */
   readonly acked: boolean;
 };
 
 /** The state of a server during leader election (phase 0). */
-export type LookingRole = {
+export type LookingForLeaderRole = {
   readonly name: 'looking';
   /** The best candidate that this server could follow, possibly itself, or null if there is none yet. */
   vote: Vote | null;
@@ -62,7 +63,7 @@ export type LookingRole = {
 export type FollowingRole = {
   readonly name: 'following';
   readonly to: NodeId;
-  phase: Phase;
+  phase: ZabPhase;
   /** The leader's epoch once this follower has accepted it, otherwise 0. */
   epoch: Epoch;
   lastMessageAt: number;
@@ -101,16 +102,20 @@ export type FollowerProgress = {
   /** The highest ping round that the follower has acknowledged. */
   round: number;
   /**
-   * An outstanding ping and the `next` index when it was sent. A response to that or a later round with a
-   * lower `next` means that proposals were lost.
+   * An unanswered ping that is used to detect lost proposals: its round, and the leader's `next` index for
+   * this follower when it was sent. If the follower answers that ping or a later one with a lower `next`,
+   * proposals were lost.
    */
   probe: { readonly round: number; readonly next: Index } | null;
 };
 
-/** The state of a prospective or established leader. Its pings serve as the confirmation rounds for reads. */
-export type LeadingRole = LeaderRequests & {
+/**
+ * The state of a prospective or established ZAB leader. It confirms its leadership for reads with rounds of
+ * pings.
+ */
+export type LeadingRole = LeaderPendingRequests & {
   readonly name: 'leading';
-  phase: Phase;
+  phase: ZabPhase;
   /** The leader's epoch, or 0 until a quorum has sent FOLLOWERINFO. */
   epoch: Epoch;
   readonly followers: { [node: NodeId]: FollowerProgress };
@@ -122,7 +127,7 @@ export type LeadingRole = LeaderRequests & {
   initialIndex: Index;
 };
 
-export type Role = LookingRole | FollowingRole | LeadingRole;
+export type ZabRole = LookingForLeaderRole | FollowingRole | LeadingRole;
 
 /**
  * The metadata stored with a snapshot. The history resumes after `compactedIndex`, which may precede the
@@ -135,7 +140,7 @@ export type SnapshotMeta = {
 };
 
 /** The epoch state that a ZAB server persists along with its history. */
-export type Epochs = {
+export type PersistedEpochs = {
   /**
    * The highest epoch that the server has promised (f.p in the paper). It follows no leader of an earlier
    * epoch.
@@ -148,19 +153,19 @@ export type Epochs = {
 };
 
 /** The state of a ZAB server. It is plain data. */
-export type ZabState = JumpGuard &
-  ApplyState<SnapshotMeta> & {
+export type ZabState = CounterJumpGuard &
+  LogApplyProgress<SnapshotMeta> & {
     readonly self: NodeId;
     readonly voters: readonly NodeId[];
     readonly options: ZabOptions;
     readonly random: RandomState;
     /** The voters to which this server currently has a link. */
     readonly connectedVoters: NodeId[];
-    epochs: Epochs;
-    readonly history: History;
+    epochs: PersistedEpochs;
+    readonly history: TransactionHistory;
     /** The highest election round that this server has seen. */
     round: number;
-    role: Role;
+    role: ZabRole;
     /** The established leader as known to this server, or null. */
     leader: NodeId | null;
     /**
@@ -170,13 +175,13 @@ export type ZabState = JumpGuard &
     candidacyBackoff: { readonly times: number; readonly untilMs: number };
     /** The followers to which a snapshot is being sent. */
     readonly snapshotRecipients: NodeId[];
-    readonly durability: Durability;
+    readonly durability: DurabilityTracker;
     nextQuery: number;
     /** The local reads that are waiting for the store's result. */
     readonly queries: PendingQuery[];
   };
 
-export function createState({ self, voters, options, seed }: ProcessInit<ZabOptions>): ZabState {
+export function createZabState({ self, voters, options, seed }: ProcessInit<ZabOptions>): ZabState {
   assert(voters.length > 0, 'a cluster has at least one voter');
   return {
     self,
@@ -187,18 +192,18 @@ export function createState({ self, voters, options, seed }: ProcessInit<ZabOpti
     connectedVoters: [],
     epochs: { acceptedEpoch: 0, acceptedFrom: null, currentEpoch: 0 },
     history: createLog({ zxid: initialZxid }),
-    ...createApplyState(),
+    ...createLogApplyProgress(),
     round: 0,
     role: { name: 'looking', vote: null, notifications: {}, isSettling: false, since: 0 },
     leader: null,
     candidacyBackoff: { times: 0, untilMs: 0 },
     snapshotRecipients: [],
-    durability: createDurability(),
+    durability: createDurabilityTracker(),
     nextQuery: 1,
     queries: [],
   };
 }
 
-export function ownHistory({ epochs, history }: ZabState): HistoryPosition {
+export function getOwnEpochAndLastZxid({ epochs, history }: ZabState): EpochAndLastZxid {
   return { epoch: epochs.currentEpoch, zxid: lastZxid(history) };
 }

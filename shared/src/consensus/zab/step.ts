@@ -1,38 +1,38 @@
-import type { Index, NodeId, WriteId, WritingStepContext } from '../../core/index.js';
-import { type CommittedEntry, commitEntries, writeEntry, writeHardState } from '../log/index.js';
-import { append, type Transaction } from './history.js';
+import type { DiskWritingStepContext, Index, NodeId, WriteId } from '../../core/index.js';
+import { type CommittedEntry, commitEntries, persistLogEntry, writeHardState } from '../log/index.js';
+import { appendToHistory, type Transaction } from './history.js';
 import type { ZabMessage } from './messages.js';
-import type { Epochs, ZabState } from './state.js';
+import type { PersistedEpochs, ZabState } from './state.js';
 
-export type Step = WritingStepContext<ZabState, ZabMessage>;
+export type ZabStepContext = DiskWritingStepContext<ZabState, ZabMessage>;
 
-export const voteTimer = 'vote';
-export const settleTimer = 'settle';
-export const tickTimer = 'tick';
+export const resendVoteTimerName = 'vote';
+export const betterCandidateTimerName = 'settle';
+export const tickTimerName = 'tick';
 
-export function send(step: Step, to: NodeId, message: ZabMessage): void {
+export function send(step: ZabStepContext, to: NodeId, message: ZabMessage): void {
   step.effects.push({ type: 'send', to, message });
 }
 
-export const epochsKey = 'epochs';
+export const epochsDiskKey = 'epochs';
 
-export function writeEpochs(step: Step, epochs: Epochs): void {
+export function persistEpochs(step: ZabStepContext, epochs: PersistedEpochs): void {
   step.state.epochs = epochs;
-  writeHardState(step, epochsKey, epochs);
+  writeHardState(step, epochsDiskKey, epochs);
 }
 
 /**
- * Appends transactions to the in-memory history and adds them to this step's write. Returns the write's id,
- * or 0 if there are none.
+ * Appends transactions to the in-memory history and to the disk write of the current step. Returns the
+ * write's id, or 0 if there are no transactions.
  */
-export function appendTransactions(step: Step, transactions: readonly Transaction[]): WriteId {
+export function appendTransactions(step: ZabStepContext, transactions: readonly Transaction[]): WriteId {
   let write = 0;
   for (const transaction of transactions)
-    write = writeEntry(step, append(step.state.history, transaction), transaction);
+    write = persistLogEntry(step, appendToHistory(step.state.history, transaction), transaction);
   return write;
 }
 
-export function commitUpTo(step: Step, index: Index): void {
+export function commitUpTo(step: ZabStepContext, index: Index): void {
   const read = ({ zxid, command }: Transaction): CommittedEntry => ({ epoch: zxid.epoch, command });
   commitEntries(step, step.state.history, index, read);
 }

@@ -3,16 +3,16 @@ import { emptyDisk, nextInt, seedRandom } from '../../core/index.js';
 import { formatEffects } from '../../testing/index.js';
 import type { ZabMessage } from './messages.js';
 import {
-  ack,
-  ackEpoch,
   createServer,
   fiveVoters,
-  notification,
-  propose,
+  makeAck,
+  makeAckEpoch,
+  makeNotification,
+  makePropose,
+  makeVote,
   type TestServer,
   transaction,
-  voteFor,
-  write,
+  writeRequest,
   zxid,
 } from './testing/index.js';
 import { initialZxid } from './zxid.js';
@@ -33,7 +33,10 @@ const up = (peer: string) => (a: TestServer) => a.step({ type: 'peerUp', peer })
 const deliver = (from: string, message: ZabMessage) => (a: TestServer) => a.deliver(from, message);
 const fire = (timer: string, afterMs: number) => (a: TestServer) => a.fire(timer, afterMs);
 
-/** Reproduces the server's first `count` random delays before resending its vote, in ms. */
+/**
+ * Returns the first `count` random delays, in ms, that the server under test waits before it resends its
+ * vote.
+ */
 function waits(count: number): readonly number[] {
   const random = seedRandom(1, 'zab');
   return Array.from({ length: count }, () => nextInt(random, 50, 100));
@@ -47,14 +50,14 @@ const leadingNotification = `notification, round 2, state leading, history {${em
 
 test('a leader emits the expected effects from election through discovery to its first commit', () => {
   const [first, second, third, fourth] = waits(4);
-  const vote = voteFor('a');
+  const vote = makeVote('a');
   runCases(createServer(fiveVoters), [
     [start, ['looking, round 1, reason started', `vote in ${first} ms`]],
     [up('b'), [`b <- ${lookingNotification(1, 'null', false)}`]],
     [up('c'), [`c <- ${lookingNotification(1, 'null', false)}`]],
-    [deliver('b', notification()), [`b <- ${lookingNotification(1, 'null', true)}`]],
+    [deliver('b', makeNotification()), [`b <- ${lookingNotification(1, 'null', true)}`]],
     [
-      deliver('c', notification()),
+      deliver('c', makeNotification()),
       [
         `b <- ${lookingNotification(1, itself, true)}`,
         `c <- ${lookingNotification(1, itself, true)}`,
@@ -62,12 +65,12 @@ test('a leader emits the expected effects from election through discovery to its
       ],
     ],
     [up('d'), [`d <- ${lookingNotification(1, itself, false)}`]],
-    [deliver('b', notification({ vote })), []],
-    [deliver('c', notification({ vote })), ['settle in 50 ms']],
-    [deliver('c', notification({ vote })), []],
+    [deliver('b', makeNotification({ vote })), []],
+    [deliver('c', makeNotification({ vote })), ['settle in 50 ms']],
+    [deliver('c', makeNotification({ vote })), []],
     // A new round discards all votes.
     [
-      deliver('b', notification({ round: 2 })),
+      deliver('b', makeNotification({ round: 2 })),
       [
         'no settle',
         `b <- ${lookingNotification(2, 'null', true)}`,
@@ -77,7 +80,7 @@ test('a leader emits the expected effects from election through discovery to its
       ],
     ],
     [
-      deliver('c', notification({ round: 2 })),
+      deliver('c', makeNotification({ round: 2 })),
       [
         `b <- ${lookingNotification(2, itself, true)}`,
         `c <- ${lookingNotification(2, itself, true)}`,
@@ -85,8 +88,8 @@ test('a leader emits the expected effects from election through discovery to its
         `vote in ${fourth} ms`,
       ],
     ],
-    [deliver('b', notification({ round: 2, vote })), []],
-    [deliver('c', notification({ round: 2, vote })), ['settle in 50 ms']],
+    [deliver('b', makeNotification({ round: 2, vote })), []],
+    [deliver('c', makeNotification({ round: 2, vote })), ['settle in 50 ms']],
     [
       fire('settle', 50),
       [
@@ -109,9 +112,9 @@ test('a leader emits the expected effects from election through discovery to its
       ],
     ],
     [flush, []],
-    [deliver('b', ackEpoch({ epoch: 4 })), []],
+    [deliver('b', makeAckEpoch({ epoch: 4 })), []],
     [
-      deliver('c', ackEpoch({ epoch: 4 })),
+      deliver('c', makeAckEpoch({ epoch: 4 })),
       [
         'write 2: epochs = {acceptedEpoch 4, acceptedFrom a, currentEpoch 4}',
         ...['b', 'c'].flatMap((to) => [
@@ -122,16 +125,16 @@ test('a leader emits the expected effects from election through discovery to its
       ],
     ],
     [flush, []],
-    [deliver('b', ack({ epoch: 4 })), []],
+    [deliver('b', makeAck({ epoch: 4 })), []],
     [
-      deliver('c', ack({ epoch: 4 })),
+      deliver('c', makeAck({ epoch: 4 })),
       [
         'established, epoch 4, holders a b c',
         'a/client <- clientResponses, leader a, applied 0, responses []',
       ],
     ],
     [
-      deliver('z', write(65)),
+      deliver('z', writeRequest(65)),
       [
         'write 3: 1 = {zxid {epoch 4, counter 1}, command "A"}',
         'b <- propose, epoch 4, index 1, transactions [{zxid {epoch 4, counter 1}, command "A"}]',
@@ -139,9 +142,9 @@ test('a leader emits the expected effects from election through discovery to its
       ],
     ],
     [flush, []],
-    [deliver('b', ack({ epoch: 4, index: 1, next: 2 })), []],
+    [deliver('b', makeAck({ epoch: 4, index: 1, next: 2 })), []],
     [
-      deliver('c', ack({ epoch: 4, index: 1, next: 2 })),
+      deliver('c', makeAck({ epoch: 4, index: 1, next: 2 })),
       [
         'committed, first 1, last 1, term 4, holders a b c',
         'commit, entries [{index 1, epoch 4, command "A"}]',
@@ -160,13 +163,13 @@ test('a follower emits the expected effects as it synchronizes, commits, truncat
   const a = createServer();
   a.start('b', 'c');
   const newLeader = { type: 'newLeader', epoch: 2, index: 2 } as const;
-  const two = propose(2, 1, transaction(1, 1), transaction(1, 2));
+  const two = makePropose(2, 1, transaction(1, 1), transaction(1, 2));
   const [, second, third, fourth] = waits(4);
   const held = 'epoch 2, zxid {epoch 1, counter 1}';
   const diff = { type: 'synchronize', epoch: 2, of: initialZxid, keep: initialZxid, index: 0 } as const;
   runCases(a, [
     [
-      deliver('c', notification({ state: 'leading', vote: voteFor('c') })),
+      deliver('c', makeNotification({ state: 'leading', vote: makeVote('c') })),
       ['no vote', 'c <- followerInfo, acceptedEpoch 0', 'tick in 50 ms'],
     ],
     [
@@ -233,7 +236,7 @@ test('a follower emits the expected effects as it synchronizes, commits, truncat
       ],
     ],
     [
-      deliver('b', notification({ round: 2, vote: voteFor('b', { epoch: 2, zxid: zxid(1, 1) }) })),
+      deliver('b', makeNotification({ round: 2, vote: makeVote('b', { epoch: 2, zxid: zxid(1, 1) }) })),
       [
         'votes-for, to b, round 2, epoch 2, zxid 1/1',
         `b <- ${lookingNotification(2, `{leader b, ${held}}`, true, held)}`,
@@ -242,7 +245,7 @@ test('a follower emits the expected effects as it synchronizes, commits, truncat
       ],
     ],
     [
-      deliver('b', notification({ round: 2, state: 'leading' })),
+      deliver('b', makeNotification({ round: 2, state: 'leading' })),
       ['no vote', 'b <- followerInfo, acceptedEpoch 2', 'tick in 50 ms'],
     ],
     [

@@ -6,14 +6,14 @@ import {
   type ProcessEvent,
   unreachable,
 } from '../../core/index.js';
-import { isAuthorizedRequest, respondToApplied, respondToQuery } from '../client/index.js';
-import { markDurable, recordApplied } from '../log/index.js';
+import { isAuthorizedRequest, respondToAppliedWrites, respondToQuery } from '../client/index.js';
+import { markWritesDurable, recordAppliedEntries } from '../log/index.js';
 import { advanceCommit, onAck } from './broadcast.js';
 import {
   endElection,
   lookForLeader,
   onNotification,
-  onOwnHistoryWritten,
+  onOwnHistoryDurable,
   onVoterDown,
   onVoterUp,
   onVoteTimeout,
@@ -30,45 +30,45 @@ import {
   onSnapshotRejected,
   onSynchronize,
   sendDiscoveryRequest,
-  startTicking,
+  startTickTimer,
 } from './follower.js';
 import { onAckEpoch, onFollowerInfo, onLeaderTick, tryStartSynchronization } from './leader.js';
 import type { ServerMessage, ZabMessage } from './messages.js';
-import { leadershipStatus, observe } from './observe.js';
-import { followerTableFor, learners, mayFollow } from './observers.js';
+import { getLeadershipStatus, summarizeZabState } from './observe.js';
+import { getFollowerOrObserverTable, getFollowersAndObservers, isAllowedToFollow } from './observers.js';
 import type { ZabOptions } from './options.js';
-import { recover } from './recovery.js';
+import { recoverFromDisk } from './recovery.js';
 import { onClientRequests } from './requests.js';
 import { onSnapshotTaken, takeSnapshotIfDue } from './snapshots.js';
 import {
-  createState,
+  createZabState,
   type ElectionReason,
   type FollowingRole,
   type LeadingRole,
   type ZabState,
 } from './state.js';
-import { type Step, settleTimer, tickTimer, voteTimer } from './step.js';
+import { betterCandidateTimerName, resendVoteTimerName, tickTimerName, type ZabStepContext } from './step.js';
 
 /** The ZAB server Process (Junqueira, Reed and Serafini, 2011), following ZooKeeper's implementation. */
 export const zabServer: Process<ZabState, ZabMessage, ZabOptions> = {
-  create: createState,
+  create: createZabState,
   step,
-  observe,
-  leadershipStatus,
+  observe: summarizeZabState,
+  leadershipStatus: getLeadershipStatus,
 };
 
 function step(state: ZabState, event: ProcessEvent<ZabMessage>): Effect<ZabMessage>[] {
-  const current: Step = { state, now: event.now, effects: [], ops: null };
+  const current: ZabStepContext = { state, now: event.now, effects: [], ops: null };
   handle(current, event);
   return current.effects;
 }
 
-function handle(step: Step, event: ProcessEvent<ZabMessage>): void {
+function handle(step: ZabStepContext, event: ProcessEvent<ZabMessage>): void {
   const { state } = step;
   const { role } = state;
   switch (event.type) {
     case 'start':
-      recover(state, event.disk);
+      recoverFromDisk(state, event.disk);
       return lookForLeader(step, 'started');
     case 'deliver':
       // Ignore a SNAP message that arrives without snapshot data.
@@ -77,8 +77,8 @@ function handle(step: Step, event: ProcessEvent<ZabMessage>): void {
     case 'timeout':
       return onTimeout(step, event.timer);
     case 'persisted':
-      markDurable(state.durability, event.write);
-      if (role.name === 'looking') return onOwnHistoryWritten(step, role);
+      markWritesDurable(state.durability, event.write);
+      if (role.name === 'looking') return onOwnHistoryDurable(step, role);
       if (role.name !== 'leading') return;
       startElectionIf(step, tryStartSynchronization(step, role));
       return advanceCommit(step, role);
@@ -113,28 +113,28 @@ function handle(step: Step, event: ProcessEvent<ZabMessage>): void {
   }
 }
 
-function startElectionIf(step: Step, reason: ElectionReason | null): void {
+function startElectionIf(step: ZabStepContext, reason: ElectionReason | null): void {
   if (reason !== null) lookForLeader(step, reason);
 }
 
-function onExecuted(step: Step, outcomes: readonly ApplyResult[]): void {
+function onExecuted(step: ZabStepContext, outcomes: readonly ApplyResult[]): void {
   const { state } = step;
-  recordApplied(state, state.history, outcomes);
-  if (state.role.name === 'leading') respondToApplied(step, state.role, outcomes);
+  recordAppliedEntries(state, state.history, outcomes);
+  if (state.role.name === 'leading') respondToAppliedWrites(step, state.role, outcomes);
   takeSnapshotIfDue(step);
 }
 
 /**
- * Restarts the failure timeouts after a sleep, so that peers are not blamed for the time when this node was
- * not running.
+ * Restarts the failure timeouts after this node's machine has slept, so that peers do not time out because of
+ * the period in which this node was not running.
  */
-function onClockJumped({ state: { role }, now }: Step): void {
+function onClockJumped({ state: { role }, now }: ZabStepContext): void {
   if (role.name === 'looking') role.since = now;
   else if (role.name === 'following') role.lastMessageAt = now;
-  else for (const [, follower] of learners(role)) follower.lastMessageAt = now;
+  else for (const [, follower] of getFollowersAndObservers(role)) follower.lastMessageAt = now;
 }
 
-function onPeerUp(step: Step, peer: NodeId): void {
+function onPeerUp(step: ZabStepContext, peer: NodeId): void {
   const { voters, connectedVoters } = step.state;
   if (!voters.includes(peer) || connectedVoters.includes(peer)) return;
   connectedVoters.push(peer);
@@ -145,7 +145,7 @@ function onPeerUp(step: Step, peer: NodeId): void {
  * Handles a lost link. Messages in transit are lost too, so the peer's vote, leadership or follower state is
  * dropped.
  */
-function onPeerDown(step: Step, peer: NodeId): void {
+function onPeerDown(step: ZabStepContext, peer: NodeId): void {
   const { state } = step;
   const { connectedVoters, role } = state;
   if (connectedVoters.includes(peer)) connectedVoters.splice(connectedVoters.indexOf(peer), 1);
@@ -154,24 +154,24 @@ function onPeerDown(step: Step, peer: NodeId): void {
     if (role.to === peer) lookForLeader(step, 'leader-gone');
     return;
   }
-  delete followerTableFor(state, role, peer)[peer];
+  delete getFollowerOrObserverTable(state, role, peer)[peer];
   startElectionIf(step, tryStartSynchronization(step, role));
 }
 
-function onTimeout(step: Step, timer: string): void {
+function onTimeout(step: ZabStepContext, timer: string): void {
   const { role, self } = step.state;
   if (role.name === 'looking') {
-    if (timer === voteTimer) onVoteTimeout(step, role);
-    else if (timer === settleTimer && role.isSettling) endElection(step, role, self);
-  } else if (timer === tickTimer) {
+    if (timer === resendVoteTimerName) onVoteTimeout(step, role);
+    else if (timer === betterCandidateTimerName && role.isSettling) endElection(step, role, self);
+  } else if (timer === tickTimerName) {
     if (role.name === 'leading') return startElectionIf(step, onLeaderTick(step, role));
     if (isLeaderSilent(step, role)) return lookForLeader(step, 'leader-silent');
     sendDiscoveryRequest(step, role);
-    startTicking(step);
+    startTickTimer(step);
   }
 }
 
-function onDeliver(step: Step, from: NodeId, message: ZabMessage): void {
+function onDeliver(step: ZabStepContext, from: NodeId, message: ZabMessage): void {
   switch (message.type) {
     case 'clientRequests':
       if (isAuthorizedRequest(from, message, step.state.voters)) onClientRequests(step, message);
@@ -181,11 +181,11 @@ function onDeliver(step: Step, from: NodeId, message: ZabMessage): void {
     case 'clientResponses':
       return;
     default:
-      if (mayFollow(step.state, from)) onServerMessage(step, from, message);
+      if (isAllowedToFollow(step.state, from)) onServerMessage(step, from, message);
   }
 }
 
-function onServerMessage(step: Step, from: NodeId, message: ServerMessage): void {
+function onServerMessage(step: ZabStepContext, from: NodeId, message: ServerMessage): void {
   const { role } = step.state;
   if (message.type === 'notification') return onNotification(step, from, message);
   if (role.name === 'leading') return onFollowerMessage(step, role, from, message);
@@ -194,11 +194,16 @@ function onServerMessage(step: Step, from: NodeId, message: ServerMessage): void
 
 type FromFollower = Exclude<ServerMessage, { type: 'notification' }>;
 
-function onFollowerMessage(step: Step, role: LeadingRole, from: NodeId, message: FromFollower): void {
+function onFollowerMessage(
+  step: ZabStepContext,
+  role: LeadingRole,
+  from: NodeId,
+  message: FromFollower,
+): void {
   if (message.type === 'followerInfo')
     return startElectionIf(step, onFollowerInfo(step, role, from, message.acceptedEpoch));
   if (message.epoch !== role.epoch) return;
-  const follower = followerTableFor(step.state, role, from)[from];
+  const follower = getFollowerOrObserverTable(step.state, role, from)[from];
   // The link was interrupted and only the leader noticed, so treat the message as a new request to follow.
   if (follower === undefined) return startElectionIf(step, onFollowerInfo(step, role, from, message.epoch));
   follower.lastMessageAt = step.now;
@@ -210,7 +215,7 @@ function onFollowerMessage(step: Step, role: LeadingRole, from: NodeId, message:
  * Handles a message from the leader. Except for LEADERINFO, messages are ignored unless they carry the
  * accepted epoch.
  */
-function onLeaderMessage(step: Step, role: FollowingRole, message: FromFollower): void {
+function onLeaderMessage(step: ZabStepContext, role: FollowingRole, message: FromFollower): void {
   if (message.type === 'leaderInfo') {
     role.lastMessageAt = step.now;
     if (!onLeaderInfo(step, role, message)) lookForLeader(step, 'epoch-refused');

@@ -1,5 +1,5 @@
-import { assert, emptyDisk, type NodeId, type ProcessEvent, type Suspicion } from '../../core/index.js';
-import { detector } from '../detector.js';
+import { assert, emptyDisk, type NodeId, type ProcessEvent, type SuspicionChange } from '../../core/index.js';
+import { failureDetector } from '../detector.js';
 import { DetectorChecker } from '../invariants.js';
 import type { DetectorMessage } from '../messages.js';
 import { type DetectorOptions, parseDetectorOptions } from '../options.js';
@@ -15,7 +15,7 @@ type ScheduledTask = { readonly at: number; readonly run: () => void };
 type Indication = {
   readonly at: number;
   readonly by: NodeId;
-  readonly type: Suspicion['type'];
+  readonly type: SuspicionChange['type'];
   readonly of: NodeId;
 };
 
@@ -46,7 +46,7 @@ export class TestCluster {
         seed: i + 1,
         options: parseDetectorOptions(options),
       };
-      this.#states.set(self, detector.create(init));
+      this.#states.set(self, failureDetector.create(init));
       this.#step(self, { type: 'start', disk: emptyDisk });
       for (const peer of this.nodes) if (peer !== self) this.#step(self, { type: 'peerUp', peer });
     }
@@ -109,15 +109,16 @@ export class TestCluster {
     }
     const event = { ...body, now: this.now };
     const state = this.state(node);
-    const effects = detector.step(state, event);
+    const effects = failureDetector.step(state, event);
     const violation = this.#checker.afterStep(node, state, event, effects);
-    if (violation !== null) throw new Error(`${violation.invariant} at ${node}, ${this.now} ms: ${violation.reason}`);
+    if (violation !== null)
+      throw new Error(`${violation.invariant} at ${node}, ${this.now} ms: ${violation.reason}`);
     for (const effect of effects) {
       if (effect.type === 'persist') {
         this.#after(1, () => this.#step(node, { type: 'persisted', write: effect.write }));
       }
       if (effect.type === 'indicate') {
-        const { type, node: of } = effect.output as Suspicion;
+        const { type, node: of } = effect.output as SuspicionChange;
         this.indications.push({ at: this.now, by: node, type, of });
       }
       if (effect.type === 'setTimer') this.#setTimer(node, effect.timer, effect.afterMs);

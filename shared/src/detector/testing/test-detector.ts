@@ -4,18 +4,18 @@ import {
   emptyDisk,
   type NodeId,
   type ProcessEvent,
-  type Suspicion,
+  type SuspicionChange,
 } from '../../core/index.js';
-import { detector } from '../detector.js';
-import { incarnationKey } from '../incarnation.js';
+import { failureDetector } from '../detector.js';
+import { incarnationDiskKey } from '../incarnation.js';
 import type {
   Ack,
   DetectorMessage,
+  MemberStatusReport,
   MemberUpdate,
   Ping,
   PingReq,
   PingReqResponse,
-  StatusReport,
 } from '../messages.js';
 import { type DetectorOptions, parseDetectorOptions } from '../options.js';
 import type { DetectorState } from '../state.js';
@@ -56,14 +56,14 @@ export class TestDetector {
   #unanswered: Ping[] = [];
 
   constructor(others: readonly NodeId[], options: Partial<DetectorOptions> = {}, disk: number | null = null) {
-    this.state = detector.create({
+    this.state = failureDetector.create({
       self: 'a',
       run: 'run',
       voters: ['a', ...others],
       options: parseDetectorOptions(options),
       seed: 1,
     });
-    const values = disk === null ? {} : { [incarnationKey]: disk };
+    const values = disk === null ? {} : { [incarnationDiskKey]: disk };
     this.event({ type: 'start', disk: { ...emptyDisk, values } });
     for (const peer of others) this.event({ type: 'peerUp', peer });
   }
@@ -77,8 +77,8 @@ export class TestDetector {
   }
 
   /**
-   * Creates a detector whose sampling windows are full of regular 500 ms heartbeats, the last of which has
-   * just arrived.
+   * Creates a detector that has received a long series of regular 500 ms heartbeats from each peer, the last
+   * of them just now.
    */
   static createSettled(others: readonly NodeId[], options: Partial<DetectorOptions> = {}): TestDetector {
     const made = TestDetector.createStarted(others, { windowSize: 20, ...options });
@@ -93,7 +93,7 @@ export class TestDetector {
   }
 
   event(body: Body): void {
-    this.#performEffects(detector.step(this.state, { ...body, now: this.now }));
+    this.#performEffects(failureDetector.step(this.state, { ...body, now: this.now }));
     this.#answer();
   }
 
@@ -130,7 +130,7 @@ export class TestDetector {
   indicated(): string[] {
     return this.effects.flatMap((effect) => {
       if (effect.type !== 'indicate') return [];
-      const { type, node } = effect.output as Suspicion;
+      const { type, node } = effect.output as SuspicionChange;
       return [`${type} ${node}`];
     });
   }
@@ -189,7 +189,7 @@ export class TestDetector {
   }
 }
 
-const initialStatus: StatusReport = { status: 'alive', incarnation: 0 };
+const initialStatus: MemberStatusReport = { status: 'alive', incarnation: 0 };
 
 function carried({ incarnation = 1, suspectedIncarnation, updates = [] }: PiggybackOptions): {
   readonly incarnation: number;
@@ -218,7 +218,7 @@ export function makeAck(
 export function makePingReq(
   sequence: number,
   target: NodeId,
-  held: StatusReport = initialStatus,
+  held: MemberStatusReport = initialStatus,
   piggyback: PiggybackOptions = {},
 ): PingReq {
   return { type: 'pingReq', sequence, target, held, ...carried(piggyback) };
@@ -228,7 +228,7 @@ export function makePingReqResponse(
   sequence: number,
   target: NodeId,
   reached: boolean,
-  held: StatusReport = initialStatus,
+  held: MemberStatusReport = initialStatus,
   piggyback: PiggybackOptions = {},
 ): PingReqResponse {
   return { type: 'pingReqResponse', sequence, target, reached, held, ...carried(piggyback) };

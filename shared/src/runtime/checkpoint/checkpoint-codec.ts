@@ -6,7 +6,10 @@ import { decodeValue, encodeValue, WireError } from '../../wire/index.js';
  * `Process`.
  */
 const version = 3;
-/** Large enough for a store, its last snapshot and a log. */
+/**
+ * The size limits for encoding and decoding a checkpoint. They are large enough for a store, its last
+ * snapshot and a log.
+ */
 const limits = { maxStringBytes: 1024 * 1024, maxBinaryBytes: 64 * 1024 * 1024, maxItems: 1_000_000 };
 
 /** Thrown when bytes are not a checkpoint that this version can restore. The message gives the reason. */

@@ -4,7 +4,7 @@ import type { ByzantineSpec } from '../../faults/index.js';
 import {
   type HarnessNode,
   type HarnessOptions,
-  harnessRun,
+  harnessRunId,
   RuntimeHarness,
   type ToyEffect,
 } from '../../sim/testing/index.js';
@@ -15,8 +15,8 @@ import { CheckpointError } from './checkpoint-codec.js';
 import { exportDisk, importDisk } from './disk-export.js';
 
 /**
- * Creates a paused harness. These tests cover the cases that the simulated runs in `sim/checkpoints.test.ts` never
- * reach.
+ * Creates a paused harness. These tests cover the cases that the simulated runs in `sim/checkpoints.test.ts`
+ * never reach.
  */
 function pausedHarness(options: Partial<HarnessOptions> = {}): RuntimeHarness {
   const harness = new RuntimeHarness({ nodes: 2, ...options }).start();
@@ -56,11 +56,11 @@ describe('runtime checkpoints', () => {
     expect(takeCheckpoint(node.runtime)).not.toBeNull();
   });
 
-  it('restore to a runtime that yields the same checkpoint', () => {
+  it('produce an identical checkpoint when they are restored and taken again', () => {
     const harness = pausedHarness();
     const node = harness.node(1);
     node.injectMessage('n2', { type: 'say', text: 'waits' });
-    node.runtime.setFaults(harnessRun, [
+    node.runtime.setFaults(harnessRunId, [
       { id: 'slow', fault: { kind: 'delay', from: 'n2', to: 'n1', ms: 70, rate: 1 } },
       { id: 'clock', fault: { kind: 'clock', node: 'n1', clockOffsetMs: 900, rate: 0.5 } },
     ]);
@@ -71,37 +71,37 @@ describe('runtime checkpoints', () => {
     expect(checkpointOf(node)).toEqual(checkpoint);
   });
 
-  it('keep injected faults and do not apply a clock jump twice', () => {
+  it('preserve injected faults, without applying a clock jump a second time on restore', () => {
     const harness = pausedHarness();
     const node = harness.node(1);
-    node.runtime.setFaults(harnessRun, []);
+    node.runtime.setFaults(harnessRunId, []);
     const faults = [
       { id: 'cut', fault: { kind: 'cut', from: 'n2', to: 'n1' } },
       { id: 'clock', fault: { kind: 'clock', node: 'n1', clockOffsetMs: 900, rate: 1 } },
     ] as const;
-    node.runtime.setFaults(harnessRun, faults);
+    node.runtime.setFaults(harnessRunId, faults);
     harness.run(50);
     node.restoreFromCheckpoint(checkpointOf(node));
-    const aheadMs = node.runtime.run(harnessRun)?.clock.nowMs();
-    node.runtime.setFaults(harnessRun, faults);
-    expect(node.runtime.run(harnessRun)?.clock.nowMs()).toBe(aheadMs);
+    const aheadMs = node.runtime.run(harnessRunId)?.clock.nowMs();
+    node.runtime.setFaults(harnessRunId, faults);
+    expect(node.runtime.run(harnessRunId)?.clock.nowMs()).toBe(aheadMs);
     node.runtime.setTimeScale(1, false);
     harness.node(2).runtime.setTimeScale(1, false);
     harness.node(2).sendText(node, 'cut off');
     harness.run(50);
     expect(node.texts()).toEqual([]);
-    expect(node.runtime.run(harnessRun)?.faultCounts()).toEqual({ cut: 1 });
+    expect(node.runtime.run(harnessRunId)?.faultCounts()).toEqual({ cut: 1 });
   });
 
-  it('keep requests made while paused and let the caller reattach to them', () => {
+  it('preserve requests that were made during the pause, so that a caller can still get their results after a restore', () => {
     const harness = pausedHarness();
     const node = harness.node(1);
     const operation = encodeOperation({ op: 'put', path: '/a', value: 1 });
-    const request = node.runtime.request(harnessRun, 'propose', operation, () => undefined);
+    const request = node.runtime.request(harnessRunId, 'propose', operation, () => undefined);
     harness.run(50);
     node.restoreFromCheckpoint(checkpointOf(node));
     const answers: boolean[] = [];
-    node.runtime.run(harnessRun)?.reattachRequest(request ?? 0, ({ ok }) => answers.push(ok));
+    node.runtime.run(harnessRunId)?.reattachRequest(request ?? 0, ({ ok }) => answers.push(ok));
     harness.run(50);
     expect(answers).toEqual([]);
     node.runtime.setTimeScale(1, false);
@@ -139,7 +139,7 @@ function startSnapshotTransfer(spec: ByzantineSpec | null = null): RuntimeHarnes
     { type: 'takeSnapshot', index, meta: null, ops: [] },
   ]);
   harness.run(20);
-  harness.node(1).runtime.setByzantine(harnessRun, spec);
+  harness.node(1).runtime.setByzantine(harnessRunId, spec);
   const installs: ToyEffect = { type: 'installSnapshot', index, meta: null, ops: [] };
   harness
     .node(1)
@@ -158,7 +158,7 @@ function restoreAll(harness: RuntimeHarness): void {
 
 function expectInstalled(harness: RuntimeHarness): void {
   const [sender, receiver] = harness.nodes.map(
-    (node) => node.runtime.run(harnessRun)?.instance('server')?.digest,
+    (node) => node.runtime.run(harnessRunId)?.instance('server')?.digest,
   );
   expect(harness.node(1).eventsOfType('snapshotSent')).toMatchObject([{ ok: true }]);
   expect(harness.node(2).eventsOfType('snapshotInstalled')).toHaveLength(1);
@@ -188,7 +188,7 @@ describe('a snapshot transfer in progress', () => {
 });
 
 describe('disk export', () => {
-  it("copies a run's areas to another disk, from which a node can start", () => {
+  it('copies a run’s stored data to another disk, from which a node can start', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
     const [one, other] = [harness.node(1), harness.node(2)];
     one.performEffects([
@@ -203,9 +203,9 @@ describe('disk export', () => {
       },
     ]);
     harness.run(50);
-    other.runtime.stopRun(harnessRun);
+    other.runtime.stopRun(harnessRunId);
     const errors: (Error | null)[] = [];
-    exportDisk(one.disk, harnessRun, (error, checkpoint) => {
+    exportDisk(one.disk, harnessRunId, (error, checkpoint) => {
       errors.push(error);
       importDisk(other.disk, checkpoint, (failure) => errors.push(failure));
     });
@@ -257,7 +257,7 @@ describe('reading a checkpoint', () => {
       edited(checkpoint, (fields) => Object.assign(fields['clock'] as object, { timeScale: 0 })),
       /damaged: clock\.timeScale/,
     ],
-  ])('explains what is wrong with %s', (_what, bytes, why) => {
+  ])('throws an error that explains what is wrong with %s', (_what, bytes, why) => {
     expect(() => parseCheckpoint(bytes)).toThrow(why);
   });
 

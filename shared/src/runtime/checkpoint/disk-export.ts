@@ -2,11 +2,14 @@ import * as v from 'valibot';
 import { CounterSchema, type RunId } from '../../core/index.js';
 import { contentsToOps } from '../disk/disk-area.js';
 import { overwriteArea } from '../disk/fill-area.js';
-import type { Disk, StoredOp } from '../ports.js';
+import type { Disk, EncodedDiskOp } from '../ports.js';
 import { decodeCheckpoint, encodeCheckpoint } from './checkpoint-codec.js';
 
-/** For each area, the writes that recreate it. */
-type Areas = readonly (readonly [area: string, ops: readonly StoredOp[]])[];
+/**
+ * The name of each disk area (the storage of one process), with the write operations that recreate its
+ * contents.
+ */
+type Areas = readonly (readonly [area: string, ops: readonly EncodedDiskOp[]])[];
 
 const bytes = v.instance(Uint8Array);
 const op = v.variant('kind', [
@@ -25,7 +28,7 @@ export function exportDisk(
   run: RunId,
   done: (error: Error | null, exported: Uint8Array) => void,
 ): void {
-  const exported: (readonly [string, readonly StoredOp[]])[] = [];
+  const exported: (readonly [string, readonly EncodedDiskOp[]])[] = [];
   disk.list((error, all) => {
     const [first, ...others] = all.filter((area) => area.startsWith(`${run}/`));
     if (error !== null || first === undefined) return done(error, encodeCheckpoint(exported));

@@ -1,6 +1,6 @@
-import type { InstanceName, NodeId, Proposal, RandomState, RunId } from '../../core/index.js';
+import type { AcceptedCommandBatch, InstanceName, NodeId, RandomState, RunId } from '../../core/index.js';
 import type { FaultsCheckpoint } from '../../faults/index.js';
-import type { RunCounters, TraceRecorder } from '../../trace/index.js';
+import type { RunEventCounters, TraceRecorder } from '../../trace/index.js';
 import type { EquivocationDetectorCheckpoint } from '../evidence/equivocation-detector.js';
 import type { InstanceCheckpoint } from '../instance.js';
 import type { InboundCheckpoint } from '../messages/inbound.js';
@@ -9,8 +9,8 @@ import type { RecentCommandsCheckpoint } from '../record/recent-commands.js';
 import type { RunSpec } from '../run-spec.js';
 import type { OutgoingSnapshot, SnapshotExchangeCheckpoint } from '../snapshots/snapshot-exchange.js';
 import type { ClockFaultsCheckpoint } from '../time/clock-faults.js';
-import type { ClockCheckpoint } from '../time/cluster-clock.js';
-import type { RequestsCheckpoint } from '../user-requests.js';
+import type { ClusterClockCheckpoint } from '../time/cluster-clock.js';
+import type { UserRequestsCheckpoint } from '../user-requests.js';
 
 /**
  * The checkpoint of an idle run on one node. Caches and Byzantine behaviour are omitted: a restored node is
@@ -19,7 +19,7 @@ import type { RequestsCheckpoint } from '../user-requests.js';
 export type RunCheckpoint = Pick<RunSpec, 'run' | 'voters' | 'options'> & {
   readonly protocol: string;
   readonly random: RandomState;
-  readonly clock: ClockCheckpoint;
+  readonly clock: ClusterClockCheckpoint;
   readonly faults: FaultsCheckpoint;
   readonly clockFaults: ClockFaultsCheckpoint;
   readonly peersUp: readonly NodeId[];
@@ -32,19 +32,19 @@ export type RunCheckpoint = Pick<RunSpec, 'run' | 'voters' | 'options'> & {
   readonly snapshots: SnapshotExchangeCheckpoint;
   readonly withheldSnapshots: readonly OutgoingSnapshot[];
   readonly equivocationDetector: EquivocationDetectorCheckpoint;
-  readonly requests: RequestsCheckpoint;
+  readonly requests: UserRequestsCheckpoint;
   readonly recentCommands: RecentCommandsCheckpoint;
   readonly commandReporter: CommandReporterCheckpoint;
-  readonly proposals: readonly Proposal[];
+  readonly proposals: readonly AcceptedCommandBatch[];
 };
 
 /** The complete state of a runtime. */
 export type RuntimeCheckpoint = {
   readonly self: NodeId;
   readonly incarnation: number;
-  readonly clock: ClockCheckpoint;
+  readonly clock: ClusterClockCheckpoint;
   readonly counters: TraceRecorder['counters'];
-  readonly countersByRun: readonly (readonly [run: RunId, counters: RunCounters])[];
+  readonly countersByRun: readonly (readonly [run: RunId, counters: RunEventCounters])[];
   readonly peersUp: readonly NodeId[];
   readonly runs: readonly RunCheckpoint[];
 };

@@ -1,5 +1,5 @@
 import { assert } from '../../core/index.js';
-import type { Disk, StoredContents, StoredOp } from '../ports.js';
+import type { Disk, EncodedDiskOp, StoredContents } from '../ports.js';
 import { DiskError, type DiskErrorCode, type DiskStats } from './disk-error.js';
 
 /**
@@ -9,7 +9,7 @@ import { DiskError, type DiskErrorCode, type DiskStats } from './disk-error.js';
 export type DiskUnderTest = {
   /** Opens the disk, as a starting node does. */
   start(): Promise<Disk>;
-  /** Kills the disk's current holder without closing it, as a terminated worker or crashed machine would. */
+  /** Abandons the open disk without closing it, as a terminated worker or a crashed machine would. */
   kill(): Promise<void>;
   /** Makes the platform fail the next write. */
   failNextWrite(): Promise<void>;
@@ -18,21 +18,24 @@ export type DiskUnderTest = {
 };
 
 /** Creates an empty disk for one test case. */
-export type MakeDisk = () => Promise<DiskUnderTest>;
-export type DiskCase = { readonly name: string; readonly run: (makeDisk: MakeDisk) => Promise<void> };
+export type TestDiskFactory = () => Promise<DiskUnderTest>;
+export type DiskTestCase = {
+  readonly name: string;
+  readonly run: (makeDisk: TestDiskFactory) => Promise<void>;
+};
 
 const bytes = (...values: readonly number[]): Uint8Array => Uint8Array.from(values);
-const set = (key: string, ...value: readonly number[]): StoredOp => ({
+const set = (key: string, ...value: readonly number[]): EncodedDiskOp => ({
   kind: 'set',
   key,
   value: bytes(...value),
 });
-const append = (index: number, ...value: readonly number[]): StoredOp => ({
+const append = (index: number, ...value: readonly number[]): EncodedDiskOp => ({
   kind: 'append',
   index,
   value: bytes(...value),
 });
-const snapshot = (index: number, meta: Uint8Array, data: Uint8Array): StoredOp => ({
+const snapshot = (index: number, meta: Uint8Array, data: Uint8Array): EncodedDiskOp => ({
   kind: 'snapshot',
   index,
   meta,
@@ -45,7 +48,7 @@ function open(disk: Disk, area: string): Promise<StoredContents> {
   });
 }
 
-function write(disk: Disk, area: string, ...ops: readonly StoredOp[]): Promise<void> {
+function write(disk: Disk, area: string, ...ops: readonly EncodedDiskOp[]): Promise<void> {
   return new Promise((resolve, reject) => {
     disk.write(area, ops, (error) => (error === null ? resolve() : reject(error)));
   });
@@ -97,7 +100,7 @@ async function expectArea(disk: Disk, area: string, expected: string): Promise<v
  * The conformance tests that every `Disk` implementation must pass. They use no platform APIs, so they also
  * run in browsers.
  */
-export const diskAcceptanceCases: readonly DiskCase[] = [
+export const diskAcceptanceCases: readonly DiskTestCase[] = [
   {
     name: 'opens an unwritten area as empty and does not list it',
     run: async (makeDisk) => {

@@ -1,21 +1,21 @@
 import { describe, expect, it } from 'vitest';
 import { maxDiskBatchBytes, maxSnapshotBytes } from '../limits.js';
-import type { StoredOp } from '../ports.js';
-import { batchBytes, DiskArea } from './disk-area.js';
+import type { EncodedDiskOp } from '../ports.js';
+import { computeBatchSizeBytes, DiskArea } from './disk-area.js';
 
 const value = (size: number): Uint8Array => new Uint8Array(size);
-const set = (key: string, size: number): StoredOp => ({ kind: 'set', key, value: value(size) });
-const append = (index: number, size = 1): StoredOp => ({ kind: 'append', index, value: value(size) });
-const truncateFrom = (index: number): StoredOp => ({ kind: 'truncateFrom', index });
-const compactTo = (index: number): StoredOp => ({ kind: 'compactTo', index });
-const snapshot = (index: number, size: number): StoredOp => ({
+const set = (key: string, size: number): EncodedDiskOp => ({ kind: 'set', key, value: value(size) });
+const append = (index: number, size = 1): EncodedDiskOp => ({ kind: 'append', index, value: value(size) });
+const truncateFrom = (index: number): EncodedDiskOp => ({ kind: 'truncateFrom', index });
+const compactTo = (index: number): EncodedDiskOp => ({ kind: 'compactTo', index });
+const snapshot = (index: number, size: number): EncodedDiskOp => ({
   kind: 'snapshot',
   index,
   meta: value(2),
   data: value(size),
 });
 
-function areaOf(...ops: readonly StoredOp[]): DiskArea {
+function areaOf(...ops: readonly EncodedDiskOp[]): DiskArea {
   const area = new DiskArea();
   area.apply(ops);
   return area;
@@ -23,10 +23,10 @@ function areaOf(...ops: readonly StoredOp[]): DiskArea {
 
 describe('batch validation', () => {
   /** Validates a batch against a log with entries 3 to 5. */
-  const validate = (...ops: readonly StoredOp[]): string | null =>
+  const validate = (...ops: readonly EncodedDiskOp[]): string | null =>
     areaOf(append(3), append(4), append(5)).validate(ops);
 
-  it.each<[string, readonly StoredOp[]]>([
+  it.each<[string, readonly EncodedDiskOp[]]>([
     ['after a gap', [append(7)]],
     ['that already exists', [append(5)]],
     ['after a gap within the batch', [append(6), append(8)]],
@@ -38,7 +38,7 @@ describe('batch validation', () => {
     expect(validate(...ops)).toMatch(/^append of \d to a log that ends at \d$/);
   });
 
-  it.each<[string, readonly StoredOp[]]>([
+  it.each<[string, readonly EncodedDiskOp[]]>([
     ['the next entries', [append(6), append(7)]],
     ['an entry that replaces a truncated one', [truncateFrom(4), append(4)]],
     ['the next entry after a partial compaction', [compactTo(4), append(6)]],
@@ -52,14 +52,14 @@ describe('batch validation', () => {
     expect(validate(snapshot(3, maxSnapshotBytes))).toBeNull();
     expect(validate(snapshot(3, maxSnapshotBytes + 1))).toContain('a snapshot of');
     const half = value(maxDiskBatchBytes / 2);
-    const halves: readonly StoredOp[] = ['a', 'b'].map((key) => ({ kind: 'set', key, value: half }));
+    const halves: readonly EncodedDiskOp[] = ['a', 'b'].map((key) => ({ kind: 'set', key, value: half }));
     expect(validate(...halves)).toBeNull();
     expect(validate(...halves, set('c', 1))).toContain('a batch of more than');
   });
 });
 
 describe('DiskArea size', () => {
-  it('depends only on the current contents', () => {
+  it('depends only on the current contents, not on the writes that produced them', () => {
     const area = areaOf(
       ...[set('k', 500), set('other', 20), set('k', 30)],
       ...[append(1, 100), append(2, 200), append(3, 300), append(4, 400)],
@@ -68,13 +68,13 @@ describe('DiskArea size', () => {
     const held = [set('k', 30), set('other', 20), append(2, 200), append(3, 300), snapshot(2, 50)];
     expect(area.bytes).toBe(areaOf(...held).bytes);
     expect(area.clone().bytes).toBe(area.bytes);
-    expect(area.bytes).toBeGreaterThan(batchBytes(held));
-    expect(area.bytes).toBeLessThan(batchBytes(held) + 200);
+    expect(area.bytes).toBeGreaterThan(computeBatchSizeBytes(held));
+    expect(area.bytes).toBeLessThan(computeBatchSizeBytes(held) + 200);
   });
 });
 
 describe('DiskArea.isEmpty', () => {
-  it('is true only without values, entries and snapshot', () => {
+  it('is true only if the area has no values, no log entries and no snapshot', () => {
     expect(areaOf(append(1), compactTo(1)).isEmpty).toBe(true);
     for (const op of [set('k', 0), append(1), snapshot(0, 0)]) expect(areaOf(op).isEmpty).toBe(false);
   });

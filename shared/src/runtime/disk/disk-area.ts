@@ -1,9 +1,9 @@
 import type { Index } from '../../core/index.js';
 import { maxDiskBatchBytes, maxSnapshotBytes } from '../limits.js';
-import type { StoredContents, StoredOp } from '../ports.js';
+import type { EncodedDiskOp, StoredContents } from '../ports.js';
 
 /** The contents of an area that was never written. Also returned by a failed `open`. */
-export const emptyContents: StoredContents = { values: new Map(), log: [], snapshot: null };
+export const emptyAreaContents: StoredContents = { values: new Map(), log: [], snapshot: null };
 
 /** Approximate storage overhead per key, index or operation. Used to decide when to compact. */
 const overheadBytes = 16;
@@ -11,8 +11,8 @@ const overheadBytes = 16;
 type Entry = { readonly index: Index; readonly value: Uint8Array };
 
 /**
- * The in-memory contents of one disk area. Defines the semantics of each operation for all disk
- * implementations.
+ * The in-memory contents of one disk area, which is the storage of one process: named values, a log and a
+ * snapshot. It defines the semantics of each operation for all disk implementations.
  */
 export class DiskArea {
   readonly #values = new Map<string, Uint8Array>();
@@ -33,7 +33,7 @@ export class DiskArea {
    * Returns the reason why a batch must be rejected (it leaves a gap in the log or is too large), or null if
    * it is valid.
    */
-  validate(ops: readonly StoredOp[]): string | null {
+  validate(ops: readonly EncodedDiskOp[]): string | null {
     let first = this.#log[0]?.index ?? 1;
     let last = first + this.#log.length - 1;
     for (const op of ops) {
@@ -49,11 +49,13 @@ export class DiskArea {
         return `a snapshot of ${op.data.length} bytes, where ${maxSnapshotBytes} are allowed`;
       }
     }
-    return batchBytes(ops) > maxDiskBatchBytes ? `a batch of more than ${maxDiskBatchBytes} bytes` : null;
+    return computeBatchSizeBytes(ops) > maxDiskBatchBytes
+      ? `a batch of more than ${maxDiskBatchBytes} bytes`
+      : null;
   }
 
   /** Applies a batch that has passed `validate`. Retains the buffers without copying them. */
-  apply(ops: readonly StoredOp[]): void {
+  apply(ops: readonly EncodedDiskOp[]): void {
     for (const op of ops) this.#applyOne(op);
   }
 
@@ -68,11 +70,11 @@ export class DiskArea {
     return { values: new Map(this.#values), log: this.#log.slice(), snapshot: this.#snapshot };
   }
 
-  ops(): Iterable<StoredOp> {
+  ops(): Iterable<EncodedDiskOp> {
     return contentsToOps({ values: this.#values, log: this.#log, snapshot: this.#snapshot });
   }
 
-  #applyOne(op: StoredOp): void {
+  #applyOne(op: EncodedDiskOp): void {
     switch (op.kind) {
       case 'set': {
         const before = this.#values.get(op.key);
@@ -106,7 +108,7 @@ export class DiskArea {
 }
 
 /** Yields the operations that recreate the given contents in an empty area. */
-export function* contentsToOps({ values, log, snapshot }: StoredContents): Generator<StoredOp> {
+export function* contentsToOps({ values, log, snapshot }: StoredContents): Generator<EncodedDiskOp> {
   for (const [key, value] of values) yield { kind: 'set', key, value };
   if (snapshot !== null) yield { kind: 'snapshot', ...snapshot };
   for (const { index, value } of log) yield { kind: 'append', index, value };
@@ -117,7 +119,7 @@ function snapshotBytes(snapshot: StoredContents['snapshot']): number {
 }
 
 /** Returns the total size of the values, entries and snapshots in a batch. */
-export function batchBytes(ops: readonly StoredOp[]): number {
+export function computeBatchSizeBytes(ops: readonly EncodedDiskOp[]): number {
   let bytes = 0;
   for (const op of ops) {
     if (op.kind === 'snapshot') bytes += op.meta.length + op.data.length;

@@ -1,9 +1,9 @@
 import type { DiskContents, DiskOp } from '../../core/index.js';
 import { decodeValue, encodeValue } from '../../wire/index.js';
-import type { StoredContents, StoredOp } from '../ports.js';
+import type { EncodedDiskOp, StoredContents } from '../ports.js';
 
 /** Encodes the values in a protocol's disk operations. */
-export function encodeOps(ops: readonly DiskOp[]): StoredOp[] {
+export function encodeDiskOps(ops: readonly DiskOp[]): EncodedDiskOp[] {
   return ops.map((op) =>
     op.kind === 'set' || op.kind === 'append' ? { ...op, value: encodeValue(op.value) } : op,
   );

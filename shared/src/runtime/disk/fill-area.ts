@@ -1,12 +1,12 @@
-import { maxDiskGroupBytes } from '../limits.js';
-import type { Disk, StoredOp } from '../ports.js';
-import { batchBytes } from './disk-area.js';
+import { maxGroupCommitBytes } from '../limits.js';
+import type { Disk, EncodedDiskOp } from '../ports.js';
+import { computeBatchSizeBytes } from './disk-area.js';
 
 /** Replaces an area's contents with `ops`, discarding anything left by an interrupted earlier attempt. */
 export function overwriteArea(
   disk: Disk,
   area: string,
-  ops: readonly StoredOp[],
+  ops: readonly EncodedDiskOp[],
   done: (error: Error | null) => void,
 ): void {
   disk.remove(area, (removeError) => {
@@ -25,12 +25,12 @@ export function overwriteArea(
 }
 
 /** Splits operations into at least one batch, because a whole log may exceed the batch size limit. */
-function splitIntoBatches(ops: readonly StoredOp[]): StoredOp[][] {
-  const batches: StoredOp[][] = [[]];
+function splitIntoBatches(ops: readonly EncodedDiskOp[]): EncodedDiskOp[][] {
+  const batches: EncodedDiskOp[][] = [[]];
   let bytes = 0;
   for (const op of ops) {
-    const more = batchBytes([op]);
-    if (bytes > 0 && bytes + more > maxDiskGroupBytes) {
+    const more = computeBatchSizeBytes([op]);
+    if (bytes > 0 && bytes + more > maxGroupCommitBytes) {
       batches.push([]);
       bytes = 0;
     }

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { maxDiskGroupBytes } from '../limits.js';
-import type { StoredOp } from '../ports.js';
+import { maxGroupCommitBytes } from '../limits.js';
+import type { EncodedDiskOp } from '../ports.js';
 import type { DiskArea } from './disk-area.js';
 import { DiskError } from './disk-error.js';
-import { type DiskBatch, type DiskState, GroupCommitDisk, replayBatch } from './group-disk.js';
+import { type DiskBatch, type FullDiskContents, GroupCommitDisk, replayStoredBatch } from './group-disk.js';
 
-const set = (key: string, size = 1): StoredOp => ({ kind: 'set', key, value: new Uint8Array(size) });
-const append = (index: number): StoredOp => ({ kind: 'append', index, value: Uint8Array.of(index) });
+const set = (key: string, size = 1): EncodedDiskOp => ({ kind: 'set', key, value: new Uint8Array(size) });
+const append = (index: number): EncodedDiskOp => ({ kind: 'append', index, value: Uint8Array.of(index) });
 
 /**
  * A disk with a fake device. The test controls when commits complete and when turns of the event loop end.
@@ -14,9 +14,11 @@ const append = (index: number): StoredOp => ({ kind: 'append', index, value: Uin
 class DiskFixture {
   readonly disk: GroupCommitDisk;
   readonly answers: string[] = [];
-  /** The groups passed to the device, each as a list of its batches' areas. */
+  /**
+   * The group commits that the device has received, each given as the names of the disk areas that it writes.
+   */
   readonly groups: string[] = [];
-  state: DiskState | null = null;
+  state: FullDiskContents | null = null;
   isClosed = false;
   #done: ((error: Error | null, bytes: number) => void) | null = null;
   readonly #later: (() => void)[] = [];
@@ -41,7 +43,7 @@ class DiskFixture {
     });
   }
 
-  /** Ends the turn and runs the deferred callbacks. */
+  /** Simulates the end of the current event loop turn by running the deferred callbacks. */
   endTurn(): void {
     for (const callback of this.#later.splice(0)) callback();
   }
@@ -60,7 +62,7 @@ class DiskFixture {
     return this;
   }
 
-  write(area: string, ...ops: readonly StoredOp[]): void {
+  write(area: string, ...ops: readonly EncodedDiskOp[]): void {
     this.disk.write(area, ops, (error) => this.#note(area, error));
   }
 
@@ -86,7 +88,7 @@ describe('GroupCommitDisk', () => {
     expect(fixture.groups).toEqual(['a', 'b,a', 'b']);
   });
 
-  it('defers each commit to the end of the turn if configured to', () => {
+  it('defers each commit to the end of the event loop turn if `defersCommit` is set', () => {
     const fixture = new DiskFixture(true).open('a', 'b');
     fixture.write('a', set('k'));
     fixture.write('b', set('k'));
@@ -101,9 +103,9 @@ describe('GroupCommitDisk', () => {
     expect(fixture.groups).toEqual(['a,b', 'b']);
   });
 
-  it('limits the size of a group but commits an oversized write on its own', () => {
+  it('limits the size of a group commit, but commits an oversized write on its own', () => {
     const fixture = new DiskFixture().open('a', 'b', 'c', 'd', 'e');
-    const half = maxDiskGroupBytes / 2;
+    const half = maxGroupCommitBytes / 2;
     fixture.write('a', set('k'));
     fixture.write('b', set('k', half));
     fixture.write('c', set('k', half));
@@ -134,7 +136,7 @@ describe('GroupCommitDisk', () => {
     expect(fixture.disk.stats()).toEqual({ writes: 2, flushes: 0, bytes: 0 });
   });
 
-  it('lists non-empty areas in name order, and fails to list once broken', () => {
+  it('lists the non-empty disk areas in name order, and returns an error instead after a write has failed', () => {
     const fixture = new DiskFixture().open('b', 'empty', 'c', 'a');
     const lists: unknown[] = [];
     const list = (): void => {
@@ -175,7 +177,7 @@ describe('GroupCommitDisk', () => {
     expect(fixture.answers).toEqual(['a superseded']);
   });
 
-  it('writes nothing from a rejected batch or any later batch', () => {
+  it('writes nothing from an invalid batch of operations or from any batch after it', () => {
     const fixture = new DiskFixture().open('a');
     fixture.write('a', set('k'), append(1), append(3));
     fixture.write('a', append(1));
@@ -189,7 +191,7 @@ describe('GroupCommitDisk', () => {
     expect(fixture.groups).toEqual([]);
   });
 
-  it('rejects writes to a removed area until it is reopened', () => {
+  it('rejects writes to a removed disk area until that area is reopened', () => {
     const fixture = new DiskFixture().open('a');
     fixture.disk.remove('a', () => undefined);
     fixture.write('a', append(1));
@@ -219,7 +221,7 @@ describe('GroupCommitDisk', () => {
   });
 });
 
-describe('the complete disk state', () => {
+describe('the full disk contents that are passed to the device with each commit', () => {
   it('can be rewritten in batches of bounded size', () => {
     const fixture = new DiskFixture().open('a', 'b', 'gone');
     const third = 400 * 1024;
@@ -230,7 +232,7 @@ describe('the complete disk state', () => {
     const batches: readonly DiskBatch[] = [...(fixture.state?.batches() ?? [])];
     expect(batches.map(({ area, ops }) => `${area} ${ops?.length}`)).toEqual(['a 3', 'a 1', 'b 2']);
     const copy = new Map<string, DiskArea>();
-    for (const batch of batches) replayBatch(copy, batch);
+    for (const batch of batches) replayStoredBatch(copy, batch);
     const held = [...copy].map(([name, area]) => {
       const { values, log } = area.contents();
       return [
@@ -245,7 +247,7 @@ describe('the complete disk state', () => {
     ]);
   });
 
-  it('includes writes made since the last commit in its size', () => {
+  it('have a size that includes the writes made since the last commit', () => {
     const fixture = new DiskFixture().open('a', 'b');
     fixture.write('a', set('k', 1_000));
     fixture.write('b', set('k', 1_000));
@@ -254,13 +256,13 @@ describe('the complete disk state', () => {
     expect(fixture.state?.bytes).toBeLessThan(2_200);
   });
 
-  it('is reported as corrupt if a replayed batch leaves a gap in the log', () => {
+  it('are reported as corrupt if a batch read back from storage leaves a gap in the log', () => {
     const areas = new Map<string, DiskArea>();
-    replayBatch(areas, { area: 'a', ops: [append(1)] });
-    expect(() => replayBatch(areas, { area: 'a', ops: [append(3)] })).toThrow(
+    replayStoredBatch(areas, { area: 'a', ops: [append(1)] });
+    expect(() => replayStoredBatch(areas, { area: 'a', ops: [append(3)] })).toThrow(
       expect.objectContaining({ code: 'corrupt' }),
     );
-    replayBatch(areas, { area: 'a', ops: null });
+    replayStoredBatch(areas, { area: 'a', ops: null });
     expect(areas.size).toBe(0);
   });
 });

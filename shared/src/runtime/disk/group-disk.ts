@@ -1,14 +1,14 @@
 import { assert } from '../../core/index.js';
-import { maxDiskGroupBytes } from '../limits.js';
-import type { Disk, StoredContents, StoredOp } from '../ports.js';
-import { batchBytes, DiskArea, emptyContents } from './disk-area.js';
+import { maxGroupCommitBytes } from '../limits.js';
+import type { Disk, EncodedDiskOp, StoredContents } from '../ports.js';
+import { computeBatchSizeBytes, DiskArea, emptyAreaContents } from './disk-area.js';
 import { DiskError, type DiskStats } from './disk-error.js';
 
 /** The changes of one `write` or `remove` call. `ops` is null for a removal. */
-export type DiskBatch = { readonly area: string; readonly ops: readonly StoredOp[] | null };
+export type DiskBatch = { readonly area: string; readonly ops: readonly EncodedDiskOp[] | null };
 
 /** The complete disk contents after a group commit, for a device that chooses to rewrite everything. */
-export type DiskState = { readonly bytes: number; batches(): Iterable<DiskBatch> };
+export type FullDiskContents = { readonly bytes: number; batches(): Iterable<DiskBatch> };
 
 /** The storage backend to which a `GroupCommitDisk` commits groups of batches. */
 export type DiskDevice = {
@@ -18,7 +18,7 @@ export type DiskDevice = {
    */
   commit(
     batches: readonly DiskBatch[],
-    state: DiskState,
+    state: FullDiskContents,
     done: (error: Error | null, bytes: number) => void,
   ): void;
   /** Releases files and handles. */
@@ -35,7 +35,7 @@ export type GroupCommitDiskOptions = {
   readonly defersCommit: boolean;
 };
 
-/** A queued call. `error` is set in advance if the call was rejected. */
+/** A queued call to the disk, such as a write. `error` is set in advance if the call was rejected. */
 type Task = {
   readonly batch: DiskBatch | null;
   readonly error: DiskError | null;
@@ -72,11 +72,11 @@ export class GroupCommitDisk implements Disk {
   open(area: string, done: (error: Error | null, contents: StoredContents) => void): void {
     this.#opened.add(area);
     // Copy now, so that the result excludes writes made after this call.
-    const contents = this.#areas.get(area)?.contents() ?? emptyContents;
-    this.#push(null, null, (error) => done(error, error === null ? contents : emptyContents));
+    const contents = this.#areas.get(area)?.contents() ?? emptyAreaContents;
+    this.#push(null, null, (error) => done(error, error === null ? contents : emptyAreaContents));
   }
 
-  write(area: string, ops: readonly StoredOp[], done: (error: Error | null) => void): void {
+  write(area: string, ops: readonly EncodedDiskOp[], done: (error: Error | null) => void): void {
     this.#writes += 1;
     const rejection = this.#opened.has(area)
       ? (this.#areas.get(area) ?? new DiskArea()).validate(ops)
@@ -142,8 +142,8 @@ export class GroupCommitDisk implements Disk {
     let bytes = 0;
     let count = 0;
     for (const { batch } of this.#waiting) {
-      bytes += batchBytes(batch?.ops ?? []);
-      if (count > 0 && bytes > maxDiskGroupBytes) break;
+      bytes += computeBatchSizeBytes(batch?.ops ?? []);
+      if (count > 0 && bytes > maxGroupCommitBytes) break;
       count += 1;
     }
     return this.#waiting.splice(0, count);
@@ -162,7 +162,7 @@ export class GroupCommitDisk implements Disk {
     return failure && new DiskError('broken', `an earlier write failed: ${failure.message}`, failure);
   }
 
-  #state(): DiskState {
+  #state(): FullDiskContents {
     const areas = this.#areas;
     let bytes = 0;
     for (const area of areas.values()) bytes += area.bytes;
@@ -193,7 +193,7 @@ export function applyBatch(areas: Map<string, DiskArea>, { area: name, ops }: Di
  * Applies a batch read back from storage. Throws a `corrupt` `DiskError` if the batch could not have been
  * written there.
  */
-export function replayBatch(areas: Map<string, DiskArea>, batch: DiskBatch): void {
+export function replayStoredBatch(areas: Map<string, DiskArea>, batch: DiskBatch): void {
   const rejection = (areas.get(batch.area) ?? new DiskArea()).validate(batch.ops ?? []);
   if (rejection !== null)
     throw new DiskError('corrupt', `the disk's records contradict each other: ${rejection}`);
@@ -204,11 +204,11 @@ export function replayBatch(areas: Map<string, DiskArea>, batch: DiskBatch): voi
 const rewriteBatchBytes = 1024 * 1024;
 
 function* inBatches(area: string, content: DiskArea): Generator<DiskBatch> {
-  let ops: StoredOp[] = [];
+  let ops: EncodedDiskOp[] = [];
   let bytes = 0;
   for (const op of content.ops()) {
     ops.push(op);
-    bytes += batchBytes([op]);
+    bytes += computeBatchSizeBytes([op]);
     if (bytes < rewriteBatchBytes) continue;
     yield { area, ops };
     ops = [];

@@ -6,8 +6,8 @@ import { Scheduler } from '../../sim/scheduler.js';
 import { type HarnessNode, RuntimeHarness, toyProtocol } from '../../sim/testing/index.js';
 import { decodeResult, encodeOperation } from '../../store/index.js';
 import { encodeValue } from '../../wire/index.js';
-import { maxDiskGroupBytes } from '../limits.js';
-import type { Disk, StoredContents, StoredOp } from '../ports.js';
+import { maxGroupCommitBytes } from '../limits.js';
+import type { Disk, EncodedDiskOp, StoredContents } from '../ports.js';
 import type { RequestResult } from '../user-requests.js';
 import { recoverRunUnsafely, type UnsafeRecoverySummary } from './unsafe-recovery.js';
 
@@ -145,11 +145,11 @@ class RecoveryFixture {
   readonly inputs: DiskContents[] = [];
   /** The disk calls made by the recovery, such as `open new/server`. Writes include their operations. */
   readonly calls: string[] = [];
-  /** The 1-based number of the call that fails, or 0 for none. */
+  /** The 1-based number of the disk call that the fixture makes fail, or 0 for none. */
   failsAt = 0;
 
   /** Writes `ops` to an area and returns its contents. */
-  area(name: string, ...ops: readonly StoredOp[]): StoredContents | undefined {
+  area(name: string, ...ops: readonly EncodedDiskOp[]): StoredContents | undefined {
     let found: StoredContents | undefined;
     this.#disk.open(name, () => undefined);
     this.#disk.write(name, ops, () => undefined);
@@ -194,12 +194,17 @@ class RecoveryFixture {
 const emptyContents: StoredContents = { values: new Map(), log: [], snapshot: null };
 
 const summary = { lastIndex: 4, lastEpoch: 2, committedIndex: 3 };
-const set: StoredOp = { kind: 'set', key: 'k', value: encodeValue('old') };
-const append: StoredOp = { kind: 'append', index: 4, value: encodeValue('four') };
-const snapshot: StoredOp = { kind: 'snapshot', index: 3, meta: encodeValue('m'), data: Uint8Array.of(7) };
+const set: EncodedDiskOp = { kind: 'set', key: 'k', value: encodeValue('old') };
+const append: EncodedDiskOp = { kind: 'append', index: 4, value: encodeValue('four') };
+const snapshot: EncodedDiskOp = {
+  kind: 'snapshot',
+  index: 3,
+  meta: encodeValue('m'),
+  data: Uint8Array.of(7),
+};
 
 describe('the disk of a recovered run', () => {
-  it("holds the protocol's converted state and the unchanged store snapshot", () => {
+  it('holds the state that the protocol converted from the old run, and the old store snapshot unchanged', () => {
     const fixture = new RecoveryFixture();
     fixture.area('old/server', set, append, snapshot);
     const log = [{ index: 4, value: 'new four' }];
@@ -219,14 +224,14 @@ describe('the disk of a recovered run', () => {
     ['values', set],
     ['entries', append],
     ['a snapshot', snapshot],
-  ])('is prepared from a disk with only %s, even if the result is empty', (_what, op) => {
+  ])('is created from an old disk that holds only %s, even if the converted state is empty', (_what, op) => {
     const fixture = new RecoveryFixture();
     fixture.area('old/server', op);
     expect(fixture.recover(() => ({}))).toEqual([[null, summary]]);
     expect(fixture.area('new/server')).toEqual(emptyContents);
   });
 
-  it('is overwritten after an interrupted attempt but kept after a complete one', () => {
+  it('is overwritten by a second recovery if the first was interrupted, but not if it completed', () => {
     const fixture = new RecoveryFixture();
     fixture.area('old/server', set);
     fixture.area('new/server', append, snapshot);
@@ -236,10 +241,10 @@ describe('the disk of a recovered run', () => {
     expect(fixture.area('new/server')?.values).toEqual(new Map([['k', encodeValue(1)]]));
   });
 
-  it('is written in batches within the size limit, with the values last', () => {
+  it('is written in batches within the size limit, with the named values written last', () => {
     const fixture = new RecoveryFixture();
     const [meta, entry] = [encodeValue(0), encodeValue('entry')];
-    const data = new Uint8Array(maxDiskGroupBytes - meta.length - entry.length);
+    const data = new Uint8Array(maxGroupCommitBytes - meta.length - entry.length);
     fixture.area('old/server', { kind: 'snapshot', index: 4, meta, data });
     const log = [5, 6].map((index) => ({ index, value: 'entry' }));
     const made = { values: { k: 1 }, log, snapshot: { index: 4, meta: 0 } };
@@ -274,7 +279,7 @@ describe('the disk of a recovered run', () => {
 });
 
 describe('administrator requests', () => {
-  it('fail with unsupported if the protocol cannot change voters, and with stopped for an unknown run', () => {
+  it('fail with `unsupported` if the protocol cannot change voters, and with `stopped` if the run is unknown', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     const answers: RequestResult[] = [];
     const action = { kind: 'transferLeadership', to: 'n1' } as const;

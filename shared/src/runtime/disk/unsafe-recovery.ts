@@ -2,12 +2,12 @@ import {
   type AnyProtocol,
   type NodeId,
   type RunId,
-  serverInstance,
+  serverInstanceName,
   type UnsafeRecoveryResult,
 } from '../../core/index.js';
 import { encodeValue } from '../../wire/index.js';
-import type { Disk, StoredContents, StoredOp } from '../ports.js';
-import { decodeDiskContents, encodeOps } from './disk-codec.js';
+import type { Disk, EncodedDiskOp, StoredContents } from '../ports.js';
+import { decodeDiskContents, encodeDiskOps } from './disk-codec.js';
 import { overwriteArea } from './fill-area.js';
 
 /**
@@ -24,11 +24,11 @@ export function planUnsafeRecovery(
   protocol: AnyProtocol,
   stored: StoredContents,
   self: NodeId,
-): { readonly ops: readonly StoredOp[]; readonly summary: UnsafeRecoverySummary } | null {
+): { readonly ops: readonly EncodedDiskOp[]; readonly summary: UnsafeRecoverySummary } | null {
   if (protocol.unsafeRecovery === undefined) return null;
   const { disk: contents, ...summary } = protocol.unsafeRecovery(decodeDiskContents(stored), self);
   // Write the values last, so that their presence shows that the copy is complete.
-  const ops: StoredOp[] = encodeOps([
+  const ops: EncodedDiskOp[] = encodeDiskOps([
     ...contents.log.map(({ index, value }) => ({ kind: 'append', index, value }) as const),
     ...Object.entries(contents.values).map(([key, value]) => ({ kind: 'set', key, value }) as const),
   ]);
@@ -59,7 +59,7 @@ export function recoverRunUnsafely(
   done: (error: Error | null, summary: UnsafeRecoverySummary | null) => void,
 ): void {
   const { disk, to } = options;
-  disk.open(`${to}/${serverInstance}`, (error, existing) => {
+  disk.open(`${to}/${serverInstanceName}`, (error, existing) => {
     if (error !== null || existing.values.size > 0) done(error, null);
     else prepare(options, done);
   });
@@ -69,7 +69,7 @@ function prepare(
   { disk, protocol, from, to, self }: Parameters<typeof recoverRunUnsafely>[0],
   done: Parameters<typeof recoverRunUnsafely>[1],
 ): void {
-  disk.open(`${from}/${serverInstance}`, (error, stored) => {
+  disk.open(`${from}/${serverInstanceName}`, (error, stored) => {
     if (error !== null) return done(error, null);
     if (stored.values.size === 0 && stored.log.length === 0 && stored.snapshot === null)
       return done(null, null);
@@ -81,7 +81,7 @@ function prepare(
     }
     if (plan === null) return done(null, null);
     const { ops, summary } = plan;
-    overwriteArea(disk, `${to}/${serverInstance}`, ops, (failed) =>
+    overwriteArea(disk, `${to}/${serverInstanceName}`, ops, (failed) =>
       done(failed, failed === null ? summary : null),
     );
   });

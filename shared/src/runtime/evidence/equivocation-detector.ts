@@ -1,28 +1,34 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { assert, type NodeId } from '../../core/index.js';
-import type { SignedBytes, TraceBody } from '../../trace/index.js';
+import type { SignedBytes, TraceEventBody } from '../../trace/index.js';
 import { decodeFrame, encodeFrame } from '../../wire/index.js';
 import type { RuntimeContext } from '../context.js';
-import { maxEvidenceFrameBytes, maxEvidenceFrames, slowMotionBulkTransitMs } from '../limits.js';
+import { maxEvidenceFrameBytes, maxQueuedEvidenceFrames, slowMotionBulkTransitMs } from '../limits.js';
 import type { FaultyLinks } from '../links/faulty-links.js';
 import { Inbox, type InboxCheckpoint } from '../messages/inbox.js';
 import type { RunSpec } from '../run-spec.js';
 import { type EvidenceCheckpoint, EvidenceCollector, type EvidenceFrame } from './evidence.js';
 import type { EquivocationProof, SignedStatement } from './statements.js';
-import { UnsignedClaims, type UnsignedClaimsCheckpoint } from './unsigned-claims.js';
+import { UnsignedClaimSampler, type UnsignedClaimsCheckpoint } from './unsigned-claims.js';
 
-export type EquivocationDetectorContext = {
+export type EquivocationDetectorDependencies = {
   readonly runtime: RuntimeContext;
   readonly spec: RunSpec;
   readonly links: FaultyLinks;
   /** Returns the nodes with which this node colludes, including itself. Empty if it is correct. */
   readonly colluders: () => readonly NodeId[];
-  readonly trace: (body: TraceBody) => void;
-  /** Returns the part of `fullMs` that slow motion adds as transit time, in cluster ms. */
+  readonly trace: (body: TraceEventBody) => void;
+  /**
+   * Returns the artificial transit delay at the current speed, in cluster ms. It is 0 at normal speed and
+   * approaches `fullMs` as the cluster slows down.
+   */
   readonly transitMs: (fullMs: number) => number;
 };
 
-/** The checkpoint of an `EquivocationDetector`. A part is null if the protocol lacks it or tracing is off. */
+/**
+ * The saved state of an `EquivocationDetector`. `evidence` and `unsignedClaims` are null if the protocol does
+ * not use them or tracing is off.
+ */
 export type EquivocationDetectorCheckpoint = {
   readonly evidence: EvidenceCheckpoint | null;
   readonly unsignedClaims: UnsignedClaimsCheckpoint | null;
@@ -30,17 +36,21 @@ export type EquivocationDetectorCheckpoint = {
 };
 
 /**
- * Detects equivocation in the messages that a run's server receives. Conflicting signed statements become
- * evidence. Unsigned claims go to the trace, where they are compared with those of other nodes.
+ * Detects equivocation in the messages that this node's server receives. Two conflicting signed statements
+ * are kept as proof. For unsigned messages, the received values are written to the trace, where they can be
+ * compared with what other nodes received.
  */
 export class EquivocationDetector {
-  readonly #context: EquivocationDetectorContext;
+  readonly #context: EquivocationDetectorDependencies;
   readonly #evidence: EvidenceCollector | null;
-  readonly #unsignedClaims: UnsignedClaims | null;
-  /** Statement requests and replies from other runtimes. Pause and slow motion delay them like messages. */
+  readonly #unsignedClaims: UnsignedClaimSampler | null;
+  /**
+   * Queues other nodes' requests for signed statements, and their replies. Pausing and slow motion delay them
+   * like protocol messages.
+   */
   readonly #inbox: Inbox<EvidenceFrame>;
 
-  constructor(context: EquivocationDetectorContext) {
+  constructor(context: EquivocationDetectorDependencies) {
     this.#context = context;
     const { runtime, spec } = context;
     const { protocol, voters, run } = spec;
@@ -60,10 +70,10 @@ export class EquivocationDetector {
             onEvidence: (contradiction) => this.#reportEvidence(contradiction),
           });
     this.#unsignedClaims =
-      protocol.invariants.claims === undefined || !runtime.tracing ? null : new UnsignedClaims();
+      protocol.invariants.claims === undefined || !runtime.tracing ? null : new UnsignedClaimSampler();
     this.#inbox = new Inbox(
       clock,
-      { messages: maxEvidenceFrames, bytes: maxEvidenceFrames * maxEvidenceFrameBytes },
+      { messages: maxQueuedEvidenceFrames, bytes: maxQueuedEvidenceFrames * maxEvidenceFrameBytes },
       {
         deliver: (from, frame) => {
           if (context.links.isCut(from, self)) return;
@@ -112,7 +122,10 @@ export class EquivocationDetector {
     this.#inbox.add(from, frame, bytes, delayMs + transitMs(slowMotionBulkTransitMs));
   }
 
-  /** Emits the unsigned claims received since the last call to the trace. */
+  /**
+   * Writes to the trace the values that peers have asserted in unsigned messages since the last call, so that
+   * they can be compared with what other nodes received.
+   */
   flushClaims(): void {
     for (const body of this.#unsignedClaims?.drain() ?? []) this.#context.trace(body);
   }

@@ -1,25 +1,25 @@
 import { describe, expect, it } from 'vitest';
-import type { ExclusiveClaim, MessageMutator, NodeId, Protocol, Signed } from '../../core/index.js';
+import type { MessageMutator, NodeId, Protocol, Signed, SignedClaim } from '../../core/index.js';
 import { encodeStatement } from '../../evidence/index.js';
-import { idealCrypto } from '../../sim/oracle.js';
+import { createIdealisedCrypto } from '../../sim/oracle.js';
 import {
-  type Claim,
-  harnessRun,
+  harnessRunId,
   RuntimeHarness,
   type ToyMessage,
   type ToyOptions,
+  type ToySignedStatement,
   toyProtocol,
 } from '../../sim/testing/index.js';
 import { decodeFrame, encodeFrame, type Frame } from '../../wire/index.js';
-import { maxEvidenceFrames } from '../limits.js';
+import { maxQueuedEvidenceFrames } from '../limits.js';
 
 /**
- * Parses a claim `slot=what`, or `slot=what<signer:slot` if it depends on another signer's claim of the same
- * value.
+ * Parses the assertion in a test statement. `slot=what` asserts the value `what` for `slot`.
+ * `slot=what<signer:slot` also says that it is based on another signer's assertion of the same value.
  */
-function claimOf({ statement, body }: Signed<unknown>): ExclusiveClaim | null {
+function claimOf({ statement, body }: Signed<unknown>): SignedClaim | null {
   if (statement !== 'claim') return null;
-  const { text } = body as Claim;
+  const { text } = body as ToySignedStatement;
   const [, slot, what, signer, on] = /^([^=]+)=([^<]+)(?:<([^:]+):(.+))?$/.exec(text) ?? [];
   if (slot === undefined || what === undefined) return null;
   if (signer === undefined || on === undefined) return { slot, what };
@@ -54,7 +54,7 @@ class Cluster {
   constructor() {
     this.harness = new RuntimeHarness({
       nodes: 4,
-      crypto: idealCrypto,
+      crypto: createIdealisedCrypto,
       runtime: { onEvidence: (run, { signer, slot }) => this.found.push(`${run} ${signer} ${slot}`) },
       passes: (from, to, bytes) => {
         const frame = decodeFrame(bytes);
@@ -70,7 +70,7 @@ class Cluster {
     this.harness.run(100);
   }
 
-  /** Sends a claim from `from` to `to`, signed with the sender's key. */
+  /** Sends a statement with the given text from node `from` to node `to`, signed with the sender's key. */
   sendClaim(from: number, to: number, text: string, runMs = 20): void {
     this.harness
       .node(from)
@@ -89,7 +89,7 @@ class Cluster {
   }
 }
 
-function claim(signer: NodeId, text: string): Signed<Claim> {
+function claim(signer: NodeId, text: string): Signed<ToySignedStatement> {
   return {
     signer,
     instance: 'server',
@@ -108,12 +108,12 @@ describe('collecting evidence of equivocation', () => {
     expect(cluster.evidence(2)).toMatchObject([
       { signer: 'n1', slot: 'a', publicKey: '', statements: [{ from: 'n1' }, { from: 'n1' }] },
     ]);
-    expect(cluster.found).toEqual([`${harnessRun} n1 a`]);
+    expect(cluster.found).toEqual([`${harnessRunId} n1 a`]);
     const [found] = cluster.evidence(2);
-    const expected = encodeStatement('', harnessRun, claim('n1', 'a=x'));
+    const expected = encodeStatement('', harnessRunId, claim('n1', 'a=x'));
     expect(found?.statements[0].bytes).toBe(Buffer.from(expected).toString('hex'));
     let holds = false;
-    idealCrypto('n3').verify(
+    createIdealisedCrypto('n3').verify(
       'n1',
       expected,
       Buffer.from(found?.statements[0].signature ?? '', 'hex'),
@@ -125,7 +125,7 @@ describe('collecting evidence of equivocation', () => {
     expect(cluster.frames).toEqual([]);
   });
 
-  it('requests the original when another node depends on a different statement of the signer', () => {
+  it('requests the signed original when a peer cites a statement that conflicts with the one this node received', () => {
     const cluster = new Cluster();
     cluster.sendClaim(1, 2, 'a=x');
     cluster.sendClaim(1, 3, 'a=y');
@@ -137,7 +137,7 @@ describe('collecting evidence of equivocation', () => {
     expect(cluster.evidence(3)).toEqual([]);
   });
 
-  it("requests the originals even if the signer's own statement arrives last or never", () => {
+  it('requests the cited statements even if the signer’s own message arrives last or never', () => {
     const last = new Cluster();
     last.sendClaim(1, 3, 'a=y');
     last.sendClaim(3, 2, 'vote=y<n1:a');
@@ -151,7 +151,7 @@ describe('collecting evidence of equivocation', () => {
     expect(never.evidence(2)).toMatchObject([{ signer: 'n1' }]);
   });
 
-  it('exposes a node that cites a non-existent statement to only one peer', () => {
+  it('proves equivocation by a node that cites a real statement to one peer and an invented one to another', () => {
     const cluster = new Cluster();
     for (const to of [2, 3, 4]) cluster.sendClaim(1, to, 'a=x');
     cluster.sendClaim(4, 3, 'vote=x<n1:a');
@@ -159,7 +159,7 @@ describe('collecting evidence of equivocation', () => {
     expect(cluster.evidence(2)).toMatchObject([{ signer: 'n4', slot: 'vote' }]);
   });
 
-  it('exposes a colluder that endorses both versions of an equivocation', () => {
+  it('proves equivocation by a colluder that votes for both of two conflicting statements', () => {
     const cluster = new Cluster();
     for (const [to, what] of [
       [2, 'x'],
@@ -176,7 +176,7 @@ describe('collecting evidence of equivocation', () => {
     ]);
   });
 
-  it('sends no frames while all nodes are correct', () => {
+  it('sends no requests for statements while all nodes are correct', () => {
     const cluster = new Cluster();
     for (const to of [2, 3, 4]) cluster.sendClaim(1, to, 'a=x');
     for (const [from, to] of [
@@ -224,12 +224,12 @@ describe('collecting evidence of equivocation', () => {
 
 describe('exchanging statements between runtimes', () => {
   const sendStatement = (cluster: Cluster, from: NodeId, text: string, by: NodeId): void => {
-    const bytes = encodeStatement('', harnessRun, claim(from, text));
+    const bytes = encodeStatement('', harnessRunId, claim(from, text));
     let signature = new Uint8Array();
-    idealCrypto(by).sign(bytes, (made) => {
+    createIdealisedCrypto(by).sign(bytes, (made) => {
       signature = new Uint8Array(made);
     });
-    const frame = encodeFrame({ kind: 'statements', run: harnessRun, statements: [[bytes, signature]] });
+    const frame = encodeFrame({ kind: 'statements', run: harnessRunId, statements: [[bytes, signature]] });
     cluster.harness.node(2).runtime.receive('n3', frame);
     cluster.harness.run(20);
   };
@@ -247,11 +247,11 @@ describe('exchanging statements between runtimes', () => {
     expect(cluster.evidence(2)).toHaveLength(1);
   });
 
-  it('applies slow motion, pauses and partitions to requests', () => {
+  it('requests for statements are subject to slow motion, pauses and partitions', () => {
     const cluster = new Cluster();
     cluster.sendClaim(1, 3, 'a=x');
     const { runtime } = cluster.harness.node(3);
-    const question = encodeFrame({ kind: 'statementRequest', run: harnessRun, slots: [['n1', 'a']] });
+    const question = encodeFrame({ kind: 'statementRequest', run: harnessRunId, slots: [['n1', 'a']] });
     const answersAfter = (ms: number): number => {
       cluster.harness.run(ms);
       return cluster.frames.length;
@@ -262,47 +262,47 @@ describe('exchanging statements between runtimes', () => {
     runtime.setTimeScale(1, true);
     runtime.receive('n2', question);
     expect(answersAfter(100)).toBe(1);
-    runtime.setFaults(harnessRun, [{ id: 'f', fault: { kind: 'cut', from: 'n2', to: 'n3' } }]);
+    runtime.setFaults(harnessRunId, [{ id: 'f', fault: { kind: 'cut', from: 'n2', to: 'n3' } }]);
     runtime.setTimeScale(1, false);
     expect(answersAfter(100)).toBe(1);
   });
 
-  it('replies to one peer while another floods the inbox, but not after the run stops', () => {
+  it('a node replies to one peer while another floods it with requests, but not after the run stops', () => {
     const cluster = new Cluster();
     cluster.sendClaim(1, 3, 'a=x');
     const { runtime } = cluster.harness.node(3);
     const ask = (node: NodeId, slot: string): void =>
       runtime.receive(
         node,
-        encodeFrame({ kind: 'statementRequest', run: harnessRun, slots: [['n1', slot]] }),
+        encodeFrame({ kind: 'statementRequest', run: harnessRunId, slots: [['n1', slot]] }),
       );
     const answered = () => cluster.frames.map(({ to }) => to);
     runtime.setTimeScale(1, true);
-    for (let i = 0; i < maxEvidenceFrames; i++) ask('n2', 'nothing');
+    for (let i = 0; i < maxQueuedEvidenceFrames; i++) ask('n2', 'nothing');
     for (const node of ['n2', 'n4']) ask(node, 'a');
     runtime.setTimeScale(1, false);
     cluster.harness.run(20);
     expect(answered()).toEqual(['n4']);
     runtime.setTimeScale(1, true);
     ask('n2', 'a');
-    runtime.stopRun(harnessRun);
+    runtime.stopRun(harnessRunId);
     runtime.setTimeScale(1, false);
     cluster.harness.run(20);
     expect(answered()).toEqual(['n4']);
   });
 
-  it("replies even when Byzantine, except with colluders' statements or across a partition", () => {
+  it('a Byzantine node replies to requests, but withholds the statements of its colluders', () => {
     const cluster = new Cluster();
     cluster.sendClaim(1, 2, 'a=x');
     cluster.sendClaim(1, 3, 'a=y');
     cluster.harness
       .node(3)
-      .runtime.setFaults(harnessRun, [{ id: 'f', fault: { kind: 'cut', from: 'n3', to: 'n4' } }]);
+      .runtime.setFaults(harnessRunId, [{ id: 'f', fault: { kind: 'cut', from: 'n3', to: 'n4' } }]);
     const ask = (node: NodeId): void => {
       const slots = [['n1', 'a']] as const;
       cluster.harness
         .node(3)
-        .runtime.receive(node, encodeFrame({ kind: 'statementRequest', run: harnessRun, slots }));
+        .runtime.receive(node, encodeFrame({ kind: 'statementRequest', run: harnessRunId, slots }));
       cluster.harness.run(20);
     };
     const answers = () =>
@@ -313,12 +313,12 @@ describe('exchanging statements between runtimes', () => {
     expect(answers()).toEqual(['n2']);
     cluster.harness
       .node(3)
-      .runtime.setByzantine(harnessRun, { strategies: ['equivocating'], plan: 1, colluders: ['n1', 'n3'] });
+      .runtime.setByzantine(harnessRunId, { strategies: ['equivocating'], plan: 1, colluders: ['n1', 'n3'] });
     ask('n2');
     expect(answers()).toEqual(['n2']);
     cluster.harness
       .node(3)
-      .runtime.setByzantine(harnessRun, { strategies: ['equivocating'], plan: 1, colluders: ['n3'] });
+      .runtime.setByzantine(harnessRunId, { strategies: ['equivocating'], plan: 1, colluders: ['n3'] });
     ask('n2');
     expect(answers()).toEqual(['n2', 'n2']);
   });

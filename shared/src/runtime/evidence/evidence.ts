@@ -1,15 +1,15 @@
 import {
   type AnyProtocol,
-  type ExclusiveClaim,
   evictOldest,
   maxClaimLength,
   type NodeId,
   type RunId,
   type Signed,
+  type SignedClaim,
 } from '../../core/index.js';
 import { decodeStatement, encodeStatement } from '../../evidence/index.js';
 import { maxEvidenceSignatureBytes } from '../../trace/index.js';
-import { type Frame, maxStatementsPerFrame } from '../../wire/index.js';
+import { type Frame, maxSignedStatementsPerFrame } from '../../wire/index.js';
 import type { Crypto } from '../ports.js';
 import type { ClusterClock } from '../time/cluster-clock.js';
 import {
@@ -23,7 +23,7 @@ import { PerNodeRateLimiter, type RateLimiterCheckpoint } from './token-bucket.j
 
 export type EvidenceFrame = Extract<Frame, { kind: 'statementRequest' | 'statements' }>;
 
-export type EvidenceContext = {
+export type EvidenceCollectorDependencies = {
   readonly self: NodeId;
   readonly room: string;
   readonly run: RunId;
@@ -36,32 +36,45 @@ export type EvidenceContext = {
 };
 
 /**
- * Rate limits, per voter so that a Byzantine node cannot use up the budget of the others. One second of
- * equivocation yields more than enough evidence.
+ * Maximum number of requests for signed statements that each voter's messages can trigger per second. The
+ * limit is per voter, so that a Byzantine node cannot use up the budget of the others.
  */
 const requestsPerSecond = 8;
 const repliesPerSecond = 8;
 const verificationsPerSecond = 8;
-/** Maximum number of dependencies remembered per voter. The oldest are evicted. */
+/**
+ * Maximum number of dependencies (references from one signed statement to another) remembered per voter. The
+ * oldest are evicted.
+ */
 const maxDependencies = 1_024;
 /**
- * Maximum number of recently requested slots that are remembered: what all voters can trigger in one second.
+ * Maximum number of recently requested statements that are remembered in order to avoid repeated requests. It
+ * equals the number that all voters together can trigger in one second.
  */
 const maxRequestedSlots = 1_024;
 /**
- * Interval after which a slot may be requested again, because the request or all replies may have been lost.
- * In cluster ms.
+ * Time after which a signed statement may be requested again, in cluster ms, because the request or all
+ * replies may have been lost.
  */
 const requestRetryMs = 500;
 
-/** Records that the statement by `by` in `slot` depends on another node having signed `what`. */
+/**
+ * A reference from one signed statement to another: the statement that node `by` signed for `slot` relies on
+ * another node having signed the value `what`.
+ */
 type Dependency = { readonly what: string; readonly by: NodeId; readonly slot: string };
-/** A signer and a slot, in which that signer may make only one statement. */
+/**
+ * A signer and the name of a subject (slot), such as its vote in one view, for which it may sign only one
+ * statement.
+ */
 type Slot = readonly [NodeId, string];
 
 export type EvidenceCheckpoint = {
   readonly statements: StatementsCheckpoint;
-  readonly dependencies: readonly (readonly [by: NodeId, slots: readonly (readonly [key: string, Dependency])[]])[];
+  readonly dependencies: readonly (readonly [
+    by: NodeId,
+    slots: readonly (readonly [key: string, Dependency])[],
+  ])[];
   readonly requestedAtMs: readonly (readonly [key: string, atMs: number])[];
   readonly requestLimiter: RateLimiterCheckpoint;
   readonly replyLimiter: RateLimiterCheckpoint;
@@ -77,17 +90,20 @@ export type EvidenceCheckpoint = {
  * originals from its peers. No requests are sent while all nodes are correct, and no `Process` is involved.
  */
 export class EvidenceCollector {
-  readonly #context: EvidenceContext;
+  readonly #context: EvidenceCollectorDependencies;
   readonly #statements = new StatementStore();
-  /** The first dependency that each voter declared, by voter and then by the slot it depends on. */
+  /**
+   * For each voter, the first reference that its statements made to each statement of another signer, keyed
+   * by the slot of the referenced statement.
+   */
   readonly #dependencies = new Map<NodeId, Map<string, Dependency>>();
-  /** The time at which each slot was last requested. */
+  /** The time at which this node last asked its peers for each signed statement, by signer and slot. */
   readonly #requestedAtMs = new Map<string, number>();
   readonly #requestLimiter = new PerNodeRateLimiter(requestsPerSecond);
   readonly #replyLimiter = new PerNodeRateLimiter(repliesPerSecond);
   readonly #verificationLimiter = new PerNodeRateLimiter(verificationsPerSecond);
 
-  constructor(context: EvidenceContext) {
+  constructor(context: EvidenceCollectorDependencies) {
     this.#context = context;
   }
 
@@ -102,7 +118,14 @@ export class EvidenceCollector {
     };
   }
 
-  restore({ statements, dependencies, requestedAtMs, requestLimiter, replyLimiter, verificationLimiter }: EvidenceCheckpoint): void {
+  restore({
+    statements,
+    dependencies,
+    requestedAtMs,
+    requestLimiter,
+    replyLimiter,
+    verificationLimiter,
+  }: EvidenceCheckpoint): void {
     this.#statements.restore(statements);
     for (const [by, slots] of dependencies) this.#dependencies.set(by, new Map(slots));
     for (const [key, atMs] of requestedAtMs) this.#requestedAtMs.set(key, atMs);
@@ -133,7 +156,7 @@ export class EvidenceCollector {
       for (const [bytes, signature] of frame.statements) this.#verifyAndRecord({ bytes, signature, from });
   }
 
-  #exclusive(part: Signed<unknown>): ExclusiveClaim | null {
+  #exclusive(part: Signed<unknown>): SignedClaim | null {
     const { protocol, voters } = this.#context;
     if (part.signature === null || !voters.includes(part.signer)) return null;
     const claim = protocol.signed?.claimOf?.(part, voters) ?? null;
@@ -150,7 +173,7 @@ export class EvidenceCollector {
     };
   }
 
-  #record(signer: NodeId, claim: ExclusiveClaim, make: () => SignedStatement): void {
+  #record(signer: NodeId, claim: SignedClaim, make: () => SignedStatement): void {
     const isNew = this.#statements.get(signer, claim.slot) === undefined;
     const contradiction = this.#statements.add(signer, claim, make);
     const dependents = this.#dependentsOf(keyOf(signer, claim.slot));
@@ -168,7 +191,7 @@ export class EvidenceCollector {
    * Records that a statement by `by` depends on another signer's statement, which may conflict with what this
    * or a third node received.
    */
-  #recordDependency(by: NodeId, { slot }: ExclusiveClaim, on: NonNullable<ExclusiveClaim['basis']>): void {
+  #recordDependency(by: NodeId, { slot }: SignedClaim, on: NonNullable<SignedClaim['basis']>): void {
     if (on.signer === this.#context.self) return;
     const key = keyOf(on.signer, on.slot);
     const [first] = this.#dependentsOf(key);
@@ -187,8 +210,8 @@ export class EvidenceCollector {
   }
 
   /**
-   * Requests slots from all other voters. The request counts against the rate limit of `cause`, whose
-   * statement triggered it.
+   * Asks all other voters for the signed statements that they hold for the given slots. The request counts
+   * against the rate limit of the node `cause`, whose statement triggered it.
    */
   #requestStatements(cause: NodeId, slots: readonly Slot[]): void {
     const { voters, self, run, clock, send } = this.#context;
@@ -201,7 +224,7 @@ export class EvidenceCollector {
         (lastMs === undefined || nowMs - lastMs >= requestRetryMs)
       );
     };
-    const open = slots.filter(isOpen).slice(0, maxStatementsPerFrame);
+    const open = slots.filter(isOpen).slice(0, maxSignedStatementsPerFrame);
     if (open.length === 0 || !this.#requestLimiter.tryConsume(cause, nowMs)) return;
     for (const [node, name] of open) {
       this.#requestedAtMs.delete(keyOf(node, name));
@@ -221,7 +244,7 @@ export class EvidenceCollector {
       return held === undefined ? [] : [[held.statement.bytes, held.statement.signature] as const];
     });
     if (statements.length === 0 || !this.#replyLimiter.tryConsume(to, clock.nowMs())) return;
-    send(to, { kind: 'statements', run, statements: statements.slice(0, maxStatementsPerFrame) });
+    send(to, { kind: 'statements', run, statements: statements.slice(0, maxSignedStatementsPerFrame) });
   }
 
   /** Records a statement from a peer's reply if it was requested, is new and has a valid signature. */
@@ -243,7 +266,7 @@ export class EvidenceCollector {
   #read({
     bytes,
     signature,
-  }: SignedStatement): { readonly signer: NodeId; readonly claim: ExclusiveClaim } | null {
+  }: SignedStatement): { readonly signer: NodeId; readonly claim: SignedClaim } | null {
     if (bytes.length > maxStatementBytes || signature.length > maxEvidenceSignatureBytes) return null;
     const part = decodeStatement(bytes, this.#context.room, this.#context.run);
     const claim = part === null ? null : this.#exclusive({ ...part, signature });

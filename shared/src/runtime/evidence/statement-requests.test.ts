@@ -1,28 +1,28 @@
 import { describe, expect, it } from 'vitest';
 import {
   type AnyProtocol,
-  type ExclusiveClaim,
   maxClaimLength,
   type NodeId,
   type Signed,
+  type SignedClaim,
 } from '../../core/index.js';
 import { encodeStatement } from '../../evidence/index.js';
-import { idealCrypto } from '../../sim/oracle.js';
+import { createIdealisedCrypto } from '../../sim/oracle.js';
 import { Scheduler } from '../../sim/scheduler.js';
 import { toyProtocol } from '../../sim/testing/index.js';
 import { maxEvidenceSignatureBytes } from '../../trace/index.js';
-import { maxStatementsPerFrame } from '../../wire/index.js';
+import { maxSignedStatementsPerFrame } from '../../wire/index.js';
 import { ClusterClock } from '../time/cluster-clock.js';
 import { EvidenceCollector, type EvidenceFrame } from './evidence.js';
 import type { EquivocationProof } from './statements.js';
 
-type TestStatement = Signed<ExclusiveClaim & { readonly more?: string }>;
+type TestStatement = Signed<SignedClaim & { readonly more?: string }>;
 /** A protocol whose messages are lists of statements that name their own slots. */
 const protocol: AnyProtocol = {
   ...toyProtocol,
   signed: {
     statementsIn: (message) => message as TestStatement[],
-    claimOf: ({ body }) => body as ExclusiveClaim,
+    claimOf: ({ body }) => body as SignedClaim,
   },
 };
 const voters = ['me', 'a', 'b', 'c'];
@@ -51,10 +51,10 @@ class CollectorFixture {
     voters,
     protocol,
     crypto: {
-      ...idealCrypto('me'),
+      ...createIdealisedCrypto('me'),
       verify: (signer, bytes, signature, done) => {
         this.checked.push(signer);
-        idealCrypto('me').verify(signer, bytes, signature, done);
+        createIdealisedCrypto('me').verify(signer, bytes, signature, done);
       },
     },
     clock: new ClusterClock(this.#scheduler.clock(() => true)),
@@ -71,7 +71,7 @@ class CollectorFixture {
     const encoded = statements.map((statement) => {
       const bytes = encodeStatement(room, 'run1', statement);
       let signature = new Uint8Array();
-      idealCrypto(by ?? statement.signer).sign(bytes, (made) => {
+      createIdealisedCrypto(by ?? statement.signer).sign(bytes, (made) => {
         signature = new Uint8Array(made);
       });
       return [bytes, signature] as const;
@@ -94,7 +94,8 @@ class CollectorFixture {
 }
 
 /**
- * Creates a collector that holds a statement by `a` and one by `b` that depends on a different version of it.
+ * Creates an evidence collector that holds two statements: one signed by `a`, and one signed by `b` that
+ * cites a conflicting statement of `a`.
  */
 function fixtureWithConflict(): CollectorFixture {
   const fixture = new CollectorFixture();
@@ -103,7 +104,7 @@ function fixtureWithConflict(): CollectorFixture {
 }
 
 describe('requesting statements', () => {
-  it('asks all other voters for both a statement and the one that depends on a different version', () => {
+  it('asks all other voters for both statements when one cites a conflicting version of another', () => {
     const fixture = fixtureWithConflict();
     const slots = [
       ['a', 'one'],
@@ -114,7 +115,7 @@ describe('requesting statements', () => {
     );
   });
 
-  it('ignores its own statements, unsigned statements, non-voters and overlong slots', () => {
+  it('is not triggered by the node’s own statements, unsigned ones, those of non-voters or overlong slot names', () => {
     const fixture = new CollectorFixture();
     fixture.deliver(
       signedClaim('a', 'v', 'x', ['me', 'one', 'x']),
@@ -167,11 +168,11 @@ describe('replying to statement requests', () => {
 
   it('replies only to voters, with as many stored statements as fit in one frame', () => {
     const fixture = new CollectorFixture();
-    const slots = Array.from({ length: maxStatementsPerFrame + 1 }, (_, i) => ['a', `${i}`] as const);
+    const slots = Array.from({ length: maxSignedStatementsPerFrame + 1 }, (_, i) => ['a', `${i}`] as const);
     expect(ask(fixture, 'b', ...slots)).toEqual([]);
     for (const [signer, slot] of slots) fixture.deliver(signedClaim(signer, slot, 'x'));
     expect(ask(fixture, 'b', ['a', '0'], ['c', '0'])).toEqual([1]);
-    expect(ask(fixture, 'b', ...slots)).toEqual([maxStatementsPerFrame]);
+    expect(ask(fixture, 'b', ...slots)).toEqual([maxSignedStatementsPerFrame]);
     for (const nonVoter of ['stranger', 'me']) expect(ask(fixture, nonVoter, ['a', '0'])).toEqual([]);
   });
 

@@ -1,11 +1,14 @@
 import { type Claim, evictOldest, type NodeId } from '../../core/index.js';
 import { maxEvidenceBytes } from '../../trace/index.js';
 
-/** Number of most recent slots remembered per signer. Covers a few windows of sequence numbers. */
+/**
+ * Number of most recent statements remembered per signer. It covers a few of PBFT's windows of sequence
+ * numbers.
+ */
 const maxSlotsPerSigner = 1_024;
 /**
- * Maximum size of a stored statement. Larger statements consist of small ones, which expose any conflict
- * themselves.
+ * Maximum size of a stored signed statement, in bytes. Larger statements need not be stored, because they are
+ * made of smaller signed statements in which any conflict also shows.
  */
 export const maxStatementBytes = maxEvidenceBytes;
 /** Number of proven equivocations after which no more are reported for a signer. */
@@ -36,8 +39,8 @@ export type StatementsCheckpoint = readonly {
 }[];
 
 /**
- * Stores the first verified statement of each signer in each slot. The limit is per signer, so a Byzantine
- * node can evict only its own statements.
+ * Stores the first verified statement that each signer made for each subject (slot), in order to detect a
+ * later conflicting one. The size limit is per signer, so a Byzantine node can evict only its own statements.
  */
 export class StatementStore {
   readonly #signers = new Map<NodeId, Signer>();

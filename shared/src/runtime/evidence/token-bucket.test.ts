@@ -5,7 +5,7 @@ import { PerNodeRateLimiter } from './token-bucket.js';
 const spent = (tokens: PerNodeRateLimiter, node: string, nowMs: number): number =>
   Array.from({ length: 10 }, () => tokens.tryConsume(node, nowMs)).filter((isWithin) => isWithin).length;
 
-test('allows each node a burst and refills it over one second, up to the burst size', () => {
+test('allows each node a burst of requests, and refills its tokens over one second up to the burst size', () => {
   const tokens = new PerNodeRateLimiter(4);
   expect(spent(tokens, 'a', 5_000)).toBe(4);
   expect(spent(tokens, 'a', 5_249)).toBe(0);

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { LazyClaim } from '../../core/index.js';
-import { maxClaimsPerEvent } from '../../trace/index.js';
-import { UnsignedClaims } from './unsigned-claims.js';
+import { maxUnsignedClaimsPerEvent } from '../../trace/index.js';
+import { UnsignedClaimSampler } from './unsigned-claims.js';
 
 const claim = (slot: string, what = 'x') => ({ slot: slot as LazyClaim['slot'], what: () => what });
 
-describe('UnsignedClaims', () => {
-  it('reports claims once, grouped by sender, and again only if they change', () => {
-    const unsignedClaims = new UnsignedClaims();
+describe('tracing the values that peers assert in unsigned messages', () => {
+  it('traces a sender’s value for a slot once, and again only if the value changes', () => {
+    const unsignedClaims = new UnsignedClaimSampler();
     unsignedClaims.add('n1', [claim('a'), claim('b')]);
     unsignedClaims.add('n2', [claim('a', 'y')]);
     expect(unsignedClaims.drain()).toEqual([
@@ -26,10 +26,10 @@ describe('UnsignedClaims', () => {
     expect(unsignedClaims.drain()).toEqual([]);
   });
 
-  it('samples the same slots regardless of arrival order and batching', () => {
+  it('traces the same sample of slots regardless of the order and batches in which the values arrive', () => {
     const slots = Array.from({ length: 500 }, (_, i) => `entry 3/${i}`);
     const sampledSlots = (pieces: number, among = slots): string[] => {
-      const unsignedClaims = new UnsignedClaims();
+      const unsignedClaims = new UnsignedClaimSampler();
       for (let i = 0; i < among.length; i += pieces)
         unsignedClaims.add(
           'n1',
@@ -40,15 +40,15 @@ describe('UnsignedClaims', () => {
         .flatMap(({ claims }) => claims.map(([slot]) => slot))
         .sort();
     };
-    expect(sampledSlots(1)).toHaveLength(maxClaimsPerEvent);
+    expect(sampledSlots(1)).toHaveLength(maxUnsignedClaimsPerEvent);
     expect(sampledSlots(7)).toEqual(sampledSlots(1));
     expect(sampledSlots(500)).toEqual(sampledSlots(1));
     expect(sampledSlots(3, slots.toReversed())).toEqual(sampledSlots(1));
-    expect(sampledSlots(1)).not.toEqual(slots.slice(0, maxClaimsPerEvent).sort());
+    expect(sampledSlots(1)).not.toEqual(slots.slice(0, maxUnsignedClaimsPerEvent).sort());
   });
 
-  it('evaluates only the claims that may be sampled', () => {
-    const unsignedClaims = new UnsignedClaims();
+  it('computes a value only if its slot may be included in the sample', () => {
+    const unsignedClaims = new UnsignedClaimSampler();
     let evaluated = 0;
     const slots = Array.from({ length: 5_000 }, (_, i) => ({
       slot: `entry 3/${i}` as const,
@@ -61,8 +61,8 @@ describe('UnsignedClaims', () => {
     expect(evaluated).toBeLessThan(400);
   });
 
-  it('ignores claims whose slot or value is too long', () => {
-    const unsignedClaims = new UnsignedClaims();
+  it('ignores a value if it or its slot name is too long', () => {
+    const unsignedClaims = new UnsignedClaimSampler();
     unsignedClaims.add('n1', [claim('s'.repeat(65)), claim('a', 'x'.repeat(65))]);
     expect(unsignedClaims.drain()).toEqual([]);
     unsignedClaims.add('n1', [claim('s'.repeat(64), 'x'.repeat(64))]);
@@ -70,7 +70,7 @@ describe('UnsignedClaims', () => {
   });
 
   it('tracks at most 32 senders and evicts the least recent', () => {
-    const unsignedClaims = new UnsignedClaims();
+    const unsignedClaims = new UnsignedClaimSampler();
     for (let i = 0; i < 33; i++) unsignedClaims.add(`n${i}`, [claim('a')]);
     expect(unsignedClaims.drain().map(({ from }) => from)).toEqual(
       Array.from({ length: 32 }, (_, i) => `n${i}`),
@@ -82,8 +82,8 @@ describe('UnsignedClaims', () => {
     expect(unsignedClaims.drain().map(({ from }) => from)).toEqual(['n0']);
   });
 
-  it('reports a claim again after it has been evicted', () => {
-    const unsignedClaims = new UnsignedClaims();
+  it('traces a value again once it has been evicted from the cache of traced values', () => {
+    const unsignedClaims = new UnsignedClaimSampler();
     const report = (slot: string): number => {
       unsignedClaims.add('n1', [claim(slot)]);
       return unsignedClaims.drain().length;

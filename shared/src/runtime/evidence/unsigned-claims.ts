@@ -1,36 +1,41 @@
 import { evictOldest, type LazyClaim, maxClaimLength, type NodeId } from '../../core/index.js';
-import { maxClaimsPerEvent, type TraceBody } from '../../trace/index.js';
+import { maxUnsignedClaimsPerEvent, type TraceEventBody } from '../../trace/index.js';
 
-/** Number of recently reported claims remembered per sender, to avoid reporting repeats. */
+/** Number of recently traced values remembered per sender, so that a repeated value is not traced again. */
 const maxRememberedClaims = 256;
 const maxSenders = 32;
 
 type ClaimsBySlot = Map<string, { readonly rank: number; readonly what: string }>;
 /**
- * `last` is the highest-ranked claim, which is evicted by any claim of lower rank. It is null until the
- * buffer is full.
+ * The values from one sender that are waiting to be traced. Only the slots with the lowest hash (rank) are
+ * kept. `last` is the kept slot with the highest rank, which is evicted next, or null until the buffer is
+ * full.
  */
 type PendingClaims = {
   readonly claimsBySlot: ClaimsBySlot;
   last: { readonly slot: string; readonly rank: number } | null;
 };
 
-/** The most recently reported claims of each sender. */
+/** The saved state of an `UnsignedClaimSampler`: the values of each sender that were traced most recently. */
 export type UnsignedClaimsCheckpoint = readonly (readonly [
   from: NodeId,
   claims: readonly (readonly [slot: string, what: string])[],
 ])[];
 
 /**
- * Buffers the unsigned claims received from other nodes and samples them for the trace. When there are too
- * many, every receiver keeps the same slots, chosen by a hash of the slot name, because two nodes' claims can
- * be compared only for slots that both report.
+ * Buffers the values that peers assert in unsigned messages (claims), such as a vote in one term, and writes
+ * a sample of them to the trace. Comparing the traces of two nodes can then reveal equivocation. Every node
+ * samples the same subjects (slots), chosen by a hash of their names, because only values that both nodes
+ * traced can be compared.
  */
-export class UnsignedClaims {
+export class UnsignedClaimSampler {
   readonly #waiting = new Map<NodeId, PendingClaims>();
   readonly #reported = new Map<NodeId, Map<string, string>>();
 
-  /** Pending claims are not saved, because a checkpoint is taken only after the trace has been flushed. */
+  /**
+   * Returns the state to save in a checkpoint. Values that are waiting to be traced are left out, because a
+   * checkpoint is taken only after the trace has been flushed.
+   */
   checkpoint(): UnsignedClaimsCheckpoint {
     return [...this.#reported].map(([from, claims]) => [from, [...claims]] as const);
   }
@@ -39,7 +44,10 @@ export class UnsignedClaims {
     for (const [from, claims] of checkpoint) this.#reported.set(from, new Map(claims));
   }
 
-  /** Buffers a sender's claims. A claim's `what` is evaluated only if its slot may be sampled. */
+  /**
+   * Buffers the values that a sender asserted in an unsigned message. A value is computed only if its slot
+   * may be included in the sample that is traced.
+   */
   add(from: NodeId, claims: readonly LazyClaim[]): void {
     if (claims.length === 0) return;
     let waiting = this.#waiting.get(from);
@@ -57,13 +65,13 @@ export class UnsignedClaims {
       if (this.#reported.get(from)?.get(slot) === content) continue;
       if (last !== null) claimsBySlot.delete(last.slot);
       claimsBySlot.set(slot, { rank, what: content });
-      waiting.last = claimsBySlot.size >= maxClaimsPerEvent ? highestRanked(claimsBySlot) : null;
+      waiting.last = claimsBySlot.size >= maxUnsignedClaimsPerEvent ? highestRanked(claimsBySlot) : null;
     }
   }
 
-  /** Removes the pending claims and returns them as trace events. */
-  drain(): Extract<TraceBody, { type: 'claims' }>[] {
-    const bodies: Extract<TraceBody, { type: 'claims' }>[] = [];
+  /** Empties the buffer of values that peers have asserted, and returns them as trace events. */
+  drain(): Extract<TraceEventBody, { type: 'claims' }>[] {
+    const bodies: Extract<TraceEventBody, { type: 'claims' }>[] = [];
     for (const [from, { claimsBySlot }] of this.#waiting) {
       const claims = [...claimsBySlot].map(([slot, { what }]) => [slot, what] as const);
       if (claims.length > 0) bodies.push({ type: 'claims', from, claims });
@@ -86,7 +94,9 @@ export class UnsignedClaims {
   }
 }
 
-/** Returns a pseudo-random rank that is the same on every node (FNV-1a). */
+/**
+ * Hashes a slot name (FNV-1a), which gives the slots a pseudo-random order that is the same on every node.
+ */
 function rankOf(slot: string): number {
   let hash = 0x811c9dc5;
   for (let i = 0; i < slot.length; i++) hash = Math.imul(hash ^ slot.charCodeAt(i), 0x01000193);

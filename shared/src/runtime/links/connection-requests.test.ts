@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../core/index.js';
 import { parseFault } from '../../faults/index.js';
-import { simulatedRunSpec, VirtualNode } from '../../sim/node.js';
+import { createSimulatedRunSpec, VirtualNode } from '../../sim/node.js';
 import { Scheduler } from '../../sim/scheduler.js';
 import {
   type HarnessNode,
-  harnessRun,
+  harnessRunId,
   RuntimeHarness,
   type ToyEffect,
   toyProtocol,
@@ -18,7 +18,7 @@ const failed = (node: HarnessNode, instance = 'server'): NodeId[] =>
   node.eventsOfType('connectFailed', instance).map(({ peer }) => peer);
 
 describe('connection requests', () => {
-  it('sends connectFailed asynchronously, and only to the requesting instance', () => {
+  it('sends the `connectFailed` event asynchronously, and only to the process that requested the link', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
     harness.node(2).crash();
     harness.node(1).performEffects([connect('n2')]);
@@ -35,14 +35,14 @@ describe('connection requests', () => {
     expect(failed(harness.node(1))).toEqual([]);
   });
 
-  it('reports a failure if both directions of a live link are cut', () => {
+  it('reports a connection failure if the link exists but injected faults cut both of its directions', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
     const cut = (from: string, to: string) => ({ id: from, fault: parseFault({ kind: 'cut', from, to }) });
-    harness.node(1).runtime.setFaults(harnessRun, [cut('n1', 'n2')]);
+    harness.node(1).runtime.setFaults(harnessRunId, [cut('n1', 'n2')]);
     harness.node(1).performEffects([connect('n2')]);
     harness.run(10);
     expect(failed(harness.node(1))).toEqual([]);
-    harness.node(1).runtime.setFaults(harnessRun, [cut('n1', 'n2'), cut('n2', 'n1')]);
+    harness.node(1).runtime.setFaults(harnessRunId, [cut('n1', 'n2'), cut('n2', 'n1')]);
     harness.node(1).performEffects([connect('n2')]);
     harness.run(10);
     expect(failed(harness.node(1))).toEqual(['n2']);
@@ -69,13 +69,13 @@ describe('connection requests', () => {
     const node = harness.node(1);
     node.performEffects([connect('p')]);
     node.performEffects([connect('p')], 'client');
-    expect([...node.requestedLinks]).toEqual([`${harnessRun}/server p`, `${harnessRun}/client p`]);
+    expect([...node.requestedLinks]).toEqual([`${harnessRunId}/server p`, `${harnessRunId}/client p`]);
     node.performEffects([disconnect('p'), disconnect('q')]);
-    expect([...node.requestedLinks]).toEqual([`${harnessRun}/client p`]);
+    expect([...node.requestedLinks]).toEqual([`${harnessRunId}/client p`]);
   });
 
   it.each([
-    ['a stop', (node: HarnessNode) => node.runtime.stopRun(harnessRun)],
+    ['a stop', (node: HarnessNode) => node.runtime.stopRun(harnessRunId)],
     ['a crash', (node: HarnessNode) => node.crash()],
     ['a failed assertion', (node: HarnessNode) => node.injectMessage('n2', { type: 'break', rule: 'x' })],
   ])("releases all of a run's links on %s", (_what, end) => {
@@ -110,7 +110,7 @@ describe('links in the simulator', () => {
       id: 'n1',
       seed: 1,
       scheduler,
-      spec: () => simulatedRunSpec('run', toyProtocol, ['n1'], { on: { start: [connect('p')] } }),
+      spec: () => createSimulatedRunSpec('run', toyProtocol, ['n1'], { on: { start: [connect('p')] } }),
       flushMs: () => 1,
       send: () => undefined,
       onStep: (_node, instance, _state, event) => {
@@ -131,7 +131,7 @@ describe('links in the simulator', () => {
     while (scheduler.runNext(untilMs));
   };
 
-  it('reports connectFailed after a timeout if the peer is absent', () => {
+  it('emits a `connectFailed` event after a timeout if the peer does not exist', () => {
     const { scheduler, linkEvents } = virtualNode();
     runUntil(scheduler, 5_000);
     expect(linkEvents).toEqual(['connectFailed p']);
@@ -145,7 +145,7 @@ describe('links in the simulator', () => {
     expect(linkEvents).toEqual(['peerUp p']);
   });
 
-  it('does not answer the request of an earlier incarnation', () => {
+  it('does not answer a connection request that the node made before it restarted', () => {
     const { scheduler, node, linkEvents } = virtualNode();
     runUntil(scheduler, 100);
     node.crash();

@@ -19,7 +19,7 @@ export class ConnectionRequests {
     this.#onAnswer = onAnswer;
   }
 
-  /** Whether every request has been answered. */
+  /** Whether the outcome of every connection request has been reported to the process. */
   get areAllAnswered(): boolean {
     return [...this.#requests.values()].every(({ isAnswered }) => isAnswered);
   }
@@ -28,7 +28,10 @@ export class ConnectionRequests {
     return [...this.#requests.keys()];
   }
 
-  /** Requests the same links again without notifying the instance, which has already had the results. */
+  /**
+   * Requests the links to `peers` again after a checkpoint is restored. The process is not notified, because
+   * it received the outcomes before the checkpoint.
+   */
   restore(peers: readonly NodeId[]): void {
     for (const peer of peers) {
       this.#requests.set(peer, { isAnswered: true });

@@ -1,5 +1,5 @@
-import { type NodeId, nextChance, type RandomState } from '../../core/index.js';
-import { type FaultEntry, type FaultsCheckpoint, FaultTable, type LinkFault } from '../../faults/index.js';
+import { type NodeId, nextBoolean, type RandomState } from '../../core/index.js';
+import { type FaultsCheckpoint, FaultTable, type FaultWithId, type LinkFault } from '../../faults/index.js';
 import type { MessageFaultKind } from '../../trace/index.js';
 
 /**
@@ -8,10 +8,10 @@ import type { MessageFaultKind } from '../../trace/index.js';
  */
 export type SendOutcome = {
   readonly copies: number;
-  readonly hits: readonly FaultHit[];
+  readonly hits: readonly AppliedFault[];
   readonly lostTo: MessageFaultKind | null;
 };
-export type FaultHit = { readonly by: MessageFaultKind; readonly fault: string };
+export type AppliedFault = { readonly by: MessageFaultKind; readonly fault: string };
 
 /**
  * Applies injected network faults at one node: drops and duplicates on sending, delays on receiving, and cuts
@@ -35,7 +35,7 @@ export class FaultyLinks {
     this.#table.restore(checkpoint);
   }
 
-  replace(entries: readonly FaultEntry[]): void {
+  replace(entries: readonly FaultWithId[]): void {
     this.#table.replace(entries);
   }
 
@@ -53,7 +53,7 @@ export class FaultyLinks {
   }
 
   applyOnSend(to: NodeId): SendOutcome {
-    const hits: FaultHit[] = [];
+    const hits: AppliedFault[] = [];
     let copies = 1;
     for (const entry of this.#table.faultsOnLink(this.#self, to)) {
       const by = this.#sampleFault(entry);
@@ -67,8 +67,8 @@ export class FaultyLinks {
   }
 
   /** Returns how long delay faults hold back a message from `from`, in cluster ms. */
-  delay(from: NodeId): { readonly delayMs: number; readonly hits: readonly FaultHit[] } {
-    const hits: FaultHit[] = [];
+  delay(from: NodeId): { readonly delayMs: number; readonly hits: readonly AppliedFault[] } {
+    const hits: AppliedFault[] = [];
     let delayMs = 0;
     for (const entry of this.#table.faultsOnLink(from, this.#self)) {
       if (entry.fault.kind !== 'delay' || this.#sampleFault(entry) === null) continue;
@@ -79,17 +79,20 @@ export class FaultyLinks {
     return { delayMs, hits };
   }
 
-  /** Returns the cut that blocks an incoming message, if any, and counts the hit. */
-  cutOnArrival(from: NodeId): FaultHit | null {
+  /**
+   * Returns the injected link cut that blocks a message arriving from `from`, or null if there is none.
+   * Increments that fault's count of affected messages.
+   */
+  cutOnArrival(from: NodeId): AppliedFault | null {
     const entry = this.#table.find('cut', from, this.#self);
     if (entry === undefined) return null;
     this.#table.recordHit(entry);
     return { by: 'cut', fault: entry.id };
   }
 
-  #sampleFault({ fault }: FaultEntry<LinkFault>): LinkFault['kind'] | null {
+  #sampleFault({ fault }: FaultWithId<LinkFault>): LinkFault['kind'] | null {
     if (fault.kind === 'cut') return 'cut';
     if (fault.rate >= 1) return fault.kind;
-    return nextChance(this.#random, fault.rate) ? fault.kind : null;
+    return nextBoolean(this.#random, fault.rate) ? fault.kind : null;
   }
 }

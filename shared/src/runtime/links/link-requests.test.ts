@@ -11,7 +11,7 @@ function setUp(): { requests: LinkRequests; answers: string[]; ask: (peer: strin
   return { requests, answers, ask };
 }
 
-test("settles each request for a peer once and leaves other peers' requests pending", () => {
+test('completes each connection request for a peer once, and leaves the requests for other peers pending', () => {
   const { requests, answers, ask } = setUp();
   ask('p', 'server');
   ask('p', 'client');
@@ -23,7 +23,7 @@ test("settles each request for a peer once and leaves other peers' requests pend
   expect(answers.at(-1)).toBe('server false');
 });
 
-test('does not answer a request that was replaced or withdrawn', () => {
+test('does not call back a connection request that was replaced or withdrawn', () => {
   const { requests, answers, ask } = setUp();
   for (const who of ['server first', 'server again', 'client', 'detector']) ask('p', who);
   requests.drop('p', 'client');
@@ -32,7 +32,7 @@ test('does not answer a request that was replaced or withdrawn', () => {
   expect(answers).toEqual(['server again true', 'detector true']);
 });
 
-test('answers no request after clear', () => {
+test('calls back no connection request after `clear()`', () => {
   const { requests, answers, ask } = setUp();
   ask('p', 'server');
   requests.clear();

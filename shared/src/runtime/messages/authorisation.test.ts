@@ -1,5 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { harnessRun, messageFrame, RuntimeHarness, toyProtocol } from '../../sim/testing/index.js';
+import {
+  encodeTestMessageFrame,
+  harnessRunId,
+  RuntimeHarness,
+  toyProtocol,
+} from '../../sim/testing/index.js';
 import { encodeFrame } from '../../wire/index.js';
 import type { Membership } from '../run-spec.js';
 
@@ -20,7 +25,7 @@ function acceptedSenders(harness: RuntimeHarness): readonly string[] {
 
 const all: Membership = { servers: ['n1', 'n2', 'n3'], isGroup: false, removed: [] };
 
-describe('a server message', () => {
+describe('a message that only servers may send', () => {
   test.each([
     ['the initial voters, if there is no membership', true, null, ['n2']],
     ['added servers, too', true, all, ['n2', 'n3']],
@@ -29,15 +34,15 @@ describe('a server message', () => {
     ['no voter that has left its group', true, { ...all, servers: ['n1', 'n3'], isGroup: true }, ['n3']],
   ])('is accepted from %s', (_, canChange, current, accepted) => {
     const harness = start(canChange, { current });
-    for (const from of ['n2', 'n3', 'n4']) harness.node(1).receive(from, messageFrame(say));
+    for (const from of ['n2', 'n3', 'n4']) harness.node(1).receive(from, encodeTestMessageFrame(say));
     expect(acceptedSenders(harness)).toEqual(accepted);
   });
 
-  test('is dropped if its sender is removed while it waits', () => {
+  test('is dropped if its sender is removed from the room while the message waits for delivery', () => {
     const membership = { current: all };
     const harness = start(true, membership);
     harness.node(1).runtime.setTimeScale(1, true);
-    for (const from of ['n2', 'n3']) harness.node(1).receive(from, messageFrame(say));
+    for (const from of ['n2', 'n3']) harness.node(1).receive(from, encodeTestMessageFrame(say));
     membership.current = { ...all, removed: ['n2'] };
     harness.node(1).runtime.setTimeScale(1, false);
     expect(acceptedSenders(harness)).toEqual(['n3']);
@@ -45,11 +50,11 @@ describe('a server message', () => {
   });
 });
 
-test('clients cannot use up the snapshot slots that a newly added server needs', () => {
+test('clients cannot use up the capacity for incoming snapshots that a newly added server needs', () => {
   const harness = start(true, { current: all });
   const chunk = {
     kind: 'snapshotChunk',
-    run: harnessRun,
+    run: harnessRunId,
     to: 'server',
     transfer: 1,
     offset: 0,

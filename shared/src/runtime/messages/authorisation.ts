@@ -1,10 +1,18 @@
-import { clientInstance, type InstanceName, type NodeId, type Sender } from '../../core/index.js';
+import {
+  clientInstanceName,
+  type InstanceName,
+  type NodeId,
+  type PermittedSender,
+} from '../../core/index.js';
 import type { Frame } from '../../wire/index.js';
 import type { RuntimeContext } from '../context.js';
 import type { RunSpec } from '../run-spec.js';
 
-/** Who may send each kind of frame. The protocol narrows this down for each message, and for a snapshot's announcement. */
-const frameSenders: { readonly [Kind in Frame['kind']]: Sender } = {
+/**
+ * The nodes that may send each kind of frame. For a protocol message, including one that accompanies a
+ * snapshot, the protocol may restrict the senders further.
+ */
+const frameSenders: { readonly [Kind in Frame['kind']]: PermittedSender } = {
   message: 'participant',
   snapshotChunk: 'server',
   // Observers also receive snapshots.
@@ -14,10 +22,10 @@ const frameSenders: { readonly [Kind in Frame['kind']]: Sender } = {
 };
 
 /**
- * Decides which nodes may send what to one run. Every decision rests on the node id that the link has authenticated and on the run's
- * membership, never on what a frame says about its sender.
+ * Decides which nodes may send what to one run. Every decision rests on the node id that the link has
+ * authenticated and on the run's membership, never on what a frame says about its sender.
  */
-export class Authorisation {
+export class SenderAuthorisation {
   readonly #spec: RunSpec;
   readonly #runtime: Pick<RuntimeContext, 'membershipOf' | 'isAdministrator'>;
 
@@ -33,7 +41,7 @@ export class Authorisation {
   permitsMessage(from: NodeId, to: InstanceName, message: unknown): boolean {
     const { protocol, options } = this.#spec;
     // A new client knows only the initial voters, so it depends on retired servers to find the current ones.
-    const allowsRetired = to === clientInstance;
+    const allowsRetired = to === clientInstanceName;
     if (!this.#is(from, protocol.senderOf(message, options), allowsRetired)) return false;
     // A new co-host's request may arrive before the room document that appoints it. Its client retries.
     const requester = protocol.voters.changeRequestedBy?.(message) ?? null;
@@ -45,7 +53,7 @@ export class Authorisation {
     return this.#runtime.membershipOf(this.#spec.run)?.removed.includes(node) ?? false;
   }
 
-  #is(node: NodeId, sender: Sender, allowsRetired = false): boolean {
+  #is(node: NodeId, sender: PermittedSender, allowsRetired = false): boolean {
     if (sender === 'nobody' || this.isRemoved(node)) return false;
     const { run, protocol, voters } = this.#spec;
     const { servers = voters, retired = [], isGroup = false } = this.#runtime.membershipOf(run) ?? {};

@@ -2,16 +2,16 @@ import { describe, expect, it } from 'vitest';
 import type { MessageMutator, Protocol, Signed } from '../../core/index.js';
 import { type ByzantineSpec, type ByzantineStrategy, byzantineStrategies } from '../../faults/index.js';
 import {
-  type Claim,
-  harnessRun,
+  harnessRunId,
   RuntimeHarness,
   type ToyMessage,
   type ToyOptions,
+  type ToySignedStatement,
   toyProtocol,
 } from '../../sim/testing/index.js';
-import { snapshotDigest } from '../snapshots/snapshot-digest.js';
+import { computeSnapshotDigest } from '../snapshots/snapshot-digest.js';
 
-const claim = (signer: string, text: string): Signed<Claim> => ({
+const claim = (signer: string, text: string): Signed<ToySignedStatement> => ({
   signer,
   instance: 'server',
   statement: 'claim',
@@ -19,7 +19,10 @@ const claim = (signer: string, text: string): Signed<Claim> => ({
   signature: null,
 });
 
-/** A mutator that treats claims as votes and texts as replies. */
+/**
+ * A message mutator for the toy protocol. It classifies signed messages as votes and plain text messages as
+ * replies.
+ */
 const mutator: MessageMutator<ToyMessage> = {
   classify: ({ type }) => ({ kind: type === 'claim' ? 'vote' : 'reply', leader: null }),
   recordProposal: () => undefined,
@@ -46,7 +49,7 @@ function harnessWith(strategy: ByzantineStrategy): RuntimeHarness {
   }
   harness.run(100);
   const spec: ByzantineSpec = { strategies: [strategy], plan: 1, colluders: ['n1'] };
-  harness.node(1).runtime.setByzantine(harnessRun, spec);
+  harness.node(1).runtime.setByzantine(harnessRunId, spec);
   return harness;
 }
 
@@ -89,7 +92,7 @@ describe('a Byzantine node', () => {
     claimTo(stopped);
     for (const harness of [silent, late, stopped]) harness.run(5);
     expect(late.node(2).texts()).toEqual([]);
-    stopped.node(1).runtime.stopRun(harnessRun);
+    stopped.node(1).runtime.stopRun(harnessRunId);
     for (const harness of [silent, late, stopped]) harness.run(2_100);
     expect([silent, late, stopped].map((harness) => harness.node(2).texts())).toEqual([
       [],
@@ -98,7 +101,7 @@ describe('a Byzantine node', () => {
     ]);
   });
 
-  it('can withhold a snapshot, which looks like a failed transfer, or delay it', () => {
+  it('can delay a snapshot, or withhold it so that the transfer appears to have failed', () => {
     const send = (strategy: ByzantineStrategy): RuntimeHarness => {
       const harness = harnessWith(strategy);
       harness.node(1).performEffects([
@@ -141,22 +144,22 @@ describe('a Byzantine node', () => {
     expect(harness.node(2).texts()).toHaveLength(1);
   });
 
-  it("leaves its own client's messages unchanged", () => {
+  it('does not alter the messages of the client process on the same node', () => {
     const harness = harnessWith('silent');
     claimTo(harness, 'client');
     harness.run(20);
     expect(harness.node(2).eventsOfType('deliver', 'client')).toHaveLength(1);
   });
 
-  it('can be made correct again, and supports only generic behaviours if the protocol has no mutator', () => {
+  it('can be made correct again, and can use only protocol-independent strategies if the protocol has no mutator', () => {
     const harness = harnessWith('silent');
-    harness.node(1).runtime.setByzantine(harnessRun, null);
+    harness.node(1).runtime.setByzantine(harnessRunId, null);
     claimTo(harness);
     harness.run(20);
     expect(harness.node(2).texts()).toEqual(['the truth']);
     const plain = new RuntimeHarness({ nodes: 1 }).start();
     const setStrategy = (strategy: ByzantineStrategy): void =>
-      plain.node(1).runtime.setByzantine(harnessRun, { strategies: [strategy], plan: 1, colluders: [] });
+      plain.node(1).runtime.setByzantine(harnessRunId, { strategies: [strategy], plan: 1, colluders: [] });
     for (const strategy of ['silent', 'delaying', 'replay', 'targeted', 'random'] as const)
       setStrategy(strategy);
     for (const strategy of ['equivocating', 'colluding'] as const)
@@ -179,7 +182,7 @@ describe('secrecy of Byzantine behaviour', () => {
       harness.run(3_000);
       const exported = JSON.stringify([
         harness.node(1).trace,
-        harness.node(1).runtime.inputs(harnessRun, 'server'),
+        harness.node(1).runtime.inputs(harnessRunId, 'server'),
       ]);
       expect(exported).not.toMatch(new RegExp(`"${strategy}"|adversary|colluders|byzantine`, 'i'));
       expect(exported.length).toBeGreaterThan(100);
@@ -229,6 +232,6 @@ describe('snapshot digests', () => {
     harness.run(100);
     expect(harness.node(1).eventsOfType('snapshotTaken')).toMatchObject([{ index: 1 }]);
     expect(harness.node(1).eventsOfType('snapshotTaken')[0]?.digest).toBeUndefined();
-    expect(snapshotDigest(Uint8Array.of(1))).not.toBe(snapshotDigest(Uint8Array.of(2)));
+    expect(computeSnapshotDigest(Uint8Array.of(1))).not.toBe(computeSnapshotDigest(Uint8Array.of(2)));
   });
 });

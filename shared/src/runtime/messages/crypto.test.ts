@@ -1,28 +1,35 @@
 import { describe, expect, it } from 'vitest';
 import type { Signed } from '../../core/index.js';
 import {
-  type Claim,
-  fakeCrypto,
+  createFakeCrypto,
   type HarnessOptions,
   RuntimeHarness,
   type ToyMessage,
+  type ToySignedStatement,
   toyProtocol,
 } from '../../sim/testing/index.js';
 import { encodeCanonical } from '../../wire/index.js';
 import type { Crypto } from '../index.js';
 import { maxOutboxMessages } from '../limits.js';
 
-function claim(signer: string, text: string, inner: Signed<Claim> | null = null): Signed<Claim> {
+function claim(
+  signer: string,
+  text: string,
+  inner: Signed<ToySignedStatement> | null = null,
+): Signed<ToySignedStatement> {
   return { signer, instance: 'server', statement: 'claim', body: { text, inner }, signature: null };
 }
 
-const message = (signed: Signed<Claim>): ToyMessage => ({ type: 'claim', claim: signed });
+const message = (signed: Signed<ToySignedStatement>): ToyMessage => ({ type: 'claim', claim: signed });
 
 /** Signs a statement with its signer's key, as the runtime would. */
-function sign(part: Signed<Claim>, scope: readonly string[] = ['', 'run1', 'server']): Signed<Claim> {
+function sign(
+  part: Signed<ToySignedStatement>,
+  scope: readonly string[] = ['', 'run1', 'server'],
+): Signed<ToySignedStatement> {
   let signature = new Uint8Array();
   const bytes = encodeCanonical([...scope, part.signer, part.statement, part.body]);
-  fakeCrypto(part.signer).sign(bytes, (made) => {
+  createFakeCrypto(part.signer).sign(bytes, (made) => {
     signature = new Uint8Array(made);
   });
   return { ...part, signature };
@@ -33,7 +40,7 @@ function sign(part: Signed<Claim>, scope: readonly string[] = ['', 'run1', 'serv
  */
 function slowCrypto(...delaysMs: number[]): NonNullable<HarnessOptions['crypto']> {
   return (node, scheduler): Crypto => {
-    const realCrypto = fakeCrypto(node);
+    const realCrypto = createFakeCrypto(node);
     let calls = 0;
     const later = (callback: () => void): void => {
       scheduler.schedule(delaysMs[calls] ?? 1, callback);
@@ -62,7 +69,7 @@ describe('signed statements', () => {
     expect(harness.node(2).texts()).toEqual(['outer']);
   });
 
-  it("signs a copy and leaves the sender's state unsigned", () => {
+  it('signs a copy of the message, so that the statement in the sender’s state stays unsigned', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
     harness.node(1).performEffects([{ type: 'send', to: 'n2', message: message(claim('n1', 'mine')) }]);
     harness.run(20);
@@ -74,7 +81,7 @@ describe('signed statements', () => {
   it('signs a statement once when it is sent to several peers', () => {
     let signed = 0;
     const counting = (node: string): Crypto => {
-      const realCrypto = fakeCrypto(node);
+      const realCrypto = createFakeCrypto(node);
       return {
         ...realCrypto,
         sign: (bytes, done) => {
@@ -122,9 +129,9 @@ describe('signed statements', () => {
     expect(harness.node(1).texts()).toEqual(['as n3 said']);
   });
 
-  it("signs a client's statement for the client instance when the server forwards it", () => {
+  it('signs a statement in the name of the local client process even when the server process sends it', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
-    const asked: Signed<Claim> = { ...claim('n1', 'asked'), instance: 'client' };
+    const asked: Signed<ToySignedStatement> = { ...claim('n1', 'asked'), instance: 'client' };
     harness.node(1).performEffects([{ type: 'send', to: 'n2', message: message(asked) }]);
     harness.run(20);
     expect(harness.node(2).texts()).toEqual(['asked']);
@@ -183,7 +190,7 @@ describe('asynchronous crypto', () => {
 describe('limits on signed messages', () => {
   const nested = message(claim('n1', 'outer', claim('n1', 'inner')));
 
-  it('treats a message with more statements than the protocol allows as forged', () => {
+  it('treats a message as forged if it has more signed statements than the protocol allows', () => {
     for (const [maxParts, texts] of [
       [1, []],
       [2, ['outer']],
@@ -199,7 +206,7 @@ describe('limits on signed messages', () => {
   });
 
   it('drops and traces a message when too many are waiting to be signed', () => {
-    const crypto = (node: string): Crypto => ({ ...fakeCrypto(node), sign: () => undefined });
+    const crypto = (node: string): Crypto => ({ ...createFakeCrypto(node), sign: () => undefined });
     const harness = new RuntimeHarness({ nodes: 2, crypto }).start();
     const send = { type: 'send', to: 'n2', message: message(claim('n1', 'one')) } as const;
     harness.node(1).performEffects(Array.from({ length: maxOutboxMessages / 2 + 1 }, () => send));

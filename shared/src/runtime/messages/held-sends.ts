@@ -1,11 +1,12 @@
 import type { NodeId, WriteId } from '../../core/index.js';
-import { maxHeldSends } from '../limits.js';
+import { maxMessagesAwaitingDiskWrite } from '../limits.js';
 
 /**
- * Holds messages until the write that they depend on is durable. One receiver's messages may use at most as
- * much capacity as remains free, so a peer that floods a slow disk with requests loses only its own replies.
+ * Holds outgoing messages until the disk write that they depend on is durable. The messages to one receiver
+ * may occupy no more space than is still free, so a peer that floods a node with requests loses only its own
+ * replies.
  */
-export class HeldSends<Send extends { readonly to: NodeId; readonly after?: WriteId | undefined }> {
+export class SendAfterWriteQueue<Send extends { readonly to: NodeId; readonly after?: WriteId | undefined }> {
   readonly #held = new Map<WriteId, Send[]>();
   readonly #counts = new Map<NodeId, number>();
   #count = 0;
@@ -29,7 +30,7 @@ export class HeldSends<Send extends { readonly to: NodeId; readonly after?: Writ
     const { after, to } = send;
     if (after === undefined || after <= this.#lastDurable) return 'due';
     const count = (this.#counts.get(to) ?? 0) + 1;
-    if (count > maxHeldSends - this.#count) return 'lost';
+    if (count > maxMessagesAwaitingDiskWrite - this.#count) return 'lost';
     this.#counts.set(to, count);
     this.#count += 1;
     const held = this.#held.get(after);
@@ -39,8 +40,8 @@ export class HeldSends<Send extends { readonly to: NodeId; readonly after?: Writ
   }
 
   /**
-   * Marks `write` as durable and returns the messages that waited for it. No earlier write can have any left,
-   * because writes complete in id order.
+   * Marks `write` as durable and returns the messages that were waiting for it. Writes complete in order, so
+   * no message is still waiting for an earlier one.
    */
   release(write: WriteId): readonly Send[] {
     this.#lastDurable = write;

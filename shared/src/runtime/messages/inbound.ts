@@ -1,15 +1,15 @@
 import { assert, type InstanceName, type NodeId } from '../../core/index.js';
-import type { LossReason, TraceBody } from '../../trace/index.js';
+import type { MessageLossReason, TraceEventBody } from '../../trace/index.js';
 import { decodeFrame, encodeFrame, type Frame } from '../../wire/index.js';
 import type { RuntimeContext } from '../context.js';
 import { maxInboxBytes, maxInboxMessages, slowMotionTransitMs } from '../limits.js';
-import type { FaultHit, FaultyLinks } from '../links/faulty-links.js';
+import type { AppliedFault, FaultyLinks } from '../links/faulty-links.js';
 import type { RunSpec } from '../run-spec.js';
 import type { ArrivedSnapshot } from '../snapshots/snapshot-exchange.js';
-import type { StepError } from '../time/stepping.js';
-import type { Authorisation } from './authorisation.js';
-import { type FramedItem, Inbox, type InboxCheckpoint } from './inbox.js';
-import { messageId } from './message-id.js';
+import type { ManualStepError } from '../time/stepping.js';
+import type { SenderAuthorisation } from './authorisation.js';
+import { Inbox, type InboxCheckpoint, type SerializedInboxItem } from './inbox.js';
+import { formatMessageId } from './message-id.js';
 import type { MessageSigner } from './signing.js';
 
 export type MessageFrame = Extract<Frame, { kind: 'message' }>;
@@ -20,16 +20,25 @@ export type InboundItem =
 
 export type InboundCheckpoint = readonly (readonly [name: InstanceName, inbox: InboxCheckpoint])[];
 
-export type InboundContext = {
+export type InboundPipelineDependencies = {
   readonly runtime: RuntimeContext;
   readonly spec: RunSpec;
-  readonly authorisation: Authorisation;
+  readonly authorisation: SenderAuthorisation;
   readonly links: FaultyLinks;
   readonly signing: MessageSigner;
-  readonly trace: (name: InstanceName, body: TraceBody) => void;
-  readonly onFaultHits: (name: InstanceName, message: string, hits: readonly FaultHit[]) => void;
-  readonly lost: (name: InstanceName, message: string, from: NodeId, to: NodeId, reason: LossReason) => void;
-  /** Returns the part of `fullMs` that slow motion adds as transit time, in cluster ms. */
+  readonly trace: (name: InstanceName, body: TraceEventBody) => void;
+  readonly onFaultHits: (name: InstanceName, message: string, hits: readonly AppliedFault[]) => void;
+  readonly lost: (
+    name: InstanceName,
+    message: string,
+    from: NodeId,
+    to: NodeId,
+    reason: MessageLossReason,
+  ) => void;
+  /**
+   * Returns the artificial transit delay at the current speed, in cluster ms. It is 0 at normal speed and
+   * approaches `fullMs` as the cluster slows down.
+   */
   readonly transitMs: (fullMs: number) => number;
   readonly deliver: (name: InstanceName, from: NodeId, arrived: InboundItem) => void;
   /** Called when a snapshot leaves the inbox, whether it was delivered or dropped. */
@@ -41,10 +50,10 @@ export type InboundContext = {
  * and verifies their signatures.
  */
 export class InboundPipeline {
-  readonly #context: InboundContext;
+  readonly #context: InboundPipelineDependencies;
   readonly #inboxes = new Map<InstanceName, Inbox<InboundItem>>();
 
-  constructor(context: InboundContext) {
+  constructor(context: InboundPipelineDependencies) {
     this.#context = context;
   }
 
@@ -72,7 +81,7 @@ export class InboundPipeline {
       this.#inboxes.get(name)?.restore(inbox, (item, from) => this.#read(name, from, item));
   }
 
-  #frame(name: InstanceName, { message, snapshot, ...arrived }: InboundItem): FramedItem {
+  #frame(name: InstanceName, { message, snapshot, ...arrived }: InboundItem): SerializedInboxItem {
     if (snapshot === null && 'frame' in arrived) return { frame: arrived.frame, snapshot };
     const { run } = this.#context.spec;
     const numbers = { message: 0, incarnation: 0, clock: 0 };
@@ -80,12 +89,12 @@ export class InboundPipeline {
     return { frame, snapshot };
   }
 
-  #read(name: InstanceName, from: NodeId, { frame, snapshot }: FramedItem): InboundItem {
+  #read(name: InstanceName, from: NodeId, { frame, snapshot }: SerializedInboxItem): InboundItem {
     const read = decodeFrame(frame);
     assert(read.kind === 'message', 'this inbox holds only message frames');
     const message = this.#context.spec.protocol.parseMessage(read.body, name);
     return snapshot === null
-      ? { message, id: messageId(from, read), snapshot, frame }
+      ? { message, id: formatMessageId(from, read), snapshot, frame }
       : { message, id: null, snapshot };
   }
 
@@ -98,9 +107,10 @@ export class InboundPipeline {
    * `parseMessage`.
    */
   receiveMessage(from: NodeId, frame: MessageFrame, bytes: Uint8Array): void {
-    const { runtime, spec, authorisation, links, signing, trace, onFaultHits, lost, transitMs } = this.#context;
+    const { runtime, spec, authorisation, links, signing, trace, onFaultHits, lost, transitMs } =
+      this.#context;
     const { self, clock, recorder, tracing } = runtime;
-    const id = messageId(from, frame);
+    const id = formatMessageId(from, frame);
     let message: unknown;
     try {
       message = spec.protocol.parseMessage(frame.body, frame.to);
@@ -141,9 +151,9 @@ export class InboundPipeline {
   }
 
   /** Delivers or drops one message immediately, regardless of its due time. Returns null on success. */
-  deliverOrDrop(message: string, isLost: boolean): StepError | null {
+  deliverOrDrop(message: string, isLost: boolean): ManualStepError | null {
     const { runtime, lost } = this.#context;
-    let error: StepError = 'not-pending';
+    let error: ManualStepError = 'not-pending';
     for (const [name, inbox] of this.#inboxes) {
       const outcome = inbox.takeNow(
         ({ id }) => id === message,

@@ -40,13 +40,13 @@ describe('Inbox', () => {
     expect(inbox.senders()).toEqual([]);
   });
 
-  it('applies the same share to the byte limit', () => {
+  it('keeps part of the byte limit free for other peers however many bytes one sends', () => {
     const { add } = setUp({ messages: 1_000, bytes: 1_000 });
     expect(Array.from({ length: 100 }, () => add('loud', '')).filter((isTaken) => isTaken)).toHaveLength(50);
     expect(add('honest', 'hello')).toBe(true);
   });
 
-  it('frees capacity for each delivered message while others still wait', () => {
+  it('frees the capacity of a delivered message even while other messages are still queued', () => {
     const { add, out, run } = setUp({ messages: 4, bytes: 40 });
     expect([add('a', '0', undefined, 1), add('a', '1', undefined, 2), add('a', 'lost')]).toEqual([
       true,
@@ -61,7 +61,7 @@ describe('Inbox', () => {
     expect(out).toEqual([0, 1, 2, 3, 4, 5, 6].map((item) => `a ${item}`));
   });
 
-  it('limits concurrent checks per peer, so that other peers are not delayed', () => {
+  it('limits concurrent signature checks per peer, so that other peers are not delayed', () => {
     const { add, out, run } = setUp({ messages: 1_000, bytes: 1_000_000 });
     const begun: Done[] = [];
     const check = (done: Done): void => {
@@ -83,7 +83,7 @@ describe('Inbox', () => {
     );
   });
 
-  it('handles many synchronous checks without overflowing the stack', () => {
+  it('handles many signature checks that complete synchronously without overflowing the stack', () => {
     const { add, out, run } = setUp({ messages: 100_000, bytes: 10_000_000 });
     const waiting: Done[] = [];
     for (let i = 0; i < 40_000; i++) {
@@ -100,7 +100,7 @@ describe('Inbox', () => {
 
 describe('messages from one peer', () => {
   const roomy = { messages: 100, bytes: 100_000 };
-  /** Checks that the test completes, keyed by message text. */
+  /** Creates fake signature checks that the test completes by hand, keyed by message text. */
   function checks() {
     const begun = new Map<string, Done>();
     const of = (item: string) => (done: Done) => void begun.set(item, done);
@@ -160,7 +160,7 @@ describe('messages from one peer', () => {
     expect(out).toEqual(['b 1', 'b 2', 'b 3']);
   });
 
-  it('can be delivered early, in order, once verified', () => {
+  it('can be delivered before their due time, in order, once their signatures are verified', () => {
     const { inbox, add, out, run } = setUp(roomy);
     const { of, end } = checks();
     const deliver = (wanted: string): string =>

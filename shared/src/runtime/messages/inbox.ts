@@ -1,5 +1,5 @@
 import { assert, type NodeId, type TimerPosition } from '../../core/index.js';
-import type { Cancel, ClusterClock } from '../time/cluster-clock.js';
+import type { CancelCallback, ClusterClock } from '../time/cluster-clock.js';
 
 export type InboxReceiver<Item> = {
   readonly deliver: (from: NodeId, item: Item) => void;
@@ -8,8 +8,9 @@ export type InboxReceiver<Item> = {
 };
 
 /**
- * The total capacity of an inbox. One peer may use at most as much capacity as remains free, so it can fill
- * at most half and space is always left for another peer (dynamic thresholds, Choudhury and Hahne 1998).
+ * The total capacity of an inbox. One peer's messages may occupy no more space than is still free. A peer can
+ * therefore fill at most half of the inbox, and there is always room for another (dynamic thresholds,
+ * Choudhury and Hahne 1998).
  */
 export type InboxLimits = { readonly messages: number; readonly bytes: number };
 
@@ -30,11 +31,11 @@ type Waiting<Item> = {
 };
 /** The waiting messages of one peer. */
 type Queue<Item> = {
-  /** Messages with signatures. Those in `plain` need no verification. */
+  /** The waiting messages that contain signatures, which must be verified before delivery. */
   readonly signed: Waiting<Item>[];
   readonly plain: Waiting<Item>[];
   bytes: number;
-  /** The due time of the latest message, and the number of messages received. */
+  /** The time at which this peer's most recently queued message is due for delivery. */
   dueMs: number;
   lastSequence: number;
   /** Messages whose verification has not started. */
@@ -46,7 +47,7 @@ type Queue<Item> = {
 /**
  * A serialised inbox item: the frame it arrived in or, for a complete snapshot, its announcement and data.
  */
-export type FramedItem = { readonly frame: Uint8Array; readonly snapshot: Uint8Array | null };
+export type SerializedInboxItem = { readonly frame: Uint8Array; readonly snapshot: Uint8Array | null };
 
 /**
  * The checkpoint of an inbox: each peer's signed and then unsigned messages in order, and the position of its
@@ -58,7 +59,7 @@ export type InboxCheckpoint = readonly {
   readonly lastSequence: number;
   readonly wakeTimer: TimerPosition;
   readonly waiting: readonly {
-    readonly item: FramedItem;
+    readonly item: SerializedInboxItem;
     readonly bytes: number;
     readonly dueMs: number;
     readonly sequence: number;
@@ -77,7 +78,7 @@ export class Inbox<Item> {
   readonly #receiver: InboxReceiver<Item>;
   readonly #limits: InboxLimits;
   readonly #peers = new Map<NodeId, Queue<Item>>();
-  readonly #wakeTimers = new Map<NodeId, Cancel>();
+  readonly #wakeTimers = new Map<NodeId, CancelCallback>();
   #count = 0;
   #bytes = 0;
 
@@ -161,10 +162,13 @@ export class Inbox<Item> {
   /**
    * Takes a checkpoint. No verification may be in progress, so every item is waiting only for its due time.
    */
-  checkpoint(write: (item: Item) => FramedItem): InboxCheckpoint {
+  checkpoint(write: (item: Item) => SerializedInboxItem): InboxCheckpoint {
     return [...this.#peers].map(([from, queue]) => {
       const wakeTimer = this.#clock.positionOf(this.#wakeTimers.get(from) ?? null);
-      assert(wakeTimer !== null && queue.checks === 0, 'every item in an idle inbox waits only for its due time');
+      assert(
+        wakeTimer !== null && queue.checks === 0,
+        'every item in an idle inbox waits only for its due time',
+      );
       const written = (isSigned: boolean) => (one: Waiting<Item>) => {
         const { item, bytes, dueMs, sequence, state } = one;
         return { item: write(item), bytes, dueMs, sequence, isSigned, isRefused: state === 'refused' };
@@ -174,7 +178,7 @@ export class Inbox<Item> {
     });
   }
 
-  restore(checkpoint: InboxCheckpoint, read: (item: FramedItem, from: NodeId) => Item): void {
+  restore(checkpoint: InboxCheckpoint, read: (item: SerializedInboxItem, from: NodeId) => Item): void {
     for (const { from, dueMs, lastSequence, wakeTimer, waiting } of checkpoint) {
       const queue: Queue<Item> = { ...emptyQueue(), dueMs, lastSequence };
       this.#peers.set(from, queue);
@@ -200,8 +204,8 @@ export class Inbox<Item> {
   }
 
   /**
-   * Starts checks in arrival order, up to the limit. Guards against re-entry, because checks that complete
-   * synchronously would recurse without bound.
+   * Starts the signature checks of a peer's queued messages in arrival order, up to `maxChecksPerPeer` at a
+   * time. It guards against re-entry, because checks that complete synchronously would recurse without bound.
    */
   #startChecks(from: NodeId, queue: Queue<Item>): void {
     if (queue.isStartingChecks) return;

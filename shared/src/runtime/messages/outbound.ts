@@ -4,13 +4,13 @@ import {
   type NodeId,
   nextUint32,
   type RandomState,
-  serverInstance,
+  serverInstanceName,
 } from '../../core/index.js';
 import {
   ByzantineAdversary,
   type ByzantineSpec,
   type DelayedMessage,
-  supportedStrategies,
+  getSupportedStrategies,
 } from '../../faults/index.js';
 import { maxOutboxMessages } from '../limits.js';
 import { Outbox } from './outbox.js';
@@ -62,7 +62,7 @@ export class OutboundPipeline {
     this.#colluders = [];
     if (spec === null) return;
     const { mutator } = protocol;
-    const known = supportedStrategies(mutator);
+    const known = getSupportedStrategies(mutator);
     const unsupported = spec.strategies.find((strategy) => !known.includes(strategy));
     if (unsupported !== undefined)
       throw new RangeError(`${protocol.name} does not support the Byzantine behaviour ${unsupported}`);
@@ -78,7 +78,7 @@ export class OutboundPipeline {
 
   send(name: InstanceName, to: NodeId, target: InstanceName, message: unknown): void {
     // Only the server is Byzantine. The node's client submits its user's requests unchanged.
-    if (this.#adversary === null || name !== serverInstance) return this.#sign(name, to, target, message);
+    if (this.#adversary === null || name !== serverInstanceName) return this.#sign(name, to, target, message);
     for (const mutated of this.#adversary.interceptSend(to, target, message))
       this.#sendMutated(name, to, target, mutated);
   }
@@ -94,12 +94,12 @@ export class OutboundPipeline {
   }
 
   /**
-   * Shows a message delivered to the server to the Byzantine adversary, which may inject messages in
-   * response.
+   * Passes a message that the server has received to this node's Byzantine adversary, if it has one. The
+   * adversary may send extra messages in response.
    */
   observe(message: unknown): void {
     for (const injected of this.#adversary?.onReceive(message) ?? [])
-      this.#sendMutated(serverInstance, injected.to, serverInstance, injected);
+      this.#sendMutated(serverInstanceName, injected.to, serverInstanceName, injected);
   }
 
   #sendMutated(

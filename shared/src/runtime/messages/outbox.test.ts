@@ -33,7 +33,7 @@ describe('Outbox', () => {
     expect(sent).toHaveLength(4);
   });
 
-  it('limits one peer to the remaining free capacity and frees it on sending', () => {
+  it('lets one peer’s messages occupy no more space than is still free, until they are sent', () => {
     const { add, signed } = setUp(8);
     const taken = (to: string): number =>
       Array.from({ length: 8 }, (_, i) => add(to, `${to}${i}`)).filter((isTaken) => isTaken).length;

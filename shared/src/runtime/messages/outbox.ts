@@ -3,8 +3,8 @@ import type { NodeId } from '../../core/index.js';
 type PendingMessage = { ready: boolean; message: unknown; readonly send: (message: unknown) => void };
 
 /**
- * Keeps outgoing messages in order per peer while they are signed asynchronously. One peer's messages may use
- * at most as much capacity as remains free.
+ * Keeps outgoing messages in order per peer while they are signed asynchronously. The messages to one peer
+ * may occupy no more space than is still free, so they can fill at most half of the outbox.
  */
 export class Outbox {
   readonly #max: number;

@@ -5,7 +5,7 @@ import { assert } from '../../core/index.js';
  * Byte arrays are treated as immutable and shared. Throws `AssertionFailed` on any other value, which the
  * state, events and messages of a `Process` must not contain.
  */
-export function copyPlain<T>(value: T): T {
+export function deepCopyPlainData<T>(value: T): T {
   return copyAny(value) as T;
 }
 

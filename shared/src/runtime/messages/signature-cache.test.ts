@@ -6,7 +6,7 @@ const signature = (number: number): Uint8Array => Uint8Array.of(number >> 8, num
 const statement = (size: number, first = 1): Uint8Array => new Uint8Array(size).fill(first, 0, 1);
 
 describe('SignatureCache', () => {
-  it('matches only identical bytes with the same signature', () => {
+  it('reports a hit only if both the signed bytes and the signature are identical', () => {
     const cache = new SignatureCache();
     cache.add(statement(10), signature(1));
     expect(cache.has(statement(10), signature(1))).toBe(true);
@@ -20,7 +20,7 @@ describe('SignatureCache', () => {
     expect([4_096, 4_097].map((size) => cache.has(statement(size), signature(size)))).toEqual([true, false]);
   });
 
-  it('evicts the oldest statements beyond 4 MiB and counts a repeated statement once', () => {
+  it('evicts the oldest statements once their total size, not counting duplicates, exceeds 4 MiB', () => {
     const cache = new SignatureCache();
     const size = 4_096 - signature(0).length;
     const add = (number: number): void => cache.add(statement(size), signature(number));

@@ -1,11 +1,14 @@
 import { equalBytes } from '../../core/index.js';
 
 /**
- * Total size of the cache, including signatures. Holds a few windows of sequence numbers at about 400 bytes
- * per statement.
+ * Maximum total size of the cached statements and their signatures, in bytes. At about 400 bytes per
+ * statement, it holds a few of PBFT's windows of sequence numbers.
  */
 const maxBytes = 4 * 1024 * 1024;
-/** Larger statements are not cached, because they would evict many small ones that recur. */
+/**
+ * Maximum size of a cached statement, in bytes. A larger one would evict many small ones that are likely to
+ * recur.
+ */
 const maxStatementBytes = 4 * 1024;
 
 /**
@@ -13,7 +16,10 @@ const maxStatementBytes = 4 * 1024;
  * requests, so these need no second verification. A hit requires identical bytes and signature.
  */
 export class SignatureCache {
-  /** Keyed by the signature, as one character per byte. */
+  /**
+   * The signed bytes of each verified statement, keyed by its signature as a string with one character per
+   * byte.
+   */
   readonly #statements = new Map<string, Uint8Array>();
   #bytes = 0;
 

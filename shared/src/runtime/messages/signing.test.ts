@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { AnyProtocol, Signed } from '../../core/index.js';
-import { fakeCrypto, toyProtocol } from '../../sim/testing/index.js';
+import { createFakeCrypto, toyProtocol } from '../../sim/testing/index.js';
 import type { Crypto } from '../index.js';
 import { MessageSigner } from './signing.js';
 
@@ -14,7 +14,7 @@ const protocol: AnyProtocol = {
 /** Creates a signer for `self` that records whose signatures it verifies. */
 function signingOf(self: string, maxParts = 100) {
   const verified: string[] = [];
-  const realCrypto = fakeCrypto(self);
+  const realCrypto = createFakeCrypto(self);
   const crypto: Crypto = {
     ...realCrypto,
     verify: (signer, bytes, signature, done) => {
@@ -67,7 +67,7 @@ describe('verifying a message with many signatures', () => {
     expect(verified).toEqual(['forger']);
   });
 
-  it('stops after the group that contains the first invalid signature', () => {
+  it('verifies signatures in batches, and stops after the first batch that contains an invalid one', () => {
     const { check, verified } = signingOf('me');
     const [outer, ...inner] = many(90);
     if (outer === undefined) throw new Error('there are ninety');
@@ -99,9 +99,9 @@ describe('signing an outgoing message', () => {
     expect(signed).toEqual([done, others, { ...own, signature: expect.any(Uint8Array) }]);
   });
 
-  it('copies each message once and signs a shared statement once', () => {
+  it('copies a message and signs each statement only once, however often they are sent', () => {
     const waiting: (() => void)[] = [];
-    const realCrypto = fakeCrypto('me');
+    const realCrypto = createFakeCrypto('me');
     const crypto: Crypto = { ...realCrypto, sign: (...args) => waiting.push(() => realCrypto.sign(...args)) };
     const signing = new MessageSigner({ crypto, self: 'me', room: '', run: 'run1', protocol, maxParts: 9 });
     const own = statement('me', 1);
@@ -118,9 +118,9 @@ describe('signing an outgoing message', () => {
     expect([made[2] === made[0], made[3] === made[1], waiting.length]).toEqual([true, true, 1]);
   });
 
-  it('passes through any value that has no statements', () => {
+  it('returns a value unchanged if it contains no statements to sign', () => {
     const none = { ...protocol, signed: { statementsIn: () => [] } };
-    const options = { crypto: fakeCrypto('me'), self: 'me', room: '', run: 'run1', maxParts: 9 };
+    const options = { crypto: createFakeCrypto('me'), self: 'me', room: '', run: 'run1', maxParts: 9 };
     const signing = new MessageSigner({ ...options, protocol: none });
     const made: unknown[] = [];
     for (const message of ['text', 7, null]) signing.sign(message, (signed) => made.push(signed));

@@ -1,7 +1,7 @@
 import type { AnyProtocol, NodeId, RunId, Signed } from '../../core/index.js';
 import { encodeStatement } from '../../evidence/index.js';
 import type { Crypto } from '../ports.js';
-import { copyPlain } from './plain-copy.js';
+import { deepCopyPlainData } from './plain-copy.js';
 import { SignatureCache } from './signature-cache.js';
 
 export type MessageSignerOptions = {
@@ -52,7 +52,7 @@ export class MessageSigner {
   sign(message: unknown, done: (signed: unknown) => void): void {
     const known = isObject(message) ? this.#signed.get(message) : undefined;
     if (known !== undefined) return done(known);
-    const signed = copyPlain(message);
+    const signed = deepCopyPlainData(message);
     const originals = this.#partsOf(message);
     const parts = this.#partsOf(signed).map((copy, i) => ({ copy, original: originals[i] ?? copy }));
     const next = (): void => {

@@ -1,25 +1,33 @@
 import type { InstanceName, NodeId } from '../../core/index.js';
-import type { LossReason, TraceBody } from '../../trace/index.js';
+import type { MessageLossReason, TraceEventBody } from '../../trace/index.js';
 import type { RuntimeContext } from '../context.js';
-import type { FaultHit, FaultyLinks } from '../links/faulty-links.js';
+import type { AppliedFault, FaultyLinks } from '../links/faulty-links.js';
 import type { RunSpec } from '../run-spec.js';
 import type { MessageFrame } from './inbound.js';
-import { messageId } from './message-id.js';
+import { formatMessageId } from './message-id.js';
 
-export type TransmitterContext = {
+export type TransmitterDependencies = {
   readonly runtime: RuntimeContext;
   readonly spec: RunSpec;
   readonly links: FaultyLinks;
-  readonly trace: (name: InstanceName, body: TraceBody) => void;
-  readonly onFaultHits: (name: InstanceName, message: string, hits: readonly FaultHit[]) => void;
-  readonly lost: (name: InstanceName, message: string, from: NodeId, to: NodeId, reason: LossReason) => void;
+  readonly trace: (name: InstanceName, body: TraceEventBody) => void;
+  readonly onFaultHits: (name: InstanceName, message: string, hits: readonly AppliedFault[]) => void;
+  readonly lost: (
+    name: InstanceName,
+    message: string,
+    from: NodeId,
+    to: NodeId,
+    reason: MessageLossReason,
+  ) => void;
 };
 
-/** The last stage of the outbound path: frames a message, applies the sender's network faults and sends it. */
+/**
+ * The last stage of the outbound path: frames a message, applies the sender's network faults and sends it.
+ */
 export class Transmitter {
-  readonly #context: TransmitterContext;
+  readonly #context: TransmitterDependencies;
 
-  constructor(context: TransmitterContext) {
+  constructor(context: TransmitterDependencies) {
     this.#context = context;
   }
 
@@ -38,7 +46,7 @@ export class Transmitter {
       body: message,
     };
     const bytes = runtime.encode(frame);
-    const id = messageId(self, frame);
+    const id = formatMessageId(self, frame);
     if (runtime.tracing) {
       const info = spec.protocol.describe(message);
       trace(name, { type: 'sent', message: id, to, info, bytes: bytes.length });
@@ -54,7 +62,7 @@ export class Transmitter {
   /** Traces the loss of a message that overflowed an outgoing queue before it was given an id. */
   traceOverflow(name: InstanceName, to: NodeId): void {
     const { self, incarnation, recorder } = this.#context.runtime;
-    const id = messageId(self, { incarnation, message: recorder.nextMessageNumber() });
+    const id = formatMessageId(self, { incarnation, message: recorder.nextMessageNumber() });
     this.#context.lost(name, id, self, to, 'overflow');
   }
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { encodeEnvelope, encodeOpenSession, encodeOperation } from '../../store/index.js';
-import { maxWrittenEntries } from '../../trace/index.js';
+import { maxLogEntriesPerEvent } from '../../trace/index.js';
 import { CommandReporter } from './command-reporter.js';
 
 const put = (value: string, client = 'n2'): Uint8Array =>
@@ -13,7 +13,7 @@ const put = (value: string, client = 'n2'): Uint8Array =>
   });
 
 describe('CommandReporter', () => {
-  it('reports an entry once with its author, and again only under another epoch', () => {
+  it('traces a log entry once, and traces the same index again only if its epoch has changed', () => {
     const reporter = new CommandReporter();
     const tea = { index: 4, epoch: 2, command: put('tea') };
     reporter.add([tea]);
@@ -27,15 +27,15 @@ describe('CommandReporter', () => {
     expect(reporter.takeEvent()?.entries).toHaveLength(1);
   });
 
-  it('reports only the newest entries of a burst and skips those without text', () => {
+  it('traces only the newest of many log entries, and skips those that have no text to display', () => {
     const reporter = new CommandReporter();
     reporter.add([{ index: 1, epoch: 1, command: encodeOpenSession('n2', 'a') }]);
     const watch = encodeOperation({ op: 'watch', path: '/lunch', of: 'value' });
     const session = { client: 'n2', session: 1, sequence: 1, firstUnanswered: 1 };
     reporter.add([{ index: 2, epoch: 1, command: encodeEnvelope({ ...session, operation: watch }) }]);
     expect(reporter.takeEvent()).toBeNull();
-    const many = Array.from({ length: 3 * maxWrittenEntries }, (_, i) => i + 1);
+    const many = Array.from({ length: 3 * maxLogEntriesPerEvent }, (_, i) => i + 1);
     reporter.add(many.map((index) => ({ index, epoch: 1, command: put(`${index}`) })));
-    expect(reporter.takeEvent()?.entries.map(([index]) => index)).toEqual(many.slice(-maxWrittenEntries));
+    expect(reporter.takeEvent()?.entries.map(([index]) => index)).toEqual(many.slice(-maxLogEntriesPerEvent));
   });
 });

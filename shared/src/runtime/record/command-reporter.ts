@@ -1,13 +1,13 @@
 import { evictOldest, type WrittenEntry } from '../../core/index.js';
 import { describeEntry } from '../../store/index.js';
-import { maxCommandTextLength, maxWrittenEntries, type TraceBody } from '../../trace/index.js';
+import { maxCommandTextLength, maxLogEntriesPerEvent, type TraceEventBody } from '../../trace/index.js';
 import { truncateText } from '../../wire/index.js';
 
 /**
  * Number of recently reported log positions to remember, so that an entry reported when written is not
  * reported again when committed.
  */
-const maxRemembered = 4 * maxWrittenEntries;
+const maxRemembered = 4 * maxLogEntriesPerEvent;
 
 export type CommandReporterCheckpoint = {
   readonly waiting: readonly WrittenEntry[];
@@ -15,8 +15,8 @@ export type CommandReporterCheckpoint = {
 };
 
 /**
- * Reports the text of new log entries to the trace. Entries are buffered undecoded, because only the newest
- * of a burst are reported.
+ * Writes the display text of new log entries to the trace. Entries are decoded only when the trace is
+ * flushed, because only the newest are traced if many arrive at once.
  */
 export class CommandReporter {
   #waiting: WrittenEntry[] = [];
@@ -32,11 +32,14 @@ export class CommandReporter {
   }
 
   add(entries: readonly WrittenEntry[]): void {
-    this.#waiting = [...this.#waiting, ...entries].slice(-maxWrittenEntries);
+    this.#waiting = [...this.#waiting, ...entries].slice(-maxLogEntriesPerEvent);
   }
 
-  /** Returns a `entryText` event for the entries not yet reported, or null if none of them has text. */
-  takeEvent(): Extract<TraceBody, { type: 'entryText' }> | null {
+  /**
+   * Returns an `entryText` trace event for the log entries not yet traced, or null if none of them has text
+   * to display.
+   */
+  takeEvent(): Extract<TraceEventBody, { type: 'entryText' }> | null {
     const waiting = this.#waiting;
     if (waiting.length === 0) return null;
     this.#waiting = [];

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { ProcessEvent } from '../../core/index.js';
 import { findProtocol } from '../../registry.js';
-import { harnessRun, RuntimeHarness, type ToyEffect, toyProcess } from '../../sim/testing/index.js';
+import { harnessRunId, RuntimeHarness, type ToyEffect, toyProcess } from '../../sim/testing/index.js';
 import { encodeOperation } from '../../store/index.js';
 import { encodeValue } from '../../wire/index.js';
 import { type InputRecording, replayInputs } from '../index.js';
@@ -29,7 +29,7 @@ function recordingHarness(maxEvents: number): {
     nodes: 1,
     runtime: { recordInputs: { maxEvents, maxBytes }, onStep },
   }).start();
-  const inputs = (): InputRecording => harness.node(1).runtime.inputs(harnessRun, 'server') ?? fail();
+  const inputs = (): InputRecording => harness.node(1).runtime.inputs(harnessRunId, 'server') ?? fail();
   return { harness, state: () => state, inputs };
 }
 
@@ -39,7 +39,7 @@ const commit = (index: number): ToyEffect => ({
 });
 
 describe('input recording', () => {
-  it('replays to the current state for any inputs and any limit', () => {
+  it('reproduces the current state of the process when replayed, for any inputs and any size limit', () => {
     const action = fc.oneof(
       fc.record({ kind: fc.constant('say' as const), text: fc.string(), from: fc.constantFrom('a', 'b') }),
       fc.record({ kind: fc.constant('commit' as const) }),
@@ -80,7 +80,7 @@ describe('input recording', () => {
     expect(state()).not.toEqual(then);
   });
 
-  it('keeps at least half of the event limit, newest first', () => {
+  it('keeps the most recent events, and at least half as many as the limit allows', () => {
     const recorder = new InputRecorder({ maxEvents: 10, maxBytes }, noFrames);
     for (let now = 1; now <= 104; now++) recorder.record({ now }, { type: 'timeout', timer: 't', now }, null);
     const { state, events, end } = recorder.recording({ now: 105 }) ?? fail();
@@ -91,7 +91,7 @@ describe('input recording', () => {
     expect(end).toEqual({ now: 105 });
   });
 
-  it('stays between half the byte limit and the limit plus one event', () => {
+  it('keeps its size between half of the byte limit and one event more than the limit', () => {
     const recorder = new InputRecorder({ maxEvents: 1_000, maxBytes: 10_000 }, (frame) => frame[0]);
     const frame = new Uint8Array(700);
     const operation = new Uint8Array(400);
@@ -106,7 +106,7 @@ describe('input recording', () => {
     }
   });
 
-  it('counts the size of every kind of event that can be large', () => {
+  it('counts the payload of every kind of event towards the byte limit', () => {
     const large = new Uint8Array(1_000);
     const now = 1;
     const events: ProcessEvent<unknown>[] = [
@@ -125,7 +125,7 @@ describe('input recording', () => {
     }
   });
 
-  it('counts small events as small', () => {
+  it('does not discard small events that fit within the byte limit', () => {
     const now = 1;
     const message = { text: 'abc', list: [1, null, true], none: undefined, bytes: new Uint8Array(40) };
     const recorder = new InputRecorder({ maxEvents: 100, maxBytes: 4_000 }, noFrames);
@@ -137,13 +137,13 @@ describe('input recording', () => {
 
   it('is off by default', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    expect(harness.node(1).runtime.inputs(harnessRun, 'server')).toBeNull();
+    expect(harness.node(1).runtime.inputs(harnessRunId, 'server')).toBeNull();
   });
 
   it('is available only for running instances', () => {
     const { harness } = recordingHarness(10);
-    expect(harness.node(1).runtime.inputs(harnessRun, 'client')?.events[0]?.type).toBe('start');
-    expect(harness.node(1).runtime.inputs(harnessRun, 'detector')).toBeNull();
+    expect(harness.node(1).runtime.inputs(harnessRunId, 'client')?.events[0]?.type).toBe('start');
+    expect(harness.node(1).runtime.inputs(harnessRunId, 'detector')).toBeNull();
     expect(harness.node(1).runtime.inputs('run2', 'server')).toBeNull();
   });
 
@@ -161,7 +161,7 @@ describe('a recording of Raft', () => {
   const protocol = findProtocol('raft');
   if (protocol === null) throw new Error('raft is not in the registry');
 
-  it('replays to byte-identical events, effects and state on every instance', () => {
+  it('reproduces byte-identical events, effects and state when replayed, for every process', () => {
     const harness = new RuntimeHarness({ nodes: 3, runtime: { recordInputs: { maxEvents: 150, maxBytes } } });
     for (const node of harness.nodes) {
       node.boot();
@@ -176,7 +176,7 @@ describe('a recording of Raft', () => {
     }
     for (const node of harness.nodes) {
       for (const name of ['server', 'client'] as const) {
-        const recording = node.runtime.inputs(harnessRun, name) ?? fail();
+        const recording = node.runtime.inputs(harnessRunId, name) ?? fail();
         const { events, end } = recording;
         expect(events.length).toBeGreaterThan(40);
         const actualSteps = node.steps.filter(({ instance }) => instance === name).slice(-events.length);

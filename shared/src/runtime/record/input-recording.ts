@@ -1,5 +1,5 @@
 import type { Effect, NodeId, Process, ProcessEvent } from '../../core/index.js';
-import { copyPlain } from '../messages/plain-copy.js';
+import { deepCopyPlainData } from '../messages/plain-copy.js';
 
 /**
  * A starting state of a `Process`, the events that followed, and the resulting state. Replaying the events
@@ -12,7 +12,7 @@ export type InputRecording = {
 };
 
 /** Limits for an instance's input recording. The byte limit may be exceeded by one event. */
-export type InputLimits = { readonly maxEvents: number; readonly maxBytes: number };
+export type InputRecordingLimits = { readonly maxEvents: number; readonly maxBytes: number };
 
 /**
  * A message recorded as its frame and decoded on demand. Frames need no copying, cannot be mutated by a
@@ -36,16 +36,16 @@ type Segment = {
  * available.
  */
 export class InputRecorder {
-  readonly #limits: InputLimits;
+  readonly #limits: InputRecordingLimits;
   readonly #decode: (frame: Uint8Array) => unknown;
   #older: Segment | null = null;
   #newer: Segment | null = null;
 
   /**
-   * Throws a `RangeError` unless `maxEvents` is at least 2 and `maxBytes` is positive. `decode` extracts the
-   * message from a frame.
+   * Creates a recorder. `decode` extracts the message from a frame. Throws a `RangeError` unless `maxEvents`
+   * is at least 2 and `maxBytes` is positive.
    */
-  constructor(limits: InputLimits, decode: (frame: Uint8Array) => unknown) {
+  constructor(limits: InputRecordingLimits, decode: (frame: Uint8Array) => unknown) {
     const { maxEvents, maxBytes } = limits;
     if (!Number.isSafeInteger(maxEvents) || maxEvents < 2 || !(maxBytes > 0)) {
       throw new RangeError(
@@ -80,7 +80,7 @@ export class InputRecorder {
     if (first === null) return null;
     const newer = this.#older === null ? [] : (this.#newer?.inputs ?? []);
     const events = [...first.inputs, ...newer].map((input) => this.#event(input));
-    return copyPlain({ state: first.state, events, end });
+    return deepCopyPlainData({ state: first.state, events, end });
   }
 
   #currentSegment(state: unknown): Segment {
@@ -88,7 +88,7 @@ export class InputRecorder {
     if (this.#newer !== null && this.#newer.inputs.length < maxEvents && this.#newer.bytes < maxBytes)
       return this.#newer;
     this.#older = this.#newer;
-    this.#newer = { state: copyPlain(state), inputs: [], bytes: 0 };
+    this.#newer = { state: deepCopyPlainData(state), inputs: [], bytes: 0 };
     return this.#newer;
   }
 
@@ -108,7 +108,7 @@ export function replayInputs<State, Message, Options>(
   recording: Pick<InputRecording, 'state' | 'events'>,
   onStep: (event: ProcessEvent<Message>, effects: readonly Effect<Message>[]) => void = () => undefined,
 ): State {
-  const { state, events } = copyPlain({ state: recording.state, events: recording.events });
+  const { state, events } = deepCopyPlainData({ state: recording.state, events: recording.events });
   for (const event of events as readonly ProcessEvent<Message>[])
     onStep(event, process.step(state as State, event));
   return state as State;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { encodeEnvelope, encodeOpenSession, encodeOperation } from '../../store/index.js';
-import { maxProposedEntries } from '../../trace/index.js';
+import { maxProposedCommandsPerEvent } from '../../trace/index.js';
 import { ProposalReporter } from './proposal-reporter.js';
 
 const putCommand = (value: string, client = 'n2'): Uint8Array =>
@@ -30,7 +30,7 @@ test('reports each accepted proposal once and in order, including empty ones', (
   expect(reporter.takeEvents()).toEqual([]);
 });
 
-test('reports only the newest proposals and their first commands, and skips those without text', () => {
+test('traces only the first commands of the newest proposals, and skips proposals with no text to display', () => {
   const reporter = new ProposalReporter();
   reporter.add([proposal(1, encodeOpenSession('n2', 'a'))]);
   expect(reporter.takeEvents()).toEqual([]);
@@ -40,5 +40,5 @@ test('reports only the newest proposals and their first commands, and skips thos
   const events = reporter.takeEvents();
   expect(events.at(-1)?.sequence).toBe(39);
   expect(events.length).toBeLessThan(40);
-  for (const { entries } of events) expect(entries).toHaveLength(maxProposedEntries);
+  for (const { entries } of events) expect(entries).toHaveLength(maxProposedCommandsPerEvent);
 });

@@ -1,6 +1,6 @@
-import type { Proposal } from '../../core/index.js';
+import type { AcceptedCommandBatch } from '../../core/index.js';
 import { describeEntry } from '../../store/index.js';
-import { maxCommandTextLength, maxProposedEntries, type TraceBody } from '../../trace/index.js';
+import { maxCommandTextLength, maxProposedCommandsPerEvent, type TraceEventBody } from '../../trace/index.js';
 import { truncateText } from '../../wire/index.js';
 
 /** Maximum number of proposals reported per flush. If more were accepted, the newest are reported. */
@@ -8,17 +8,17 @@ const maxPending = 8;
 
 /** Reports to the trace the commands that this node has accepted but that are not committed yet. */
 export class ProposalReporter {
-  #waiting: readonly Proposal[] = [];
+  #waiting: readonly AcceptedCommandBatch[] = [];
 
-  checkpoint(): readonly Proposal[] {
+  checkpoint(): readonly AcceptedCommandBatch[] {
     return this.#waiting;
   }
 
-  restore(waiting: readonly Proposal[]): void {
+  restore(waiting: readonly AcceptedCommandBatch[]): void {
     this.#waiting = waiting;
   }
 
-  add(proposals: readonly Proposal[]): void {
+  add(proposals: readonly AcceptedCommandBatch[]): void {
     if (proposals.length > 0) this.#waiting = [...this.#waiting, ...proposals].slice(-maxPending);
   }
 
@@ -26,11 +26,11 @@ export class ProposalReporter {
    * Returns `proposed` events for the pending proposals. Skips proposals that contain only commands without
    * text, such as opening a session, but reports empty ones.
    */
-  takeEvents(): readonly Extract<TraceBody, { type: 'proposed' }>[] {
+  takeEvents(): readonly Extract<TraceEventBody, { type: 'proposed' }>[] {
     const waiting = this.#waiting;
     this.#waiting = [];
     return waiting.flatMap(({ sequence, epoch, digest, commands }) => {
-      const entries = commands.slice(0, maxProposedEntries).flatMap((command) => {
+      const entries = commands.slice(0, maxProposedCommandsPerEvent).flatMap((command) => {
         const written = describeEntry(command);
         if (written === null) return [];
         const { author, text, request } = written;

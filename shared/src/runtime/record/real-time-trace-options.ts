@@ -3,13 +3,14 @@ import type { RuntimeOptions } from '../runtime.js';
 /** The trace flush interval and rate limits of a live runtime at normal speed. */
 export const realTimeTraceOptions = {
   /**
-   * Viewers cannot follow millisecond messages anyway, and every batch competes with protocol traffic: it
-   * goes from each node to every other through the same main threads.
+   * Interval between trace batches, in ms. A shorter one would not help viewers, and every batch competes
+   * with protocol traffic because each node sends it to all others.
    */
   traceEveryMs: 200,
   /**
-   * Limits a node to about a hundred droppable events per second, beyond which the screen shows a summary.
-   * Every tab in the room decodes, validates and draws each event.
+   * Rate limits that allow each node about a hundred non-essential trace events per second. Beyond that, the
+   * UI shows a summary. The limits are needed because every tab in the room decodes, validates and draws each
+   * event.
    */
   traceLimits: {
     eventsPerSecond: 120,

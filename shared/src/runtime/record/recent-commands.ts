@@ -1,9 +1,12 @@
-import type { Delivery } from '../../core/index.js';
-import { entryText } from '../../store/index.js';
+import type { DeliveredBroadcast } from '../../core/index.js';
+import { formatLogEntryText } from '../../store/index.js';
 import { maxCommandTextLength, maxRecentCommands } from '../../trace/index.js';
-import { previewPayload, truncateText } from '../../wire/index.js';
+import { formatPayloadPreview, truncateText } from '../../wire/index.js';
 
-/** More items are stored than are shown, because entries that open or renew a session have no text. */
+/**
+ * Maximum number of recent commands that are stored. It is more than the UI shows, because commands that open
+ * or renew a session have no text to display.
+ */
 const maxItems = 64;
 
 /** A log entry's command, or the payload of a broadcast. */
@@ -16,7 +19,10 @@ export type RecentCommandsCheckpoint = readonly CommittedItem[];
  */
 export class RecentCommands {
   #items: readonly CommittedItem[] = [];
-  /** Caches the texts, which are requested five times a second and rarely change. */
+  /**
+   * The display texts last computed, and the commands that they were computed from. They are cached because
+   * they are requested five times a second and rarely change.
+   */
   #cache: { readonly of: readonly CommittedItem[]; readonly texts: readonly string[] } | null = null;
 
   /** Adds committed log entries, in log order. */
@@ -25,7 +31,7 @@ export class RecentCommands {
   }
 
   /** Adds a delivered broadcast, or the value chosen by a single-decree protocol. */
-  deliver({ payload }: Delivery): void {
+  deliver({ payload }: DeliveredBroadcast): void {
     this.#append([{ payload }]);
   }
 
@@ -57,6 +63,6 @@ export class RecentCommands {
 }
 
 function textOf(item: CommittedItem): string | null {
-  if ('payload' in item) return previewPayload(item.payload, maxCommandTextLength);
-  return item.command === null ? null : entryText(item.command);
+  if ('payload' in item) return formatPayloadPreview(item.payload, maxCommandTextLength);
+  return item.command === null ? null : formatLogEntryText(item.command);
 }

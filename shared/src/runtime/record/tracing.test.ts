@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { harnessRun, RuntimeHarness } from '../../sim/testing/index.js';
-import { unlimitedTrace } from '../../trace/index.js';
+import { harnessRunId, RuntimeHarness } from '../../sim/testing/index.js';
+import { unlimitedTraceLimits } from '../../trace/index.js';
 
-/** Allows ten droppable events in total. */
-const tenAtOnce = { ...unlimitedTrace, eventsBurst: 10, eventsPerSecond: 0 };
+/** Trace rate limits that allow only ten rate-limited events in total. */
+const tenAtOnce = { ...unlimitedTraceLimits, eventsBurst: 10, eventsPerSecond: 0 };
 
 describe('runtime tracing', () => {
-  it("numbers an incarnation's events consecutively and in time order", () => {
+  it('numbers a node’s trace events consecutively and in time order until it restarts', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
     for (let i = 0; i < 20; i++) harness.node(1).sendText(harness.node(2), `${i}`);
     harness.run(100);
@@ -16,7 +16,7 @@ describe('runtime tracing', () => {
     expect(new Set(trace.map(({ incarnation }) => incarnation))).toEqual(new Set([1]));
   });
 
-  it('gives the sent and delivered events the same message id and increasing Lamport clocks', () => {
+  it('gives a message’s `sent` and `delivered` events the same message id and increasing Lamport clocks', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
     harness.node(1).sendText(harness.node(2), 'a');
     harness.run(50);
@@ -25,7 +25,7 @@ describe('runtime tracing', () => {
     expect(sent).toMatchObject({
       to: 'n2',
       info: { kind: 'say', summary: { text: 'a' } },
-      run: harnessRun,
+      run: harnessRunId,
       instance: 'server',
     });
     expect(sent?.bytes).toBeGreaterThan(10);
@@ -59,7 +59,7 @@ describe('runtime tracing', () => {
     const node = harness.node(1);
     node.performEffects([{ type: 'persist', write: 1, ops: [{ kind: 'set', key: 'k', value: 1 }] }]);
     harness.run(20);
-    node.runtime.stopRun(harnessRun);
+    node.runtime.stopRun(harnessRunId);
     harness.startRun(node);
     harness.run(20);
     const started = node.traced('started').map(({ instance, recovered }) => `${instance} ${recovered}`);
@@ -90,7 +90,7 @@ describe('runtime tracing', () => {
     });
   });
 
-  it('includes the complete visible state in a keyframe', () => {
+  it('includes everything that the UI shows of a node in a full-state (keyframe) event', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     const node = harness.node(1);
     node.performEffects([
@@ -102,12 +102,12 @@ describe('runtime tracing', () => {
     harness.run(20);
     expect(node.traced('keyframe').find(({ instance }) => instance === 'server')).toMatchObject({
       observation: { role: 'toy', lastIndex: 1 },
-      digest: node.runtime.run(harnessRun)?.instance('server')?.digest,
+      digest: node.runtime.run(harnessRunId)?.instance('server')?.digest,
       timers: { t: { dueAtMs: expect.any(Number) } },
       timeScale: 1 / 2,
       paused: true,
     });
-    expect(node.traced('pace').at(-1)).toMatchObject({ timeScale: 1 / 2, paused: true, run: harnessRun });
+    expect(node.traced('pace').at(-1)).toMatchObject({ timeScale: 1 / 2, paused: true, run: harnessRunId });
   });
 
   it('traces the speed of a run that starts in slow motion', () => {
@@ -117,10 +117,10 @@ describe('runtime tracing', () => {
     node.runtime.setTimeScale(1 / 20, false);
     harness.startRun(node);
     harness.run(20);
-    expect(node.traced('pace')).toMatchObject([{ timeScale: 1 / 20, paused: false, run: harnessRun }]);
+    expect(node.traced('pace')).toMatchObject([{ timeScale: 1 / 20, paused: false, run: harnessRunId }]);
   });
 
-  it('counts events dropped by the rate limit and still traces every applied entry', () => {
+  it('still traces every applied log entry when the rate limit drops other events', () => {
     const harness = new RuntimeHarness({ nodes: 1, runtime: { traceLimits: tenAtOnce } }).start();
     const node = harness.node(1);
     node.trace = [];
@@ -131,7 +131,7 @@ describe('runtime tracing', () => {
     expect(node.traced('applied').map(({ last }) => last)).toEqual(
       Array.from({ length: 50 }, (_, i) => i + 1),
     );
-    expect(node.traced('gap')).toMatchObject([{ missing: 40, reports: 0, run: harnessRun }]);
+    expect(node.traced('gap')).toMatchObject([{ missing: 40, reports: 0, run: harnessRunId }]);
     expect(node.traced('delivered')).toHaveLength(10);
   });
 
@@ -152,7 +152,7 @@ describe('runtime tracing', () => {
     expect(node.traced('note').length).toBeLessThan(80);
   });
 
-  it('keeps flushing events that did not fit into one batch while idle', () => {
+  it('keeps sending batches while the node is idle if events did not fit into the previous batch', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     const node = harness.node(1);
     for (let i = 0; i < 3_000; i++) node.performEffects([{ type: 'note', code: 'a-vote', data: { i } }]);
@@ -169,7 +169,7 @@ describe('runtime tracing', () => {
     harness.node(1).injectMessage('n2', { type: 'break', rule: 'toys never break' });
     const why = expect.stringContaining('toys never break');
     expect(harness.node(1).trace.slice(-2)).toMatchObject([
-      { type: 'crashed', why, run: harnessRun },
+      { type: 'crashed', why, run: harnessRunId },
       { type: 'crashed', why, run: 'run2' },
     ]);
   });

@@ -2,18 +2,18 @@ import { describe, expect, it } from 'vitest';
 import type { AnyProtocol, Signed } from '../../core/index.js';
 import { type FaultInput, parseFault } from '../../faults/index.js';
 import {
-  type Claim,
-  fakeCrypto,
+  createFakeCrypto,
   type HarnessNode,
   type HarnessOptions,
-  harnessRun,
+  harnessRunId,
   RuntimeHarness,
   type ToyEffect,
   type ToyMessage,
+  type ToySignedStatement,
   toyProtocol,
 } from '../../sim/testing/index.js';
 import { decodeFrame, encodeFrame, type Frame } from '../../wire/index.js';
-import { maxBulkFrames, snapshotRetryMs } from '../limits.js';
+import { maxQueuedSnapshotFrames, snapshotRetryMs } from '../limits.js';
 
 const hello: ToyMessage = { type: 'say', text: 'a snapshot' };
 const sendTo = (to: string, message: ToyMessage = hello): ToyEffect => ({
@@ -21,7 +21,7 @@ const sendTo = (to: string, message: ToyMessage = hello): ToyEffect => ({
   to,
   message,
 });
-const claim: Signed<Claim> = {
+const claim: Signed<ToySignedStatement> = {
   signer: 'n1',
   instance: 'server',
   statement: 'claim',
@@ -34,7 +34,7 @@ const arrived = (node: HarnessNode): string[] =>
   node.eventsOfType('deliver').flatMap(({ from, snapshot }) => (snapshot === undefined ? [] : [from]));
 const setFaults = (node: HarnessNode, ...faults: readonly FaultInput[]): void =>
   node.runtime.setFaults(
-    harnessRun,
+    harnessRunId,
     faults.map((fault, i) => ({ id: `f${i}`, fault: parseFault(fault) })),
   );
 
@@ -105,15 +105,15 @@ describe('sending snapshots', () => {
     const { harness, chunks } = harnessWith({ passes: () => false });
     const before = chunks().length;
     harness.node(1).performEffects([sendTo('n2')]);
-    harness.node(1).runtime.stopRun(harnessRun);
+    harness.node(1).runtime.stopRun(harnessRunId);
     harness.run(5 * snapshotRetryMs);
     expect(chunks().length - before).toBe(0);
     expect(harness.node(1).traced('snapshot').at(-1)?.phase).toBe('sending');
   });
 
-  it("waits for the announcement's signature and for a pause to end, and sends nothing after a stop", () => {
+  it('does not start a transfer until its accompanying message is signed and the cluster is unpaused, or after a stop', () => {
     const crypto: HarnessOptions['crypto'] = (node, scheduler) => {
-      const realCrypto = fakeCrypto(node);
+      const realCrypto = createFakeCrypto(node);
       return {
         ...realCrypto,
         sign: (...args) => void scheduler.schedule(10, () => realCrypto.sign(...args)),
@@ -129,7 +129,7 @@ describe('sending snapshots', () => {
     harness.run(5);
     expect([chunks().length, harness.node(2).texts()]).toEqual([1, ['a claim']]);
     harness.node(1).performEffects([sendTo('n3', { type: 'claim', claim: { ...claim } })]);
-    harness.node(1).runtime.stopRun(harnessRun);
+    harness.node(1).runtime.stopRun(harnessRunId);
     harness.run(50);
     expect(chunks()).toHaveLength(1);
   });
@@ -139,7 +139,7 @@ describe('sending snapshots', () => {
     setFaults(harness.node(2), { kind: 'delay', from: 'n1', to: 'n2', ms: 500 });
     harness.node(1).performEffects([sendTo('n2')]);
     const [chunk] = chunks();
-    const refusal = { kind: 'snapshotAck', run: harnessRun, to: 'server', received: 0, ok: false } as const;
+    const refusal = { kind: 'snapshotAck', run: harnessRunId, to: 'server', received: 0, ok: false } as const;
     for (const transfer of [chunk?.transfer ?? 0, 7])
       harness.node(1).receive('n3', encodeFrame({ ...refusal, transfer }));
     harness.node(1).receive('n2', encodeFrame({ ...refusal, transfer: 7 }));
@@ -151,7 +151,7 @@ describe('sending snapshots', () => {
 describe('receiving snapshots', () => {
   const chunk = {
     kind: 'snapshotChunk',
-    run: harnessRun,
+    run: harnessRunId,
     to: 'server',
     transfer: 1,
     offset: 0,
@@ -160,7 +160,7 @@ describe('receiving snapshots', () => {
     announcement: hello,
   } as const;
 
-  it('drops waiting chunks when their link is cut, even if it heals before they are due', () => {
+  it('drops queued chunks when their link is cut, even if the link heals before they are due', () => {
     const { harness } = harnessWith();
     harness.node(2).runtime.setTimeScale(1, true);
     harness.node(1).performEffects([sendTo('n2')]);
@@ -183,7 +183,7 @@ describe('receiving snapshots', () => {
     expect(frames).toEqual([]);
   });
 
-  it('frees the slot when a complete snapshot is dropped by a cut or has a forged announcement', () => {
+  it('frees the capacity of a received snapshot that is dropped because of a cut link or a forged signature', () => {
     const { harness, frames } = harnessWith();
     const node = harness.node(2);
     const acknowledged = () =>
@@ -203,7 +203,7 @@ describe('receiving snapshots', () => {
     expect([arrived(node), node.traced('lost'), node.failures]).toEqual([['n1'], [], []]);
   });
 
-  it('delivers the announcement as parsed by the protocol', () => {
+  it('delivers the message that accompanies a snapshot in the form that the protocol’s parser returns', () => {
     const parseMessage = (body: unknown): ToyMessage => {
       const message = toyProtocol.parseMessage(body, 'server');
       return message.type === 'say' ? { ...message, text: message.text.toUpperCase() } : message;
@@ -214,14 +214,14 @@ describe('receiving snapshots', () => {
     expect(harness.node(2).texts()).toEqual(['A SNAPSHOT']);
   });
 
-  it('limits one sender to half of the frame buffer while paused', () => {
+  it('lets one sender fill at most half of the chunk queue while the cluster is paused', () => {
     const { harness, frames } = harnessWith();
     harness.node(2).runtime.setTimeScale(1, true);
-    for (let i = 0; i < maxBulkFrames; i++)
+    for (let i = 0; i < maxQueuedSnapshotFrames; i++)
       harness.node(2).receive('n3', encodeFrame({ ...chunk, offset: 1, total: 2, announcement: null }));
     harness.node(2).runtime.setTimeScale(1, false);
     harness.run(20);
-    expect(frames).toHaveLength(maxBulkFrames / 2);
+    expect(frames).toHaveLength(maxQueuedSnapshotFrames / 2);
   });
 
   it('ignores chunks for an instance that has not started', () => {

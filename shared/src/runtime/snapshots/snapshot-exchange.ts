@@ -5,27 +5,27 @@ import {
   nextUint32,
   type RandomState,
   seedRandom,
-  serverInstance,
+  serverInstanceName,
   type TimerPosition,
 } from '../../core/index.js';
-import type { TraceBody } from '../../trace/index.js';
+import type { TraceEventBody } from '../../trace/index.js';
 import { decodeFrame, encodeFrame, type Frame } from '../../wire/index.js';
 import type { RuntimeContext } from '../context.js';
 import type { Instance } from '../instance.js';
 import type { LocalSnapshot } from '../instance-context.js';
 import {
   maxBulkBytes,
-  maxBulkFrames,
-  minSnapshotSlots,
+  maxQueuedSnapshotFrames,
+  minConcurrentIncomingSnapshots,
   slowMotionBulkTransitMs,
-  snapshotAbandonedMs,
+  snapshotAbandonTimeoutMs,
   snapshotRetryMs,
 } from '../limits.js';
 import type { FaultyLinks } from '../links/faulty-links.js';
 import { Inbox, type InboxCheckpoint } from '../messages/inbox.js';
 import type { MessageSigner } from '../messages/signing.js';
 import type { RunSpec } from '../run-spec.js';
-import type { Cancel } from '../time/cluster-clock.js';
+import type { CancelCallback } from '../time/cluster-clock.js';
 import {
   type ReceiverCheckpoint,
   type SenderCheckpoint,
@@ -34,8 +34,8 @@ import {
 } from './snapshot-transfer.js';
 
 /** A chunk or acknowledgement of a snapshot transfer. */
-export type BulkFrame = Extract<Frame, { kind: 'snapshotChunk' | 'snapshotAck' }>;
-type ChunkFrame = Extract<BulkFrame, { kind: 'snapshotChunk' }>;
+export type SnapshotTransferFrame = Extract<Frame, { kind: 'snapshotChunk' | 'snapshotAck' }>;
+type ChunkFrame = Extract<SnapshotTransferFrame, { kind: 'snapshotChunk' }>;
 /** A snapshot to be sent to another node, with the message that announces it. */
 export type OutgoingSnapshot = {
   readonly name: InstanceName;
@@ -66,14 +66,17 @@ export type SnapshotExchangeCheckpoint = {
 };
 
 /** The services that a `SnapshotExchange` needs from its run. */
-export type SnapshotExchangeContext = {
+export type SnapshotExchangeDependencies = {
   readonly runtime: RuntimeContext;
   readonly spec: RunSpec;
   readonly links: FaultyLinks;
   readonly signing: MessageSigner;
   readonly instance: (name: InstanceName) => Instance | undefined;
-  readonly trace: (name: InstanceName, body: TraceBody) => void;
-  /** Returns the part of `fullMs` that slow motion adds as transit time, in cluster ms. */
+  readonly trace: (name: InstanceName, body: TraceEventBody) => void;
+  /**
+   * Returns the artificial transit delay at the current speed, in cluster ms. It is 0 at normal speed and
+   * approaches `fullMs` as the cluster slows down.
+   */
   readonly transitMs: (fullMs: number) => number;
   /** Queues a complete snapshot behind its sender's messages. Returns false if the inbox is full. */
   readonly onArrive: (name: InstanceName, from: NodeId, snapshot: ArrivedSnapshot) => boolean;
@@ -81,31 +84,34 @@ export type SnapshotExchangeContext = {
 
 /** Sends and receives the snapshots of one run's instances in chunks, separately from protocol messages. */
 export class SnapshotExchange {
-  readonly #context: SnapshotExchangeContext;
-  /** Incoming chunks and acknowledgements, with announcements already parsed. */
-  readonly #inbox: Inbox<BulkFrame>;
+  readonly #context: SnapshotExchangeDependencies;
+  /**
+   * The queue of incoming snapshot chunks and acknowledgements. The protocol message that accompanies a
+   * snapshot has already been parsed.
+   */
+  readonly #inbox: Inbox<SnapshotTransferFrame>;
   readonly #receivers = new Map<InstanceName, SnapshotReceiver>();
   readonly #transfers = new Map<number, Outgoing>();
   /** The last unfinished transfer, by instance and receiver. */
   readonly #unfinished = new Map<string, UnfinishedTransfer>();
   /**
-   * Starts at a different value in each incarnation, so that a receiver cannot mistake a new transfer for one
-   * from before a restart.
+   * The number of the next outgoing transfer. It starts at a different value after each restart, so that a
+   * receiver cannot mistake a new transfer for an earlier one.
    */
   #nextTransfer: number;
-  #cancelCleanup: Cancel | null = null;
-  /** Transfers whose announcement was signed while the cluster was paused. */
-  readonly #waiting = new Map<OutgoingSnapshot, Cancel>();
+  #cancelCleanup: CancelCallback | null = null;
+  /** The snapshot transfers that became ready while the cluster was paused, and start when it resumes. */
+  readonly #waiting = new Map<OutgoingSnapshot, CancelCallback>();
   #closed = false;
 
-  constructor(context: SnapshotExchangeContext) {
+  constructor(context: SnapshotExchangeDependencies) {
     this.#context = context;
     const { runtime, spec } = context;
     const random: RandomState = seedRandom(runtime.seed, `${runtime.incarnation} ${spec.run} transfer`);
     this.#nextTransfer = nextUint32(random);
     this.#inbox = new Inbox(
       runtime.clock,
-      { messages: maxBulkFrames, bytes: maxBulkBytes },
+      { messages: maxQueuedSnapshotFrames, bytes: maxBulkBytes },
       {
         deliver: (from, frame) => this.#deliver(from, frame),
         // Only the announcement is signed, and it is verified when the snapshot is complete.
@@ -176,7 +182,7 @@ export class SnapshotExchange {
    * delay faults apply as for messages, but the injected delay is capped at the retry interval. Otherwise a
    * delay longer than all retries would block snapshots permanently.
    */
-  receive(from: NodeId, frame: BulkFrame, bytes: number): void {
+  receive(from: NodeId, frame: SnapshotTransferFrame, bytes: number): void {
     const { links, transitMs } = this.#context;
     const parsed = this.#parse(frame);
     const delayMs = Math.min(links.delay(from).delayMs, snapshotRetryMs);
@@ -184,7 +190,7 @@ export class SnapshotExchange {
     this.#inbox.add(from, parsed, bytes, delayMs + transitMs(slowMotionBulkTransitMs));
   }
 
-  #parse(frame: Frame): BulkFrame {
+  #parse(frame: Frame): SnapshotTransferFrame {
     assert(
       frame.kind === 'snapshotChunk' || frame.kind === 'snapshotAck',
       'the frame belongs to a snapshot transfer',
@@ -279,7 +285,7 @@ export class SnapshotExchange {
     instance(name)?.dispatch({ type: 'snapshotSent', to, ok });
   }
 
-  #deliver(from: NodeId, frame: BulkFrame): void {
+  #deliver(from: NodeId, frame: SnapshotTransferFrame): void {
     const { runtime, links } = this.#context;
     if (links.isCut(from, runtime.self)) return;
     if (frame.kind === 'snapshotChunk') return this.#receiveChunk(from, frame);
@@ -293,7 +299,7 @@ export class SnapshotExchange {
     if (instance?.running !== true) return;
     const receiver = this.#receiver(frame.to);
     // Only the server has a store.
-    if (frame.to !== serverInstance) return this.#transmit(from, receiver.refuse(frame));
+    if (frame.to !== serverInstanceName) return this.#transmit(from, receiver.refuse(frame));
     const { ack, whole } = receiver.handleChunk(from, frame, runtime.clock.nowMs());
     this.#transmit(from, ack);
     this.#scheduleCleanup();
@@ -306,7 +312,7 @@ export class SnapshotExchange {
   /** Schedules the removal of abandoned transfers, even if no further frame arrives. */
   #scheduleCleanup(): void {
     const { clock } = this.#context.runtime;
-    this.#cancelCleanup ??= clock.schedule(snapshotAbandonedMs, () => this.#cleanUp());
+    this.#cancelCleanup ??= clock.schedule(snapshotAbandonTimeoutMs, () => this.#cleanUp());
   }
 
   #cleanUp(): void {
@@ -326,14 +332,14 @@ export class SnapshotExchange {
       // Keep one slot free even if every Byzantine node occupies one.
       const maxByzantine = protocol.faultModel.maxByzantineNodes?.(voters.length, options) ?? 0;
       const isVoter = (node: NodeId): boolean => (instance(name)?.observe().voters ?? voters).includes(node);
-      receiver = new SnapshotReceiver(Math.max(minSnapshotSlots, maxByzantine + 1), isVoter);
+      receiver = new SnapshotReceiver(Math.max(minConcurrentIncomingSnapshots, maxByzantine + 1), isVoter);
       this.#receivers.set(name, receiver);
     }
     return receiver;
   }
 
   /** Sends a frame subject to injected faults. These frames are too numerous to trace. */
-  #transmit(to: NodeId, frame: BulkFrame): void {
+  #transmit(to: NodeId, frame: SnapshotTransferFrame): void {
     const { runtime, links } = this.#context;
     const { copies } = links.applyOnSend(to);
     const bytes = runtime.encode(frame);
@@ -341,7 +347,10 @@ export class SnapshotExchange {
   }
 }
 
-/** Identifies a destination, to which only one transfer runs at a time. */
+/**
+ * Returns the map key for a snapshot's destination (process and node). Only one transfer to a destination
+ * runs at a time.
+ */
 function keyOf({ name, to }: OutgoingSnapshot): string {
   return `${name} ${to}`;
 }

@@ -5,7 +5,7 @@ import {
   maxSnapshotBytes,
   maxSnapshotRetries,
   partialSnapshotRetentionMs,
-  snapshotAbandonedMs,
+  snapshotAbandonTimeoutMs,
   snapshotChunkBytes,
   snapshotRetryMs,
 } from '../limits.js';
@@ -40,7 +40,7 @@ describe('SnapshotSender', () => {
     return { transfer, chunks, ends, acknowledge, run, offsets: () => chunks.map(({ offset }) => offset) };
   }
 
-  it('sends one chunk at a time, the first with the announcement, and finishes on the last acknowledgement', () => {
+  it('sends one chunk at a time, and finishes when the last chunk is acknowledged', () => {
     const { chunks, ends, acknowledge, run } = sending();
     for (const received of [1, 2]) acknowledge(received * snapshotChunkBytes);
     expect(chunks.map(({ offset, data, announcement }) => [offset, data.length, announcement])).toEqual([
@@ -54,7 +54,7 @@ describe('SnapshotSender', () => {
     expect([chunks.length, ends]).toEqual([3, [true]]);
   });
 
-  it('ignores acknowledgements that show no progress or exceed the size', () => {
+  it('ignores acknowledgements that show no progress or exceed the snapshot’s size', () => {
     const { acknowledge, offsets } = sending();
     acknowledge(0);
     acknowledge(snapshotChunkBytes);
@@ -70,7 +70,7 @@ describe('SnapshotSender', () => {
     expect([ends, offsets()]).toEqual([[false], [0]]);
   });
 
-  it('retries an unacknowledged chunk up to the limit, which resets on progress', () => {
+  it('retries an unacknowledged chunk a limited number of times, and resets the count when a chunk is acknowledged', () => {
     const { ends, acknowledge, run, offsets } = sending();
     run(snapshotRetryMs - 1);
     expect(offsets()).toEqual([0]);
@@ -142,7 +142,7 @@ describe('SnapshotReceiver', () => {
     expect(receiver.handleChunk('v1', chunk(third), 0).whole).toBeNull();
   });
 
-  it('uses the latest announcement', () => {
+  it('delivers the most recent protocol message that accompanied the snapshot', () => {
     const receiver = new SnapshotReceiver(1, voters);
     for (const announcement of ['older', 'newer']) receiver.handleChunk('v1', chunk(0, { announcement }), 0);
     receiver.handleChunk('v1', chunk(snapshotChunkBytes), 0);
@@ -165,14 +165,17 @@ describe('SnapshotReceiver', () => {
       if (isDisconnected.length > 0) receiver.markDisconnected('v1');
       return received(receiver, 'v1', chunk(snapshotChunkBytes), 1_000 + nowMs);
     };
-    expect([at(snapshotAbandonedMs - 1), at(snapshotAbandonedMs)]).toEqual([2 * snapshotChunkBytes, 0]);
+    expect([at(snapshotAbandonTimeoutMs - 1), at(snapshotAbandonTimeoutMs)]).toEqual([
+      2 * snapshotChunkBytes,
+      0,
+    ]);
     expect([at(partialSnapshotRetentionMs - 1, true), at(partialSnapshotRetentionMs, true)]).toEqual([
       2 * snapshotChunkBytes,
       0,
     ]);
   });
 
-  it("keeps a complete snapshot until it is delivered and defers the sender's next one", () => {
+  it('accepts no new snapshot from a sender until its previous complete snapshot has been delivered', () => {
     const receiver = new SnapshotReceiver(1, voters);
     expect(receiver.handleChunk('v1', small(1), 0).whole).not.toBeNull();
     expect(receiver.removeAbandoned(9 * partialSnapshotRetentionMs)).toBe(true);
@@ -182,10 +185,10 @@ describe('SnapshotReceiver', () => {
     expect(received(receiver, 'v2', small(1), 0)).toBe(1);
     expect(received(receiver, 'v1', small(2), 0)).toBeNull();
     receiver.delivered('v2');
-    expect(receiver.removeAbandoned(snapshotAbandonedMs)).toBe(false);
+    expect(receiver.removeAbandoned(snapshotAbandonTimeoutMs)).toBe(false);
   });
 
-  it('reserves a slot only on the first chunk and never evicts a complete snapshot', () => {
+  it('reserves capacity for a transfer only on its first chunk, and never evicts a complete snapshot', () => {
     const receiver = new SnapshotReceiver(1, voters);
     expect(received(receiver, 'v1', chunk(snapshotChunkBytes))).toBe(0);
     expect(received(receiver, 'v2', small(1))).toBe(1);
@@ -193,7 +196,7 @@ describe('SnapshotReceiver', () => {
     expect(received(receiver, 'v1', small(1))).toBeNull();
   });
 
-  it("evicts a disconnected transfer first, then a non-voter's in favour of a voter's", () => {
+  it('when full, evicts a transfer whose link is down first, and otherwise a non-voter’s transfer to admit a voter’s', () => {
     const begun = ['v1', 'x1', 'v2'];
     const survives = (node: string, newcomer: string, cutOff: readonly string[]): boolean => {
       const receiver = new SnapshotReceiver(begun.length, voters);

@@ -4,11 +4,11 @@ import {
   maxSnapshotBytes,
   maxSnapshotRetries,
   partialSnapshotRetentionMs,
-  snapshotAbandonedMs,
+  snapshotAbandonTimeoutMs,
   snapshotChunkBytes,
   snapshotRetryMs,
 } from '../limits.js';
-import type { Cancel, ClusterClock } from '../time/cluster-clock.js';
+import type { CancelCallback, ClusterClock } from '../time/cluster-clock.js';
 
 type Address = { readonly run: string; readonly to: string };
 type ChunkFrame = Extract<Frame, { kind: 'snapshotChunk' }>;
@@ -42,7 +42,7 @@ export class SnapshotSender {
   #offset = 0;
   #retries = 0;
   #restarts = 0;
-  #cancel: Cancel | null = null;
+  #cancel: CancelCallback | null = null;
 
   /** Starts the transfer, or resumes it from a checkpoint. */
   constructor(options: SnapshotSenderOptions, checkpoint: SenderCheckpoint | null = null) {
@@ -118,12 +118,15 @@ export type ReceiverCheckpoint = readonly (readonly [from: NodeId, IncomingTrans
 
 type IncomingTransfer = {
   readonly transfer: number;
-  /** The latest announcement. A resumed transfer may be announced in another epoch. */
+  /**
+   * The protocol message that most recently accompanied this snapshot. It can change, because a transfer may
+   * be resumed in a later epoch.
+   */
   announcement: unknown;
   readonly total: number;
   /**
-   * Emptied once the snapshot is complete. The remaining fields serve only to acknowledge retransmitted
-   * chunks.
+   * The chunks received so far. The list is emptied once the snapshot is complete, after which this record
+   * serves only to acknowledge retransmitted chunks.
    */
   chunks: Uint8Array[];
   received: number;
@@ -136,7 +139,7 @@ type IncomingTransfer = {
 };
 
 export type CompleteSnapshot = { readonly announcement: unknown; readonly data: Uint8Array };
-export type ChunkResult = { readonly ack: AckFrame; readonly whole: CompleteSnapshot | null };
+export type ReceiveChunkResult = { readonly ack: AckFrame; readonly whole: CompleteSnapshot | null };
 
 /**
  * Reassembles incoming snapshots, at most one per sender. A newer transfer replaces the sender's older one. A
@@ -148,8 +151,8 @@ export class SnapshotReceiver {
   readonly #isVoter: (node: NodeId) => boolean;
 
   /**
-   * `slots` is the number of snapshots held at once, including those awaiting delivery. Transfers from voters
-   * take priority over others.
+   * Creates a receiver that holds at most `slots` snapshots at once, including those awaiting delivery.
+   * Transfers from voters take priority over others.
    */
   constructor(slots: number, isVoter: (node: NodeId) => boolean) {
     this.#slots = slots;
@@ -169,7 +172,7 @@ export class SnapshotReceiver {
    * `delivered` once that snapshot has left the inbox. An out-of-order chunk is acknowledged with the offset
    * to continue from.
    */
-  handleChunk(from: NodeId, frame: ChunkFrame, nowMs: number): ChunkResult {
+  handleChunk(from: NodeId, frame: ChunkFrame, nowMs: number): ReceiveChunkResult {
     this.removeAbandoned(nowMs);
     let receiving = this.#from.get(from);
     if (receiving?.transfer !== frame.transfer) {
@@ -219,7 +222,7 @@ export class SnapshotReceiver {
    */
   removeAbandoned(nowMs: number): boolean {
     for (const [from, { isDisconnected, isWaiting, lastChunkAtMs }] of this.#from) {
-      const timeoutMs = isDisconnected ? partialSnapshotRetentionMs : snapshotAbandonedMs;
+      const timeoutMs = isDisconnected ? partialSnapshotRetentionMs : snapshotAbandonTimeoutMs;
       if (!isWaiting && nowMs - lastChunkAtMs >= timeoutMs) this.#from.delete(from);
     }
     return this.#from.size > 0;

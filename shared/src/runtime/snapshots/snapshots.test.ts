@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { nextChance, seedRandom } from '../../core/index.js';
+import { nextBoolean, seedRandom } from '../../core/index.js';
 import { parseFault } from '../../faults/index.js';
 import {
   type HarnessNode,
   type HarnessOptions,
-  harnessRun,
+  harnessRunId,
   RuntimeHarness,
   type ToyEffect,
   type ToyMessage,
@@ -14,9 +14,9 @@ import { encodeEnvelope, encodeOpenSession, encodeOperation } from '../../store/
 import { decodeFrame, encodeFrame, type Frame } from '../../wire/index.js';
 import {
   maxSnapshotRetries,
-  minSnapshotSlots,
+  minConcurrentIncomingSnapshots,
   partialSnapshotRetentionMs,
-  snapshotAbandonedMs,
+  snapshotAbandonTimeoutMs,
   snapshotChunkBytes,
   snapshotRetryMs,
 } from '../limits.js';
@@ -51,10 +51,10 @@ const install = (index = entries): ToyEffect => ({
   meta: { epoch: 1 },
   ops: [],
 });
-/** An announcement that makes the receiver install the snapshot immediately. */
+/** Builds a message that accompanies a snapshot and makes the receiver install it immediately. */
 const toInstall = (effect = install()): ToyMessage => ({ type: 'do', effects: [effect] });
 const digest = (node: HarnessNode): string | undefined =>
-  node.runtime.run(harnessRun)?.instance('server')?.digest;
+  node.runtime.run(harnessRunId)?.instance('server')?.digest;
 /** Returns the number of complete snapshots delivered to the node. */
 const arrived = (node: HarnessNode): number =>
   node.eventsOfType('deliver').filter(({ snapshot }) => snapshot !== undefined).length;
@@ -84,7 +84,7 @@ function transferHarness(
 }
 
 describe('a snapshot transfer', () => {
-  it('is sent in chunks, delivered when complete, and makes the stores equal once installed', () => {
+  it('makes the receiver’s store equal to the sender’s once all chunks are installed', () => {
     const { harness, offsets } = transferHarness();
     harness.node(1).performEffects([sendTo('n2')]);
     harness.run(100);
@@ -125,7 +125,7 @@ describe('a snapshot transfer', () => {
 
   it.each([1, 2, 3, 4, 5, 6])('completes although a quarter of the frames are lost (seed %i)', (seed) => {
     const random = seedRandom(seed);
-    const { harness } = transferHarness(() => !nextChance(random, 0.25));
+    const { harness } = transferHarness(() => !nextBoolean(random, 0.25));
     harness.node(1).performEffects([sendTo('n2')]);
     harness.run(60_000);
     expect(arrived(harness.node(2))).toBe(1);
@@ -251,7 +251,7 @@ describe('a snapshot transfer', () => {
   it('does not multiply its traffic when frames are duplicated', () => {
     const { harness, offsets } = transferHarness();
     for (const node of harness.nodes) {
-      node.runtime.setFaults(harnessRun, [
+      node.runtime.setFaults(harnessRunId, [
         { id: 'f', fault: parseFault({ kind: 'duplicate', from: '*', to: '*' }) },
       ]);
     }
@@ -269,7 +269,7 @@ describe('a snapshot transfer', () => {
     expect(sent(harness.node(1))).toEqual([true]);
   });
 
-  it('is held by a pause and dropped by a cut', () => {
+  it('is delayed by a pause and dropped by a cut link', () => {
     const { harness } = transferHarness();
     harness.node(2).runtime.setTimeScale(1, true);
     harness.node(1).performEffects([sendTo('n2')]);
@@ -277,7 +277,9 @@ describe('a snapshot transfer', () => {
     expect(arrived(harness.node(2))).toBe(0);
     harness
       .node(2)
-      .runtime.setFaults(harnessRun, [{ id: 'f', fault: parseFault({ kind: 'cut', from: 'n1', to: 'n2' }) }]);
+      .runtime.setFaults(harnessRunId, [
+        { id: 'f', fault: parseFault({ kind: 'cut', from: 'n1', to: 'n2' }) },
+      ]);
     harness.node(2).runtime.setTimeScale(1, false);
     harness.run(500);
     expect(arrived(harness.node(2))).toBe(0);
@@ -330,7 +332,7 @@ describe('a snapshot transfer', () => {
       { id: 'there', fault: there },
       { id: 'back', fault: back },
     ];
-    for (const node of harness.nodes) node.runtime.setFaults(harnessRun, faults);
+    for (const node of harness.nodes) node.runtime.setFaults(harnessRunId, faults);
     harness.node(1).performEffects([sendTo('n2')]);
     harness.run(7 * Math.min(ms, snapshotRetryMs));
     expect(arrived(harness.node(2))).toBe(0);
@@ -340,7 +342,7 @@ describe('a snapshot transfer', () => {
 
   it('is discarded if the receiver does not install it on delivery, which frees its slot', () => {
     const { harness } = transferHarness();
-    const count = 2 * minSnapshotSlots;
+    const count = 2 * minConcurrentIncomingSnapshots;
     for (let i = 0; i < count; i++) {
       harness.node(1).performEffects([sendTo('n2')]);
       harness.run(500);
@@ -361,7 +363,7 @@ describe('unfinished snapshot transfers', () => {
       from,
       encodeFrame({
         kind: 'snapshotChunk',
-        run: harnessRun,
+        run: harnessRunId,
         to: 'server',
         transfer: 1,
         offset: 0,
@@ -371,7 +373,7 @@ describe('unfinished snapshot transfers', () => {
         ...fields,
       }),
     );
-  const others = Array.from({ length: minSnapshotSlots + 1 }, (_, i) => `n${i + 2}`);
+  const others = Array.from({ length: minConcurrentIncomingSnapshots + 1 }, (_, i) => `n${i + 2}`);
   /**
    * Creates a harness that records node 1's acknowledgements: the recipient, and whether the transfer is
    * accepted.
@@ -387,7 +389,11 @@ describe('unfinished snapshot transfers', () => {
       return true;
     };
     const membershipOf = () => ({ servers, isGroup: false, removed: [] });
-    const harness = new RuntimeHarness({ nodes: minSnapshotSlots + 2, passes, runtime: { membershipOf } });
+    const harness = new RuntimeHarness({
+      nodes: minConcurrentIncomingSnapshots + 2,
+      passes,
+      runtime: { membershipOf },
+    });
     for (const node of harness.nodes) {
       node.boot();
       harness.startRun(node, { protocol });
@@ -396,14 +402,14 @@ describe('unfinished snapshot transfers', () => {
     return { harness, answers, received };
   };
 
-  it('occupy a slot until they are abandoned', () => {
+  it('use up receiver capacity until they time out', () => {
     const { harness, answers } = ackHarness();
     for (const from of others) begin(harness, from);
-    expect(answers).toEqual(others.map((from, i) => [from, i < minSnapshotSlots]));
+    expect(answers).toEqual(others.map((from, i) => [from, i < minConcurrentIncomingSnapshots]));
     answers.splice(0);
     // A newer transfer from the same sender replaces the older one.
     begin(harness, 'n2', { transfer: 2 });
-    harness.run(snapshotAbandonedMs + 1);
+    harness.run(snapshotAbandonTimeoutMs + 1);
     for (const from of others.toReversed().slice(0, 2)) begin(harness, from, { transfer: 3 });
     expect(answers).toEqual([
       ['n2', true],
@@ -414,13 +420,13 @@ describe('unfinished snapshot transfers', () => {
 
   it('can be evicted once the link to their sender is down', () => {
     const { harness, answers } = ackHarness();
-    for (const from of others.slice(0, minSnapshotSlots)) begin(harness, from);
+    for (const from of others.slice(0, minConcurrentIncomingSnapshots)) begin(harness, from);
     harness.node(1).runtime.peerDown('n3');
     begin(harness, 'n6');
     expect(answers.at(-1)).toEqual(['n6', true]);
   });
 
-  it("are evicted in favour of a voter's if their sender is not a voter, but not the reverse", () => {
+  it('from a non-voter are evicted to admit one from a voter, but not the reverse', () => {
     const strangers = ['s1', 's2', 's3', 's4'];
     const protocol = { ...toyProtocol, voters: { ...toyProtocol.voters, canChange: true } };
     const { harness, answers } = ackHarness(protocol, ['n1', ...others, ...strangers]);
@@ -428,13 +434,13 @@ describe('unfinished snapshot transfers', () => {
     for (const from of others) begin(harness, from);
     begin(harness, 's1', { transfer: 2 });
     const taken = answers.filter(([, ok]) => ok).map(([to]) => to);
-    expect(taken).toEqual([...strangers, ...others.slice(0, minSnapshotSlots)]);
+    expect(taken).toEqual([...strangers, ...others.slice(0, minConcurrentIncomingSnapshots)]);
   });
 
-  it('leave a slot free even if every Byzantine node has started one', () => {
+  it('leave room for one more even if every Byzantine node has started one', () => {
     const { harness, answers } = ackHarness({
       ...toyProtocol,
-      faultModel: { ...toyProtocol.faultModel, maxByzantineNodes: () => minSnapshotSlots },
+      faultModel: { ...toyProtocol.faultModel, maxByzantineNodes: () => minConcurrentIncomingSnapshots },
     });
     for (const from of others) begin(harness, from);
     expect(answers.map(([, ok]) => ok)).toEqual(others.map(() => true));
@@ -444,7 +450,7 @@ describe('unfinished snapshot transfers', () => {
     const { harness, received } = ackHarness();
     begin(harness, 'n2', { total: 3 * snapshotChunkBytes });
     begin(harness, 'n2', { total: 3 * snapshotChunkBytes, offset: snapshotChunkBytes });
-    harness.run(2 * snapshotAbandonedMs);
+    harness.run(2 * snapshotAbandonTimeoutMs);
     begin(harness, 'n2', { total: 3 * snapshotChunkBytes, offset: 2 * snapshotChunkBytes });
     expect(received).toEqual([snapshotChunkBytes, 2 * snapshotChunkBytes, 0]);
   });
@@ -490,7 +496,7 @@ describe('an invalid snapshot', () => {
     const { harness } = transferHarness();
     const chunk = {
       kind: 'snapshotChunk',
-      run: harnessRun,
+      run: harnessRunId,
       to: 'server',
       transfer: 1,
       offset: 0,
@@ -511,7 +517,7 @@ describe('an invalid snapshot', () => {
     const { harness } = transferHarness();
     const chunk = {
       kind: 'snapshotChunk',
-      run: harnessRun,
+      run: harnessRunId,
       to: 'server',
       transfer: 1,
       announcement,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { pick, seedRandom } from '../../core/index.js';
-import { fuzzBytes } from '../../fuzz/index.js';
-import { harnessRun, RuntimeHarness } from '../../sim/testing/index.js';
+import { pickRandom, seedRandom } from '../../core/index.js';
+import { generateMalformedBytes } from '../../fuzz/index.js';
+import { harnessRunId, RuntimeHarness } from '../../sim/testing/index.js';
 import { encodeChatCommand, encodeEnvelope, encodeOpenSession, encodeOperation } from '../../store/index.js';
 
 const random = seedRandom(1, 'hostile entries');
@@ -20,8 +20,10 @@ const hostile = Array.from({ length: 3_000 }, (_, at) => {
   const sequence = Math.ceil((at + 1) / 2);
   const envelope = (bytes: Uint8Array): Uint8Array =>
     encodeEnvelope({ client: 'client', session: 1, sequence, firstUnanswered: sequence, operation: bytes });
-  if (at % 4 === 0) return envelope(pick(random, operations));
-  return at % 4 === 1 ? fuzzBytes(random, operations.map(envelope)) : envelope(fuzzBytes(random, operations));
+  if (at % 4 === 0) return envelope(pickRandom(random, operations));
+  return at % 4 === 1
+    ? generateMalformedBytes(random, operations.map(envelope))
+    : envelope(generateMalformedBytes(random, operations));
 });
 const entries = [
   encodeOpenSession('client', 'client'),
@@ -30,7 +32,7 @@ const entries = [
 ];
 
 describe('malformed log entries from a client', () => {
-  it('crash no node and yield equal stores, with or without tracing', () => {
+  it('crash no node, and leave every node with the same store contents, whether tracing is on or off', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     const untraced = new RuntimeHarness({ nodes: 1, runtime: { onTrace: null } }).start();
     for (const { nodes } of [harness, untraced]) {
@@ -40,7 +42,7 @@ describe('malformed log entries from a client', () => {
     }
     const digests = [harness, untraced].map((each) => {
       expect(each.node(1).failures).toEqual([]);
-      return each.node(1).runtime.run(harnessRun)?.instance('server')?.digest;
+      return each.node(1).runtime.run(harnessRunId)?.instance('server')?.digest;
     });
     expect(digests[0]).toBe(digests[1]);
     harness.run(20);

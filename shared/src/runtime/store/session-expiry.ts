@@ -1,6 +1,6 @@
 import type { LeadershipStatus, NodeId, RequestId, TimerPosition } from '../../core/index.js';
 import { encodeExpiryClaim, type Store, storeLimits } from '../../store/index.js';
-import type { Cancel, ClusterClock } from '../time/cluster-clock.js';
+import type { CancelCallback, ClusterClock } from '../time/cluster-clock.js';
 
 /** Number of checks for idle sessions within the shortest session timeout. */
 const checksPerTimeout = 10;
@@ -10,7 +10,8 @@ type IdleSession = {
   readonly sinceMs: number;
   isClaimed: boolean;
   /**
-   * The request that submitted the expiry claim. Null before the claim, or if it was rejected immediately.
+   * The id of the request with which this server asked the cluster to expire the session. Null if it has not
+   * asked yet, or if the request was rejected immediately.
    */
   request: RequestId | null;
 };
@@ -25,42 +26,49 @@ export type SessionExpiryCheckpoint = {
   readonly checkTimer: TimerPosition | null;
 };
 
-export type SessionExpiryContext = {
+export type SessionExpiryDependencies = {
   readonly self: NodeId;
   readonly clock: ClusterClock;
   readonly expirableSessions: Store['expirableSessions'];
   readonly isRemoved: (client: NodeId) => boolean;
   readonly leadershipStatus: () => LeadershipStatus;
   /**
-   * False under Byzantine fault tolerance, where every server measures idle time and several must make the
-   * same claim.
+   * Whether the leader alone decides that a session has timed out. False under Byzantine fault tolerance,
+   * where every server measures idle time and several must agree.
    */
   readonly trustsLeader: boolean;
-  /** Submits an expiry claim to the cluster. `done` receives whether it was committed. */
+  /**
+   * Submits an expiry claim: a log command stating that a session has timed out. `done` receives whether it
+   * was committed.
+   */
   readonly claim: (operation: Uint8Array, done: (ok: boolean) => void) => RequestId | null;
-  /** Attaches `done` to a claim that was pending in a restored checkpoint. */
+  /** After a checkpoint is restored, attaches `done` again to a pending request to expire a session. */
   readonly reattachClaim: (request: RequestId, done: (ok: boolean) => void) => void;
 };
 
 /**
- * Measures on this node's clock how long sessions with ephemeral entries or watches have been idle, and
- * submits a claim when one times out. The store expires the session on applying that claim, unless the
- * session was used in between, so the store never depends on a clock. A new leader gives every session its
- * full timeout again, because clients may have been unable to reach a leader.
+ * Expires idle client sessions that have ephemeral entries or watches. It measures idle time on this node's
+ * clock, and on a timeout submits an expiry claim: a log command stating that the session has timed out. The
+ * store expires the session on applying that command, unless the session was used in between, so the store
+ * never depends on a clock. A new leader gives every session its full timeout again, because clients may have
+ * been unable to reach a leader.
  */
 export class SessionExpiry {
-  readonly #context: SessionExpiryContext;
+  readonly #context: SessionExpiryDependencies;
   #epoch = -1;
   #idleSessions = new Map<number, IdleSession>();
-  #cancel: Cancel | null = null;
-  /** When the next check is due; infinite if none is scheduled. */
+  #cancel: CancelCallback | null = null;
+  /** The time at which sessions are next checked for idleness. Infinite if no check is scheduled. */
   #dueMs = Number.POSITIVE_INFINITY;
 
-  constructor(context: SessionExpiryContext) {
+  constructor(context: SessionExpiryDependencies) {
     this.#context = context;
   }
 
-  /** Schedules the next check, or brings it forward if a session now has a shorter timeout. Call it whenever the store changes. */
+  /**
+   * Schedules the next check, or brings it forward if a session now has a shorter timeout. Call it whenever
+   * the store changes.
+   */
   scheduleCheck(): void {
     const { clock } = this.#context;
     const afterMs = Math.min(...this.#sessions().map(({ sessionMs }) => sessionMs)) / checksPerTimeout;
@@ -95,11 +103,16 @@ export class SessionExpiry {
     this.#cancel?.();
   }
 
-  /** Returns the sessions that can expire. Those of a removed tab get the shortest timeout, whichever one it asked for. */
+  /**
+   * Returns the sessions that can expire. If a session's client has been removed from the room, the session
+   * gets the minimum timeout instead of the one it requested.
+   */
   #sessions(): ReturnType<Store['expirableSessions']> {
     const { expirableSessions, isRemoved } = this.#context;
     const sessionMs = storeLimits.sessionMs.min;
-    return expirableSessions().map((session) => (isRemoved(session.client) ? { ...session, sessionMs } : session));
+    return expirableSessions().map((session) =>
+      isRemoved(session.client) ? { ...session, sessionMs } : session,
+    );
   }
 
   #onCheckTimer(): void {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { type ClientNotification, findLeader, type NodeId } from '../../core/index.js';
-import { runnableProtocols } from '../../manifest.js';
+import { listProtocolNames } from '../../manifest.js';
 import { findProtocol } from '../../registry.js';
-import { idealCrypto } from '../../sim/oracle.js';
-import { type HarnessNode, harnessRun, RuntimeHarness } from '../../sim/testing/index.js';
+import { createIdealisedCrypto } from '../../sim/oracle.js';
+import { type HarnessNode, harnessRunId, RuntimeHarness } from '../../sim/testing/index.js';
 import {
   type Command,
   type CommandResult,
@@ -16,7 +16,7 @@ import type { RequestResult } from '../user-requests.js';
 const voters: readonly NodeId[] = ['n1', 'n2', 'n3', 'n4'];
 const sessionMs = 3_000;
 
-/** Four servers and two non-voting clients, like most tabs in a class. */
+/** A test cluster of four servers and two non-voting clients. */
 class Cluster {
   /** Nodes that are partitioned from all others. */
   readonly cut = new Set<NodeId>();
@@ -26,7 +26,7 @@ class Cluster {
   constructor(name: string) {
     this.#name = name;
     const passes = (from: NodeId, to: NodeId): boolean => !this.cut.has(from) && !this.cut.has(to);
-    this.harness = new RuntimeHarness({ nodes: 6, passes, crypto: idealCrypto });
+    this.harness = new RuntimeHarness({ nodes: 6, passes, crypto: createIdealisedCrypto });
     for (const node of this.harness.nodes) this.start(node);
     this.harness.run(3_000);
   }
@@ -45,7 +45,7 @@ class Cluster {
     node.boot();
     const instances = voters.includes(node.id) ? ['server', 'client'] : ['client'];
     node.runtime.startRun({
-      run: harnessRun,
+      run: harnessRunId,
       protocol,
       voters,
       options: protocol.parseOptions({}),
@@ -56,7 +56,7 @@ class Cluster {
   leader(): HarnessNode {
     const up = this.harness.nodes.slice(0, 4).filter(({ isUp }) => isUp);
     const seen = up.flatMap(({ id, runtime }) => {
-      const observation = runtime.run(harnessRun)?.instance('server')?.observe();
+      const observation = runtime.run(harnessRunId)?.instance('server')?.observe();
       return observation === undefined ? [] : [[id, observation] as const];
     });
     const leader = findLeader(seen);
@@ -65,7 +65,9 @@ class Cluster {
     return found;
   }
 
-  /** Submits a request without waiting. The returned list receives the result. */
+  /**
+   * Submits a request without waiting. Returns an empty array, to which the result is added when it arrives.
+   */
   request(node: HarnessNode, operation: Uint8Array, isRead = false): RequestResult[] {
     return node.request(isRead ? 'read' : 'propose', operation);
   }
@@ -107,7 +109,7 @@ class Cluster {
 
 const fired = (watch: number, index: number): ClientNotification => ({ kind: 'fired', watch, index });
 
-describe.each(runnableProtocols('log'))('ephemeral entries and watches under %s', (name) => {
+describe.each(listProtocolNames('log'))('ephemeral entries and watches under %s', (name) => {
   it('keeps an ephemeral entry while its owner runs and deletes it after the owner crashes', () => {
     const cluster = new Cluster(name);
     cluster.createEphemeral(cluster.guest, '/members/guest');
@@ -230,7 +232,7 @@ describe.each(runnableProtocols('log'))('ephemeral entries and watches under %s'
     expect(cluster.children()).toEqual(['/mine']);
   });
 
-  it('ignores expiry claims from a non-voter or a single follower', () => {
+  it('ignores a request to expire a session that comes from a non-voter or from a single follower', () => {
     const cluster = new Cluster(name);
     cluster.createEphemeral(cluster.guest, '/mine');
     const owner = cluster.submit(cluster.other, { op: 'get', path: '/mine' });

@@ -23,7 +23,7 @@ function digestAfter(
 }
 
 describe('TentativeStores', () => {
-  it('gives the same results tentatively as on commit, and changes the committed store only on commit', () => {
+  it('returns the same results for tentative execution as for the later commit, and changes the committed store only on commit', () => {
     const stores = new TentativeStores();
     stores.commit([open]);
     const { outcomes, digest } = stores.execute([one]);
@@ -33,7 +33,7 @@ describe('TentativeStores', () => {
     expect(stores.committed.digest()).toBe(digest);
   });
 
-  it('executes several entries ahead and commits them one by one', () => {
+  it('executes several uncommitted entries tentatively and then commits them one by one', () => {
     const stores = new TentativeStores();
     const two = { index: 3, command: put(2, 2) };
     for (const entry of [open, one]) stores.execute([entry]);

@@ -2,17 +2,18 @@ import { type ApplyResult, assert, type Index } from '../../core/index.js';
 import { createStore, type Store } from '../../store/index.js';
 
 /** A log entry as it appears in a `commit` effect. */
-export type StoreEntry = { readonly index: Index; readonly command: Uint8Array | null };
+export type StoreLogEntry = { readonly index: Index; readonly command: Uint8Array | null };
 
 /** Snapshots of the committed and the tentative store. Null for a store that is empty or does not exist. */
-export type StoresCheckpoint = {
+export type TentativeStoresCheckpoint = {
   readonly committed: Uint8Array | null;
   readonly tentative: Uint8Array | null;
 };
 
 /**
- * An instance's committed store, and a second store that also includes tentatively executed entries. The
- * second is created on first use and then kept up to date. A rollback discards it.
+ * Holds two copies of a server's key-value store: one with only committed entries, and one that also includes
+ * entries executed tentatively, before their commit. The second is created on first use and then kept up to
+ * date. A rollback discards it.
  */
 export class TentativeStores {
   /** Creates an empty store configured for this run. */
@@ -29,13 +30,13 @@ export class TentativeStores {
     return this.#committed;
   }
 
-  checkpoint(): StoresCheckpoint {
+  checkpoint(): TentativeStoresCheckpoint {
     const snapshotOf = (store: Store | null): Uint8Array | null =>
       store === null || store.appliedIndex === 0 ? null : store.snapshot();
     return { committed: snapshotOf(this.#committed), tentative: snapshotOf(this.#tentative) };
   }
 
-  restore({ committed, tentative }: StoresCheckpoint): void {
+  restore({ committed, tentative }: TentativeStoresCheckpoint): void {
     if (committed !== null) this.#committed.restore(committed);
     if (tentative === null) return;
     this.#tentative = this.create();
@@ -43,7 +44,7 @@ export class TentativeStores {
   }
 
   /** Applies committed entries. They must match any tentatively executed entries at the same indices. */
-  commit(entries: readonly StoreEntry[]): ApplyResult[] {
+  commit(entries: readonly StoreLogEntry[]): ApplyResult[] {
     const outcomes = applyAll(this.#committed, entries);
     const tentative = this.#tentative;
     if (tentative === null) return outcomes;
@@ -59,8 +60,11 @@ export class TentativeStores {
     return outcomes;
   }
 
-  /** Executes entries tentatively. */
-  execute(entries: readonly StoreEntry[]): { readonly outcomes: ApplyResult[]; readonly digest: string } {
+  /**
+   * Executes uncommitted entries on the tentative store, leaving the committed store unchanged. Returns their
+   * results and the resulting digest.
+   */
+  execute(entries: readonly StoreLogEntry[]): { readonly outcomes: ApplyResult[]; readonly digest: string } {
     if (this.#tentative === null) {
       this.#tentative = this.create();
       if (this.#committed.appliedIndex > 0) this.#tentative.restore(this.#committed.snapshot());
@@ -81,7 +85,7 @@ export class TentativeStores {
   }
 }
 
-function applyAll(store: Store, entries: readonly StoreEntry[]): ApplyResult[] {
+function applyAll(store: Store, entries: readonly StoreLogEntry[]): ApplyResult[] {
   return entries.map(({ index, command }) => {
     const result = store.apply(index, command);
     const clientsToNotify = store.takeClientsToNotify();

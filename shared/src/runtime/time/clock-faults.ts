@@ -1,5 +1,5 @@
 import type { ClockAssumptions, NodeId } from '../../core/index.js';
-import { anyNode, clockRateRange, type FaultEntry } from '../../faults/index.js';
+import { anyNodeWildcard, clockRateRange, type FaultWithId } from '../../faults/index.js';
 import type { ClusterClock } from './cluster-clock.js';
 
 /** The ids of the clock faults already applied, and the resulting clock rate. */
@@ -10,8 +10,8 @@ export class ClockFaults {
   readonly #self: NodeId;
   readonly #clock: ClusterClock;
   /**
-   * Ids of the faults already applied. Each moves the clock once per incarnation, and removing it does not
-   * move the clock back. Null until this incarnation receives its first fault list.
+   * Ids of the clock faults already applied. A fault moves the clock only once between restarts, and removing
+   * it does not move the clock back. Null until the node receives its first list of faults after starting.
    */
   #applied: ReadonlySet<string> | null = null;
   #rate = 1;
@@ -30,17 +30,20 @@ export class ClockFaults {
     return { done: this.#applied && [...this.#applied], rate: this.#rate };
   }
 
-  /** Does not change the clock, whose own checkpoint already includes the rate. */
+  /**
+   * Restores the applied faults and the clock rate from a checkpoint. Does not change the clock itself, whose
+   * own checkpoint already includes the rate.
+   */
   restore({ done, rate }: ClockFaultsCheckpoint): void {
     this.#applied = done && new Set(done);
     this.#rate = rate;
   }
 
-  replace(entries: readonly FaultEntry[]): void {
+  replace(entries: readonly FaultWithId[]): void {
     let rate = 1;
     const done = new Set<string>();
     for (const { id, fault } of entries) {
-      if (fault.kind !== 'clock' || (fault.node !== this.#self && fault.node !== anyNode)) continue;
+      if (fault.kind !== 'clock' || (fault.node !== this.#self && fault.node !== anyNodeWildcard)) continue;
       rate *= fault.rate;
       if (fault.clockOffsetMs !== 0 && this.#applied?.has(id) === false)
         this.#clock.move(fault.clockOffsetMs);

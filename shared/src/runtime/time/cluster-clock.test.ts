@@ -54,7 +54,7 @@ describe('ClusterClock', () => {
     expect(firedMs).toEqual([5_005]);
   });
 
-  it('uses one machine timer however often a callback is postponed', () => {
+  it('sets only one system timer, however often a callback is postponed', () => {
     const scheduler = new Scheduler();
     const machine = scheduler.clock(() => true);
     let scheduled = 0;
@@ -75,7 +75,7 @@ describe('ClusterClock', () => {
     expect([firedMs, scheduled]).toEqual([[145], 2]);
   });
 
-  it('fires the timers that it skips when moved forwards', () => {
+  it('fires the timers that become due when the clock jumps forwards', () => {
     const { clock, run, scheduler } = setUp();
     const fired: string[] = [];
     clock.schedule(50, () => fired.push('near'));
@@ -90,7 +90,7 @@ describe('ClusterClock', () => {
     expect([fired, scheduler.nowMs]).toEqual([['near', 'far'], 400]);
   });
 
-  it('stops, together with its timers, instead of going backwards when set back', () => {
+  it('stops instead of going backwards when it is set back, and delays its timers accordingly', () => {
     const { clock, run, scheduler } = setUp();
     const firedMs: number[] = [];
     run(100);
@@ -155,7 +155,7 @@ describe('ClusterClock', () => {
     expect(() => clock.setTimeScale(value)).toThrow(RangeError);
   });
 
-  it('never fires early or goes backwards under any speed changes and moves', () => {
+  it('never fires a timer early or goes backwards, under any sequence of speed changes and jumps', () => {
     const change = fc.record({
       afterMs: fc.double({ min: 0.01, max: 700, noNaN: true }),
       pace: fc.constantFrom(1, 1 / 3, 1 / 7, 1 / 40, 1 / 41),
@@ -190,7 +190,7 @@ describe('ClusterClock', () => {
     );
   });
 
-  it('has reached the due time when a callback runs, so that the callback does not reschedule endlessly', () => {
+  it("reads at least a callback's due time while that callback runs, so that the callback does not reschedule itself endlessly", () => {
     const { clock, run } = setUp();
     clock.setTimeScale(1 / 3);
     let waits = 0;

@@ -2,14 +2,14 @@ import { type TimerPosition, TimerQueue } from '../../core/index.js';
 import type { Clock } from '../ports.js';
 
 /** Cancels a scheduled callback. Does nothing if it has already run. */
-export type Cancel = () => void;
+export type CancelCallback = () => void;
 
 /**
  * The checkpoint of a `ClusterClock`. `realMs` refers to the parent clock, and is 0 if the parent is the
  * machine's clock, which differs between machines. `wakeTimer` is the clock's position in its parent's timer
  * queue and the local time at which it is due.
  */
-export type ClockCheckpoint = {
+export type ClusterClockCheckpoint = {
   readonly clusterMs: number;
   readonly realMs: number;
   readonly floorMs: number;
@@ -22,9 +22,10 @@ export type ClockCheckpoint = {
 const roundingMs = 1e-6;
 
 /**
- * A clock that follows a parent clock at an adjustable speed and can be paused or moved. Each runtime has one
- * for cluster time, which follows the machine's clock and schedules messages. Each run has another on top of
- * it for its processes and timers, to which clock faults apply.
+ * A clock that follows a parent clock at an adjustable speed, and can be paused or made to jump. Each node's
+ * runtime has one for cluster time, which follows the machine's clock and schedules messages. Each protocol
+ * run on the node has a second one, a child of the first, which drives the protocol's timers and is subject
+ * to injected clock faults.
  */
 export class ClusterClock {
   readonly #clock: Pick<Clock, 'nowMs' | 'schedule'>;
@@ -37,7 +38,7 @@ export class ClusterClock {
   #floorMs: number;
   #timeScale = 1;
   #paused = false;
-  #armed: { readonly dueMs: number; readonly cancel: Cancel } | null = null;
+  #armed: { readonly dueMs: number; readonly cancel: CancelCallback } | null = null;
   #running = false;
   #closed = false;
 
@@ -94,7 +95,7 @@ export class ClusterClock {
    * Schedules a callback after `afterMs` on this clock. Callbacks run in order of due time, and ties in
    * scheduling order.
    */
-  schedule(afterMs: number, callback: () => void): Cancel {
+  schedule(afterMs: number, callback: () => void): CancelCallback {
     if (this.#closed) return () => undefined;
     const cancel = this.#timers.add(this.nowMs() + Math.max(0, afterMs), callback);
     if (!this.#running) this.#arm();
@@ -102,12 +103,12 @@ export class ClusterClock {
   }
 
   /** Returns a pending callback's position in the timer queue, or null if it has run or was cancelled. */
-  positionOf(cancel: Cancel | null): TimerPosition | null {
+  positionOf(cancel: CancelCallback | null): TimerPosition | null {
     return this.#timers.positionOf(cancel);
   }
 
   /** Schedules a callback at a queue position that was saved in a checkpoint. */
-  scheduleAt(position: TimerPosition, callback: () => void): Cancel {
+  scheduleAt(position: TimerPosition, callback: () => void): CancelCallback {
     const cancel = this.#timers.addAt(position, callback);
     this.#arm();
     return cancel;
@@ -117,7 +118,7 @@ export class ClusterClock {
    * Returns the clock's state without its callbacks, which their owners save. Pass `parent` if the parent is
    * also a `ClusterClock`.
    */
-  checkpoint(parent: ClusterClock | null = null): ClockCheckpoint {
+  checkpoint(parent: ClusterClock | null = null): ClusterClockCheckpoint {
     const wakesAt = parent?.positionOf(this.#armed?.cancel ?? null) ?? null;
     return {
       clusterMs: this.#anchorClusterMs,
@@ -131,7 +132,7 @@ export class ClusterClock {
 
   /** Restores the clock's state. Must be called before anything is scheduled. */
   restore(
-    { clusterMs, realMs, floorMs, timeScale, paused, wakeTimer }: ClockCheckpoint,
+    { clusterMs, realMs, floorMs, timeScale, paused, wakeTimer }: ClusterClockCheckpoint,
     parent: ClusterClock | null = null,
   ): void {
     this.#anchorClusterMs = clusterMs;

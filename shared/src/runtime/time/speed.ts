@@ -1,4 +1,4 @@
-import { type ClockAssumptions, serverInstance } from '../../core/index.js';
+import { type ClockAssumptions, serverInstanceName } from '../../core/index.js';
 import type { Instance } from '../instance.js';
 import type { RunSpec } from '../run-spec.js';
 
@@ -7,15 +7,18 @@ type ClockedRun = { readonly spec: RunSpec; instance(name: string): Instance | u
 /**
  * Returns the bound on clock drift that a run's safety assumes, or null if it makes no timing assumptions.
  */
-export function clockBoundOf({ protocol, options }: RunSpec): ClockAssumptions | null {
+export function getClockDriftBound({ protocol, options }: RunSpec): ClockAssumptions | null {
   return protocol.faultModel.clocks?.(options) ?? null;
 }
 
-/** Passes the node's speed to the server of a run, if the run's safety depends on clocks. */
-export function reportSpeed(
+/**
+ * Sends a `speedChanged` event, with the speed of cluster time and whether it is paused, to this node's
+ * protocol server. Does nothing unless the protocol's safety depends on clocks, as it does with leases.
+ */
+export function notifyServerOfClockSpeed(
   run: ClockedRun,
   { timeScale, paused }: { readonly timeScale: number; readonly paused: boolean },
 ): void {
-  if (clockBoundOf(run.spec) === null) return;
-  run.instance(serverInstance)?.dispatch({ type: 'speedChanged', speed: timeScale, isPaused: paused });
+  if (getClockDriftBound(run.spec) === null) return;
+  run.instance(serverInstanceName)?.dispatch({ type: 'speedChanged', speed: timeScale, isPaused: paused });
 }

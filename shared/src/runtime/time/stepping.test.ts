@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Observation, ProtocolKind } from '../../core/index.js';
-import { harnessRun, RuntimeHarness, toyProtocol } from '../../sim/testing/index.js';
+import { harnessRunId, RuntimeHarness, toyProtocol } from '../../sim/testing/index.js';
 import { encodeOperation } from '../../store/index.js';
-import { type Milestone, MilestoneDetector } from './stepping.js';
+import { MilestoneDetector, type PauseMilestone } from './stepping.js';
 
 const fire = (timer: string) => ({ kind: 'fire', instance: 'server', timer }) as const;
 
@@ -27,7 +27,7 @@ describe('stepping a paused cluster', () => {
     harness.node(2).injectMessage('n1', { type: 'say', text: 'a' });
     harness.node(2).injectMessage('n3', { type: 'say', text: 'b' });
     const [, second] = waiting(harness);
-    expect(harness.node(2).runtime.step(harnessRun, { kind: 'deliver', message: second ?? '' })).toBeNull();
+    expect(harness.node(2).runtime.step(harnessRunId, { kind: 'deliver', message: second ?? '' })).toBeNull();
     harness.run(1_000);
     expect(harness.node(2).texts()).toEqual(['b']);
   });
@@ -37,7 +37,7 @@ describe('stepping a paused cluster', () => {
     harness.node(2).injectMessage('n1', { type: 'say', text: 'a' });
     harness.node(2).injectMessage('n3', { type: 'say', text: 'b' });
     const [message = ''] = waiting(harness);
-    expect(harness.node(2).runtime.step(harnessRun, { kind: 'lose', message })).toBeNull();
+    expect(harness.node(2).runtime.step(harnessRunId, { kind: 'lose', message })).toBeNull();
     harness.node(2).runtime.setTimeScale(1, false);
     harness.run(1_000);
     expect(harness.node(2).texts()).toEqual(['b']);
@@ -49,7 +49,8 @@ describe('stepping a paused cluster', () => {
     harness.node(2).injectMessage('n1', { type: 'say', text: 'a' });
     harness.node(2).injectMessage('n1', { type: 'say', text: 'b' });
     const [first, second] = waiting(harness);
-    const deliver = (message = '') => harness.node(2).runtime.step(harnessRun, { kind: 'deliver', message });
+    const deliver = (message = '') =>
+      harness.node(2).runtime.step(harnessRunId, { kind: 'deliver', message });
     expect(deliver(second)).toBe('not-first');
     expect(deliver(first)).toBeNull();
     expect(deliver(second)).toBeNull();
@@ -64,16 +65,16 @@ describe('stepping a paused cluster', () => {
       { type: 'setTimer', timer: 't', afterMs: 5_000 },
     ]);
     harness.node(1).runtime.setTimeScale(1, true);
-    expect(harness.node(1).runtime.step(harnessRun, fire('t'))).toBeNull();
-    expect(harness.node(1).runtime.step(harnessRun, fire('t'))).toBe('not-pending');
+    expect(harness.node(1).runtime.step(harnessRunId, fire('t'))).toBeNull();
+    expect(harness.node(1).runtime.step(harnessRunId, fire('t'))).toBe('not-pending');
     harness.run(9_000);
     expect(harness.node(1).eventsOfType('timeout')).toMatchObject([{ timer: 't' }]);
   });
 
-  it('rejects a step while running or for an unknown run', () => {
+  it('rejects a manual step if the cluster is not paused or the run id is unknown', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     harness.node(1).performEffects([{ type: 'setTimer', timer: 't', afterMs: 5_000 }]);
-    expect(harness.node(1).runtime.step(harnessRun, fire('t'))).toBe('not-paused');
+    expect(harness.node(1).runtime.step(harnessRunId, fire('t'))).toBe('not-paused');
     harness.node(1).runtime.setTimeScale(1, true);
     expect(harness.node(1).runtime.step('another', fire('t'))).toBe('not-pending');
     expect(harness.node(1).eventsOfType('timeout')).toEqual([]);
@@ -83,14 +84,14 @@ describe('stepping a paused cluster', () => {
     const harness = paused();
     for (const text of ['a', 'b', 'c']) harness.node(2).injectMessage('n1', { type: 'say', text });
     const [first] = waiting(harness);
-    harness.node(2).runtime.step(harnessRun, { kind: 'deliver', message: first ?? '' });
+    harness.node(2).runtime.step(harnessRunId, { kind: 'deliver', message: first ?? '' });
     for (const node of harness.nodes) node.runtime.setTimeScale(1, false);
     harness.run(100);
     expect(harness.node(2).texts()).toEqual(['a', 'b', 'c']);
   });
 });
 
-describe('pausing at a milestone', () => {
+describe('pausing automatically at a protocol event (a milestone)', () => {
   const observation = (change: Partial<Observation>): Observation => ({
     role: 'toy',
     leader: null,
@@ -104,16 +105,16 @@ describe('pausing at a milestone', () => {
     ...change,
   });
 
-  const detectorFor = (milestone: Milestone, now: Observation, kind: ProtocolKind = 'log') =>
+  const detectorFor = (milestone: PauseMilestone, now: Observation, kind: ProtocolKind = 'log') =>
     new MilestoneDetector({ milestone, committed: 0 }, 'a', now, { kind });
 
-  it('reaches commit when a node newly learns the chosen value', () => {
+  it('detects the `commit` milestone when a node first learns the chosen value', () => {
     const watch = detectorFor('commit', observation({}), 'decision');
     expect(watch.isReached(observation({ epoch: 2, votes: { a: 'yes' } }))).toBe(false);
     expect(watch.isReached(observation({ commitIndex: 4 }))).toBe(true);
   });
 
-  it('reaches vote on each new vote, granted or refused', () => {
+  it('detects the `vote` milestone on each new vote, whether granted or refused', () => {
     const now = observation({ votes: { a: 'yes' } });
     const watch = detectorFor('vote', now);
     expect(watch.isReached(now)).toBe(false);
@@ -122,7 +123,7 @@ describe('pausing at a milestone', () => {
     expect(watch.isReached(observation({ epoch: 2, votes: { a: 'yes' } }))).toBe(true);
   });
 
-  it('reaches vote on the deciding vote, when the node leads or its proposal is chosen', () => {
+  it('detects the `vote` milestone on the deciding vote, which makes the node leader or gets its proposal chosen', () => {
     const candidate = observation({ votes: { a: 'yes' } });
     for (const after of [observation({ leader: 'a' }), observation({ commitIndex: 4 })]) {
       const watch = detectorFor('vote', candidate);
@@ -139,14 +140,14 @@ describe('pausing at a milestone', () => {
     expect(watch.isReached(observation({ epoch: 3, role: 'candidate', votes: {} }))).toBe(true);
   });
 
-  it('reaches lead once this node has established a new epoch', () => {
+  it('detects the `lead` milestone once this node has become leader of a new epoch', () => {
     const watch = detectorFor('lead', observation({ leader: 'b' }));
     expect(watch.isReached(observation({ leader: 'a', epoch: 2, votesNeeded: 3 }))).toBe(false);
     expect(watch.isReached(observation({ leader: 'a', epoch: 2 }))).toBe(true);
     expect(watch.isReached(observation({ leader: 'a', epoch: 2, commitIndex: 9 }))).toBe(false);
   });
 
-  it('does not reach vote when votes are reordered or a round ends undecided', () => {
+  it('does not detect the `vote` milestone when the same votes are listed in another order or a round ends undecided', () => {
     const candidate = observation({ votes: { a: 'yes', b: 'no' } });
     const watch = detectorFor('vote', candidate);
     expect(watch.isReached(observation({ votes: { b: 'no', a: 'yes' }, leader: 'a' }))).toBe(false);
@@ -162,7 +163,7 @@ describe('pausing at a milestone', () => {
   it('pauses the node in the step that reaches the milestone', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start(choosing);
     const { runtime } = harness.node(1);
-    runtime.pauseAt(harnessRun, { milestone: 'commit', committed: 0 }, () => undefined);
+    runtime.pauseAt(harnessRunId, { milestone: 'commit', committed: 0 }, () => undefined);
     harness.node(1).performEffects([{ type: 'commit', entries: [{ index: 1, epoch: 1, command: null }] }]);
     expect(runtime.paused).toBe(true);
   });
@@ -172,14 +173,14 @@ describe('pausing at a milestone', () => {
     const [one, other] = harness.nodes.map(({ runtime }) => runtime);
     let reached = 0;
     for (const runtime of [one, other]) {
-      runtime?.pauseAt(harnessRun, { milestone: 'commit', committed: 0 }, () => {
+      runtime?.pauseAt(harnessRunId, { milestone: 'commit', committed: 0 }, () => {
         reached += 1;
       });
     }
     harness.run(100);
     expect(one?.paused).toBe(false);
     one?.request(
-      harnessRun,
+      harnessRunId,
       'propose',
       encodeOperation({ op: 'put', path: '/a', value: 1 }),
       () => undefined,
@@ -188,7 +189,7 @@ describe('pausing at a milestone', () => {
     expect(other?.paused).toBe(false);
     one?.setTimeScale(1, false);
     one?.request(
-      harnessRun,
+      harnessRunId,
       'propose',
       encodeOperation({ op: 'put', path: '/a', value: 2 }),
       () => undefined,
@@ -197,13 +198,13 @@ describe('pausing at a milestone', () => {
     expect(reached).toBe(1);
   });
 
-  it('can be cancelled', () => {
+  it('does not pause once the request to pause has been cancelled', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start(choosing);
     const { runtime } = harness.node(1);
-    runtime.pauseAt(harnessRun, { milestone: 'commit', committed: 0 }, () => undefined);
-    runtime.pauseAt(harnessRun, null, () => undefined);
+    runtime.pauseAt(harnessRunId, { milestone: 'commit', committed: 0 }, () => undefined);
+    runtime.pauseAt(harnessRunId, null, () => undefined);
     runtime.request(
-      harnessRun,
+      harnessRunId,
       'propose',
       encodeOperation({ op: 'put', path: '/a', value: 1 }),
       () => undefined,

@@ -19,25 +19,28 @@ export type ManualStep =
  * The reason why a step failed: the cluster is not paused, no such message or timer is waiting, or an earlier
  * message from the same sender must be handled first.
  */
-export type StepError = 'not-paused' | 'not-pending' | 'not-first';
+export type ManualStepError = 'not-paused' | 'not-pending' | 'not-first';
 
-export const milestones = ['candidacy', 'vote', 'lead', 'commit'] as const;
+export const pauseMilestones = ['candidacy', 'vote', 'lead', 'commit'] as const;
 /**
  * An event at which a running cluster can pause: the next candidacy, vote, new leader or committed
  * command. In single-decree protocols, `commit` is the next server to learn the chosen value. Raft's
  * pre-votes do not count.
  */
-export type Milestone = (typeof milestones)[number];
+export type PauseMilestone = (typeof pauseMilestones)[number];
 
 /**
- * The milestone at which to pause. `committed` is the highest index already committed on any node, so that
- * committing it again, as a new leader does, is ignored.
+ * The protocol event at which a running cluster should pause. `committed` is the highest index already
+ * committed on any node, so that a new leader that commits it again does not trigger the pause.
  */
-export type PauseCondition = { readonly milestone: Milestone; readonly committed: Index };
+export type PauseCondition = { readonly milestone: PauseMilestone; readonly committed: Index };
 
-/** Detects from a server's observations when it reaches a milestone. */
+/**
+ * Detects when a server reaches the protocol event at which the user asked to pause (a milestone), such as a
+ * vote or a commit.
+ */
 export class MilestoneDetector {
-  readonly #milestone: Milestone;
+  readonly #milestone: PauseMilestone;
   readonly #self: NodeId;
   readonly #kind: ProtocolKind;
   readonly #committed: Index;
@@ -62,7 +65,10 @@ export class MilestoneDetector {
     this.#leaderEpoch = this.#leaderEpochOf(observation);
   }
 
-  /** Called after each step with its effects. Returns true if the step reached the milestone. */
+  /**
+   * Returns whether the server's latest step produced the event at which to pause. Call it after each step,
+   * with the server's visible state and the step's effects.
+   */
   isReached(observation: Observation, effects: readonly Effect<unknown>[] = []): boolean {
     switch (this.#milestone) {
       case 'commit':

@@ -1,13 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import { type FaultInput, parseFault } from '../../faults/index.js';
 import { findProtocol } from '../../registry.js';
-import { type HarnessNode, harnessRun, messageFrame, RuntimeHarness } from '../../sim/testing/index.js';
+import {
+  encodeTestMessageFrame,
+  type HarnessNode,
+  harnessRunId,
+  RuntimeHarness,
+} from '../../sim/testing/index.js';
 import { parseTraceEvent } from '../../trace/schema.js';
 import { maxInboxBytes, sleepThresholdMs, slowMotionTransitMs } from '../limits.js';
 
 function setFaults(node: HarnessNode, ...faults: FaultInput[]): void {
   node.runtime.setFaults(
-    harnessRun,
+    harnessRunId,
     faults.map((fault, i) => ({ id: `f${i + 1}`, fault: parseFault(fault) })),
   );
 }
@@ -16,13 +21,13 @@ function setAll(harness: RuntimeHarness, ...faults: FaultInput[]): void {
   for (const node of harness.nodes) setFaults(node, ...faults);
 }
 
-const counts = (node: HarnessNode): unknown => node.runtime.run(harnessRun)?.faultCounts();
+const counts = (node: HarnessNode): unknown => node.runtime.run(harnessRunId)?.faultCounts();
 const setSpeed = (harness: RuntimeHarness, setSpeed: number, paused = false): void => {
   for (const node of harness.nodes) node.runtime.setTimeScale(setSpeed, paused);
 };
 
 describe('cluster speed', () => {
-  it('adds no transit time at normal speed', () => {
+  it('adds no artificial message delay at normal speed', () => {
     const harness = new RuntimeHarness({ nodes: 2, transitMs: 2 }).start();
     harness.node(1).sendText(harness.node(2), 'a');
     const sentAtMs = harness.scheduler.nowMs;
@@ -47,7 +52,7 @@ describe('cluster speed', () => {
     expect((arrived?.dueAtMs ?? 0) - (arrived?.atMs ?? 0)).toBeCloseTo(slowMotionTransitMs * (39 / 40), 5);
   });
 
-  it('does not subtract transit time from injected delays above normal speed', () => {
+  it('does not shorten an injected message delay when the cluster runs faster than normal', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
     setSpeed(harness, 2);
     setAll(harness, { kind: 'delay', from: 'n1', to: 'n2', ms: 20 });
@@ -58,7 +63,7 @@ describe('cluster speed', () => {
     expect(harness.node(2).texts()).toEqual(['a']);
   });
 
-  it('sends clockJumped to every process when the speed changes', () => {
+  it('sends a `clockJumped` event to every process when the speed changes', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     for (let i = 0; i < 2; i++) {
       setSpeed(harness, 1 / 2);
@@ -86,7 +91,7 @@ describe('pausing', () => {
     expect(harness.node(1).eventsOfType('timeout')).toHaveLength(1);
   });
 
-  it('runs no process steps until resumed, then sends clockJumped', () => {
+  it('runs no protocol code until the cluster is resumed, and then dispatches a `clockJumped` event', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     const steps = harness.node(1).steps.length;
     setSpeed(harness, 1, true);
@@ -115,10 +120,10 @@ describe('pausing', () => {
 });
 
 describe('the inbox', () => {
-  it('limits one peer to half its capacity and accepts messages again once drained', () => {
+  it('lets one peer fill at most half of the inbox, and accepts its messages again once drained', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
     const text = 'x'.repeat(200 * 1024);
-    const half = Math.floor(maxInboxBytes / 2 / messageFrame({ type: 'say', text }).length);
+    const half = Math.floor(maxInboxBytes / 2 / encodeTestMessageFrame({ type: 'say', text }).length);
     const say = (count: number): void => {
       for (let i = 0; i < count; i++) harness.node(1).injectMessage('n2', { type: 'say', text });
     };
@@ -139,7 +144,7 @@ describe('the inbox', () => {
 });
 
 describe("local users' requests", () => {
-  it('wait while paused and are dispatched in order on resume', () => {
+  it('are queued while the cluster is paused and dispatched in order when it resumes', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     const node = harness.node(1);
     setSpeed(harness, 1, true);
@@ -152,7 +157,7 @@ describe("local users' requests", () => {
     expect(node.eventsOfType('propose', 'client').map(({ operation }) => operation[0])).toEqual([1, 2]);
   });
 
-  it('also wait for the resume if made before the disk was open', () => {
+  it('stay queued until the cluster resumes, even if they were made while the disk was still opening', () => {
     const harness = new RuntimeHarness({ nodes: 1 });
     const node = harness.node(1);
     node.boot();
@@ -168,7 +173,7 @@ describe("local users' requests", () => {
 });
 
 describe('sleep detection', () => {
-  it('sends clockJumped before any timer or message', () => {
+  it('dispatches a `clockJumped` event after the machine wakes, before any timer or message', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     const node = harness.node(1);
     node.performEffects([{ type: 'setTimer', timer: 't', afterMs: 20 }]);
@@ -197,7 +202,7 @@ describe('sleep detection', () => {
     expect(harness.node(1).eventsOfType('clockJumped')[0]?.byMs).toBeGreaterThanOrEqual(400);
   });
 
-  it('still dispatches start first if the machine slept while the disk was opening', () => {
+  it('dispatches the `start` event before any other, even if the machine slept while the disk was opening', () => {
     const harness = new RuntimeHarness({ nodes: 1 });
     const node = harness.node(1);
     node.boot();
@@ -226,7 +231,7 @@ describe('sleep detection', () => {
     expect([jumpsAfter(ms), jumpsAfter(ms + 1)]).toEqual([[], [(ms + 1) * speed]]);
   });
 
-  it('ignores a short stall', () => {
+  it('does not treat a short stall as machine sleep', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     harness.sleep(sleepThresholdMs - 300);
     harness.run(300);
@@ -250,7 +255,7 @@ describe('a cut link', () => {
     expect(harness.node(1).traced('lost')).toMatchObject([{ reason: 'cut', to: 'n2' }]);
   });
 
-  it('is traced once when it starts and once when it ends', () => {
+  it('produces one trace event when the cut starts and one when it ends', () => {
     const harness = new RuntimeHarness({ nodes: 3 }).start();
     const [node] = harness.nodes;
     if (node === undefined) throw new Error('the harness has three nodes');
@@ -266,7 +271,7 @@ describe('a cut link', () => {
     expect(tracedCuts()).toEqual([['n1>n2', 'n3>n2'], []]);
   });
 
-  it('appears as peerDown if both directions are cut, and as peerUp when healed', () => {
+  it('causes a `peerDown` event if both directions are cut, and a `peerUp` event when healed', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
     setAll(harness, { kind: 'cut', from: 'n1', to: 'n2' }, { kind: 'cut', from: 'n2', to: 'n1' });
     expect(harness.node(1).eventsOfType('peerDown')).toMatchObject([{ peer: 'n2' }]);
@@ -281,7 +286,7 @@ describe('a cut link', () => {
     ).toEqual(['n2', 'n2']);
   });
 
-  it('defers peerUp for a link that comes up during the cut', () => {
+  it('delays the `peerUp` event until the cut is healed, if the peer connects during the cut', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
     const node = harness.node(1);
     node.runtime.peerDown('n2');
@@ -311,7 +316,7 @@ it('stopping a run discards the messages in its inbox', () => {
   const harness = new RuntimeHarness({ nodes: 1 }).start();
   setSpeed(harness, 1, true);
   harness.node(1).injectMessage('n2', { type: 'say', text: 'late' });
-  harness.node(1).runtime.stopRun(harnessRun);
+  harness.node(1).runtime.stopRun(harnessRunId);
   setSpeed(harness, 1);
   harness.run(50);
   expect(harness.node(1).traced('delivered')).toEqual([]);
@@ -390,7 +395,7 @@ describe('a Raft cluster', () => {
     harness.run(3_000);
     const epochs = (): (string | number | undefined)[][] =>
       harness.nodes.map((node) => {
-        const shown = node.runtime.run(harnessRun)?.instance('server')?.observe();
+        const shown = node.runtime.run(harnessRunId)?.instance('server')?.observe();
         return [shown?.role, shown?.epoch];
       });
     const before = epochs();
@@ -438,7 +443,7 @@ describe('clock faults', () => {
     },
   );
 
-  it('hides a resume only from a server with leases whose clock is slower than the drift bound', () => {
+  it('omits the `clockJumped` event on resume only for a server that uses leases and whose clock is slower than the drift bound allows', () => {
     const protocol = findProtocol('raft');
     if (protocol === null) throw new Error('raft is not in the registry');
     const resumesSeen = (leaseReads: boolean): number[] => {
@@ -460,7 +465,7 @@ describe('clock faults', () => {
     expect(resumesSeen(false)).toEqual([1, 1, 1]);
   });
 
-  it('move the clock once per fault and do not undo the move when removed', () => {
+  it('make the clock jump once per fault, and the jump is not undone when the fault is removed', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     harness.node(1).performEffects([{ type: 'setTimer', timer: 't', afterMs: 100 }]);
     const setAtMs = harness.scheduler.nowMs;

@@ -1,15 +1,15 @@
 import type { TimerPosition } from '../../core/index.js';
 import type { RunningTimer } from '../../trace/index.js';
-import type { Cancel, ClusterClock } from './cluster-clock.js';
+import type { CancelCallback, ClusterClock } from './cluster-clock.js';
 
 /** Each running timer with the time at which it was set and its position in the timer queue. */
 export type TimersCheckpoint = readonly (readonly [timer: string, setAtMs: number, at: TimerPosition])[];
 
-/** The named one-shot timers of an instance. Setting a running timer restarts it. */
+/** The named one-shot timers of one protocol process. Setting a timer that is already running restarts it. */
 export class Timers {
   readonly #clock: ClusterClock;
   readonly #onFire: (timer: string) => void;
-  readonly #running = new Map<string, RunningTimer & { readonly cancel: Cancel }>();
+  readonly #running = new Map<string, RunningTimer & { readonly cancel: CancelCallback }>();
 
   constructor(clock: ClusterClock, onFire: (timer: string) => void) {
     this.#clock = clock;

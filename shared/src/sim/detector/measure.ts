@@ -4,13 +4,13 @@ import {
   type InvariantChecker,
   type NodeId,
   type Process,
-  type Suspicion,
+  type SuspicionChange,
   seedRandom,
 } from '../../core/index.js';
 import { perfectNetwork } from '../network.js';
 import type { VirtualNode } from '../node.js';
 import { sampleUniform } from '../sampling.js';
-import { nodeIds, SimulatedCluster } from '../world.js';
+import { createSimulatedNodeIds, SimulatedCluster } from '../world.js';
 import { standaloneDetector } from './standalone.js';
 
 /** A failure detector to be measured, with its options. */
@@ -42,23 +42,23 @@ export type TabFailure = 'closed' | 'killed' | 'frozen';
 
 export type DetectionTimes = {
   /**
-   * For each other node, the time from the failure until it suspected the victim, in ms. Infinite if it did
-   * not while observed.
+   * For each other node, the time from the failure until it suspected the failed node, in ms. Infinite if it
+   * did not do so during the measurement.
    */
   readonly suspectedMs: readonly number[];
   /**
-   * For each other node, the time from the victim's resumption until it was trusted again. Empty unless the
-   * victim was frozen.
+   * For each other node, the time from when the frozen node resumed until it was no longer suspected, in ms.
+   * Empty for other kinds of failure.
    */
   readonly trustedMs: readonly number[];
-  /** Number of suspicions that the victim raised after resuming. */
+  /** Number of times that the frozen node suspected another node after it resumed. */
   readonly accusations: number;
 };
 
 type Indicated = {
   readonly atMs: number;
   readonly by: NodeId;
-  readonly type: Suspicion['type'];
+  readonly type: SuspicionChange['type'];
   readonly of: NodeId;
 };
 
@@ -70,7 +70,7 @@ const forEverMs = 1e12;
 const hourMs = 3_600_000;
 
 /** Fails the last node of a simulated cluster and measures when the others detect it. */
-export function measureDetection(
+export function measureFailureDetectionTimes(
   detectorUnderTest: DetectorUnderTest,
   condition: MeasurementConditions,
   failure: TabFailure,
@@ -86,7 +86,7 @@ export function measureDetection(
   const others = world.nodes.filter((node) => node !== victim).map(({ id }) => id);
   const thawedMs = endedMs + frozenMs;
   advance(world, failure === 'frozen' ? frozenMs + watchedMs : watchedMs);
-  const firstAfter = (by: NodeId, type: Suspicion['type'], fromMs: number): number => {
+  const firstAfter = (by: NodeId, type: SuspicionChange['type'], fromMs: number): number => {
     const isIt = (one: Indicated): boolean =>
       one.by === by && one.of === victim.id && one.type === type && one.atMs >= fromMs;
     return (indicated.find(isIt)?.atMs ?? Number.POSITIVE_INFINITY) - fromMs;
@@ -127,14 +127,14 @@ function open(
     for (const effect of effects) {
       if (effect.type === 'send') frames += 1;
       if (effect.type !== 'indicate') continue;
-      const { type, node } = effect.output as Suspicion;
+      const { type, node } = effect.output as SuspicionChange;
       indicated.push({ atMs: world.scheduler.nowMs, by, type, of: node });
     }
   };
   const world = new SimulatedCluster({
     protocol: withProcess(process, onEffects),
-    nodes: nodeIds(nodes),
-    voters: nodeIds(nodes),
+    nodes: createSimulatedNodeIds(nodes),
+    voters: createSimulatedNodeIds(nodes),
     seed,
     network: { ...perfectNetwork, delayMaxMs, straggleChance, lossChance },
     diskLatencyMaxMs: 5,

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import type { ProcessEvent } from '../../core/index.js';
-import { detector, parseDetectorOptions } from '../../detector/index.js';
+import { failureDetector, parseDetectorOptions } from '../../detector/index.js';
 import { faultKinds } from '../fault-kinds.js';
-import { runSeed } from '../run-seed.js';
+import { runSeedSimulation } from '../run-seed.js';
 import { fixedTimeoutDetector } from './fixed-timeout.js';
 import {
   type DetectorUnderTest,
   type MeasurementConditions,
-  measureDetection,
+  measureFailureDetectionTimes,
   measureFalseSuspicions,
 } from './measure.js';
-import { runDetectorSeed } from './run-seed.js';
+import { simulateFailureDetector } from './run-seed.js';
 import { standaloneDetector } from './standalone.js';
 
 const faults = new Set(faultKinds);
@@ -22,7 +22,7 @@ const faultFree: MeasurementConditions = {
   hidden: 0,
   throttled: 0,
 };
-const ours: DetectorUnderTest = { process: detector, options: parseDetectorOptions({}) };
+const ours: DetectorUnderTest = { process: failureDetector, options: parseDetectorOptions({}) };
 
 describe('the failure detector under faults', () => {
   it.each([
@@ -33,17 +33,24 @@ describe('the failure detector under faults', () => {
     [9, 2],
   ])('keeps its invariants with %i nodes and is eventually complete and accurate', (nodes, seeds) => {
     for (let seed = 1; seed <= seeds; seed++) {
-      const { verdict, reason } = runSeed({ protocol: standaloneDetector, nodes, seed, steps: 2_000, faults });
+      const { verdict, reason } = runSeedSimulation({
+        protocol: standaloneDetector,
+        nodes,
+        seed,
+        steps: 2_000,
+        faults,
+      });
       expect(`${verdict} ${reason}`, `seed ${seed}`).toBe('clean ');
     }
   });
 
   it('is deterministic for a seed', () => {
-    const run = () => runSeed({ protocol: standaloneDetector, nodes: 5, seed: 3, steps: 2_000, faults }).hash;
+    const run = () =>
+      runSeedSimulation({ protocol: standaloneDetector, nodes: 5, seed: 3, steps: 2_000, faults }).hash;
     expect(run()).toBe(run());
   });
 
-  it('violates completeness if it ignores timeouts and a node is lost', () => {
+  it('violates completeness when a node is lost, if the detector is modified to ignore its timeouts', () => {
     const { server } = standaloneDetector.instances;
     const deaf = {
       ...server.process,
@@ -54,7 +61,7 @@ describe('the failure detector under faults', () => {
     const protocol = { ...standaloneDetector, instances };
     const invariants = Array.from({ length: 10 }, (_, i) => {
       const given = { protocol, nodes: 5, seed: i + 1, steps: 500, faults: new Set(['left-down'] as const) };
-      return runDetectorSeed(given).invariant;
+      return simulateFailureDetector(given).invariant;
     });
     expect(invariants).toContain('completeness');
   });
@@ -66,26 +73,26 @@ describe('detecting a failed tab', () => {
       ['closed', 500],
       ['killed', 3_000],
     ] as const) {
-      const { suspectedMs } = measureDetection(ours, faultFree, ending, 1);
+      const { suspectedMs } = measureFailureDetectionTimes(ours, faultFree, ending, 1);
       expect(suspectedMs).toHaveLength(4);
       for (const ms of suspectedMs) expect(ms).toBeLessThan(withinMs);
     }
   });
 
-  it('trusts a frozen tab again after it resumes, and that tab suspects no node, unlike with a fixed timeout', () => {
-    const { trustedMs, accusations } = measureDetection(ours, faultFree, 'frozen', 1);
+  it('stops suspecting a frozen tab after it resumes, and the tab itself suspects no node, unlike with a fixed-timeout detector', () => {
+    const { trustedMs, accusations } = measureFailureDetectionTimes(ours, faultFree, 'frozen', 1);
     expect(accusations).toBe(0);
     for (const ms of trustedMs) expect(ms).toBeLessThan(1_000);
     const simple: DetectorUnderTest = {
       process: fixedTimeoutDetector,
       options: { heartbeatMs: 500, timeoutMs: 1_500 },
     };
-    expect(measureDetection(simple, faultFree, 'frozen', 1).accusations).toBe(4);
+    expect(measureFailureDetectionTimes(simple, faultFree, 'frozen', 1).accusations).toBe(4);
   });
 
   it('detects a failure on all of thirty nodes, with a bounded message rate per node', () => {
     const crowd: MeasurementConditions = { ...faultFree, nodes: 30 };
-    const { suspectedMs } = measureDetection(ours, crowd, 'killed', 1);
+    const { suspectedMs } = measureFailureDetectionTimes(ours, crowd, 'killed', 1);
     expect(suspectedMs).toHaveLength(29);
     for (const ms of suspectedMs) expect(ms).toBeLessThan(10_000);
     const { framesPerSecond } = measureFalseSuspicions(ours, crowd, 0.002, 1);

@@ -2,17 +2,18 @@ import { seedRandom } from '../../core/index.js';
 import { type DetectorOptions, maxDetectionTimeMs, parseDetectorOptions } from '../../detector/index.js';
 import { sampleFaultBudget } from '../budget.js';
 import { Nemesis } from '../nemesis.js';
-import type { SeedOptions, SeedReport } from '../run-seed.js';
-import { maxFaultyMs, sampleFaultSchedule } from '../schedule.js';
-import { sampleSwarmPlan } from '../swarm.js';
-import { nodeIds, SimulatedCluster } from '../world.js';
+import type { SeedSimulationOptions, SeedSimulationReport } from '../run-seed.js';
+import { maxFaultPhaseMs, sampleFaultSchedule } from '../schedule.js';
+import { sampleSwarmTestPlan } from '../swarm.js';
+import { createSimulatedNodeIds, SimulatedCluster } from '../world.js';
 
 /** How long the detector's output must remain correct. */
 const stableForMs = 5_000;
 
 /**
- * Returns the time within which exactly the lost nodes must be suspected. If only some nodes are monitored at
- * once, it covers a full rotation and the re-probing of wrongly suspected nodes.
+ * Returns the time after faults end within which the detector must suspect all lost nodes and no others. If
+ * it monitors only some nodes at a time, this includes the time to cycle through all of them and to probe
+ * wrongly suspected nodes again.
  */
 function healingMs(options: DetectorOptions, nodes: number): number {
   const { heartbeatMs, indirectTimeoutMs, confirmAfterMs, rotateMs, watchedMax } = options;
@@ -25,16 +26,16 @@ function healingMs(options: DetectorOptions, nodes: number): number {
   return 2 * turnMs * (1 + Math.ceil(nodes / watchedMax));
 }
 
-type Verdict = Pick<SeedReport, 'verdict' | 'invariant' | 'reason'>;
+type Verdict = Pick<SeedSimulationReport, 'verdict' | 'invariant' | 'reason'>;
 
 /**
  * Runs one seed of the standalone detector: faults, then healing, after which it must be complete and
  * accurate.
  */
-export function runDetectorSeed(options: SeedOptions): SeedReport {
+export function simulateFailureDetector(options: SeedSimulationOptions): SeedSimulationReport {
   const { protocol, seed, steps, faults } = options;
-  const nodes = nodeIds(options.nodes);
-  const { network, diskLatencyMaxMs } = sampleSwarmPlan(seed, faults);
+  const nodes = createSimulatedNodeIds(options.nodes);
+  const { network, diskLatencyMaxMs } = sampleSwarmTestPlan(seed, faults);
   const protocolOptions = parseDetectorOptions(
     protocol.faultModel.sampleOptions(seedRandom(seed, 'options')),
   );
@@ -55,7 +56,7 @@ export function runDetectorSeed(options: SeedOptions): SeedReport {
     world,
     actions === undefined ? drawn : drawn.filter(({ id }) => actions.has(id)),
   );
-  world.run(Math.min(options.untilMs ?? maxFaultyMs, maxFaultyMs), steps);
+  world.run(Math.min(options.untilMs ?? maxFaultPhaseMs, maxFaultPhaseMs), steps);
   const faultyMs = world.scheduler.nowMs;
   nemesis.stop();
   const verdict = check(world, healingMs(protocolOptions, nodes.length));

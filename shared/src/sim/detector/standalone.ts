@@ -5,7 +5,7 @@ import {
   type DetectorOptions,
   type DetectorState,
   describeDetectorMessage,
-  detector,
+  failureDetector,
   parseDetectorMessage,
   parseDetectorOptions,
   sampleDetectorOptions,
@@ -16,7 +16,7 @@ const standalone: Protocol<DetectorState, object, DetectorMessage, DetectorOptio
   name: 'best-effort',
   // It takes no requests and has no store.
   kind: 'broadcast',
-  instances: { server: { process: detector, runsAt: 'all' } },
+  instances: { server: { process: failureDetector, runsAt: 'all' } },
   voters: {
     min: 1,
     max: 256,

@@ -1,9 +1,17 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { DiskError, type DiskUnderTest, diskAcceptanceCases, type StoredOp } from '../../runtime/index.js';
+import {
+  DiskError,
+  type DiskUnderTest,
+  diskAcceptanceCases,
+  type EncodedDiskOp,
+} from '../../runtime/index.js';
 import { createMemoryDisk, type MemoryDisk, type MemoryDiskOptions } from './memory-disk.js';
 
-/** Uses the real event loop, because the test cases await the disk's callbacks. */
+/**
+ * Creates a `MemoryDisk` for the shared disk test suite. It uses the real event loop, because the test cases
+ * await the disk's callbacks.
+ */
 async function makeDisk(): Promise<DiskUnderTest> {
   const disk = createMemoryDisk({ schedule: (_afterMs, callback) => void setImmediate(callback) });
   return {
@@ -47,7 +55,7 @@ function virtual(options: Partial<MemoryDiskOptions> = {}): {
 }
 
 const ignore = (): undefined => undefined;
-const entry = (index: number): StoredOp => ({ kind: 'append', index, value: Uint8Array.of(index) });
+const entry = (index: number): EncodedDiskOp => ({ kind: 'append', index, value: Uint8Array.of(index) });
 
 function lastIndex(disk: MemoryDisk, run: (untilMs: number) => void, untilMs: number): number {
   let last = -1;
@@ -92,7 +100,7 @@ describe('MemoryDisk under faults', () => {
     expect(lastIndex(disk, run, 50)).toBe(1);
   });
 
-  it('keeps the requested number of pending writes as a torn tail', () => {
+  it('keeps the requested number of unacknowledged writes after a crash', () => {
     const { disk, run } = virtual({ flushMs: () => 5 });
     disk.open('a', ignore);
     run(0);
@@ -103,7 +111,7 @@ describe('MemoryDisk under faults', () => {
     expect(lastIndex(disk, run, 10)).toBe(3);
   });
 
-  it('fails the next flush on request and works again after a crash', () => {
+  it('fails the next flush after `failNext()`, and works again after a crash and restart', () => {
     const { disk, run } = virtual();
     const errors: (string | null)[] = [];
     const note = (error: Error | null): void => {
@@ -132,7 +140,7 @@ describe('MemoryDisk under faults', () => {
     expect(lastIndex(disk, run, 20)).toBe(3);
   });
 
-  it('does not fail if the failure was cancelled', () => {
+  it('completes the next flush normally if the injected failure was cancelled', () => {
     const { disk, run } = virtual();
     disk.open('a', ignore);
     run(0);
@@ -188,7 +196,7 @@ describe('MemoryDisk under faults', () => {
     );
   });
 
-  it('is empty after it is lost', () => {
+  it('is empty after a simulated loss of the disk', () => {
     const { disk, run } = virtual();
     disk.open('a', ignore);
     disk.write('a', [entry(1)], ignore);

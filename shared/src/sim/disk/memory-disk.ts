@@ -1,28 +1,29 @@
 import {
   applyBatch,
-  batchBytes,
+  computeBatchSizeBytes,
   type Disk,
   type DiskArea,
   type DiskBatch,
   DiskError,
   type DiskStats,
+  type EncodedDiskOp,
   GroupCommitDisk,
   type StoredContents,
-  type StoredOp,
 } from '../../runtime/index.js';
 
-/** The disk areas that would survive a power cut. */
-export type DurableAreas = Map<string, DiskArea>;
+/** The disk contents that would survive a power cut, by the name of their storage area. */
+export type DurableDiskAreas = Map<string, DiskArea>;
 
 export type MemoryDiskOptions = {
   /** Schedules a callback asynchronously after `afterMs`, normally on the simulator's virtual clock. */
   readonly schedule: (afterMs: number, callback: () => void) => void;
   /**
-   * Returns the duration of the next flush in ms. Called once per group. By default a flush takes no time.
+   * Returns the duration of the next flush in ms. Called once for each group of writes that are flushed
+   * together. By default a flush takes no time.
    */
   readonly flushMs?: () => number;
-  /** The contents left by earlier holders of this disk. */
-  readonly durableAreas?: DurableAreas;
+  /** The disk's initial contents, left by whatever used the disk before. */
+  readonly durableAreas?: DurableDiskAreas;
   /** Called at the end of each flush. Returning an error fails the flush without writing anything. */
   readonly refusal?: () => DiskError | null;
 };
@@ -38,7 +39,7 @@ export function createMemoryDisk(options: MemoryDiskOptions): MemoryDisk {
 /** An in-memory `Disk` whose completed writes survive `crash`, so a restarted node reuses the same object. */
 export class MemoryDisk implements Disk {
   readonly #options: MemoryDiskOptions;
-  readonly #durableAreas: DurableAreas;
+  readonly #durableAreas: DurableDiskAreas;
   #disk: GroupCommitDisk;
   /** The batches of the flush in progress. */
   #flushing: readonly DiskBatch[] = [];
@@ -57,7 +58,7 @@ export class MemoryDisk implements Disk {
     this.#disk.open(area, done);
   }
 
-  write(area: string, ops: readonly StoredOp[], done: (error: Error | null) => void): void {
+  write(area: string, ops: readonly EncodedDiskOp[], done: (error: Error | null) => void): void {
     this.#disk.write(area, ops, done);
   }
 
@@ -75,7 +76,7 @@ export class MemoryDisk implements Disk {
 
   /**
    * Simulates a crash, after which no pending callback runs. Incomplete writes are lost, except for the first
-   * `survivingWrites` of the current flush, which form a torn tail.
+   * `survivingWrites` of the flush in progress.
    */
   crash(survivingWrites = 0): void {
     this.#store(this.#flushing.slice(0, survivingWrites));
@@ -140,7 +141,7 @@ export class MemoryDisk implements Disk {
       this.#store(batches);
       done(
         null,
-        batches.reduce((sum, { ops }) => sum + batchBytes(ops ?? []), 0),
+        batches.reduce((sum, { ops }) => sum + computeBatchSizeBytes(ops ?? []), 0),
       );
     });
   }

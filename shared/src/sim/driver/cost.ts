@@ -1,16 +1,22 @@
 import { assert, type NodeId } from '../../core/index.js';
-import type { DriverAnswer } from '../../scenario/index.js';
-import { openQuietCluster, takeCounts } from './quiet-cluster.js';
-import type { VirtualDriver } from './virtual-driver.js';
+import type { ScenarioRequestAnswer } from '../../scenario/index.js';
+import { openCostMeasurementCluster, takeMessageAndWriteCounts } from './quiet-cluster.js';
+import type { SimulatedScenarioDriver } from './virtual-driver.js';
 
-/** The cost of one command, summed over all nodes. Only messages between different nodes count. */
+/**
+ * The messages, delays and disk writes needed to commit one command, summed over all nodes. Only messages
+ * between different nodes count.
+ */
 export type CommandCost = {
   /** Number of sequential message delays from the request to its answer. */
   readonly delays: number;
-  /** Number and (below) total size of the messages sent before the answer. */
+  /** Number of messages sent before the client gets its answer. `bytes` is their total size. */
   readonly messages: number;
   readonly bytes: number;
-  /** Number of messages sent afterwards, through which the other nodes learn of the commit. */
+  /**
+   * Number of messages sent after the client has its answer, through which the other nodes learn of the
+   * commit.
+   */
   readonly messagesAfter: number;
   /** Number of separate durable writes. */
   readonly writes: number;
@@ -36,7 +42,7 @@ const [answerMs, settleMs] = [200_000, 30];
  * Measures the cost of a single command in virtual time, submitted at the leader's node or at another.
  * Messages take 1 ms and writes take none, so the latency equals the number of message delays.
  */
-export async function measureCost(
+export async function measureSingleCommandCost(
   protocol: string,
   nodes: number,
   client: 'leader' | 'other',
@@ -65,7 +71,7 @@ async function openCluster(
   client: 'leader' | 'other',
   seed: number,
 ): Promise<{ readonly run: () => Promise<CommandCost> }> {
-  const { driver, ids } = await openQuietCluster(protocol, nodes, seed);
+  const { driver, ids } = await openCostMeasurementCluster(protocol, nodes, seed);
   const at = ids[client === 'leader' ? 0 : 1];
   assert(at !== undefined, 'a cluster has more than one node');
   if (protocol === 'paxos') return { run: () => costOf(driver, at, 'propose') };
@@ -74,11 +80,15 @@ async function openCluster(
   return { run: () => costOf(driver, at, 'put') };
 }
 
-async function costOf(driver: VirtualDriver, client: NodeId, what: 'put' | 'propose'): Promise<CommandCost> {
-  takeCounts(driver);
+async function costOf(
+  driver: SimulatedScenarioDriver,
+  client: NodeId,
+  what: 'put' | 'propose',
+): Promise<CommandCost> {
+  takeMessageAndWriteCounts(driver);
   const beganMs = driver.nowMs;
-  let answer: DriverAnswer | null = null;
-  const done = (given: DriverAnswer): void => {
+  let answer: ScenarioRequestAnswer | null = null;
+  const done = (given: ScenarioRequestAnswer): void => {
     answer = given;
   };
   if (what === 'put') driver.request(client, { op: 'put', path: '/x', value: 'one' }, done);
@@ -86,7 +96,7 @@ async function costOf(driver: VirtualDriver, client: NodeId, what: 'put' | 'prop
   await driver.run(beganMs + answerMs, () => answer !== null);
   const answeredMs = driver.nowMs;
   await driver.run(answeredMs + settleMs, () => false);
-  const { sent, answers, writes } = takeCounts(driver);
+  const { sent, answers, writes } = takeMessageAndWriteCounts(driver);
   // Messages sent together with the reply to a remote client only inform other nodes, so they count as after
   // the answer.
   const before = sent.filter(

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { nextChance, nextInt, pick, seedRandom } from '../../core/index.js';
-import { runnableProtocols } from '../../manifest.js';
+import { nextBoolean, nextInt, pickRandom, seedRandom } from '../../core/index.js';
+import { listProtocolNames } from '../../manifest.js';
 import { parseScript, runScenario } from '../../scenario/index.js';
-import { VirtualDriver } from './virtual-driver.js';
+import { SimulatedScenarioDriver } from './virtual-driver.js';
 
 /** A network topology: the number of nodes and the directed links that are cut. */
 type Graph = { readonly count: number; readonly cuts: readonly (readonly [from: number, to: number])[] };
@@ -27,21 +27,21 @@ const graphsOfFour = Array.from({ length: 2 ** pairs.length }, (_, graph): Graph
 /** Samples a topology with a fully connected majority. Other links may be cut in one or both directions. */
 function sampleGraph(seed: number): Graph {
   const random = seedRandom(seed, 'few links');
-  const count = pick(random, [5, 7]);
+  const count = pickRandom(random, [5, 7]);
   const first = nextInt(random, 0, count - 1);
   const isInside = (node: number): boolean => (node + first) % count < (count + 1) / 2;
-  const chance = pick(random, [0.2, 0.5, 0.8]);
+  const chance = pickRandom(random, [0.2, 0.5, 0.8]);
   const nodes = nodesOf(count);
   const links = nodes.flatMap((from) => nodes.map((to) => [from, to] as const));
   const cuts = links.filter(([from, to]) => from !== to && !(isInside(from) && isInside(to)));
-  return { count, cuts: cuts.filter(() => nextChance(random, chance)) };
+  return { count, cuts: cuts.filter(() => nextBoolean(random, chance)) };
 }
 
 /** Runs a scenario and returns the reason why it failed, or null. */
 async function failureOf(...lines: readonly string[]): Promise<string | null> {
   const script = `${lines.join('\n')}\n`;
   const steps = parseScript(script).map(({ step }) => step);
-  const { failure } = await runScenario(steps, new VirtualDriver());
+  const { failure } = await runScenario(steps, new SimulatedScenarioDriver());
   return failure === null ? null : `${failure.why}:\n${script}`;
 }
 
@@ -55,10 +55,10 @@ const commits = ['put /x 1 at leader as write', 'run until write answered within
 const seeds = [1, 2, 3, 4, 5, 22, 41, 43];
 
 // PBFT needs a larger quorum than these graphs leave.
-describe.each(runnableProtocols('log').filter((name) => name !== 'pbft'))(
-  '%s: a fully connected quorum',
+describe.each(listProtocolNames('log').filter((name) => name !== 'pbft'))(
+  '%s: a network with cut links in which one quorum is still fully connected',
   (protocol) => {
-    test('elects a leader and commits for any such cuts among four nodes', async () => {
+    test('elects a leader and commits in every such network of four nodes', async () => {
       expect(graphsOfFour.length).toBeGreaterThan(20);
       for (const graph of graphsOfFour)
         expect(
@@ -67,7 +67,7 @@ describe.each(runnableProtocols('log').filter((name) => name !== 'pbft'))(
     });
 
     test.each(seeds)(
-      'elects a leader and commits soon after partial and one-way cuts with uneven logs: graph %i',
+      'elects a leader and commits soon after links are cut in one or both directions, when the logs differ in length: topology %i',
       async (seed) => {
         const graph = sampleGraph(seed);
         const failure = await failureOf(

@@ -1,7 +1,7 @@
 import { assert, type NodeId } from '../../core/index.js';
 import type { CommandCost } from './cost.js';
-import { openQuietCluster, takeCounts } from './quiet-cluster.js';
-import type { VirtualDriver } from './virtual-driver.js';
+import { openCostMeasurementCluster, takeMessageAndWriteCounts } from './quiet-cluster.js';
+import type { SimulatedScenarioDriver } from './virtual-driver.js';
 
 const commands = 200;
 /** Maximum wait for all answers, and the time allowed for follow-up messages, in ms. */
@@ -11,17 +11,17 @@ const [answersMs, settleMs] = [200_000, 30];
  * Measures the average cost per command, summed over all nodes, with `concurrency` commands in flight in
  * virtual time. The nodes' clients take turns. Messages sent after the answers are included.
  */
-export async function measureCostUnderLoad(
+export async function measureCommandCostUnderLoad(
   protocol: string,
   nodes: number,
   concurrency: number,
 ): Promise<Pick<CommandCost, 'messages' | 'bytes' | 'writes'>> {
-  const { driver, ids } = await openQuietCluster(protocol, nodes, 1);
+  const { driver, ids } = await openCostMeasurementCluster(protocol, nodes, 1);
   // A client's first command opens a session.
   await submitCommands(driver, ids, nodes, nodes);
-  takeCounts(driver);
+  takeMessageAndWriteCounts(driver);
   await submitCommands(driver, ids, commands, concurrency);
-  const { sent, writes } = takeCounts(driver);
+  const { sent, writes } = takeMessageAndWriteCounts(driver);
   return {
     messages: sent.length / commands,
     bytes: sent.reduce((sum, { bytes }) => sum + bytes, 0) / commands,
@@ -30,7 +30,7 @@ export async function measureCostUnderLoad(
 }
 
 async function submitCommands(
-  driver: VirtualDriver,
+  driver: SimulatedScenarioDriver,
   ids: readonly NodeId[],
   count: number,
   concurrency: number,

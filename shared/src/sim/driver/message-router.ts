@@ -1,4 +1,4 @@
-import type { AnyProtocol, MessageInfo, NodeId } from '../../core/index.js';
+import type { AnyProtocol, MessageDisplayInfo, NodeId } from '../../core/index.js';
 import { DriverError, type HeldMessage, type MessageFilter } from '../../scenario/index.js';
 import { decodeFrame, type Frame } from '../../wire/index.js';
 import type { Scheduler } from '../scheduler.js';
@@ -17,7 +17,10 @@ export class MessageRouter {
   readonly #protocol: AnyProtocol;
   readonly #deliver: (from: NodeId, to: NodeId, frame: Uint8Array) => void;
   readonly #kinds = new Set<string>();
-  /** The newest matching rule decides whether a message is held. */
+  /**
+   * The rules from the scenario's `hold` and `release` steps. The newest matching rule decides whether a
+   * message is held back.
+   */
   #rules: HoldRule[] = [];
   #held: RoutedMessage[] = [];
   #inTransit = 0;
@@ -89,7 +92,7 @@ export class MessageRouter {
     });
   }
 
-  #describe(frame: Frame): MessageInfo {
+  #describe(frame: Frame): MessageDisplayInfo {
     if (frame.kind === 'message')
       return this.#protocol.describe(this.#protocol.parseMessage(frame.body, frame.to));
     const kind = frame.kind === 'snapshotChunk' ? 'SnapshotChunk' : 'SnapshotAck';

@@ -1,7 +1,7 @@
-import { assert, clientInstance, type NodeId } from '../../core/index.js';
+import { assert, clientInstanceName, type NodeId } from '../../core/index.js';
 import type { Json } from '../../store/index.js';
 import type { MessageId, TraceEvent } from '../../trace/index.js';
-import { VirtualDriver } from './virtual-driver.js';
+import { SimulatedScenarioDriver } from './virtual-driver.js';
 
 /** The slowest timers that each protocol allows, so that few heartbeats are counted. */
 const quietElections = { heartbeatMs: 10_000, electionTimeoutMinMs: 30_000, electionTimeoutMaxMs: 60_000 };
@@ -18,12 +18,12 @@ const [connectMs, electionMs] = [1_000, 200_000];
  * Opens a cluster for cost measurements, with 1 ms messages, instant writes and rare heartbeats. Returns its
  * nodes with the leader first.
  */
-export async function openQuietCluster(
+export async function openCostMeasurementCluster(
   protocol: string,
   nodes: number,
   seed: number,
-): Promise<{ readonly driver: VirtualDriver; readonly ids: readonly NodeId[] }> {
-  const driver = new VirtualDriver();
+): Promise<{ readonly driver: SimulatedScenarioDriver; readonly ids: readonly NodeId[] }> {
+  const driver = new SimulatedScenarioDriver();
   const ids = await driver.open({ nodes, protocol, seed, options: quietOptions[protocol] ?? {} });
   for (const node of ids) await driver.act({ type: 'slowDisk', node, writeMs: 0 });
   await driver.run(connectMs, () => false);
@@ -37,10 +37,10 @@ export async function openQuietCluster(
 }
 
 /**
- * Returns, since the last call, the messages sent between nodes, the ids of those delivered to clients, and
- * the number of disk writes.
+ * Returns what happened since the last call: the messages sent between nodes, the ids of the messages
+ * delivered to clients, and the number of disk writes.
  */
-export function takeCounts(driver: VirtualDriver): {
+export function takeMessageAndWriteCounts(driver: SimulatedScenarioDriver): {
   readonly sent: readonly Extract<TraceEvent, { type: 'sent' }>[];
   readonly answers: ReadonlySet<MessageId>;
   readonly writes: number;
@@ -50,7 +50,7 @@ export function takeCounts(driver: VirtualDriver): {
     sent: events.flatMap((event) => (event.type === 'sent' && event.to !== event.node ? [event] : [])),
     answers: new Set(
       events.flatMap((event) =>
-        event.type === 'delivered' && event.instance === clientInstance ? [event.message] : [],
+        event.type === 'delivered' && event.instance === clientInstanceName ? [event.message] : [],
       ),
     ),
     writes: events.filter(({ type }) => type === 'persisted').length,

@@ -5,14 +5,14 @@ import type { AnyProtocol } from '../../core/index.js';
 import { findProtocol } from '../../registry.js';
 import {
   formatScript,
-  messages,
-  nodes,
-  type PlainStep,
   ScenarioRunner,
-  type Step,
+  type ScenarioStep,
+  selectMessages,
+  selectNodes,
+  type UnwrappedScenarioStep,
 } from '../../scenario/index.js';
-import { withProcess } from '../testing/index.js';
-import { VirtualDriver } from './virtual-driver.js';
+import { withModifiedProcess } from '../testing/index.js';
+import { SimulatedScenarioDriver } from './virtual-driver.js';
 
 const runs = process.env['QUORATE_FULL'] === '1' ? 3_000 : 40;
 const voters = 5;
@@ -23,11 +23,11 @@ const options = fc.constantFrom(
   { preVote: false, checkQuorum: false, snapshotEveryEntries: 3, snapshotTrailingEntries: 1 },
   { preVote: false, entriesPerMessageMax: 1, inflightMessagesMax: 1, commitNoticeMs: 0 },
 );
-const cluster: fc.Arbitrary<Step> = fc
+const cluster: fc.Arbitrary<ScenarioStep> = fc
   .record({ seed: fc.nat({ max: 1_000 }), options })
   .map((drawn) => ({ type: 'cluster', nodes: voters, protocol: 'raft', ...drawn }));
 
-const one = fc.integer({ min: 1, max: voters }).map((number) => nodes(number));
+const one = fc.integer({ min: 1, max: voters }).map((number) => selectNodes(number));
 const kinds = fc.constantFrom(
   [],
   ['AppendEntries'],
@@ -38,11 +38,11 @@ const kinds = fc.constantFrom(
 );
 const selection = fc
   .tuple(kinds, fc.constantFrom('from', 'to', null), one)
-  .map(([kind, side, node]) => messages(kind, side === null ? {} : { [side]: node }));
+  .map(([kind, side, node]) => selectMessages(kind, side === null ? {} : { [side]: node }));
 const type = <T extends string>(...types: T[]) => fc.constantFrom(...types);
 
 /** A random step that a user with the cluster's controls could take. */
-const move: fc.Arbitrary<PlainStep> = fc.oneof(
+const move: fc.Arbitrary<UnwrappedScenarioStep> = fc.oneof(
   {
     weight: 8,
     arbitrary: fc.record({
@@ -82,15 +82,19 @@ const move: fc.Arbitrary<PlainStep> = fc.oneof(
   },
 );
 
-const lead: PlainStep = { type: 'run', forMs: 300, while: null };
+const lead: UnwrappedScenarioStep = { type: 'run', forMs: 300, while: null };
 /** Steps that end all faults, including a pending write failure, and wait until all stores are equal. */
-const healing: readonly PlainStep[] = [
+const healing: readonly UnwrappedScenarioStep[] = [
   { type: 'heal' },
-  { type: 'release', messages: messages() },
-  { type: 'restart', nodes: nodes('down') },
+  { type: 'release', messages: selectMessages() },
+  { type: 'restart', nodes: selectNodes('down') },
   { type: 'run', forMs: 3_000, while: null },
-  { type: 'restart', nodes: nodes('down') },
-  { type: 'runUntil', condition: { type: 'same', what: 'store', nodes: nodes('all') }, withinMs: 30_000 },
+  { type: 'restart', nodes: selectNodes('down') },
+  {
+    type: 'runUntil',
+    condition: { type: 'same', what: 'store', nodes: selectNodes('all') },
+    withinMs: 30_000,
+  },
 ];
 const scenario = fc
   .tuple(cluster, fc.array(move, { minLength: 15, maxLength: 60 }))
@@ -100,10 +104,10 @@ const scenario = fc
  * Runs the steps that are possible and skips the rest. Returns any violation together with a scenario that
  * reproduces it, or null.
  */
-async function findViolation(steps: readonly Step[], protocol: AnyProtocol): Promise<string | null> {
-  const driver = new VirtualDriver(() => protocol);
+async function findViolation(steps: readonly ScenarioStep[], protocol: AnyProtocol): Promise<string | null> {
+  const driver = new SimulatedScenarioDriver(() => protocol);
   const runner = new ScenarioRunner(driver);
-  const done: Step[] = [];
+  const done: ScenarioStep[] = [];
   for (const [at, step] of steps.entries()) {
     const { why } = await runner.runStep(step, at);
     if (why === null || driver.violation !== null || step.type === 'runUntil') done.push(step);
@@ -127,8 +131,8 @@ describe('random scenarios', () => {
     await fc.assert(property, { numRuns: runs, seed: 20 });
   });
 
-  test('detect an injected bug and report a scenario that reproduces it', async () => {
-    const protocol = withProcess(known(), 'server', (server) => ({
+  test('expose a deliberately injected protocol bug, and the failure includes a scenario that reproduces it', async () => {
+    const protocol = withModifiedProcess(known(), 'server', (server) => ({
       // Terms and votes never reach the disk.
       step: (state, event) =>
         server.step(state, event).map((effect) => {

@@ -3,7 +3,7 @@ import path from 'node:path';
 import process from 'node:process';
 import { describe, expect, test } from 'vitest';
 import {
-  describeDifference,
+  describeTranscriptDifference,
   formatStep,
   parseScript,
   parseStep,
@@ -11,7 +11,7 @@ import {
   runScenario,
   ScenarioError,
 } from '../../scenario/index.js';
-import { VirtualDriver } from './virtual-driver.js';
+import { SimulatedScenarioDriver } from './virtual-driver.js';
 
 const root = path.join(import.meta.dirname, '../..');
 /**
@@ -23,23 +23,26 @@ const rewrites = process.env['QUORATE_REWRITE'] === '1';
 const files = readdirSync(root, { recursive: true, encoding: 'utf8' })
   .filter((file) => file.endsWith('.scenario'))
   .sort();
-/** Transcripts are always compared, so a sample is enough for the determinism check. */
+/**
+ * The scenario files that are run twice to check determinism. A sample is enough, because every file is also
+ * compared with its recorded output.
+ */
 const repeated = process.env['QUORATE_FULL'] === '1' ? files : files.filter((_, at) => at % 8 === 0);
 
 async function runSource(source: string) {
   const script = parseScript(source);
   const steps = script.map(({ step }) => step);
-  return { script, result: await runScenario(steps, new VirtualDriver()) };
+  return { script, result: await runScenario(steps, new SimulatedScenarioDriver()) };
 }
 
 describe('scenario files', () => {
-  test.each(files)('%s matches its transcript', async (file) => {
+  test.each(files)('running %s produces the output recorded in the file', async (file) => {
     const source = readFileSync(path.join(root, file), 'utf8');
     const { script, result } = await runSource(source);
     if (rewrites && result.failure === null) {
       writeFileSync(path.join(root, file), rewriteScript(source, result));
     } else {
-      expect(describeDifference(script, result) ?? 'as it is written').toBe('as it is written');
+      expect(describeTranscriptDifference(script, result) ?? 'as it is written').toBe('as it is written');
     }
   });
 
@@ -49,7 +52,7 @@ describe('scenario files', () => {
     expect(rewriteScript(source, second.result)).toBe(rewriteScript(source, first.result));
   });
 
-  test('are found in the source tree', () => {
+  test('the search of the source tree finds scenario files', () => {
     expect(files.length).toBeGreaterThan(0);
   });
 });
@@ -60,16 +63,16 @@ describe('docs/scenarios.md', () => {
   const rows = page.split('\n').filter((row) => row.startsWith('| `'));
   const examples = rows.map((row) => /`([^`]+)` \|$/.exec(row)?.[1]?.replace('\\|', '|') ?? row);
 
-  test('has an example scenario that matches its transcript', async () => {
+  test('contains an example scenario whose output is as documented', async () => {
     const { script, result } = await runSource(example);
-    expect(describeDifference(script, result) ?? 'as it is written').toBe('as it is written');
+    expect(describeTranscriptDifference(script, result) ?? 'as it is written').toBe('as it is written');
   });
 
   test.each(examples)('has an example command that parses: %s', (example) => {
     expect(formatStep(parseStep(example))).toBeTypeOf('string');
   });
 
-  test('has a row for every command', () => {
+  test('has a table row for every scenario command', () => {
     const named = rows.flatMap((row) =>
       [...(row.split('|')[1] ?? '').matchAll(/`(\w+)/g)].map((match) => match[1]),
     );

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { type AnyProtocol, AssertionFailed, type Effect } from '../../core/index.js';
 import { findProtocol } from '../../registry.js';
 import { parseScript, runScenario, type ScenarioResult } from '../../scenario/index.js';
-import { withProcess } from '../testing/index.js';
-import { VirtualDriver } from './virtual-driver.js';
+import { withModifiedProcess } from '../testing/index.js';
+import { SimulatedScenarioDriver } from './virtual-driver.js';
 
 const raft = findProtocol('raft');
 if (raft === null) throw new Error('there is no raft');
@@ -12,7 +12,10 @@ const known: AnyProtocol = raft;
 /** Runs commands, one per line. */
 function runCommands(commands: string, protocol: AnyProtocol = known): Promise<ScenarioResult> {
   const steps = parseScript(commands).map(({ step }) => step);
-  return runScenario(steps, new VirtualDriver((name) => (name === protocol.name ? protocol : null)));
+  return runScenario(
+    steps,
+    new SimulatedScenarioDriver((name) => (name === protocol.name ? protocol : null)),
+  );
 }
 
 async function failureOf(commands: string, protocol?: AnyProtocol): Promise<string> {
@@ -30,7 +33,7 @@ async function lastTranscript(commands: string): Promise<readonly string[]> {
 
 /** Returns Raft with its server's effects modified. */
 function broken(change: (effects: readonly Effect<unknown>[]) => Effect<unknown>[]): AnyProtocol {
-  return withProcess(known, 'server', (server) => ({
+  return withModifiedProcess(known, 'server', (server) => ({
     step: (state, event) => change(server.step(state, event)),
   }));
 }
@@ -59,7 +62,7 @@ describe('scenario failures', () => {
   });
 
   test('reports stores that differ after applying the same entries', async () => {
-    const forgetting = withProcess(known, 'server', (server) => ({
+    const forgetting = withModifiedProcess(known, 'server', (server) => ({
       create: (init) => ({ ...Object(server.create(init)), me: init.self }),
       step: (state, event) =>
         server.step(state, event).map((effect) => {
@@ -130,15 +133,15 @@ describe('scenario failures', () => {
     },
   );
 
-  test('fails a step without a cluster and passes an empty scenario', async () => {
-    const driver = new VirtualDriver();
+  test('fails a step that runs before a cluster exists, but accepts a scenario with no steps', async () => {
+    const driver = new SimulatedScenarioDriver();
     expect((await runScenario([{ type: 'settle' }], driver)).failure?.why).toContain(
       'there is no cluster yet',
     );
     expect(await runScenario([], driver)).toEqual({ transcripts: [], failure: null });
   });
 
-  test('rejects a write failure on a node that is down', async () => {
+  test('rejects a step that injects a disk write failure into a crashed node', async () => {
     expect(await failureOf('cluster 3 raft\ncrash 1\nfail write at 1')).toBe(
       'step 3: n1 is down: it writes nothing',
     );
@@ -151,7 +154,7 @@ describe('scenario failures', () => {
     expect(await failureOf(twice)).toBe('step 4: a request is called write already: choose another name');
   });
 
-  test('fails settle if the cluster does not settle within a minute', async () => {
+  test('fails a `settle` step if messages or writes are still pending after a minute', async () => {
     const slow = 'cluster 3 raft\nslow disk at 1 to 100s\nfire election at 1\nrun 200ms\nsettle';
     expect(await failureOf(slow)).toContain('messages or writes were still pending after 60000ms');
   });
@@ -163,13 +166,13 @@ describe('scenario failures', () => {
     );
   });
 
-  test('reports a failure in a quiet step', async () => {
+  test('reports a failure even in a step marked `quietly`', async () => {
     expect(await failureOf('cluster 3 raft\nquietly expect leader')).toContain('step 2: expected leader');
   });
 });
 
-describe('VirtualDriver', () => {
-  test('omits a quiet step from the transcript', async () => {
+describe('SimulatedScenarioDriver', () => {
+  test('omits the events of a step marked `quietly` from the transcript', async () => {
     const { transcripts } = await runCommands('cluster 3 raft\nquietly run 1s\nrun 1s');
     expect(transcripts.map(({ length }) => length)).toEqual([1, 0, 0]);
   });
@@ -188,7 +191,7 @@ describe('VirtualDriver', () => {
     ]);
   });
 
-  test('keeps a message held after delivering a copy', async () => {
+  test('keeps holding back a message after delivering a duplicate of it', async () => {
     const held = 'cluster 3 raft\nhold RequestPreVote\nfire election at 1\nsettle\ncopy messages to 2\n';
     expect(await lastTranscript(`${held}deliver messages to 2`)).toEqual([
       '1ms n1 -> n2: RequestPreVote, delivered',
@@ -211,14 +214,14 @@ describe('VirtualDriver', () => {
     expect(await lastTranscript(other)).toEqual(['1ms cuts: dropped 2 messages']);
   });
 
-  test('keeps cuts across a restart', async () => {
+  test('keeps links cut when a node restarts', async () => {
     const lines = await lastTranscript(
       'cluster 3 raft\nrun 10ms\nisolate 1\ncrash 1\nrestart 1\nrun 10ms\nfire election at 1\nsettle',
     );
     expect(lines).toEqual([]);
   });
 
-  test('resolves majority and minority only while a partition lasts', async () => {
+  test('resolves the `majority` and `minority` node selectors only while a partition lasts', async () => {
     const lines = await lastTranscript('cluster 5 raft\npartition 2 4\ncrash minority\nrestart down');
     expect(lines).toEqual(['0ms n2 n4: is follower, epoch 0']);
     const healed = 'cluster 5 raft\npartition 2 4\nheal\ncrash minority';
@@ -232,7 +235,7 @@ describe('VirtualDriver', () => {
     expect(lines.some((line) => line.includes('n1: crashes: its disk could not write'))).toBe(true);
   });
 
-  test('shows only the requested kinds of message', async () => {
+  test('includes sent messages in the transcript only for the kinds named in a `show` step', async () => {
     const lines = await lastTranscript(
       'cluster 3 raft\nshow RequestPreVoteResponse\nfire election at 1\nrun 3ms',
     );

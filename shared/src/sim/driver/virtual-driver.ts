@@ -5,29 +5,29 @@ import {
   OptionsError,
   type ProtocolKind,
   seedRandom,
-  serverInstance,
+  serverInstanceName,
   unreachable,
 } from '../../core/index.js';
-import { runnableProtocols } from '../../manifest.js';
+import { listProtocolNames } from '../../manifest.js';
 import { findProtocol } from '../../registry.js';
 import type { RequestResult } from '../../runtime/index.js';
 import {
   type ChosenValue,
-  type ClusterSpec,
   type DriverAction,
-  type DriverAnswer,
   DriverError,
   type HeldMessage,
-  type NodeView,
+  type ObservableNodeState,
+  type ScenarioClusterSpec,
   type ScenarioDriver,
+  type ScenarioRequestAnswer,
   type ScenarioViolation,
-  type TimedEvent,
+  type TimedTraceEvent,
 } from '../../scenario/index.js';
 import { type Command, decodeResult, encodeOperation, isReadCommand, type Json } from '../../store/index.js';
-import { maxPreviewLength, type TraceEvent } from '../../trace/index.js';
-import { encodeValue, readPayload } from '../../wire/index.js';
+import { maxPayloadPreviewLength, type TraceEvent } from '../../trace/index.js';
+import { decodePayloadForDisplay, encodeValue } from '../../wire/index.js';
 import { VirtualLinks } from '../links.js';
-import { simulatedRunSpec, VirtualNode } from '../node.js';
+import { createSimulatedRunSpec, VirtualNode } from '../node.js';
 import { Scheduler } from '../scheduler.js';
 import { InvariantMonitor } from './invariant-monitor.js';
 import { MessageRouter } from './message-router.js';
@@ -35,8 +35,8 @@ import { MessageRouter } from './message-router.js';
 /** Duration of a write in ms, unless a step slows the disk. */
 const defaultWriteMs = 1;
 /**
- * Maximum number of events in one step. More than an hour of the largest cluster's heartbeats indicates a
- * loop.
+ * Maximum number of simulated events in one scenario step. This is more than an hour of heartbeats in the
+ * largest cluster, so reaching it indicates an endless loop.
  */
 const maxEvents = 20_000_000;
 const scenarioRun = 'scenario';
@@ -59,12 +59,12 @@ type OpenCluster = {
  * Runs scenarios on production runtimes in virtual time. Each message and write takes 1 ms, and the only
  * randomness comes from the cluster's seed.
  */
-export class VirtualDriver implements ScenarioDriver {
+export class SimulatedScenarioDriver implements ScenarioDriver {
   readonly #protocolOf: (name: string) => AnyProtocol | null;
   readonly #scheduler = new Scheduler();
   readonly #writeMs = new Map<NodeId, number>();
   #cuts: Extract<DriverAction, { type: 'setCuts' }>['cuts'] = [];
-  #events: TimedEvent[] = [];
+  #events: TimedTraceEvent[] = [];
   #cluster: OpenCluster | null = null;
 
   constructor(protocolOf: (name: string) => AnyProtocol | null = findProtocol) {
@@ -79,12 +79,12 @@ export class VirtualDriver implements ScenarioDriver {
     return this.#cluster?.monitor.violation ?? null;
   }
 
-  async open(spec: ClusterSpec): Promise<readonly NodeId[]> {
+  async open(spec: ScenarioClusterSpec): Promise<readonly NodeId[]> {
     if (this.#cluster !== null) throw new DriverError('this driver already has a cluster');
     const protocol = this.#protocolOf(spec.protocol);
     if (protocol === null) {
       throw new DriverError(
-        `there is no protocol ${spec.protocol}: write ${runnableProtocols().join(' or ')}`,
+        `there is no protocol ${spec.protocol}: write ${listProtocolNames().join(' or ')}`,
       );
     }
     if (spec.nodes < protocol.voters.min || spec.nodes > protocol.voters.max) {
@@ -143,7 +143,7 @@ export class VirtualDriver implements ScenarioDriver {
     }
   }
 
-  request(id: NodeId, command: Command, done: (answer: DriverAnswer) => void): void {
+  request(id: NodeId, command: Command, done: (answer: ScenarioRequestAnswer) => void): void {
     const node = this.#node(id);
     if (!node.up) throw new DriverError(`${id} is down: ask another node`);
     const { kind: what } = this.#opened();
@@ -156,7 +156,7 @@ export class VirtualDriver implements ScenarioDriver {
     id: NodeId,
     what: 'broadcast' | 'propose',
     value: Json,
-    done: (answer: DriverAnswer) => void,
+    done: (answer: ScenarioRequestAnswer) => void,
   ): void {
     const node = this.#node(id);
     if (!node.up) throw new DriverError(`${id} is down: ask another node`);
@@ -193,9 +193,9 @@ export class VirtualDriver implements ScenarioDriver {
     }
   }
 
-  inspect(id: NodeId): NodeView {
+  inspect(id: NodeId): ObservableNodeState {
     const { runtime } = this.#node(id);
-    const instance = runtime?.run(scenarioRun)?.instance(serverInstance);
+    const instance = runtime?.run(scenarioRun)?.instance(serverInstanceName);
     if (instance?.running !== true) {
       return { up: runtime !== null, observation: null, digest: null, value: () => null };
     }
@@ -214,7 +214,7 @@ export class VirtualDriver implements ScenarioDriver {
     return this.#cluster?.router.kinds ?? new Set();
   }
 
-  takeEvents(): readonly TimedEvent[] {
+  takeEvents(): readonly TimedTraceEvent[] {
     const seen = this.#events;
     this.#events = [];
     return seen;
@@ -231,7 +231,7 @@ export class VirtualDriver implements ScenarioDriver {
     return node;
   }
 
-  #build({ nodes: count, seed }: ClusterSpec, protocol: AnyProtocol, options: unknown): OpenCluster {
+  #build({ nodes: count, seed }: ScenarioClusterSpec, protocol: AnyProtocol, options: unknown): OpenCluster {
     const scheduler = this.#scheduler;
     const ids = Array.from({ length: count }, (_, i) => `n${i + 1}`);
     const monitor = new InvariantMonitor(protocol, ids, options, () => scheduler.nowMs);
@@ -251,17 +251,21 @@ export class VirtualDriver implements ScenarioDriver {
         id,
         seed: seed * 31 + i,
         scheduler,
-        spec: () => simulatedRunSpec(scenarioRun, protocol, ids, options),
+        spec: () => createSimulatedRunSpec(scenarioRun, protocol, ids, options),
         flushMs: () => this.#writeMs.get(id) ?? defaultWriteMs,
         send: (to, frame) => router.send(id, to, frame),
         onStep: (_node, instance, state, event, effects) => {
-          if (instance === serverInstance) monitor.afterStep(id, state, event, effects);
+          if (instance === serverInstanceName) monitor.afterStep(id, state, event, effects);
         },
         // A disk failure is an expected crash. Any other failure is a bug.
         onDiskFailure: () => monitor.afterCrash(id),
         onFailure: (_node, why, cause) => {
           if (cause instanceof DriverError) throw cause;
-          monitor.reportViolation({ invariant: 'node-assertion', node: id, reason: `${why}: ${cause.stack}` });
+          monitor.reportViolation({
+            invariant: 'node-assertion',
+            node: id,
+            reason: `${why}: ${cause.stack}`,
+          });
         },
         onTrace: (events) => this.#recordEvents(events),
         onStartOrCrash: () => links.update(),
@@ -302,7 +306,7 @@ export class VirtualDriver implements ScenarioDriver {
   }
 
   #fire(node: VirtualNode, timer: string): void {
-    const instance = node.runtime?.run(scenarioRun)?.instance(serverInstance);
+    const instance = node.runtime?.run(scenarioRun)?.instance(serverInstanceName);
     if (instance?.fireTimer(timer) === true) return;
     const running = Object.keys(instance?.timers() ?? {});
     throw new DriverError(`${node.id} has no timer ${timer} now: there is ${running.join(', ') || 'none'}`);
@@ -325,9 +329,14 @@ function parseOptions(protocol: AnyProtocol, options: unknown): unknown {
 
 function choiceOf(result: Uint8Array): ChosenValue {
   const { by, payload } = decodeDecision(result);
-  return { ok: true, op: 'propose', value: readPayload(payload, maxPreviewLength) as Json, by };
+  return {
+    ok: true,
+    op: 'propose',
+    value: decodePayloadForDisplay(payload, maxPayloadPreviewLength) as Json,
+    by,
+  };
 }
 
-function decodeAnswer(answer: RequestResult): DriverAnswer {
+function decodeAnswer(answer: RequestResult): ScenarioRequestAnswer {
   return answer.ok ? { ok: true, result: decodeResult(answer.result) } : answer;
 }

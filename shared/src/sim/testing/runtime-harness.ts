@@ -11,7 +11,7 @@ import {
   type RuntimeOptions,
   restoreRuntime,
 } from '../../runtime/index.js';
-import { type TraceEvent, unlimitedTrace } from '../../trace/index.js';
+import { type TraceEvent, unlimitedTraceLimits } from '../../trace/index.js';
 import { encodeFrame } from '../../wire/index.js';
 import { createMemoryDisk, type MemoryDisk } from '../disk/memory-disk.js';
 import { Scheduler } from '../scheduler.js';
@@ -39,7 +39,7 @@ export type HarnessOptions = {
  * Synchronous test crypto whose signature is the signer's name and the signed bytes, so that any change is
  * detected.
  */
-export function fakeCrypto(self: NodeId): Crypto {
+export function createFakeCrypto(self: NodeId): Crypto {
   const signatureOf = (signer: NodeId, bytes: Uint8Array): string => `${signer}:${bytes.join()}`;
   const encode = (text: string): Uint8Array => Uint8Array.from(text, (letter) => letter.charCodeAt(0));
   const decode = (bytes: Uint8Array): string =>
@@ -50,7 +50,7 @@ export function fakeCrypto(self: NodeId): Crypto {
   };
 }
 
-export const harnessRun = 'run1';
+export const harnessRunId = 'run1';
 
 /**
  * One node of a `RuntimeHarness`. Its disk survives crashes, and it records every step, trace event and
@@ -68,7 +68,9 @@ export class HarnessNode {
   readonly violations: string[] = [];
   readonly indications: unknown[] = [];
   readonly notices: ClientNotification[] = [];
-  /** The requested links, each as its owner and peer. */
+  /**
+   * The connections that this node's runtime has requested, each identified by its requester and the peer.
+   */
   readonly requestedLinks = new Set<string>();
 
   constructor(id: NodeId, harness: RuntimeHarness) {
@@ -89,7 +91,7 @@ export class HarnessNode {
     return this.#runtime !== null;
   }
 
-  /** Starts a runtime without any run. */
+  /** Starts the node's runtime without starting a protocol on it. */
   boot(): void {
     this.incarnation += 1;
     this.#runtime = new Runtime({ self: this.id, incarnation: this.incarnation, ...this.#options() });
@@ -125,12 +127,12 @@ export class HarnessNode {
         disk: this.disk,
         network,
         clock: this.#harness.clock(alive),
-        crypto: options.crypto?.(this.id, scheduler) ?? fakeCrypto(this.id),
+        crypto: options.crypto?.(this.id, scheduler) ?? createFakeCrypto(this.id),
       },
       wallMs: () => scheduler.nowMs,
       onTrace: (events) => this.trace.push(...events),
       traceEveryMs: 10,
-      traceLimits: unlimitedTrace,
+      traceLimits: unlimitedTraceLimits,
       onFailure: (why, cause) => {
         this.failures.push(`${why}: ${cause.message}`);
         this.crash();
@@ -160,8 +162,8 @@ export class HarnessNode {
   }
 
   /** Delivers a message to the node immediately, as if `from` had sent it. */
-  injectMessage(from: NodeId, message: unknown, instance = 'server', run = harnessRun): void {
-    this.receive(from, messageFrame(message, instance, run));
+  injectMessage(from: NodeId, message: unknown, instance = 'server', run = harnessRunId): void {
+    this.receive(from, encodeTestMessageFrame(message, instance, run));
   }
 
   /** Sends a text from this node's server to another node's server. */
@@ -171,7 +173,7 @@ export class HarnessNode {
 
   request(kind: 'propose' | 'read', operation: Uint8Array): RequestResult[] {
     const answers: RequestResult[] = [];
-    this.runtime.request(harnessRun, kind, operation, (answer) => answers.push(answer));
+    this.runtime.request(harnessRunId, kind, operation, (answer) => answers.push(answer));
     return answers;
   }
 
@@ -204,7 +206,7 @@ export class HarnessNode {
 let outsiderMessages = 0;
 
 /** Encodes a message frame from outside the harness, with a unique message number. */
-export function messageFrame(body: unknown, to = 'server', run = harnessRun): Uint8Array {
+export function encodeTestMessageFrame(body: unknown, to = 'server', run = harnessRunId): Uint8Array {
   outsiderMessages += 1;
   return encodeFrame({
     kind: 'message',
@@ -255,7 +257,7 @@ export class RuntimeHarness {
     const options = this.options.toy ?? {};
     const instances = ['server', 'client'];
     node.runtime.startRun(
-      { run: harnessRun, protocol: toyProtocol, voters, options, instances, ...spec },
+      { run: harnessRunId, protocol: toyProtocol, voters, options, instances, ...spec },
       ready,
     );
   }

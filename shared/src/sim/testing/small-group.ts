@@ -1,4 +1,7 @@
-/** PBFT options that produce checkpoints, full windows and view changes within a few hundred steps. */
+/**
+ * PBFT options with small limits, so that a test reaches checkpoints, the high watermark and view changes
+ * within a few hundred steps.
+ */
 export const smallPbftOptions = {
   checkpointInterval: 4,
   window: 8,

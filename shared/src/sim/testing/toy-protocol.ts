@@ -1,6 +1,6 @@
 import {
   assert,
-  clientInstance,
+  clientInstanceName,
   type Effect,
   type Index,
   nextUint32,
@@ -20,7 +20,7 @@ export type ToyMessage =
   | { readonly type: 'do'; readonly effects: readonly ToyEffect[] }
   | { readonly type: 'break'; readonly rule: string }
   | { readonly type: 'echo'; readonly left: number }
-  | { readonly type: 'claim'; readonly claim: Signed<Claim> }
+  | { readonly type: 'claim'; readonly claim: Signed<ToySignedStatement> }
   | {
       readonly type: 'ask';
       readonly kind: 'propose' | 'read';
@@ -30,7 +30,7 @@ export type ToyMessage =
   | { readonly type: 'answer'; readonly request: RequestId; readonly result: Uint8Array };
 
 /** A signed statement that may contain another. */
-export type Claim = { readonly text: string; readonly inner: Signed<Claim> | null };
+export type ToySignedStatement = { readonly text: string; readonly inner: Signed<ToySignedStatement> | null };
 export type ToyEffect = Effect<ToyMessage>;
 
 /** Options of the toy protocol. `on` gives the effects to return for each event type. */
@@ -54,7 +54,9 @@ export type ToyState = {
 
 type ToyEvent = ProcessEvent<ToyMessage>;
 
-/** A role that makes `observe` throw, like a failed assertion in a `Process`. */
+/**
+ * A role name that makes the toy protocol's `observe` throw, to simulate a failed assertion in protocol code.
+ */
 const unshowable = 'unshowable';
 
 function create({ self, options, seed }: { self: string; options: ToyOptions; seed: number }): ToyState {
@@ -147,7 +149,7 @@ function send(to: string, message: ToyMessage, instance?: string): ToyEffect {
 }
 
 function answer(state: ToyState, request: RequestId, result: Uint8Array): ToyEffect {
-  return send(state.self, { type: 'answer', request, result }, clientInstance);
+  return send(state.self, { type: 'answer', request, result }, clientInstanceName);
 }
 
 function observe(state: ToyState): Observation {

@@ -3,8 +3,8 @@ import {
   type NodeId,
   type Observation,
   type Process,
-  toIndication,
-  toSuspicion,
+  toIndicatedEvent,
+  toSuspicionEvent,
 } from '../../core/index.js';
 import { type ToyEffect, type ToyMessage, type ToyOptions, toyProcess, toyProtocol } from './toy-protocol.js';
 
@@ -25,8 +25,8 @@ const shown: Observation = {
 const suspicion = (type: string, node: NodeId): ToyEffect => ({ type: 'indicate', output: { type, node } });
 
 /**
- * A detector that suspects every node until its link is up. It outputs any text it receives as a suspicion
- * type, so `guess` is invalid output.
+ * A test failure detector that suspects every node until its link is up. When it receives a text message, it
+ * uses that text as the type of its next output, so that a test can make it produce invalid output.
  */
 const toyDetector: Process<DetectorState, ToyMessage, ToyOptions> = {
   create: ({ self, voters }) => ({ others: voters.filter((node) => node !== self) }),
@@ -58,7 +58,7 @@ const toyBroadcast: Process<object, ToyMessage, ToyOptions> = {
 };
 
 /** The toy protocol in layers: its server uses a detector, and both server and client use a broadcast. */
-export const toyStack: AnyProtocol = {
+export const layeredToyProtocol: AnyProtocol = {
   ...toyProtocol,
   parseMessage: (body, to) => {
     const message = toyProtocol.parseMessage(body, to);
@@ -70,8 +70,8 @@ export const toyStack: AnyProtocol = {
     broadcast: { process: toyBroadcast, runsAt: 'all' },
     server: {
       ...toyProtocol.instances.server,
-      uses: { detector: toSuspicion, broadcast: toIndication },
+      uses: { detector: toSuspicionEvent, broadcast: toIndicatedEvent },
     },
-    client: { process: toyProcess, runsAt: 'all', uses: { broadcast: toIndication } },
+    client: { process: toyProcess, runsAt: 'all', uses: { broadcast: toIndicatedEvent } },
   },
 };

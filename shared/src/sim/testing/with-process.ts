@@ -5,7 +5,7 @@ type AnyProcess = Process<unknown, unknown, unknown>;
 /**
  * Returns a copy of the protocol with one process modified, so that a test can inject a bug or observe it.
  */
-export function withProcess(
+export function withModifiedProcess(
   protocol: AnyProtocol,
   name: 'server' | 'client',
   change: (process: AnyProcess) => Partial<AnyProcess>,

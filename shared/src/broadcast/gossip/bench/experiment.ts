@@ -1,9 +1,9 @@
 import { type GossipOptions, parseOptions } from '../options.js';
 import {
   type BroadcastStats,
-  GossipNetwork,
   type GossipNetworkOptions,
   type MessageCounts,
+  SimulatedGossipNetwork,
 } from './gossip-network.js';
 
 /** Metrics for a series of broadcasts, averaged over the series. */
@@ -16,7 +16,7 @@ export type BroadcastMetrics = {
   readonly reliabilityMin: number;
   /** Relative message redundancy, as in the Plumtree paper: payloads sent per receiving node, minus one. */
   readonly redundancy: number;
-  /** The hop count of the last delivery. */
+  /** The number of hops from the sender to the last node that delivered the broadcast. */
   readonly lastHop: number;
   /** The number of IHAVE, GRAFT and PRUNE messages per broadcast and node. */
   readonly control: number;
@@ -26,33 +26,30 @@ export type BroadcastMetrics = {
  * Metrics for one network before and after some of its nodes fail, for both Plumtree and flooding on the same
  * overlay.
  */
-export type OverlayResult = {
+export type OverlayExperimentResult = {
   readonly stable: BroadcastMetrics;
   readonly stableFlooding: BroadcastMetrics;
   /** Metrics for the broadcasts sent before the failures are detected. */
   readonly atOnce: BroadcastMetrics;
   readonly healed: BroadcastMetrics;
   readonly healedFlooding: BroadcastMetrics;
-  readonly shape: OverlayShape;
-  readonly healedShape: OverlayShape;
+  readonly shape: OverlayTopologyMetrics;
+  readonly healedShape: OverlayTopologyMetrics;
 };
 
 /**
  * Metrics for fan-out gossip with full membership: before any failures, with undetected failures, and among
  * the survivors.
  */
-export type FanOutResult = {
+export type FanOutExperimentResult = {
   readonly stable: BroadcastMetrics;
   readonly atOnce: BroadcastMetrics;
   readonly healed: BroadcastMetrics;
 };
 
 /** Structural properties of the overlay. */
-export type OverlayShape = {
-  /**
-   * The fraction of nodes reachable from the first through active views. `spanned` is the same for eager
-   * links.
-   */
+export type OverlayTopologyMetrics = {
+  /** The fraction of nodes that can be reached from the first node by following HyParView's active views. */
   readonly connected: number;
   readonly spanned: number;
   /** The number of neighbour relations that exist in only one direction. */
@@ -78,7 +75,10 @@ export const benchSchedule = {
   everyMs: 1_000,
   /** Time to wait after the last broadcast before collecting results. */
   drainMs: 5_000,
-  /** The number of warm-up broadcasts that form the tree. `measured` is the number that are measured. */
+  /**
+   * The number of warm-up broadcasts that are sent to build the Plumtree spanning tree before measuring
+   * starts.
+   */
   forming: 15,
   measured: 20,
   flooded: 5,
@@ -95,32 +95,32 @@ export const benchNetworkConditions = { latencyMinMs: 10, latencyMaxMs: 50, dete
  */
 export const benchOptions: GossipOptions = parseOptions({ antiEntropyMs: 0, keepaliveMs: 5_000 });
 
-export function runOverlayExperiment({ nodes, seed, failing }: ExperimentParams): OverlayResult {
-  const network = new GossipNetwork(networkOptions(nodes, seed, benchOptions, false));
+export function runOverlayExperiment({ nodes, seed, failing }: ExperimentParams): OverlayExperimentResult {
+  const network = new SimulatedGossipNetwork(networkOptions(nodes, seed, benchOptions, false));
   network.runFor(nodes * joinEveryMs(nodes) + benchSchedule.settleMs);
   measure(network, benchSchedule.forming);
   const stable = measure(network, benchSchedule.measured);
-  const shape = measureOverlayShape(network);
+  const shape = measureOverlayTopology(network);
   const stableFlooding = measureFlooding(network);
   network.failFraction(failing);
   const atOnce = measure(network, benchSchedule.atOnce, benchSchedule.atOnceEveryMs);
   network.runFor(benchSchedule.healMs);
   measure(network, benchSchedule.forming);
   const healed = measure(network, benchSchedule.measured);
-  const healedShape = measureOverlayShape(network);
+  const healedShape = measureOverlayTopology(network);
   const healedFlooding = measureFlooding(network);
   return { stable, stableFlooding, atOnce, healed, healedFlooding, shape, healedShape };
 }
 
-export function runFanOutExperiment({ nodes, seed, failing }: ExperimentParams): FanOutResult {
+export function runFanOutExperiment({ nodes, seed, failing }: ExperimentParams): FanOutExperimentResult {
   const options = parseOptions({ variant: 'fan-out', fanOutAmong: 'voters' });
-  const network = new GossipNetwork(networkOptions(nodes, seed, options, true));
+  const network = new SimulatedGossipNetwork(networkOptions(nodes, seed, options, true));
   network.runFor(nodes * joinEveryMs(nodes) + benchSchedule.settleMs);
   const stable = measure(network, benchSchedule.measured);
   network.failFraction(failing);
   const atOnce = measure(network, benchSchedule.atOnce, benchSchedule.atOnceEveryMs);
   const left = network.up.length;
-  const later = new GossipNetwork(networkOptions(left, seed, options, true));
+  const later = new SimulatedGossipNetwork(networkOptions(left, seed, options, true));
   later.runFor(left * joinEveryMs(left) + benchSchedule.settleMs);
   return { stable, atOnce, healed: measure(later, benchSchedule.measured) };
 }
@@ -139,7 +139,7 @@ function joinEveryMs(nodes: number): number {
   return nodes > 1_000 ? 5 : 20;
 }
 
-function measureFlooding(network: GossipNetwork): BroadcastMetrics {
+function measureFlooding(network: SimulatedGossipNetwork): BroadcastMetrics {
   network.setFlooding(true);
   const metrics = measure(network, benchSchedule.flooded);
   network.setFlooding(false);
@@ -147,7 +147,7 @@ function measureFlooding(network: GossipNetwork): BroadcastMetrics {
 }
 
 function measure(
-  network: GossipNetwork,
+  network: SimulatedGossipNetwork,
   broadcasts: number,
   everyMs: number = benchSchedule.everyMs,
 ): BroadcastMetrics {
@@ -176,7 +176,7 @@ export function mean(values: readonly number[]): number {
   return values.reduce((sum, value) => sum + value, 0) / values.length;
 }
 
-export function measureOverlayShape(network: GossipNetwork): OverlayShape {
+export function measureOverlayTopology(network: SimulatedGossipNetwork): OverlayTopologyMetrics {
   const active = new Map<string, readonly string[]>();
   const eager = new Map<string, readonly string[]>();
   for (const { id, state } of network.up) {

@@ -2,16 +2,19 @@ import { describe, expect, it } from 'vitest';
 import { parseOptions } from '../options.js';
 import {
   benchNetworkConditions,
-  measureOverlayShape,
+  measureOverlayTopology,
   runFanOutExperiment,
   runOverlayExperiment,
 } from './experiment.js';
-import { GossipNetwork, type GossipNetworkNode } from './gossip-network.js';
-import { runBenchmarkCell, toBenchmarkRows } from './table.js';
+import { SimulatedGossipNetwork, type SimulatedGossipNode } from './gossip-network.js';
+import { runBenchmarkCase, toBenchmarkRows } from './table.js';
 
-/** Creates a settled overlay with the default options, which include anti-entropy. */
-function overlay(nodes: number, seed: number, options = {}): GossipNetwork {
-  const network = new GossipNetwork({
+/**
+ * Creates a simulated gossip network and runs it until its overlay is stable. It uses the default options,
+ * which include anti-entropy.
+ */
+function overlay(nodes: number, seed: number, options = {}): SimulatedGossipNetwork {
+  const network = new SimulatedGossipNetwork({
     nodes,
     seed,
     options: parseOptions(options),
@@ -23,7 +26,7 @@ function overlay(nodes: number, seed: number, options = {}): GossipNetwork {
   return network;
 }
 
-function neighboursOf({ state }: GossipNetworkNode): readonly string[] {
+function neighboursOf({ state }: SimulatedGossipNode): readonly string[] {
   return state.kind === 'overlay' ? state.membership.active.map(({ node }) => node) : [];
 }
 
@@ -87,7 +90,7 @@ describe('a one-way link failure', () => {
     const isOver = (): boolean => !neighboursOf(a).includes(other.id) && !neighboursOf(other).includes(a.id);
     for (let ms = 0; ms < 6_000 && !isOver(); ms += 100) network.runFor(100);
     expect(isOver()).toBe(true);
-    expect(measureOverlayShape(network)).toMatchObject({ connected: 1 });
+    expect(measureOverlayTopology(network)).toMatchObject({ connected: 1 });
     const spread = network.broadcast();
     network.runFor(5_000);
     expect(spread.delivered).toBe(20);
@@ -95,9 +98,9 @@ describe('a one-way link failure', () => {
 });
 
 describe('a network partition', () => {
-  it('merges the two sides after healing even though their views are full, and delivers missed broadcasts', () => {
+  it('heals into one overlay even though the active views on both sides are full, and missed broadcasts are delivered', () => {
     const network = overlay(24, 5);
-    const side = ({ id }: GossipNetworkNode): boolean => Number(id.slice(1)) % 2 === 0;
+    const side = ({ id }: SimulatedGossipNode): boolean => Number(id.slice(1)) % 2 === 0;
     for (const from of network.nodes) {
       for (const to of network.nodes) if (side(from) !== side(to)) network.cuts.add(`${from.id} ${to.id}`);
     }
@@ -114,14 +117,14 @@ describe('a network partition', () => {
     expect(spreads.every(({ delivered }) => delivered <= 12)).toBe(true);
     network.cuts.clear();
     network.runFor(60_000);
-    expect(measureOverlayShape(network)).toMatchObject({ connected: 1, asymmetric: 0 });
+    expect(measureOverlayTopology(network)).toMatchObject({ connected: 1, asymmetric: 0 });
     expect(spreads.map(({ delivered }) => delivered)).toEqual(spreads.map(() => 24));
   });
 });
 
 describe('the benchmark table', () => {
   it('has one row for each algorithm and phase, including fan-out gossip', () => {
-    const rows = toBenchmarkRows([runBenchmarkCell(10, 0.3, [1], () => undefined)]);
+    const rows = toBenchmarkRows([runBenchmarkCase(10, 0.3, [1], () => undefined)]);
     expect(rows.map(({ when, how }) => `${when}: ${how}`)).toEqual([
       'stable: plumtree',
       'stable: flooding',

@@ -2,7 +2,7 @@ import {
   type DiskContents,
   type Effect,
   emptyDisk,
-  isDelivery,
+  isDeliveredBroadcast,
   type NodeId,
   nextInt,
   type ProcessEvent,
@@ -10,7 +10,7 @@ import {
   seedRandom,
 } from '../../../core/index.js';
 import { gossipServer } from '../gossip.js';
-import { type GossipMessage, messageKey } from '../messages.js';
+import { type GossipMessage, getMessageKey } from '../messages.js';
 import type { GossipOptions } from '../options.js';
 import type { GossipState } from '../state.js';
 import { CalendarQueue } from './calendar-queue.js';
@@ -42,12 +42,12 @@ export type GossipNetworkOptions = {
   readonly knowsAll?: boolean;
 };
 
-export type GossipNetworkNode = {
+export type SimulatedGossipNode = {
   readonly id: NodeId;
   readonly index: number;
   state: GossipState;
   isUp: boolean;
-  /** The peers that this node is connected to. `wants` holds those to which it has requested a link. */
+  /** The peers that this node is currently connected to. */
   readonly links: Set<NodeId>;
   readonly wants: Set<NodeId>;
   /** The latest version of each timer. Callbacks from earlier versions are ignored. */
@@ -70,15 +70,18 @@ export type MessageCounts = {
  * A lightweight, deterministic simulator that runs thousands of gossip processes in virtual time without
  * runtimes. Links have latency, open on request and lose no messages. Many nodes can be failed at once.
  */
-export class GossipNetwork {
-  readonly nodes: readonly GossipNetworkNode[];
+export class SimulatedGossipNetwork {
+  readonly nodes: readonly SimulatedGossipNode[];
   readonly counts: MessageCounts = { payload: 0, ihave: 0, graft: 0, prune: 0, membership: 0 };
   readonly #options: GossipNetworkOptions;
-  readonly #byId: ReadonlyMap<NodeId, GossipNetworkNode>;
+  readonly #byId: ReadonlyMap<NodeId, SimulatedGossipNode>;
   readonly #ids: readonly NodeId[];
   readonly #calendar = new CalendarQueue();
   readonly #random: RandomState;
-  /** The directions, as `from to`, in which messages are dropped although the link stays up. */
+  /**
+   * The one-way link failures, each as the string `<sender> <receiver>`. Messages in that direction are
+   * dropped although the link stays up.
+   */
   readonly cuts = new Set<string>();
   readonly #broadcastStats = new Map<string, BroadcastStats>();
   #lastTimerVersion = 0;
@@ -107,7 +110,7 @@ export class GossipNetwork {
     return this.#calendar.nowMs;
   }
 
-  get up(): readonly GossipNetworkNode[] {
+  get up(): readonly SimulatedGossipNode[] {
     return this.nodes.filter(({ isUp }) => isUp);
   }
 
@@ -119,14 +122,14 @@ export class GossipNetwork {
    * Broadcasts from the given node, or from a random running one. Returns statistics that keep updating as
    * time advances.
    */
-  broadcast(from?: GossipNetworkNode): BroadcastStats {
+  broadcast(from?: SimulatedGossipNode): BroadcastStats {
     const { up } = this;
     const node = from ?? up[nextInt(this.#random, 0, up.length - 1)];
     if (node === undefined) throw new RangeError('no node is running');
     const stats: BroadcastStats = { delivered: 0, payloads: 0, lastHop: 0 };
     const { origin } = node.state;
     const { incarnation: originIncarnation, nextSequence: sequence } = origin;
-    this.#broadcastStats.set(messageKey({ origin: node.id, originIncarnation, sequence }), stats);
+    this.#broadcastStats.set(getMessageKey({ origin: node.id, originIncarnation, sequence }), stats);
     this.#request += 1;
     this.#handle(node, {
       type: 'propose',
@@ -147,7 +150,7 @@ export class GossipNetwork {
   }
 
   /** Crashes a node. Its neighbours detect the crash after `detectionMs`. */
-  crash(node: GossipNetworkNode): void {
+  crash(node: SimulatedGossipNode): void {
     node.isUp = false;
     node.timerVersions.clear();
     node.wants.clear();
@@ -159,7 +162,7 @@ export class GossipNetwork {
   }
 
   /** Restarts a crashed node with its persisted incarnation number. */
-  restart(node: GossipNetworkNode): void {
+  restart(node: SimulatedGossipNode): void {
     const { incarnation } = node.state.origin;
     node.state = this.#create(node.id, node.index);
     this.#start(node, { ...emptyDisk, values: { incarnation } });
@@ -183,12 +186,12 @@ export class GossipNetwork {
     });
   }
 
-  #start(node: GossipNetworkNode, disk: DiskContents = emptyDisk): void {
+  #start(node: SimulatedGossipNode, disk: DiskContents = emptyDisk): void {
     node.isUp = true;
     this.#handle(node, { type: 'start', disk });
   }
 
-  #node(id: NodeId): GossipNetworkNode {
+  #node(id: NodeId): SimulatedGossipNode {
     const node = this.#byId.get(id);
     if (node === undefined) throw new RangeError(`unknown node ${id}`);
     return node;
@@ -198,7 +201,7 @@ export class GossipNetwork {
     this.#calendar.add(afterMs, callback);
   }
 
-  #handle(node: GossipNetworkNode, body: EventBody): void {
+  #handle(node: SimulatedGossipNode, body: EventBody): void {
     if (!node.isUp) return;
     // Mutate the event instead of copying it, because there are millions.
     const event = Object.assign(body, { now: this.#calendar.nowMs }) as GossipEvent;
@@ -206,7 +209,7 @@ export class GossipNetwork {
     for (const effect of effects) this.#performEffect(node, effect, event);
   }
 
-  #performEffect(node: GossipNetworkNode, effect: Effect<GossipMessage>, event: GossipEvent): void {
+  #performEffect(node: SimulatedGossipNode, effect: Effect<GossipMessage>, event: GossipEvent): void {
     switch (effect.type) {
       case 'send':
         return this.#send(node, effect.to, effect.message);
@@ -215,8 +218,8 @@ export class GossipNetwork {
       case 'persist':
         return this.#later(0, () => this.#handle(node, { type: 'persisted', write: effect.write }));
       case 'indicate':
-        if (isDelivery(effect.output)) {
-          const stats = this.#broadcastStats.get(messageKey(effect.output));
+        if (isDeliveredBroadcast(effect.output)) {
+          const stats = this.#broadcastStats.get(getMessageKey(effect.output));
           if (stats === undefined) return;
           stats.delivered += 1;
           const hop =
@@ -233,7 +236,7 @@ export class GossipNetwork {
     }
   }
 
-  #setTimer(node: GossipNetworkNode, timer: string, afterMs: number): void {
+  #setTimer(node: SimulatedGossipNode, timer: string, afterMs: number): void {
     this.#lastTimerVersion += 1;
     const version = this.#lastTimerVersion;
     node.timerVersions.set(timer, version);
@@ -242,7 +245,7 @@ export class GossipNetwork {
     });
   }
 
-  #send(from: GossipNetworkNode, to: NodeId, message: GossipMessage): void {
+  #send(from: SimulatedGossipNode, to: NodeId, message: GossipMessage): void {
     this.#count(message);
     if (this.cuts.has(`${from.id} ${to}`) || (!this.#options.isOpen && !from.links.has(to))) return;
     const node = this.#node(to);
@@ -256,7 +259,7 @@ export class GossipNetwork {
     switch (message.type) {
       case 'gossip': {
         this.counts.payload += 1;
-        const stats = this.#broadcastStats.get(messageKey(message.message));
+        const stats = this.#broadcastStats.get(getMessageKey(message.message));
         if (stats !== undefined) stats.payloads += 1;
         return;
       }
@@ -274,7 +277,7 @@ export class GossipNetwork {
    * Returns the latency between two nodes, derived from a hash of the pair and the seed. It is the same in
    * both directions.
    */
-  #latencyMs(a: GossipNetworkNode, b: GossipNetworkNode): number {
+  #latencyMs(a: SimulatedGossipNode, b: SimulatedGossipNode): number {
     const { latencyMinMs, latencyMaxMs, seed } = this.#options;
     let hash = Math.imul(Math.min(a.index, b.index) + 1, 0x9e3779b1) ^ Math.imul(seed, 0x27d4eb2f);
     hash =
@@ -284,7 +287,7 @@ export class GossipNetwork {
     return latencyMinMs + fraction * (latencyMaxMs - latencyMinMs);
   }
 
-  #connect(node: GossipNetworkNode, peer: GossipNetworkNode): void {
+  #connect(node: SimulatedGossipNode, peer: SimulatedGossipNode): void {
     node.wants.add(peer.id);
     if (node.links.has(peer.id)) return;
     const { detectionMs } = this.#options;
@@ -301,7 +304,7 @@ export class GossipNetwork {
   }
 
   /** Closes a link that neither end wants, after the messages in flight have arrived. */
-  #disconnect(node: GossipNetworkNode, peer: GossipNetworkNode): void {
+  #disconnect(node: SimulatedGossipNode, peer: SimulatedGossipNode): void {
     node.wants.delete(peer.id);
     this.#later(this.#latencyMs(node, peer), () => {
       if (!node.links.has(peer.id) || node.wants.has(peer.id) || peer.wants.has(node.id)) return;
@@ -311,7 +314,7 @@ export class GossipNetwork {
     });
   }
 
-  #cut(a: GossipNetworkNode, b: GossipNetworkNode): void {
+  #cut(a: SimulatedGossipNode, b: SimulatedGossipNode): void {
     a.links.delete(b.id);
     b.links.delete(a.id);
   }

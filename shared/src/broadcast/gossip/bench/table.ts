@@ -1,18 +1,18 @@
 import {
   type BroadcastMetrics,
-  type FanOutResult,
+  type FanOutExperimentResult,
   mean,
-  type OverlayResult,
+  type OverlayExperimentResult,
   runFanOutExperiment,
   runOverlayExperiment,
 } from './experiment.js';
 
 /** The benchmark results for one overlay size and one fraction of failing nodes, over several seeds. */
-export type BenchmarkCell = {
+export type BenchmarkCaseResult = {
   readonly nodes: number;
   readonly failing: number;
-  readonly overlay: readonly OverlayResult[];
-  readonly fanOut: readonly FanOutResult[];
+  readonly overlay: readonly OverlayExperimentResult[];
+  readonly fanOut: readonly FanOutExperimentResult[];
 };
 
 /**
@@ -29,14 +29,14 @@ export type BenchmarkRow = BroadcastMetrics & {
   readonly how: 'plumtree' | 'flooding' | 'fan-out';
 };
 
-export function runBenchmarkCell(
+export function runBenchmarkCase(
   nodes: number,
   failing: number,
   seeds: readonly number[],
   onSeed: (seed: number) => void,
-): BenchmarkCell {
-  const overlay: OverlayResult[] = [];
-  const fanOut: FanOutResult[] = [];
+): BenchmarkCaseResult {
+  const overlay: OverlayExperimentResult[] = [];
+  const fanOut: FanOutExperimentResult[] = [];
   for (const seed of seeds) {
     overlay.push(runOverlayExperiment({ nodes, seed, failing }));
     fanOut.push(runFanOutExperiment({ nodes, seed, failing }));
@@ -49,7 +49,7 @@ export function runBenchmarkCell(
  * Returns the table rows for one overlay size: the stable overlay once, followed by each fraction of failing
  * nodes.
  */
-export function toBenchmarkRows(cells: readonly BenchmarkCell[]): readonly BenchmarkRow[] {
+export function toBenchmarkRows(cells: readonly BenchmarkCaseResult[]): readonly BenchmarkRow[] {
   const [first] = cells;
   if (first === undefined) return [];
   const { nodes } = first;

@@ -1,25 +1,25 @@
 import { ln, type NodeId, nextInt } from '../../../core/index.js';
-import type { BroadcastMessage, GossipPush } from '../messages.js';
+import type { BroadcastMessage, PlumtreeGossipMessage } from '../messages.js';
 import { receiveBroadcast } from '../receipt/receive.js';
-import type { FanOutState } from '../state.js';
-import { type FanOutStep, removeFirst, send } from '../step.js';
+import type { FanOutNodeState } from '../state.js';
+import { type FanOutStepContext, removeFirstOccurrence, send } from '../step.js';
 
 /**
  * Forwards a message to a few random peers the first time it is received, and never again ("infect and die").
  */
-export function spreadToRandomPeers(step: FanOutStep, message: BroadcastMessage, round: number): void {
+export function spreadToRandomPeers(step: FanOutStepContext, message: BroadcastMessage, round: number): void {
   if (!receiveBroadcast(step, message, round)) return;
-  const gossip: GossipPush = { type: 'gossip', message, round, isRepair: false };
+  const gossip: PlumtreeGossipMessage = { type: 'gossip', message, round, isRepair: false };
   for (const node of samplePeers(step.state)) send(step, node, gossip);
 }
 
-export function onFanOutGossip(step: FanOutStep, { message, round }: GossipPush): void {
+export function onFanOutGossip(step: FanOutStepContext, { message, round }: PlumtreeGossipMessage): void {
   spreadToRandomPeers(step, message, round + 1);
 }
 
-export function onFanOutPeerChange({ state }: FanOutStep, peer: NodeId, up: boolean): void {
-  removeFirst(state.linked, peer);
-  removeFirst(state.down, peer);
+export function onFanOutPeerChange({ state }: FanOutStepContext, peer: NodeId, up: boolean): void {
+  removeFirstOccurrence(state.linked, peer);
+  removeFirstOccurrence(state.down, peer);
   if (up) state.linked.push(peer);
   else if (state.contacts.includes(peer)) state.down.push(peer);
 }
@@ -28,7 +28,7 @@ export function onFanOutPeerChange({ state }: FanOutStep, peer: NodeId, up: bool
  * Picks ln N + c distinct peers, where N includes this node. A broadcast then reaches all nodes with
  * probability e^(-e^(-c)).
  */
-function samplePeers(state: FanOutState): readonly NodeId[] {
+function samplePeers(state: FanOutNodeState): readonly NodeId[] {
   const { self, options, contacts, linked, down, random } = state;
   const among = options.fanOutAmong === 'links' ? linked : contacts;
   const gone = options.fanOutAmong === 'links' ? [] : down;

@@ -1,30 +1,30 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { emptyDisk } from '../../../core/index.js';
-import { maxLostPeers } from '../limits.js';
+import { maxRememberedFailedPeers } from '../limits.js';
 import type { GossipMessage } from '../messages.js';
 import type { GossipState } from '../state.js';
-import { receiversOf, sentMessages, TestNode } from '../testing/node.js';
+import { GossipTestNode, getRecipients, getSentGossipMessages } from '../testing/node.js';
 
 const five = ['b', 'c', 'd', 'e', 'f'];
 const join: GossipMessage = { type: 'join' };
 
 /** Returns the peers to which the effects request a link. */
-function connects(effects: ReturnType<TestNode['timeout']>): string[] {
+function connects(effects: ReturnType<GossipTestNode['timeout']>): string[] {
   return effects.flatMap((effect) => (effect.type === 'connect' ? [effect.peer] : []));
 }
 
 describe('JOIN', () => {
-  it('sends JOIN to the first contact once the link is up', () => {
-    const node = new TestNode({}, ['a', 'b']);
+  it('sends JOIN to the first contact node once the link to it is up', () => {
+    const node = new GossipTestNode({}, ['a', 'b']);
     expect(node.timeout('repair')).toContainEqual({ type: 'connect', peer: 'b' });
-    expect(sentMessages(node.peer('b', true))).toEqual([{ to: 'b', message: join }]);
+    expect(getSentGossipMessages(node.peer('b', true))).toEqual([{ to: 'b', message: join }]);
     node.deliver('b', { type: 'neighborReply', accepted: true });
     expect(node.active).toEqual(['b']);
   });
 
   it('tries another contact when the first is unreachable', () => {
-    const node = new TestNode({}, ['a', 'b', 'c']);
+    const node = new GossipTestNode({}, ['a', 'b', 'c']);
     const asked = node.timeout('repair').find(({ type }) => type === 'connect');
     const first = asked?.type === 'connect' ? asked.peer : '';
     const other = first === 'b' ? 'c' : 'b';
@@ -40,7 +40,7 @@ describe('JOIN', () => {
   });
 
   it('tries each unreachable contact only once per repair interval', () => {
-    const node = new TestNode({}, ['a', 'b', 'c', 'd']);
+    const node = new GossipTestNode({}, ['a', 'b', 'c', 'd']);
     for (const peer of ['b', 'c', 'd']) node.peer(peer, true);
     for (const peer of ['b', 'c', 'd']) node.deliver(peer, join);
     node.timeout('repair');
@@ -58,25 +58,25 @@ describe('JOIN', () => {
     expect([...new Set(triesUntilRest(node.timeout('repair')))]).toEqual(['b', 'c', 'd']);
     // A peer that reconnects is asked immediately.
     const back = node.peer('c', true);
-    expect(receiversOf(back, 'join')).toEqual(['c']);
+    expect(getRecipients(back, 'join')).toEqual(['c']);
   });
 
-  it('adds the new node and sends FORWARDJOIN to every other neighbour', () => {
-    const node = TestNode.withNeighbours(['b', 'c']);
+  it('a node that receives JOIN adds the sender to its active view and sends FORWARDJOIN to every other neighbour', () => {
+    const node = GossipTestNode.withNeighbours(['b', 'c']);
     const effects = node.deliver('d', join);
-    expect(sentMessages(effects)).toEqual([
+    expect(getSentGossipMessages(effects)).toEqual([
       { to: 'd', message: { type: 'neighborReply', accepted: true } },
       { to: 'b', message: { type: 'forwardJoin', newNode: 'd', timeToLive: 6 } },
       { to: 'c', message: { type: 'forwardJoin', newNode: 'd', timeToLive: 6 } },
     ]);
     expect(effects).toContainEqual({ type: 'connect', peer: 'd' });
     // The JOIN is repeated because the reply was lost, and the walks are not restarted.
-    expect(receiversOf(node.deliver('d', join), 'forwardJoin')).toEqual([]);
+    expect(getRecipients(node.deliver('d', join), 'forwardJoin')).toEqual([]);
   });
 
   it('evicts a neighbour to the passive view with DISCONNECT when the active view is full', () => {
-    const node = TestNode.withNeighbours(five);
-    const [dropped] = receiversOf(node.deliver('g', join), 'disconnect');
+    const node = GossipTestNode.withNeighbours(five);
+    const [dropped] = getRecipients(node.deliver('g', join), 'disconnect');
     expect(node.active).toHaveLength(5);
     expect(node.active).toContain('g');
     expect(five).toContain(dropped);
@@ -85,18 +85,20 @@ describe('JOIN', () => {
   });
 
   it('connects to the new node and sends a high-priority NEIGHBOR at the end of a FORWARDJOIN walk', () => {
-    const node = TestNode.withNeighbours(['b', 'c']);
+    const node = GossipTestNode.withNeighbours(['b', 'c']);
     const effects = node.deliver('b', { type: 'forwardJoin', newNode: 'n', timeToLive: 0 });
     expect(effects).toContainEqual({ type: 'connect', peer: 'n' });
-    expect(sentMessages(node.peer('n', true))).toEqual([
+    expect(getSentGossipMessages(node.peer('n', true))).toEqual([
       { to: 'n', message: { type: 'neighbor', priority: 'high' } },
     ]);
   });
 
-  it('forwards FORWARDJOIN to another neighbour, and adds the new node to the passive view at PRWL', () => {
-    const node = TestNode.withNeighbours(['b', 'c', 'd']);
+  it('forwards FORWARDJOIN, and adds the new node to the passive view when the time to live equals the passive walk length', () => {
+    const node = GossipTestNode.withNeighbours(['b', 'c', 'd']);
     for (const timeToLive of [6, 3]) {
-      const [next] = sentMessages(node.deliver('b', { type: 'forwardJoin', newNode: 'd', timeToLive }));
+      const [next] = getSentGossipMessages(
+        node.deliver('b', { type: 'forwardJoin', newNode: 'd', timeToLive }),
+      );
       expect(next).toEqual({
         to: 'c',
         message: { type: 'forwardJoin', newNode: 'd', timeToLive: timeToLive - 1 },
@@ -110,8 +112,8 @@ describe('JOIN', () => {
 
 describe('NEIGHBOR', () => {
   it('refuses a low-priority request when the view is full, but accepts a high-priority one', () => {
-    const node = TestNode.withNeighbours(five);
-    expect(sentMessages(node.deliver('g', { type: 'neighbor', priority: 'low' }))).toEqual([
+    const node = GossipTestNode.withNeighbours(five);
+    expect(getSentGossipMessages(node.deliver('g', { type: 'neighbor', priority: 'low' }))).toEqual([
       { to: 'g', message: { type: 'neighborReply', accepted: false } },
     ]);
     expect(node.active).toEqual(five);
@@ -120,36 +122,36 @@ describe('NEIGHBOR', () => {
     expect(node.active).toHaveLength(5);
   });
 
-  it('answers a late acceptance with DISCONNECT', () => {
-    const node = TestNode.withNeighbours(['b']);
-    expect(sentMessages(node.deliver('g', { type: 'neighborReply', accepted: true }))).toEqual([
+  it('replies with DISCONNECT to an acceptance for which no request is outstanding', () => {
+    const node = GossipTestNode.withNeighbours(['b']);
+    expect(getSentGossipMessages(node.deliver('g', { type: 'neighborReply', accepted: true }))).toEqual([
       { to: 'g', message: { type: 'disconnect' } },
     ]);
   });
 
   it('replaces a failed neighbour from the passive view, with high priority only if no neighbour is left', () => {
-    const node = TestNode.withNeighbours(['b', 'c']);
+    const node = GossipTestNode.withNeighbours(['b', 'c']);
     node.peer('p', true);
-    expect(receiversOf(node.peer('b', false), 'neighbor')).toEqual(['p']);
+    expect(getRecipients(node.peer('b', false), 'neighbor')).toEqual(['p']);
     expect(node.state.membership.requests).toMatchObject([{ peer: 'p', ask: 'low' }]);
-    const lone = TestNode.withNeighbours(['b']);
+    const lone = GossipTestNode.withNeighbours(['b']);
     lone.peer('p', true);
-    expect(sentMessages(lone.peer('b', false))).toEqual([
+    expect(getSentGossipMessages(lone.peer('b', false))).toEqual([
       { to: 'p', message: { type: 'neighbor', priority: 'high' } },
     ]);
   });
 
-  it('sends JOIN again when it has no neighbours and no candidates left', () => {
-    const node = TestNode.withNeighbours(['b']);
+  it('sends JOIN again when both its active view and its passive view are exhausted', () => {
+    const node = GossipTestNode.withNeighbours(['b']);
     node.peer('p', true);
     node.peer('b', false);
-    expect(sentMessages(node.deliver('p', { type: 'neighborReply', accepted: false }))).toEqual([
+    expect(getSentGossipMessages(node.deliver('p', { type: 'neighborReply', accepted: false }))).toEqual([
       { to: 'p', message: join },
     ]);
   });
 
   it('removes a candidate that does not answer in time from the passive view', () => {
-    const node = TestNode.withNeighbours(['b', 'c']);
+    const node = GossipTestNode.withNeighbours(['b', 'c']);
     for (const peer of ['p', 'q']) node.peer(peer, true);
     node.peer('b', false);
     const asked = node.state.membership.requests.map(({ peer }) => peer);
@@ -163,13 +165,13 @@ describe('NEIGHBOR', () => {
     expect(node.active).toEqual(['c', 'q']);
   });
 
-  it('sends a high-priority request to a peer reported as unreachable, even with a full view', () => {
+  it('sends a high-priority request to a previously unreachable peer once it connects, even with a full active view', () => {
     const neighbours = ['b', 'c', 'd', 'e', 'f'];
-    const node = TestNode.withNeighbours(neighbours);
+    const node = GossipTestNode.withNeighbours(neighbours);
     node.step({ type: 'connectFailed', now: node.now, peer: 'p' });
     node.peer('p', true);
     const effects = node.timeout('repair');
-    expect(sentMessages(effects)).toContainEqual({
+    expect(getSentGossipMessages(effects)).toContainEqual({
       to: 'p',
       message: { type: 'neighbor', priority: 'high' },
     });
@@ -179,7 +181,7 @@ describe('NEIGHBOR', () => {
   });
 
   it('adds a peer only once when both nodes send NEIGHBOR at the same time', () => {
-    const node = TestNode.withNeighbours(['b']);
+    const node = GossipTestNode.withNeighbours(['b']);
     node.peer('p', true);
     node.timeout('repair');
     expect(node.state.membership.requests).toMatchObject([{ peer: 'p', sent: true }]);
@@ -192,26 +194,26 @@ describe('NEIGHBOR', () => {
 
 describe('DISCONNECT and keepalives', () => {
   it('moves the sender of a DISCONNECT to the passive view and releases the link', () => {
-    const node = TestNode.withNeighbours(['b', 'c']);
+    const node = GossipTestNode.withNeighbours(['b', 'c']);
     const effects = node.deliver('b', { type: 'disconnect' });
     expect(node.active).toEqual(['c']);
     expect(node.state.membership.passive).toEqual(['b']);
     expect(effects).toContainEqual({ type: 'disconnect', peer: 'b' });
     // The peer is not asked again immediately.
-    expect(receiversOf(effects, 'neighbor')).toEqual([]);
+    expect(getRecipients(effects, 'neighbor')).toEqual([]);
   });
 
   it('removes a neighbour that misses too many keepalives and sends it DISCONNECT', () => {
-    const node = TestNode.withNeighbours(['b', 'c']);
+    const node = GossipTestNode.withNeighbours(['b', 'c']);
     for (let i = 1; i <= 4; i++) {
       node.now += 1_000;
       node.deliver('c', { type: 'keepalive' });
-      expect(receiversOf(node.timeout('keepalive'), 'keepalive')).toEqual(['b', 'c']);
+      expect(getRecipients(node.timeout('keepalive'), 'keepalive')).toEqual(['b', 'c']);
     }
     node.now += 1_000;
     node.deliver('c', { type: 'keepalive' });
     const effects = node.timeout('keepalive');
-    expect(sentMessages(effects)).toEqual([
+    expect(getSentGossipMessages(effects)).toEqual([
       { to: 'b', message: { type: 'disconnect' } },
       { to: 'c', message: { type: 'keepalive' } },
     ]);
@@ -220,7 +222,7 @@ describe('DISCONNECT and keepalives', () => {
   });
 
   it('treats any message from a neighbour as a keepalive', () => {
-    const node = TestNode.withNeighbours(['b']);
+    const node = GossipTestNode.withNeighbours(['b']);
     for (let i = 1; i <= 10; i++) {
       node.now += 1_000;
       if (i % 3 === 0) node.deliver('b', { type: 'prune' });
@@ -229,16 +231,19 @@ describe('DISCONNECT and keepalives', () => {
     expect(node.active).toEqual(['b']);
   });
 
-  it.each(['late timer', 'clockJumped'])('suspects no neighbour after being paused itself (%s)', (how) => {
-    const node = TestNode.withNeighbours(['b', 'c']);
-    node.now += 60_000;
-    if (how === 'clockJumped') node.step({ type: 'clockJumped', now: node.now, byMs: 60_000 });
-    node.timeout('keepalive');
-    expect(node.active).toEqual(['b', 'c']);
-  });
+  it.each(['late timer', 'clockJumped'])(
+    'does not treat its neighbours as failed after this node itself was paused (%s)',
+    (how) => {
+      const node = GossipTestNode.withNeighbours(['b', 'c']);
+      node.now += 60_000;
+      if (how === 'clockJumped') node.step({ type: 'clockJumped', now: node.now, byMs: 60_000 });
+      node.timeout('keepalive');
+      expect(node.active).toEqual(['b', 'c']);
+    },
+  );
 
   it('removes a failed neighbour even if its own timers always fire late', () => {
-    const node = TestNode.withNeighbours(['b', 'c']);
+    const node = GossipTestNode.withNeighbours(['b', 'c']);
     for (let i = 1; i <= 5; i++) {
       node.now += 60_000;
       node.deliver('c', { type: 'keepalive' });
@@ -249,14 +254,14 @@ describe('DISCONNECT and keepalives', () => {
   });
 
   it('answers a keepalive from a non-neighbour with DISCONNECT', () => {
-    const node = TestNode.withNeighbours(['b']);
-    expect(sentMessages(node.deliver('g', { type: 'keepalive' }))).toEqual([
+    const node = GossipTestNode.withNeighbours(['b']);
+    expect(getSentGossipMessages(node.deliver('g', { type: 'keepalive' }))).toEqual([
       { to: 'g', message: { type: 'disconnect' } },
     ]);
   });
 
-  it('treats a keepalive from a peer with an outstanding request as acceptance', () => {
-    const node = TestNode.withNeighbours(['b']);
+  it('treats a keepalive from a peer as accepting the request that is outstanding to that peer', () => {
+    const node = GossipTestNode.withNeighbours(['b']);
     node.peer('p', true);
     node.timeout('repair');
     node.deliver('p', { type: 'keepalive' });
@@ -265,10 +270,10 @@ describe('DISCONNECT and keepalives', () => {
 });
 
 describe('SHUFFLE', () => {
-  it('sends itself, three nodes from the active view and four from the passive view', () => {
-    const node = TestNode.withNeighbours(five);
+  it('sends its own id, three nodes from its active view and four from its passive view', () => {
+    const node = GossipTestNode.withNeighbours(five);
     for (const peer of ['p', 'q', 'r', 's', 't', 'u']) node.peer(peer, true);
-    const [only] = sentMessages(node.timeout('shuffle'));
+    const [only] = getSentGossipMessages(node.timeout('shuffle'));
     if (only?.message.type !== 'shuffle') throw new Error('no shuffle was sent');
     const { nodes, path, timeToLive } = only.message;
     expect([path, timeToLive]).toEqual([['a'], 6]);
@@ -279,7 +284,7 @@ describe('SHUFFLE', () => {
   });
 
   it('forwards a shuffle to an unvisited neighbour, and answers it when no hops are left', () => {
-    const node = TestNode.withNeighbours(['b', 'c']);
+    const node = GossipTestNode.withNeighbours(['b', 'c']);
     const shuffle = {
       type: 'shuffle',
       shuffle: 1,
@@ -287,11 +292,11 @@ describe('SHUFFLE', () => {
       path: ['o', 'b'],
       nodes: ['o', 'x'],
     } as const;
-    expect(sentMessages(node.deliver('b', shuffle))).toEqual([
+    expect(getSentGossipMessages(node.deliver('b', shuffle))).toEqual([
       { to: 'c', message: { ...shuffle, timeToLive: 2, path: ['o', 'b', 'a'] } },
     ]);
     node.peer('p', true);
-    const [answer] = sentMessages(node.deliver('b', { ...shuffle, timeToLive: 1 }));
+    const [answer] = getSentGossipMessages(node.deliver('b', { ...shuffle, timeToLive: 1 }));
     expect(answer).toEqual({
       to: 'b',
       message: { type: 'shuffleReply', shuffle: 1, path: ['o', 'b'], nodes: ['p'] },
@@ -299,24 +304,24 @@ describe('SHUFFLE', () => {
     expect(node.state.membership.passive).toEqual(['p', 'o', 'x']);
   });
 
-  it('ignores a shuffle whose path does not end with its sender', () => {
-    const node = TestNode.withNeighbours(['b', 'c']);
+  it('ignores a SHUFFLE whose list of visited nodes does not end with the sender', () => {
+    const node = GossipTestNode.withNeighbours(['b', 'c']);
     const forged = { type: 'shuffle', shuffle: 1, timeToLive: 1, path: ['victim'], nodes: ['x'] } as const;
-    expect(sentMessages(node.deliver('b', forged))).toEqual([]);
+    expect(getSentGossipMessages(node.deliver('b', forged))).toEqual([]);
     expect(node.state.membership.passive).toEqual([]);
   });
 
   it('forwards a shuffle reply back along the path', () => {
-    const node = TestNode.withNeighbours(['b', 'c']);
+    const node = GossipTestNode.withNeighbours(['b', 'c']);
     const reply = { type: 'shuffleReply', shuffle: 1, path: ['o', 'b', 'a'], nodes: ['x'] } as const;
-    expect(sentMessages(node.deliver('c', reply))).toEqual([
+    expect(getSentGossipMessages(node.deliver('c', reply))).toEqual([
       { to: 'b', message: { ...reply, path: ['o', 'b'] } },
     ]);
     expect(node.state.membership.passive).toEqual([]);
   });
 
-  it('replaces the nodes it sent with those in the reply, and ignores a second reply', () => {
-    const node = TestNode.withNeighbours(['b'], { passiveViewMax: 4 });
+  it('replaces the passive view entries that it sent with those in the reply, and ignores a second reply', () => {
+    const node = GossipTestNode.withNeighbours(['b'], { passiveViewMax: 4 });
     for (const peer of ['p', 'q', 'r', 's']) node.peer(peer, true);
     node.state.membership.requests.length = 0;
     node.timeout('shuffle');
@@ -331,9 +336,9 @@ describe('SHUFFLE', () => {
   });
 });
 
-describe('lost peers', () => {
-  it('probes a lost peer with high priority and exponential backoff', () => {
-    const node = TestNode.withNeighbours(['b', 'c']);
+describe('reconnecting to failed peers', () => {
+  it('retries a failed peer with high-priority NEIGHBOR requests and exponential backoff', () => {
+    const node = GossipTestNode.withNeighbours(['b', 'c']);
     node.peer('b', false);
     let tries = 0;
     for (let i = 0; i < 64; i++) {
@@ -350,15 +355,15 @@ describe('lost peers', () => {
     expect(asked.filter((effect) => effect.type === 'note')).toEqual([]);
   });
 
-  it('forgets the oldest lost peers beyond the limit', () => {
-    const node = TestNode.withNeighbours(['b']);
-    for (let i = 0; i < maxLostPeers + 10; i++) {
+  it('forgets the oldest failed peers when there are too many', () => {
+    const node = GossipTestNode.withNeighbours(['b']);
+    for (let i = 0; i < maxRememberedFailedPeers + 10; i++) {
       node.peer(`n${i}`, true);
       node.deliver(`n${i}`, join);
       node.peer(`n${i}`, false);
     }
-    expect(node.state.membership.lost).toHaveLength(maxLostPeers);
-    expect(node.state.membership.lost.at(-1)).toBe(`n${maxLostPeers + 9}`);
+    expect(node.state.membership.lost).toHaveLength(maxRememberedFailedPeers);
+    expect(node.state.membership.lost.at(-1)).toBe(`n${maxRememberedFailedPeers + 9}`);
   });
 });
 
@@ -408,17 +413,16 @@ describe('arbitrary event sequences', () => {
     },
   );
 
-  it('keeps the views disjoint and bounded, and the eager and lazy peers equal to the active view', () => {
+  it('keeps the active and passive views disjoint and bounded, and every active neighbour either eager or lazy', () => {
     fc.assert(
       fc.property(
         fc.array(event, { maxLength: 80 }),
         fc.integer({ min: 3, max: 5 }),
         (events, activeViewMax) => {
-          const tested: TestNode<GossipState> = new TestNode({ activeViewMax, passiveViewMax: 5 }, [
-            'a',
-            'b',
-            'c',
-          ]);
+          const tested: GossipTestNode<GossipState> = new GossipTestNode(
+            { activeViewMax, passiveViewMax: 5 },
+            ['a', 'b', 'c'],
+          );
           for (const one of events) {
             if (one.kind === 'message') tested.deliver(one.from, one.message);
             else if (one.kind === 'link') tested.peer(one.from, one.up);
@@ -439,7 +443,7 @@ describe('arbitrary event sequences', () => {
     fc.assert(
       fc.property(fc.array(event, { maxLength: 40 }), (events) => {
         const run = (): string => {
-          const tested = new TestNode({}, ['a', 'b', 'c']);
+          const tested = new GossipTestNode({}, ['a', 'b', 'c']);
           return JSON.stringify(
             events.map((one) => {
               if (one.kind === 'message') return tested.deliver(one.from, one.message);
@@ -456,7 +460,7 @@ describe('arbitrary event sequences', () => {
   });
 
   it('starts at incarnation 1 on an empty disk, and throws on an invalid stored incarnation', () => {
-    const tested = new TestNode();
+    const tested = new GossipTestNode();
     expect(tested.state.origin.incarnation).toBe(1);
     expect(() =>
       tested.step({ type: 'start', now: 0, disk: { ...emptyDisk, values: { incarnation: 'x' } } }),

@@ -1,6 +1,6 @@
 import { assert, type NodeId, nextInt } from '../../../core/index.js';
 import type { MembershipMessage } from '../messages.js';
-import { type OverlayStep, sample, setTimer, timers } from '../step.js';
+import { gossipTimerNames, type OverlayStepContext, sampleWithoutReplacement, setTimer } from '../step.js';
 import { onKeepaliveTimeout, setKeepaliveTimer } from './keepalives.js';
 import {
   onConnectFailed,
@@ -9,30 +9,34 @@ import {
   onKeepalive,
   onLinkDown,
   onLinkUp,
-  onNeighbor,
   onNeighborReply,
+  onNeighborRequest,
 } from './neighbours.js';
 import { fillActiveView, onRepairTimeout } from './repair.js';
-import { addPassive } from './views.js';
+import { addToPassiveView } from './views.js';
 import { onForwardJoin, onShuffle, onShuffleReply, onShuffleTimeout, setShuffleTimer } from './walks.js';
 
 /**
  * Starts the membership protocol. The node looks for a contact at the first repair timeout or when its first
  * link opens.
  */
-export function startMembership(step: OverlayStep): void {
+export function startMembership(step: OverlayStepContext): void {
   const { membership, options } = step.state;
   // Seed the passive view with the run's initial nodes. Otherwise nodes that start together would form many
   // small overlays.
-  for (const node of sample(membership.random, membership.contacts, options.passiveViewMax))
-    addPassive(step, node);
+  for (const node of sampleWithoutReplacement(membership.random, membership.contacts, options.passiveViewMax))
+    addToPassiveView(step, node);
   setKeepaliveTimer(step);
   setShuffleTimer(step);
   // Run the first repair soon, so that the initial nodes find each other before the first broadcast.
-  setTimer(step, timers.repair, nextInt(membership.random, 0, Math.min(50, options.repairMs)));
+  setTimer(step, gossipTimerNames.repair, nextInt(membership.random, 0, Math.min(50, options.repairMs)));
 }
 
-export function onMembershipMessage(step: OverlayStep, from: NodeId, message: MembershipMessage): void {
+export function onMembershipMessage(
+  step: OverlayStepContext,
+  from: NodeId,
+  message: MembershipMessage,
+): void {
   assert(from !== step.state.self, 'a node must not send to itself');
   switch (message.type) {
     case 'join':
@@ -40,7 +44,7 @@ export function onMembershipMessage(step: OverlayStep, from: NodeId, message: Me
     case 'forwardJoin':
       return onForwardJoin(step, from, message);
     case 'neighbor':
-      return onNeighbor(step, from, message);
+      return onNeighborRequest(step, from, message);
     case 'neighborReply':
       if (onNeighborReply(step, from, message.accepted)) fillActiveView(step);
       return;
@@ -56,34 +60,34 @@ export function onMembershipMessage(step: OverlayStep, from: NodeId, message: Me
   }
 }
 
-export function onMembershipTimeout(step: OverlayStep, timer: string): void {
+export function onMembershipTimeout(step: OverlayStepContext, timer: string): void {
   switch (timer) {
-    case timers.keepalive:
+    case gossipTimerNames.keepalive:
       if (onKeepaliveTimeout(step)) fillActiveView(step);
       return;
-    case timers.repair:
+    case gossipTimerNames.repair:
       return onRepairTimeout(step);
-    case timers.shuffle:
+    case gossipTimerNames.shuffle:
       return onShuffleTimeout(step);
     default:
       return;
   }
 }
 
-export function onPeerUp(step: OverlayStep, peer: NodeId): void {
+export function onPeerUp(step: OverlayStepContext, peer: NodeId): void {
   onLinkUp(step, peer);
   // A connected peer is a good candidate, because it is running and needs no new link.
-  addPassive(step, peer);
+  addToPassiveView(step, peer);
   const { active, requests } = step.state.membership;
   if (active.length === 0 && requests.length === 0) fillActiveView(step);
 }
 
-export function onPeerDown(step: OverlayStep, peer: NodeId): void {
+export function onPeerDown(step: OverlayStepContext, peer: NodeId): void {
   onLinkDown(step, peer);
   fillActiveView(step);
 }
 
-export function onPeerUnreachable(step: OverlayStep, peer: NodeId): void {
+export function onPeerUnreachable(step: OverlayStepContext, peer: NodeId): void {
   onConnectFailed(step, peer);
   fillActiveView(step);
 }

@@ -1,13 +1,13 @@
 import type { NodeId } from '../../../core/index.js';
-import { type OverlayStep, send, setTimer, timers } from '../step.js';
-import { removeActive } from './views.js';
+import { gossipTimerNames, type OverlayStepContext, send, setTimer } from '../step.js';
+import { removeFromActiveView } from './views.js';
 
-export function setKeepaliveTimer(step: OverlayStep): void {
-  setTimer(step, timers.keepalive, step.state.options.keepaliveMs);
+export function setKeepaliveTimer(step: OverlayStepContext): void {
+  setTimer(step, gossipTimerNames.keepalive, step.state.options.keepaliveMs);
 }
 
 /** Resets a neighbour's silence counter. Any received message counts as a keepalive. */
-export function markNeighbourAlive({ state }: OverlayStep, from: NodeId): void {
+export function markNeighbourAlive({ state }: OverlayStepContext, from: NodeId): void {
   const neighbour = state.membership.active.find(({ node }) => node === from);
   if (neighbour !== undefined) neighbour.silentRounds = 0;
 }
@@ -19,7 +19,7 @@ export function markNeighbourAlive({ state }: OverlayStep, from: NodeId): void {
  * Silence is counted in this node's own rounds instead of milliseconds. A paused node therefore misses only
  * one round and suspects no neighbour, while a node with consistently late timers still detects failures.
  */
-export function onKeepaliveTimeout(step: OverlayStep): boolean {
+export function onKeepaliveTimeout(step: OverlayStepContext): boolean {
   const { membership, options } = step.state;
   for (const neighbour of membership.active) neighbour.silentRounds += 1;
   const silent = membership.active.filter(
@@ -28,7 +28,7 @@ export function onKeepaliveTimeout(step: OverlayStep): boolean {
   for (const { node } of silent) {
     // If the link has failed in only one direction, this message still arrives.
     send(step, node, { type: 'disconnect' });
-    removeActive(step, node, 'failed');
+    removeFromActiveView(step, node, 'failed');
   }
   for (const { node } of membership.active) send(step, node, { type: 'keepalive' });
   setKeepaliveTimer(step);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { maxNeighbourRequests, maxRefusals } from '../limits.js';
+import { maxNeighbourRefusals, maxNeighbourRequests } from '../limits.js';
 import type { GossipMessage } from '../messages.js';
-import { receiversOf, sentMessages, TestNode } from '../testing/node.js';
+import { GossipTestNode, getRecipients, getSentGossipMessages } from '../testing/node.js';
 
 const yes: GossipMessage = { type: 'neighborReply', accepted: true };
 const no: GossipMessage = { type: 'neighborReply', accepted: false };
@@ -11,15 +11,18 @@ const high: GossipMessage = { type: 'neighbor', priority: 'high' };
 const lastHop = (newNode: string): GossipMessage => ({ type: 'forwardJoin', newNode, timeToLive: 0 });
 const peers = (count: number): string[] => Array.from({ length: count }, (_, i) => `p${i}`);
 
-/** Creates a node with the given neighbours and with links to the `linked` peers, which become candidates. */
-function nodeWith(neighbours: string, linked: readonly string[], options = {}): TestNode {
-  const node = TestNode.withNeighbours([...neighbours], options);
+/**
+ * Creates a test node with the given active view. It also has links to the `linked` peers, which it may ask
+ * to become neighbours.
+ */
+function nodeWith(neighbours: string, linked: readonly string[], options = {}): GossipTestNode {
+  const node = GossipTestNode.withNeighbours([...neighbours], options);
   for (const peer of linked) node.peer(peer, true);
   return node;
 }
 
 describe('sending NEIGHBOR requests', () => {
-  it('sends no request to a neighbour or to a peer that already has one', () => {
+  it('sends no request to a peer that is already a neighbour or has a request outstanding', () => {
     const node = nodeWith('bc', []);
     expect(node.deliver('b', lastHop('c'))).toEqual([]);
     expect(node.deliver('b', lastHop('n'))).toEqual([{ type: 'connect', peer: 'n' }]);
@@ -28,15 +31,15 @@ describe('sending NEIGHBOR requests', () => {
 
   it('keeps at most eight requests outstanding and sends one more after each reply', () => {
     const node = nodeWith('b', peers(20), { activeViewMax: 32 });
-    expect(receiversOf(node.timeout('repair'), 'neighbor')).toHaveLength(maxNeighbourRequests);
+    expect(getRecipients(node.timeout('repair'), 'neighbor')).toHaveLength(maxNeighbourRequests);
     const [first = '', second = ''] = node.state.membership.requests.map(({ peer }) => peer);
-    expect(receiversOf(node.deliver(first, yes), 'neighbor')).toHaveLength(1);
-    expect(receiversOf(node.deliver(second, no), 'neighbor')).toHaveLength(1);
+    expect(getRecipients(node.deliver(first, yes), 'neighbor')).toHaveLength(1);
+    expect(getRecipients(node.deliver(second, no), 'neighbor')).toHaveLength(1);
     expect(node.active).toEqual(['b', first]);
     expect(node.state.membership.requests).toHaveLength(maxNeighbourRequests);
   });
 
-  it('allows the full timeout for the link to open and again for the reply', () => {
+  it('restarts the request timeout once the link opens, so that the reply gets the full timeout too', () => {
     const node = nodeWith('b', [], { neighborTimeoutMs: 2_000 });
     node.deliver('b', lastHop('n'));
     const failed = { type: 'note', code: 'candidate-failed', data: { node: 'n' } };
@@ -45,13 +48,13 @@ describe('sending NEIGHBOR requests', () => {
       return node.timeout('repair');
     };
     expect(repairAfter(1_999)).not.toContainEqual(failed);
-    expect(sentMessages(node.peer('n', true))).toEqual([{ to: 'n', message: high }]);
+    expect(getSentGossipMessages(node.peer('n', true))).toEqual([{ to: 'n', message: high }]);
     expect(repairAfter(1_999)).not.toContainEqual(failed);
     expect(repairAfter(1)).toContainEqual(failed);
     expect(node.state.membership.lost).toEqual(['n']);
   });
 
-  it('releases the link and emits a note when a request fails, without affecting other requests', () => {
+  it('releases the link and logs the failure when a request fails, without affecting other requests', () => {
     const node = nodeWith('b', []);
     for (const peer of ['o', 'n', 'm']) node.deliver('b', lastHop(peer));
     const effects = node.step({ type: 'connectFailed', now: node.now, peer: 'm' });
@@ -59,7 +62,7 @@ describe('sending NEIGHBOR requests', () => {
       { type: 'disconnect', peer: 'm' },
       { type: 'note', code: 'candidate-failed', data: { node: 'm' } },
     ]);
-    expect(receiversOf(node.peer('n', true), 'neighbor')).toEqual(['n']);
+    expect(getRecipients(node.peer('n', true), 'neighbor')).toEqual(['n']);
     // The peer that accepts already has a link.
     expect(node.deliver('n', yes)).toEqual([]);
     expect(node.active).toEqual(['b', 'n']);
@@ -76,20 +79,20 @@ describe('sending NEIGHBOR requests', () => {
     expect(node.state.membership).toMatchObject({ passive: ['m'], refused: ['m'], lost: [] });
   });
 
-  it('asks the next candidate after a refusal or a DISCONNECT', () => {
+  it('asks the next peer in the passive view after a refusal or a DISCONNECT', () => {
     for (const answer of [no, disconnect]) {
       const node = nodeWith('bcde', peers(3));
-      const [asked = ''] = receiversOf(node.timeout('repair'), 'neighbor');
-      const [next] = receiversOf(node.deliver(asked, answer), 'neighbor');
+      const [asked = ''] = getRecipients(node.timeout('repair'), 'neighbor');
+      const [next] = getRecipients(node.deliver(asked, answer), 'neighbor');
       expect(peers(3).filter((peer) => peer !== asked)).toContain(next);
     }
   });
 
-  it('answers the acceptance of a low-priority request with DISCONNECT if the view has filled meanwhile', () => {
+  it('sends DISCONNECT to a peer that accepts a low-priority request after the active view has filled up', () => {
     const node = nodeWith('bcde', ['p']);
-    expect(sentMessages(node.timeout('repair'))).toEqual([{ to: 'p', message: low }]);
+    expect(getSentGossipMessages(node.timeout('repair'))).toEqual([{ to: 'p', message: low }]);
     node.deliver('f', { type: 'join' });
-    expect(sentMessages(node.deliver('p', yes))).toEqual([{ to: 'p', message: disconnect }]);
+    expect(getSentGossipMessages(node.deliver('p', yes))).toEqual([{ to: 'p', message: disconnect }]);
     expect(node.active).toEqual(['b', 'c', 'd', 'e', 'f']);
     expect(node.state.membership.passive).toEqual(['p']);
   });
@@ -99,11 +102,11 @@ describe('receiving NEIGHBOR requests and replies', () => {
   it('accepts a low-priority request if the view has space or the sender is already a neighbour', () => {
     const node = nodeWith('bcd', []);
     for (const peer of ['e', 'f', 'f'])
-      expect(sentMessages(node.deliver(peer, low))).toContainEqual({ to: peer, message: yes });
+      expect(getSentGossipMessages(node.deliver(peer, low))).toContainEqual({ to: peer, message: yes });
     expect(node.active).toEqual(['b', 'c', 'd', 'e', 'f']);
   });
 
-  it('ignores a reply or keepalive that changes nothing', () => {
+  it('ignores a NEIGHBOR reply or keepalive that does not change the active view', () => {
     const node = nodeWith('b', []);
     expect(node.deliver('b', yes)).toEqual([]);
     expect(node.deliver('stranger', no)).toEqual([]);
@@ -114,7 +117,7 @@ describe('receiving NEIGHBOR requests and replies', () => {
     const node = nodeWith('b', []);
     for (const peer of ['m', 'n']) node.deliver('b', lastHop(peer));
     node.peer('m', true);
-    expect(sentMessages(node.deliver('n', { type: 'keepalive' }))).toEqual([
+    expect(getSentGossipMessages(node.deliver('n', { type: 'keepalive' }))).toEqual([
       { to: 'n', message: disconnect },
     ]);
     node.deliver('m', { type: 'keepalive' });
@@ -123,21 +126,21 @@ describe('receiving NEIGHBOR requests and replies', () => {
 });
 
 describe('losing a neighbour', () => {
-  it('asks a candidate immediately after a DISCONNECT', () => {
+  it('asks a peer from the passive view to replace a neighbour as soon as that neighbour sends DISCONNECT', () => {
     const node = nodeWith('bcdef', ['p']);
-    expect(receiversOf(node.deliver('b', disconnect), 'neighbor')).toEqual(['p']);
+    expect(getRecipients(node.deliver('b', disconnect), 'neighbor')).toEqual(['p']);
   });
 
-  it('asks a candidate in the keepalive round that removes a silent neighbour, and not before', () => {
+  it('asks for a replacement only in the keepalive round that removes the silent neighbour', () => {
     const node = nodeWith('bcd', ['p'], { keepaliveMs: 700 });
     for (let round = 1; round <= 4; round++) {
       const effects = node.timeout('keepalive');
-      expect(receiversOf(effects, 'neighbor')).toEqual([]);
+      expect(getRecipients(effects, 'neighbor')).toEqual([]);
       expect(effects).toContainEqual({ type: 'setTimer', timer: 'keepalive', afterMs: 700 });
       for (const peer of ['b', 'c']) node.deliver(peer, { type: 'keepalive' });
     }
     const effects = node.timeout('keepalive');
-    expect(receiversOf(effects, 'neighbor')).toEqual(['p']);
+    expect(getRecipients(effects, 'neighbor')).toEqual(['p']);
     expect(effects).toContainEqual({
       type: 'note',
       code: 'neighbour-down',
@@ -152,7 +155,7 @@ describe('losing a neighbour', () => {
       node.deliver(peer, { type: 'join' });
       node.deliver(peer, disconnect);
     }
-    expect(node.state.membership.refused).toEqual(peers(maxRefusals));
+    expect(node.state.membership.refused).toEqual(peers(maxNeighbourRefusals));
   });
 });
 
@@ -170,7 +173,7 @@ describe('link changes', () => {
     expect(node.state.membership.linked).toEqual(['b']);
   });
 
-  it('probes a lost peer first, and soon, when its link comes back', () => {
+  it('retries a failed peer promptly, ahead of other failed peers, when its link comes back', () => {
     const node = nodeWith('bcdef', []);
     for (const peer of ['b', 'c', 'd']) node.peer(peer, false);
     for (let i = 0; i < 12; i++) {
@@ -182,10 +185,10 @@ describe('link changes', () => {
     node.state.membership.requests.length = 0;
     node.peer(last, true);
     expect(node.state.membership.lost[0]).toBe(last);
-    expect(receiversOf(node.timeout('repair'), 'neighbor')).toEqual([last]);
+    expect(getRecipients(node.timeout('repair'), 'neighbor')).toEqual([last]);
   });
 
-  it('keeps the probe backoff when a peer that was not lost connects or joins', () => {
+  it('does not reset the backoff for retrying failed peers when an unrelated peer connects or joins', () => {
     const node = nodeWith('bcdef', []);
     node.peer('b', false);
     for (let i = 0; i < 12; i++) {
@@ -204,7 +207,7 @@ describe('link changes', () => {
 });
 
 describe('the passive view', () => {
-  it('first evicts the nodes sent in a shuffle, and never exceeds its maximum size', () => {
+  it('stays within its maximum size by first evicting the nodes that were sent in a shuffle', () => {
     const node = nodeWith('b', [], { passiveViewMax: 8 });
     for (const peer of peers(40)) node.deliver(peer, { type: 'join' });
     const { membership } = node.state;

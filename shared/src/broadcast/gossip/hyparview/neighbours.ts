@@ -1,15 +1,15 @@
-import { type NodeId, note } from '../../../core/index.js';
-import { maxNeighbourRequests, maxRefusals } from '../limits.js';
+import { addTraceNote, type NodeId } from '../../../core/index.js';
+import { maxNeighbourRefusals, maxNeighbourRequests } from '../limits.js';
 import type { NeighborMessage } from '../messages.js';
 import { isInActiveView, type NeighbourRequest } from '../state.js';
-import { type OverlayStep, removeFirst, send } from '../step.js';
+import { type OverlayStepContext, removeFirstOccurrence, send } from '../step.js';
 import {
-  addActive,
-  addLost,
-  addPassive,
-  findRequestTo,
+  addToActiveView,
+  addToPassiveView,
+  findOutstandingRequest,
   releaseLink,
-  removeActive,
+  rememberFailedPeer,
+  removeFromActiveView,
   requestLink,
 } from './views.js';
 
@@ -17,9 +17,13 @@ import {
  * Sends a JOIN or NEIGHBOR request to a peer as soon as there is a link. Returns false if the peer is already
  * a neighbour, already has a request, or too many requests are outstanding.
  */
-export function requestNeighbour(step: OverlayStep, peer: NodeId, ask: NeighbourRequest['ask']): boolean {
+export function requestNeighbour(
+  step: OverlayStepContext,
+  peer: NodeId,
+  ask: NeighbourRequest['ask'],
+): boolean {
   const { membership, options } = step.state;
-  if (isInActiveView(membership, peer) || findRequestTo(step, peer) !== undefined) return false;
+  if (isInActiveView(membership, peer) || findOutstandingRequest(step, peer) !== undefined) return false;
   if (membership.requests.length >= maxNeighbourRequests) return false;
   const deadlineAt = step.now + options.neighborTimeoutMs;
   const request: NeighbourRequest = { peer, ask, sent: false, deadlineAt };
@@ -29,7 +33,7 @@ export function requestNeighbour(step: OverlayStep, peer: NodeId, ask: Neighbour
   return true;
 }
 
-function sendRequest(step: OverlayStep, request: NeighbourRequest): void {
+function sendRequest(step: OverlayStepContext, request: NeighbourRequest): void {
   request.sent = true;
   request.deadlineAt = step.now + step.state.options.neighborTimeoutMs;
   const { peer, ask } = request;
@@ -40,7 +44,7 @@ function sendRequest(step: OverlayStep, request: NeighbourRequest): void {
  * Handles JOIN (Algorithm 1): adds the new node even if the active view is full, and sends FORWARDJOIN to
  * every other neighbour.
  */
-export function onJoin(step: OverlayStep, from: NodeId): void {
+export function onJoin(step: OverlayStepContext, from: NodeId): void {
   const { membership, options } = step.state;
   const isNew = !isInActiveView(membership, from);
   accept(step, from);
@@ -56,19 +60,23 @@ export function onJoin(step: OverlayStep, from: NodeId): void {
  * Handles NEIGHBOR. A high-priority request is always accepted, and a low-priority one only if the active
  * view has space.
  */
-export function onNeighbor(step: OverlayStep, from: NodeId, { priority }: NeighborMessage): void {
+export function onNeighborRequest(
+  step: OverlayStepContext,
+  from: NodeId,
+  { priority }: NeighborMessage,
+): void {
   const { membership, options } = step.state;
   const hasCapacity = isInActiveView(membership, from) || membership.active.length < options.activeViewMax;
   if (priority === 'high' || hasCapacity) return accept(step, from);
-  addPassive(step, from);
+  addToPassiveView(step, from);
   send(step, from, { type: 'neighborReply', accepted: false });
 }
 
-function accept(step: OverlayStep, from: NodeId): void {
+function accept(step: OverlayStepContext, from: NodeId): void {
   const { membership } = step.state;
   const neighbour = membership.active.find(({ node }) => node === from);
   if (neighbour === undefined) {
-    addActive(step, from);
+    addToActiveView(step, from);
   } else {
     // The peer no longer has this node as a neighbour, after a restart or a lost message. The tree must treat
     // it as new.
@@ -81,8 +89,8 @@ function accept(step: OverlayStep, from: NodeId): void {
  * Handles the reply to a JOIN or NEIGHBOR request. Returns whether the caller should try to fill the active
  * view.
  */
-export function onNeighborReply(step: OverlayStep, from: NodeId, accepted: boolean): boolean {
-  const request = findRequestTo(step, from);
+export function onNeighborReply(step: OverlayStepContext, from: NodeId, accepted: boolean): boolean {
+  const request = findOutstandingRequest(step, from);
   if (request === undefined) {
     // The request has already been abandoned, so the peer must remove this node from its view.
     if (accepted && !isInActiveView(step.state.membership, from)) send(step, from, { type: 'disconnect' });
@@ -94,7 +102,7 @@ export function onNeighborReply(step: OverlayStep, from: NodeId, accepted: boole
 }
 
 /** Completes a request that the peer has accepted, either with a reply or with a keepalive. */
-function onRequestAccepted(step: OverlayStep, request: NeighbourRequest): void {
+function onRequestAccepted(step: OverlayStepContext, request: NeighbourRequest): void {
   const { membership, options } = step.state;
   if (request.ask === 'low' && membership.active.length >= options.activeViewMax) {
     // The active view has filled up meanwhile, and a low-priority request does not justify an eviction.
@@ -102,46 +110,46 @@ function onRequestAccepted(step: OverlayStep, request: NeighbourRequest): void {
     send(step, request.peer, { type: 'disconnect' });
     return;
   }
-  addActive(step, request.peer);
+  addToActiveView(step, request.peer);
 }
 
-function onRequestRefused(step: OverlayStep, request: NeighbourRequest): void {
+function onRequestRefused(step: OverlayStepContext, request: NeighbourRequest): void {
   removeRequest(step, request);
-  removeFirst(step.state.membership.lost, request.peer);
-  addPassive(step, request.peer);
+  removeFirstOccurrence(step.state.membership.lost, request.peer);
+  addToPassiveView(step, request.peer);
   markRefused(step, request.peer);
 }
 
 /** Excludes a peer from the current attempt to fill the active view. */
-function markRefused(step: OverlayStep, peer: NodeId): void {
+function markRefused(step: OverlayStepContext, peer: NodeId): void {
   const { refused } = step.state.membership;
-  if (refused.length < maxRefusals) refused.push(peer);
+  if (refused.length < maxNeighbourRefusals) refused.push(peer);
 }
 
 /** Removes a finished or failed request and releases its link. */
-function removeRequest(step: OverlayStep, request: NeighbourRequest): void {
-  removeFirst(step.state.membership.requests, request);
+function removeRequest(step: OverlayStepContext, request: NeighbourRequest): void {
+  removeFirstOccurrence(step.state.membership.requests, request);
   releaseLink(step, request.peer);
 }
 
 /**
- * Abandons a request to a candidate that is unreachable or silent, and moves the candidate from the passive
- * view to the lost peers.
+ * Gives up a JOIN or NEIGHBOR request whose target is unreachable or does not reply. Moves that peer from the
+ * passive view to the list of failed peers, which are retried later.
  */
-export function failRequest(step: OverlayStep, request: NeighbourRequest): void {
+export function failNeighbourRequest(step: OverlayStepContext, request: NeighbourRequest): void {
   removeRequest(step, request);
-  addLost(step, request.peer);
-  note(step, 'candidate-failed', { node: request.peer });
+  rememberFailedPeer(step, request.peer);
+  addTraceNote(step, 'candidate-failed', { node: request.peer });
 }
 
 /** Handles DISCONNECT (Algorithm 1). Returns whether a neighbour was removed or a request was refused. */
-export function onDisconnect(step: OverlayStep, from: NodeId): boolean {
+export function onDisconnect(step: OverlayStepContext, from: NodeId): boolean {
   if (isInActiveView(step.state.membership, from)) {
-    removeActive(step, from, 'disconnected');
+    removeFromActiveView(step, from, 'disconnected');
     markRefused(step, from);
     return true;
   }
-  const request = findRequestTo(step, from);
+  const request = findOutstandingRequest(step, from);
   // A DISCONNECT cannot be the answer to a request that has not been sent yet.
   if (request?.sent !== true) return false;
   onRequestRefused(step, request);
@@ -152,43 +160,44 @@ export function onDisconnect(step: OverlayStep, from: NodeId): boolean {
  * Handles a keepalive. If the sender is not a neighbour and has no outstanding request, replies with
  * DISCONNECT to keep the views symmetric.
  */
-export function onKeepalive(step: OverlayStep, from: NodeId): void {
+export function onKeepalive(step: OverlayStepContext, from: NodeId): void {
   if (isInActiveView(step.state.membership, from)) return;
-  const request = findRequestTo(step, from);
+  const request = findOutstandingRequest(step, from);
   if (request?.sent === true) onRequestAccepted(step, request);
   else send(step, from, { type: 'disconnect' });
 }
 
 /** Handles a new link by sending the request that was waiting for it. */
-export function onLinkUp(step: OverlayStep, peer: NodeId): void {
+export function onLinkUp(step: OverlayStepContext, peer: NodeId): void {
   const { membership } = step.state;
   if (!membership.linked.includes(peer)) membership.linked.push(peer);
   // An earlier attempt that failed for lack of a link no longer counts.
-  removeFirst(membership.tried, peer);
-  const request = findRequestTo(step, peer);
+  removeFirstOccurrence(membership.tried, peer);
+  const request = findOutstandingRequest(step, peer);
   if (request?.sent === false) sendRequest(step, request);
   if (!membership.lost.includes(peer)) return;
   // Probe this lost peer next, and soon.
-  removeFirst(membership.lost, peer);
+  removeFirstOccurrence(membership.lost, peer);
   membership.lost.unshift(peer);
   membership.probeIn = 1;
   membership.probeEvery = 1;
 }
 
 /**
- * Handles a failed connection attempt. The runtime also reports running peers that this node never asked for.
- * They may be in a separate overlay, so they are probed like peers behind a partition.
+ * Handles a failed connection attempt. The runtime also reports this for running peers that this node never
+ * tried to reach. Such a peer may be in a separate overlay, so it is retried periodically, like a peer behind
+ * a partition.
  */
-export function onConnectFailed(step: OverlayStep, peer: NodeId): void {
+export function onConnectFailed(step: OverlayStepContext, peer: NodeId): void {
   onLinkDown(step, peer);
-  addLost(step, peer);
+  rememberFailedPeer(step, peer);
 }
 
 /** Handles a link that has closed or could not be opened. */
-export function onLinkDown(step: OverlayStep, peer: NodeId): void {
+export function onLinkDown(step: OverlayStepContext, peer: NodeId): void {
   const { membership } = step.state;
-  removeFirst(membership.linked, peer);
-  const request = findRequestTo(step, peer);
-  if (isInActiveView(membership, peer)) removeActive(step, peer, 'failed');
-  else if (request !== undefined) failRequest(step, request);
+  removeFirstOccurrence(membership.linked, peer);
+  const request = findOutstandingRequest(step, peer);
+  if (isInActiveView(membership, peer)) removeFromActiveView(step, peer, 'failed');
+  else if (request !== undefined) failNeighbourRequest(step, request);
 }

@@ -1,27 +1,27 @@
 import { describe, expect, it } from 'vitest';
 import { maxJoinAttempts } from '../limits.js';
 import type { GossipMessage } from '../messages.js';
-import { receiversOf, sentMessages, TestNode } from '../testing/node.js';
+import { GossipTestNode, getRecipients, getSentGossipMessages } from '../testing/node.js';
 
 const join: GossipMessage = { type: 'join' };
 const no: GossipMessage = { type: 'neighborReply', accepted: false };
 const peers = (count: number): string[] => Array.from({ length: count }, (_, i) => `p${i}`);
 
-function nodeWith(neighbours: string, linked: readonly string[], options = {}): TestNode {
-  const node = TestNode.withNeighbours([...neighbours], options);
+function nodeWith(neighbours: string, linked: readonly string[], options = {}): GossipTestNode {
+  const node = GossipTestNode.withNeighbours([...neighbours], options);
   for (const peer of linked) node.peer(peer, true);
   return node;
 }
 
 /** Refuses every NEIGHBOR request until the node stops sending them. Returns the number of requests. */
-function refuseAll(node: TestNode, effects: ReturnType<TestNode['timeout']>): number {
-  const asked = [...receiversOf(effects, 'neighbor')];
-  for (const peer of asked) asked.push(...receiversOf(node.deliver(peer, no), 'neighbor'));
+function refuseAll(node: GossipTestNode, effects: ReturnType<GossipTestNode['timeout']>): number {
+  const asked = [...getRecipients(effects, 'neighbor')];
+  for (const peer of asked) asked.push(...getRecipients(node.deliver(peer, no), 'neighbor'));
   return asked.length;
 }
 
 describe('active view repair', () => {
-  it('reschedules itself with jitter around its interval', () => {
+  it('runs periodically, with random jitter in its interval', () => {
     const node = nodeWith('b', [], { repairMs: 2_000 });
     const timers = node.timeout('repair').filter(({ type }) => type === 'setTimer');
     expect(timers).toMatchObject([{ timer: 'repair' }]);
@@ -30,10 +30,10 @@ describe('active view repair', () => {
     expect(Math.abs(afterMs - 2_000)).toBeLessThanOrEqual(500);
   });
 
-  it('sends one request per free slot, counting outstanding requests', () => {
+  it('sends one NEIGHBOR request per free slot in the active view, minus the requests already outstanding', () => {
     const node = nodeWith('bcd', peers(9));
-    expect(receiversOf(node.timeout('repair'), 'neighbor')).toHaveLength(2);
-    expect(receiversOf(node.timeout('repair'), 'neighbor')).toEqual([]);
+    expect(getRecipients(node.timeout('repair'), 'neighbor')).toHaveLength(2);
+    expect(getRecipients(node.timeout('repair'), 'neighbor')).toEqual([]);
   });
 
   it('stops after five refusals and backs off exponentially while attempts fail', () => {
@@ -53,30 +53,32 @@ describe('active view repair', () => {
     node.peer('b', false);
     node.state.membership.requests.length = 0;
     node.state.membership.fillIn = 9;
-    expect(receiversOf(node.timeout('repair'), 'neighbor')).toEqual(['p']);
+    expect(getRecipients(node.timeout('repair'), 'neighbor')).toEqual(['p']);
   });
 });
 
 describe('a node that has never had a neighbour', () => {
   it('sends JOIN to one contact, and NEIGHBOR to others while that contact is silent', () => {
-    const node = new TestNode({}, ['a', 'b', 'c', 'd']);
+    const node = new GossipTestNode({}, ['a', 'b', 'c', 'd']);
     for (const peer of ['c', 'd']) node.peer(peer, true);
     const { requests } = node.state.membership;
     expect(requests).toMatchObject([{ peer: 'c', ask: 'join', sent: true }]);
     const effects = node.timeout('repair');
-    expect(receiversOf(effects, 'join')).toEqual([]);
-    expect(sentMessages(effects)).toEqual([{ to: 'd', message: { type: 'neighbor', priority: 'high' } }]);
+    expect(getRecipients(effects, 'join')).toEqual([]);
+    expect(getSentGossipMessages(effects)).toEqual([
+      { to: 'd', message: { type: 'neighbor', priority: 'high' } },
+    ]);
   });
 
-  it('prefers connected peers to the run’s initial contacts', () => {
+  it('prefers already connected peers to the initially configured contact nodes', () => {
     for (const seed of ['x', 'y', 'z']) {
-      const node = new TestNode({}, ['a', ...peers(9)]);
-      expect(receiversOf(node.peer(seed, true), 'join')).toEqual([seed]);
+      const node = new GossipTestNode({}, ['a', ...peers(9)]);
+      expect(getRecipients(node.peer(seed, true), 'join')).toEqual([seed]);
     }
   });
 
   it('limits the number of contacts tried per repair interval', () => {
-    const node = new TestNode({}, ['a', ...peers(50)]);
+    const node = new GossipTestNode({}, ['a', ...peers(50)]);
     const asked = new Set<string>();
     let effects = node.timeout('repair');
     for (;;) {
@@ -90,8 +92,8 @@ describe('a node that has never had a neighbour', () => {
   });
 });
 
-describe('lost peers', () => {
-  it('probes lost peers in turn, skipping those with an outstanding request', () => {
+describe('reconnecting to failed peers', () => {
+  it('retries failed peers in round-robin order, skipping those with an outstanding request', () => {
     const node = nodeWith('bcdef', []);
     for (const peer of ['b', 'c', 'd']) node.peer(peer, false);
     const asked = (): readonly string[] => {

@@ -1,22 +1,22 @@
 import type { NodeId } from '../../../core/index.js';
-import { maxBackoffFactor, maxJoinAttempts, maxRefusals } from '../limits.js';
-import type { MembershipState } from '../state.js';
-import { jittered, type OverlayStep, pickOrNull, setTimer, timers } from '../step.js';
-import { failRequest, requestNeighbour } from './neighbours.js';
-import { findRequestTo } from './views.js';
+import { maxBackoffFactor, maxJoinAttempts, maxNeighbourRefusals } from '../limits.js';
+import type { HyParViewState } from '../state.js';
+import { addJitter, gossipTimerNames, type OverlayStepContext, pickRandomOrNull, setTimer } from '../step.js';
+import { failNeighbourRequest, requestNeighbour } from './neighbours.js';
+import { findOutstandingRequest } from './views.js';
 
 /** Sends NEIGHBOR requests to candidates from the passive view, one for each free slot in the active view. */
-export function fillActiveView(step: OverlayStep): void {
+export function fillActiveView(step: OverlayStepContext): void {
   const { membership, options } = step.state;
   const isAlone = membership.active.length === 0 && membership.requests.length === 0;
   if (isAlone && !membership.hasJoined) return joinViaContact(step);
   for (;;) {
     const open = membership.active.length + membership.requests.length;
-    if (open >= options.activeViewMax || membership.refused.length >= maxRefusals) return;
-    const candidate = pickOrNull(
+    if (open >= options.activeViewMax || membership.refused.length >= maxNeighbourRefusals) return;
+    const candidate = pickRandomOrNull(
       membership.random,
       membership.passive.filter(
-        (node) => !membership.refused.includes(node) && findRequestTo(step, node) === undefined,
+        (node) => !membership.refused.includes(node) && findOutstandingRequest(step, node) === undefined,
       ),
     );
     if (candidate === null) break;
@@ -29,28 +29,31 @@ export function fillActiveView(step: OverlayStep): void {
  * Sends JOIN to a contact, preferably a connected peer, when the node has no neighbours. Each contact is
  * tried once per repair interval, because attempts that fail immediately would otherwise loop forever.
  */
-function joinViaContact(step: OverlayStep): void {
+function joinViaContact(step: OverlayStepContext): void {
   const { self, membership } = step.state;
   const { linked, contacts, lost, tried, random } = membership;
   if (tried.length >= maxJoinAttempts) return;
   const isUntried = (node: NodeId): boolean => node !== self && !tried.includes(node);
   const near = linked.filter((node) => isUntried(node) && !lost.includes(node));
-  const contact = pickOrNull(random, near.length > 0 ? near : [...contacts, ...lost].filter(isUntried));
+  const contact = pickRandomOrNull(random, near.length > 0 ? near : [...contacts, ...lost].filter(isUntried));
   if (contact === null) return;
   tried.push(contact);
   requestNeighbour(step, contact, 'join');
 }
 
-export function setRepairTimer(step: OverlayStep): void {
+export function setRepairTimer(step: OverlayStepContext): void {
   const { membership, options } = step.state;
-  setTimer(step, timers.repair, jittered(membership.random, options.repairMs));
+  setTimer(step, gossipTimerNames.repair, addJitter(membership.random, options.repairMs));
 }
 
-/** Fails overdue requests, fills the active view and probes lost peers. */
-export function onRepairTimeout(step: OverlayStep): void {
+/**
+ * Runs the periodic repair of the active view: gives up requests that have timed out, asks peers to fill free
+ * slots, and retries previously failed peers.
+ */
+export function onRepairTimeout(step: OverlayStepContext): void {
   const { membership } = step.state;
   const late = membership.requests.filter(({ deadlineAt }) => deadlineAt <= step.now);
-  for (const request of late) failRequest(step, request);
+  for (const request of late) failNeighbourRequest(step, request);
   membership.fillIn -= 1;
   if (membership.fillIn <= 0 || membership.active.length === 0) {
     membership.fillIn = membership.fillEvery;
@@ -64,14 +67,14 @@ export function onRepairTimeout(step: OverlayStep): void {
 }
 
 /**
- * Sends a high-priority NEIGHBOR request to one lost peer. This is not in the paper. After a partition heals,
- * both sides have full views and nothing else would merge them.
+ * Sends a high-priority NEIGHBOR request to one previously failed peer. This is not in the HyParView paper.
+ * After a partition heals, both sides have full active views and nothing else would merge them.
  */
-function probeLost(step: OverlayStep): void {
+function probeLost(step: OverlayStepContext): void {
   const { membership } = step.state;
   membership.probeIn -= 1;
   if (membership.probeIn > 0) return;
-  const peer = membership.lost.find((node) => findRequestTo(step, node) === undefined);
+  const peer = membership.lost.find((node) => findOutstandingRequest(step, node) === undefined);
   if (peer === undefined) return;
   membership.probeIn = membership.probeEvery;
   membership.probeEvery = Math.min(maxBackoffFactor, membership.probeEvery * 2);
@@ -79,7 +82,7 @@ function probeLost(step: OverlayStep): void {
   requestNeighbour(step, peer, 'high');
 }
 
-function moveToEnd({ lost }: MembershipState, peer: NodeId): void {
+function moveToEnd({ lost }: HyParViewState, peer: NodeId): void {
   lost.splice(lost.indexOf(peer), 1);
   lost.push(peer);
 }

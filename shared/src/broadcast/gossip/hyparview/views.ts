@@ -1,13 +1,13 @@
-import { assert, type NodeId, nextInt, note } from '../../../core/index.js';
-import { maxLostPeers } from '../limits.js';
+import { addTraceNote, assert, type NodeId, nextInt } from '../../../core/index.js';
+import { maxRememberedFailedPeers } from '../limits.js';
 import { isInActiveView, type NeighbourRequest } from '../state.js';
-import { type OverlayStep, pickOrNull, removeFirst, send } from '../step.js';
+import { type OverlayStepContext, pickRandomOrNull, removeFirstOccurrence, send } from '../step.js';
 
 /** Why a node left the active view: it failed, it sent DISCONNECT, or this node evicted it. */
 export type NeighbourRemovalReason = 'failed' | 'disconnected' | 'dropped';
 
 /** Asks the runtime for a link to the peer, unless one has already been requested. */
-export function requestLink(step: OverlayStep, peer: NodeId): void {
+export function requestLink(step: OverlayStepContext, peer: NodeId): void {
   const { wanted } = step.state.membership;
   if (wanted.includes(peer)) return;
   wanted.push(peer);
@@ -15,12 +15,16 @@ export function requestLink(step: OverlayStep, peer: NodeId): void {
 }
 
 /** Releases the link to a peer that is no longer a neighbour and has no outstanding request. */
-export function releaseLink(step: OverlayStep, peer: NodeId): void {
-  if (removeFirst(step.state.membership.wanted, peer)) step.effects.push({ type: 'disconnect', peer });
+export function releaseLink(step: OverlayStepContext, peer: NodeId): void {
+  if (removeFirstOccurrence(step.state.membership.wanted, peer))
+    step.effects.push({ type: 'disconnect', peer });
 }
 
 /** Returns the outstanding request to this peer, if there is one. */
-export function findRequestTo({ state }: OverlayStep, peer: NodeId): NeighbourRequest | undefined {
+export function findOutstandingRequest(
+  { state }: OverlayStepContext,
+  peer: NodeId,
+): NeighbourRequest | undefined {
   return state.membership.requests.find((request) => request.peer === peer);
 }
 
@@ -28,16 +32,16 @@ export function findRequestTo({ state }: OverlayStep, peer: NodeId): NeighbourRe
  * Adds a node to the active view, evicting a random neighbour if the view is full (addNodeActiveView in
  * Algorithm 1).
  */
-export function addActive(step: OverlayStep, node: NodeId): void {
+export function addToActiveView(step: OverlayStepContext, node: NodeId): void {
   const { self, membership, options } = step.state;
   assert(node !== self, 'a node cannot be its own neighbour');
   assert(!isInActiveView(membership, node), 'the node is already in the active view');
   if (membership.active.length >= options.activeViewMax) dropRandom(step);
-  removeFirst(membership.passive, node);
+  removeFirstOccurrence(membership.passive, node);
   // A lost peer has returned, so others may have returned too.
-  if (removeFirst(membership.lost, node)) membership.probeEvery = 1;
-  const request = findRequestTo(step, node);
-  if (request !== undefined) removeFirst(membership.requests, request);
+  if (removeFirstOccurrence(membership.lost, node)) membership.probeEvery = 1;
+  const request = findOutstandingRequest(step, node);
+  if (request !== undefined) removeFirstOccurrence(membership.requests, request);
   membership.active.push({ node, silentRounds: 0 });
   membership.fillEvery = 1;
   membership.hasJoined = true;
@@ -46,19 +50,23 @@ export function addActive(step: OverlayStep, node: NodeId): void {
 }
 
 /** Evicts a random neighbour (dropRandomElementFromActiveView in Algorithm 1). */
-function dropRandom(step: OverlayStep): void {
+function dropRandom(step: OverlayStepContext): void {
   const { random, active } = step.state.membership;
-  const chosen = pickOrNull(random, active);
+  const chosen = pickRandomOrNull(random, active);
   assert(chosen !== null, 'a full view must not be empty');
   send(step, chosen.node, { type: 'disconnect' });
-  removeActive(step, chosen.node, 'dropped');
+  removeFromActiveView(step, chosen.node, 'dropped');
 }
 
 /**
- * Removes a neighbour from the active view. A failed neighbour joins the lost peers, and any other moves to
- * the passive view.
+ * Removes a neighbour from the active view. A failed neighbour is remembered so that it can be retried later,
+ * and any other moves to the passive view.
  */
-export function removeActive(step: OverlayStep, node: NodeId, why: NeighbourRemovalReason): void {
+export function removeFromActiveView(
+  step: OverlayStepContext,
+  node: NodeId,
+  why: NeighbourRemovalReason,
+): void {
   const { membership } = step.state;
   const at = membership.active.findIndex((neighbour) => neighbour.node === node);
   assert(at >= 0, 'the node is not in the active view');
@@ -67,12 +75,12 @@ export function removeActive(step: OverlayStep, node: NodeId, why: NeighbourRemo
   membership.fillIn = 1;
   membership.fillEvery = 1;
   if (why === 'failed') {
-    addLost(step, node);
+    rememberFailedPeer(step, node);
     membership.probeEvery = 1;
   } else {
-    addPassive(step, node);
+    addToPassiveView(step, node);
   }
-  note(step, 'neighbour-down', { node, why });
+  addTraceNote(step, 'neighbour-down', { node, why });
   releaseLink(step, node);
 }
 
@@ -80,7 +88,11 @@ export function removeActive(step: OverlayStep, node: NodeId, why: NeighbourRemo
  * Adds a node to the passive view (addNodePassiveView in Algorithm 1). If the view is full, it first evicts
  * from `expendable`, the nodes just sent in a shuffle.
  */
-export function addPassive(step: OverlayStep, node: NodeId, expendable: readonly NodeId[] = []): void {
+export function addToPassiveView(
+  step: OverlayStepContext,
+  node: NodeId,
+  expendable: readonly NodeId[] = [],
+): void {
   const { self, membership, options } = step.state;
   const { passive, random, lost } = membership;
   // Skip lost peers: other nodes keep advertising them for a while, and they are probed separately.
@@ -94,12 +106,13 @@ export function addPassive(step: OverlayStep, node: NodeId, expendable: readonly
 }
 
 /**
- * Remembers a failed peer. After a partition, lost peers are the only way for each side to find the other.
+ * Remembers a failed peer so that it is retried later. After a partition heals, these retries are the only
+ * way for the two sides to find each other.
  */
-export function addLost(step: OverlayStep, node: NodeId): void {
+export function rememberFailedPeer(step: OverlayStepContext, node: NodeId): void {
   const { lost, passive } = step.state.membership;
-  removeFirst(passive, node);
-  removeFirst(lost, node);
+  removeFirstOccurrence(passive, node);
+  removeFirstOccurrence(lost, node);
   lost.push(node);
-  if (lost.length > maxLostPeers) lost.shift();
+  if (lost.length > maxRememberedFailedPeers) lost.shift();
 }

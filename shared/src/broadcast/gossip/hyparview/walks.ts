@@ -1,11 +1,19 @@
 import type { NodeId } from '../../../core/index.js';
 import type { ForwardJoinMessage, ShuffleMessage, ShuffleReplyMessage } from '../messages.js';
-import { jittered, type OverlayStep, pickOrNull, sample, send, setTimer, timers } from '../step.js';
+import {
+  addJitter,
+  gossipTimerNames,
+  type OverlayStepContext,
+  pickRandomOrNull,
+  sampleWithoutReplacement,
+  send,
+  setTimer,
+} from '../step.js';
 import { requestNeighbour } from './neighbours.js';
-import { addPassive } from './views.js';
+import { addToPassiveView } from './views.js';
 
 /** Handles FORWARDJOIN (Algorithm 1). */
-export function onForwardJoin(step: OverlayStep, from: NodeId, message: ForwardJoinMessage): void {
+export function onForwardJoin(step: OverlayStepContext, from: NodeId, message: ForwardJoinMessage): void {
   const { self, options } = step.state;
   const { newNode } = message;
   const timeToLive = Math.min(message.timeToLive, options.activeWalkLength);
@@ -15,25 +23,25 @@ export function onForwardJoin(step: OverlayStep, from: NodeId, message: ForwardJ
     requestNeighbour(step, newNode, 'high');
     return;
   }
-  if (timeToLive === options.passiveWalkLength) addPassive(step, newNode);
+  if (timeToLive === options.passiveWalkLength) addToPassiveView(step, newNode);
   send(step, next, { type: 'forwardJoin', newNode, timeToLive: timeToLive - 1 });
 }
 
-function nextOfWalk({ state }: OverlayStep, except: readonly NodeId[]): NodeId | null {
+function nextOfWalk({ state }: OverlayStepContext, except: readonly NodeId[]): NodeId | null {
   const { random, active } = state.membership;
-  return pickOrNull(
+  return pickRandomOrNull(
     random,
     active.map(({ node }) => node).filter((node) => !except.includes(node)),
   );
 }
 
-export function setShuffleTimer(step: OverlayStep): void {
+export function setShuffleTimer(step: OverlayStepContext): void {
   const { membership, options } = step.state;
-  setTimer(step, timers.shuffle, jittered(membership.random, options.shuffleMs));
+  setTimer(step, gossipTimerNames.shuffle, addJitter(membership.random, options.shuffleMs));
 }
 
 /** Starts a shuffle, which sends this node and samples of both its views on a random walk. */
-export function onShuffleTimeout(step: OverlayStep): void {
+export function onShuffleTimeout(step: OverlayStepContext): void {
   const { self, membership, options } = step.state;
   setShuffleTimer(step);
   const { random, active, passive } = membership;
@@ -42,8 +50,8 @@ export function onShuffleTimeout(step: OverlayStep): void {
   const neighbours = active.map(({ node }) => node).filter((node) => node !== target);
   const nodes = [
     self,
-    ...sample(random, neighbours, options.shuffleActive),
-    ...sample(random, passive, options.shufflePassive),
+    ...sampleWithoutReplacement(random, neighbours, options.shuffleActive),
+    ...sampleWithoutReplacement(random, passive, options.shufflePassive),
   ];
   const shuffle = membership.nextShuffle;
   membership.nextShuffle += 1;
@@ -57,7 +65,7 @@ export function onShuffleTimeout(step: OverlayStep): void {
   });
 }
 
-export function onShuffle(step: OverlayStep, from: NodeId, message: ShuffleMessage): void {
+export function onShuffle(step: OverlayStepContext, from: NodeId, message: ShuffleMessage): void {
   const { self, membership, options } = step.state;
   const { shuffle, path, nodes } = message;
   if (path.at(-1) !== from || path.includes(self)) return;
@@ -67,7 +75,7 @@ export function onShuffle(step: OverlayStep, from: NodeId, message: ShuffleMessa
     send(step, next, { type: 'shuffle', shuffle, timeToLive, path: [...path, self], nodes });
     return;
   }
-  const answer = sample(membership.random, membership.passive, nodes.length);
+  const answer = sampleWithoutReplacement(membership.random, membership.passive, nodes.length);
   sendBack(step, { type: 'shuffleReply', shuffle, path, nodes: answer });
   integrate(step, nodes, answer);
 }
@@ -76,7 +84,7 @@ export function onShuffle(step: OverlayStep, from: NodeId, message: ShuffleMessa
  * Forwards a SHUFFLEREPLY towards its initiator, or merges its nodes into the passive view if this node is
  * the initiator.
  */
-export function onShuffleReply(step: OverlayStep, message: ShuffleReplyMessage): void {
+export function onShuffleReply(step: OverlayStepContext, message: ShuffleReplyMessage): void {
   const { self, membership } = step.state;
   const { shuffle, path, nodes } = message;
   if (path.at(-1) !== self) return;
@@ -89,11 +97,11 @@ export function onShuffleReply(step: OverlayStep, message: ShuffleReplyMessage):
   integrate(step, nodes, sent);
 }
 
-function sendBack(step: OverlayStep, message: ShuffleReplyMessage): void {
+function sendBack(step: OverlayStepContext, message: ShuffleReplyMessage): void {
   const to = message.path.at(-1);
   if (to !== undefined) send(step, to, message);
 }
 
-function integrate(step: OverlayStep, nodes: readonly NodeId[], sent: readonly NodeId[]): void {
-  for (const node of nodes) addPassive(step, node, sent);
+function integrate(step: OverlayStepContext, nodes: readonly NodeId[], sent: readonly NodeId[]): void {
+  for (const node of nodes) addToPassiveView(step, node, sent);
 }

@@ -1,21 +1,21 @@
 import { describe, expect, it } from 'vitest';
 import {
-  maxDigestAnswers,
-  maxDigestRanges,
-  maxDigestStreams,
+  maxBroadcastsPerRepair,
+  maxDigestRepliesPerWindow,
   maxIncarnationsPerOrigin,
-  maxRepairMessages,
+  maxRangesPerDigest,
+  maxStreamsPerDigest,
 } from '../limits.js';
 import type { AntiEntropyDigest } from '../messages.js';
 import { markReceived } from '../receipt/streams.js';
 import {
-  deliveredSequences,
-  deliveriesIn,
+  GossipTestNode,
+  getDeliveredSequenceNumbers,
+  getDeliveries,
+  getRecipients,
+  getSentGossipMessages,
   makeBroadcast,
-  makeGossip,
-  receiversOf,
-  sentMessages,
-  TestNode,
+  makeGossipMessage,
 } from '../testing/node.js';
 
 const empty: AntiEntropyDigest = { type: 'digest', after: null, upTo: null, streams: [], isReply: false };
@@ -26,16 +26,16 @@ const digestOf = (ranges: readonly (readonly [number, number])[], isReply = fals
 });
 
 /** Creates a node that has received x's broadcasts with these sequence numbers. */
-function holding(sequencesHeld: readonly number[]): TestNode {
-  const node = TestNode.withNeighbours(['b', 'c'], { antiEntropyMs: 1_000 });
-  for (const sequence of sequencesHeld) node.deliver('b', makeGossip(makeBroadcast('x', sequence)));
+function holding(sequencesHeld: readonly number[]): GossipTestNode {
+  const node = GossipTestNode.withNeighbours(['b', 'c'], { antiEntropyMs: 1_000 });
+  for (const sequence of sequencesHeld) node.deliver('b', makeGossipMessage(makeBroadcast('x', sequence)));
   return node;
 }
 
 describe('anti-entropy', () => {
   it('sends a random neighbour the ranges of received sequence numbers', () => {
     const node = holding([1, 2, 3, 7, 5]);
-    const [only, ...others] = sentMessages(node.timeout('anti-entropy'));
+    const [only, ...others] = getSentGossipMessages(node.timeout('anti-entropy'));
     expect(others).toEqual([]);
     expect(['b', 'c']).toContain(only?.to);
     expect(only?.message).toEqual(
@@ -47,9 +47,9 @@ describe('anti-entropy', () => {
     );
   });
 
-  it('answers a digest with the missing messages, and sends no digest if it lacks nothing', () => {
+  it('replies to a digest with the messages that the peer lacks, and adds no digest of its own if it lacks nothing', () => {
     const node = holding([1, 2, 3, 4]);
-    const [only, ...others] = sentMessages(node.deliver('c', digestOf([[2, 3]])));
+    const [only, ...others] = getSentGossipMessages(node.deliver('c', digestOf([[2, 3]])));
     expect(others).toEqual([]);
     expect(only).toMatchObject({ to: 'c', message: { type: 'repair', more: false } });
     expect(
@@ -57,14 +57,14 @@ describe('anti-entropy', () => {
     ).toEqual([1, 4]);
   });
 
-  it('replies with its own digest when it lacks messages, but never replies to a reply', () => {
+  it('replies with its own digest when it lacks messages, unless the received digest was itself a reply', () => {
     const node = holding([1]);
-    const [only] = sentMessages(node.deliver('c', digestOf([[1, 4]])));
+    const [only] = getSentGossipMessages(node.deliver('c', digestOf([[1, 4]])));
     expect(only).toEqual({ to: 'c', message: digestOf([[1, 1]], true) });
-    expect(sentMessages(node.deliver('c', digestOf([[1, 4]], true)))).toEqual([]);
+    expect(getSentGossipMessages(node.deliver('c', digestOf([[1, 4]], true)))).toEqual([]);
   });
 
-  it('delivers a recovered message once and forwards it along the tree as a repair', () => {
+  it('delivers a recovered message once and forwards it to its eager peers with the `isRepair` flag', () => {
     const node = holding([]);
     const repair = {
       type: 'repair',
@@ -72,48 +72,50 @@ describe('anti-entropy', () => {
       more: false,
     } as const;
     const effects = node.deliver('b', repair);
-    expect(deliveriesIn(effects)).toHaveLength(1);
-    expect(sentMessages(effects)).toEqual([{ to: 'c', message: makeGossip(makeBroadcast('x', 1), 4, true) }]);
+    expect(getDeliveries(effects)).toHaveLength(1);
+    expect(getSentGossipMessages(effects)).toEqual([
+      { to: 'c', message: makeGossipMessage(makeBroadcast('x', 1), 4, true) },
+    ]);
     expect(node.deliver('c', repair)).toEqual([]);
   });
 
   it('requests the remainder immediately when a repair message is truncated', () => {
-    const all = Array.from({ length: maxRepairMessages + 10 }, (_, i) => i + 1);
+    const all = Array.from({ length: maxBroadcastsPerRepair + 10 }, (_, i) => i + 1);
     const full = holding(all);
     const lacking = holding([]);
-    const [first] = sentMessages(full.deliver('c', empty));
+    const [first] = getSentGossipMessages(full.deliver('c', empty));
     expect(first?.message).toMatchObject({ type: 'repair', more: true });
-    const asked = sentMessages(lacking.deliver('b', first?.message ?? empty)).find(
+    const asked = getSentGossipMessages(lacking.deliver('b', first?.message ?? empty)).find(
       ({ message }) => message.type === 'digest',
     );
     expect(asked?.to).toBe('b');
-    const [second] = sentMessages(full.deliver('c', asked?.message ?? empty));
-    expect(deliveredSequences(lacking.deliver('b', second?.message ?? empty))).toEqual(
-      all.slice(maxRepairMessages),
+    const [second] = getSentGossipMessages(full.deliver('c', asked?.message ?? empty));
+    expect(getDeliveredSequenceNumbers(lacking.deliver('b', second?.message ?? empty))).toEqual(
+      all.slice(maxBroadcastsPerRepair),
     );
   });
 
-  it('sends a digest to a new neighbour immediately if its own id is lower', () => {
+  it('of two new neighbours, only the one with the lower node id sends a digest immediately', () => {
     const node = holding([1]);
     node.peer('z', true);
-    expect(receiversOf(node.deliver('z', { type: 'join' }), 'digest')).toEqual(['z']);
-    const other = new TestNode({ antiEntropyMs: 1_000 }, ['z'], 'z');
+    expect(getRecipients(node.deliver('z', { type: 'join' }), 'digest')).toEqual(['z']);
+    const other = new GossipTestNode({ antiEntropyMs: 1_000 }, ['z'], 'z');
     other.peer('a', true);
-    expect(receiversOf(other.deliver('a', { type: 'join' }), 'digest')).toEqual([]);
+    expect(getRecipients(other.deliver('a', { type: 'join' }), 'digest')).toEqual([]);
   });
 
-  it('discards an old incarnation that a peer’s digest supersedes, instead of sending its messages', () => {
+  it("discards the messages of a sender's oldest incarnation, instead of sending them, when a digest lists enough newer incarnations", () => {
     const incarnationStreams = (from: number, to: number): AntiEntropyDigest['streams'] =>
       Array.from({ length: to - from + 1 }, (_, i) => ({
         origin: 'x',
         originIncarnation: from + i,
         ranges: [[1, 1] as const],
       }));
-    const node = TestNode.withNeighbours(['b']);
-    for (let sequence = 1; sequence <= maxRepairMessages; sequence++)
-      node.deliver('b', makeGossip(makeBroadcast('x', sequence, 1)));
-    node.deliver('b', makeGossip(makeBroadcast('y', 1)));
-    const [only, ...others] = sentMessages(
+    const node = GossipTestNode.withNeighbours(['b']);
+    for (let sequence = 1; sequence <= maxBroadcastsPerRepair; sequence++)
+      node.deliver('b', makeGossipMessage(makeBroadcast('x', sequence, 1)));
+    node.deliver('b', makeGossipMessage(makeBroadcast('y', 1)));
+    const [only, ...others] = getSentGossipMessages(
       node.deliver('b', { ...empty, streams: incarnationStreams(2, maxIncarnationsPerOrigin + 1) }),
     );
     expect(only?.message).toMatchObject({
@@ -127,37 +129,37 @@ describe('anti-entropy', () => {
   });
 
   it('neither sends nor redelivers messages that were evicted from the store', () => {
-    const node = TestNode.withNeighbours(['b'], { storedMessagesMax: 16 });
+    const node = GossipTestNode.withNeighbours(['b'], { storedMessagesMax: 16 });
     for (let sequence = 1; sequence <= 18; sequence++)
-      node.deliver('b', makeGossip(makeBroadcast('x', sequence)));
-    const [only] = sentMessages(node.deliver('b', empty));
+      node.deliver('b', makeGossipMessage(makeBroadcast('x', sequence)));
+    const [only] = getSentGossipMessages(node.deliver('b', empty));
     expect(
       only?.message.type === 'repair' && only.message.messages.map(({ message }) => message.sequence),
     ).toEqual(Array.from({ length: 16 }, (_, i) => i + 3));
-    expect(deliveriesIn(node.deliver('b', makeGossip(makeBroadcast('x', 1))))).toEqual([]);
+    expect(getDeliveries(node.deliver('b', makeGossipMessage(makeBroadcast('x', 1))))).toEqual([]);
   });
 
   it('runs periodically with jitter unless it is disabled', () => {
-    const intervals = (node: TestNode): number[] =>
+    const intervals = (node: GossipTestNode): number[] =>
       node.started.flatMap((effect) =>
         effect.type === 'setTimer' && effect.timer === 'anti-entropy' ? [effect.afterMs] : [],
       );
-    expect(intervals(new TestNode({ antiEntropyMs: 0 }))).toEqual([]);
-    const [afterMs] = intervals(new TestNode({ antiEntropyMs: 1_000 }));
+    expect(intervals(new GossipTestNode({ antiEntropyMs: 0 }))).toEqual([]);
+    const [afterMs] = intervals(new GossipTestNode({ antiEntropyMs: 1_000 }));
     expect(afterMs).toBeGreaterThanOrEqual(750);
     expect(afterMs).toBeLessThanOrEqual(1_250);
-    const lone = new TestNode({ antiEntropyMs: 1_000 });
+    const lone = new GossipTestNode({ antiEntropyMs: 1_000 });
     expect(lone.timeout('anti-entropy')).toMatchObject([{ type: 'setTimer', timer: 'anti-entropy' }]);
   });
 
   it('answers digests only from neighbours, and rate-limits each neighbour', () => {
     const node = holding([1]);
     expect(node.deliver('stranger', empty)).toEqual([]);
-    const answers = Array.from({ length: 100 }, () => sentMessages(node.deliver('c', empty)).length);
-    expect(answers.reduce((sum, count) => sum + count, 0)).toBe(maxDigestAnswers);
+    const answers = Array.from({ length: 100 }, () => getSentGossipMessages(node.deliver('c', empty)).length);
+    expect(answers.reduce((sum, count) => sum + count, 0)).toBe(maxDigestRepliesPerWindow);
   });
 
-  it('accepts a repair from a node that is no longer a neighbour', () => {
+  it('accepts recovered messages from a node that is no longer a neighbour', () => {
     const node = holding([]);
     const message = makeBroadcast('x', 1);
     const effects = node.deliver('stranger', {
@@ -165,10 +167,10 @@ describe('anti-entropy', () => {
       messages: [{ message, round: 1 }],
       more: false,
     });
-    expect(deliveriesIn(effects)).toHaveLength(1);
+    expect(getDeliveries(effects)).toHaveLength(1);
   });
 
-  it('requests messages from an unknown origin, but not from a forgotten incarnation', () => {
+  it('requests messages from a sender that it has never seen, but not from an incarnation that is too old to be tracked', () => {
     const node = holding([1]);
     const stream = (origin: string, originIncarnation: number): AntiEntropyDigest['streams'][number] => ({
       origin,
@@ -176,36 +178,41 @@ describe('anti-entropy', () => {
       ranges: [[1, 1]],
     });
     const asked = (streams: AntiEntropyDigest['streams']): number =>
-      receiversOf(node.deliver('c', { ...empty, streams }), 'digest').length;
+      getRecipients(node.deliver('c', { ...empty, streams }), 'digest').length;
     expect(asked([stream('x', 1), stream('y', 1)])).toBe(1);
     for (let incarnation = 2; incarnation <= maxIncarnationsPerOrigin + 1; incarnation++)
-      node.deliver('b', makeGossip(makeBroadcast('x', 1, incarnation)));
+      node.deliver('b', makeGossipMessage(makeBroadcast('x', 1, incarnation)));
     expect(asked([stream('x', 1), stream('x', 2)])).toBe(0);
   });
 
-  it('sends two maximum-size payloads in one repair and indicates that more remain', () => {
-    const node = TestNode.withNeighbours(['b'], { payloadBytesMax: 65_536 });
+  it('fits two maximum-size payloads into one repair message and flags that more remain', () => {
+    const node = GossipTestNode.withNeighbours(['b'], { payloadBytesMax: 65_536 });
     for (let sequence = 1; sequence <= 3; sequence++)
-      node.deliver('b', makeGossip({ ...makeBroadcast('x', sequence), payload: new Uint8Array(65_536) }));
-    const [only] = sentMessages(node.deliver('b', empty));
+      node.deliver(
+        'b',
+        makeGossipMessage({ ...makeBroadcast('x', sequence), payload: new Uint8Array(65_536) }),
+      );
+    const [only] = getSentGossipMessages(node.deliver('b', empty));
     expect(only?.message).toMatchObject({ type: 'repair', more: true });
     expect(only?.message.type === 'repair' && only.message.messages).toHaveLength(2);
   });
 
-  describe('with more streams than fit into one digest', () => {
+  describe('with more senders than fit into one digest', () => {
     const originsOf = (message: AntiEntropyDigest | undefined): number => message?.streams.length ?? 0;
-    const nextDigest = (effects: ReturnType<TestNode['timeout']>): AntiEntropyDigest | undefined =>
-      sentMessages(effects).flatMap(({ message }) => (message.type === 'digest' ? [message] : []))[0];
+    const nextDigest = (effects: ReturnType<GossipTestNode['timeout']>): AntiEntropyDigest | undefined =>
+      getSentGossipMessages(effects).flatMap(({ message }) =>
+        message.type === 'digest' ? [message] : [],
+      )[0];
     const name = (i: number): string => `o${String(i).padStart(3, '0')}`;
 
-    it('sends consecutive ranges of streams and then starts over', () => {
+    it('covers the next range of senders in each digest, and starts over after the last', () => {
       const node = holding([]);
-      for (let i = maxDigestStreams + 9; i >= 0; i--)
-        node.deliver('b', makeGossip(makeBroadcast(name(i), 1)));
+      for (let i = maxStreamsPerDigest + 9; i >= 0; i--)
+        node.deliver('b', makeGossipMessage(makeBroadcast(name(i), 1)));
       const [first, second, third] = [1, 2, 3].map(() => nextDigest(node.timeout('anti-entropy')));
-      expect(first).toMatchObject({ after: null, upTo: `${name(maxDigestStreams - 1)} 1` });
-      expect(originsOf(first)).toBe(maxDigestStreams);
-      expect(second).toMatchObject({ after: `${name(maxDigestStreams - 1)} 1`, upTo: null });
+      expect(first).toMatchObject({ after: null, upTo: `${name(maxStreamsPerDigest - 1)} 1` });
+      expect(originsOf(first)).toBe(maxStreamsPerDigest);
+      expect(second).toMatchObject({ after: `${name(maxStreamsPerDigest - 1)} 1`, upTo: null });
       // The node's own stream is empty, so it is not listed.
       expect(originsOf(second)).toBe(10);
       expect(third).toEqual(first);
@@ -217,12 +224,12 @@ describe('anti-entropy', () => {
       expect(nextDigest(node.deliver('b', rest))).toMatchObject({ after: null });
     });
 
-    it('limits the total ranges in a digest but always includes at least one stream', () => {
+    it('limits the number of sequence ranges in a digest but always includes at least one sender', () => {
       const node = holding([]);
       const { store } = node.state;
       for (const [origin, ranges] of [
-        ['x', maxDigestRanges],
-        ['y', maxDigestRanges - 1],
+        ['x', maxRangesPerDigest],
+        ['y', maxRangesPerDigest - 1],
         ['z', 1],
       ] as const)
         for (let i = 1; i <= ranges; i++)
@@ -233,11 +240,12 @@ describe('anti-entropy', () => {
       expect(parts).toEqual([['x'], ['y', 'z'], ['x']]);
     });
 
-    it('answers a partial digest only for the streams in its range', () => {
+    it('replies to a partial digest only with messages from the senders that it covers', () => {
       const node = holding([]);
-      for (const origin of ['m', 'n', 'o', 'p']) node.deliver('b', makeGossip(makeBroadcast(origin, 1)));
+      for (const origin of ['m', 'n', 'o', 'p'])
+        node.deliver('b', makeGossipMessage(makeBroadcast(origin, 1)));
       const part: AntiEntropyDigest = { ...empty, after: 'm 1', upTo: 'o 1' };
-      const [repair] = sentMessages(node.deliver('c', part));
+      const [repair] = getSentGossipMessages(node.deliver('c', part));
       expect(repair?.message).toMatchObject({
         messages: [{ message: { origin: 'n' } }, { message: { origin: 'o' } }],
       });

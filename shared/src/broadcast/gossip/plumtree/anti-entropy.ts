@@ -1,45 +1,55 @@
 import type { NodeId } from '../../../core/index.js';
 import {
-  maxDigestAnswers,
-  maxDigestRanges,
-  maxDigestStreams,
-  maxRepairBytes,
-  maxRepairMessages,
+  maxBroadcastsPerRepair,
+  maxBytesPerRepair,
+  maxDigestRepliesPerWindow,
+  maxRangesPerDigest,
+  maxStreamsPerDigest,
 } from '../limits.js';
 import {
   type AntiEntropyDigest,
-  type DigestRange,
+  type AntiEntropyRepairMessage,
+  type DigestKeyRange,
+  getStreamKey,
   type MissedMessage,
-  type RepairMessage,
   type StreamDigest,
-  streamKey,
 } from '../messages.js';
-import { isMissingAny, rangesContain } from '../receipt/ranges.js';
-import { findStream, isForgotten, sortedStreams, trackIncarnation } from '../receipt/streams.js';
+import { lacksAnyNumberFrom, rangesContain } from '../receipt/ranges.js';
+import { findStream, getSortedStreams, isIncarnationTooOld, trackIncarnation } from '../receipt/streams.js';
 import type { MessageStore } from '../state.js';
-import { jittered, type OverlayStep, pickOrNull, send, setTimer, timers } from '../step.js';
+import {
+  addJitter,
+  gossipTimerNames,
+  type OverlayStepContext,
+  pickRandomOrNull,
+  send,
+  setTimer,
+} from '../step.js';
 import { isNeighbour } from './links.js';
-import { forgetMissing } from './missing.js';
+import { stopTrackingMissingMessage } from './missing.js';
 import { deliverAndForward } from './push.js';
-import { consumeAnswerQuota } from './quota.js';
+import { tryConsumeReplyQuota } from './quota.js';
 
-export function setAntiEntropyTimer(step: OverlayStep): void {
+export function setAntiEntropyTimer(step: OverlayStepContext): void {
   const { tree, options } = step.state;
   if (options.antiEntropyMs === 0) return;
-  setTimer(step, timers.antiEntropy, jittered(tree.random, options.antiEntropyMs));
+  setTimer(step, gossipTimerNames.antiEntropy, addJitter(tree.random, options.antiEntropyMs));
 }
 
 /** Sends a digest of the received messages to a random neighbour. */
-export function onAntiEntropyTimeout(step: OverlayStep): void {
+export function onAntiEntropyTimeout(step: OverlayStepContext): void {
   const { tree } = step.state;
   setAntiEntropyTimer(step);
-  const peer = pickOrNull(tree.random, [...tree.eager, ...tree.lazy]);
+  const peer = pickRandomOrNull(tree.random, [...tree.eager, ...tree.lazy]);
   if (peer !== null) sendDigest(step, peer);
 }
 
-/** Sends a digest of as many streams as fit, by default continuing after the previous digest. */
+/**
+ * Sends a peer a digest of the received messages. If not all streams (one per incarnation of a sender) fit,
+ * it by default continues where the previous digest ended.
+ */
 export function sendDigest(
-  step: OverlayStep,
+  step: OverlayStepContext,
   to: NodeId,
   after = step.state.tree.lastDigestRange.upTo,
 ): void {
@@ -50,18 +60,18 @@ export function sendDigest(
 }
 
 /**
- * Builds a digest of the streams in the given range. It covers fewer if they do not all fit, but always at
- * least one.
+ * Builds a digest of the received messages for the streams (one per incarnation of a sender) in the given key
+ * range. It covers fewer streams if they do not all fit, but always at least one.
  */
 function digestWithin(
   store: MessageStore,
-  within: DigestRange,
-): DigestRange & Pick<AntiEntropyDigest, 'streams'> {
-  const all = sortedStreams(store).filter(([key]) => isWithin(key, within));
+  within: DigestKeyRange,
+): DigestKeyRange & Pick<AntiEntropyDigest, 'streams'> {
+  const all = getSortedStreams(store).filter(([key]) => isWithin(key, within));
   let rangeCount = 0;
   const end = all.findIndex(([, { ranges }], i) => {
     rangeCount += ranges.length;
-    return i > 0 && (i >= maxDigestStreams || rangeCount > maxDigestRanges);
+    return i > 0 && (i >= maxStreamsPerDigest || rangeCount > maxRangesPerDigest);
   });
   const part = end < 0 ? all : all.slice(0, end);
   const upTo = end < 0 ? within.upTo : (part.at(-1)?.[0] ?? null);
@@ -76,11 +86,12 @@ function digestOf({ origin, originIncarnation, ranges }: StreamDigest): StreamDi
  * Handles a digest: sends the messages that the peer lacks, and replies with a digest of the same range if
  * this node lacks any.
  */
-export function onDigest(step: OverlayStep, from: NodeId, digest: AntiEntropyDigest): void {
+export function onDigest(step: OverlayStepContext, from: NodeId, digest: AntiEntropyDigest): void {
   const { tree, store } = step.state;
-  if (!isNeighbour(tree, from) || !consumeAnswerQuota(step, from, 'digests', maxDigestAnswers)) return;
+  if (!isNeighbour(tree, from) || !tryConsumeReplyQuota(step, from, 'digests', maxDigestRepliesPerWindow))
+    return;
   for (const stream of digest.streams) trackIncarnation(store, stream);
-  const theirs = new Map(digest.streams.map((stream) => [streamKey(stream), stream.ranges]));
+  const theirs = new Map(digest.streams.map((stream) => [getStreamKey(stream), stream.ranges]));
   const missed: MissedMessage[] = [];
   let bytes = 0;
   let more = false;
@@ -88,9 +99,9 @@ export function onDigest(step: OverlayStep, from: NodeId, digest: AntiEntropyDig
     const stored = store.stored[key];
     if (stored === undefined) continue;
     const { message } = stored;
-    const stream = streamKey(message);
+    const stream = getStreamKey(message);
     if (!isWithin(stream, digest) || rangesContain(theirs.get(stream) ?? [], message.sequence)) continue;
-    more = missed.length >= maxRepairMessages || bytes + message.payload.length > maxRepairBytes;
+    more = missed.length >= maxBroadcastsPerRepair || bytes + message.payload.length > maxBytesPerRepair;
     if (more) break;
     missed.push({ message, round: stored.round });
     bytes += message.payload.length;
@@ -100,14 +111,14 @@ export function onDigest(step: OverlayStep, from: NodeId, digest: AntiEntropyDig
   send(step, from, { type: 'digest', ...digestWithin(store, digest), isReply: true });
 }
 
-function isWithin(key: string, { after, upTo }: DigestRange): boolean {
+function isWithin(key: string, { after, upTo }: DigestKeyRange): boolean {
   return (after === null || key > after) && (upTo === null || key <= upTo);
 }
 
-function isMissingAnyOf({ state }: OverlayStep, { streams }: AntiEntropyDigest): boolean {
+function isMissingAnyOf({ state }: OverlayStepContext, { streams }: AntiEntropyDigest): boolean {
   return streams.some((stream) => {
-    if (isForgotten(state.store, stream)) return false;
-    return isMissingAny(findStream(state.store, stream)?.ranges ?? [], stream.ranges);
+    if (isIncarnationTooOld(state.store, stream)) return false;
+    return lacksAnyNumberFrom(findStream(state.store, stream)?.ranges ?? [], stream.ranges);
   });
 }
 
@@ -115,11 +126,15 @@ function isMissingAnyOf({ state }: OverlayStep, { streams }: AntiEntropyDigest):
  * Delivers recovered messages and pushes them along the tree, because nodes downstream have probably missed
  * them too.
  */
-export function onRepair(step: OverlayStep, from: NodeId, { messages, more }: RepairMessage): void {
+export function onRepairMessage(
+  step: OverlayStepContext,
+  from: NodeId,
+  { messages, more }: AntiEntropyRepairMessage,
+): void {
   let taken = false;
   for (const { message, round } of messages) {
     if (!deliverAndForward(step, from, { message, round, isRepair: true })) continue;
-    forgetMissing(step.state.tree, message);
+    stopTrackingMissingMessage(step.state.tree, message);
     taken = true;
   }
   // Request the rest of the same range. If nothing was new, that request has already been made.

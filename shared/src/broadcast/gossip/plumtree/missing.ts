@@ -1,18 +1,22 @@
-import { type NodeId, note } from '../../../core/index.js';
-import { maxMissingMessages, maxMissingPerPeer } from '../limits.js';
-import { type Announcement, type MessageId, messageKey, toMessageId } from '../messages.js';
+import { addTraceNote, type NodeId } from '../../../core/index.js';
+import { maxMissingMessages, maxMissingMessagesPerPeer } from '../limits.js';
+import { getMessageKey, type IHaveAnnouncement, type MessageId, toMessageId } from '../messages.js';
 import { hasReceived } from '../receipt/streams.js';
-import type { MissingMessage, TreeState } from '../state.js';
-import { type OverlayStep, send, setTimer, timers } from '../step.js';
-import { makeEager } from './links.js';
+import type { MissingMessage, PlumtreeState } from '../state.js';
+import { gossipTimerNames, type OverlayStepContext, send, setTimer } from '../step.js';
+import { makeLinkEager } from './links.js';
 
 /**
  * Handles IHAVE (Algorithm 2): records the announced messages, so that they are requested if they do not
  * arrive in time.
  */
-export function onIHave(step: OverlayStep, from: NodeId, announcements: readonly Announcement[]): void {
+export function onIHave(
+  step: OverlayStepContext,
+  from: NodeId,
+  announcements: readonly IHaveAnnouncement[],
+): void {
   const { tree, store } = step.state;
-  let capacity = maxMissingPerPeer - announcedBy(tree, from);
+  let capacity = maxMissingMessagesPerPeer - announcedBy(tree, from);
   for (const announcement of announcements) {
     if (hasReceived(store, announcement)) continue;
     // Announcements that do not fit are dropped. Anti-entropy recovers their messages later.
@@ -22,7 +26,7 @@ export function onIHave(step: OverlayStep, from: NodeId, announcements: readonly
   armTimer(step);
 }
 
-function announcedBy(tree: TreeState, peer: NodeId): number {
+function announcedBy(tree: PlumtreeState, peer: NodeId): number {
   return Object.values(tree.missing).filter(({ announcements }) => isAnnouncedBy(announcements, peer)).length;
 }
 
@@ -30,11 +34,15 @@ function isAnnouncedBy(announcements: MissingMessage['announcements'], peer: Nod
   return announcements.some(({ node }) => node === peer);
 }
 
-function recordAnnouncement({ state, now }: OverlayStep, from: NodeId, announcement: Announcement): boolean {
+function recordAnnouncement(
+  { state, now }: OverlayStepContext,
+  from: NodeId,
+  announcement: IHaveAnnouncement,
+): boolean {
   const { tree, options } = state;
-  const key = messageKey(announcement);
+  const key = getMessageKey(announcement);
   const { round } = announcement;
-  const known = findMissing(tree, announcement);
+  const known = findMissingMessage(tree, announcement);
   if (known !== null) {
     if (isAnnouncedBy(known.announcements, from)) return false;
     known.announcements.push({ node: from, round });
@@ -50,24 +58,24 @@ function recordAnnouncement({ state, now }: OverlayStep, from: NodeId, announcem
   return true;
 }
 
-export function findMissing(tree: TreeState, id: MessageId): MissingMessage | null {
-  const key = messageKey(id);
+export function findMissingMessage(tree: PlumtreeState, id: MessageId): MissingMessage | null {
+  const key = getMessageKey(id);
   return Object.hasOwn(tree.missing, key) ? (tree.missing[key] ?? null) : null;
 }
 
 /** Stops tracking a missing message, because it has arrived or there is no announcer left to ask. */
-export function forgetMissing(tree: TreeState, id: MessageId): void {
-  const key = messageKey(id);
+export function stopTrackingMissingMessage(tree: PlumtreeState, id: MessageId): void {
+  const key = getMessageKey(id);
   if (!Object.hasOwn(tree.missing, key)) return;
   delete tree.missing[key];
   tree.missingCount -= 1;
 }
 
 /**
- * Sends GRAFT for each overdue message to its next announcer, which makes that link eager (Timer in Algorithm
- * 2).
+ * Requests each announced message that has not arrived in time, by sending GRAFT to the next peer that
+ * announced it. This makes that link eager (Timer in Plumtree's Algorithm 2).
  */
-export function onMissingTimeout(step: OverlayStep): void {
+export function onMissingMessageTimeout(step: OverlayStepContext): void {
   const { tree, options } = step.state;
   tree.missingDueAt = null;
   for (const missing of Object.values(tree.missing)) {
@@ -75,30 +83,33 @@ export function onMissingTimeout(step: OverlayStep): void {
     const first = missing.announcements.shift();
     if (first === undefined) {
       // Only anti-entropy can recover the message now.
-      note(step, 'message-abandoned', { ...missing.id });
-      forgetMissing(tree, missing.id);
+      addTraceNote(step, 'message-abandoned', { ...missing.id });
+      stopTrackingMissingMessage(tree, missing.id);
       continue;
     }
     missing.dueAt = step.now + options.graftTimeoutMs;
-    makeEager(tree, first.node);
-    note(step, 'graft', { to: first.node, ...missing.id });
+    makeLinkEager(tree, first.node);
+    addTraceNote(step, 'graft', { to: first.node, ...missing.id });
     send(step, first.node, { type: 'graft', message: missing.id, round: first.round });
   }
   armTimer(step);
 }
 
-/** Sets the timer for the earliest missing message, unless it already fires by then. */
-function armTimer(step: OverlayStep): void {
+/**
+ * Sets the timer to the earliest deadline of any announced but missing message, unless it is already set to
+ * fire by then.
+ */
+function armTimer(step: OverlayStepContext): void {
   const { tree } = step.state;
   let dueAt = Number.POSITIVE_INFINITY;
   for (const missing of Object.values(tree.missing)) dueAt = Math.min(dueAt, missing.dueAt);
   if (dueAt >= (tree.missingDueAt ?? Number.POSITIVE_INFINITY)) return;
   tree.missingDueAt = dueAt;
-  setTimer(step, timers.missing, Math.max(0, dueAt - step.now));
+  setTimer(step, gossipTimerNames.missing, Math.max(0, dueAt - step.now));
 }
 
-/** Removes a departed neighbour from the announcers of all missing messages. */
-export function forgetAnnouncer({ state }: OverlayStep, node: NodeId): void {
+/** Discards a former neighbour's IHAVE announcements, so that it is no longer asked for missing messages. */
+export function removeAnnouncementsFromPeer({ state }: OverlayStepContext, node: NodeId): void {
   const { tree } = state;
   for (const { announcements } of Object.values(tree.missing)) {
     const at = announcements.findIndex((announcement) => announcement.node === node);

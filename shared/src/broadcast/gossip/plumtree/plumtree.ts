@@ -1,12 +1,12 @@
 import type { NodeId } from '../../../core/index.js';
-import type { TreeMessage } from '../messages.js';
-import { type OverlayStep, timers } from '../step.js';
-import { onAntiEntropyTimeout, onDigest, onRepair, sendDigest } from './anti-entropy.js';
-import { isNeighbour, neighbourDown, neighbourUp } from './links.js';
-import { forgetAnnouncer, onIHave, onMissingTimeout } from './missing.js';
-import { announceQueued, onGossip, onGraft, onPrune } from './push.js';
+import type { PlumtreeMessage } from '../messages.js';
+import { gossipTimerNames, type OverlayStepContext } from '../step.js';
+import { onAntiEntropyTimeout, onDigest, onRepairMessage, sendDigest } from './anti-entropy.js';
+import { isNeighbour, onNeighbourDown, onNeighbourUp } from './links.js';
+import { onIHave, onMissingMessageTimeout, removeAnnouncementsFromPeer } from './missing.js';
+import { onGossip, onGraft, onPrune, sendQueuedAnnouncements } from './push.js';
 
-export function onTreeMessage(step: OverlayStep, from: NodeId, message: TreeMessage): void {
+export function onPlumtreeMessage(step: OverlayStepContext, from: NodeId, message: PlumtreeMessage): void {
   switch (message.type) {
     case 'gossip':
       return onGossip(step, from, message);
@@ -21,33 +21,36 @@ export function onTreeMessage(step: OverlayStep, from: NodeId, message: TreeMess
     case 'digest':
       return onDigest(step, from, message);
     case 'repair':
-      return onRepair(step, from, message);
+      return onRepairMessage(step, from, message);
   }
 }
 
-export function onTreeTimeout(step: OverlayStep, timer: string): void {
+export function onPlumtreeTimeout(step: OverlayStepContext, timer: string): void {
   switch (timer) {
-    case timers.lazyPush:
-      return announceQueued(step);
-    case timers.missing:
-      return onMissingTimeout(step);
-    case timers.antiEntropy:
+    case gossipTimerNames.lazyPush:
+      return sendQueuedAnnouncements(step);
+    case gossipTimerNames.missing:
+      return onMissingMessageTimeout(step);
+    case gossipTimerNames.antiEntropy:
       return onAntiEntropyTimeout(step);
     default:
       return;
   }
 }
 
-/** Applies this step's active view changes to the tree. */
-export function applyMembershipChanges(step: OverlayStep): void {
+/**
+ * Updates Plumtree's eager and lazy peers for the neighbours that HyParView added or removed while handling
+ * the current event.
+ */
+export function applyMembershipChanges(step: OverlayStepContext): void {
   const { self, options } = step.state;
   for (const { node, up } of step.changes.splice(0)) {
     if (!up) {
-      neighbourDown(step, node);
-      forgetAnnouncer(step, node);
+      onNeighbourDown(step, node);
+      removeAnnouncementsFromPeer(step, node);
       continue;
     }
-    neighbourUp(step, node);
+    onNeighbourUp(step, node);
     // New neighbours exchange digests immediately. The one with the lower id starts.
     if (options.antiEntropyMs > 0 && self < node) sendDigest(step, node);
   }

@@ -1,13 +1,13 @@
 import type { NodeId } from '../../../core/index.js';
 import { rateLimitWindowMs } from '../limits.js';
-import type { OverlayStep } from '../step.js';
+import type { OverlayStepContext } from '../step.js';
 
 /**
  * Counts one answer to a neighbour and returns whether it is within the rate limit. The limit stops small
  * requests from triggering unbounded large answers.
  */
-export function consumeAnswerQuota(
-  { state, now }: OverlayStep,
+export function tryConsumeReplyQuota(
+  { state, now }: OverlayStepContext,
   node: NodeId,
   kind: 'grafts' | 'digests',
   perWindowMax: number,

@@ -3,7 +3,7 @@ import { encodeBroadcastReply } from '../../common/accepted.js';
 import { readIncarnation, writeIncarnation } from '../../common/incarnation.js';
 import { maxWaitingBroadcasts } from '../limits.js';
 import type { BroadcastMessage } from '../messages.js';
-import type { Step } from '../step.js';
+import type { GossipStepContext } from '../step.js';
 
 const incarnationWrite: WriteId = 1;
 
@@ -11,7 +11,7 @@ const incarnationWrite: WriteId = 1;
  * Persists the next incarnation number. Nothing is broadcast until it is durable, because a crash could
  * otherwise reuse it.
  */
-export function claimIncarnation(step: Step, disk: DiskContents): void {
+export function persistNextIncarnation(step: GossipStepContext, disk: DiskContents): void {
   const { origin } = step.state;
   origin.claimed = readIncarnation(disk) + 1;
   step.effects.push(writeIncarnation(incarnationWrite, origin.claimed));
@@ -21,7 +21,7 @@ export function claimIncarnation(step: Step, disk: DiskContents): void {
  * Activates the incarnation number once it is durable. Returns the broadcasts that were waiting for it,
  * oldest first.
  */
-export function onIncarnationDurable(step: Step, write: WriteId): readonly BroadcastMessage[] {
+export function onIncarnationDurable(step: GossipStepContext, write: WriteId): readonly BroadcastMessage[] {
   const { origin } = step.state;
   if (write !== incarnationWrite) return [];
   origin.incarnation = origin.claimed;
@@ -33,7 +33,7 @@ export function onIncarnationDurable(step: Step, write: WriteId): readonly Broad
  * is refused.
  */
 export function acceptLocalBroadcast(
-  step: Step,
+  step: GossipStepContext,
   request: RequestId,
   payload: Uint8Array,
 ): BroadcastMessage | null {
@@ -49,7 +49,7 @@ export function acceptLocalBroadcast(
 }
 
 function assignIdAndReply(
-  { state, effects }: Step,
+  { state, effects }: GossipStepContext,
   request: RequestId,
   payload: Uint8Array,
 ): BroadcastMessage {

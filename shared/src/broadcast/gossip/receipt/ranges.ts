@@ -1,15 +1,15 @@
 /** A set of integers, stored as ascending `[first, last]` ranges that neither overlap nor touch. */
-export type Ranges = [number, number][];
-export type ReadonlyRanges = readonly (readonly [number, number])[];
+export type IntegerRangeSet = [number, number][];
+export type ReadonlyIntegerRangeSet = readonly (readonly [number, number])[];
 
-export function rangesContain(ranges: ReadonlyRanges, value: number): boolean {
-  const range = ranges[positionOf(ranges, value)];
+export function rangesContain(ranges: ReadonlyIntegerRangeSet, value: number): boolean {
+  const range = ranges[findRangeIndex(ranges, value)];
   return range !== undefined && range[0] <= value;
 }
 
 /** Adds one number to the set, merging ranges that become adjacent. */
-export function addToRanges(ranges: Ranges, value: number): void {
-  const at = positionOf(ranges, value);
+export function addToRanges(ranges: IntegerRangeSet, value: number): void {
+  const at = findRangeIndex(ranges, value);
   const above = ranges[at];
   if (above !== undefined && above[0] <= value) return;
   const below = ranges[at - 1];
@@ -24,7 +24,7 @@ export function addToRanges(ranges: Ranges, value: number): void {
 }
 
 /** Adds all numbers from 1 to `last` to the set. */
-export function addRangeUpTo(ranges: Ranges, last: number): void {
+export function addRangeUpTo(ranges: IntegerRangeSet, last: number): void {
   if (last < 1) return;
   let end = last;
   let covered = 0;
@@ -37,9 +37,12 @@ export function addRangeUpTo(ranges: Ranges, last: number): void {
 }
 
 /** Returns whether `others` contains a number that `ranges` does not. */
-export function isMissingAny(ranges: ReadonlyRanges, others: ReadonlyRanges): boolean {
+export function lacksAnyNumberFrom(
+  ranges: ReadonlyIntegerRangeSet,
+  others: ReadonlyIntegerRangeSet,
+): boolean {
   return others.some(([first, last]) => {
-    const holding = ranges[positionOf(ranges, first)];
+    const holding = ranges[findRangeIndex(ranges, first)];
     return holding === undefined || holding[0] > first || holding[1] < last;
   });
 }
@@ -48,14 +51,14 @@ export function isMissingAny(ranges: ReadonlyRanges, others: ReadonlyRanges): bo
  * Returns whether the ranges are well formed: starting at 1 or above, ascending, and neither overlapping nor
  * touching.
  */
-export function areValidRanges(ranges: ReadonlyRanges): boolean {
+export function areValidRanges(ranges: ReadonlyIntegerRangeSet): boolean {
   return ranges.every(
     ([first, last], i) => first >= 1 && last >= first && first > (ranges[i - 1]?.[1] ?? -1) + 1,
   );
 }
 
 /** Returns the index of the first range that ends at or after `value`, using binary search. */
-function positionOf(ranges: ReadonlyRanges, value: number): number {
+function findRangeIndex(ranges: ReadonlyIntegerRangeSet, value: number): number {
   let low = 0;
   let high = ranges.length;
   while (low < high) {

@@ -1,28 +1,28 @@
-import { assert, type Delivery, note } from '../../../core/index.js';
-import { maxHeldMessages, maxRangesPerStream } from '../limits.js';
-import { type BroadcastMessage, isInStream, messageKey } from '../messages.js';
-import type { HeldMessage, MessageStore, StreamState } from '../state.js';
-import { type Step, setTimer, timers } from '../step.js';
+import { addTraceNote, assert, type DeliveredBroadcast } from '../../../core/index.js';
+import { maxOutOfOrderMessages, maxRangesPerStream } from '../limits.js';
+import { type BroadcastMessage, getMessageKey, isInStream } from '../messages.js';
+import type { MessageStore, OutOfOrderMessage, StreamReceiveState } from '../state.js';
+import { type GossipStepContext, gossipTimerNames, setTimer } from '../step.js';
 import { addRangeUpTo } from './ranges.js';
 import { storeMessage } from './store.js';
-import { abandonOldestGap, hasReceived, markReceived } from './streams.js';
+import { hasReceived, markReceived, skipOldestSequenceGap } from './streams.js';
 
 /**
  * Records, stores and delivers a new message. With the `fifo` option, delivery waits for earlier messages.
- * Returns false for a duplicate or a rejected origin.
+ * Returns false if the message is a duplicate or its sender cannot be tracked.
  */
-export function receiveBroadcast(step: Step, message: BroadcastMessage, round: number): boolean {
+export function receiveBroadcast(step: GossipStepContext, message: BroadcastMessage, round: number): boolean {
   const { store, options } = step.state;
   if (hasReceived(store, message)) return false;
   const stream = markReceived(store, message);
   if (stream === null) {
-    note(step, 'origin-refused', { origin: message.origin });
+    addTraceNote(step, 'origin-refused', { origin: message.origin });
     return false;
   }
   for (
-    let gap = abandonOldestGap(stream, maxRangesPerStream);
+    let gap = skipOldestSequenceGap(stream, maxRangesPerStream);
     gap !== null;
-    gap = abandonOldestGap(stream, maxRangesPerStream)
+    gap = skipOldestSequenceGap(stream, maxRangesPerStream)
   )
     noteGap(step, stream, gap);
   storeMessage(store, message, round, options);
@@ -31,27 +31,30 @@ export function receiveBroadcast(step: Step, message: BroadcastMessage, round: n
   return true;
 }
 
-function deliver(step: Step, { origin, originIncarnation, sequence, payload }: BroadcastMessage): void {
-  const output: Delivery = { type: 'delivery', origin, originIncarnation, sequence, payload };
+function deliver(
+  step: GossipStepContext,
+  { origin, originIncarnation, sequence, payload }: BroadcastMessage,
+): void {
+  const output: DeliveredBroadcast = { type: 'delivery', origin, originIncarnation, sequence, payload };
   step.effects.push({ type: 'indicate', output });
 }
 
-function holdBack(step: Step, stream: StreamState, message: BroadcastMessage): void {
+function holdBack(step: GossipStepContext, stream: StreamReceiveState, message: BroadcastMessage): void {
   const { store } = step.state;
   assert(message.sequence >= stream.nextDelivery, 'a message was received twice');
-  store.held[messageKey(message)] = { message, since: step.now };
+  store.held[getMessageKey(message)] = { message, since: step.now };
   store.heldCount += 1;
   stream.held += 1;
   deliverInOrder(step, stream);
-  while (store.heldCount > maxHeldMessages) skipGap(step, longestWaiting(store));
+  while (store.heldCount > maxOutOfOrderMessages) skipGap(step, longestWaiting(store));
   setGapsTimer(step, step.state.options.fifoGapMs);
 }
 
-/** Delivers the stream's held messages in order until the next gap. */
-function deliverInOrder(step: Step, stream: StreamState): void {
+/** Delivers one sender's buffered messages in sequence order, stopping at the next missing message. */
+function deliverInOrder(step: GossipStepContext, stream: StreamReceiveState): void {
   const { store } = step.state;
   for (;;) {
-    const key = messageKey({ ...stream, sequence: stream.nextDelivery });
+    const key = getMessageKey({ ...stream, sequence: stream.nextDelivery });
     const held = Object.hasOwn(store.held, key) ? store.held[key] : undefined;
     if (held === undefined) break;
     delete store.held[key];
@@ -63,15 +66,21 @@ function deliverInOrder(step: Step, stream: StreamState): void {
   stream.waitsSince = firstHeld(store, stream)?.since ?? null;
 }
 
-/** Returns the stream's held message with the lowest sequence number, or null. */
-function firstHeld({ held }: MessageStore, stream: StreamState): HeldMessage | null {
+/**
+ * Returns the buffered out-of-order message with the lowest sequence number from one sender, or null if there
+ * is none.
+ */
+function firstHeld({ held }: MessageStore, stream: StreamReceiveState): OutOfOrderMessage | null {
   if (stream.held === 0) return null;
   const waiting = Object.values(held).filter(({ message }) => isInStream(message, stream));
   return waiting.reduce((a, b) => (a.message.sequence < b.message.sequence ? a : b));
 }
 
-/** Abandons the gap that blocks the stream. Its messages count as received from now on. */
-function skipGap(step: Step, stream: StreamState): void {
+/**
+ * Gives up on the missing messages that block FIFO delivery from one sender. They count as received from now
+ * on.
+ */
+function skipGap(step: GossipStepContext, stream: StreamReceiveState): void {
   const { nextDelivery } = stream;
   const to = firstHeld(step.state.store, stream)?.message.sequence ?? nextDelivery;
   noteGap(step, stream, { from: nextDelivery, to: to - 1 });
@@ -81,20 +90,23 @@ function skipGap(step: Step, stream: StreamState): void {
 }
 
 function noteGap(
-  step: Step,
-  { origin, originIncarnation }: StreamState,
+  step: GossipStepContext,
+  { origin, originIncarnation }: StreamReceiveState,
   gap: { from: number; to: number },
 ): void {
-  note(step, 'gap-abandoned', { origin, originIncarnation, ...gap });
+  addTraceNote(step, 'gap-abandoned', { origin, originIncarnation, ...gap });
 }
 
-function longestWaiting({ streams }: MessageStore): StreamState {
+function longestWaiting({ streams }: MessageStore): StreamReceiveState {
   const waiting = Object.values(streams).filter(({ held }) => held > 0);
   return waiting.reduce((a, b) => ((a.waitsSince ?? 0) <= (b.waitsSince ?? 0) ? a : b));
 }
 
-/** With the `fifo` option, abandons the gaps that have blocked their streams for too long. */
-export function onGapsTimeout(step: Step): void {
+/**
+ * With the `fifo` option, gives up on missing messages that have blocked the delivery of later ones for too
+ * long.
+ */
+export function onFifoGapTimeout(step: GossipStepContext): void {
   const { store, options } = step.state;
   store.gapsTimerSet = false;
   for (const stream of Object.values(store.streams)) {
@@ -104,9 +116,9 @@ export function onGapsTimeout(step: Step): void {
   setGapsTimer(step, Math.ceil(options.fifoGapMs / 4));
 }
 
-function setGapsTimer(step: Step, afterMs: number): void {
+function setGapsTimer(step: GossipStepContext, afterMs: number): void {
   const { store } = step.state;
   if (store.gapsTimerSet || store.heldCount === 0) return;
   store.gapsTimerSet = true;
-  setTimer(step, timers.gaps, afterMs);
+  setTimer(step, gossipTimerNames.gaps, afterMs);
 }

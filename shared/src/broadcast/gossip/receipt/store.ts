@@ -1,4 +1,10 @@
-import { type BroadcastMessage, isInStream, type MessageId, messageKey, type StreamId } from '../messages.js';
+import {
+  type BroadcastMessage,
+  getMessageKey,
+  isInStream,
+  type MessageId,
+  type SenderStreamId,
+} from '../messages.js';
 import type { GossipOptions } from '../options.js';
 import type { MessageStore, StoredMessage } from '../state.js';
 
@@ -9,7 +15,7 @@ export function storeMessage(
   round: number,
   options: GossipOptions,
 ): void {
-  const key = messageKey(message);
+  const key = getMessageKey(message);
   store.stored[key] = { message, round };
   store.order.push(key);
   store.storedBytes += message.payload.length;
@@ -25,8 +31,8 @@ function evictOldest(store: MessageStore): void {
   delete store.stored[key];
 }
 
-/** Removes all stored messages of one stream. */
-export function dropStreamMessages(store: MessageStore, stream: StreamId): void {
+/** Removes all stored messages from one incarnation of one sender. */
+export function dropStreamMessages(store: MessageStore, stream: SenderStreamId): void {
   store.order = store.order.filter((key) => {
     const message = store.stored[key]?.message;
     if (message === undefined || !isInStream(message, stream)) return true;
@@ -36,7 +42,7 @@ export function dropStreamMessages(store: MessageStore, stream: StreamId): void 
   });
 }
 
-export function findStored({ stored }: MessageStore, id: MessageId): StoredMessage | null {
-  const key = messageKey(id);
+export function findStoredMessage({ stored }: MessageStore, id: MessageId): StoredMessage | null {
+  const key = getMessageKey(id);
   return Object.hasOwn(stored, key) ? (stored[key] ?? null) : null;
 }

@@ -1,13 +1,16 @@
 import { assert, compareIds, type NodeId } from '../../../core/index.js';
-import { maxIncarnationsPerOrigin, maxOrigins } from '../limits.js';
-import { isInStream, type MessageId, type StreamId, streamKey } from '../messages.js';
-import type { MessageStore, StreamState } from '../state.js';
+import { maxIncarnationsPerOrigin, maxTrackedOrigins } from '../limits.js';
+import { getStreamKey, isInStream, type MessageId, type SenderStreamId } from '../messages.js';
+import type { MessageStore, StreamReceiveState } from '../state.js';
 import { addRangeUpTo, addToRanges, rangesContain } from './ranges.js';
 import { dropStreamMessages } from './store.js';
 
-/** Returns whether the message has been received. Messages from a forgotten incarnation count as received. */
+/**
+ * Returns whether the message has been received. Messages from an incarnation that is too old to be tracked
+ * count as received.
+ */
 export function hasReceived(store: MessageStore, id: MessageId): boolean {
-  if (isForgotten(store, id)) return true;
+  if (isIncarnationTooOld(store, id)) return true;
   const stream = findStream(store, id);
   return stream !== null && rangesContain(stream.ranges, id.sequence);
 }
@@ -16,21 +19,24 @@ export function hasReceived(store: MessageStore, id: MessageId): boolean {
  * Returns whether this incarnation of the origin is too old to be tracked. Its messages are neither stored
  * nor delivered.
  */
-export function isForgotten(store: MessageStore, { origin, originIncarnation }: StreamId): boolean {
+export function isIncarnationTooOld(
+  store: MessageStore,
+  { origin, originIncarnation }: SenderStreamId,
+): boolean {
   const incarnations = incarnationsOf(store, origin) ?? [];
   return incarnations.length >= maxIncarnationsPerOrigin && originIncarnation < (incarnations[0] ?? 0);
 }
 
-export function findStream({ streams }: MessageStore, streamId: StreamId): StreamState | null {
-  const key = streamKey(streamId);
+export function findStream({ streams }: MessageStore, streamId: SenderStreamId): StreamReceiveState | null {
+  const key = getStreamKey(streamId);
   return Object.hasOwn(streams, key) ? (streams[key] ?? null) : null;
 }
 
 /**
- * Marks a message as received and returns its stream. Returns null if its origin is new and the origin table
- * is full.
+ * Marks a message as received, and returns the receive state for its sender's incarnation. Returns null if
+ * the sender is new and the table of tracked senders is full.
  */
-export function markReceived(store: MessageStore, id: MessageId): StreamState | null {
+export function markReceived(store: MessageStore, id: MessageId): StreamReceiveState | null {
   const stream = findStream(store, id) ?? openStream(store, id);
   if (stream === null) return null;
   addToRanges(stream.ranges, id.sequence);
@@ -38,19 +44,23 @@ export function markReceived(store: MessageStore, id: MessageId): StreamState | 
 }
 
 /**
- * Starts tracking an incarnation that a peer has mentioned. All nodes then track the same newest incarnations
- * and forget the same old ones, so that none is repeatedly sent messages that it has forgotten.
+ * Starts tracking a sender's incarnation that appears in a peer's digest. This makes all nodes keep the same
+ * newest incarnations, so that anti-entropy does not keep resending messages that a node has already
+ * discarded.
  */
-export function trackIncarnation(store: MessageStore, streamId: StreamId): void {
-  const isOfUse = incarnationsOf(store, streamId.origin) !== null && !isForgotten(store, streamId);
+export function trackIncarnation(store: MessageStore, streamId: SenderStreamId): void {
+  const isOfUse = incarnationsOf(store, streamId.origin) !== null && !isIncarnationTooOld(store, streamId);
   if (isOfUse && findStream(store, streamId) === null) openStream(store, streamId);
 }
 
 /**
- * If the stream has more than `max` ranges, marks its oldest gap as received and returns that gap. Otherwise
- * returns null.
+ * Gives up on the oldest gap in a sender's sequence numbers if the received numbers form more than `max`
+ * ranges. Marks that gap as received and returns it, or returns null if there are few enough ranges.
  */
-export function abandonOldestGap({ ranges }: StreamState, max: number): { from: number; to: number } | null {
+export function skipOldestSequenceGap(
+  { ranges }: StreamReceiveState,
+  max: number,
+): { from: number; to: number } | null {
   const [first, second] = ranges;
   if (ranges.length <= max || first === undefined || second === undefined) return null;
   const gap = first[0] > 1 ? { from: 1, to: first[0] - 1 } : { from: first[1] + 1, to: second[0] - 1 };
@@ -63,13 +73,16 @@ function incarnationsOf({ incarnations }: MessageStore, origin: NodeId): number[
 }
 
 /**
- * Creates a stream, forgetting the origin's oldest incarnation if there are too many. Returns null if the
- * origin table is full.
+ * Creates the receive state for one incarnation of a sender, discarding the sender's oldest incarnation if
+ * there are too many. Returns null if the table of tracked senders is full.
  */
-function openStream(store: MessageStore, { origin, originIncarnation }: StreamId): StreamState | null {
+function openStream(
+  store: MessageStore,
+  { origin, originIncarnation }: SenderStreamId,
+): StreamReceiveState | null {
   let incarnations = incarnationsOf(store, origin);
   if (incarnations === null) {
-    if (store.originCount >= maxOrigins) return null;
+    if (store.originCount >= maxTrackedOrigins) return null;
     store.originCount += 1;
     incarnations = [];
     store.incarnations[origin] = incarnations;
@@ -78,7 +91,7 @@ function openStream(store: MessageStore, { origin, originIncarnation }: StreamId
   incarnations.sort((a, b) => a - b);
   const oldest = incarnations.length > maxIncarnationsPerOrigin ? incarnations.shift() : undefined;
   if (oldest !== undefined) forgetStream(store, { origin, originIncarnation: oldest });
-  const stream: StreamState = {
+  const stream: StreamReceiveState = {
     origin,
     originIncarnation,
     ranges: [],
@@ -86,25 +99,27 @@ function openStream(store: MessageStore, { origin, originIncarnation }: StreamId
     held: 0,
     waitsSince: null,
   };
-  store.streams[streamKey(stream)] = stream;
+  store.streams[getStreamKey(stream)] = stream;
   return stream;
 }
 
 /**
- * Removes a stream with its stored and held messages. Otherwise they would be sent forever to neighbours that
- * have also forgotten the stream, and would use up capacity.
+ * Discards the receive state of one incarnation of a sender, with its stored and buffered messages. Left in
+ * the store, they would use up capacity and be resent forever to neighbours that have also discarded them.
  */
-function forgetStream(store: MessageStore, streamId: StreamId): void {
+function forgetStream(store: MessageStore, streamId: SenderStreamId): void {
   const stream = findStream(store, streamId);
   assert(stream !== null, 'a tracked incarnation must have a stream');
-  delete store.streams[streamKey(streamId)];
+  delete store.streams[getStreamKey(streamId)];
   dropStreamMessages(store, streamId);
   for (const [key, { message }] of Object.entries(store.held))
     if (isInStream(message, streamId)) delete store.held[key];
   store.heldCount -= stream.held;
 }
 
-/** Returns all streams, sorted by key. */
-export function sortedStreams({ streams }: MessageStore): (readonly [key: string, stream: StreamState])[] {
+/** Returns the receive state of every tracked incarnation of every sender, sorted by key. */
+export function getSortedStreams({
+  streams,
+}: MessageStore): (readonly [key: string, stream: StreamReceiveState])[] {
   return Object.entries(streams).sort(([a], [b]) => compareIds(a, b));
 }

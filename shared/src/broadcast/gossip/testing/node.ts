@@ -1,8 +1,8 @@
 import {
-  type Delivery,
+  type DeliveredBroadcast,
   type Effect,
   emptyDisk,
-  isDelivery,
+  isDeliveredBroadcast,
   type NodeId,
   type ProcessEvent,
 } from '../../../core/index.js';
@@ -10,20 +10,20 @@ import { gossipServer } from '../gossip.js';
 import { GossipChecker } from '../invariants.js';
 import type { BroadcastMessage, GossipMessage } from '../messages.js';
 import { type GossipOptions, parseOptions } from '../options.js';
-import type { GossipState, OverlayState } from '../state.js';
+import type { GossipState, OverlayNodeState } from '../state.js';
 
 type GossipEvent = ProcessEvent<GossipMessage>;
 type GossipEffect = Effect<GossipMessage>;
 export type SentMessage = { readonly to: NodeId; readonly message: GossipMessage };
 
-/** The initial clock value of a `TestNode`, in milliseconds. */
+/** The initial clock value of a `GossipTestNode`, in milliseconds. */
 export const testStartTimeMs = 10_000;
 
 /**
  * A test harness for a single gossip node, by default `a`. It checks the invariants after every step and
  * throws on a violation.
  */
-export class TestNode<State extends GossipState = OverlayState> {
+export class GossipTestNode<State extends GossipState = OverlayNodeState> {
   readonly state: State;
   readonly self: NodeId;
   /** The effects of the node's start event. */
@@ -41,8 +41,8 @@ export class TestNode<State extends GossipState = OverlayState> {
   }
 
   /** Creates a node with the given neighbours, all of them connected, joined and eager. */
-  static withNeighbours(neighbours: readonly NodeId[], options: Partial<GossipOptions> = {}): TestNode {
-    const node = new TestNode(options);
+  static withNeighbours(neighbours: readonly NodeId[], options: Partial<GossipOptions> = {}): GossipTestNode {
+    const node = new GossipTestNode(options);
     for (const peer of neighbours) {
       node.peer(peer, true);
       node.deliver(peer, { type: 'join' });
@@ -101,31 +101,31 @@ export function makeBroadcast(origin: NodeId, sequence: number, originIncarnatio
   return { origin, originIncarnation, sequence, payload: textToBytes(`${origin}${sequence}`) };
 }
 
-export function makeGossip(message: BroadcastMessage, round = 0, isRepair = false): GossipMessage {
+export function makeGossipMessage(message: BroadcastMessage, round = 0, isRepair = false): GossipMessage {
   return { type: 'gossip', message, round, isRepair };
 }
 
-export function sentMessages(effects: readonly GossipEffect[]): readonly SentMessage[] {
+export function getSentGossipMessages(effects: readonly GossipEffect[]): readonly SentMessage[] {
   return effects.flatMap((effect) =>
     effect.type === 'send' ? [{ to: effect.to, message: effect.message }] : [],
   );
 }
 
 /** Returns the nodes to which the effects send a message of this type. */
-export function receiversOf(
+export function getRecipients(
   effects: readonly GossipEffect[],
   type: GossipMessage['type'],
 ): readonly NodeId[] {
-  return sentMessages(effects).flatMap(({ to, message }) => (message.type === type ? [to] : []));
+  return getSentGossipMessages(effects).flatMap(({ to, message }) => (message.type === type ? [to] : []));
 }
 
-export function deliveriesIn(effects: readonly GossipEffect[]): readonly Delivery[] {
+export function getDeliveries(effects: readonly GossipEffect[]): readonly DeliveredBroadcast[] {
   return effects.flatMap((effect) =>
-    effect.type === 'indicate' && isDelivery(effect.output) ? [effect.output] : [],
+    effect.type === 'indicate' && isDeliveredBroadcast(effect.output) ? [effect.output] : [],
   );
 }
 
 /** Returns the sequence numbers that the effects deliver, in order. */
-export function deliveredSequences(effects: readonly GossipEffect[]): readonly number[] {
-  return deliveriesIn(effects).map(({ sequence }) => sequence);
+export function getDeliveredSequenceNumbers(effects: readonly GossipEffect[]): readonly number[] {
+  return getDeliveries(effects).map(({ sequence }) => sequence);
 }

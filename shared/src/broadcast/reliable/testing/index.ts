@@ -1,18 +1,18 @@
-import { bytes, ProcessHarness, sentMessages } from '../../../testing/index.js';
+import { encodeTestPayload, extractSentMessages, ProcessHarness } from '../../../testing/index.js';
 import type { BroadcastRecord, ReliableMessage } from '../messages.js';
 import { parseOptions } from '../options.js';
-import { reliableServer } from '../reliable.js';
-import type { ReliableState } from '../state.js';
+import { reliableBroadcastServer } from '../reliable.js';
+import type { ReliableBroadcastState } from '../state.js';
 
-export type TestServer = ProcessHarness<ReliableState, ReliableMessage>;
+export type TestServer = ProcessHarness<ReliableBroadcastState, ReliableMessage>;
 
 export function createTestServer(options: object = {}, voters?: readonly string[]): TestServer {
   const init = { options: parseOptions(options), ...(voters === undefined ? {} : { voters }) };
-  return new ProcessHarness<ReliableState, ReliableMessage>(reliableServer, init);
+  return new ProcessHarness<ReliableBroadcastState, ReliableMessage>(reliableBroadcastServer, init);
 }
 
 /** Delivers an empty digest from each node, after which the server starts sending it messages. */
-export function syncWithEmptyPeers(server: TestServer, ...nodes: readonly string[]): void {
+export function deliverEmptyDigests(server: TestServer, ...nodes: readonly string[]): void {
   for (const node of nodes) server.deliver(node, { type: 'digest', holdings: [], asks: false });
 }
 
@@ -20,15 +20,19 @@ export function createStartedServer(options: object = {}, voters?: readonly stri
   const server = createTestServer(options, voters);
   const others = (voters ?? ['a', 'b', 'c']).filter((node) => node !== 'a');
   server.start(...others);
-  syncWithEmptyPeers(server, ...others);
+  deliverEmptyDigests(server, ...others);
   return server;
 }
 
-export const makeRecord = (origin: string, sequence: number, originIncarnation = 1): BroadcastRecord => ({
+export const makeBroadcastRecord = (
+  origin: string,
+  sequence: number,
+  originIncarnation = 1,
+): BroadcastRecord => ({
   origin,
   originIncarnation,
   sequence,
-  payload: bytes(`${sequence}`),
+  payload: encodeTestPayload(`${sequence}`),
 });
 export const makeBroadcastMessage = (...messages: readonly BroadcastRecord[]): ReliableMessage => ({
   type: 'broadcast',
@@ -42,5 +46,6 @@ export const makeAcknowledgement = (
   type: 'acknowledge',
   holdings: [{ origin, upTo, ahead: [...ahead] }],
 });
-export const describeSent = (effects: Parameters<typeof sentMessages<ReliableMessage>>[0]): string[] =>
-  sentMessages(effects).map(([to, { type }]) => `${type} to ${to}`);
+export const describeSentMessages = (
+  effects: Parameters<typeof extractSentMessages<ReliableMessage>>[0],
+): string[] => extractSentMessages(effects).map(([to, { type }]) => `${type} to ${to}`);

@@ -1,7 +1,7 @@
 import { type Effect, emptyDisk, type ProcessEvent } from '../../../core/index.js';
 import { createStore, decodeLogCommand, encodeAnswer, encodeOpenSession } from '../../../store/index.js';
-import { bytes, formatEffects } from '../../../testing/index.js';
-import { leaderClient } from '../client.js';
+import { encodeTestPayload, formatEffects } from '../../../testing/index.js';
+import { leaderBasedClientProcess } from '../client.js';
 import type { ClientState } from '../client-state.js';
 import type { ClientMessage, ClientRequest, ClientResponse } from '../messages.js';
 import { type ClientOptions, clientOptionSpecs } from '../options.js';
@@ -11,12 +11,13 @@ type Body =
 
 const firstIncarnationBase = 2 ** 32;
 export const sessionOpenedResult = createStore().apply(1, encodeOpenSession('client', 'z'));
-export const result = (text: string): Uint8Array => encodeAnswer({ kind: 'result', result: bytes(text) });
+export const encodeTextResult = (text: string): Uint8Array =>
+  encodeAnswer({ kind: 'result', result: encodeTestPayload(text) });
 export const sessionExpiredResult = encodeAnswer({ kind: 'session-expired' });
 
 /**
- * Drives a client Process on node `z` and formats its effects as lines. Request ids omit the incarnation
- * offset.
+ * A test harness that feeds events to a client on node `z` and returns its effects as lines of text. Request
+ * ids are shown counting from 1, without the offset that each restart adds.
  */
 export class TestClient {
   readonly state: ClientState;
@@ -27,21 +28,27 @@ export class TestClient {
       Object.entries(clientOptionSpecs).map(([name, { defaultValue }]) => [name, defaultValue]),
     );
     const options = { ...defaults, retryMinMs: 100, retryMaxMs: 400, ...given } as ClientOptions;
-    this.state = leaderClient.create({ self, run: 'run', voters: ['s1', 's2', 's3'], options, seed: 1 });
+    this.state = leaderBasedClientProcess.create({
+      self,
+      run: 'run',
+      voters: ['s1', 's2', 's3'],
+      options,
+      seed: 1,
+    });
     this.step({ type: 'start', disk: emptyDisk });
   }
 
   step(body: Body): readonly string[] {
     const event = { ...body, now: this.nowMs } as ProcessEvent<ClientMessage>;
-    return leaderClient.step(this.state, event).map(formatEffect);
+    return leaderBasedClientProcess.step(this.state, event).map(formatEffect);
   }
 
-  write(request: number, operation = bytes('w')): readonly string[] {
+  write(request: number, operation = encodeTestPayload('w')): readonly string[] {
     return this.step({ type: 'propose', request, operation });
   }
 
   read(request: number, text = 'r'): readonly string[] {
-    return this.step({ type: 'read', request, operation: bytes(text) });
+    return this.step({ type: 'read', request, operation: encodeTestPayload(text) });
   }
 
   receive(from: string, leader: string | null, ...responses: readonly ClientResponse[]): readonly string[] {
@@ -72,7 +79,10 @@ function formatEffect(effect: Effect<ClientMessage>): string {
     : message.type;
 }
 
-/** Formats a request. A write shows its sequence number and the first unanswered one. */
+/**
+ * Formats a client request as text. For a write, it includes the write's sequence number and the lowest
+ * sequence number that is still unanswered.
+ */
 function formatRequest({ request, mode, body }: ClientRequest): string {
   const command = mode === 'read' ? null : decodeLogCommand(body);
   if (command === null)
@@ -82,24 +92,24 @@ function formatRequest({ request, mode, body }: ClientRequest): string {
     : `${request - firstIncarnationBase} ${command.kind}`;
 }
 
-export const ok = (request: number, answer: Uint8Array): ClientResponse => ({
+export const okResponse = (request: number, answer: Uint8Array): ClientResponse => ({
   request,
   status: 'ok',
   result: answer,
 });
-export const retry = (request: number): ClientResponse => ({ request, status: 'retry' });
-export const busy = (request: number): ClientResponse => ({ request, status: 'busy' });
-export const peerUp = (peer: string) => (z: TestClient) => z.step({ type: 'peerUp', peer });
-export const peerDown = (peer: string) => (z: TestClient) => z.step({ type: 'peerDown', peer });
-export function clientWithSession(given: Partial<ClientOptions> = {}): TestClient {
+export const retryResponse = (request: number): ClientResponse => ({ request, status: 'retry' });
+export const busyResponse = (request: number): ClientResponse => ({ request, status: 'busy' });
+export const peerUpAction = (peer: string) => (z: TestClient) => z.step({ type: 'peerUp', peer });
+export const peerDownAction = (peer: string) => (z: TestClient) => z.step({ type: 'peerDown', peer });
+export function createClientWithSession(given: Partial<ClientOptions> = {}): TestClient {
   const z = new TestClient(given);
   z.write(1);
-  z.receive('s1', 's1', ok(1, sessionOpenedResult));
-  z.receive('s1', 's1', ok(2, result('x')));
+  z.receive('s1', 's1', okResponse(1, sessionOpenedResult));
+  z.receive('s1', 's1', okResponse(2, encodeTextResult('x')));
   return z;
 }
 
-export const transferRequest = (request: number): Body => ({
+export const createLeadershipTransferEvent = (request: number): Body => ({
   type: 'control',
   request,
   action: { kind: 'transferLeadership', to: 's2' },

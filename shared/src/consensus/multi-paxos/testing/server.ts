@@ -1,5 +1,10 @@
 import type { Effect } from '../../../core/index.js';
-import { bytes, formatEffects, ProcessHarness, sentMessages } from '../../../testing/index.js';
+import {
+  encodeTestPayload,
+  extractSentMessages,
+  formatEffects,
+  ProcessHarness,
+} from '../../../testing/index.js';
 import type { ClientRequests } from '../../client/index.js';
 import type { MultiPaxosMessage, SlotProposal } from '../messages.js';
 import { multiPaxosServer } from '../multi-paxos.js';
@@ -9,8 +14,9 @@ import type { MultiPaxosState } from '../state.js';
 export type SentMessages = readonly (readonly [to: string, message: MultiPaxosMessage])[];
 
 /**
- * A single Multi-Paxos server under test, by default `a` of three voters with ballots 1, 4, 7. Its messages
- * to itself are delivered once they are durable.
+ * A test harness for one Multi-Paxos server. By default it is `a`, the first of three voters, and owns
+ * ballots 1, 4, 7 and so on. A message that it sends to itself is delivered once the disk write that it waits
+ * for has completed.
  */
 export class TestServer extends ProcessHarness<MultiPaxosState, MultiPaxosMessage> {
   constructor(options: object = {}, voters: readonly string[] = ['a', 'b', 'c'], self = 'a') {
@@ -24,11 +30,11 @@ export class TestServer extends ProcessHarness<MultiPaxosState, MultiPaxosMessag
    */
   settle(effects: readonly Effect<MultiPaxosMessage>[]): SentMessages {
     const { self } = this.state;
-    const outgoing = [...sentMessages(effects), ...sentMessages(this.flush())];
+    const outgoing = [...extractSentMessages(effects), ...extractSentMessages(this.flush())];
     for (let more = [...outgoing]; more.length > 0; ) {
       const own = more.filter(([to, { type }]) => to === self && type !== 'clientResponses');
       const next = own.flatMap(([, message]) => this.deliver(self, message));
-      more = [...sentMessages(next), ...sentMessages(this.flush())];
+      more = [...extractSentMessages(next), ...extractSentMessages(this.flush())];
       outgoing.push(...more);
     }
     return outgoing.filter(([to]) => to !== self);
@@ -43,28 +49,33 @@ export class TestServer extends ProcessHarness<MultiPaxosState, MultiPaxosMessag
   }
 }
 
-export const promise = (
+export const makePromiseMessage = (
   ballot: number,
   chosenIndex = 0,
   accepted: readonly SlotProposal[] = [],
 ): MultiPaxosMessage => ({ type: 'promise', ballot, chosenIndex, accepted, isWhole: true });
-export const accepted = (ballot: number, slot: number, count = 1): MultiPaxosMessage => ({
+export const makeAcceptedMessage = (ballot: number, slot: number, count = 1): MultiPaxosMessage => ({
   type: 'accepted',
   ballot,
   slot,
   count,
 });
-export const accept = (ballot: number, slot: number, text: string, chosenIndex = 0): MultiPaxosMessage => ({
+export const makeAcceptMessage = (
+  ballot: number,
+  slot: number,
+  text: string,
+  chosenIndex = 0,
+): MultiPaxosMessage => ({
   type: 'accept',
   ballot,
   slot,
-  values: [bytes(text)],
+  values: [encodeTestPayload(text)],
   chosenIndex,
 });
-export const to = (node: string, outgoing: SentMessages): readonly MultiPaxosMessage[] =>
+export const getMessagesSentTo = (node: string, outgoing: SentMessages): readonly MultiPaxosMessage[] =>
   outgoing.filter(([each]) => each === node).map(([, message]) => message);
 
-export const heartbeat = (ballot: number, chosenIndex = 0, round = 0): MultiPaxosMessage => ({
+export const makeHeartbeatMessage = (ballot: number, chosenIndex = 0, round = 0): MultiPaxosMessage => ({
   type: 'heartbeat',
   ballot,
   chosenIndex,
@@ -72,7 +83,7 @@ export const heartbeat = (ballot: number, chosenIndex = 0, round = 0): MultiPaxo
 });
 
 /** Returns a message in which client `z` sends these commands, numbered from `first`. */
-export function requests(
+export function makeClientRequests(
   mode: 'read' | 'write',
   first: number,
   ...bodies: readonly string[]
@@ -82,19 +93,19 @@ export function requests(
     client: 'z',
     hops: 0,
     configuration: { term: 0, index: 0 },
-    requests: bodies.map((body, i) => ({ request: first + i, mode, body: bytes(body) })),
+    requests: bodies.map((body, i) => ({ request: first + i, mode, body: encodeTestPayload(body) })),
   };
 }
 
 /** Returns server `a` of three as the leader of ballot 1. */
-export function electedLeader(options: object = {}): TestServer {
+export function createElectedLeader(options: object = {}): TestServer {
   const a = new TestServer(options);
   a.fireAndSettle('election', 300);
-  a.receive('b', promise(1));
+  a.receive('b', makePromiseMessage(1));
   return a;
 }
 
 /** Formats effects one per line, without the random length of the election timeout. */
-export function formatLines(effects: readonly Effect<MultiPaxosMessage>[]): readonly string[] {
+export function formatEffectLines(effects: readonly Effect<MultiPaxosMessage>[]): readonly string[] {
   return formatEffects(effects).map((line) => line.replace(/^election in \d+ ms$/, 'election timer reset'));
 }

@@ -11,7 +11,7 @@ import type {
   WriteId,
 } from '../../../core/index.js';
 import { createStore, type Store } from '../../../store/index.js';
-import { PbftChecker } from '../invariants.js';
+import { PbftInvariantChecker } from '../invariants.js';
 import type { PbftMessage, ReplyMessage, Request } from '../messages.js';
 import { type PbftOptions, parseOptions } from '../options.js';
 import { pbftReplica } from '../replica.js';
@@ -22,7 +22,10 @@ type PbftEvent = ProcessEvent<PbftMessage>;
 type EventBody = PbftEvent extends infer E ? (E extends { now: number } ? Omit<E, 'now'> : never) : never;
 type PbftEffect = Effect<PbftMessage>;
 
-/** A message that has been sent but not yet delivered, with its snapshot if it announces one. */
+/**
+ * A message that has been sent but not yet delivered. A state transfer message also has the snapshot's data
+ * attached.
+ */
 export type InFlightMessage = {
   readonly from: NodeId;
   readonly to: NodeId;
@@ -55,7 +58,7 @@ type Node = {
  */
 const maxRounds = 1_000;
 
-/** Thrown when a step in a `TestGroup` violates a PBFT invariant. */
+/** Thrown when a step in a `TestReplicaGroup` violates a PBFT invariant. */
 export class InvariantViolatedError extends Error {
   constructor(readonly violation: Violation) {
     super(`${violation.invariant} at ${violation.node}: ${violation.reason}`);
@@ -68,7 +71,7 @@ export class InvariantViolatedError extends Error {
  * the clock advances. Every step of a correct replica is checked against the invariants. The test itself
  * plays the Byzantine replicas.
  */
-export class TestGroup {
+export class TestReplicaGroup {
   readonly ids: readonly NodeId[];
   readonly options: PbftOptions;
   readonly flights: InFlightMessage[] = [];
@@ -81,13 +84,13 @@ export class TestGroup {
   /** Called after each step, before its effects are performed. */
   onStep: (id: NodeId, event: PbftEvent, effects: readonly PbftEffect[]) => void = () => undefined;
   readonly #nodes = new Map<NodeId, Node>();
-  readonly #checker: PbftChecker;
+  readonly #checker: PbftInvariantChecker;
   #nextRequest = 1;
 
   constructor(count = 4, given: Partial<PbftOptions> = {}) {
     this.ids = Array.from({ length: count }, (_, i) => `r${i}`);
     this.options = parseOptions({ requestsPerBatchMax: 1, checkpointInterval: 4, window: 8, ...given });
-    this.#checker = new PbftChecker(this.ids, this.options);
+    this.#checker = new PbftInvariantChecker(this.ids, this.options);
     for (const id of this.ids) {
       this.#nodes.set(id, this.#boot(id, { values: {}, snapshot: null, written: [] }));
       this.#start(id);

@@ -1,5 +1,5 @@
-import { clientInstance, type NodeId, type Signed, serverInstance } from '../../../core/index.js';
-import { batchDigest, viewChangeDigest } from '../digests.js';
+import { clientInstanceName, type NodeId, type Signed, serverInstanceName } from '../../../core/index.js';
+import { computeBatchDigest, computeViewChangeDigest } from '../digests.js';
 import type {
   Batch,
   PbftMessage,
@@ -15,17 +15,18 @@ import { computeNewViewContents } from '../new-view.js';
 import { initialCheckpoint } from '../state.js';
 
 /**
- * Builds a statement from any signer. `TestGroup` does not verify signatures, so it counts as validly signed.
+ * Builds a statement from any signer. `TestReplicaGroup` does not verify signatures, so it counts as validly
+ * signed.
  */
-export function makeStatement<Body>(signer: NodeId, statement: string, body: Body): Signed<Body> {
-  return { signer, instance: serverInstance, statement, body, signature: null };
+export function makeSignedStatement<Body>(signer: NodeId, statement: string, body: Body): Signed<Body> {
+  return { signer, instance: serverInstanceName, statement, body, signature: null };
 }
 
 export function makeRequest(client: NodeId, number: number, text = `${client}${number}`): Request {
   const operations = [Uint8Array.from(text, (letter) => letter.charCodeAt(0))];
   return {
     signer: client,
-    instance: clientInstance,
+    instance: clientInstanceName,
     statement: 'request',
     body: { number, operations },
     signature: null,
@@ -33,19 +34,24 @@ export function makeRequest(client: NodeId, number: number, text = `${client}${n
 }
 
 export function makeProposal(view: number, sequence: number, batch: Batch): ProposalBody {
-  return { view, sequence, digest: batchDigest(batch) };
+  return { view, sequence, digest: computeBatchDigest(batch) };
 }
 
-export function prePrepare(primary: NodeId, view: number, sequence: number, batch: Batch): PrePrepareMessage {
+export function makePrePrepare(
+  primary: NodeId,
+  view: number,
+  sequence: number,
+  batch: Batch,
+): PrePrepareMessage {
   return {
     type: 'prePrepare',
-    prePrepare: makeStatement(primary, 'pre-prepare', makeProposal(view, sequence, batch)),
+    prePrepare: makeSignedStatement(primary, 'pre-prepare', makeProposal(view, sequence, batch)),
     batch,
   };
 }
 
 export function makePrepare(backup: NodeId, body: ProposalBody): SignedPrepare {
-  return makeStatement(backup, 'prepare', body);
+  return makeSignedStatement(backup, 'prepare', body);
 }
 
 /** Builds a prepared certificate with a pre-prepare from `primary` and prepares from `backups`. */
@@ -55,22 +61,22 @@ export function makeCertificate(
   body: ProposalBody,
 ): PreparedCertificate {
   return {
-    prePrepare: makeStatement(primary, 'pre-prepare', body),
+    prePrepare: makeSignedStatement(primary, 'pre-prepare', body),
     prepares: backups.map((backup) => makePrepare(backup, body)),
   };
 }
 
-export function viewChange(
+export function makeViewChange(
   signer: NodeId,
   view: number,
   prepared: readonly PreparedCertificate[] = [],
   stable: StableCheckpoint = initialCheckpoint,
 ): SignedViewChange {
-  return makeStatement(signer, 'view-change', { view, stable, prepared });
+  return makeSignedStatement(signer, 'view-change', { view, stable, prepared });
 }
 
 /** Builds a NEW-VIEW from these view changes. Pass `proposals` to replace the correct pre-prepares. */
-export function newView(
+export function makeNewView(
   primary: string,
   view: number,
   viewChanges: readonly SignedViewChange[],
@@ -78,10 +84,10 @@ export function newView(
 ): PbftMessage {
   return {
     type: 'newView',
-    newView: makeStatement(primary, 'new-view', {
+    newView: makeSignedStatement(primary, 'new-view', {
       view,
-      viewChanges: viewChanges.map((each) => [each.signer, viewChangeDigest(each)] as const),
-      prePrepares: proposals.map((body) => makeStatement(primary, 'pre-prepare', body)),
+      viewChanges: viewChanges.map((each) => [each.signer, computeViewChangeDigest(each)] as const),
+      prePrepares: proposals.map((body) => makeSignedStatement(primary, 'pre-prepare', body)),
     }),
   };
 }

@@ -6,8 +6,8 @@ import type { PbftMessage, Request } from '../messages.js';
 import { type PbftOptions, parseOptions } from '../options.js';
 
 export const testReplicaIds = ['r0', 'r1', 'r2', 'r3'];
-/** The request numbers of a client's first incarnation start just above this value. */
-export const incarnationBase = 2 ** 32;
+/** The offset of a client's request numbers before its first restart. They start just above this value. */
+export const firstRequestNumberOffset = 2 ** 32;
 const operation: Uint8Array = Uint8Array.of(1, 2, 3);
 export const sessionOpenedResult = createStore().apply(1, encodeOpenSession('client', 'z'));
 export const encodeTestResult = (byte: number): Uint8Array =>
@@ -101,13 +101,15 @@ export class TestClient {
   }
 }
 
-export const requestsIn = (effects: readonly Effect<PbftMessage>[]): { to: string; request: Request }[] =>
+export const getSentRequests = (
+  effects: readonly Effect<PbftMessage>[],
+): { to: string; request: Request }[] =>
   effects.flatMap((effect) =>
     effect.type === 'send' && effect.message.type === 'request'
       ? [{ to: effect.to, request: effect.message.request }]
       : [],
   );
-export const outcomesIn = (effects: readonly Effect<PbftMessage>[]): unknown[] => {
+export const getRequestOutcomes = (effects: readonly Effect<PbftMessage>[]): unknown[] => {
   const outcomes: unknown[] = [];
   for (const effect of effects) {
     if (effect.type === 'reply') outcomes.push([effect.request, [...effect.result]]);
@@ -115,7 +117,7 @@ export const outcomesIn = (effects: readonly Effect<PbftMessage>[]): unknown[] =
   }
   return outcomes;
 };
-export const sessionSequencesIn = (request: Request | undefined): unknown[] =>
+export const getSessionSequenceNumbers = (request: Request | undefined): unknown[] =>
   (request?.body.operations ?? []).map((bytes) => {
     const command = decodeLogCommand(bytes);
     return command?.kind === 'command'
@@ -124,10 +126,12 @@ export const sessionSequencesIn = (request: Request | undefined): unknown[] =>
   });
 
 /** Creates a test client that has opened its session and completed one command. */
-export function createReadyClient(options: Partial<PbftOptions> = {}): TestClient {
+export function createClientWithSession(options: Partial<PbftOptions> = {}): TestClient {
   const client = new TestClient(options);
   client.propose();
-  for (const from of ['r0', 'r1', 'r2']) client.receiveReply(from, incarnationBase + 1, sessionOpenedResult);
-  for (const from of ['r0', 'r1', 'r2']) client.receiveReply(from, incarnationBase + 2, encodeTestResult(0));
+  for (const from of ['r0', 'r1', 'r2'])
+    client.receiveReply(from, firstRequestNumberOffset + 1, sessionOpenedResult);
+  for (const from of ['r0', 'r1', 'r2'])
+    client.receiveReply(from, firstRequestNumberOffset + 2, encodeTestResult(0));
   return client;
 }

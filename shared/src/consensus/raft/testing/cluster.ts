@@ -1,5 +1,5 @@
 import {
-  type ControlAction,
+  type AdminAction,
   type DiskContents,
   type DiskOp,
   type Effect,
@@ -13,9 +13,9 @@ import {
   type Violation,
 } from '../../../core/index.js';
 import { type ClientResponse, initialConfigurationId } from '../../client/index.js';
-import { noGrant } from '../../log/index.js';
-import { serversOf } from '../configuration-history.js';
-import { RaftChecker } from '../invariants.js';
+import { noLeaseGrant } from '../../log/index.js';
+import { getServersForClients } from '../configuration-history.js';
+import { RaftInvariantChecker } from '../invariants.js';
 import type { RaftMessage } from '../messages.js';
 import { parseOptions, type RaftOptions } from '../options.js';
 import { raftServer } from '../raft.js';
@@ -45,7 +45,9 @@ type Node = {
 };
 
 /** Returns a message filter that drops all messages to or from the given nodes. */
-export function excludingNodes(...nodes: readonly NodeId[]): (flight: InFlightMessage) => boolean {
+export function createFilterExcludingNodes(
+  ...nodes: readonly NodeId[]
+): (flight: InFlightMessage) => boolean {
   return ({ from, to }) => !nodes.includes(from) && !nodes.includes(to);
 }
 
@@ -63,7 +65,10 @@ export class InvariantViolationError extends Error {
  */
 export class TestCluster {
   readonly ids: readonly NodeId[];
-  /** The initial voters. The other nodes wait until they are added. */
+  /**
+   * The ids of the initial voters. The cluster's other nodes do not take part until a reconfiguration adds
+   * them.
+   */
   readonly voters: readonly NodeId[];
   readonly options: RaftOptions;
   readonly inFlight: InFlightMessage[] = [];
@@ -72,7 +77,10 @@ export class TestCluster {
   /** All responses sent to clients. */
   readonly responses: ClientResponse[] = [];
   readonly replies: { readonly client: NodeId; readonly message: RaftMessage }[] = [];
-  /** Computes the store's result for an entry. After a restart, a node applies entries again from index 1. */
+  /**
+   * Computes the result that a node's simulated store returns for a log entry. After a restart, the node
+   * applies its entries again from index 1.
+   */
   execute: (node: NodeId, index: Index, command: Uint8Array | null) => Uint8Array = (
     _node,
     _index,
@@ -81,7 +89,7 @@ export class TestCluster {
   readonly notes: { readonly node: NodeId; readonly code: string }[] = [];
   nowMs = 1_000;
   readonly #nodes = new Map<NodeId, Node>();
-  readonly #checker: RaftChecker;
+  readonly #checker: RaftInvariantChecker;
   readonly #random: RandomState;
   #nextRequest = 1;
 
@@ -89,7 +97,7 @@ export class TestCluster {
     this.ids = Array.from({ length: count }, (_, i) => `s${i + 1}`);
     this.options = parseOptions({ commitNoticeMs: 0, ...given });
     this.voters = this.ids.slice(0, votersCount);
-    this.#checker = new RaftChecker(this.voters);
+    this.#checker = new RaftInvariantChecker(this.voters);
     this.#random = seedRandom(seed, 'test');
     for (const id of this.ids) {
       this.applied[id] = [];
@@ -187,9 +195,12 @@ export class TestCluster {
     this.nowMs = until;
   }
 
-  /** Makes `id` start an election now and settles the cluster. Throws if `id` does not become leader. */
+  /**
+   * Makes node `id` start an election now, then delivers messages until none are left. Throws if `id` does
+   * not become leader.
+   */
   elect(id: NodeId, shouldDeliver: (flight: InFlightMessage) => boolean = () => true): void {
-    for (const other of this.ids) Object.assign(this.state(other), { grant: noGrant });
+    for (const other of this.ids) Object.assign(this.state(other), { grant: noLeaseGrant });
     this.fire(id, 'election');
     this.settle(shouldDeliver);
     if (this.state(id).role.name !== 'leader') throw new Error(`${id} was not elected`);
@@ -234,9 +245,9 @@ export class TestCluster {
    * Sends `id` a request to change the voters or the leader, from a client that knows its latest
    * configuration.
    */
-  control(id: NodeId, action: ControlAction): number {
+  control(id: NodeId, action: AdminAction): number {
     const request = this.#nextRequest++;
-    const { configuration } = serversOf(this.state(id));
+    const { configuration } = getServersForClients(this.state(id));
     const about = { client: 'client', hops: 0, configuration, request } as const;
     const message: RaftMessage = { type: 'controlRequest', ...about, action };
     this.step(id, { type: 'deliver', from: 'client', message });

@@ -4,15 +4,15 @@ import type { LogEntry } from '../log.js';
 import type { AppendEntries, RaftMessage } from '../messages.js';
 import type { RaftState } from '../state.js';
 import type { InFlightMessage, TestCluster } from './cluster.js';
-import { createServer, deliver, persisted } from './step.js';
+import { completeWrite, createServer, deliver } from './step.js';
 
-export const stableConfiguration = (...voters: readonly NodeId[]): Configuration => ({
+export const makeStableConfiguration = (...voters: readonly NodeId[]): Configuration => ({
   voters,
   incoming: null,
   learners: [],
 });
 
-export const jointConfiguration = (
+export const makeJointConfiguration = (
   voters: readonly NodeId[],
   incoming: readonly NodeId[],
 ): Configuration => ({
@@ -21,13 +21,13 @@ export const jointConfiguration = (
   learners: [],
 });
 
-export const configurationEntry = (term: Epoch, configuration: Configuration): LogEntry => ({
+export const makeConfigurationEntry = (term: Epoch, configuration: Configuration): LogEntry => ({
   term,
   kind: 'configuration',
   configuration,
 });
 
-export const append = (
+export const makeAppendEntries = (
   entries: readonly LogEntry[],
   { term = 1, prevLogIndex = 0, prevLogTerm = 0, leaderCommit = 0 } = {},
 ): AppendEntries => ({
@@ -40,7 +40,7 @@ export const append = (
   round: 0,
 });
 
-export const appendAccepted = (matchIndex: number, term: Epoch, round = 0): RaftMessage => ({
+export const makeAppendSuccess = (matchIndex: number, term: Epoch, round = 0): RaftMessage => ({
   type: 'appendEntriesResponse',
   success: true,
   term,
@@ -54,7 +54,7 @@ export const voteGrantedResponse = (term: Epoch): RaftMessage => ({
   voteGranted: true,
 });
 
-export const reconfigure = (request: number, ...voters: readonly NodeId[]): RaftMessage => ({
+export const makeReconfigureRequest = (request: number, ...voters: readonly NodeId[]): RaftMessage => ({
   type: 'controlRequest',
   client: 'z',
   hops: 0,
@@ -63,22 +63,28 @@ export const reconfigure = (request: number, ...voters: readonly NodeId[]): Raft
   action: { kind: 'reconfigure', voters },
 });
 
-/** Creates server `a` of the voters a, b and c, with the given configuration appended to its log. */
-export function serverWithConfiguration(configuration: Configuration, options = {}): RaftState {
+/**
+ * Creates Raft server `a` in a cluster of the voters `a`, `b` and `c`, and appends the given configuration to
+ * its log.
+ */
+export function createServerWithConfiguration(configuration: Configuration, options = {}): RaftState {
   const state = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] }, options);
-  deliver(state, 'b', append([configurationEntry(1, configuration)]), 0);
-  persisted(state, state.durability.lastWrite, 0);
+  deliver(state, 'b', makeAppendEntries([makeConfigurationEntry(1, configuration)]), 0);
+  completeWrite(state, state.durability.lastWrite, 0);
   return state;
 }
 
 /** Returns the configurations in a node's log, oldest first. */
-export function configurationsInLog(cluster: TestCluster, id: NodeId): readonly Configuration[] {
+export function getConfigurationsInLog(cluster: TestCluster, id: NodeId): readonly Configuration[] {
   const { entries } = cluster.state(id).log;
   return entries.flatMap((held) => (held.kind === 'configuration' ? [held.configuration] : []));
 }
 
-/** A message filter that drops any AppendEntries containing a C_new entry. */
-export const dropCNewEntries = ({ message }: InFlightMessage): boolean =>
+/**
+ * A message filter that drops every AppendEntries containing the final configuration of a membership change
+ * (C_new in the Raft paper).
+ */
+export const dropFinalConfigurationEntries = ({ message }: InFlightMessage): boolean =>
   message.type !== 'appendEntries' ||
   !message.entries.some(
     (held) =>

@@ -15,7 +15,7 @@ type RaftEvent = ProcessEvent<RaftMessage>;
 type RaftEffect = Effect<RaftMessage>;
 
 /** The time at which steps happen in single-server tests, in ms. */
-export const nowMs = 10_000;
+export const testNowMs = 10_000;
 
 /** Options without random timeouts, so that tests can assert a step's exact effects. */
 export const deterministicOptions: Partial<RaftOptions> = {
@@ -24,7 +24,7 @@ export const deterministicOptions: Partial<RaftOptions> = {
   commitNoticeMs: 0,
 };
 
-export function command(term: Epoch, text = `${term}`): LogEntry {
+export function commandEntry(term: Epoch, text = `${term}`): LogEntry {
   return { term, kind: 'command', command: Uint8Array.from(text, (letter) => letter.charCodeAt(0)) };
 }
 
@@ -51,9 +51,9 @@ export function createServer(
   const disk: DiskContents = {
     ...emptyDisk,
     values: currentTerm > 0 ? { hardState: { currentTerm, votedFor } } : {},
-    log: terms.map((term, i) => ({ index: i + 1, value: command(term) })),
+    log: terms.map((term, i) => ({ index: i + 1, value: commandEntry(term) })),
   };
-  raftServer.step(state, { type: 'start', now: nowMs - 1_000, disk });
+  raftServer.step(state, { type: 'start', now: testNowMs - 1_000, disk });
   return state;
 }
 
@@ -62,35 +62,38 @@ export function step(state: RaftState, event: RaftEvent): RaftEffect[] {
   return raftServer.step(state, event);
 }
 
-export function deliver(state: RaftState, from: string, message: RaftMessage, now = nowMs): RaftEffect[] {
+export function deliver(state: RaftState, from: string, message: RaftMessage, now = testNowMs): RaftEffect[] {
   return step(state, { type: 'deliver', now, from, message });
 }
 
-export function timeout(state: RaftState, timer: string, now = nowMs): RaftEffect[] {
+export function fireTimer(state: RaftState, timer: string, now = testNowMs): RaftEffect[] {
   return step(state, { type: 'timeout', now, timer });
 }
 
-export function persisted(state: RaftState, write: number, now = nowMs): RaftEffect[] {
+export function completeWrite(state: RaftState, write: number, now = testNowMs): RaftEffect[] {
   return step(state, { type: 'persisted', now, write });
 }
 
-/** Makes the server the leader of its next term, with its no-op durable. */
+/**
+ * Makes the server win the election for the next term, and completes the disk write of the no-op entry that
+ * it appends as leader.
+ */
 export function electAsLeader(state: RaftState): RaftState {
-  timeout(state, 'election');
+  fireTimer(state, 'election');
   for (const from of ['b', 'c']) {
     const { currentTerm: term } = state;
     deliver(state, from, { type: 'requestPreVoteResponse', term, requestTerm: term, voteGranted: true });
   }
-  persisted(state, state.durability.lastWrite);
+  completeWrite(state, state.durability.lastWrite);
   for (const from of ['b', 'c']) {
     deliver(state, from, { type: 'requestVoteResponse', term: state.currentTerm, voteGranted: true });
   }
-  persisted(state, state.durability.lastWrite);
+  completeWrite(state, state.durability.lastWrite);
   return state;
 }
 
 /** Returns the effects other than trace notes and leader notifications to the local client. */
-export function essentialEffects(effects: readonly RaftEffect[]): RaftEffect[] {
+export function getEssentialEffects(effects: readonly RaftEffect[]): RaftEffect[] {
   return effects.filter((effect) => effect.type !== 'note' && !isLeaderNotification(effect));
 }
 
@@ -102,16 +105,18 @@ function isLeaderNotification(effect: RaftEffect): boolean {
   );
 }
 
-export function notes(effects: readonly RaftEffect[]): { readonly code: string; readonly data: object }[] {
+export function getTraceNotes(
+  effects: readonly RaftEffect[],
+): { readonly code: string; readonly data: object }[] {
   return effects.flatMap((effect) =>
     effect.type === 'note' ? [{ code: effect.code, data: effect.data }] : [],
   );
 }
 
-export function sent(
+export function getSentMessages(
   effects: readonly RaftEffect[],
 ): { readonly to: string; readonly message: RaftMessage }[] {
-  return essentialEffects(effects).flatMap((effect) =>
+  return getEssentialEffects(effects).flatMap((effect) =>
     effect.type === 'send' ? [{ to: effect.to, message: effect.message }] : [],
   );
 }

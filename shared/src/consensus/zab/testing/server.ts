@@ -1,9 +1,9 @@
 import type { Effect } from '../../../core/index.js';
-import { ProcessHarness, sentMessages } from '../../../testing/index.js';
+import { extractSentMessages, ProcessHarness } from '../../../testing/index.js';
 import type { ClientRequests } from '../../client/index.js';
 import { lastIndex } from '../../log/index.js';
-import { type HistoryPosition, lastZxid, type Transaction } from '../history.js';
-import type { Ack, AckEpoch, Notification, Vote, ZabMessage } from '../messages.js';
+import { type EpochAndLastZxid, lastZxid, type Transaction } from '../history.js';
+import type { Ack, AckEpoch, ElectionNotification, Vote, ZabMessage } from '../messages.js';
 import { parseOptions } from '../options.js';
 import type { ZabState } from '../state.js';
 import { zabServer } from '../zab.js';
@@ -25,15 +25,18 @@ export const transaction = (epoch: number, counter: number): Transaction => ({
   command: Uint8Array.of(epoch, counter),
 });
 
-const emptyHistory: HistoryPosition = { epoch: 0, zxid: initialZxid };
+const emptyHistory: EpochAndLastZxid = { epoch: 0, zxid: initialZxid };
 
-export const voteFor = (leader: string, history: HistoryPosition = emptyHistory): Vote => ({
+export const makeVote = (leader: string, history: EpochAndLastZxid = emptyHistory): Vote => ({
   leader,
   ...history,
 });
 
-/** Builds an election notification. By default the sender is looking, has two-way contact and has no vote. */
-export const notification = (overrides: Partial<Notification> = {}): Notification => ({
+/**
+ * Builds a leader election notification. By default the sender is looking for a leader, has received the
+ * recipient's notification and has not voted.
+ */
+export const makeNotification = (overrides: Partial<ElectionNotification> = {}): ElectionNotification => ({
   type: 'notification',
   round: 1,
   state: 'looking',
@@ -43,7 +46,7 @@ export const notification = (overrides: Partial<Notification> = {}): Notificatio
   ...overrides,
 });
 
-export const ackEpoch = (overrides: Partial<AckEpoch> = {}): AckEpoch => ({
+export const makeAckEpoch = (overrides: Partial<AckEpoch> = {}): AckEpoch => ({
   type: 'ackEpoch',
   epoch: 1,
   isPromise: true,
@@ -52,7 +55,7 @@ export const ackEpoch = (overrides: Partial<AckEpoch> = {}): AckEpoch => ({
   ...overrides,
 });
 
-export const ack = (overrides: Partial<Ack> = {}): Ack => ({
+export const makeAck = (overrides: Partial<Ack> = {}): Ack => ({
   type: 'ack',
   epoch: 1,
   follows: true,
@@ -62,7 +65,7 @@ export const ack = (overrides: Partial<Ack> = {}): Ack => ({
   ...overrides,
 });
 
-export const propose = (
+export const makePropose = (
   epoch: number,
   index: number,
   ...transactions: readonly Transaction[]
@@ -74,7 +77,7 @@ export const propose = (
 });
 
 /** Builds a write request from client `z`, whose command is the request number. */
-export const write = (request: number): ClientRequests => ({
+export const writeRequest = (request: number): ClientRequests => ({
   type: 'clientRequests',
   client: 'z',
   hops: 0,
@@ -82,63 +85,69 @@ export const write = (request: number): ClientRequests => ({
   requests: [{ request, mode: 'write', body: Uint8Array.of(request) }],
 });
 
-export const read = (request: number): ClientRequests => ({
-  ...write(request),
+export const readRequest = (request: number): ClientRequests => ({
+  ...writeRequest(request),
   requests: [{ request, mode: 'read', body: Uint8Array.of(request) }],
 });
 
 /** Makes `a` follow `leader` and durably accept its epoch. */
 export function acceptEpoch(a: TestServer, leader: string, epoch: number): Effect<ZabMessage>[] {
-  a.deliver(leader, notification({ round: a.state.round, state: 'leading', vote: voteFor(leader) }));
+  a.deliver(leader, makeNotification({ round: a.state.round, state: 'leading', vote: makeVote(leader) }));
   return [...a.deliver(leader, { type: 'leaderInfo', epoch }), ...a.flush()];
 }
 
 /** Makes `a` follow `leader` and receive an empty DIFF, so that it keeps its whole history. */
-export function synchronize(a: TestServer, leader: string, epoch: number): void {
+export function synchronizeWithLeader(a: TestServer, leader: string, epoch: number): void {
   acceptEpoch(a, leader, epoch);
   const last = lastZxid(a.state.history);
   a.deliver(leader, { type: 'synchronize', epoch, of: last, keep: last, index: lastIndex(a.state.history) });
 }
 
 /** Creates server `a` as the prospective leader, elected by all other voters. */
-export function prospectiveLeader(voters: readonly string[] = ['a', 'b', 'c'], options?: object): TestServer {
+export function createProspectiveLeader(
+  voters: readonly string[] = ['a', 'b', 'c'],
+  options?: object,
+): TestServer {
   const a = createServer(voters, options);
   const others = voters.filter((voter) => voter !== 'a');
   a.start(...others);
-  electAgain(a, others);
+  deliverWinningVotes(a, others);
   return a;
 }
 
 /** Delivers the votes of `others` for `a` in its current election round. */
-export function electAgain(a: TestServer, others: readonly string[]): void {
+export function deliverWinningVotes(a: TestServer, others: readonly string[]): void {
   const { round } = a.state;
-  for (const voter of others) a.deliver(voter, notification({ round }));
+  for (const voter of others) a.deliver(voter, makeNotification({ round }));
   const { role } = a.state;
   for (const voter of others)
-    a.deliver(voter, notification({ round, vote: role.name === 'looking' ? role.vote : null }));
+    a.deliver(voter, makeNotification({ round, vote: role.name === 'looking' ? role.vote : null }));
 }
 
 /** Creates server `a` as the established leader of epoch 1, followed by all voters except the last. */
-export function establishedLeader(voters: readonly string[] = ['a', 'b', 'c'], options?: object): TestServer {
-  const a = prospectiveLeader(voters, options);
+export function createEstablishedLeader(
+  voters: readonly string[] = ['a', 'b', 'c'],
+  options?: object,
+): TestServer {
+  const a = createProspectiveLeader(voters, options);
   const followers = voters.slice(1, -1);
   for (const node of followers) a.deliver(node, { type: 'followerInfo', acceptedEpoch: 0 });
   a.flush();
-  for (const node of followers) a.deliver(node, ackEpoch());
+  for (const node of followers) a.deliver(node, makeAckEpoch());
   a.flush();
-  for (const node of followers) a.deliver(node, ack());
+  for (const node of followers) a.deliver(node, makeAck());
   return a;
 }
 
 /** Returns the messages that the effects send to node `to`. */
-export const sentTo = (effects: readonly Effect<ZabMessage>[], to: string): readonly ZabMessage[] =>
-  sentMessages(effects).flatMap(([node, message]) => (node === to ? [message] : []));
+export const messagesSentTo = (effects: readonly Effect<ZabMessage>[], to: string): readonly ZabMessage[] =>
+  extractSentMessages(effects).flatMap(([node, message]) => (node === to ? [message] : []));
 
-export const typesSentTo = (effects: readonly Effect<ZabMessage>[], to: string): readonly string[] =>
-  sentTo(effects, to).map(({ type }) => type);
+export const messageTypesSentTo = (effects: readonly Effect<ZabMessage>[], to: string): readonly string[] =>
+  messagesSentTo(effects, to).map(({ type }) => type);
 
 /** Returns the reason for each election that the effects start. */
-export const electionReasons = (effects: readonly Effect<ZabMessage>[]): readonly unknown[] =>
+export const getElectionReasons = (effects: readonly Effect<ZabMessage>[]): readonly unknown[] =>
   effects.flatMap((effect) =>
     effect.type === 'note' && effect.code === 'looking' ? [effect.data['reason']] : [],
   );
