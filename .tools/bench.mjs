@@ -1,6 +1,6 @@
 // npm run bench: runs the benchmarks, in real browsers or in virtual time.
 import process from 'node:process';
-import { bundleClient, compileTypeScript, runInCurrentProcess } from './build.mjs';
+import { bundleClient, compileTypeScript, runProgramInThisNodeProcess } from './build.mjs';
 import { runToolMain } from './process.mjs';
 import { ensureBrowser, ensureDependencies, requireSupportedNodeVersion } from './setup.mjs';
 
@@ -25,12 +25,12 @@ await runToolMain(async () => {
   const args = process.argv.slice(2);
   if (args[0] === 'server-cluster') {
     await compileTypeScript('signaling-server', 'e2e');
-    return runInCurrentProcess('e2e/dist/bench/server-cluster/main.js', args.slice(1));
+    return runProgramInThisNodeProcess('e2e/dist/bench/server-cluster/main.js', args.slice(1));
   }
   const simulated = simulatedBenches.get(args[0] ?? '');
   if (simulated !== undefined) {
     await compileTypeScript('shared/cli');
-    return runInCurrentProcess(simulated, args.slice(1));
+    return runProgramInThisNodeProcess(simulated, args.slice(1));
   }
   await compileTypeScript('signaling-server', 'e2e');
   if (!args.includes('--help') && !args.includes('-h')) {
@@ -38,6 +38,6 @@ await runToolMain(async () => {
     await bundleClient();
   }
   const live = liveBenches.get(args[0] ?? '');
-  if (live !== undefined) return runInCurrentProcess(live, args.slice(1));
-  await runInCurrentProcess('e2e/dist/bench/main.js', args);
+  if (live !== undefined) return runProgramInThisNodeProcess(live, args.slice(1));
+  await runProgramInThisNodeProcess('e2e/dist/bench/main.js', args);
 });

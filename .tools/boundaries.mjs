@@ -38,11 +38,11 @@ const layerOrders = {
 };
 
 /**
- * Returns a message for each import that violates a module boundary. Tests and the simulated components that
- * they use are exempt.
+ * Returns a message for each import that breaks the rules on which folder may import from which. Tests and
+ * their simulated components are exempt.
  * @param {ReadonlyMap<string, string>} files path (with /, relative to the root) → source
  */
-export function findBoundaryViolations(files) {
+export function findForbiddenImports(files) {
   /** @type {string[]} */
   const violations = [];
   for (const [file, source] of files) {

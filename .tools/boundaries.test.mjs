@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { findBoundaryViolations, readSources } from './boundaries.mjs';
+import { findForbiddenImports, readSources } from './boundaries.mjs';
 import { repositoryRoot } from './process.mjs';
 
 describe('the module boundary check', () => {
   it("finds no violation in the project's source files", () => {
-    expect(findBoundaryViolations(readSources(repositoryRoot, ['shared/src', 'client/src']))).toEqual([]);
+    expect(findForbiddenImports(readSources(repositoryRoot, ['shared/src', 'client/src']))).toEqual([]);
   });
 
   it.each([
@@ -49,7 +49,7 @@ describe('the module boundary check', () => {
       ...faces.map((face) => /** @type {const} */ ([`${face}/index.ts`, ''])),
       [file, source],
     ]);
-    expect(findBoundaryViolations(files)).toHaveLength(1);
+    expect(findForbiddenImports(files)).toHaveLength(1);
   });
 
   it.each([
@@ -67,6 +67,6 @@ describe('the module boundary check', () => {
       ['client/src/room/index.ts', ''],
       [file, source],
     ]);
-    expect(findBoundaryViolations(files)).toEqual([]);
+    expect(findForbiddenImports(files)).toEqual([]);
   });
 });

@@ -178,7 +178,7 @@ export function hashFiles(places) {
  * @param {string} program its compiled file, relative to the root
  * @param {readonly string[]} args
  */
-export async function runInCurrentProcess(program, args) {
+export async function runProgramInThisNodeProcess(program, args) {
   const file = path.join(repositoryRoot, program);
   if (!existsSync(file)) throw new ToolError(`${program} is missing`);
   process.argv = [process.execPath, file, ...args];

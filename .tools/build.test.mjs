@@ -56,7 +56,8 @@ describe('updating the bundle', () => {
   const page = () => readFileSync(path.join(folder, 'dist/index.html'), 'utf8');
 
   /**
-   * Builds a page and a script that are named after `version`. Resolves to the number of builds that ran.
+   * Updates the bundle with a fake build whose page and script are named after `version`. Resolves to the
+   * number of builds that ran.
    * @param {string} version
    */
   async function update(version, keepPrevious = true) {

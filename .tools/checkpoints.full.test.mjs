@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import { repositoryRoot } from './process.mjs';
 
 it.each(listProtocolNames())(
-  'restoring runtimes from checkpoints does not change the outcome of a thousand %s simulations',
+  'a thousand %s simulations have the same outcome when nodes are saved and restored midway',
   (protocol) => {
     const tool = path.join(repositoryRoot, '.tools', 'sim.mjs');
     const args = [tool, '--protocol', protocol, '--seeds', '1000', '--steps', '1500', '--checkpoints'];

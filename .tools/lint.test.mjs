@@ -98,7 +98,7 @@ const pureFolders = [
   ...['mesh', 'node/worker', 'room', 'room/api', 'simulated-room'].map((folder) => `client/src/${folder}`),
 ];
 
-describe('lint rules for the deterministic folders', () => {
+describe('lint rules for folders whose code must be deterministic', () => {
   it('reject clocks, randomness, timers and async code in each folder', () => {
     const cases = pureFolders.flatMap((folder) =>
       forbidden.map(([what, rule, code], i) => ({
@@ -122,7 +122,7 @@ describe('lint rules for the deterministic folders', () => {
     expect(lint({ 'shared/src/core/right.ts': code }).get('shared/src/core/right.ts')).toEqual(new Set());
   });
 
-  it('allow promises in the `window.quorate` implementation, but no browser globals', () => {
+  it('allow promises but not browser globals in the code that implements the `window.quorate` API', () => {
     const file = 'client/src/room/api/quorate.ts';
     const waiting = 'export const f = async (later: Promise<number>) => (await later) + 1;';
     expect(lint({ [file]: waiting }).get(file)).toEqual(new Set());

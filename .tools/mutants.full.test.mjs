@@ -18,7 +18,7 @@ function findsAll(...args) {
 const withBaseline = ['raft', ...listProtocolNames('broadcast')];
 
 it.each(withBaseline)(
-  'the simulator detects every deliberate bug (mutant) in %s, and finds no violation in the unmodified protocol with ten times as many seeds',
+  'the simulator detects every deliberate bug (mutant) in %s, and reports nothing for the unmodified protocol',
   (protocol) => findsAll('--protocol', protocol),
   3_600_000,
 );

@@ -1,6 +1,6 @@
 // npm run mutants: checks that the simulator finds deliberately injected bugs.
 import process from 'node:process';
-import { compileTypeScript, runInCurrentProcess } from './build.mjs';
+import { compileTypeScript, runProgramInThisNodeProcess } from './build.mjs';
 import { runToolMain } from './process.mjs';
 import { ensureDependencies, requireSupportedNodeVersion } from './setup.mjs';
 
@@ -8,5 +8,5 @@ await runToolMain(async () => {
   requireSupportedNodeVersion();
   await ensureDependencies();
   await compileTypeScript('shared/cli');
-  await runInCurrentProcess('shared/dist/cli/mutants.js', process.argv.slice(2));
+  await runProgramInThisNodeProcess('shared/dist/cli/mutants.js', process.argv.slice(2));
 });

@@ -15,7 +15,7 @@ function mutants(...args) {
 }
 
 describe('npm run mutants', () => {
-  it('detects a deliberate bug in a protocol and one in the runtime, each through the invariant that it is expected to violate', () => {
+  it('detects each deliberate bug through the invariant that the bug is expected to violate', () => {
     // mutants.full.test.mjs covers all mutants.
     const names = ['ack-before-durable', 'runtime-sends-without-waiting'];
     const { status, stdout } = mutants('--json', '--only', names.join(','));

@@ -17,7 +17,7 @@ const users = [
 ];
 
 /**
- * Returns the direct dependencies of each folder, excluding Quorate's own packages.
+ * Maps each third-party package to the folders whose package.json lists it as a dependency.
  * @returns {Map<string, string[]>} package → names of folders, in their order
  */
 function directDependencies() {

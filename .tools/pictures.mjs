@@ -1,6 +1,6 @@
 // npm run pictures: takes the screenshots for the documentation, or of the demo cases.
 import process from 'node:process';
-import { compileTypeScript, runInCurrentProcess } from './build.mjs';
+import { compileTypeScript, runProgramInThisNodeProcess } from './build.mjs';
 import { runToolMain } from './process.mjs';
 import { ensureBrowser, ensureDependencies, requireSupportedNodeVersion } from './setup.mjs';
 
@@ -9,5 +9,5 @@ await runToolMain(async () => {
   await ensureDependencies();
   await compileTypeScript('e2e');
   await ensureBrowser();
-  await runInCurrentProcess('e2e/dist/pictures/main.js', process.argv.slice(2));
+  await runProgramInThisNodeProcess('e2e/dist/pictures/main.js', process.argv.slice(2));
 });

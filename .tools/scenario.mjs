@@ -1,6 +1,6 @@
 // npm run scenario: runs scripts written in the scenario language.
 import process from 'node:process';
-import { compileTypeScript, runInCurrentProcess } from './build.mjs';
+import { compileTypeScript, runProgramInThisNodeProcess } from './build.mjs';
 import { runToolMain } from './process.mjs';
 import { ensureDependencies, requireSupportedNodeVersion } from './setup.mjs';
 
@@ -8,5 +8,5 @@ await runToolMain(async () => {
   requireSupportedNodeVersion();
   await ensureDependencies();
   await compileTypeScript('shared/cli');
-  await runInCurrentProcess('shared/dist/cli/scenario.js', process.argv.slice(2));
+  await runProgramInThisNodeProcess('shared/dist/cli/scenario.js', process.argv.slice(2));
 });

@@ -140,7 +140,7 @@ describe('checking whether the packages in the lockfile are installed', () => {
     ).toBe(isComplete);
   });
 
-  it('does not trust node_modules/.package-lock.json if it is truncated or lists a package that has been deleted', () => {
+  it("does not trust npm's record of installed packages if it is truncated or out of date", () => {
     const folder = mkdtempSync(path.join(os.tmpdir(), 'quorate-installed-'));
     onTestFinished(() => rmSync(folder, { recursive: true }));
     mkdirSync(path.join(folder, 'node_modules/kept'), { recursive: true });

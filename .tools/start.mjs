@@ -1,7 +1,7 @@
 // npm start: installs and builds whatever is needed, then starts the server.
 import path from 'node:path';
 import process from 'node:process';
-import { bundleClient, compileTypeScript, runInCurrentProcess } from './build.mjs';
+import { bundleClient, compileTypeScript, runProgramInThisNodeProcess } from './build.mjs';
 import { requireFreePort } from './port.mjs';
 import { repositoryRoot, runToolMain } from './process.mjs';
 import { ensureDependencies, requireSupportedNodeVersion } from './setup.mjs';
@@ -15,7 +15,7 @@ await runToolMain(async () => {
   await ensureDependencies();
   await compileTypeScript('signaling-server');
   if (!wantsHelp) await bundleClient();
-  await runInCurrentProcess('signaling-server/dist/src/main.js', [
+  await runProgramInThisNodeProcess('signaling-server/dist/src/main.js', [
     '--static',
     path.join(repositoryRoot, 'client', 'dist'),
     ...args,

@@ -12,8 +12,8 @@ const peerParts = path.join(import.meta.dirname, 'src/mesh/browser/simple-peer-p
 const noDebug = path.join(import.meta.dirname, 'src/mesh/browser/no-debug.ts');
 
 /**
- * Writes gzipped copies of the built files for the server to send, because a whole class loads the page at
- * once through one access point.
+ * Writes gzipped copies of the built files for the server to send. Size matters because a whole class loads
+ * the page at once over one Wi-Fi access point.
  */
 const gzip: Plugin = {
   name: 'gzip',

@@ -4,14 +4,17 @@ import { hidePages, launchBrowserWithBackgroundTabs, openPageInRoom } from './su
 import { test } from './support/live.js';
 
 /**
- * How long the hidden tabs are observed, in milliseconds of cluster time. A hidden page gets only five timer
- * callbacks in that time.
+ * How long the test observes the background tabs, in milliseconds. The browser throttles such tabs to five
+ * timer callbacks in that time.
  */
 const observedMs = 5_000;
 
 const statusOf = (page: Page) => page.evaluate(() => window.quorate.status());
 
-/** Returns the cluster time of the last input event that the page's protocol process received. */
+/**
+ * Returns the time, on the cluster's clock, at which the page's node last handled an input such as a message
+ * or a timer.
+ */
 const clusterMs = (page: Page) =>
   page.evaluate(async () => (await window.quorate.inputs()).events.at(-1)?.now ?? 0);
 

@@ -200,7 +200,7 @@ test.describe('invalid input in a room', () => {
       expect(await getHostTab(tabs).page.evaluate(() => window.quorate.history().length)).toBe(before);
     });
 
-    test('the API rejects invalid faults, invalid speeds, unknown nodes and an attempt to start a second run', async () => {
+    test('the API rejects each invalid request with a specific error code', async () => {
       const cases = [
         [`start({ protocol: 'raft' })`, 'already-running'],
         [`faults.set('cut')`, 'bad-fault'],

@@ -35,8 +35,8 @@ test.afterEach(async () => {
 });
 
 /**
- * Starts a protocol whose voters are the first three tabs and the nodes in `more`. The other tabs take part
- * as non-voters.
+ * Starts a broadcast protocol in all tabs. The first three tabs and the nodes in `more` are its core nodes,
+ * which the API calls voters.
  */
 async function start(protocol: string, options: string, ...more: readonly string[]): Promise<void> {
   const voters = [...(await Promise.all(tabs.slice(0, 3).map((tab) => tab.id()))), ...more];
@@ -51,7 +51,7 @@ for (const [protocol, options] of [
   ['best-effort', '{}'],
   ['reliable', '{"uniform": true, "fifo": true}'],
 ] as const) {
-  test(`${protocol} broadcast delivers each message exactly once in every tab, whether or not its sender is a voter`, async () => {
+  test(`${protocol} broadcast delivers each message exactly once in every tab, whichever tab sends it`, async () => {
     await start(protocol, options);
     const [first, last] = [getItemOrThrow(tabs, 1), getItemOrThrow(tabs, 3)];
     const id = await broadcast(first, 'from a voter');
@@ -123,7 +123,7 @@ function suspectedBy(tab: Tab): Promise<string[]> {
   });
 }
 
-test('a frozen sender is suspected of having crashed although its links stay up, so other nodes relay its messages @full', async ({
+test('when a sender freezes, the other nodes suspect it and relay its messages @full', async ({
   launchOptions,
   server,
 }) => {

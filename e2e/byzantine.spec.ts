@@ -78,8 +78,9 @@ async function countDistinctStates(among: readonly Tab[]): Promise<number> {
 }
 
 /**
- * Commits a command from each of these tabs and waits until their stores agree. An equivocating primary can
- * leave one replica behind until the next checkpoint, so more commands are submitted while waiting.
+ * Commits a command from each of these tabs and waits until their stores agree.
+ * It keeps submitting commands meanwhile, because a replica that was misled by the primary only catches up at
+ * the next checkpoint.
  */
 async function commit(among: readonly Tab[], value: string): Promise<void> {
   const put = async (tab: Tab): Promise<void> => {
@@ -110,7 +111,7 @@ async function waitForProof(among: readonly Tab[], byzantineNode: string): Promi
 const byzantineNodesKnownTo = async (tab: Tab): Promise<unknown> =>
   (await tab.room()).byzantineNodes.map(({ node, strategy, revealed }) => [node, strategy, revealed]);
 
-test('with an equivocating PBFT primary, correct nodes still agree and obtain evidence, but do not see its strategy until it is revealed @full', async ({
+test('correct nodes still agree when the PBFT primary equivocates, and obtain evidence against it @full', async ({
   browser,
   server,
 }) => {
@@ -203,7 +204,7 @@ test('reliable broadcast: an equivocating sender causes two payloads for one mes
   await expect(page.getByRole('dialog')).toContainText('the content of its broadcast 1');
 });
 
-test('a student can make their own node Byzantine while permitted, but no other node @full', async ({
+test("with the host's permission, a student can make only their own node Byzantine @full", async ({
   browser,
   server,
 }) => {
@@ -230,7 +231,7 @@ test('a student can make their own node Byzantine while permitted, but no other 
   expect(ada).not.toBe(jun);
 });
 
-test('a student can select Byzantine strategies for their node, reveal them to the class, stop them and select new ones @full', async ({
+test("a student can start, reveal and stop their own node's Byzantine behaviour in the UI @full", async ({
   browser,
   server,
 }) => {
@@ -258,7 +259,7 @@ test('a student can select Byzantine strategies for their node, reveal them to t
   await expect(disc).toBeVisible();
 });
 
-test('isolating the primary from the UI does not cancel the strategy of an unrevealed Byzantine node @full', async ({
+test('a secretly Byzantine node stays Byzantine when the primary is isolated from the UI @full', async ({
   browser,
   server,
 }) => {
@@ -277,7 +278,7 @@ test('isolating the primary from the UI does not cancel the strategy of an unrev
     await expect.poll(() => byzantineNodesKnownTo(tab)).toEqual([[jun, 'replay', true]]);
 });
 
-test('a silent Byzantine node stays silent after a restart, and a spectator tab cannot see that it is Byzantine @full', async ({
+test('a Byzantine node that withholds its messages keeps doing so after a restart @full', async ({
   browser,
   server,
 }) => {
@@ -295,8 +296,8 @@ test('a silent Byzantine node stays silent after a restart, and a spectator tab 
   await expect.poll(async () => (await byzantineNode.status()).running).toBe(true);
   await commit(getOtherTabs(tabs, byzantineNode), 'without it');
   /**
-   * Counts the trace events of this type that the Byzantine node's PBFT replica has recorded since it
-   * crashed.
+   * Counts the messages that the Byzantine node has received (`delivered`) or sent since it crashed,
+   * according to its trace.
    */
   const count = (type: 'delivered' | 'sent'): Promise<number> =>
     byzantineNode.page.evaluate(
@@ -316,7 +317,9 @@ test('a silent Byzantine node stays silent after a restart, and a spectator tab 
   await commit(tabs, 'with it');
 });
 
-/** Returns whether the strategy signs conflicting messages. The other strategies leave no evidence. */
+/**
+ * Returns whether this Byzantine strategy signs conflicting messages. The other strategies leave no evidence.
+ */
 const isProvable = (strategy: ByzantineStrategy): boolean =>
   ['equivocating', 'corrupt-digest', 'targeted', 'random'].includes(strategy);
 
@@ -336,9 +339,11 @@ for (const role of ['primary', 'backup'] as const) {
         for (let i = 0; i < 4; i += 1) await commit(correct, `${strategy} ${i}`);
         if (isProvable(strategy)) await waitForProof(correct, byzantineNode);
         // A lone colluder follows the protocol, so no node can have evidence against it.
-        if (strategy === 'colluding')
-          for (const tab of correct)
-            expect(await tab.page.evaluate(() => window.quorate.evidence())).toEqual([]);
+        if (strategy === 'colluding') {
+          const evidenceOfThisRun = () =>
+            window.quorate.evidence().filter(({ run }) => run === window.quorate.status().run);
+          for (const tab of correct) expect(await tab.page.evaluate(evidenceOfThisRun)).toEqual([]);
+        }
         await stop();
       });
     }
@@ -347,7 +352,7 @@ for (const role of ['primary', 'backup'] as const) {
 
 const seven = ['ada', 'jun', 'minji', 'sora', 'theo', 'uma', 'vera'];
 
-test("the cluster commits with the primary's tab closed and another node Byzantine, and the closed tab catches up when reopened @full", async ({
+test("PBFT keeps committing when the primary's tab is closed and another node is Byzantine @full", async ({
   browser,
   server,
 }) => {

@@ -6,8 +6,8 @@ import { getHostTab, getItemOrThrow, openRoom, openTab, waitForJoin } from './su
 const phone = { width: 390, height: 844 };
 
 /**
- * Checks that the evidence dialog shows the two conflicting statements side by side, one line each, within
- * the window.
+ * Checks the layout of the dialog that shows evidence of equivocation. The two conflicting messages must
+ * appear side by side, one line each, within the window.
  */
 async function expectReadableEvidence(page: Page): Promise<void> {
   const dialog = page.getByRole('dialog');
@@ -21,7 +21,7 @@ async function expectReadableEvidence(page: Page): Promise<void> {
   }
 }
 
-test("two colluding Byzantine nodes, controlled from students' phones, violate agreement, and the projector view keeps showing the violation @full", async ({
+test('the projector view shows an agreement violation when two students make their Byzantine nodes collude @full', async ({
   browser,
   server,
 }) => {

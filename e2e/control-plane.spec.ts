@@ -2,7 +2,11 @@ import { expect, type Page } from '@playwright/test';
 import { createSigner } from '../client/src/live/signatures.js';
 import { createObserverIdentity } from '../client/src/node/index.js';
 import { createRoomDocument, type RoomDocument } from '../client/src/room/document/document.js';
-import { type SignedDocument, type Signer, signFirstVersion } from '../client/src/room/document/signed.js';
+import {
+  type SignedDocument,
+  type Signer,
+  signFirstDocumentVersion,
+} from '../client/src/room/document/signed.js';
 import { HostileTab } from './support/hostile.js';
 import { test } from './support/live.js';
 import {
@@ -126,7 +130,7 @@ test('student permissions are enforced both in the UI and by the tab that receiv
   expect(await ada.room()).toMatchObject({ studentPermissions: 'everything', rejectedUpdates: [] });
 });
 
-test('a tab rejects room settings that are forged, signed by another host or replayed, and both it and the sender see why @full', async ({
+test('a tab rejects room settings that are forged, replayed or signed by another host @full', async ({
   context,
   server,
 }) => {
@@ -196,10 +200,7 @@ test.describe('the invite link', () => {
     expect(await misled.status()).toMatchObject({ run: null });
   });
 
-  test('is rejected if the host key in it is truncated, because a short key would match too many hosts', async ({
-    context,
-    server,
-  }) => {
+  test("is rejected if the host's key in it has been truncated", async ({ context, server }) => {
     const page = await context.newPage();
     await page.goto(`${server.url}/?room=maple-otter-42&name=lea&key=abcd`);
     await expect(page.getByRole('alert')).toContainText('host key in this link is incomplete');
@@ -308,7 +309,7 @@ async function signer(): Promise<Signer> {
 
 function signNewRoom(by: Signer, document: RoomDocument): Promise<SignedDocument> {
   return new Promise((resolve, reject) =>
-    signFirstVersion(by, document, (version) =>
+    signFirstDocumentVersion(by, document, (version) =>
       version === null ? reject(new Error('not signed')) : resolve(version.signed),
     ),
   );

@@ -176,7 +176,7 @@ test('slow motion slows cluster time and adds a transit delay to every message',
   expect(Math.max(...waits)).toBeLessThanOrEqual(25);
 });
 
-test('in slow motion at 0.1 times real time, a follower waits for the full election timeout measured on the slowed clock @full', async () => {
+test("at one-tenth speed, a follower's election timeout lasts ten times as long in real time @full", async () => {
   const leader = await waitForLeader(tabs);
   const [others, id] = [getOtherTabs(tabs, leader), await leader.id()];
   const { epoch } = await leader.status();
@@ -197,7 +197,7 @@ test('in slow motion at 0.1 times real time, a follower waits for the full elect
 
 for (const kind of ['drop', 'delay', 'duplicate'] as const) {
   const tag = kind === 'drop' ? '' : ' @full';
-  test(`a ${kind} fault from the leader to a follower is applied and recorded in the trace, and the cluster keeps working${tag}`, async () => {
+  test(`the cluster keeps working with a ${kind} fault on the link from the leader to a follower${tag}`, async () => {
     const leader = await waitForLeader(tabs);
     const follower = getItemOrThrow(getOtherTabs(tabs, leader), 0);
     const [from, to] = [await leader.id(), await follower.id()];

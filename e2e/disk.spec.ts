@@ -120,9 +120,7 @@ test('treats an IndexedDB disk in an older format as absent', async ({ call, pag
   expect(await call('open', 1, 'indexeddb', 'node', null)).toBe('indexeddb created');
 });
 
-test('opening a disk that should already exist fails with a `lost` error if it is missing, instead of creating a new one', async ({
-  call,
-}) => {
+test("opening an existing node's disk fails with a `lost` error if the disk is missing", async ({ call }) => {
   for (const kind of ['opfs', 'indexeddb'] as const) {
     expect(await call('open', 1, kind, 'node', null, true)).toBe('lost');
     expect(await call('hasDisk', 'node')).toBe(false);
@@ -155,7 +153,7 @@ test('an OPFS disk stays locked until the worker that opened it is killed', asyn
   expect(await waiting).toBe('opfs found');
 });
 
-test("an IndexedDB disk rejects a worker's writes after another worker opens it with a higher generation number", async ({
+test("an IndexedDB disk rejects the old worker's writes once a worker with a higher generation number opens it", async ({
   call,
 }) => {
   expect(await call('open', 1, 'indexeddb', 'node', 4)).toBe('indexeddb created');
@@ -168,7 +166,7 @@ test("an IndexedDB disk rejects a worker's writes after another worker opens it 
   expect(await call('keys', 2)).toEqual(['before', 'after']);
 });
 
-test("an IndexedDB disk rejects a worker's writes after another worker opens it with the same generation number", async ({
+test("an IndexedDB disk rejects the old worker's writes once a worker with an equal generation number opens it", async ({
   call,
 }) => {
   await call('open', 1, 'indexeddb', 'node', 4);

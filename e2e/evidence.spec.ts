@@ -17,8 +17,8 @@ import {
 const hex = (text: string): Buffer => Buffer.from(text, 'hex');
 
 /**
- * Verifies evidence as described in docs/evidence.md: the sender's key must have signed two different
- * statements.
+ * Verifies evidence of equivocation as described in docs/evidence.md: the sender's key must have signed two
+ * conflicting messages.
  */
 function verifyEvidence({ sender, publicKey, statements }: SignedEvidence): boolean {
   const id = createHash('sha256').update(hex(publicKey)).digest().subarray(0, 16);
@@ -126,7 +126,7 @@ test('PBFT: every tab obtains verifiable signed evidence against an equivocating
   expect((await waitForEvidence(last, byzantineNode)).kind).toBe('signed');
 });
 
-test('Raft: an equivocating leader is detected by comparing what two followers received, but the unsigned messages are not proof @full', async ({
+test('Raft: followers detect an equivocating leader, but cannot prove it because messages are unsigned @full', async ({
   server,
 }) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji']);

@@ -10,14 +10,13 @@ const tabCount = 40;
 const voterCount = 5;
 const closedCount = 10;
 /**
- * Number of tabs that open or broadcast concurrently. A page that starts, or connects to five voters,
- * occupies a core for a second.
+ * Number of tabs that open or broadcast at the same time. It is small because either step can occupy a CPU
+ * core for a second.
  */
 const batch = 4;
 /**
- * Timeouts long enough that CPU load does not cause elections with twenty tabs per core. The test runs at
- * real-time speed, because slow motion animates every message in all forty tabs, which alone would saturate
- * the cores.
+ * Long timeouts, so that the CPU load of forty tabs does not cause elections.
+ * Slow motion would stretch the timeouts too, but its animations would saturate the CPU.
  */
 const longTimeouts = {
   electionTimeoutMinMs: 6_000,
@@ -79,8 +78,8 @@ async function countReachableFromFirst(pages: readonly Page[]): Promise<number> 
 }
 
 /**
- * Waits until every tab knows the current links of every other tab. Tabs gossip their links, so this shows
- * that a room broadcast from any tab reaches all of them.
+ * Waits until gossip has spread every tab's current list of links to all other tabs, which shows that the
+ * overlay is connected.
  */
 async function waitForGossipConvergence(pages: readonly Page[]): Promise<void> {
   const knownLinks = (page: Page) =>
@@ -97,15 +96,15 @@ async function waitForGossipConvergence(pages: readonly Page[]): Promise<void> {
 }
 
 /**
- * Picks four of the pages, including one voter. Each page takes about ten seconds to connect to the voters,
- * so using all forty would take minutes.
+ * Picks four of the pages, one of which is a voting node. Testing all forty would take minutes, because each
+ * needs about ten seconds to connect to the voters.
  */
 const sampleOfFour = (pages: readonly Page[]): Page[] =>
   [0, 1, 2, 3].map((quarter) => getItemOrThrow(pages, 1 + Math.floor((quarter * (pages.length - 1)) / 4)));
 
 /**
- * Broadcasts one message through the log from each page in `from`, then waits until each page in `to` has a
- * commit index that covers them.
+ * Broadcasts one message through the replicated log from each page in `from`. Then waits until each page in
+ * `to` sees them as committed.
  */
 async function broadcastFromAll(from: readonly Page[], about: string, to: readonly Page[]): Promise<void> {
   const words = from.map((_, i) => `${about} ${i}.`);
@@ -143,7 +142,7 @@ class StepTimer {
   }
 }
 
-test('@full forty tabs with five voters stay connected when the server is killed, ten tabs close and a link is lost', async ({
+test('@full a room of forty tabs stays connected after losing the server, ten tabs and a link', async ({
   launchOptions,
 }) => {
   test.setTimeout(20 * 60_000);

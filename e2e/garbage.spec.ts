@@ -33,7 +33,7 @@ test.afterAll(() => context.close());
 
 type Workload = (count: number) => Promise<void>;
 
-/** Returns the next non-hostile tab in round-robin order. */
+/** Returns the next well-behaved tab in round-robin order, leaving out the one that sends garbage. */
 const nextCorrectTab = (count: number): Tab => getItemOrThrow(correct, count % correct.length);
 
 const writeAndRead: Workload = async (count) => {

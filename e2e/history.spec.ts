@@ -44,8 +44,8 @@ class WorkloadClient {
   }
 
   /**
-   * Starts the client under a new process name for the operation history. The old name cannot be reused,
-   * because its last operation may have an unknown outcome.
+   * Starts the client under a new name in the history that is checked for linearizability. The old name
+   * cannot be reused, because its last operation may never have completed.
    */
   start(): void {
     this.#incarnation += 1;

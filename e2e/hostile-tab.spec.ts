@@ -19,8 +19,8 @@ async function openWithHostile(context: BrowserContext, origin: string) {
 }
 
 /**
- * Waits until the hostile tab's console logs that a peer rejected its data plane or control plane message
- * with the error `code`.
+ * Waits until the hostile tab logs that a peer rejected its message with the error `code`. `plane` says
+ * whether it was a protocol message or a room control message.
  */
 async function expectRejectionLogged(eve: HostileTab, plane: string, code: string): Promise<void> {
   await expect
@@ -39,7 +39,7 @@ const message: Frame = {
   body: null,
 };
 
-test('a tab that sends an invalid protocol frame is sent the reason for the rejection, and shows a version mismatch on screen', async ({
+test('a tab that sends an invalid protocol message learns why its peer rejected it', async ({
   context,
   server,
 }) => {
@@ -54,7 +54,7 @@ test('a tab that sends an invalid protocol frame is sent the reason for the reje
   await expect(eve.page.getByRole('alert')).toContainText('runs a different version');
 });
 
-test('a tab that sends an invalid room control message is sent the reason for the rejection, and shows a version mismatch on screen @full', async ({
+test('a tab that sends an invalid room control message learns why its peer rejected it @full', async ({
   context,
   server,
 }) => {
@@ -123,7 +123,7 @@ test('invalid events in a trace batch are dropped individually, and the cluster 
   await expect.poll(() => appliedOf(correct)).toBeGreaterThan(0);
 });
 
-test('a frame with the maximum logical clock value does not stop nodes from sending @full', async ({
+test('nodes keep sending after they receive a message with the largest possible logical clock value @full', async ({
   context,
   server,
 }) => {

@@ -11,7 +11,7 @@ import {
   waitForStoresToAgree,
 } from './support/tabs.js';
 
-test('two tabs with the same name and a duplicated tab are three distinct voters @full', async ({
+test('tabs that share a name, including a duplicated tab, become distinct nodes @full', async ({
   context,
   server,
 }) => {

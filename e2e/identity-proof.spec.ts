@@ -5,7 +5,7 @@ import { interceptSignaling } from './support/malicious-server.js';
 import { ManInTheMiddle } from './support/man-in-the-middle.js';
 import { getHostTab, openRoom, openTab, type Tab, waitForFullMesh, waitForJoin } from './support/tabs.js';
 
-test('a man-in-the-middle attack by the server is detected and reported, and the two tabs connect through a third @full', async ({
+test('two tabs detect a man-in-the-middle attack by the server and connect through a third tab instead @full', async ({
   context,
   server,
 }) => {
@@ -40,7 +40,7 @@ test('a man-in-the-middle attack by the server is detected and reported, and the
   await expect(alertOf(ada.page)).toHaveCount(0);
 });
 
-test('when the signaling server connects a tab to a different tab than the one it asked for, both tabs detect and report it', async ({
+test('both tabs report it when the signaling server connects one of them to the wrong peer', async ({
   context,
   server,
 }) => {

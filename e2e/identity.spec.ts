@@ -42,8 +42,8 @@ const identityOf = (page: Page) => createHarnessCaller<IdentityHarness>(page)('c
 
 for (const origin of origins) {
   /**
-   * Tag that moves a test to the full suite when it runs on plain HTTP. There, tabs have no Web Locks and
-   * must wait for a lease on an identity to expire, which is slow.
+   * Tag that moves a test to the full suite on plain HTTP, where it is slow. Without Web Locks, a tab can
+   * only take over a node's identity after the previous tab's lease expires.
    */
   const slow = origin === 'plain http' ? ' @full' : '';
   test.describe(`on ${origin}`, () => {
@@ -140,7 +140,9 @@ for (const origin of origins) {
       expect(await identityOf(page)).toMatchObject({ nodeId: back.nodeId, origin: 'returning' });
     });
 
-    test('the link of a newly opened room restores the node that opened it @full', async ({ profile }) => {
+    test('reopening the URL of a new room restores the node that created the room @full', async ({
+      profile,
+    }) => {
       const context = await profile.context();
       const page = await context.newPage();
       await page.goto(origin === 'plain http' ? server.plainUrl : server.url);

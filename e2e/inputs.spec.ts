@@ -8,8 +8,8 @@ import { getOtherTabs, openRoom, startRaft, type Tab, waitForStoresToAgree } fro
 const names = ['ada', 'jun', 'minji'];
 
 /**
- * Fetches the inputs that a protocol instance recorded in a tab. They are transferred as JSON text that
- * preserves bytes and non-finite numbers.
+ * Fetches the inputs that a tab's protocol server or client (`instance`) has recorded for replay. Byte arrays
+ * and non-finite numbers are encoded specially, because JSON would lose them.
  */
 async function fetchInputRecording(tab: Tab, instance: string): Promise<InputRecording> {
   const text = await tab.page.evaluate(async (name) => {

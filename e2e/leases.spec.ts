@@ -3,7 +3,7 @@ import { openPanel } from './support/cluster-view.js';
 import { test } from './support/live.js';
 import { generousRaftTimeouts, getHostTab, openRoom, startRun } from './support/tabs.js';
 
-test('Multi-Paxos: a leader with a slow clock serves a stale read, and the UI polls the class about it and explains it @full', async ({
+test('Multi-Paxos: a leader with a slow clock serves a stale read, which the UI explains @full', async ({
   context,
   server,
 }) => {

@@ -55,7 +55,7 @@ test('a link opens when either side requests it and closes when it is released',
   await expect.poll(() => b.entries('down')).toMatchObject([{ peer: 'a', reason: 'released' }]);
 });
 
-test('frames of all sizes arrive intact and in order on every priority lane of a link', async ({
+test('frames of all sizes arrive intact and in order at every priority level of a link', async ({
   context,
 }) => {
   const [a, b] = await openPair(context);
@@ -77,7 +77,7 @@ test('frames of all sizes arrive intact and in order on every priority lane of a
   expect(await a.call('send', 'nobody', 'bulk', 1, 1)).toBe('no-link');
 });
 
-test('a frame on the high-priority protocol lane overtakes frames sent earlier on the bulk lane', async ({
+test('a high-priority protocol frame overtakes low-priority bulk frames that were sent earlier', async ({
   context,
 }) => {
   const [a, b] = await openPair(context);
@@ -95,9 +95,7 @@ test('a frame on the high-priority protocol lane overtakes frames sent earlier o
   expect(lanes.indexOf('control')).toBeLessThan(lanes.indexOf('protocol'));
 });
 
-test("sending returns `overflow` when a lane's queue is full, and the frames already queued are still delivered @full", async ({
-  context,
-}) => {
+test("sending returns `overflow` when the link's send queue is full @full", async ({ context }) => {
   const [a, b] = await openPair(context);
   const outcomes: readonly string[] = await a.page.evaluate(() =>
     Array.from({ length: 24 }, (_, name) =>

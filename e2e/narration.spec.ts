@@ -4,16 +4,12 @@ import { useSimulatedRoom } from './support/simulated-room.js';
 
 const open = useSimulatedRoom();
 
-test('the headline names the leader and crashed nodes, and the timeline can go back to each event @full', async ({
-  page,
-}) => {
+test('the status headline names the leader and the crashed nodes @full', async ({ page }) => {
   await open(page, 'slow=10&commands=0');
   const narration = page.getByRole('region', { name: 'Narration' });
   const headline = narration.getByRole('heading');
   await page.getByRole('button', { name: 'Crash the leader' }).click();
-  await expect(headline).toHaveText(
-    'the status headline names the leader and crashed nodes, and the timeline can rewind the view to each event @full',
-  );
+  await expect(headline).toHaveText('The leader, Ada, has crashed.');
   await getResumeButton(page).click();
   await expect(headline).toHaveText(/^(?!Ada).* is the leader\.$/);
   const leads = await headline.innerText();
@@ -74,7 +70,7 @@ test('during a partition, each side shows whether it has a quorum, and the histo
   await expect(branches).toHaveCount(0);
 });
 
-test('a scenario button causes a split vote and offers to poll the class on which node will win @full', async ({
+test('the split vote scenario offers a classroom poll on which node will win the election @full', async ({
   page,
 }) => {
   await open(page, 'tabs=5&slow=20&commands=0');

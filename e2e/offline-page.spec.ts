@@ -7,8 +7,8 @@ import { quorateVersion } from '@quorate/shared/core';
 import { challengeNames, challenges, createChallengeSetup } from '../client/src/challenges/index.js';
 import {
   failingAttempts,
+  failureReasonsWithoutTraceEvent,
   referenceSolutions,
-  verdictReasonsWithoutTraceEvent,
 } from '../client/src/challenges/testing/solutions.js';
 import { startFirefox } from './support/firefox.js';
 import { repositoryRoot } from './support/root.js';
@@ -64,7 +64,7 @@ test('the offline page opens from a file, and a challenge can be solved with its
   expect(errors).toEqual([]);
 });
 
-test('in a sandboxed iframe, the Copy button falls back to copying selected text, and shows an error if that fails too', async ({
+test('the Copy button falls back to copying a text selection when a sandboxed iframe blocks the clipboard', async ({
   page,
 }) => {
   const html = await readFile(new URL(file), 'utf8');
@@ -103,7 +103,7 @@ test('shows a notice when JavaScript is disabled, as in a file preview', async (
 });
 
 for (const name of challengeNames)
-  test(`clicking the solution's buttons in order solves the challenge ${name} @full`, async ({ page }) => {
+  test(`following the published solution solves the challenge ${name} @full`, async ({ page }) => {
     await page.goto(`${file}?challenge=${name}&name=Minji`);
     const moves: readonly string[] = createChallengeSetup(challenges[name], 'Minji').challenge.moves.map(
       (move) => move.name,
@@ -125,7 +125,7 @@ for (const name of challengeNames)
       (move) => move.name,
     );
     for (const [, because, ...moves] of failingAttempts[name]) {
-      if (verdictReasonsWithoutTraceEvent.has(because)) continue;
+      if (failureReasonsWithoutTraceEvent.has(because)) continue;
       await page.goto(
         `${file}?challenge=${name}&name=Minji&moves=${moves.map((move) => all.indexOf(move)).join('.')}`,
       );
@@ -161,21 +161,19 @@ test('the quiz resumes from the URL and warns if another version of Quorate crea
   await expect(page).toHaveURL(/answers=no\.no\.[a-z]+&/);
 });
 
-test('a challenge shows log values as plain text, without the buttons that hide user-supplied text in a live room', async ({
-  page,
-}) => {
+test('log values in a challenge have no buttons for redacting them', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await page.goto(`${file}?challenge=staleRead&moves=0`);
   await expect(page.getByRole('region', { name: 'Replicated log' }).getByText('pizza')).toBeVisible();
   await expect(page.getByRole('button', { name: 'pizza', exact: true })).toHaveCount(0);
 });
 
-test('the playground branches from an earlier time, keeps the original branch and stores both in the URL @full', async ({
+test('the playground can fork a simulation at an earlier time and keeps both branches in the URL @full', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await page.goto(`${file}?tabs=3`);
-  await page.getByRole('button', { name: /^Start/ }).click();
+  await page.getByRole('button', { name: 'Start Raft' }).click();
   await page.getByRole('button', { name: 'Crash the leader' }).click();
   await expect(
     page.getByRole('heading', { name: /has crashed|started PreVote|became a candidate/ }),
@@ -208,9 +206,7 @@ test('opening a truncated URL shows instructions, and the rest of the page still
   }
 });
 
-test('the page displays, saves and reopens a recorded trace, and keeps it on screen when an invalid file is opened', async ({
-  page,
-}) => {
+test('the page can save a recorded trace and open it again', async ({ page }) => {
   const errors: Error[] = [];
   page.on('pageerror', (error) => errors.push(error));
   const scenario = 'cluster 3 raft\nrun until leader\ncall leader as old\ncrash old\nexpect old is up';

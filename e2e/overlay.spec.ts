@@ -6,8 +6,8 @@ import { getHostTab, getItemOrThrow, hasDeliveredMessages, openTab, type Tab } f
 
 const voterCount = 5;
 /**
- * Timeouts long enough that CPU load does not cause elections with this many tabs. The test runs at real-time
- * speed, because slow motion renders more frames and all tabs share one machine.
+ * Long timeouts, so that the CPU load of this many tabs does not cause elections.
+ * Slow motion would stretch the timeouts too, but its animations would add to the load.
  */
 const longTimeouts = { electionTimeoutMinMs: 3_000, electionTimeoutMaxMs: 6_000, heartbeatMs: 750 } as const;
 /** Maximum number of overlay links per tab. A voter also has links to the other voters. */

@@ -125,7 +125,7 @@ if (canCreateNetworkNamespaces()) {
     });
 
   for (const protocol of ['reliable', 'gossip']) {
-    test(`${protocol}: in a real network partition the sides deliver different messages, and all nodes have all of them after it heals @full`, async ({
+    test(`${protocol}: after a real network partition heals, all nodes deliver the messages from both sides @full`, async ({
       server,
       launchOptions,
     }) => {

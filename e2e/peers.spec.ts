@@ -41,7 +41,7 @@ test('with the server killed, a lost link is restored by signaling through other
   await waitForStoresToAgree(tabs);
 });
 
-test('with signaling stopped, commits continue, lost links are restored and pages are served, but new tabs wait @full', async ({
+test("while the server's signaling is stopped, the cluster keeps working but new tabs cannot join @full", async ({
   context,
   server,
 }) => {

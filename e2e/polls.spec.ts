@@ -10,16 +10,16 @@ const names =
 const phone = { width: 390, height: 844 };
 
 /**
- * Waits until the headline names a leader. An overloaded machine may cause another election, which is slow
- * with two nodes in slow motion.
+ * Waits until the status headline names a leader. This can take long, because an overloaded machine may cause
+ * a second election in slow motion.
  */
 const expectLeaderHeadline = async (page: Page): Promise<void> =>
   expect(headingOf(page)).toHaveText(/ is the leader\.$/, { timeout: 60_000 });
 const headingOf = (page: Page) => page.getByRole('heading', { level: 1 });
 
 /**
- * Brings the page to the front and clicks a button. A covered page renders once a second, and a click waits
- * for two frames.
+ * Brings the page to the front and clicks a button. Clicking in a background page would be slow, because it
+ * renders only once a second.
  */
 async function press(page: Page, name: string | RegExp, exact = false): Promise<void> {
   await page.bringToFront();
@@ -29,7 +29,7 @@ async function press(page: Page, name: string | RegExp, exact = false): Promise<
 /** Matches the headline just after the leader has crashed, when a node may already be requesting votes. */
 const crashed = /^The leader, .+, has crashed\.$| started PreVote\.$| became (a candidate|candidates)\.$/;
 
-test('after the leader crashes, the run pauses so that the class can guess the next leader, and the election then reveals the answer', async ({
+test('after the leader crashes, the cluster pauses for a poll in which students predict the next leader', async ({
   context,
   server,
 }) => {

@@ -38,7 +38,7 @@ test('five tabs with the default timeouts elect one leader and end with identica
 });
 
 for (const protocol of ['raft', 'multi-paxos'])
-  test(`${protocol}: closing the leader's tab elects a new leader, and the reopened tab catches up as the same node${protocol === 'raft' ? '' : ' @full'}`, async ({
+  test(`${protocol}: a new leader is elected when the leader's tab closes, and that tab catches up when reopened${protocol === 'raft' ? '' : ' @full'}`, async ({
     context,
     server,
   }) => {
@@ -130,7 +130,7 @@ test('a new run starts with an empty store and an empty history @full', async ({
   expect(lines).toEqual(['get invoke', 'get ok']);
 });
 
-test('the default voters are the tabs in the order in which they joined, regardless of their clocks @full', async ({
+test("by default, the voters are ordered by when their tabs joined, even if the tabs' clocks disagree @full", async ({
   context,
   server,
 }) => {

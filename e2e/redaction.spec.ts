@@ -20,8 +20,8 @@ const userTexts = [
 ];
 
 /**
- * Matches the app's own input hint, which contains the sample user text "say hello" but must not count as
- * leaked user content.
+ * Matches the app's own help text. It happens to contain "say hello", which users also type in the demos, so
+ * the search for unredacted user text must skip it.
  */
 const helpText = /say hello(?=: atomic broadcast|$)/;
 
@@ -90,8 +90,8 @@ async function visitAllScreens(page: Page): Promise<void> {
 }
 
 /**
- * Opens the named demo case in each viewer role, and returns the elements that still show text that the host
- * has hidden.
+ * Opens a demo scenario as each kind of viewer, and returns the elements that still show text that should be
+ * redacted.
  */
 async function findLeaks(page: Page, name: string, roles: readonly ViewerRole[]): Promise<readonly string[]> {
   const leaks: string[] = [];
@@ -142,9 +142,7 @@ test("only user-supplied text can be hidden, not the app's own text or a poll's 
   await expect(heading.getByRole('button')).toHaveCount(0);
 });
 
-test("text that the host has hidden appears on none of the host's screens in the two-leaders demo", async ({
-  page,
-}) => {
+test("redacted text appears on none of the host's screens in the demo with two leaders", async ({ page }) => {
   expect(await findLeaks(page, 'two-leaders', ['host'])).toEqual([]);
 });
 

@@ -2,7 +2,7 @@ import { expect } from '@playwright/test';
 import { test } from './support/live.js';
 import { getHostTab, getItemOrThrow, openRoom } from './support/tabs.js';
 
-test('a node that was down when the previous run stopped takes part in the next run, even if its protocol code loads slowly @full', async ({
+test('a node that crashed in the previous run joins the next run, even if its code loads slowly @full', async ({
   context,
   server,
 }) => {

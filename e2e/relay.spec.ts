@@ -52,7 +52,7 @@ test("a browser without WebRTC shows an error if the server's relay is off @full
   }
 });
 
-test('a link relayed by the server survives a server restart and a signaling pause, but closes as soon as its tab closes @full', async ({
+test('a link relayed by the server stays open through server interruptions, until its tab closes @full', async ({
   context,
 }) => {
   await context.addInitScript(disableWebRtc);
@@ -91,8 +91,8 @@ const flipped = (bytes: Buffer): Buffer =>
   Buffer.from(bytes.map((byte, at) => (at === 20 ? byte ^ 1 : byte)));
 
 /**
- * The ways in which a malicious server tampers with every fifth relayed packet, each with the problem that
- * the tab should record and the text that it should show.
+ * The ways in which a malicious server tampers with relayed packets in these tests. Each comes with the
+ * problem that the tab should record and the warning that it should show.
  */
 const tamperings: readonly (readonly [
   action: string,

@@ -83,7 +83,7 @@ const makeByzantine = (byzantineNodes: readonly string[], strategy: 'colluding' 
     byzantineNodes.map((node) => ({ node, strategy })),
   );
 
-test('when two of four PBFT replicas collude, each correct tab shows the violation, its location and evidence against both @full', async ({
+test('when two of four PBFT replicas collude, each correct tab shows the safety violation with evidence @full', async ({
   browser,
   server,
 }) => {
@@ -115,7 +115,7 @@ test('when two of four PBFT replicas collude, each correct tab shows the violati
   await expect(page.getByRole('button', { name: 'Back to now' }).first()).toBeVisible();
 });
 
-test('an equivocating Raft leader violates state machine safety, and followers name it as the cause only after it is revealed as Byzantine @full', async ({
+test('an equivocating Raft leader causes a violation of state machine safety, which the followers show @full', async ({
   browser,
   server,
 }) => {

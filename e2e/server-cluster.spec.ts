@@ -10,7 +10,7 @@ import { openTab, waitForLinks } from './support/tabs.js';
  */
 const slow = { electionTimeoutMinMs: 4000, electionTimeoutMaxMs: 8000, heartbeatMs: 1000 } as const;
 
-test('tabs without WebRTC commit commands across two signaling servers, also after a server is killed and Redis restarts @full', async ({
+test('tabs that relay through two signaling servers keep committing after a server is killed and Redis restarts @full', async ({
   context,
 }) => {
   test.setTimeout(600_000);

@@ -85,7 +85,7 @@ test('step() can run until the next commit and then pause, without losing any co
   for (const command of commands) expect(await command).toMatchObject({ ok: true });
 });
 
-test('step() is rejected for guests, while the run is not paused, and for events that are not pending', async () => {
+test('step() rejects calls from guests, calls while the cluster is running, and events that are not pending', async () => {
   const [first, student] = [getHostTab(tabs), getItemOrThrow(tabs, 1)];
   const node = await student.id();
   expect(await codeOfStep(student, { until: 'vote' })).toBe('not-host');

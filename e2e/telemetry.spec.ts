@@ -11,8 +11,8 @@ import {
 } from './support/tabs.js';
 
 /**
- * Returns, for each node, the sequence numbers of its reports (the trace events used to check invariants)
- * that this tab has received in the current run, in order of receipt.
+ * Returns the sequence numbers of the invariant reports that this tab has received from each node, in order
+ * of receipt. An invariant report is a trace event used for safety checks.
  */
 function getReceivedReportNumbers(tab: Tab, nodes: readonly string[]): Promise<number[][]> {
   return tab.page.evaluate(
@@ -31,7 +31,7 @@ async function openWatcher(context: BrowserContext, origin: string, room: Tab): 
   return openTab(context, `${origin}/?room=${await room.code()}&watch=1`);
 }
 
-test('a spectator that joins late receives, in order, all trace events needed to check invariants, even those of a closed tab @full', async ({
+test('a spectator that joins late receives all trace events needed to check the invariants @full', async ({
   context,
   server,
 }) => {

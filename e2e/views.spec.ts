@@ -34,7 +34,7 @@ test('the cluster view shows the leader, a crash, and the recovery after faults 
   await expect(table.getByRole('row', { name: /^Ada .*follower/ })).toBeAttached();
 });
 
-test("the gossip view shows the overlay's links, the selected node's passive view and a broadcast's duplicate messages @full", async ({
+test('the gossip view shows the overlay network and how a broadcast spreads through it @full', async ({
   page,
 }) => {
   await open(page, 'protocol=gossip&tabs=9');
@@ -111,7 +111,7 @@ test('keyboard shortcuts pause the run and change the selected node, the languag
   await expect(page.getByRole('heading', { name: 'Cluster', exact: true })).toBeVisible();
 });
 
-test('the Space key pauses the run after a mouse click, but still activates a keyboard-focused button and types in a text field', async ({
+test('the Space key pauses the run, unless a text field or a keyboard-focused button needs it', async ({
   page,
 }) => {
   // Slow motion gives a busy machine time to pause before a new leader is elected.
@@ -255,9 +255,7 @@ test('the command box and the buttons do not move while messages are in flight @
   ).toBeInViewport({ ratio: 1 });
 });
 
-test('a tab whose node has crashed shows a crash notice, while the top bar still shows the room', async ({
-  page,
-}) => {
+test('a tab shows a crash notice when its node has crashed', async ({ page }) => {
   await open(page, 'slow=5#my-node');
   await page.getByRole('button', { name: 'Crash', exact: true }).click();
   await expect(page.getByRole('heading', { name: 'Your node has crashed' })).toBeVisible();
@@ -323,9 +321,7 @@ test('one button replaces a voter whose tab has closed @full', async ({ page }) 
   await expect(page.getByRole('button', { name: /^Replace/ })).toHaveCount(0);
 });
 
-test("guests see when the host has left, and a guest with the host's name sees why they are not the host @full", async ({
-  page,
-}) => {
+test("guests see a notice when the room's host has left @full", async ({ page }) => {
   await open(page, 'page=lobby&host=0');
   await page.evaluate(() => window.dev.sim.host.close());
   await expect(page.getByText('The host, Ada, is offline.')).toBeVisible({ timeout: 30_000 });
@@ -405,9 +401,7 @@ for (const [width, height, tag] of [
   });
 }
 
-test('a side panel does not shift the layout, stays open after a reload, and closes by toggle, Escape or Close @full', async ({
-  page,
-}) => {
+test('a side panel opens and closes without shifting the layout @full', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await open(page, 'slow=5');
   const places = () =>

@@ -14,7 +14,10 @@ import { Worker } from 'node:worker_threads';
  */
 const resourceLimits = { maxYoungGenerationSizeMb: 64 };
 
-/** Maximum number of room simulations that may start while the result of an earlier seed is still awaited. */
+/**
+ * Limits how many simulations may start ahead of the oldest unfinished one. Results are reported in seed
+ * order, so later ones have to wait in memory.
+ */
 const maxLookahead = 64;
 
 /** Simulates rooms on several threads and yields their reports in seed order. */

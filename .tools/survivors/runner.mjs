@@ -37,10 +37,14 @@ for (const event of ['unhandledRejection', 'uncaughtException'])
   process.on(event, (error) => uncaught.push(error));
 
 /**
- * Tests that take more CPU time than this are excluded, because every surviving mutant would wait for them.
+ * Tests that take more CPU time than this are left out of mutation testing, because they would be rerun for
+ * many mutants.
  */
 const slowMs = 400;
-/** File in the copied sources that lists the slow tests for the other runner processes. */
+/**
+ * Name of the file through which the parallel mutation-testing processes share the list of slow tests to
+ * skip.
+ */
 const slowTestsFile = 'slow-tests.json';
 /** Maximum number of runs of each fast-check property. */
 const maxPropertyRuns = 20;
@@ -58,8 +62,8 @@ function assertProperty(property, given) {
 const properties = { ...fastCheck, default: { ...fastCheck.default, assert: assertProperty } };
 
 /**
- * Module evaluator that substitutes a minimal test API for Vitest, which only works in its own workers, and a
- * faster fast-check.
+ * Loads modules for mutation testing. It replaces Vitest, which only works in its own workers, with a minimal
+ * test API. It also makes fast-check do fewer runs.
  */
 class Evaluator extends ESModulesEvaluator {
   /**

@@ -1,9 +1,8 @@
 const timeoutMs = 3_000;
 
 /**
- * Reloads the page if the server now has a different build, in which case the promise never resolves. An
- * outdated page cannot load its remaining chunks, because their names contain a content hash. Resolves if the
- * page is current or the server does not respond.
+ * Reloads the page if the server has a newer or different build, because an outdated page cannot load its
+ * remaining scripts. The promise resolves only if no reload is needed or the server does not respond.
  */
 export async function reloadIfOutdated(): Promise<void> {
   const entry = document.querySelector('script[type="module"][src]')?.getAttribute('src');

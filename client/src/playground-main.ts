@@ -2,7 +2,7 @@ import { ChallengeApp } from './live/challenge-app.js';
 import { Playground } from './live/playground.js';
 import {
   defaultTabCount,
-  detectRemovedFeature,
+  findRemovedFeatureUsedByLink,
   formatQuizQuery,
   initialPlaygroundState,
   isIncompatibleLink,
@@ -43,7 +43,7 @@ async function startChallengeOrPlayground(element: Element): Promise<void> {
   };
   // The user has edited the fragment, for example by pasting the complete version of a truncated link.
   addEventListener('hashchange', () => location.reload());
-  const removed = detectRemovedFeature(location.hash);
+  const removed = findRemovedFeatureUsedByLink(location.hash);
   if (removed !== null) {
     await restoreLanguage();
     element.before(notice(runStrings.peek().branches.removed[removed]));
@@ -95,7 +95,8 @@ async function showRecorded(element: Element): Promise<void> {
 }
 
 /**
- * Loads the recording viewer lazily, because it includes the simulator, which the playground does not need.
+ * Loads the code that displays recorded runs. It is loaded on demand because it is large and the playground
+ * does not need it.
  */
 async function recordedRuns() {
   const { LocalRecordingLoader } = await import('./live/recorded-runs.js');

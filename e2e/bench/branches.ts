@@ -43,8 +43,9 @@ async function runWorkload(page: Page, minutes: number, slow: number): Promise<v
 }
 
 /**
- * Moves the playground's timeline to the fraction `share` of the original run and branches the simulation
- * there. Returns the milliseconds from each input to the end of the frame that shows its result.
+ * Rewinds the playground's simulation to the fraction `share` (0 to 1) of its duration, and forks a new
+ * branch there.
+ * Returns how many milliseconds the UI took to show the result of each input.
  */
 function branchAt(
   page: Page,

@@ -23,8 +23,9 @@ const args = [
 ];
 
 /**
- * Creates a browser profile on the same disk as the checkout. Playwright's own contexts are private windows,
- * which keep storage in memory in another process, and the temporary directory may be in memory too.
+ * Creates a browser profile on the same disk as the repository, so that the benchmark measures real disk
+ * writes.
+ * Playwright's default contexts keep storage in memory, and so may the temporary directory.
  */
 export function createProfile(): Promise<BrowserProfile> {
   return BrowserProfile.create(

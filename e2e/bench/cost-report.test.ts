@@ -12,7 +12,7 @@ const machine = {
   date: '2026-12-20',
 };
 
-test('reports the leader’s and the mean follower’s CPU cost in each condition, relative to plain messaging without a protocol', () => {
+test('reports the CPU cost of the leader and the followers relative to messaging without a protocol', () => {
   const leader = { main: 10, workers: 20, others: 30 };
   const bare = { main: 5, workers: 5, others: 10 };
   const states = [

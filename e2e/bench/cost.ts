@@ -25,12 +25,13 @@ type Opener = Pick<Browser, 'newPage'>;
 const commandsPerSecond = 100;
 /** Number of message round trips in the baseline measurement without a protocol. They take a few seconds. */
 const bareExchanges = 1_000;
-/** Time to wait after opening a page or applying load, while it renders history and compiles code. */
+/** Time to wait before measuring, so that a page can finish its initial rendering and JIT compilation. */
 const settleMs = 3_000;
 
 /**
- * Measures the CPU cost of Raft when idle and under load, first with only the leader's tab visible and then
- * with all tabs visible. The baseline exchanges messages at the same rate without a protocol.
+ * Measures the CPU cost of Raft when idle and under load. It does so with only the leader's tab visible, and
+ * again with all tabs visible.
+ * For comparison, it also measures the same message rate without a protocol.
  */
 export async function measureCpuCost(
   url: string,

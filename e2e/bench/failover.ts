@@ -64,8 +64,8 @@ async function failOver(cluster: Cluster, leader: Tab, termination: TabTerminati
 declare global {
   interface Window {
     /**
-     * State of the observer loop: the Unix times of acknowledged commits in milliseconds, their count when
-     * the leader changed, and a flag that stops the loop.
+     * State of the write loop that measures the failover. It holds the Unix time in ms of each acknowledged
+     * commit, the number of commits when the leader changed, and a stop flag.
      */
     benchFailover?: { readonly acknowledgedMs: number[]; countAtLeaderChange?: number; stop: boolean };
   }

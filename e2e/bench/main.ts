@@ -18,7 +18,7 @@ import {
 } from './options.js';
 import { compareWithOtherSystems } from './peers/peers.js';
 import { formatComparisonJson, formatComparisonReport } from './peers/report.js';
-import { measureProtocols } from './protocols.js';
+import { benchmarkProtocols } from './protocols.js';
 import { formatProtocolsJson, formatProtocolsReport } from './protocols-report.js';
 import { type BaselineResult, measureBaseline } from './quorum.js';
 import { formatRenderingReport, measureRendering } from './rendering.js';
@@ -75,7 +75,7 @@ async function report(
   }
   if (options.what === 'protocols') {
     const machine = await describeMachine(context);
-    const clusters = await measureProtocols(context, server, options, log);
+    const clusters = await benchmarkProtocols(context, server, options, log);
     const figures = { machine, size: options.size.name, clusters };
     return options.json ? formatProtocolsJson(figures) : formatProtocolsReport(figures);
   }

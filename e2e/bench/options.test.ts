@@ -35,7 +35,7 @@ test('the `rendering` benchmark accepts the --quick flag', () => {
   });
 });
 
-test('the --peers comparison with etcd and ZooKeeper defaults to five nodes per system, unless --tabs is given', () => {
+test('the comparison with etcd and ZooKeeper (--peers) defaults to five nodes per system', () => {
   expect(parseOptions(['--peers'])).toMatchObject({ what: 'peers', tabs: 5, size: { name: 'full' } });
   expect(parseOptions(['--peers', '--tabs', '3', '--quick'])).toMatchObject({
     tabs: 3,

@@ -9,8 +9,9 @@ type Common = {
 export type RaftOptions = Common & { readonly what: 'raft'; readonly tabs: number };
 
 /**
- * Options of the protocol comparison. `clusters` lists the cluster sizes to measure. `isSecureOnly` skips
- * plain HTTP, which halves the running time.
+ * Options of the benchmark that compares the protocols. `clusters` lists the cluster sizes to measure.
+ * `isSecureOnly` measures only in a secure context instead of also on plain HTTP, which halves the running
+ * time.
  */
 export type ProtocolComparisonOptions = Common & {
   readonly what: 'protocols';

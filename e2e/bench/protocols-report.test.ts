@@ -1,6 +1,10 @@
 import { expect, test } from 'vitest';
-import type { ClusterResult, ProtocolResult } from './protocols.js';
-import { checkTargets, formatProtocolsReport, type ProtocolVariant } from './protocols-report.js';
+import type { ClusterBenchmarkResult, ProtocolResult } from './protocols.js';
+import {
+  checkPbftPerformanceTargets,
+  formatProtocolsReport,
+  type ProtocolVariant,
+} from './protocols-report.js';
 import { summariseSamples } from './statistics.js';
 
 const machine = {
@@ -30,8 +34,11 @@ function runOf(
   };
 }
 
-/** Builds a cluster result with raw quorum round trips of 1 ms for Raft and 2 ms for PBFT. */
-function clusterOf(tabs: number, runs: readonly ProtocolResult[]): ClusterResult {
+/**
+ * Builds a sample benchmark result in which the network round trip to a quorum takes 1 ms for Raft and 2 ms
+ * for PBFT.
+ */
+function clusterOf(tabs: number, runs: readonly ProtocolResult[]): ClusterBenchmarkResult {
   const quorums = {
     majority: { quorum: 4, ...summariseSamples([1]) },
     byzantine: { quorum: 5, ...summariseSamples([2]) },
@@ -39,9 +46,10 @@ function clusterOf(tabs: number, runs: readonly ProtocolResult[]): ClusterResult
   return { tabs, quorums, runs };
 }
 
-const verdicts = (cluster: ClusterResult) => checkTargets([cluster]).map(({ met }) => met);
+const verdicts = (cluster: ClusterBenchmarkResult) =>
+  checkPbftPerformanceTargets([cluster]).map(({ met }) => met);
 
-test('checks a four-tab PBFT cluster on a secure origin against its latency target and a target of 3,000 commits per second', () => {
+test('checks the results of a four-tab PBFT cluster against the latency and throughput targets', () => {
   const runs = [runOf('pbft', 'opfs', 10, 3_000), runOf('tentative', 'opfs', 8, 1)];
   expect(verdicts(clusterOf(4, runs))).toEqual([true, true, true]);
   const slow = [runOf('pbft', 'opfs', 10.1, 2_999), runOf('tentative', 'opfs', 8.1, 1)];

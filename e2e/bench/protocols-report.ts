@@ -1,5 +1,5 @@
 import type { MachineInfo } from './browser.js';
-import type { ClusterResult, ProtocolResult } from './protocols.js';
+import type { ClusterBenchmarkResult, ProtocolResult } from './protocols.js';
 import {
   alignColumns,
   formatMachine,
@@ -11,8 +11,8 @@ import {
 } from './report-parts.js';
 
 /**
- * The benchmarked variants: every protocol that orders commands, and PBFT with tentative execution, which
- * replies once a request is prepared.
+ * The protocols that the benchmark compares. `tentative` is PBFT with tentative execution, which replies as
+ * soon as a request is prepared.
  */
 export const protocolVariants = ['raft', 'multi-paxos', 'zab', 'pbft', 'tentative'] as const;
 export type ProtocolVariant = (typeof protocolVariants)[number];
@@ -25,12 +25,12 @@ export const quorumKindByProtocol = (kind: ProtocolVariant): QuorumKind =>
 export type ProtocolComparison = {
   readonly machine: MachineInfo;
   readonly size: string;
-  readonly clusters: readonly ClusterResult[];
+  readonly clusters: readonly ClusterBenchmarkResult[];
 };
 
 /**
- * Performance targets on a secure origin. `commitRatio` is the commit latency divided by the raw round trip
- * to a PBFT quorum.
+ * PBFT's performance targets, for four tabs in a secure context (HTTPS or localhost). `commitRatio` is the
+ * commit latency divided by the network round trip to a quorum.
  */
 export const pbftTargets = { tabs: 4, commitRatio: { pbft: 5, tentative: 4 }, perSecond: 3_000 } as const;
 
@@ -48,7 +48,7 @@ const kindNames: { readonly [kind in ProtocolVariant]: string } = {
  */
 export function formatProtocolsReport(figures: ProtocolComparison): string {
   const { machine, size, clusters } = figures;
-  const targetRows = checkTargets(clusters);
+  const targetRows = checkPbftPerformanceTargets(clusters);
   return [
     `Protocol comparison, ${size} run, ${machine.date}`,
     formatMachine(machine),
@@ -59,10 +59,12 @@ export function formatProtocolsReport(figures: ProtocolComparison): string {
 }
 
 /**
- * Compares the results with the targets. Returns no rows if the cluster size that has targets was not
- * measured.
+ * Compares the results with PBFT's performance targets, and returns the report rows. The targets apply only
+ * to four tabs, so there are no rows if that size was not measured.
  */
-export function checkTargets(clusters: readonly ClusterResult[]): readonly ReportRow[] {
+export function checkPbftPerformanceTargets(
+  clusters: readonly ClusterBenchmarkResult[],
+): readonly ReportRow[] {
   return clusters
     .filter(({ tabs }) => tabs === pbftTargets.tabs)
     .flatMap((cluster) =>
@@ -99,8 +101,11 @@ function checkRunTargets(
   return [commit, load];
 }
 
-/** Formats the table for one cluster size, headed by its raw quorum round trips. */
-export function formatClusterTable({ tabs, quorums, runs }: ClusterResult): readonly string[] {
+/**
+ * Formats the results for one cluster size as a table. Its heading gives the network round-trip time to a
+ * quorum.
+ */
+export function formatClusterTable({ tabs, quorums, runs }: ClusterBenchmarkResult): readonly string[] {
   const { majority, byzantine } = quorums;
   const reference = ({ quorum, p50, p95 }: typeof majority): string =>
     `${quorum} of ${tabs}: ${formatMs(p50)}, p95 ${formatMs(p95)}`;
@@ -132,6 +137,10 @@ function changes(count: number): string {
 }
 
 export function formatProtocolsJson(figures: ProtocolComparison): string {
-  const verdicts = checkTargets(figures.clusters).map(({ name, target, met }) => ({ name, target, met }));
+  const verdicts = checkPbftPerformanceTargets(figures.clusters).map(({ name, target, met }) => ({
+    name,
+    target,
+    met,
+  }));
   return JSON.stringify({ pbftTargets, ...figures, verdicts }, null, 2);
 }

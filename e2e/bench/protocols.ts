@@ -33,7 +33,7 @@ export type ProtocolResult = {
   readonly perSecond: number;
 };
 
-export type ClusterResult = {
+export type ClusterBenchmarkResult = {
   readonly tabs: number;
   /**
    * The network round-trip time, without a protocol, to a majority and to a PBFT quorum. The quorum size
@@ -46,8 +46,8 @@ export type ClusterResult = {
 type Logger = (text: string) => void;
 
 /**
- * A long timeout, so that a busy machine does not cause view changes. A replica that left the view on its own
- * after a one-second stall would be missing for the rest of the measurement.
+ * A long PBFT view timeout, so that a stall on a busy machine does not make a replica start a view change and
+ * drop out of the measurement.
  */
 const longViewTimeout = { viewTimeoutMs: 10_000 } as const;
 
@@ -64,17 +64,20 @@ const startOptions: {
   tentative: { protocol: 'pbft', options: { ...longViewTimeout, tentativeExecution: true } },
 };
 
-/** Measures every protocol variant for each cluster size and origin, each in fresh tabs. */
-export async function measureProtocols(
+/**
+ * Benchmarks every protocol at each cluster size, in a secure context and optionally on plain HTTP. Each
+ * measurement uses fresh tabs.
+ */
+export async function benchmarkProtocols(
   context: BrowserContext,
   server: RunningServer,
   { clusters, size, isSecureOnly }: ProtocolComparisonOptions,
   log: Logger,
-): Promise<readonly ClusterResult[]> {
+): Promise<readonly ClusterBenchmarkResult[]> {
   await recordPeerConnections(context);
   const urls = { opfs: server.url, indexeddb: `http://${insecureHostname}:${server.port}` } as const;
   const origins: readonly StorageSetup[] = isSecureOnly ? ['opfs'] : ['opfs', 'indexeddb'];
-  const measured: ClusterResult[] = [];
+  const measured: ClusterBenchmarkResult[] = [];
   for (const tabs of clusters) {
     // Measure the baseline before and after, because the machine's speed varies over time.
     const before = await measureReferences(context, tabs, size);
@@ -107,8 +110,8 @@ export async function measureProtocols(
 const quorumOf = { majority, byzantine: byzantineQuorumSize } as const;
 
 /**
- * Measures raw quorum round trips in milliseconds. If both quorums have the same size, they share one
- * measurement.
+ * Measures the network round trip, without a protocol, to a majority and to a PBFT quorum, in milliseconds.
+ * If both have the same size, it measures only once.
  */
 async function measureReferences(
   context: BrowserContext,

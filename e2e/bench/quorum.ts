@@ -28,8 +28,8 @@ const valueBytes = 64;
 const framesInFlight = 4;
 
 /**
- * Measures the baseline without a consensus protocol between `tabs` dedicated pages: link latency, and a loop
- * that sends data to all peers and waits for a majority.
+ * Measures the network between `tabs` pages that run no consensus protocol, as a baseline. It times round
+ * trips over one link and to a majority of the pages.
  */
 export function measureBaseline(
   context: BrowserContext,
@@ -115,8 +115,8 @@ export type DurableBaselineResult = { readonly tookMs: readonly number[]; readon
 
 /**
  * Measures replication without a consensus protocol: one tab sends data to all others and waits until a
- * majority has written it to disk. It measures latency with one message at a time, then throughput with as
- * many values in flight as the cluster benchmark uses.
+ * majority has written it to disk.
+ * Latency is measured with one message in flight, and throughput with many.
  */
 export function measureDurableBaseline(
   context: BrowserContext,

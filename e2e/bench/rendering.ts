@@ -21,7 +21,10 @@ export type RenderingResult = {
 /** Time available for one frame at 60 frames per second. */
 const budgetMs = 1_000 / 60;
 const recordedSeconds = 6;
-/** Number of frames after which the code is compiled and the panels are full. */
+/**
+ * Number of warm-up frames before measuring, so that the code is JIT-compiled and the UI's panels have filled
+ * with data.
+ */
 const warmUpFrames = 120;
 
 /** Records a trace of thirty gossip nodes, then measures how long the cluster view takes to render it. */

@@ -52,7 +52,7 @@ function met(given: RaftResult, start: string): readonly (boolean | null)[] {
     .map((line) => line.met);
 }
 
-test('sets the commit latency target as a multiple of the quorum round trip, with different multiples for OPFS and IndexedDB', () => {
+test('sets the commit latency target as a storage-dependent multiple of the quorum round-trip time', () => {
   expect(met(figures(), 'commit from the leader')).toEqual([true, true]);
   const slow = figures({ origins: [originOf('opfs', 3.5, 1), originOf('indexeddb', 7.1, 1)] });
   expect(met(slow, 'commit from the leader')).toEqual([false, false]);
@@ -74,7 +74,7 @@ test('shows neither pass nor fail for a report row that has no target', () => {
   expect(met(figures(), 'raw')).toEqual([null, null, null, null, null]);
 });
 
-test('describes the machine, and mentions leader changes only if there were any', () => {
+test('mentions leader changes in the report only if there were any', () => {
   const stable = formatRaftReport(figures());
   expect(stable).toContain('Chromium 1 on 2 cores (a processor)');
   expect(stable).not.toContain('Leaders changed');

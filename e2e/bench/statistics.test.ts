@@ -31,7 +31,7 @@ test('summarise returns the exact percentiles of the numbers 0 to 100', () => {
 });
 
 describe('findEndOfLongestGap', () => {
-  test('returns the event after the longest gap, not the first event after the start time', () => {
+  test('returns the time of the event that ends the longest gap', () => {
     expect(findEndOfLongestGap(100, [90, 104, 110, 395, 401, 420])).toBe(395);
   });
 

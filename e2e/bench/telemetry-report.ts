@@ -3,8 +3,8 @@ import { alignColumns, formatMachine, formatMs, formatPercent } from './report-p
 import type { TelemetryBenchmarkResult } from './telemetry.js';
 
 /**
- * Formats the results of the telemetry benchmark as plain text. Each measured configuration, such as with or
- * without spectators, gets one line, with ratios relative to the first.
+ * Formats the results of the telemetry benchmark as plain text, with one line per configuration (such as with
+ * or without spectators). Ratios are relative to the first line.
  */
 export function formatTelemetryReport({
   machine,

@@ -18,7 +18,9 @@ export type TelemetryScenarioResult = {
   readonly busy: number;
   /** CPU time of the main thread of the leader's page, as a fraction of the elapsed time. */
   readonly leaderBusy: number;
-  /** Mean traffic per voter per second on the bulk data channel, which carries telemetry. */
+  /**
+   * Mean telemetry traffic that each voting node sends per second, measured on the low-priority data channel.
+   */
   readonly bulk: TrafficCount;
   readonly other: TrafficCount;
   readonly links: number;

@@ -49,8 +49,8 @@ export async function measureTraffic<Result>(
 }
 
 /**
- * Returns the traffic that a tab has sent on its open links according to `getStats()`, for the bulk channel
- * and for the other channels.
+ * Returns the WebRTC traffic that a tab has sent on its open links. The `bulk` data channel, which carries
+ * telemetry, is counted separately from the others.
  */
 export function readTrafficStats({
   page,

@@ -75,7 +75,7 @@ const sheet = (host: Page) => host.locator('.check-report');
 
 // Network namespaces need root.
 if (canCreateNetworkNamespaces()) {
-  test('the network check reports direct links in an open network that filters multicast @full', async ({
+  test('the network check reports direct links in a network that blocks only multicast @full', async ({
     classroom,
   }) => {
     await classroom.namespaces.filterMulticast();
@@ -117,7 +117,7 @@ if (canCreateNetworkNamespaces()) {
     await expectCheckResult(host, 'Both devices are ready', 'Some devices can’t connect directly');
   });
 
-  test("the teacher's page receives the network check results even with Wi-Fi client isolation and the server's relay disabled @full", async ({
+  test('the teacher receives the network check results even when no link to the phones can be established @full', async ({
     classroom,
   }) => {
     await isolate(classroom);
@@ -132,7 +132,7 @@ if (canCreateNetworkNamespaces()) {
     expect(await countPrintedPages(host, 'Letter')).toBe(1);
   });
 
-  test('with client isolation and UDP blocked, the check reports TURN over TCP only while the TURN server runs @full', async ({
+  test('the network check reports TURN over TCP when the network blocks both direct links and UDP @full', async ({
     classroom,
   }) => {
     await isolate(classroom);

@@ -36,7 +36,7 @@ test("a teacher opens the network check from the home page, sees a phone's resul
   await student.close();
 });
 
-test("on plain HTTP, the network check lists a phone's problems, and its pages pass the axe accessibility audit @full", async ({
+test("on plain HTTP, the network check lists a phone's problems on an accessible page @full", async ({
   playwright,
   launchOptions,
   server,
@@ -123,7 +123,7 @@ test('the network check retries a link that fails once @full', async ({ context,
   );
 });
 
-test("the network check succeeds in Firefox, and succeeds in WebKit only while the server's relay is enabled @full", async ({
+test("the network check succeeds in Firefox, and in WebKit through the server's relay @full", async ({
   context,
 }) => {
   let server = await startServer();

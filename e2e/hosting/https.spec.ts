@@ -48,7 +48,7 @@ async function acceptCertificateInFirefox(page: FirefoxPage): Promise<void> {
   }).toPass({ timeout: 60_000 });
 }
 
-test('over self-signed HTTPS, Chromium and Firefox commit a command, hold wake locks and reconnect after a server restart @full', async ({
+test('a room with Chromium and Firefox tabs works over self-signed HTTPS @full', async ({
   page,
   context,
 }) => {
@@ -118,7 +118,7 @@ test('a phone shows the hint to keep its screen on only while it holds no wake l
   await student.close();
 });
 
-test('on plain HTTP, a non-voting phone also shows the hint to keep its screen on @full', async ({
+test('on plain HTTP, a phone is asked to keep its screen on even if its node does not vote @full', async ({
   playwright,
   launchOptions,
   server,

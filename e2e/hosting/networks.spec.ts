@@ -30,8 +30,8 @@ declare global {
 }
 
 /**
- * Page script that records every state of the page's links. Sampling is enough, because a link stays down for
- * at least half a second.
+ * Page script that periodically records the state of the page's links. It misses no outage, because a link
+ * stays down for at least half a second.
  */
 function watchLinks(): void {
   window.linkStates = new Set();

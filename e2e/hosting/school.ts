@@ -37,8 +37,8 @@ export type SimulatedSchoolNetwork = {
   /** Starts the signaling server with `--turn` and without its relay. Returns its origin. */
   startServer(coturn: CoturnServer): Promise<string>;
   /**
-   * Starts two laptops that can reach only the signaling server and, by one transport, coturn. Even tabs of
-   * the same browser cannot connect directly.
+   * Starts two simulated laptops whose firewalls force all WebRTC traffic through the TURN server, over one
+   * transport. This applies even between tabs of the same browser.
    */
   startBrowsers(
     coturn: CoturnServer,

@@ -34,7 +34,7 @@ const test = live.extend<{ copy: Copy }>({
   },
 });
 
-test('a statically hosted copy of the client in a subfolder uses its configured signaling server and creates links to itself @full', async ({
+test('a client hosted on a static site uses its configured signaling server @full', async ({
   profile,
   copy,
 }) => {
@@ -105,7 +105,7 @@ test('a statically hosted copy of the client that is misconfigured explains what
   await expect(page).toHaveURL(copy.url);
 });
 
-test('the network check works from a statically hosted client, and its printout names both that site and the signaling server @full', async ({
+test('the network check works when the client is hosted on a static site @full', async ({
   profile,
   copy,
 }) => {

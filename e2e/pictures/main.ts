@@ -23,7 +23,10 @@ const [laptop, projector, phone] = [
   { width: 1920, height: 1080 },
   { width: 390, height: 844 },
 ];
-/** Settings of the animated election: size, frame interval, maximum number of frames and palette size. */
+/**
+ * Settings for recording an animated image of a leader election: size, frame interval, maximum number of
+ * frames and palette size.
+ */
 const film = { size: { width: 1280, height: 720 }, everyMs: 250, frames: 60, colours: 32 };
 
 const options = { cases: { type: 'boolean' }, help: { type: 'boolean', short: 'h' } } as const;

@@ -1,9 +1,9 @@
 import type { BrowserContext, Page } from '@playwright/test';
 
 /**
- * A simulated failure of a browser API, as in private windows, with blocked site data, in Lockdown Mode or
- * after a phone wakes up. `call` is the path of a method, such as `StorageManager.prototype.getDirectory`, or
- * a constructor's name.
+ * Describes a browser API failure that a test injects, like those that occur in private windows or with
+ * blocked site data.
+ * `call` names the failing method or constructor, such as `StorageManager.prototype.getDirectory`.
  */
 export type BrowserApiFailure = {
   readonly call: string;

@@ -12,8 +12,8 @@ type Size = { readonly width: number; readonly height: number };
 const phone: Size = { width: 390, height: 844 };
 
 /**
- * The URL query and viewport sizes of each viewer role. The projector view is the host's tab after pressing
- * `w`.
+ * The URL query and viewport sizes for each kind of viewer. For the projector, tests open the host's page and
+ * press the `w` shortcut.
  */
 export const viewerRoles = {
   host: {

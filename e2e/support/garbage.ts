@@ -7,14 +7,18 @@ import { type HostileTab, readSentFrames } from './hostile.js';
 import type { Tab } from './tabs.js';
 
 const framesPerBatch = 400;
-/** One in this many frames is a client request. They are kept rare because each may end up in the log. */
+/**
+ * One in this many garbage frames is a client request. Requests are kept rare because each may end up in the
+ * replicated log.
+ */
 const requestEvery = 8;
 
 /**
- * Makes the hostile tab `eve` send garbage frames to all other tabs as fast as its links allow, while calling
- * `use` repeatedly. Stops after at least `until.ms` milliseconds and `until.uses` calls, and returns the
- * number of frames sent. The tabs in `correct` must be in the same run and have `recordDataChannels`
- * installed.
+ * Floods all other tabs with garbage frames from the hostile tab `eve`, and returns the number of frames
+ * sent.
+ * Meanwhile it calls `use` repeatedly to exercise the cluster. It stops after at least `until.ms`
+ * milliseconds and `until.uses` calls.
+ * The tabs in `correct` must be in the same run and have `recordDataChannels` installed.
  */
 export async function floodWithGarbage(
   eve: HostileTab,
@@ -61,9 +65,9 @@ class GarbageGenerator {
   }
 
   /**
-   * Returns a batch of random bytes, mutated frames and requests with invalid commands. `samples` are frames
-   * from the run, and `own` are frames that the hostile tab has sent. Mutations that are still valid messages
-   * are included only if the protocol tolerates Byzantine nodes.
+   * Generates a batch of garbage frames: random bytes, mutated frames and requests with invalid commands.
+   * It mutates `samples`, captured from the cluster, and `own`, sent by the hostile tab. A mutation that is
+   * still a valid message is kept only if the protocol tolerates Byzantine nodes.
    */
   batch(samples: readonly Uint8Array[], own: readonly Uint8Array[]): Uint8Array[] {
     const requests = own.flatMap(readRequests);
@@ -138,10 +142,7 @@ function readFrame(bytes: Uint8Array): Frame | null {
   }
 }
 
-/**
- * Returns the frame in a list if it carries client requests for a replicated log, and otherwise an empty
- * list.
- */
+/** Decodes a frame of client requests into a one-element list. Returns an empty list for any other frame. */
 function readRequests(bytes: Uint8Array): RequestFrame[] {
   const frame = readFrame(bytes);
   if (frame?.kind !== 'message') return [];

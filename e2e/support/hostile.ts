@@ -1,7 +1,7 @@
 import type { BrowserContext, Page } from '@playwright/test';
 import { maxCounter } from '@quorate/shared/core';
 import { deflate, encodeValue } from '@quorate/shared/wire';
-import { isPathControlFrame } from '../../client/src/mesh/paths/markers.js';
+import { isTransportSwitchFrame } from '../../client/src/mesh/paths/markers.js';
 import { controlPlaneVersion } from '../../client/src/room/control-plane/messages.js';
 import { type Tab, waitForJoin } from './tabs.js';
 
@@ -20,7 +20,7 @@ const maxSegmentBytes = 16_000;
 const lanes = { control: 1, protocol: 2, bulk: 3 } as const;
 const firstSegment = 0b0100;
 const lastSegment = 0b1000;
-/** Value of the first byte that marks a frame on the bulk lane as carrying trace events. */
+/** The first byte that marks a low-priority frame as carrying trace events. */
 const planeOfTrace = 0;
 
 /** A real tab whose links a test can write to directly, bypassing the page's own validation. */
@@ -77,14 +77,14 @@ export class HostileTab {
   }
 }
 
-/** Returns the most recent data plane frames that this page has sent. Requires `recordDataChannels`. */
+/** Returns the most recent protocol frames that this page has sent. Requires `recordDataChannels`. */
 export async function readSentFrames(page: Page): Promise<Uint8Array[]> {
   const messages = await page.evaluate(() =>
     (window.recordedMessages ?? []).map((message) => btoa(String.fromCharCode(...message))),
   );
   const frames = messages.flatMap((text) => framesIn(Buffer.from(text, 'base64')));
   // The lane also carries the link's own path marks and the one-byte handover marker.
-  return frames.filter((frame) => frame.length > 1 && !isPathControlFrame(frame));
+  return frames.filter((frame) => frame.length > 1 && !isTransportSwitchFrame(frame));
 }
 
 /**

@@ -214,9 +214,9 @@ export async function waitForLeader(tabs: readonly Tab[]): Promise<Tab> {
 }
 
 /**
- * Waits until all tabs have applied the same entries, including their own acknowledged writes, and returns
- * their common digest. The writes must be checked because a status is only updated five times per second, so
- * equal statuses may all be stale.
+ * Waits until all tabs have applied the same log entries, and returns the digest of their store.
+ * Each tab must also have applied its own last write, because the tabs could otherwise agree on an outdated
+ * status.
  */
 export async function waitForStoresToAgree(tabs: readonly Tab[]): Promise<string> {
   let digest = '';

@@ -12,7 +12,7 @@ const row: DetectorBenchRow = {
   framesPerSecond: 16.04,
 };
 
-test('the table shows detection times as mean and 95th percentile, and marks undetected failures and missing measurements', () => {
+test('the table shows failure detection times as mean and 95th percentile', () => {
   expect(formatDetectorTable([row]).split('\n').at(-1)).toBe(
     '| 5 tabs | phi | 110 / 100 | 1000 / 1000, 1 of 2 never | 10 / 15 | 2.0 | - | 16.0 |',
   );

@@ -68,7 +68,8 @@ function mean(values: readonly number[]): number {
 }
 
 /**
- * Finds, in two iterations, the fixed timeout whose mean detection time for a killed tab equals `wantedMs`.
+ * Estimates the timeout at which a fixed-timeout failure detector takes `wantedMs`, on average, to detect a
+ * killed tab.
  */
 function matchingTimeout(condition: MeasurementConditions, wantedMs: number): number {
   let timeoutMs = wantedMs + heartbeatMs / 2;

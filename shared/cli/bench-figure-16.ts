@@ -19,7 +19,10 @@ const lines = [
   [50, 100, ''],
   [100, 200, ''],
 ] as const;
-/** One-way message delays: half of the paper's 15 ms round trip, and a third of that. */
+/**
+ * The one-way message delays to simulate, in ms. 7.5 matches the Raft paper's 15 ms round trip, and 2.5 is a
+ * network three times as fast.
+ */
 const messagesMs = [7.5, 2.5] as const;
 
 const { trials } = new Command('npm run bench -- figure-16')

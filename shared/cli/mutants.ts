@@ -13,7 +13,10 @@ import { SimulationBatchSummary } from './summary.js';
 import { SeedWorkerPool } from './workers.js';
 
 const options = parseMutantsArguments(process.argv.slice(2));
-/** How many seeds the unmutated protocol must pass, as a multiple of the largest `maxSeeds` of any mutant. */
+/**
+ * Sets how many seeds the protocol must pass without any injected bug: this factor times the most seeds that
+ * any mutant is given.
+ */
 const baselineFactor = 10;
 
 async function main(): Promise<number> {

@@ -10,8 +10,9 @@ import {
 import { createIntegerOptionParser } from './numbers.js';
 
 /**
- * How Byzantine nodes are selected. `sampled`: each seed samples them, if Byzantine faults are enabled.
- * `beyond`: every seed has one more than the protocol tolerates.
+ * How the simulator selects Byzantine nodes.
+ * - `sampled`: at random for each seed, if Byzantine faults are enabled.
+ * - `beyond`: always f + 1 nodes, where the protocol tolerates f.
  */
 export type ByzantineNodeSelectionMode = 'sampled' | 'beyond';
 
@@ -24,11 +25,11 @@ export type SimCliOptions = {
   readonly until: number;
   readonly faults: ReadonlySet<FaultKind>;
   readonly byzantineNodes: ByzantineNodeSelectionMode;
-  /** IDs of the randomly generated faults that may be injected. The others are skipped. Null allows all. */
+  /** Restricts fault injection to the generated faults with these IDs. Null injects all of them. */
   readonly actions: ReadonlySet<string> | null;
   /**
-   * Whether to run each seed twice, the second time restoring all runtimes from checkpoints halfway through,
-   * and to check that both runs are identical.
+   * Whether to test saving and restoring the simulator's state. Each seed then runs a second time, with a
+   * save and restore halfway through, and both runs must be identical.
    */
   readonly checkpoints: boolean;
   readonly workers: number;

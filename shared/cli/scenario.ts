@@ -5,12 +5,12 @@ import { Command } from 'commander';
 import { quorateVersion } from '../src/core/index.js';
 import {
   describeTranscriptDifference,
-  formatScript,
-  parseScript,
-  rewriteScript,
+  formatScenarioFile,
+  parseScenarioFile,
   runScenario,
   ScenarioError,
-  type ScriptStep,
+  type ScenarioFileStep,
+  updateExpectedOutput,
 } from '../src/scenario/index.js';
 import { SimulatedScenarioDriver } from '../src/sim/index.js';
 
@@ -31,14 +31,14 @@ function findScenarios(): readonly string[] {
  */
 async function playFile(file: string, { rewrite }: Options): Promise<boolean> {
   const source = readFileSync(file, 'utf8');
-  const script = parseScript(source);
+  const script = parseScenarioFile(source);
   const played = await runScenario(
     script.map(({ step }) => step),
     new SimulatedScenarioDriver(),
   );
   // Do not save the transcript of a failed scenario.
   if (rewrite && played.failure === null) {
-    writeFileSync(file, rewriteScript(source, played));
+    writeFileSync(file, updateExpectedOutput(source, played));
     console.log(`${file}: written`);
     return true;
   }
@@ -52,8 +52,8 @@ async function playFile(file: string, { rewrite }: Options): Promise<boolean> {
  * Returns the URL of a page that replays the script. If that would be too long for a server, returns
  * instructions for opening the file instead.
  */
-function formatReplayUrl(script: readonly ScriptStep[]): string {
-  const scenario = formatScript(script.map(({ step }) => step));
+function formatReplayUrl(script: readonly ScenarioFileStep[]): string {
+  const scenario = formatScenarioFile(script.map(({ step }) => step));
   const query = new URLSearchParams({ scenario, version: quorateVersion }).toString();
   const page = 'http://localhost:3000/playground/';
   return query.length <= maxQueryLength ? `${page}?${query}` : `${page}?recording and drop the file there`;

@@ -72,8 +72,8 @@ function printReport(report: SeedSimulationReport): void {
 }
 
 /**
- * Prints the URL that replays a simulation in the playground. Prints nothing for simulations that cannot be
- * replayed: those of the failure detector alone, and those run with `--checkpoints`.
+ * Prints the URL that replays a simulation in the browser. Prints nothing for failure detector simulations or
+ * with `--checkpoints`, because those cannot be replayed.
  */
 function printReplayUrl(task: SimulationTask, report: SeedSimulationReport): void {
   if (task.checkpoints || findProtocol(task.protocol) === null) return;

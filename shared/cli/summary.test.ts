@@ -42,7 +42,7 @@ describe('the summary of a batch of seeds', () => {
     expect(summaryOf('clean', 'clean').format(2, 2)).toContain('2000 per second on each of 2 threads');
   });
 
-  test('counts runs that had too few nodes to make progress separately from passed and failed runs', () => {
+  test('has a separate count for runs that had too few nodes to make progress', () => {
     const summary = summaryOf('clean', 'too-few-nodes');
     expect(summary.format(1, 1)).toContain(
       '1 clean, 0 violated, 0 undecided, 1 safe with too few nodes for progress;',
@@ -50,7 +50,7 @@ describe('the summary of a batch of seeds', () => {
     expect(summary.passed).toBe(true);
   });
 
-  test('counts runs whose clock drift exceeded the assumed bound separately, along with how many of them had stale reads', () => {
+  test('has a separate count for runs whose clock drift exceeded the assumed bound', () => {
     const summary = summaryOf('clean', 'beyond-clock-bound');
     summary.add({ ...report('beyond-clock-bound'), invariant: 'linearizability' });
     expect(summary.format(1, 1)).toContain(
@@ -59,7 +59,7 @@ describe('the summary of a batch of seeds', () => {
     expect(summary.passed).toBe(true);
   });
 
-  test('counts runs with too many Byzantine nodes separately, and how many violated an invariant', () => {
+  test('has a separate count for runs with more Byzantine nodes than the protocol tolerates', () => {
     const summary = summaryOf('clean', 'too-many-byzantine');
     const violated = { ...report('too-many-byzantine'), invariant: 'one-prepared' };
     summary.add({ ...violated, violatedInvariants: ['one-prepared'] });

@@ -27,8 +27,8 @@ const largerSets: Partial<Record<ProtocolName, readonly SeedSet[]>> = {
 };
 
 /**
- * Returns the runs of `npm run swarm` for every registered protocol. `fraction`, in (0, 1], scales the seed
- * counts.
+ * Lists the simulations that `npm run swarm` performs: every protocol at several cluster sizes. `fraction`,
+ * in (0, 1], scales the number of seeds.
  */
 export function planSwarmSimulations(fraction: number): readonly SimulatorInvocation[] {
   return listProtocolNames().flatMap((protocol) =>

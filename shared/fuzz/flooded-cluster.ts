@@ -28,8 +28,8 @@ const commandEvery = 4;
 /** Maximum number of recent valid frames kept as input for mutation. */
 const maxCorpusFrames = 400;
 /**
- * Maximum number of values that one runtime component, such as a process state, an inbox or a statement
- * cache, may retain under any input.
+ * Memory limit for each part of a node's runtime, such as its protocol state or inbox, as a number of
+ * retained values. No input may push a part beyond it.
  */
 const maxRetained = 60_000;
 /**
@@ -50,14 +50,13 @@ const responseTimeoutMs = 60_000;
 const hostileId: NodeId = 'n4';
 
 /**
- * What the hostile voter sends.
- * - `bytes`: malformed frames and replays of its own messages, which every protocol must tolerate.
- * - `forged`: also well-formed forged messages, to a protocol that does not tolerate them. Its nodes may halt
- *   on an assertion and restart.
- * - `forged-tolerated`: also forged messages, to a protocol that tolerates Byzantine nodes, so all checks must
+ * What the hostile node floods the others with.
+ * - `bytes`: malformed frames and replays of its own messages. Every protocol must tolerate these.
+ * - `forged`: forged messages too. The protocol is not Byzantine fault tolerant, so its nodes may halt.
+ * - `forged-tolerated`: forged messages too. The protocol is Byzantine fault tolerant, so all checks must
  *   pass.
  */
-export type FloodKind = 'bytes' | 'forged' | 'forged-tolerated';
+export type FloodTrafficKind = 'bytes' | 'forged' | 'forged-tolerated';
 
 /**
  * A cluster of four voters in which `n4` first behaves correctly, to collect valid frames, and then floods
@@ -68,7 +67,7 @@ export class FloodedCluster {
   readonly #protocol: AnyProtocol;
   readonly #random: RandomState;
   readonly #signing: MessageSigner;
-  readonly #flood: FloodKind;
+  readonly #flood: FloodTrafficKind;
   readonly #corpus: Uint8Array[] = [];
   /** The frames that the hostile node sent while it was correct, with their recipients. */
   readonly #hostileSent: { readonly to: NodeId; readonly frame: Uint8Array }[] = [];
@@ -80,7 +79,7 @@ export class FloodedCluster {
   #haltCount = 0;
   #peakRetained = 0;
 
-  constructor(protocolName: string, kind: FloodKind, seed: number) {
+  constructor(protocolName: string, kind: FloodTrafficKind, seed: number) {
     this.#flood = kind;
     const protocol = findProtocol(protocolName);
     if (protocol === null) throw new RangeError(`Unknown protocol ${protocolName}.`);
@@ -231,7 +230,10 @@ export class FloodedCluster {
       );
   }
 
-  /** Classifies a frame. `other` means that it is not addressed to a running process. */
+  /**
+   * Predicts how a node should treat a frame: as a valid `message`, as `unreadable`, or as `other` if it is
+   * not a message for a running protocol.
+   */
   #classify(bytes: Uint8Array): 'message' | 'unreadable' | 'other' {
     try {
       const frame = decodeFrame(bytes);

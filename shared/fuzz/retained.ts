@@ -5,9 +5,9 @@ import * as v from 'valibot';
 export type RetainedValuesByClass = ReadonlyMap<string, number>;
 
 /**
- * Counts the values reachable from `root`, each once. Strings and binary data count once more per 64 units.
- * Private fields are included, so classes do not have to report their own size. Values captured only by
- * closures, and those reachable only through `except`, are not counted.
+ * Estimates memory use by counting the values reachable from `root`, including those in private fields.
+ * Strings and binary data add one to the count per 64 characters or bytes. Objects in `except` and values
+ * held only by closures are not counted.
  */
 export function countRetainedValues(root: object, except: readonly object[]): RetainedValuesByClass {
   const fields = new PrivateFields();
@@ -51,7 +51,10 @@ const PropertiesSchema = v.object({
     [],
   ),
 });
-/** Name of the global through which an object is passed to the inspector and its fields are returned. */
+/**
+ * Name of the global variable used to exchange objects with Node's inspector, which reads their private
+ * fields.
+ */
 const globalKey = 'quorateUnderInspection';
 
 /**

@@ -1,9 +1,9 @@
 import { findManifest, listProtocolNames } from '../src/manifest.js';
 import { fuzzCodec } from './codec.js';
-import { FloodedCluster, type FloodKind } from './flooded-cluster.js';
+import { FloodedCluster, type FloodTrafficKind } from './flooded-cluster.js';
 import type { FuzzResult } from './outcome.js';
 
-type Target = readonly [name: string, target: readonly [protocol: string, flood: FloodKind]];
+type Target = readonly [name: string, target: readonly [protocol: string, flood: FloodTrafficKind]];
 
 /**
  * Returns the fuzz targets for a protocol. A protocol that tolerates Byzantine nodes has one target. Any

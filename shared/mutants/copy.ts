@@ -1,7 +1,7 @@
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { applyEdit } from './edits.js';
+import { applySourceEdit } from './edits.js';
 import type { SourceEdit } from './mutant.js';
 
 /** A copy of all compiled code with a mutant's edits applied. Its modules are isolated from the real ones. */
@@ -20,7 +20,7 @@ const compiled = path.join(import.meta.dirname, '../src');
 const copies = path.join(import.meta.dirname, '../../../.cache/mutants');
 
 /**
- * Copies the compiled code and applies the edits to it. Throws an `EditError` if an edit does not match
+ * Copies the compiled code and applies the edits to it. Throws an `SourceEditError` if an edit does not match
  * exactly once.
  */
 export function createMutatedCodeCopy(name: string, edits: readonly SourceEdit[]): MutatedCodeCopy {
@@ -32,7 +32,7 @@ export function createMutatedCodeCopy(name: string, edits: readonly SourceEdit[]
     cpSync(compiled, folder, { recursive: true, filter: isCode });
     for (const edit of edits) {
       const file = path.join(folder, `${edit.file}.js`);
-      writeFileSync(file, applyEdit(readFileSync(file, 'utf8'), edit));
+      writeFileSync(file, applySourceEdit(readFileSync(file, 'utf8'), edit));
     }
   } catch (error) {
     remove();

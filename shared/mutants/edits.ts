@@ -4,19 +4,20 @@ import type { SourceEdit } from './mutant.js';
  * Thrown when an edit's search text occurs in the file either not at all or more than once. The source has
  * changed, and the edit must be updated.
  */
-export class EditError extends Error {
-  override readonly name = 'EditError';
+export class SourceEditError extends Error {
+  override readonly name = 'SourceEditError';
 }
 
 /**
- * Returns the text with one edit applied. Throws an `EditError` unless the search text occurs exactly once.
+ * Returns the text with one edit applied. Throws an `SourceEditError` unless the search text occurs exactly
+ * once.
  */
-export function applyEdit(text: string, { file, find, replace }: SourceEdit): string {
+export function applySourceEdit(text: string, { file, find, replace }: SourceEdit): string {
   const found = [...text.matchAll(buildSearchPattern(find))];
   const [match] = found;
   if (match === undefined || found.length > 1) {
     const count = found.length === 0 ? 'not' : `${found.length} times`;
-    throw new EditError(
+    throw new SourceEditError(
       `${file}: "${find}" is ${count} there. Update the edit so that its text occurs exactly once.`,
     );
   }

@@ -4,8 +4,8 @@ const file = 'consensus/log/lease';
 const search = { nodes: 3, maxSeeds: 3000, foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'] };
 
 /**
- * Mutants (deliberate bugs) in the lease code that Raft and Multi-Paxos share. They show only in simulations
- * that pause nodes or change their speed, which the `controls` fault kind does.
+ * Mutants (deliberate bugs) in the lease code that Raft and Multi-Paxos share.
+ * Only simulations that pause the cluster or change its speed (the `controls` fault kind) can detect them.
  */
 export const leaseTimingMutants: readonly Mutant[] = [
   {

@@ -32,7 +32,8 @@ export type Mutant = {
 export type MutantList = { readonly protocol: string; readonly mutants: readonly Mutant[] };
 
 /**
- * The names of the invariants that the simulator checks itself, as opposed to those of a protocol's checker.
+ * The names of the invariants that the simulator checks for every protocol. Each protocol's own checker adds
+ * more.
  */
 export const simulatorInvariantNames: readonly string[] = [
   'node-assertion',

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { findSimulatedProtocol } from '../src/sim/index.js';
-import { applyEdit } from './edits.js';
+import { applySourceEdit } from './edits.js';
 import { findMutants, listProtocolsWithMutants } from './lists.js';
 import { simulatorInvariantNames } from './mutant.js';
 
@@ -20,7 +20,7 @@ const sources = path.join(import.meta.dirname, '../src');
 describe.each(listProtocolsWithMutants())('the mutants of %s', (name) => {
   const mutants = findMutants(name)?.mutants ?? [];
 
-  test('are at least as many as required and have unique kebab-case names', () => {
+  test('reach the required minimum number and have unique kebab-case names', () => {
     const names = mutants.map((mutant) => mutant.name);
     expect(new Set(names).size).toBeGreaterThanOrEqual(counts[name] ?? 6);
     expect(names).toEqual([...new Set(names)]);
@@ -33,16 +33,20 @@ describe.each(listProtocolsWithMutants())('the mutants of %s', (name) => {
     const texts = new Map<string, string>();
     for (const edit of edits) {
       const text = texts.get(edit.file) ?? readFileSync(path.join(sources, `${edit.file}.ts`), 'utf8');
-      const changed = applyEdit(text, edit);
+      const changed = applySourceEdit(text, edit);
       expect(changed).not.toBe(text);
       texts.set(edit.file, changed);
     }
   });
 
-  test.each(mutants)('$name expects to be detected only by invariants that exist', ({ foundBy }) => {
-    const invariants = findSimulatedProtocol(name)?.invariants.createChecker(['node1'], {}).invariants ?? [];
-    const known = [...invariants.map((invariant) => invariant.name), ...simulatorInvariantNames];
-    expect(foundBy.length).toBeGreaterThan(0);
-    for (const invariant of foundBy) expect(known).toContain(invariant);
-  });
+  test.each(mutants)(
+    '$name lists only existing invariants as the ones that should detect it',
+    ({ foundBy }) => {
+      const invariants =
+        findSimulatedProtocol(name)?.invariants.createChecker(['node1'], {}).invariants ?? [];
+      const known = [...invariants.map((invariant) => invariant.name), ...simulatorInvariantNames];
+      expect(foundBy.length).toBeGreaterThan(0);
+      for (const invariant of foundBy) expect(known).toContain(invariant);
+    },
+  );
 });

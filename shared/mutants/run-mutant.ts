@@ -7,8 +7,8 @@ import type { Mutant } from './mutant.js';
 export type MutantResult = {
   readonly name: string;
   /**
-   * Whether the mutant was detected. `wrong-invariant` means that the first violated invariant is not one
-   * that the mutant lists.
+   * Whether the simulator detected the mutant. `wrong-invariant` means that it did, but through a different
+   * invariant than expected.
    */
   readonly verdict: 'found' | 'wrong-invariant' | 'not-found';
   /**
@@ -16,7 +16,10 @@ export type MutantResult = {
    */
   readonly invariant: string | null;
   readonly reason: string;
-  /** The first seed with a violation, which is also the number of seeds needed, or null if there was none. */
+  /**
+   * The first seed with a violation, or null if there was none. Seeds start at 1, so this is also the number
+   * of seeds tried.
+   */
   readonly seed: number | null;
   readonly seconds: number;
 };
@@ -32,7 +35,7 @@ export const simulationStepsPerSeed = 4_000;
 
 /**
  * Simulates a mutant with seeds from 1 upwards, until an invariant is violated or the mutant's seed limit is
- * reached. Throws an `EditError` if an edit does not apply.
+ * reached. Throws an `SourceEditError` if an edit does not apply.
  */
 export async function runMutant(protocolName: string, mutant: Mutant): Promise<MutantResult> {
   const { name, edits, nodes, maxSeeds, foundBy, byzantineStrategy } = mutant;

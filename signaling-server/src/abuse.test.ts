@@ -12,7 +12,7 @@ import {
 
 const polling = '/socket.io/?EIO=4&transport=polling';
 
-it('closes a connection that opens a second socket.io socket, and frees the bytes queued for it', async () => {
+it('closes a connection that sends the socket.io handshake more than once', async () => {
   const server = await startServer();
   const { sid } = JSON.parse((await (await fetch(server.url + polling)).text()).slice(1));
   const body = Array(1000).fill(`40{"version":${signalingVersion}}`).join('\x1e');
@@ -35,7 +35,7 @@ it('accepts a forwarded IPv6 address whose zone id contains colons', async () =>
   expect((await fetch(`${server.url}/config.json`, { headers })).status).toBe(200);
 });
 
-it('delivers signals to a slow member while another member floods it', async () => {
+it('still delivers signals to a slow member while a third member floods it with messages', async () => {
   const server = await startServer({ limits: { maxRelayRatePerTab: 1e12 } });
   const [eve, ann, ben] = (await openRoom(server, 'eve', 'ann', 'ben')).tabs;
   pauseReading(ben);

@@ -55,7 +55,7 @@ describe('listLanUrls', () => {
     );
   });
 
-  it('omits unreachable addresses, and lists IPv6 only if the server listens on it', () => {
+  it('omits addresses that other machines cannot reach', () => {
     const interfaces = {
       lo: nic('127.0.0.1', noMac, true),
       en1: nic('169.254.7.7'),
@@ -68,7 +68,7 @@ describe('listLanUrls', () => {
     ]);
   });
 
-  it('lists the address given with --host, or the DNS names in the TLS certificate', () => {
+  it('advertises the configured host or certificate name instead of the interface addresses', () => {
     const interfaces = { wlan0: nic(wifi) };
     expect(listLanUrls({ ...listenAddress, host: '10.1.2.3' }, interfaces)).toEqual(['http://10.1.2.3:3000']);
     expect(listLanUrls({ ...listenAddress, host: '127.0.0.1' }, interfaces)).toEqual([]);
@@ -91,7 +91,7 @@ it("does not treat a request for localhost as local if it arrives through a cont
   expect(isLocalRequest('::ffff:127.0.0.1', 'localhost:3000')).toBe(true);
 });
 
-it('keeps the last network snapshot while the interfaces cannot be listed, and reports the error once', async () => {
+it('keeps the last known addresses when listing the network interfaces fails', async () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const network: NetworkSnapshot = { interfaces: { wlan0: nic('10.20.0.7') }, routed: [] };
@@ -117,7 +117,7 @@ describe('LAN addresses of a running server', () => {
       get(`${url}/config.json`, { headers }, (response) => resolve(json(response))).on('error', reject),
     );
 
-  it('updates config.json, the banner and the members’ STUN address after a change of Wi-Fi network', async () => {
+  it('are updated everywhere they are advertised after the Wi-Fi network changes', async () => {
     let network = networkAt('10.20.0.7');
     const onAddressChange = vi.fn();
     const server = await startServer({ host: '0.0.0.0', readNetwork: async () => network, onAddressChange });
@@ -131,7 +131,7 @@ describe('LAN addresses of a running server', () => {
     expect(await configAt(server.url)).toMatchObject({ lanAddresses: [`http://172.20.10.2:${server.port}`] });
   });
 
-  it('does not reveal its LAN addresses to a request for a non-loopback hostname', async () => {
+  it('are not revealed to a request for a hostname other than localhost', async () => {
     const server = await startServer({ host: '0.0.0.0', readNetwork: async () => networkAt('10.20.0.7') });
     expect(await configAt(server.url, { host: 'classroom.test:4813' })).toMatchObject({ lanAddresses: [] });
   });

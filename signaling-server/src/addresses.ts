@@ -22,9 +22,8 @@ const privateAddress = /^(192\.168\.|10\.|172\.(1[6-9]|2\d|3[01])\.)/;
 const unreachableAddress = /^(169\.254\.|fe[89ab].:|192\.0\.0\.[0-7]$)/i;
 
 /**
- * Ranks a local address for use in invitation links; lower is better. The address of the default route wins
- * unless it belongs to a VPN, which phones in the classroom cannot reach. The other criteria are heuristics
- * for that case and for a hotspot without a default route.
+ * Ranks a local address by how likely other devices are to reach it; lower is better. The address of the
+ * default route is best, unless it belongs to a VPN. The others are ranked by heuristics.
  */
 function rank({ name, mac, netmask, family, address }: Candidate, routed: readonly string[]): number {
   const isRouted = routed.includes(address);
@@ -66,7 +65,10 @@ export function getLocalUrl(listen: ListenAddress): string {
   return formatUrl(listen, name);
 }
 
-/** Returns the host name in a Host header, or null if it means the machine that sent the request. */
+/**
+ * Returns the host name in a Host header, or null if it refers to the requester's own machine, as `localhost`
+ * does.
+ */
 function remoteHostname(hostHeader: string | undefined): string | null {
   const url = `http://${hostHeader ?? ''}`;
   if (!URL.canParse(url)) return null;
@@ -83,8 +85,9 @@ export function isLocalRequest(peer: string | undefined, hostHeader: string | un
 }
 
 /**
- * Returns the hostname at which other machines can reach this server, or null if there is none. That is the
- * hostname in `pageHost` (a Host header), or the first LAN address if the page was loaded over loopback.
+ * Returns the hostname at which other machines can reach this server, or null if there is none. It is taken
+ * from `pageHost`, the request's Host header. If that is a loopback name, the first LAN address is used
+ * instead.
  */
 export function findReachableHost(pageHost: string | undefined, [first]: readonly string[]): string | null {
   return remoteHostname(pageHost) ?? (first === undefined ? null : new URL(first).hostname);

@@ -10,7 +10,7 @@ import type { RefusalLog } from './bounds/refusal-log.js';
 import { BoundedWebSocketServer, rejectUnsupportedPackets } from './bounds/transport.js';
 import { checkOrigin, checkProtocolVersion } from './handshake-checks.js';
 import type { ServerLimits } from './limits.js';
-import type { CallerInfo } from './proxy.js';
+import type { RequestSource } from './proxy.js';
 import { malformedPacketReason, oversizedPacketReason } from './refuse.js';
 import type { InterServerEvents } from './server-cluster/redis-cluster.js';
 
@@ -26,7 +26,7 @@ type SocketServerOptions = {
   readonly limits: ServerLimits;
   readonly origins: readonly string[];
   readonly refusals: RefusalLog;
-  readonly identifyCaller: (request: IncomingMessage) => CallerInfo;
+  readonly identifyCaller: (request: IncomingMessage) => RequestSource;
   /**
    * Whether the server runs behind a load balancer, which needs a cookie to keep a long-polling session on
    * one server.
@@ -90,8 +90,8 @@ export function createSocketServer(
 }
 
 /**
- * Returns the request's origin, or `null` (the opaque origin) for JSONP requests. engine.io still supports
- * JSONP (`j`), which would let any page read a session id without sending an Origin header.
+ * Returns the origin of a request. A JSONP request gets the untrusted origin `null`, because any page can
+ * send one without an Origin header.
  */
 function originOf({ url = '', headers }: IncomingMessage): string | undefined {
   return new URLSearchParams(url.slice(url.indexOf('?') + 1)).has('j') ? 'null' : headers.origin;

@@ -2,7 +2,7 @@
 export type ServerLimits = {
   /** Maximum number of non-empty rooms in the whole server cluster. */
   readonly maxRooms: number;
-  /** Maximum number of members in one room, including watchers. */
+  /** Maximum number of members in one room, including spectators. */
   readonly maxMembers: number;
   readonly maxConnections: number;
   /**
@@ -13,15 +13,15 @@ export type ServerLimits = {
   readonly maxMessagePoints: number;
   readonly messageWindowMs: number;
   /**
-   * Maximum number of rooms opened plus wrong room codes tried by one connection in one rate-limit window.
-   * Further attempts are refused. An IP address over its own limit is only delayed.
+   * Maximum number of attempts by one connection per rate-limit window. Opening a room and trying a wrong
+   * room code each count as one attempt.
    */
   readonly maxAttemptsPerConnection: number;
   readonly maxAttemptsPerAddress: number;
   readonly attemptsWindowMs: number;
   /**
-   * Delay for each attempt from an IP address that is over its limit. It must stay below the client's request
-   * timeout of 8 seconds.
+   * How long the server delays a request to open or join a room from an IP address that is over its limit. It
+   * must stay below the client's request timeout of 8 seconds.
    */
   readonly attemptDelayMs: number;
   /** Maximum number of refusals per IP address and window that are logged as warnings. */
@@ -42,7 +42,7 @@ export type ServerLimits = {
   readonly maxTotalQueuedBytes: number;
   /**
    * Maximum number of bytes from one sender that may be queued for one member. It prevents one sender from
-   * filling the member's whole queue, and is a few times the relay's flow-control window.
+   * filling the member's whole queue.
    */
   readonly maxQueuedBytesPerSender: number;
   /**
@@ -55,9 +55,8 @@ export type ServerLimits = {
 const mebibyte = 1024 * 1024;
 
 /**
- * The default limits. When every other member requests a link at once, a voter sends each one a session
- * description and about ten ICE candidates. That is 2,800 messages in the largest possible room (256
- * members), and the message limit allows twice as many.
+ * The default limits. The message rate limit is sized for a tab that sets up WebRTC links to 255 others at
+ * once. That takes about 2,800 messages, and the limit allows twice as many.
  */
 export const defaultServerLimits: ServerLimits = {
   maxRooms: 5000,

@@ -24,7 +24,7 @@ import {
   type ServerLimits,
 } from './limits.js';
 import type { MessageRouter } from './message-router.js';
-import type { CallerInfo } from './proxy.js';
+import type { RequestSource } from './proxy.js';
 import {
   createRateLimitRefusal,
   createRefusal,
@@ -38,8 +38,8 @@ type Reply = RoomResponse | AckResponse;
 type Acknowledge = (answer: Reply) => void;
 
 /**
- * A validated message that is waiting for its turn. It must not refer to the received payload, which can take
- * twenty times as much memory as its text.
+ * A validated message that is queued for handling. It must not keep a reference to the parsed JSON, which can
+ * take twenty times as much memory as the text.
  */
 type Task = {
   readonly run: (client: ConnectedClient) => Reply | Promise<Reply>;
@@ -117,7 +117,7 @@ export class MessageDispatcher {
     this.#messages = new RateLimiter(limits.maxMessagePoints, limits.messageWindowMs);
   }
 
-  accept(socket: ServerSocket, caller: CallerInfo): ConnectedClient {
+  accept(socket: ServerSocket, caller: RequestSource): ConnectedClient {
     const client: ConnectedClient = {
       ...caller,
       socket,

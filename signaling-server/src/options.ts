@@ -10,7 +10,7 @@ import * as v from 'valibot';
 import { parseOrigin } from './handshake-checks.js';
 import { parseTurnUrls, turnSecretEnvName } from './ice/turn.js';
 import { defaultServerLimits } from './limits.js';
-import { createCallerResolver } from './proxy.js';
+import { createRequestSourceResolver } from './proxy.js';
 
 export const logLevels = ['silent', 'error', 'warn', 'info', 'debug'] as const;
 
@@ -112,7 +112,7 @@ function parseOriginOption(text: string, previous: readonly string[]): readonly 
 
 function parseProxy(text: string, previous: readonly string[]): readonly string[] {
   try {
-    createCallerResolver([text]);
+    createRequestSourceResolver([text]);
   } catch {
     throw new InvalidArgumentError(
       'Expected an address (10.0.0.5), a network (10.0.0.0/8), loopback or uniquelocal.',

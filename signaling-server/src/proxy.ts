@@ -3,7 +3,7 @@ import { isIPv6 } from 'node:net';
 import proxyAddr from 'proxy-addr';
 
 /** The client's IP address and the host name that it requested, taking trusted proxies into account. */
-export type CallerInfo = {
+export type RequestSource = {
   /** The key for per-address rate limits: an IPv4 address or an IPv6 /64 prefix. */
   readonly address: string;
   readonly host: string | undefined;
@@ -23,11 +23,13 @@ function rateLimitKey(address: string): string {
 }
 
 /**
- * Returns a function that identifies the caller of a request. It honours X-Forwarded-For and X-Forwarded-Host
- * only from `proxies`, which are addresses, networks such as 10.0.0.0/8, `loopback` or `uniquelocal`. Throws
- * a `TypeError` for any other entry.
+ * Returns a function that determines a request's client address and host name. X-Forwarded-* headers are
+ * trusted only from `proxies`. Each proxy is an address, a network such as 10.0.0.0/8, `loopback` or
+ * `uniquelocal`; anything else throws a `TypeError`.
  */
-export function createCallerResolver(proxies: readonly string[]): (request: IncomingMessage) => CallerInfo {
+export function createRequestSourceResolver(
+  proxies: readonly string[],
+): (request: IncomingMessage) => RequestSource {
   const isTrusted = proxyAddr.compile([...proxies]);
   return (request) => {
     const { socket, headers } = request;

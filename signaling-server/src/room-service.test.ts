@@ -1,6 +1,6 @@
 import { generateKeyPairSync, sign } from 'node:crypto';
 import {
-  encodeMembershipStatement,
+  encodeMembershipChallenge,
   deriveNodeId as nodeIdOfKey,
   signalingLimits,
   signalingVersion,
@@ -59,7 +59,7 @@ describe('rooms', () => {
     });
   });
 
-  it('lets a new connection replace a member that proved ownership of its key only if it proves the same', async () => {
+  it('requires proof of key ownership to take over the id of a member that gave such proof', async () => {
     const server = await startServer();
     const { code } = await openRoom(server, 'ann');
     const keys = generateKeyPairSync('ed25519');
@@ -68,7 +68,7 @@ describe('rooms', () => {
     const nodeId = nodeIdOfKey(Buffer.from(x, 'base64url'));
     const proofOf = ({ socket }: TestTab) => ({
       publicKey,
-      signature: sign(null, encodeMembershipStatement(socket.id ?? ''), keys.privateKey).toString('hex'),
+      signature: sign(null, encodeMembershipChallenge(socket.id ?? ''), keys.privateKey).toString('hex'),
     });
     const [ben, impostor, again] = [
       await openTab(server, 'ben'),
@@ -283,7 +283,7 @@ describe('invalid requests', () => {
 });
 
 describe('limits', () => {
-  it('lets 100 tabs join at once from one IP address, and lets one of them signal all the others', async () => {
+  it('lets 100 tabs from one IP address join and exchange signals without being rate-limited', async () => {
     const server = await startServer();
     const { code, tabs } = await openRoom(server, 'ann');
     const [ann] = tabs;

@@ -21,7 +21,7 @@ import { MessageDispatcher } from './message-dispatcher.js';
 import { MessageRouter } from './message-router.js';
 import { formatMetrics } from './metrics.js';
 import { type NetworkSnapshot, readNetworkSnapshot } from './network.js';
-import { createCallerResolver } from './proxy.js';
+import { createRequestSourceResolver } from './proxy.js';
 import { RoomService } from './room-service.js';
 import { RoomRegistry } from './rooms/rooms.js';
 import { type ServerCluster, singleServerCluster } from './server-cluster/cluster-messages.js';
@@ -104,9 +104,8 @@ function listen(http: HttpServer, port: number, host: string): Promise<number> {
 }
 
 /**
- * Starts the STUN server, or resolves to null if it is disabled. Rejects if an explicitly configured port is
- * in use. Otherwise it falls back to any free port, which works because clients receive the port from the
- * server.
+ * Starts the STUN server, or resolves to null if it is disabled. If the default port is in use, it picks a
+ * free one. If an explicitly configured port is in use, it rejects.
  */
 async function listenForStun(
   { stunPort, port = 3000 }: SignalingServerOptions,
@@ -190,7 +189,7 @@ export async function createSignalingServer(options: SignalingServerOptions = {}
   );
   const stunUrlFor = (pageHost: string | undefined) => stunUrl(stun, pageHost, addresses.list());
   const ice = new IceServerProvider(iceServers, stunUrlFor, options.turn, limits.turnCredentialsTtlMs);
-  const identifyCaller = createCallerResolver(options.trustedProxies ?? []);
+  const identifyCaller = createRequestSourceResolver(options.trustedProxies ?? []);
   const refusals = new RefusalLog(limits, log);
   const rooms = new RoomRegistry(limits);
   let cluster: ServerCluster = singleServerCluster;

@@ -25,7 +25,8 @@ async function serve() {
 }
 
 /**
- * Calls `change` just before each file is opened, after its size has been read. Returns the opened streams.
+ * Intercepts the opening of files so that a test can simulate a race. `change` runs after a file's size has
+ * been read and before the file is opened. Returns the opened streams.
  */
 function interceptOpen(change: (file: fs.PathLike) => void): fs.ReadStream[] {
   const streams: fs.ReadStream[] = [];

@@ -3,8 +3,8 @@ import * as v from 'valibot';
 import { recordedActionNames } from './intercept-actions.js';
 
 /**
- * A recorded call of `window.quorate` by the host of a simulation, such as `crash` or `faults.add`, with its
- * time and arguments.
+ * A user action in a simulation, such as crashing a node. It is stored as a call to the `window.quorate` API,
+ * with its time and arguments.
  */
 export type RecordedAction = {
   /** Virtual time of the call. */
@@ -14,14 +14,14 @@ export type RecordedAction = {
 };
 
 /**
- * The name under which the action log records a pause of all nodes at the same instant. No API method does
- * this: a normal pause takes time to reach every tab.
+ * The action name that is recorded when a simulation pauses all nodes at the same instant. It differs from
+ * the ordinary `pause` action, which takes time to reach every node.
  */
 export const instantPauseActionName = 'hold';
 
 /**
- * Names of the actions that do not change a simulation's outcome, because they mainly affect the passage of
- * time or what is displayed.
+ * Names of the user actions that cannot change a simulation's outcome, such as pausing it or changing its
+ * speed.
  */
 const passiveActions: ReadonlySet<string> = new Set([
   instantPauseActionName,
@@ -40,12 +40,17 @@ export function isOutcomeChangingAction({ action, args: [first] }: RecordedActio
   return !isRunUntil && !passiveActions.has(action);
 }
 
-/** Returns whether the action starts a new cluster, for the whole room or for groups. */
+/**
+ * Returns whether the action starts a protocol, either on all tabs of the room or on separate groups of them.
+ */
 export function isRunStartAction({ action }: RecordedAction): boolean {
   return action === 'start' || action === 'groups.split';
 }
 
-/** Whether two actions came from the same user gesture, such as the two directions of one link cut. */
+/**
+ * Whether two recorded actions came from one user gesture. For example, cutting a link records one action for
+ * each direction.
+ */
 export function isSameGesture(a: RecordedAction, b: RecordedAction): boolean {
   return a.atMs === b.atMs && a.action === b.action;
 }
@@ -67,7 +72,7 @@ export type ActionLog = { readonly actions: readonly RecordedAction[]; readonly 
 /** Maximum virtual duration of an action log in a URL. Longer logs would take minutes to replay. */
 export const maxActionLogDurationMs = 3_600_000;
 /**
- * Maximum size of a decompressed action log. A URL for a log of this size can still be shared through
+ * Maximum size of an action log after decompression. It keeps the URL that contains the log short enough for
  * messaging apps.
  */
 const maxDecodedBytes = 64 * 1024;
@@ -75,7 +80,10 @@ const maxDecodedBytes = 64 * 1024;
 /** Version of the encoding. Increase it when the name or the arguments of a recorded action change. */
 const formatVersion = 2;
 
-/** Matches an action log of any format. Format 1 had no `format` field. */
+/**
+ * Schema for reading an action log's format version, whichever version wrote the log. A log without a
+ * `format` field is version 1.
+ */
 const AnyFormatSchema = v.object({ format: v.optional(v.number(), 1), nowMs: v.number() });
 const ActionLogSchema = v.object({
   format: v.literal(formatVersion),

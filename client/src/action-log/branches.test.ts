@@ -26,7 +26,7 @@ const third = ({ simulation }: BranchManager) =>
   simulation?.quorate.room().tabs.find(({ name }) => name === 'tab 3')?.nodeState;
 const length = ({ simulation }: BranchManager) => simulation?.quorate.status().commitIndex ?? 0;
 
-test('a new branch of a simulation starts paused at the chosen time, and reports the first action in which it differs from its parent', async () => {
+test('a branch created at an earlier time of a simulation starts paused at that time', async () => {
   const { branches, simulation, beforeMs } = await createHistory(2);
   while (await branches.advanceCheckpoints());
   await branches.branchAt(beforeMs);
@@ -67,7 +67,7 @@ test('`undo` reverts the latest action, and `leaveOut` omits an earlier action w
   expect(without && branches.divergingAction(without)).toBe(crash);
 });
 
-test('evicts the simulations of old branches and replays them when they are shown again', async () => {
+test('frees the memory of old simulation branches, and rebuilds them by replay when they are shown again', async () => {
   const { branches, beforeMs } = await createHistory();
   for (let i = 0; i < 5; i += 1) {
     await branches.branchAt(beforeMs);

@@ -10,7 +10,7 @@ import { type ReplayCheckpointOptions, ReplayCheckpoints } from './replay-checkp
 import { Simulation } from './simulation.js';
 import { maxMessageLatencyMs } from './trace-buffer.js';
 
-/** Virtual time replayed in one chunk, between opportunities to yield to the page. */
+/** How much virtual time is replayed at once. Between chunks, the browser gets a chance to render. */
 const replayChunkMs = 1_000;
 /**
  * Maximum number of inactive simulations kept in memory. Other branches are replayed from their action logs
@@ -27,7 +27,9 @@ export type SimulationBranch = {
   readonly id: number;
   /** The id of the parent branch, or null for the root. */
   readonly from: number | null;
-  /** Number of leading actions shared with the parent branch. */
+  /**
+   * Number of user actions at the start of this branch's history that are the same as in its parent branch.
+   */
   readonly common: number;
   /** The parent's action that this branch omits, or null if it omits none. */
   readonly leftOut: RecordedAction | null;
@@ -36,8 +38,8 @@ export type SimulationBranch = {
 };
 
 /**
- * The branches as restored after a page reload: the metadata of the current branch, and all other branches
- * with their action logs.
+ * The alternative histories (branches) of a simulation, as saved across a page reload. The current branch is
+ * saved without its action log, which is in the URL.
  */
 export type SavedBranches = {
   readonly shown: Omit<SimulationBranch, 'log' | 'simulation'>;
@@ -61,8 +63,8 @@ export class BranchManager {
   #all: readonly SimulationBranch[] = [];
   #active: { readonly branch: SimulationBranch; readonly simulation: Simulation } | null = null;
   /**
-   * The current simulation's `runStart` (the index of its run's first action) at the last check. A different
-   * value means that a new run has started.
+   * The index of the action that started the current protocol run, as last seen. When it changes, a new run
+   * has started.
    */
   #runStart = 0;
   #isReplaying = false;
@@ -117,7 +119,10 @@ export class BranchManager {
     return true;
   }
 
-  /** Replays an action log and makes it the current branch. Without `saved`, it becomes the only branch. */
+  /**
+   * Replays an action log and makes the result the current branch. `saved` holds the other branches to
+   * restore, if there are any.
+   */
   async restore(log: ActionLog, saved: SavedBranches | null = null): Promise<void> {
     const { shown, others } = saved ?? { shown: { id: 1, from: null, common: 0, leftOut: null }, others: [] };
     this.#all = others.map((other) => ({ ...other, simulation: null }));
@@ -160,7 +165,7 @@ export class BranchManager {
   }
 
   /**
-   * Does a small amount of work on the background simulations that make rewinding fast (see
+   * Prepares for fast rewinding by advancing a background copy of the simulation a little (see
    * `ReplayCheckpoints`). Resolves to false if there is nothing to do.
    */
   async advanceCheckpoints(): Promise<boolean> {
@@ -247,8 +252,8 @@ export class BranchManager {
 }
 
 /**
- * Drops the oldest branches beyond the limit and releases old simulations. The newest simulations and that of
- * the parent `from` stay in memory.
+ * Limits memory use by deleting the oldest branches and freeing the simulations of older ones. The newest
+ * simulations stay in memory, as does that of the parent branch `from`.
  */
 function evictOldBranches(
   branches: readonly SimulationBranch[],

@@ -8,8 +8,8 @@ import type { TraceEvent } from '@quorate/shared/trace';
 export function insertCrashEvents(events: readonly TraceEvent[]): readonly TraceEvent[] {
   const lastOf = new Map<NodeId, TraceEvent>();
   /**
-   * For each node that has emitted no event since a peer reported it as down, the time of the first such
-   * report.
+   * Maps each node that appears to be down to the time when a peer first reported that. The entry is removed
+   * when the node emits another event.
    */
   const missedMs = new Map<NodeId, number>();
   const crashes: TraceEvent[] = [];

@@ -36,7 +36,7 @@ test('spaces replay checkpoints evenly, and uses fewer for a short action log', 
   expect(short.takeTimes(first)).toEqual([5, 15]);
 });
 
-test('keeps the checkpoints of the original history while the user is on a short branch of it', async () => {
+test('keeps the existing replay checkpoints when the user switches to a shorter branch of the simulation', async () => {
   const { advanceFully, takeTimes, begun } = createCheckpoints();
   await advanceFully(first);
   await advanceFully({ actions: [clearFaults], nowMs: 35_000 });
@@ -53,7 +53,7 @@ test('creates checkpoints as a branch gets longer, without exceeding the maximum
   expect(takeTimes(first)).toEqual([60, 80]);
 });
 
-test('rebuilds the checkpoints that rewinding has used up, without widening the largest gap between checkpoints', async () => {
+test('recreates the replay checkpoints that rewinding has consumed', async () => {
   const [whole, half] = [createCheckpoints(), createCheckpoints()];
   for (const { checkpoints, advanceFully } of [whole, half]) {
     await advanceFully(first);

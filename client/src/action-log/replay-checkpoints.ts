@@ -36,8 +36,8 @@ export class ReplayCheckpoints {
   }
 
   /**
-   * Does one step of work towards evenly spaced checkpoints. It finds the widest gap between checkpoints and
-   * advances the one at the start of that gap, creating it if necessary. Resolves to false if no gap is too
+   * Does a small step of work to space the checkpoints (paused copies of the simulation) evenly in time. It
+   * advances a checkpoint into the widest gap, creating one if necessary. Resolves to false if no gap is too
    * wide.
    */
   async advance({ actions, nowMs }: ActionLog): Promise<boolean> {
@@ -58,8 +58,8 @@ export class ReplayCheckpoints {
   }
 
   /**
-   * Removes and returns the latest checkpoint whose history is a prefix of both action logs, or null if there
-   * is none.
+   * Removes and returns the latest checkpoint from before the point where the two action logs diverge, or
+   * null if there is none.
    */
   take(one: ActionLog, other: ActionLog): Simulation | null {
     const nearest = this.#checkpointsOn(one).find((simulation) => simulation.isPrefixOf(other)) ?? null;
@@ -75,8 +75,8 @@ export class ReplayCheckpoints {
   }
 
   /**
-   * Adds a checkpoint at time zero. At capacity, it evicts the earliest checkpoint that belongs to another
-   * branch.
+   * Adds a checkpoint (a paused copy of the simulation) at time zero. If the limit is reached, the earliest
+   * checkpoint of another branch is evicted.
    */
   #addCheckpoint(wanted: readonly Simulation[]): void {
     const [spare] = this.#simulations

@@ -27,8 +27,8 @@ const SavedBranchesSchema = v.object({
 });
 
 /**
- * Serialises all branches to plain data. The current branch's action log is omitted, because it keeps growing
- * and is stored in the URL.
+ * Serialises the alternative histories (branches) of a simulation to plain data. The current branch's action
+ * log is omitted, because it is stored in the URL.
  */
 export function serialiseBranches(all: readonly SimulationBranch[], current: number | null): unknown {
   const originOf = ({ id, from, common, leftOut }: SimulationBranch) => ({

@@ -74,7 +74,7 @@ test('`pauseNow` pauses all nodes at exactly the current virtual time', async ()
   expect(Math.max(...branch.quorate.trace().map((event) => event.atMs))).toBeLessThan(atMs);
 });
 
-test('a simulation that did not record detailed trace events can copy them from an identical simulation, without duplicates', async () => {
+test('a simulation can copy the trace events that it skipped from an identical simulation, without duplicates', async () => {
   const { simulation } = await createHistory();
   const sent = simulation.trace.all.findLast(({ type }) => type === 'sent') ?? expect.fail();
   // At this time the event has occurred but has not reached the host yet.

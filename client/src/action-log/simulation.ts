@@ -16,8 +16,8 @@ const maxMicrotaskTurns = 32;
 const pausePropagationMs = 500;
 
 /**
- * A simulated room that records its host's actions. Replaying the same actions at the same times on an
- * identical room produces exactly the same events, regardless of what the user displays.
+ * A simulated cluster that records the user's actions so that they can be replayed. The same actions at the
+ * same times always produce the same events.
  */
 export class Simulation {
   readonly sim: SimulatedRoom;
@@ -48,7 +48,8 @@ export class Simulation {
   }
 
   /**
-   * Index in `actions` of the first action after the latest successful start of a run, or 0 before any run.
+   * Index in `actions` at which the current protocol run begins: just after the action that started it. It is
+   * 0 before any run.
    */
   get runStart(): number {
     return this.#runStart;
@@ -195,8 +196,8 @@ function roundUpToStep(ms: number): number {
 }
 
 /**
- * Pauses every node directly and then through the API, because the updated room document takes time to reach
- * all tabs.
+ * Pauses all simulated nodes at the same instant. The normal pause API alone would reach each node at a
+ * different time, so the nodes are paused directly first.
  */
 function pauseAllNodes({ openTabs, host: { quorate } }: SimulatedRoom): Promise<unknown> {
   for (const { room } of openTabs) room.nodeHandle?.setTimeScale(room.run?.pace ?? 1, true);

@@ -4,7 +4,7 @@ import { createSimulatedRoom } from '../simulated-room/simulated-room.js';
 import { Simulation } from './simulation.js';
 import { maxMessageLatencyMs } from './trace-buffer.js';
 
-test('at normal speed, the trace buffer keeps only the messages sent just before a pause, however long the pause lasts', async () => {
+test('the trace buffer keeps the messages sent just before a pause, however long the pause lasts', async () => {
   const simulation = new Simulation(createSimulatedRoom(3, 1));
   simulation.recordTrace();
   const { quorate, sim } = simulation;
@@ -24,7 +24,7 @@ test('at normal speed, the trace buffer keeps only the messages sent just before
   expect(kept.length).toBeLessThan(sent.length / 2);
 });
 
-test('after a switch from slow motion to normal speed, the trace buffer still records the delivery of earlier messages and of messages that carry log entries', async () => {
+test('the trace buffer records the delivery of messages that were in flight when slow motion ended', async () => {
   const simulation = new Simulation(createSimulatedRoom(3, 1));
   simulation.recordTrace();
   const { quorate } = simulation;

@@ -2,7 +2,8 @@ import { evictOldest } from '@quorate/shared/core';
 import type { MessageId, TraceEvent } from '@quorate/shared/trace';
 
 /**
- * Maximum number of buffered events in each category, enough for an hour of a nine-node run in slow motion.
+ * Maximum number of buffered message events, and separately of other events. It is enough for an hour of a
+ * nine-node run in slow motion.
  */
 const maxEvents = 120_000;
 /** Upper bound on a message's latency at normal speed, unless a delay fault applies. */
@@ -19,9 +20,9 @@ const messageEventTypes: ReadonlySet<TraceEvent['type']> = new Set([
 ]);
 
 /**
- * Buffers a simulation's trace so that a view can be built later. At normal speed, message events dominate
- * the trace and are not displayed, so the buffer keeps only those that deliver entries or were in flight when
- * the run was paused or slowed.
+ * Buffers a simulation's trace events so that they can be displayed later. To save memory, it discards most
+ * message events at normal speed, where messages are not drawn. It keeps those that deliver log entries or
+ * were in flight when the run was paused or slowed.
  */
 export class TraceBuffer {
   #stateEvents: TraceEvent[] = [];
@@ -77,8 +78,8 @@ export class TraceBuffer {
   }
 
   /**
-   * Whether this message event must be kept because the display would be wrong without it. That includes
-   * deliveries of messages that carry entries, because the display counts the copies of each broadcast.
+   * Whether a message event must stay in the buffer because the UI needs it. For example, the UI counts
+   * deliveries to show how many copies of a broadcast arrived.
    */
   #isEssential(event: TraceEvent): boolean {
     if (event.type === 'delivered' && event.info.entries > 0) return true;

@@ -20,8 +20,8 @@ export type SignedEvidence = {
   readonly kind: 'signed';
   readonly run: string;
   /**
-   * The protocol position for which a node may make only one statement. For example, `pre-prepare 0/7` means
-   * view 0, sequence number 7.
+   * The place in the protocol for which the node signed two conflicting messages. For example, `pre-prepare
+   * 0/7` means the pre-prepare for view 0, sequence number 7.
    */
   readonly slot: string;
   readonly sender: string;

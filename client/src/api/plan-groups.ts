@@ -8,16 +8,16 @@ export const maxGroups = 12;
  * An assignment of tabs to groups, plus the tabs that only observe. Each list follows the order of the room's
  * tabs.
  */
-export type GroupPlan = {
+export type TabGroupAssignment = {
   readonly groups: readonly (readonly string[])[];
   readonly observers: readonly string[];
 };
 
 /**
- * Divides the present tabs into as many full groups of `size` as possible. The remaining tabs become
- * observers: first hidden or unreachable tabs, then the host, then the tabs that joined last.
+ * Divides the tabs into as many groups of exactly `size` as possible. Leftover tabs only observe. Hidden or
+ * unreachable tabs are left out first, then the host, then the tabs that joined last.
  */
-export function planGroups(tabs: readonly TabInfo[], size: number): GroupPlan {
+export function divideTabsIntoGroups(tabs: readonly TabInfo[], size: number): TabGroupAssignment {
   const eligible = tabs.filter((tab) => !tab.watching && tab.presence === 'here');
   const count = Math.min(maxGroups, Math.floor(eligible.length / size));
   const best = [...eligible].sort((a, b) => exclusionRank(a) - exclusionRank(b)).slice(0, count * size);
@@ -37,7 +37,11 @@ function exclusionRank(tab: TabInfo): number {
  * Returns a plan with one tab moved to the group at index `group`, or to the observers if `group` is null. An
  * index one past the last group creates a new group.
  */
-export function moveToGroup(plan: GroupPlan, node: string, group: number | null): GroupPlan {
+export function moveTabToGroup(
+  plan: TabGroupAssignment,
+  node: string,
+  group: number | null,
+): TabGroupAssignment {
   const without = plan.groups.map((members) => members.filter((id) => id !== node));
   const observers = plan.observers.filter((id) => id !== node);
   if (group === null) return { groups: without, observers: [...observers, node] };

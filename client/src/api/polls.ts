@@ -1,7 +1,4 @@
-/**
- * The state of one node at the time a poll opens. Every participant sees the same values and uses them to
- * answer.
- */
+/** A snapshot of one node's state that is shown with a classroom poll, to help students answer it. */
 export type PollNodeState = {
   readonly node: string;
   readonly isUp: boolean;
@@ -28,8 +25,8 @@ export type PollInput = {
 };
 
 /**
- * The number of answers for each choice. `first` holds the counts before the discussion phase, or null if
- * there was no discussion.
+ * The number of answers for each choice of a poll. Students may discuss and answer again: `last` holds the
+ * latest counts, and `first` those from before the discussion, or null if there was none.
  */
 export type AnswerCounts = { readonly first: readonly number[] | null; readonly last: readonly number[] };
 
@@ -49,7 +46,7 @@ export type PollInfo = Required<PollInput> & {
   readonly phase: 'open' | 'discuss' | 'closed' | 'revealed';
   /** The index of the choice that this tab selected, or null if it has not answered. */
   readonly ownAnswer: number | null;
-  /** This tab's latest choice while the tab that opened the poll has not acknowledged it; otherwise null. */
+  /** The choice that this tab has sent but that has not been acknowledged yet, or null if there is none. */
   readonly pending: number | null;
   /** The number of present participants. `answered` is how many of them have answered. */
   readonly participants: number;
@@ -63,14 +60,14 @@ export type PollInfo = Required<PollInput> & {
 /** Controls classroom polls. Only the tab that opened a poll can move it to the next phase. */
 export interface PollsApi {
   /**
-   * Shows a poll on every screen, replacing the previous one, and pauses the run in view. Host and co-hosts
-   * only.
+   * Shows a poll on every screen, replacing the previous one. Pauses the protocol run that this tab displays.
+   * Host and co-hosts only.
    */
   open(poll: PollInput): Promise<void>;
   /**
-   * Answers the current poll with the index of a choice. The last answer before the poll closes counts, and
-   * it is retried until it arrives. Resolves when the answer is acknowledged or replaced; rejects with
-   * `no-poll` if the poll closes first.
+   * Answers the current poll with the index of a choice, replacing any earlier answer. The answer is resent
+   * until it is acknowledged. Resolves when it is acknowledged or replaced; rejects with `no-poll` if the
+   * poll closes first.
    */
   answer(choice: number): Promise<void>;
   /**

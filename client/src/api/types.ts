@@ -1,7 +1,7 @@
 import type { HistoryLine, SafetyReport as Judged } from '@quorate/shared/check';
 import type { BroadcastId, Observation } from '@quorate/shared/core';
 import type { ByzantineFaultInput, ByzantineStrategy, FaultInput, FaultWithId } from '@quorate/shared/faults';
-import type { InputRecording, PauseMilestone } from '@quorate/shared/runtime';
+import type { InputRecording, PauseTrigger } from '@quorate/shared/runtime';
 import type { Command, CommandResult, Json, WatchKind } from '@quorate/shared/store';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { EquivocationEvidence } from './evidence.js';
@@ -19,8 +19,9 @@ export type WatchEvent = {
   readonly path: string;
   readonly of: WatchKind;
   /**
-   * The index of the log entry that changed the watched path. Null if the watch was lost, together with all
-   * of this tab's ephemeral entries, because the session expired, the node crashed or the run ended.
+   * The index of the log entry that changed the watched path. Null if the watch was cancelled instead,
+   * because the session expired, the node crashed or the run ended. This tab's ephemeral entries are then
+   * gone too.
    */
   readonly index: number | null;
 };
@@ -98,8 +99,8 @@ export type TraceScope = 'nothing' | 'own' | 'run';
 export type LinkPath = 'direct' | 'turn' | 'relayed';
 
 /**
- * This tab's view of one tab in the room. A closed tab counts as `crashed`; `left` means that the user
- * pressed Leave.
+ * What the local tab knows about one tab in the room. Its presence is `left` if the user pressed Leave, and
+ * `crashed` if the tab was simply closed.
  */
 export type TabInfo = {
   readonly id: string;
@@ -112,8 +113,9 @@ export type TabInfo = {
   readonly coHost: boolean;
   readonly watching: boolean;
   /**
-   * The state of the local tab's link to the tab described here. While the link is up, the value is its path.
-   * `self` marks the local tab, and `indirect` a tab that is reachable only through other tabs.
+   * The state of the local tab's connection to this tab. A working connection is named after its path, such
+   * as `direct`. `self` means that this is the local tab. `indirect` means that it is reachable only through
+   * other tabs.
    */
   readonly link: 'self' | 'connecting' | LinkPath | 'backoff' | 'silent' | 'indirect' | 'closed';
   readonly presence: 'here' | 'crashed' | 'left';
@@ -129,9 +131,10 @@ export type TabInfo = {
 };
 
 /**
- * A section of a run that every projector view replays over `durationMs` of real time. If `from` equals `to`,
- * it is a single instant. Both are positions in the list of timeline events, which unlike the clock is the
- * same on every screen: 2.5 is halfway between the third and fourth events.
+ * A part of a run that is replayed on the classroom projector, taking `durationMs` of real time.
+ *
+ * `from` and `to` are positions in the list of timeline events: 2.5 is halfway between the third and fourth
+ * events. Times are not used, because clocks differ between devices.
  */
 export type ProjectorReplay = {
   readonly run: string;
@@ -147,8 +150,8 @@ export type ProjectorReplay = {
 export type ProjectorOverlay = 'code' | 'evidence';
 
 /**
- * A record of an update to the room document (the room's signed settings) that this tab rejected. Repeats
- * from the same tab are merged into one record.
+ * A record that this tab rejected an update to the room's signed settings. Repeated rejections from one
+ * sender share a record.
  */
 export type RejectedRoomUpdate = {
   /**
@@ -157,10 +160,13 @@ export type RejectedRoomUpdate = {
    * - `other-host`: it belongs to a different host.
    * - `older`: it is a replay of an old version.
    * - `conflict`: a concurrent change superseded a change made in this tab.
-   * - `lost`: the room does not have changes made by an earlier incarnation of this tab.
+   * - `lost`: changes that this tab made before it was reloaded are missing from the room's settings.
    */
   readonly kind: 'forged' | 'other-host' | 'older' | 'conflict' | 'lost';
-  /** The tab that sent the update. For `conflict` and `lost`, the signer of the current version. */
+  /**
+   * The tab that sent the rejected update. If `kind` is `conflict` or `lost`, it is the tab that signed the
+   * room's current settings.
+   */
   readonly from: string;
   /** The local time in ms since the Unix epoch. */
   readonly atMs: number;
@@ -176,14 +182,17 @@ export type AuthFailure = {
   /** The id of the tab that the peer claimed to be. */
   readonly node: string;
   /**
-   * - `identity-mismatch`: the peer's key does not match this id.
-   * - `proof-invalid`: the proof was not signed with that key.
+   * Why the peer failed to authenticate:
+   * - `identity-mismatch`: the peer's key does not match its id.
+   * - `proof-invalid`: its identity proof was not signed with that key.
    * - `proof-replayed`: the proof was made for a different link.
    * - `fingerprint-swapped`: the two sides see different certificates, which indicates a man in the middle.
    * - `proof-refused`: the peer rejected this tab's proof.
    *
-   * The last three leave the link up. They mean that the relay `changed` a packet, delivered it `late`
-   * (twice, or after a later one), or `misdirected` it.
+   * Or how a packet relayed by the server was tampered with, which leaves the link up:
+   * - `changed`: it was modified.
+   * - `late`: it arrived twice, or after a later one.
+   * - `misdirected`: it names the wrong sender or recipient.
    */
   readonly problem:
     | 'identity-mismatch'
@@ -204,13 +213,19 @@ export type AuthFailure = {
   readonly count: number;
 };
 
-/** Why a scenario has paused a run: to ask a poll, or to collect a command from each side of a partition. */
+/**
+ * Why a scripted classroom scenario has paused the cluster. It waits either for answers to a poll, or for
+ * users to submit a command on each side of a partition.
+ */
 export type PauseReason = 'poll' | 'commands';
 
 /** What students may do: nothing, crash and restart their own node, or use all the controls of a lesson. */
 export type StudentPermissions = 'nothing' | 'own-node' | 'everything';
 
-/** One Byzantine strategy that a node uses, or has used, in an active run. */
+/**
+ * Describes one kind of Byzantine behaviour, such as equivocation, that a node shows or has shown in the
+ * current run.
+ */
 export type ByzantineNodeInfo = {
   readonly node: string;
   readonly strategy: ByzantineStrategy;
@@ -229,10 +244,10 @@ export type ByzantineNodeInfo = {
 };
 
 /**
- * Preset values that anyone can submit with one click. `topic` describes them, and `allowFreeText` lets users
- * type other values too.
+ * Suggested values that any user can submit to the cluster with one click. `topic` says what they are about.
+ * If `allowFreeText` is true, users may also type their own.
  */
-export type PresetSubmissionValues = {
+export type SuggestedCommandValues = {
   readonly topic: string;
   readonly values: readonly string[];
   readonly allowFreeText: boolean;
@@ -248,12 +263,12 @@ export type RoomInfo = {
   readonly canControl: boolean;
   readonly studentPermissions: StudentPermissions;
   /** The preset values, or null if none have been set. */
-  readonly presets: PresetSubmissionValues | null;
+  readonly presets: SuggestedCommandValues | null;
   /** Words that are redacted on every screen. */
   readonly hiddenWords: readonly string[];
   /**
-   * A prefix of the host's node id, which is a hash of the host's key. The invite link and QR code contain
-   * it. Null until the room document arrives.
+   * Identifies the room's host by a prefix of the hash of its public key. The invite link and QR code contain
+   * it. Null until this tab has received the room's settings.
    */
   readonly hostKey: string | null;
   /**
@@ -263,7 +278,7 @@ export type RoomInfo = {
   readonly trust: 'own' | 'link' | 'first-use' | null;
   /** True if the invite link named one host but the server connected this tab to another host's room. */
   readonly hostMismatch: boolean;
-  /** The version of the room document, or 0 until one arrives. */
+  /** The version number of the room's shared settings, or 0 until this tab has received them. */
   readonly version: number;
   readonly rejectedUpdates: readonly RejectedRoomUpdate[];
   /** The most recent peer authentication failures, oldest first. */
@@ -274,8 +289,8 @@ export type RoomInfo = {
   /** The current poll, or null if there is none. */
   readonly poll: PollInfo | null;
   /**
-   * The replay that projector views show instead of the live run, or null. `by` is the host or co-host tab
-   * that started it, and `serial` distinguishes consecutive replays.
+   * The replay that the classroom projector shows instead of the live run, or null if there is none. `by` is
+   * the tab that started it. `serial` tells consecutive replays apart.
    */
   readonly projectorReplay: (ProjectorReplay & { readonly by: string; readonly serial: number }) | null;
   /** The overlay that the host or a co-host is showing on every projector view, or null. */
@@ -317,7 +332,8 @@ export type ClusterStatus = {
   /** The group's name, such as `Group 1`, or null if the run spans the whole room. */
   readonly group: string | null;
   /**
-   * True if this tab's node is part of the run. In a room-wide run every node is, whether or not it votes.
+   * True if this tab's node takes part in the run, as a voter or not. It can be false only when the room is
+   * split into groups.
    */
   readonly isMember: boolean;
   readonly running: boolean;
@@ -355,14 +371,14 @@ export type ClusterStatus = {
   readonly paused: boolean;
   /**
    * The kind of protocol event, such as a vote or a commit, at which the run will pause automatically. Null
-   * if there is none or the run is already paused.
+   * if no such pause is pending.
    */
-  readonly until: PauseMilestone | null;
+  readonly until: PauseTrigger | null;
   /**
-   * Why the run is paused: the protocol event that it stopped at, or a scenario's reason. Null if it is
-   * running or was paused manually.
+   * Why the run paused automatically: it reached a chosen protocol event, or a scripted scenario is waiting
+   * for the class. Null if it is running or was paused manually.
    */
-  readonly stoppedAt: PauseMilestone | PauseReason | null;
+  readonly stoppedAt: PauseTrigger | PauseReason | null;
   /**
    * The number of trace events that this tab has seen. Pass it to `trace` as `since` to get only newer
    * events.
@@ -371,32 +387,34 @@ export type ClusterStatus = {
 };
 
 /**
- * An injected fault. A network fault affects messages from one node to another (`'*'` matches every node);
- * rates default to 1 and `ms` to 100. For `byzantine` faults, see `ByzantineApi`.
+ * An injected fault: either a network fault or Byzantine behaviour (see `ByzantineApi`). A network fault
+ * affects messages from one node to another, where `'*'` matches every node. Its probability defaults to 1
+ * and its delay to 100 ms.
  */
 export type Fault = FaultInput | ByzantineFaultInput;
 
 /**
  * A request to advance a paused run by one step:
- * - `deliver`, `lose`: deliver or drop the message with this trace id that is pending at `node`. `kind`
- *   records the message type for the action log.
+ * - `deliver`, `lose`: deliver or drop one message that is pending at `node`.
  * - `fire`: fire a timer of a protocol instance (default `server`).
  * - `until`: run until the next event of this kind, such as a commit, and pause. This also works while
  *   running.
+ *
+ * `kind` is the message's type, which is used only to describe the step in the action log.
  */
 export type ManualStepRequest =
   | { readonly node: string; readonly deliver: string; readonly kind?: string }
   | { readonly node: string; readonly lose: string; readonly kind?: string }
   | { readonly node: string; readonly fire: string; readonly instance?: string }
-  | { readonly until: PauseMilestone };
+  | { readonly until: PauseTrigger };
 
 /** One line of the operation history: an invocation or its completion. */
-export type OperationHistoryLine = HistoryLine;
+export type OperationHistoryEvent = HistoryLine;
 
 /**
- * The result of checking a run's invariants against the state reported by all its nodes. `excluded` lists the
- * known Byzantine nodes, whose reports are ignored (see docs/api.md for the exception). `missing` counts
- * reports that have not reached this tab; if it is above 0, a `holds` verdict is provisional.
+ * The result of checking a run's invariants against the states that its nodes report. Reports from the known
+ * Byzantine nodes in `excluded` are ignored (see docs/api.md for the exception). `missing` counts the reports
+ * that have not arrived yet, which could still reveal a violation.
  */
 export type SafetyReport = Judged & {
   readonly run: string;
@@ -416,8 +434,8 @@ export type StartOptions = {
 
 /**
  * Injects faults into a protocol run, by default the one that this tab displays. Calls reject with `not-host`
- * unless `canControl` is true. A `byzantine` fault is forwarded to `ByzantineApi`, and its fault id is the
- * node's id.
+ * if this tab may not control the cluster. Faults of kind `byzantine` are passed on to `ByzantineApi` and use
+ * the node's id as their fault id.
  */
 export interface FaultsApi {
   /**
@@ -431,7 +449,10 @@ export interface FaultsApi {
   clear(run?: string): Promise<void>;
 }
 
-/** Options for Byzantine behaviour. Colluding nodes with the same `plan` (default 1) act together. */
+/**
+ * Options for making a node Byzantine. `plan` (default 1) numbers a coordinated attack: colluding nodes with
+ * the same number act together.
+ */
 export type ByzantineOptions = { readonly plan?: number | undefined; readonly run?: string | undefined };
 
 /**
@@ -489,8 +510,8 @@ export type GroupInfo = {
 export type GroupOptions = { readonly protocol?: string; readonly options?: Json };
 
 /**
- * Manages concurrent runs, each with its own tabs, leader, faults and speed. Splitting and stopping require
- * `canControl`.
+ * Splits the room's tabs into groups that each run as an independent cluster. Splitting and stopping require
+ * permission to control the cluster (`canControl`).
  */
 export interface GroupsApi {
   /** Returns the running groups, ordered by group number. */
@@ -558,8 +579,8 @@ export interface QuorateApi {
   /** Submits a command to the cluster that this tab belongs to, even if the tab is displaying another one. */
   submit(command: Command): Promise<CommandResult>;
   /**
-   * Opens this tab's session ahead of its first command. That command can then be appended to the log
-   * immediately, even if the cluster has lost its quorum.
+   * Opens this tab's client session in advance. Opening a session needs a quorum, so without this call a
+   * first command could not reach the log while the quorum is lost.
    */
   openSession(): Promise<void>;
   /**
@@ -582,15 +603,16 @@ export interface QuorateApi {
    * chosen.
    */
   propose(value: Json): Promise<ChosenValue>;
-  history(): readonly OperationHistoryLine[];
+  history(): readonly OperationHistoryEvent[];
   /**
    * Returns the result of checking a run's invariants, or null if nothing is running or nothing has been
    * checked yet.
    */
   safety(run?: string): SafetyReport | null;
   /**
-   * Returns the trace events that this tab holds, optionally skipping the first `since`. If the cluster view
-   * is not shown, the first call only subscribes to the other nodes' traces, so call it again.
+   * Returns the trace events that this tab has received, skipping the first `since`. Other nodes send their
+   * events only on request, so the first call may lack them. It makes that request, and later calls include
+   * them.
    */
   trace(since?: number): readonly TraceEvent[];
   /**
@@ -600,8 +622,9 @@ export interface QuorateApi {
    */
   evidence(): readonly EquivocationEvidence[];
   /**
-   * Returns the recorded inputs of a protocol instance (default `server`) on this tab's node. They can be
-   * replayed through the protocol's `Process`.
+   * Returns the inputs, such as messages and timeouts, that a protocol state machine on this tab's node has
+   * received. They can be replayed to reproduce its behaviour. `instance` names the state machine and
+   * defaults to `server`.
    */
   inputs(instance?: string): Promise<InputRecording>;
   readonly faults: FaultsApi;
@@ -612,12 +635,12 @@ export interface QuorateApi {
   /** Sets what students are allowed to do. Host and co-hosts only. */
   setStudentPermissions(studentPermissions: StudentPermissions): Promise<void>;
   /** Sets the preset values that anyone can submit with one click. Host and co-hosts only. */
-  setPresets(presets: PresetSubmissionValues): Promise<void>;
+  setPresets(presets: SuggestedCommandValues): Promise<void>;
   /** Redacts a word wherever it appears, on every screen. Host and co-hosts only. */
   hideWord(word: string): Promise<void>;
   /** Stops redacting a word. */
   showWord(word: string): Promise<void>;
-  /** Ends the room permanently. No tab that has received this change will revive the room. Host only. */
+  /** Ends the room permanently, so that tabs cannot reopen it from their stored state. Host only. */
   endRoom(): Promise<void>;
   /** Crashes a node, by default this tab's. The host and co-hosts can crash any node. */
   crash(node?: string): Promise<void>;
@@ -632,24 +655,24 @@ export interface QuorateApi {
    */
   clearFaults(run?: string): Promise<void>;
   /**
-   * Sets the speed of cluster time: 1 is real time, and 1/40 is forty times slower. A value above 1 is
-   * inverted.
+   * Sets how fast the cluster runs: 1 is real time, and 1/40 is forty times slower. A value above 1 is read
+   * as a slowdown factor, so 40 also means 1/40.
    */
   readonly pace: { set(pace: number, run?: string): Promise<void> };
   /** Pauses a run. Every screen displays `reason` as the cause of the pause. */
   pause(run?: string, reason?: PauseReason): Promise<void>;
   resume(run?: string): Promise<void>;
   /**
-   * Disconnects every tab from the signaling server, which continues to serve the page. Requires
-   * `canControl`.
+   * Disconnects every tab from the signaling server, to show that the cluster runs without it. Requires
+   * permission to control the cluster (`canControl`).
    */
   stopSignaling(): Promise<void>;
   /** Reconnects every tab to the signaling server. Requires `canControl`. */
   resumeSignaling(): Promise<void>;
   /**
-   * Advances a paused run by delivering one message, firing one timer, or running until a milestone such as a
-   * vote or commit. The first two resolve once the step has happened; the last resolves once the run has
-   * resumed. Requires `canControl`.
+   * Advances a paused run by one step, such as delivering a message or firing a timer, and resolves once it
+   * has happened. A request to run until a vote or commit resolves as soon as the run resumes. Requires
+   * `canControl`.
    */
   step(next: ManualStepRequest, run?: string): Promise<void>;
 }

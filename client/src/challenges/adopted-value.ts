@@ -8,14 +8,17 @@ import {
 } from './helpers.js';
 
 const pace = 1 / 20;
-/** Extra latency of the acceptor that holds the value, so that its promises arrive after the others. */
+/**
+ * Extra latency of the only acceptor that has accepted a value. It makes that acceptor's promises arrive
+ * last.
+ */
 const extraDelayMs = 100;
 /** How long a Paxos node that knows of an accepted value waits before it completes that proposal itself. */
 const askMs = 2_000;
 
 /**
- * Paxos challenge: get a value chosen that only one crashed acceptor has accepted and that no proposer is
- * requesting any more.
+ * A Paxos exercise for students. One acceptor accepted a value, and then it and the proposer crashed. The
+ * goal is to get that value chosen anyway.
  */
 export const adoptedValueChallenge: Challenge = {
   tabs: 6,

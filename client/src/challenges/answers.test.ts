@@ -2,10 +2,10 @@ import { quorateVersion } from '@quorate/shared/core';
 import { describe, expect, test } from 'vitest';
 import {
   type ChallengeAnswer,
-  formatAnswerLine,
-  maxAnswerLines,
-  type ParsedAnswerLine,
-  parseAnswerLines,
+  formatStudentAnswer,
+  maxStudentAnswers,
+  type ParsedStudentAnswer,
+  parseStudentAnswers,
   toStudentNameKey,
 } from './answers.js';
 
@@ -16,33 +16,33 @@ const answer: ChallengeAnswer = {
   why: 'Only she had it.',
 };
 const mark = `quorate-${quorateVersion}`;
-const read = (pasted: string) => parseAnswerLines(pasted).lines;
+const read = (pasted: string) => parseStudentAnswers(pasted).lines;
 
 /**
  * Returns the parts of a parsed answer that affect its grade: the challenge, moves and student name, or the
  * parse problem.
  */
-const graded = (line: ParsedAnswerLine) =>
+const graded = (line: ParsedStudentAnswer) =>
   'problem' in line ? line.problem : [line.challenge, line.moves, toStudentNameKey(line.name)];
 
 test('parsing pasted text returns each distinct student answer once and ignores the surrounding text', () => {
-  const mail = `Dear Ms Kim,\r\n> ${formatAnswerLine(answer)}\r\nMinji | CS | Seoul\n${formatAnswerLine(answer)}`;
-  expect(parseAnswerLines(mail)).toEqual({ lines: [answer], omitted: 0 });
+  const mail = `Dear Ms Kim,\r\n> ${formatStudentAnswer(answer)}\r\nMinji | CS | Seoul\n${formatStudentAnswer(answer)}`;
+  expect(parseStudentAnswers(mail)).toEqual({ lines: [answer], omitted: 0 });
   const other = { ...answer, why: '새 리더의 로그가 기준이라서' };
-  expect(read(`${formatAnswerLine(answer)}\n${formatAnswerLine(other)}`)).toEqual([answer, other]);
+  expect(read(`${formatStudentAnswer(answer)}\n${formatStudentAnswer(other)}`)).toEqual([answer, other]);
 });
 
 test('a student cannot inject an extra field or a second answer through their name or explanation', () => {
   const odd = { ...answer, name: ' a|b｜c ', why: 'first\nsecond | third' };
-  expect(read(formatAnswerLine(odd))).toEqual([{ ...answer, name: 'a b c', why: 'first second third' }]);
-  for (const why of [formatAnswerLine(answer), 'Quorate – 1', 'quorate-quorate-1', 'quorate|-1'])
-    expect(read(formatAnswerLine({ ...answer, why })).map(graded)).toEqual([graded(answer)]);
+  expect(read(formatStudentAnswer(odd))).toEqual([{ ...answer, name: 'a b c', why: 'first second third' }]);
+  for (const why of [formatStudentAnswer(answer), 'Quorate – 1', 'quorate-quorate-1', 'quorate|-1'])
+    expect(read(formatStudentAnswer({ ...answer, why })).map(graded)).toEqual([graded(answer)]);
 });
 
 describe.each(['김민지', "Anne-Marie O'Brien", 'Tomás  Ruiz'])(
-  "a student's one-line answer with the student name %s",
+  'the line of text that a student submits as an answer, with the student name %s',
   (name) => {
-    const line = formatAnswerLine({ ...answer, name });
+    const line = formatStudentAnswer({ ...answer, name });
     const expected = graded({ ...answer, name });
     const other = { ...answer, name: 'Jun' };
 
@@ -68,9 +68,9 @@ describe.each(['김민지', "Anne-Marie O'Brien", 'Tomás  Ruiz'])(
       },
     );
 
-    test('is parsed or reported as damaged when its end is cut off, without affecting the next line', () => {
+    test('does not affect the next answer when its end is cut off', () => {
       for (let at = 'quorate-0'.length; at < line.length; at += 1) {
-        const lines = read(`${line.slice(0, at)}\nBye\n${formatAnswerLine(other)}`).map(graded);
+        const lines = read(`${line.slice(0, at)}\nBye\n${formatStudentAnswer(other)}`).map(graded);
         const hasName = line.slice(0, at).split('|').length > 2;
         expect(lines, `at ${at}`).toEqual([hasName ? expected : 'damaged', graded(other)]);
       }
@@ -78,7 +78,7 @@ describe.each(['김민지', "Anne-Marie O'Brien", 'Tomás  Ruiz'])(
 
     test('is reported as damaged when its start is cut off', () => {
       for (let at = 1; at < line.indexOf(' |'); at += 1) {
-        const lines = read(`${formatAnswerLine(other)}\n${line.slice(at)}`);
+        const lines = read(`${formatStudentAnswer(other)}\n${line.slice(at)}`);
         expect(lines.map(graded), `at ${at}`).toEqual([graded(other), 'damaged']);
         expect(toStudentNameKey(lines[1]?.name ?? '')).toBe(toStudentNameKey(name));
       }
@@ -97,15 +97,15 @@ test.each([
   ['quorate-9.9.9 lostEntry 0 | a | b |', 'otherVersion'],
   [`${mark} lostWord 0 | a | b |`, 'otherVersion'],
   [`${mark}1 lostEntry 0 | a | b |`, 'otherVersion'],
-])('reports the unreadable line %s with the problem `%s`', (line, problem) => {
+])('reports that the pasted answer %s cannot be graded, with the reason `%s`', (line, problem) => {
   expect(read(line)).toEqual([{ problem, name: 'a', excerpt: line.slice(0, 80) }]);
 });
 
-test('keeps valid answers that follow thousands of junk lines, and counts the lines that it omits', () => {
+test('finds valid answers that follow thousands of junk lines', () => {
   const scraps = Array.from({ length: 5_000 }, (_, i) => `quorate-1 ${i}`);
-  const { lines, omitted } = parseAnswerLines(
-    [...scraps, `${mark} lostEntry 0.1 | Jun`, formatAnswerLine(answer)].join('\n'),
+  const { lines, omitted } = parseStudentAnswers(
+    [...scraps, `${mark} lostEntry 0.1 | Jun`, formatStudentAnswer(answer)].join('\n'),
   );
   expect(lines.slice(-2)).toMatchObject([{ problem: 'damaged', name: 'Jun' }, answer]);
-  expect([lines.length, lines.length + omitted]).toEqual([maxAnswerLines, scraps.length + 2]);
+  expect([lines.length, lines.length + omitted]).toEqual([maxStudentAnswers, scraps.length + 2]);
 });

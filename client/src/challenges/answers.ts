@@ -4,7 +4,7 @@ import { type ChallengeName, challengeNames, challenges, formerChallengeIds } fr
 /** A student's solution to a challenge, with their explanation of why it worked. */
 export type ChallengeAnswer = {
   readonly challenge: ChallengeName;
-  /** The indexes of the moves that were made. */
+  /** The moves that the student made, as indexes into the challenge's list of available moves. */
   readonly moves: readonly number[];
   readonly name: string;
   readonly why: string;
@@ -14,7 +14,7 @@ export type ChallengeAnswer = {
  * A line of pasted text that looks like a student's answer but cannot be graded, for example because it is
  * damaged.
  */
-export type UnreadableAnswerLine = {
+export type UnreadableStudentAnswer = {
   readonly problem: 'damaged' | 'homework' | 'otherVersion';
   /** The student's name, or an empty string if it could not be read. */
   readonly name: string;
@@ -22,12 +22,15 @@ export type UnreadableAnswerLine = {
   readonly excerpt: string;
 };
 
-export type ParsedAnswerLine = ChallengeAnswer | UnreadableAnswerLine;
+export type ParsedStudentAnswer = ChallengeAnswer | UnreadableStudentAnswer;
 
-/** Maximum number of moves in an attempt. It also bounds the work of replaying one line. */
+/**
+ * Maximum number of moves that a student can make in one attempt at a challenge. It also bounds the work of
+ * grading an answer.
+ */
 export const maxMovesPerAttempt = 50;
 /** Maximum number of student answers that are read from one pasted text. */
-export const maxAnswerLines = 1_000;
+export const maxStudentAnswers = 1_000;
 const maxNameLength = 60;
 const maxExplanationLength = 400;
 const maxExcerptLength = 80;
@@ -38,8 +41,8 @@ const maxExcerptLength = 80;
  */
 const filler = String.raw`[\s>\\\p{Cf}]`;
 /**
- * Matches the `quorate-` prefix of an answer line, even if it was wrapped, capitalised or given a typographic
- * dash.
+ * Matches the `quorate-` prefix that starts a student's submitted answer, even if a mail program has wrapped
+ * it, capitalised it or changed the dash.
  */
 const marker = new RegExp(
   [...'quorate', String.raw`[\p{Pd}−]`, String.raw`(?=\d|home-)`].join(`${filler}*`),
@@ -48,21 +51,25 @@ const marker = new RegExp(
 const fillers = new RegExp(filler, 'gu');
 const separator = /[|｜¦│]/g;
 /**
- * Matches an answer line whose prefix was cut off: the last move, followed by the name between separators.
+ * Matches a student's submitted answer whose beginning was cut off. It looks for a digit (the last move)
+ * followed by `| NAME |`.
  */
 const headless = /\d\s*\|([^|]*)\|/;
 
-/** Formats an answer as one line: `quorate-VERSION CHALLENGE MOVES | NAME | WHY |`. */
-export function formatAnswerLine({ challenge, moves, name, why }: ChallengeAnswer): string {
+/**
+ * Formats a student's answer as one line of text to send to the teacher: `quorate-VERSION CHALLENGE MOVES |
+ * NAME | WHY |`.
+ */
+export function formatStudentAnswer({ challenge, moves, name, why }: ChallengeAnswer): string {
   return `quorate-${quorateVersion} ${challenge} ${moves.join('.')} | ${normaliseStudentName(name)} | ${sanitise(why, maxExplanationLength)} |`;
 }
 
 /**
- * Extracts the distinct answer lines from untrusted pasted text, in order, and ignores the surrounding text.
- * If there are more than `maxAnswerLines`, the least plausible ones are dropped and counted in `omitted`.
+ * Extracts students' answers from text that the teacher has pasted, ignoring duplicates and surrounding text.
+ * Beyond `maxStudentAnswers` answers, those that look least valid are dropped and counted in `omitted`.
  */
-export function parseAnswerLines(pasted: string): {
-  readonly lines: readonly ParsedAnswerLine[];
+export function parseStudentAnswers(pasted: string): {
+  readonly lines: readonly ParsedStudentAnswer[];
   readonly omitted: number;
 } {
   const [before = '', ...segments] = pasted
@@ -72,11 +79,11 @@ export function parseAnswerLines(pasted: string): {
     .split(marker);
   const found = [...headlessLines(before), ...segments.flatMap(readSegment)];
   const distinct = [...new Map(found.map((line) => [JSON.stringify(line), line])).values()];
-  const kept = new Set(distinct.toSorted((a, b) => rank(a) - rank(b)).slice(0, maxAnswerLines));
+  const kept = new Set(distinct.toSorted((a, b) => rank(a) - rank(b)).slice(0, maxStudentAnswers));
   return { lines: distinct.filter((line) => kept.has(line)), omitted: distinct.length - kept.size };
 }
 
-function rank(line: ParsedAnswerLine): number {
+function rank(line: ParsedStudentAnswer): number {
   if (!('problem' in line)) return line.moves.length;
   return maxMovesPerAttempt + (line.name === '' ? 2 : 1);
 }
@@ -85,7 +92,7 @@ function rank(line: ParsedAnswerLine): number {
  * Parses one piece of the pasted text, from the `quorate-` prefix that starts an answer up to the next such
  * prefix.
  */
-function readSegment(text: string): readonly ParsedAnswerLine[] {
+function readSegment(text: string): readonly ParsedStudentAnswer[] {
   const [head = '', name = '', reason, ...rest] = text.split('|');
   const why = rest.length === 0 ? firstLine(reason ?? '') : (reason ?? '');
   const solution = reason === undefined || normaliseStudentName(name) === '' ? 'damaged' : readHead(head);
@@ -101,11 +108,12 @@ function readSegment(text: string): readonly ParsedAnswerLine[] {
 }
 
 /**
- * Parses `VERSION CHALLENGE MOVES`. The fields alternate between digits and letters, so spaces are optional.
+ * Parses the first part of a student's submitted answer: `VERSION CHALLENGE MOVES`. Whitespace is ignored,
+ * because mail programs may add or remove it.
  */
 function readHead(
   head: string,
-): Pick<ChallengeAnswer, 'challenge' | 'moves'> | UnreadableAnswerLine['problem'] {
+): Pick<ChallengeAnswer, 'challenge' | 'moves'> | UnreadableStudentAnswer['problem'] {
   const compact = head.normalize('NFKC').replace(fillers, '').toLowerCase();
   if (/^[\d.]*home-/.test(compact)) return 'homework';
   // Early builds wrote `1` for their version.
@@ -120,7 +128,7 @@ function readHead(
   return moves.every((move) => move < challenges[challenge].moves.length) ? { challenge, moves } : 'damaged';
 }
 
-function headlessLines(text: string): readonly UnreadableAnswerLine[] {
+function headlessLines(text: string): readonly UnreadableStudentAnswer[] {
   return text.split('\n').flatMap((line) => {
     const name = headless.exec(line)?.[1];
     return name === undefined
@@ -137,14 +145,14 @@ function excerptOf(text: string): string {
   return firstLine(text).slice(0, maxExcerptLength);
 }
 
-/** Normalises and truncates a student's name for use in answer lines and links. */
+/** Normalises and truncates a student's name for use in submitted answers and URLs. */
 export function normaliseStudentName(typed: string): string {
   return sanitise(typed.normalize('NFC'), maxNameLength);
 }
 
 /**
- * Reduces a name to its letters and digits, which survive wrapping, smart punctuation and Unicode
- * normalisation.
+ * Returns a key for comparing student names. It keeps only letters and digits, because mail programs may
+ * alter spaces and punctuation.
  */
 export function toStudentNameKey(name: string): string {
   return name.normalize('NFKD').replace(/[^\p{L}\p{N}]/gu, '');

@@ -1,12 +1,12 @@
 import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
-import type { Challenge, ChallengeActors, ChallengeVerdict } from './challenge.js';
+import type { Challenge, ChallengeNodes, ChallengeVerdict } from './challenge.js';
 
 /**
  * Real time for which each of the student's moves is animated, regardless of how much simulated time it
  * covers.
  */
 const movePlaybackMs = 4_000;
-/** Maximum time for trace events to reach the host. */
+/** Maximum time for a simulated node's trace events to reach the host tab, where the attempt is evaluated. */
 const traceDelayMs = 1_000;
 
 /**
@@ -16,11 +16,11 @@ const traceDelayMs = 1_000;
 export class ChallengeAttempt {
   readonly challenge: Challenge;
   readonly sim: SimulatedRoom;
-  readonly actors: ChallengeActors;
+  readonly actors: ChallengeNodes;
   readonly #moves: number[] = [];
   #verdict: ChallengeVerdict = { state: 'open', reason: null };
 
-  private constructor(challenge: Challenge, sim: SimulatedRoom, actors: ChallengeActors) {
+  private constructor(challenge: Challenge, sim: SimulatedRoom, actors: ChallengeNodes) {
     this.challenge = challenge;
     this.sim = sim;
     this.actors = actors;
@@ -48,8 +48,8 @@ export class ChallengeAttempt {
   }
 
   /**
-   * Makes a move and resolves to the virtual time that the caller must advance to before calling
-   * `finishMove`. Throws a `RangeError` if the move does not exist.
+   * Makes the move with index `at`. Resolves to the virtual time at which the move ends: advance the
+   * simulation to it and then call `finishMove`. Throws a `RangeError` if the move does not exist.
    */
   async makeMove(at: number): Promise<number> {
     const move = this.challenge.moves[at];

@@ -5,16 +5,16 @@ import { formerChallengeIds } from './all.js';
 import { ChallengeAttempt, challengeNames, challenges, createChallengeSetup } from './index.js';
 import {
   failingAttempts,
+  failureReasonsWithoutTraceEvent,
   playChallenge,
   referenceSolutions,
-  verdictReasonsWithoutTraceEvent,
 } from './testing/solutions.js';
 
 /** Student names. Each name seeds a differently randomised version of a challenge. */
 const students = Array.from({ length: 100 }, (_, i) => `student ${i}`);
 
 test.each(challengeNames)(
-  'the reference solution of %s works for 100 different student names',
+  'the reference solution solves the challenge %s in 100 differently randomised versions',
   async (name) => {
     const unsolved: string[] = [];
     for (const student of students)
@@ -25,7 +25,7 @@ test.each(challengeNames)(
 );
 
 test.each(challengeNames)(
-  'known wrong solutions of the challenge %s fail with the expected explanation and point to the trace event that caused the failure',
+  'known wrong solutions of the challenge %s fail with the expected explanation',
   async (name) => {
     for (const [state, reason, ...moves] of failingAttempts[name]) {
       expect(challengesEn.all[name]?.reasons).toHaveProperty(reason);
@@ -33,7 +33,7 @@ test.each(challengeNames)(
         const verdict = await playChallenge(name, moves, student);
         expect(verdict, `${moves} of ${student}`).toMatchObject({ state, reason });
         expect(verdict.decisiveEvent === undefined, `${moves} of ${student}`).toBe(
-          verdictReasonsWithoutTraceEvent.has(reason),
+          failureReasonsWithoutTraceEvent.has(reason),
         );
       }
     }

@@ -3,20 +3,17 @@ import { challengesEn } from '../strings/challenges.en.js';
 import { ChallengeAttempt, challengeNames, challenges, createChallengeSetup } from './index.js';
 import { playChallenge, referenceSolutions } from './testing/solutions.js';
 
-test.each(challengeNames)(
-  'the challenge %s is solved by its reference solution, and each of its moves has a label',
-  async (name) => {
-    const { state, reason } = await playChallenge(name, referenceSolutions[name]);
-    expect(state).toBe('solved');
-    const strings = challengesEn.all[name];
-    expect(strings?.reasons).toHaveProperty(reason ?? '');
-    const { moves } = challenges[name];
-    expect(moves.length).toBeLessThanOrEqual(4);
-    expect(Object.keys(strings?.moves ?? {}).sort()).toEqual(moves.map((move) => move.name).sort());
-  },
-);
+test.each(challengeNames)('the challenge %s is solved by its reference solution', async (name) => {
+  const { state, reason } = await playChallenge(name, referenceSolutions[name]);
+  expect(state).toBe('solved');
+  const strings = challengesEn.all[name];
+  expect(strings?.reasons).toHaveProperty(reason ?? '');
+  const { moves } = challenges[name];
+  expect(moves.length).toBeLessThanOrEqual(4);
+  expect(Object.keys(strings?.moves ?? {}).sort()).toEqual(moves.map((move) => move.name).sort());
+});
 
-test('the same moves produce the same trace regardless of the playback step size', async () => {
+test('the same moves in a challenge produce the same trace, whatever the size of the time steps', async () => {
   const attempts = [0.7, 1_000].map(async (piece) => {
     const attempt = await ChallengeAttempt.begin(createChallengeSetup(challenges.lostEntry, 'Minji'));
     for (const move of [0, 1, 3]) {
@@ -42,7 +39,7 @@ test.each([
   ['open', 'delivery', ['broadcast']],
   ['lost', 'peer', ['crash']],
 ])(
-  'the verdict `%s` for an unsolved attempt points to a `%s` trace event as its cause',
+  'when an attempt fails for the reason `%s`, a `%s` trace event is given as the cause',
   async (state, type, moves) => {
     const verdict = await playChallenge('partialBroadcast', moves);
     expect([verdict.state, verdict.decisiveEvent?.event.type]).toEqual([state, type]);

@@ -4,7 +4,7 @@ import type { StartOptions } from '../api/types.js';
 import { createLinkCutFaults } from '../narration/index.js';
 import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
-import type { DecisiveEvent } from './challenge.js';
+import type { AttemptDecidingEvent } from './challenge.js';
 
 /* Helpers for setting up challenges and inspecting their simulated rooms. */
 
@@ -29,7 +29,10 @@ export function waitForLeaderAndListVoters(
   return [leader, ...voters.filter((tab) => tab !== leader)];
 }
 
-/** A speed slow enough to pause while an entry is still being replicated. */
+/**
+ * A simulation speed that is slow enough for the setup code to pause the cluster midway through replicating
+ * an entry.
+ */
 const slow = 1 / 20;
 
 /**
@@ -81,24 +84,24 @@ export function findFirstDelivery({ host }: SimulatedRoom, message: string): Tra
 }
 
 /**
- * Returns the last trace event that matches the predicate, wrapped as the event that explains an attempt's
- * result.
+ * Returns the last trace event that matches the predicate, together with its node. The UI shows it to explain
+ * why a student's attempt succeeded or failed.
  */
 export function findLastEvent(
   { host }: SimulatedRoom,
   matches: (event: TraceEvent) => boolean,
-): DecisiveEvent | undefined {
+): AttemptDecidingEvent | undefined {
   const event = host.quorate.trace().findLast(matches);
   return event === undefined ? undefined : { event, nodes: [event.node] };
 }
 
 /** Returns the last event in which a node reported a peer as down. */
-export function findLastCrash(sim: SimulatedRoom): DecisiveEvent | undefined {
+export function findLastCrash(sim: SimulatedRoom): AttemptDecidingEvent | undefined {
   return findLastEvent(sim, (event) => event.type === 'peer' && !event.up);
 }
 
 /** Returns the last event in which a node delivered a message. */
-export function findLastDelivery(sim: SimulatedRoom): DecisiveEvent | undefined {
+export function findLastDelivery(sim: SimulatedRoom): AttemptDecidingEvent | undefined {
   return findLastEvent(sim, ({ type }) => type === 'delivery');
 }
 
@@ -124,8 +127,8 @@ export async function isolateNode(sim: SimulatedRoom, tab: VirtualTab | undefine
 }
 
 /**
- * Adds the faults unless all of them are already active, so that repeating a move cannot reach the room's
- * limit on faults.
+ * Injects the faults unless all of them are already active. Otherwise a student who repeats a move would add
+ * duplicates until the limit on faults is reached.
  */
 export async function addFaults(sim: SimulatedRoom, faults: readonly FaultInput[]): Promise<void> {
   const { room, quorate } = sim.host;

@@ -6,10 +6,10 @@ import type { Challenge } from './challenge.js';
 export { type ChallengeName, challengeNames, challenges } from './all.js';
 export {
   type ChallengeAnswer,
-  formatAnswerLine,
+  formatStudentAnswer,
   maxMovesPerAttempt,
   normaliseStudentName,
-  parseAnswerLines,
+  parseStudentAnswers,
 } from './answers.js';
 export { ChallengeAttempt } from './attempt.js';
 export type { Challenge, ChallengeVerdict } from './challenge.js';
@@ -22,8 +22,8 @@ const students = ['Ada', 'Jun', 'Minji', 'Tomás', 'Lea'];
 export type ChallengeSetup = { readonly challenge: Challenge; readonly sim: SimulatedRoom };
 
 /**
- * Creates a randomised version of a challenge for one student. The name seeds the nodes' roles, the
- * simulation and the order of the moves, so one student's solution rarely works for another.
+ * Creates a randomised version of a challenge, using the student's name as the seed. Node roles and the order
+ * of the offered moves vary, so a copied solution rarely works.
  */
 export function createChallengeSetup(challenge: Challenge, name: string): ChallengeSetup {
   const rng = seedRandom(seed, toStudentNameKey(name));

@@ -1,7 +1,7 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
-import type { DecisiveEvent } from './challenge.js';
+import type { AttemptDecidingEvent } from './challenge.js';
 import { isLeader, isNodeRunning, startProtocol } from './helpers.js';
 
 /** Minimum election timeout. A node that has received a leader's message within this time refuses to vote. */
@@ -9,21 +9,24 @@ const minElectionTimeoutMs = 150;
 /** Maximum election timeout. The wide range means that the first candidate usually has no rival. */
 const maxElectionTimeoutMs = 3_000;
 /**
- * Simulation speed for the final approach to the election timeout. It is slow because a pause takes a few
- * milliseconds of real time to reach the nodes.
+ * Simulation speed just before the cluster is paused ahead of an election timeout. It is slow so that the
+ * pause reaches all nodes before the timeout fires.
  */
 const pace = 1 / 10;
 const slowlyMs = 50;
-/** Minimum gap between the first two election timeouts. An election takes less time than this. */
+/**
+ * Minimum time between the election timeouts of the first two nodes to time out. It lets the first finish its
+ * election before the second becomes a candidate.
+ */
 const minTimeoutGapMs = 150;
-/** Maximum time for trace events to reach the host. */
+/** Maximum time for a simulated node's trace events to reach the host tab, which collects them. */
 const traceDelayMs = 1_000;
 
 /**
- * Starts Raft without PreVote, crashes the leader, and pauses `remainingTimeoutMs` of cluster time before the
- * first election timeout. Returns the remaining voters, ordered by timeout.
+ * Sets up a paused Raft cluster (without PreVote) whose leader has crashed. The first election timeout is
+ * `remainingTimeoutMs` of cluster time away. Returns the surviving voters, ordered by timeout.
  */
-export async function setUpLeaderlessRaft(
+export async function setUpRaftWithCrashedLeader(
   sim: SimulatedRoom,
   remainingTimeoutMs: number,
 ): Promise<readonly VirtualTab[]> {
@@ -95,9 +98,9 @@ export async function forceElectionTimeout(sim: SimulatedRoom, tab: VirtualTab |
  * Returns the winner of the first election after the leader's crash and the voter that completed its
  * majority, or null if no node has won yet.
  */
-export function findNextElection(
+export function findElectionAfterLeaderCrash(
   sim: SimulatedRoom,
-): { readonly winner: NodeId; readonly decisiveEvent: DecisiveEvent } | null {
+): { readonly winner: NodeId; readonly decisiveEvent: AttemptDecidingEvent } | null {
   const events = sim.host.quorate.trace();
   const down = new Set(sim.tabs.filter((tab) => !isNodeRunning(sim, tab)).map(({ id }) => id));
   const led = events.flatMap((event) => (event.type === 'role' && event.role === 'leader' ? [event] : []));

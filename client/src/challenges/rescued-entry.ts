@@ -10,14 +10,14 @@ import {
 } from './helpers.js';
 
 /**
- * Simulated time that passes each time the student cuts a link. The election continues meanwhile, and
- * finishes shortly after the second cut.
+ * Simulated time that passes each time the student cuts a link. It is chosen so that the ongoing leader
+ * election finishes shortly after the second cut.
  */
 const cutMs = 60;
 
 /**
- * ZAB challenge: commit an entry that only the crashed leader has on disk, before the other nodes establish a
- * new epoch without it.
+ * A ZAB exercise for students. An entry exists only on the crashed leader's disk. The goal is to commit it
+ * before the other nodes start a new epoch without it.
  */
 export const rescuedEntryChallenge: Challenge = {
   tabs: 6,

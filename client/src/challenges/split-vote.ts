@@ -3,9 +3,16 @@ import type { TraceEvent } from '@quorate/shared/trace';
 import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
 import type { Challenge } from './challenge.js';
 import { addFaults, fireAndForget, isNodeRunning } from './helpers.js';
-import { findNextElection, forceElectionTimeout, setUpLeaderlessRaft } from './leaderless.js';
+import {
+  findElectionAfterLeaderCrash,
+  forceElectionTimeout,
+  setUpRaftWithCrashedLeader,
+} from './leaderless.js';
 
-/** Time left until the first election timeout when the challenge begins, enough for two elections. */
+/**
+ * Time left at the start of the challenge until an election timeout fires by itself. It lets the student
+ * trigger two candidates first.
+ */
 const remainingTimeoutMs = 100;
 /** Head start of the first candidate, so that its requests arrive first. */
 const aheadMs = 5;
@@ -16,7 +23,7 @@ const majority = 3;
 /** Raft challenge: cause a split vote without dropping any message. */
 export const splitVoteChallenge: Challenge = {
   tabs: 6,
-  setUp: async (sim) => (await setUpLeaderlessRaft(sim, remainingTimeoutMs)).toReversed(),
+  setUp: async (sim) => (await setUpRaftWithCrashedLeader(sim, remainingTimeoutMs)).toReversed(),
   moves: [
     { name: 'firstTimesOut', durationMs: aheadMs, play: (sim, [one]) => forceElectionTimeout(sim, one) },
     {
@@ -38,7 +45,7 @@ export const splitVoteChallenge: Challenge = {
   evaluate: (sim, actors) => {
     const up = actors.filter((tab) => isNodeRunning(sim, tab)).length;
     if (hasSplit(sim, up)) return { state: 'solved', reason: 'votesSplit' };
-    const election = findNextElection(sim);
+    const election = findElectionAfterLeaderCrash(sim);
     if (election === null) return { state: 'open', reason: null };
     // The next election can still end in a split vote.
     return { state: 'open', reason: 'tookVote', decisiveEvent: election.decisiveEvent };

@@ -1,9 +1,14 @@
 import type { Challenge, ChallengeVerdict } from './challenge.js';
 import { addFaults, fireAndForget } from './helpers.js';
-import { findNextElection, forceElectionTimeout, setUpLeaderlessRaft } from './leaderless.js';
+import {
+  findElectionAfterLeaderCrash,
+  forceElectionTimeout,
+  setUpRaftWithCrashedLeader,
+} from './leaderless.js';
 
 /**
- * Time left, when the challenge begins, until the election timeout of the node that the student must beat.
+ * Time left at the start of the challenge until the rival node's election timeout. The student must get
+ * another node elected instead.
  */
 const remainingTimeoutMs = 10;
 /** Extra latency of messages from the node that the student must get elected. */
@@ -17,7 +22,7 @@ const slowMs = 120;
 export const underdogElectionChallenge: Challenge = {
   tabs: 6,
   setUp: async (sim) => {
-    const waiting = await setUpLeaderlessRaft(sim, remainingTimeoutMs);
+    const waiting = await setUpRaftWithCrashedLeader(sim, remainingTimeoutMs);
     const [rival, ...rest] = waiting;
     const last = rest.at(-1);
     if (rival === undefined || last === undefined) throw new RangeError('expected four running nodes');
@@ -37,7 +42,7 @@ export const underdogElectionChallenge: Challenge = {
     { name: 'resume', durationMs: 400, play: () => fireAndForget(Promise.resolve()) },
   ],
   evaluate: (sim, [underdog]): ChallengeVerdict => {
-    const election = findNextElection(sim);
+    const election = findElectionAfterLeaderCrash(sim);
     if (election === null) return { state: 'open', reason: null };
     const { winner, decisiveEvent } = election;
     return winner === underdog?.id

@@ -7,11 +7,11 @@ import {
   MAX_FRAME_BYTES,
   MAX_MESSAGE_BYTES,
   MessageWriter,
-  type WireLane,
+  type WirePriorityClass,
 } from './framing.js';
-import type { MeshViolation } from './lanes.js';
+import type { PeerProtocolViolation } from './lanes.js';
 
-type Received = { readonly lane: WireLane; readonly frame: Uint8Array };
+type Received = { readonly lane: WirePriorityClass; readonly frame: Uint8Array };
 
 /** Packs the frames into messages in the given order. */
 function write(frames: readonly Received[]): Uint8Array[] {
@@ -31,7 +31,7 @@ function write(frames: readonly Received[]): Uint8Array[] {
 
 function read(messages: readonly unknown[], reader = new FrameReader('main')) {
   const received: Received[] = [];
-  const violations: MeshViolation[] = [];
+  const violations: PeerProtocolViolation[] = [];
   for (const message of messages) {
     const violation = reader.read(message, (lane, frame) => received.push({ lane, frame }));
     if (violation !== null) violations.push(violation);
@@ -54,7 +54,7 @@ const LAST = 0b1000;
 const PROTOCOL = 2;
 
 describe('framing', () => {
-  it('delivers frames whose buffers can be transferred to a worker separately, even when the input is a Node.js Buffer', () => {
+  it('delivers frames that do not share memory, even when the input is a Node.js Buffer', () => {
     const [message = new Uint8Array(0)] = write([protocolFrame(40, 1), protocolFrame(50, 2)]);
     const received: string[] = [];
     const violation = new FrameReader('main').read(Buffer.from(message.slice().buffer), (_lane, frame) => {
@@ -65,8 +65,8 @@ describe('framing', () => {
     expect(received).toEqual(['40 of 1', '50 of 2']);
   });
 
-  it('round-trips frames of any size and priority lane, in order', () => {
-    const lane = fc.constantFrom<WireLane>('link', 'control', 'protocol');
+  it('round-trips frames of any size and priority, in order', () => {
+    const lane = fc.constantFrom<WirePriorityClass>('link', 'control', 'protocol');
     const size = fc.oneof(fc.nat(40), fc.integer({ min: 16_300, max: 16_400 }), fc.nat(60_000));
     fc.assert(
       fc.property(fc.array(fc.tuple(lane, size, fc.nat(255)), { maxLength: 12 }), (shapes) => {
@@ -93,7 +93,7 @@ describe('framing', () => {
     expect(tooLarge.received).toEqual([protocolFrame(5)]);
   });
 
-  it('delivers a frame that arrives between the segments of a larger frame from another priority lane', () => {
+  it('delivers a frame that arrives between the pieces of a larger frame with a different priority', () => {
     const [head = new Uint8Array(), tail = new Uint8Array()] = write([protocolFrame(20_000)]);
     const [urgent = new Uint8Array()] = write([{ lane: 'control', frame: frameOf(3) }]);
     const { received } = read([head, urgent, tail]);
@@ -153,7 +153,7 @@ describe('framing', () => {
     expect(received).toEqual([protocolFrame(3)]);
   });
 
-  it('never throws on arbitrary bytes, delivers no oversized frame, and recovers at the next frame', () => {
+  it('recovers at the next valid frame after receiving arbitrary bytes', () => {
     const bytesMax = 1_000;
     const hostile = fc.array(
       fc.oneof(

@@ -1,4 +1,4 @@
-import { type ChannelName, type FrameLane, MeshViolation } from './lanes.js';
+import { type ChannelName, type FrameLane, PeerProtocolViolation } from './lanes.js';
 
 /*
  * A data channel message contains one or more segments:
@@ -17,13 +17,13 @@ export const MAX_MESSAGE_BYTES = 16 * 1024;
 export const MAX_FRAME_BYTES = 4 * 1024 * 1024;
 
 /**
- * A priority class (lane) of frames on the wire: one of the application's lanes, or `link`, which carries
- * connection management messages and has the highest priority.
+ * The priority class (lane) of a frame. It is either one of the application's classes or `link`, the highest,
+ * which is reserved for connection management.
  */
-export type WireLane = 'link' | FrameLane;
+export type WirePriorityClass = 'link' | FrameLane;
 
-const LANE_CODES: Readonly<Record<WireLane, number>> = { link: 0, control: 1, protocol: 2, bulk: 3 };
-const LANES: readonly WireLane[] = ['link', 'control', 'protocol', 'bulk'];
+const LANE_CODES: Readonly<Record<WirePriorityClass, number>> = { link: 0, control: 1, protocol: 2, bulk: 3 };
+const LANES: readonly WirePriorityClass[] = ['link', 'control', 'protocol', 'bulk'];
 const LANE_MASK = 0b0011;
 const FIRST = 0b0100;
 const LAST = 0b1000;
@@ -31,12 +31,13 @@ const SEGMENT_HEAD_BYTES = 3;
 const FRAME_LENGTH_BYTES = 4;
 
 /** The priority classes (lanes) of frames that each data channel carries, highest priority first. */
-export const LANES_BY_CHANNEL: Readonly<Record<ChannelName, readonly WireLane[]>> = {
+export const PRIORITY_CLASSES_BY_CHANNEL: Readonly<Record<ChannelName, readonly WirePriorityClass[]>> = {
   main: ['link', 'control', 'protocol'],
   bulk: ['bulk'],
 };
 
-export const getChannelForLane = (lane: WireLane): ChannelName => (lane === 'bulk' ? 'bulk' : 'main');
+export const getChannelForPriorityClass = (lane: WirePriorityClass): ChannelName =>
+  lane === 'bulk' ? 'bulk' : 'main';
 
 /**
  * Packs frames into data channel messages, reusing one buffer. The result of `takeMessage` is valid only
@@ -59,7 +60,7 @@ export class MessageWriter {
    * Appends as much of the frame as fits, starting at `offset`, and returns the offset of the first unwritten
    * byte. The frame is complete when that equals its length. Returns `null` if nothing fits.
    */
-  put(lane: WireLane, frame: Uint8Array, offset: number): number | null {
+  put(lane: WirePriorityClass, frame: Uint8Array, offset: number): number | null {
     const capacity = MAX_MESSAGE_BYTES - this.#length - SEGMENT_HEAD_BYTES;
     const left = frame.length - offset;
     const first = offset === 0;
@@ -91,7 +92,8 @@ export class MessageWriter {
 type PartialFrame = { readonly bytes: Uint8Array<ArrayBuffer>; filled: number };
 
 /**
- * The reassembly state of a lane: between frames, inside a frame, or skipping the rest of a dropped frame.
+ * The progress of reassembling the frames of one priority class: between frames, inside a frame, or skipping
+ * the rest of a rejected frame.
  */
 type LaneState =
   | { readonly kind: 'between' }
@@ -102,7 +104,7 @@ const BETWEEN: LaneState = { kind: 'between' };
 const SKIPPING: LaneState = { kind: 'skipping' };
 
 type Segment = {
-  readonly lane: WireLane;
+  readonly lane: WirePriorityClass;
   readonly first: boolean;
   readonly last: boolean;
   /** The length of the whole frame, if the segment's header includes it. */
@@ -111,13 +113,13 @@ type Segment = {
 };
 
 /**
- * Reassembles frames from the messages of one data channel. It buffers at most one incomplete frame per lane,
- * of up to `maxFrameBytes`. A malformed message loses only the frames that it belongs to.
+ * Reassembles frames from the messages of one data channel. For each priority class, it buffers at most one
+ * incomplete frame of up to `maxFrameBytes`. A malformed message affects only the frames that it carries.
  */
 export class FrameReader {
   readonly #channel: ChannelName;
   readonly #maxFrameBytes: number;
-  readonly #reading = new Map<WireLane, LaneState>();
+  readonly #reading = new Map<WirePriorityClass, LaneState>();
 
   constructor(channel: ChannelName, maxFrameBytes = MAX_FRAME_BYTES) {
     this.#channel = channel;
@@ -130,15 +132,15 @@ export class FrameReader {
    */
   read(
     message: unknown,
-    deliver: (lane: WireLane, frame: Uint8Array<ArrayBuffer>) => void,
-  ): MeshViolation | null {
+    deliver: (lane: WirePriorityClass, frame: Uint8Array<ArrayBuffer>) => void,
+  ): PeerProtocolViolation | null {
     const checked = checkMessage(message);
-    if (checked instanceof MeshViolation) return this.#dropUnfinished(checked);
+    if (checked instanceof PeerProtocolViolation) return this.#dropUnfinished(checked);
     const view = new DataView(checked.buffer, checked.byteOffset, checked.byteLength);
     let at = 1;
     while (at < checked.length) {
       const segment = readSegment(checked, view, at);
-      if (segment instanceof MeshViolation) return this.#dropUnfinished(segment);
+      if (segment instanceof PeerProtocolViolation) return this.#dropUnfinished(segment);
       at = segment.payload.byteOffset - checked.byteOffset + segment.payload.length;
       const violation = this.#takeSegment(segment, deliver);
       // The rest of the message is dropped, and it may contain segments of any lane.
@@ -149,11 +151,11 @@ export class FrameReader {
 
   #takeSegment(
     segment: Segment,
-    deliver: (lane: WireLane, frame: Uint8Array<ArrayBuffer>) => void,
-  ): MeshViolation | null {
+    deliver: (lane: WirePriorityClass, frame: Uint8Array<ArrayBuffer>) => void,
+  ): PeerProtocolViolation | null {
     const { lane, first, last, payload } = segment;
-    if (!LANES_BY_CHANNEL[this.#channel].includes(lane)) {
-      return new MeshViolation(
+    if (!PRIORITY_CLASSES_BY_CHANNEL[this.#channel].includes(lane)) {
+      return new PeerProtocolViolation(
         'unexpected-lane',
         `the lane ${lane} is not allowed on the ${this.#channel} channel`,
       );
@@ -162,7 +164,7 @@ export class FrameReader {
     if (!first) return this.#continue(segment, reading, deliver);
     if (reading.kind === 'within') {
       this.#reading.set(lane, last ? BETWEEN : SKIPPING);
-      return new MeshViolation(
+      return new PeerProtocolViolation(
         'out-of-sequence',
         `a frame on lane ${lane} started before the previous one was complete`,
       );
@@ -177,14 +179,14 @@ export class FrameReader {
     const frameLength = segment.frameLength ?? 0;
     if (frameLength > this.#maxFrameBytes) {
       this.#reading.set(lane, SKIPPING);
-      return new MeshViolation(
+      return new PeerProtocolViolation(
         'oversized',
         `the frame has ${frameLength} bytes; send at most ${this.#maxFrameBytes}`,
       );
     }
     if (payload.length >= frameLength) {
       this.#reading.set(lane, SKIPPING);
-      return new MeshViolation(
+      return new PeerProtocolViolation(
         'malformed',
         'the first segment of an incomplete frame already reaches the declared frame length',
       );
@@ -198,22 +200,25 @@ export class FrameReader {
   #continue(
     { lane, last, payload }: Segment,
     reading: LaneState,
-    deliver: (lane: WireLane, frame: Uint8Array<ArrayBuffer>) => void,
-  ): MeshViolation | null {
+    deliver: (lane: WirePriorityClass, frame: Uint8Array<ArrayBuffer>) => void,
+  ): PeerProtocolViolation | null {
     if (reading.kind === 'skipping') {
       if (last) this.#reading.set(lane, BETWEEN);
       return null;
     }
     this.#reading.set(lane, last ? BETWEEN : SKIPPING);
     if (reading.kind === 'between') {
-      return new MeshViolation(
+      return new PeerProtocolViolation(
         'out-of-sequence',
         `a continuation segment on lane ${lane} has no first segment`,
       );
     }
     const filled = reading.filled + payload.length;
     if (last ? filled !== reading.bytes.length : filled >= reading.bytes.length) {
-      return new MeshViolation('malformed', `a frame on lane ${lane} does not match its declared length`);
+      return new PeerProtocolViolation(
+        'malformed',
+        `a frame on lane ${lane} does not match its declared length`,
+      );
     }
     reading.bytes.set(payload, reading.filled);
     if (last) {
@@ -225,7 +230,7 @@ export class FrameReader {
     return null;
   }
 
-  #dropUnfinished(violation: MeshViolation): MeshViolation {
+  #dropUnfinished(violation: PeerProtocolViolation): PeerProtocolViolation {
     for (const [lane, reading] of this.#reading) {
       if (reading.kind === 'within') this.#reading.set(lane, SKIPPING);
     }
@@ -233,24 +238,24 @@ export class FrameReader {
   }
 }
 
-function checkMessage(message: unknown): Uint8Array | MeshViolation {
+function checkMessage(message: unknown): Uint8Array | PeerProtocolViolation {
   if (!(message instanceof Uint8Array)) {
-    return new MeshViolation('not-binary', 'received a text message; send binary messages only');
+    return new PeerProtocolViolation('not-binary', 'received a text message; send binary messages only');
   }
   if (message.length > MAX_MESSAGE_BYTES) {
-    return new MeshViolation(
+    return new PeerProtocolViolation(
       'oversized',
       `the message has ${message.length} bytes; send at most ${MAX_MESSAGE_BYTES}`,
     );
   }
   if (message.length <= SEGMENT_HEAD_BYTES) {
-    return new MeshViolation(
+    return new PeerProtocolViolation(
       'malformed',
       `a message of ${message.length} bytes is too short to contain a segment`,
     );
   }
   if (message[0] !== FRAMING_VERSION) {
-    return new MeshViolation(
+    return new PeerProtocolViolation(
       'wrong-version',
       `unsupported framing version ${message[0]}; reload the page to get version ${FRAMING_VERSION}`,
     );
@@ -258,27 +263,27 @@ function checkMessage(message: unknown): Uint8Array | MeshViolation {
   return message;
 }
 
-function readSegment(bytes: Uint8Array, view: DataView, at: number): Segment | MeshViolation {
+function readSegment(bytes: Uint8Array, view: DataView, at: number): Segment | PeerProtocolViolation {
   if (at + SEGMENT_HEAD_BYTES > bytes.length)
-    return new MeshViolation('malformed', 'the segment header is truncated');
+    return new PeerProtocolViolation('malformed', 'the segment header is truncated');
   const head = view.getUint8(at);
   const lane = LANES[head & LANE_MASK];
   const first = (head & FIRST) !== 0;
   const last = (head & LAST) !== 0;
   if (lane === undefined || (head & ~(LANE_MASK | FIRST | LAST)) !== 0) {
-    return new MeshViolation('malformed', `unknown segment header ${head}`);
+    return new PeerProtocolViolation('malformed', `unknown segment header ${head}`);
   }
   const length = view.getUint16(at + 1);
   let start = at + SEGMENT_HEAD_BYTES;
   let frameLength: number | null = null;
   if (first && !last) {
     if (start + FRAME_LENGTH_BYTES > bytes.length) {
-      return new MeshViolation('malformed', 'the segment header is truncated');
+      return new PeerProtocolViolation('malformed', 'the segment header is truncated');
     }
     frameLength = view.getUint32(start);
     start += FRAME_LENGTH_BYTES;
   }
   if (start + length > bytes.length)
-    return new MeshViolation('malformed', 'the segment is shorter than its declared length');
+    return new PeerProtocolViolation('malformed', 'the segment is shorter than its declared length');
   return { lane, first, last, frameLength, payload: bytes.subarray(start, start + length) };
 }

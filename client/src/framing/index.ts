@@ -1,16 +1,16 @@
 export {
   FrameReader,
-  getChannelForLane,
+  getChannelForPriorityClass,
   MAX_FRAME_BYTES,
   MAX_MESSAGE_BYTES,
   MessageWriter,
-  type WireLane,
+  type WirePriorityClass,
 } from './framing.js';
 export {
   type ChannelName,
   type FrameLane,
   type LinkViolationCode,
   linkViolationCodes,
-  MeshViolation,
+  PeerProtocolViolation,
 } from './lanes.js';
 export { QUEUE_LIMITS, SendQueue } from './send-queue.js';

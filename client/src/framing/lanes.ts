@@ -21,8 +21,8 @@ export const linkViolationCodes = [
 export type LinkViolationCode = (typeof linkViolationCodes)[number];
 
 /** A violation of the link protocol by a peer. The error message says what the sender must do instead. */
-export class MeshViolation extends Error {
-  override readonly name = 'MeshViolation';
+export class PeerProtocolViolation extends Error {
+  override readonly name = 'PeerProtocolViolation';
   readonly code: LinkViolationCode;
 
   constructor(code: LinkViolationCode, message: string) {

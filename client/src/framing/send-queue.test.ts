@@ -22,7 +22,7 @@ function drain(queue: SendQueue): string[] {
 }
 
 describe('SendQueue', () => {
-  it('sends frames in the priority order `link`, `control`, `protocol`, and first-in first-out within each priority', () => {
+  it('sends higher-priority frames first, and frames of equal priority in order', () => {
     const queue = queueOf();
     queue.push('protocol', Uint8Array.of(1));
     queue.push('protocol', Uint8Array.of(2));
@@ -45,7 +45,7 @@ describe('SendQueue', () => {
     expect(out).toEqual(['control 10', `protocol ${2 * MAX_MESSAGE_BYTES}`]);
   });
 
-  it('rejects frames once a priority lane reaches its frame or byte limit, without affecting other lanes', () => {
+  it('rejects frames of a priority whose queue is full, but still accepts other priorities', () => {
     const queue = queueOf();
     expect([1, 2, 3, 4, 5].map((byte) => queue.push('link', Uint8Array.of(byte)))).toEqual([
       true,

@@ -1,10 +1,18 @@
-import { LANES_BY_CHANNEL, MAX_FRAME_BYTES, type MessageWriter, type WireLane } from './framing.js';
+import {
+  MAX_FRAME_BYTES,
+  type MessageWriter,
+  PRIORITY_CLASSES_BY_CHANNEL,
+  type WirePriorityClass,
+} from './framing.js';
 import type { ChannelName } from './lanes.js';
 
 export type QueueLimits = { readonly maxBytes: number; readonly maxFrames: number };
 
-/** Send queue limits per lane. Every lane except `link` can hold at least two frames of the maximum size. */
-export const QUEUE_LIMITS: Readonly<Record<WireLane, QueueLimits>> = {
+/**
+ * Send queue limits for each priority class (lane). Every class that carries application data can hold at
+ * least two frames of the maximum size.
+ */
+export const QUEUE_LIMITS: Readonly<Record<WirePriorityClass, QueueLimits>> = {
   link: { maxBytes: 64 * 1024, maxFrames: 256 },
   control: { maxBytes: 2 * MAX_FRAME_BYTES, maxFrames: 4_096 },
   protocol: { maxBytes: 2 * MAX_FRAME_BYTES, maxFrames: 16_384 },
@@ -18,7 +26,7 @@ export const QUEUE_LIMITS: Readonly<Record<WireLane, QueueLimits>> = {
 const COMPACTION_THRESHOLD = 1_024;
 
 class LaneQueue {
-  readonly lane: WireLane;
+  readonly lane: WirePriorityClass;
   readonly #limits: QueueLimits;
   #frames: Uint8Array[] = [];
   #head = 0;
@@ -26,7 +34,7 @@ class LaneQueue {
   #offset = 0;
   bytes = 0;
 
-  constructor(lane: WireLane, limits: QueueLimits) {
+  constructor(lane: WirePriorityClass, limits: QueueLimits) {
     this.lane = lane;
     this.#limits = limits;
   }
@@ -44,7 +52,7 @@ class LaneQueue {
   }
 
   /**
-   * Writes queued frames into the current message. Returns true if the lane is now empty, or false if the
+   * Writes queued frames into the outgoing message. Returns true if all of them fitted, or false if the
    * message is full.
    */
   fill(writer: MessageWriter): boolean {
@@ -71,14 +79,15 @@ class LaneQueue {
 }
 
 /**
- * Queues outgoing frames for one data channel. Each lane is bounded, and lanes are drained in priority order.
+ * Queues outgoing frames for one data channel and sends higher priorities first. Each priority class (lane)
+ * has its own size limit.
  */
 export class SendQueue {
   readonly #lanes: readonly LaneQueue[];
   readonly #writer: MessageWriter;
 
   constructor(channel: ChannelName, writer: MessageWriter, limits = QUEUE_LIMITS) {
-    this.#lanes = LANES_BY_CHANNEL[channel].map((lane) => new LaneQueue(lane, limits[lane]));
+    this.#lanes = PRIORITY_CLASSES_BY_CHANNEL[channel].map((lane) => new LaneQueue(lane, limits[lane]));
     this.#writer = writer;
   }
 
@@ -91,10 +100,9 @@ export class SendQueue {
   }
 
   /**
-   * Queues a frame. Returns false if the lane is full, in which case the frame is dropped and the caller must
-   * count the loss.
+   * Queues a frame. If the queue for its priority class (`lane`) is full, drops the frame and returns false.
    */
-  push(lane: WireLane, frame: Uint8Array): boolean {
+  push(lane: WirePriorityClass, frame: Uint8Array): boolean {
     return this.#lanes.find((queue) => queue.lane === lane)?.push(frame) ?? false;
   }
 

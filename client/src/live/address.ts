@@ -1,6 +1,6 @@
 /**
- * The page that a URL requests: `/?host=1&name=NAME`, `/?room=CODE&name=NAME`, `/?room=CODE&watch=1`, or the
- * home page. `key` is the prefix of the host's node id from an invitation link, or null if the link has none.
+ * The page that a URL requests: hosting a room, joining one, watching one, or the home page. `key` comes from
+ * an invitation link and identifies the room's host; it is null if the link has none.
  */
 export type PageRoute =
   | { readonly page: 'home'; readonly room: string | null; readonly key: string | null }
@@ -20,9 +20,8 @@ export function parseRoute(search: string): PageRoute {
 }
 
 /**
- * Parses `mesh=N`, the largest room size at which this tab links to every other tab. A low value makes a
- * small room use the partial mesh, for tests and demonstrations. Returns undefined if the parameter is
- * missing or invalid.
+ * Parses the `mesh=N` URL parameter: the largest room in which every tab links to every other. Tests set it
+ * low to get a partial mesh in a small room. Returns undefined if it is missing or invalid.
  */
 export function parseFullMeshLimit(search: string): number | undefined {
   const given = Number(new URLSearchParams(search).get('mesh') ?? Number.NaN);

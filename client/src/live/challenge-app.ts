@@ -4,7 +4,7 @@ import {
   challengeNames,
   challenges,
   createChallengeSetup,
-  formatAnswerLine,
+  formatStudentAnswer,
   maxMovesPerAttempt,
 } from '../challenges/index.js';
 import { runStrings } from '../strings/index.js';
@@ -59,7 +59,7 @@ export class ChallengeApp extends SimulatedApp {
         });
       },
       restart: () => this.#navigate({ ...this.#address, moves: [], attempts: this.#address.attempts + 1 }),
-      encodeSubmission: (why) => formatAnswerLine({ ...this.#address, why }),
+      encodeSubmission: (why) => formatStudentAnswer({ ...this.#address, why }),
       answers: address.isGrading ? this.#grader.table : null,
       readAnswers: (pasted) => this.#grader.grade(pasted),
     };

@@ -13,13 +13,13 @@ import { loadPreference, savePreference } from '../preferences.js';
 import { canKeepScreenOn, keepScreenAwake, type NetworkCheckPage } from '../views/index.js';
 import { describeBrowser } from './browser-name.js';
 import { ServerLocator } from './server/page-server.js';
-import { createMembershipProver } from './signatures.js';
+import { createNodeIdOwnershipProver } from './signatures.js';
 
 const deviceKey = 'quorate.check-device';
 
 /**
- * Starts the network check that the URL requests: `?host=1` opens one and `?room=CODE` joins one. Any other
- * URL shows a page that offers both.
+ * Opens the page that tests whether a classroom's devices can connect to each other. `?host=1` starts a test
+ * and `?room=CODE` joins one. Any other URL offers both.
  */
 export async function openNetworkCheck(search: string): Promise<NetworkCheckPage> {
   const params = new URLSearchParams(search);
@@ -27,7 +27,7 @@ export async function openNetworkCheck(search: string): Promise<NetworkCheckPage
   if (code === null && params.get('host') !== '1') return { page: 'start' };
   const visitor = await createObserverIdentity();
   const signaling = new SignalingClient();
-  signaling.setProver(createMembershipProver(visitor));
+  signaling.setProver(createNodeIdOwnershipProver(visitor));
   const screen = keepScreenOn();
   if (code === null)
     return { page: 'host', check: new HostNetworkCheck(signaling, visitor.nodeId, findAddresses(signaling)) };
@@ -40,7 +40,7 @@ export async function openNetworkCheck(search: string): Promise<NetworkCheckPage
   };
 }
 
-/** Requests the screen wake lock, as a room does, and returns a signal with the result. */
+/** Requests a wake lock to keep the screen on, and returns a reactive signal with the result. */
 function keepScreenOn() {
   const isAnswered = signal(false);
   void keepScreenAwake().then(() => {

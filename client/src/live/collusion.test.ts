@@ -60,7 +60,7 @@ test('the invariant checker reports an agreement violation when replicas commit 
   sim.advanceUntil(() => isAgreementViolated(host), 3_000);
 });
 
-test('an agreement violation is still reported after one of the diverged replicas becomes publicly Byzantine, even after a page reload', async () => {
+test('an agreement violation is still reported after one of the diverged replicas is revealed as Byzantine', async () => {
   const { sim, primary, backups } = await startPbftRoom(2);
   const { host } = sim;
   for (const { id, quorate } of [primary, getTabByIndex(backups, 0)])

@@ -1,6 +1,11 @@
 import { effect } from '@preact/signals';
 import { afterEach, expect, test, vi } from 'vitest';
-import { ChallengeAttempt, challenges, createChallengeSetup, formatAnswerLine } from '../challenges/index.js';
+import {
+  ChallengeAttempt,
+  challenges,
+  createChallengeSetup,
+  formatStudentAnswer,
+} from '../challenges/index.js';
 import { referenceSolutions } from '../challenges/testing/solutions.js';
 import { ChallengeGrader } from './grader.js';
 
@@ -8,7 +13,10 @@ afterEach(() => vi.restoreAllMocks());
 
 const challenge = 'splitVote';
 
-/** Returns the answer line of a student who solved the challenge and then made `extra` further moves. */
+/**
+ * Returns the line of text that a student would submit after solving the challenge and making `extra` further
+ * moves.
+ */
 function lineOf(name: string, extra = 0): string {
   const all: readonly string[] = createChallengeSetup(challenges[challenge], name).challenge.moves.map(
     (move) => move.name,
@@ -16,7 +24,7 @@ function lineOf(name: string, extra = 0): string {
   const moves = [...referenceSolutions[challenge], ...Array<string>(extra).fill('delayCrosswise')].map(
     (move) => all.indexOf(move),
   );
-  return formatAnswerLine({ challenge, moves, name, why: 'two of four' });
+  return formatStudentAnswer({ challenge, moves, name, why: 'two of four' });
 }
 
 const gradesOf = ({ table }: ChallengeGrader) =>
@@ -26,13 +34,13 @@ test("flags a student's answer if replaying its moves throws, and still grades t
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
   vi.spyOn(ChallengeAttempt.prototype, 'makeMove').mockRejectedValueOnce(new Error('broken'));
   const grader = new ChallengeGrader();
-  const changed = formatAnswerLine({ challenge, moves: [1], name: 'Tom', why: 'so' });
+  const changed = formatStudentAnswer({ challenge, moves: [1], name: 'Tom', why: 'so' });
   await grader.grade([changed.replace('Tom', 'Ann'), 'quorate-1 7', lineOf('Zoe'), changed].join('\n'));
   expect(gradesOf(grader)).toEqual(['error', 'damaged', 'solved', 'mismatch']);
   expect(warn).toHaveBeenCalledOnce();
 });
 
-test('grades the answers with the fewest moves first, and cancels grading a long answer when new text is pasted', async () => {
+test('grades the student answers with the fewest moves first', async () => {
   const grader = new ChallengeGrader();
   const press = vi.spyOn(ChallengeAttempt.prototype, 'makeMove');
   const grading = grader.grade(`${lineOf('Ann', 40)}\n${lineOf('Zoe')}`);

@@ -4,13 +4,13 @@ import {
   ChallengeAttempt,
   challenges,
   createChallengeSetup,
-  parseAnswerLines,
+  parseStudentAnswers,
 } from '../challenges/index.js';
 import type { GradedSubmissions, SubmissionGrade } from '../views/index.js';
 import { yieldToEventLoop } from './next-turn.js';
 import { formatChallengeQuery } from './playground-url.js';
 
-type Parsed = ReturnType<typeof parseAnswerLines>;
+type Parsed = ReturnType<typeof parseStudentAnswers>;
 
 /**
  * Grades students' pasted challenge answers, one per line, by replaying their moves. An answer whose replay
@@ -30,7 +30,7 @@ export class ChallengeGrader {
    * supersedes this one.
    */
   async grade(pasted: string): Promise<void> {
-    const parsed = parseAnswerLines(pasted);
+    const parsed = parseStudentAnswers(pasted);
     const answers = parsed.lines.flatMap((line) => ('problem' in line ? [] : [line]));
     const links = new Set(answers.map(linkTo));
     this.#parsed = parsed;

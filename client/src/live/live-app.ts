@@ -4,7 +4,7 @@ import { QuorateError } from '../api/error.js';
 import { withTimeout } from '../browser/index.js';
 import {
   createBrowserMeshDependencies,
-  createPageMesh,
+  createWebRtcMeshWithRelayFallback,
   SignalingClient,
   SignalingError,
   transientErrorCodes,
@@ -26,11 +26,11 @@ import { reloadIfOutdated } from '../outdated.js';
 import {
   checkDisplayName,
   createRoomDocument,
-  deriveHostKey,
+  getHostFingerprint,
   Quorate,
   Room,
   type RoomDocumentVersion,
-  signFirstVersion,
+  signFirstDocumentVersion,
 } from '../room/index.js';
 import { strings } from '../strings/index.js';
 import type { App, AppError, AppNotice, StoredIdentity } from '../views/index.js';
@@ -40,13 +40,13 @@ import { browserPageEnvironment } from './page.js';
 import { ReactiveRoomState } from './room-signals.js';
 import { emptyStoredRoom, RoomStorage, type StoredRoom } from './room-storage.js';
 import { ServerLocator } from './server/page-server.js';
-import { createLinkIdentity, createMembershipProver, createSigner } from './signatures.js';
+import { createMeshIdentityProvider, createNodeIdOwnershipProver, createSigner } from './signatures.js';
 import { cacheWorkerScripts, hasWorkerDownloadFailed, startWorker } from './start-worker.js';
 import { parseRoomCode, toQuorateError, validateHostKey } from './validation.js';
 
 /**
- * This page's identity in its room. A watching page has a temporary node id for its links and no persistent
- * identity.
+ * This page's identity in its room. A spectator's page has only a temporary node id, which it needs to
+ * connect to other tabs.
  */
 type LocalMember = {
   readonly nodeId: NodeId;
@@ -70,11 +70,11 @@ function memberFromClaim(claim: IdentityClaim, code: string): LocalMember {
   return { nodeId, identity: claim.identity, code, name, claim };
 }
 
-/** Creates the first version of a new room's document, signed by its host. */
+/** Creates the first version of a new room's shared settings, signed by its host. */
 function createFirstVersion({ identity }: IdentityClaim, code: string): Promise<RoomDocumentVersion> {
   const document = createRoomDocument(code, identity.nodeId, Date.now(), strings.value.control.words);
   return new Promise((resolve, reject) =>
-    signFirstVersion(createSigner(identity), document, (version) => {
+    signFirstDocumentVersion(createSigner(identity), document, (version) => {
       if (version === null)
         reject(new QuorateError('internal', 'The browser could not create a signature. Reload this tab.'));
       else resolve(version);
@@ -163,7 +163,7 @@ export class LiveApp extends ReactiveRoomState implements App {
     return this.#enter(async () => {
       const name = checkDisplayName(typed);
       const fresh = await createIdentity();
-      this.#signaling.setProver(createMembershipProver(fresh));
+      this.#signaling.setProver(createNodeIdOwnershipProver(fresh));
       const { code } = await this.#untilServerResponds(() => this.#signaling.open(name, fresh.nodeId));
       const claim = await this.#claim(code, name, fresh);
       const member = memberFromClaim(claim, code);
@@ -234,7 +234,9 @@ export class LiveApp extends ReactiveRoomState implements App {
     await this.#signaling.leave();
   }
 
-  /** Runs one procedure for entering a room. An error is shown on screen and also rethrown for scripts. */
+  /**
+   * Runs `join`, which creates or joins a room. An error is shown on screen and also rethrown to the caller.
+   */
   async #enter(join: () => Promise<void>): Promise<void> {
     this.problem.value = null;
     this.page.value = 'joining';
@@ -265,8 +267,8 @@ export class LiveApp extends ReactiveRoomState implements App {
   }
 
   /**
-   * Repeats a request for as long as the server is unreachable. A timeout may only mean that this device or
-   * the network is slow.
+   * Repeats a request until the signaling server responds. A timeout is not treated as final, because this
+   * device or the network may just be slow.
    */
   async #untilServerResponds<Response>(request: () => Promise<Response>): Promise<Response> {
     for (;;) {
@@ -319,8 +321,8 @@ export class LiveApp extends ReactiveRoomState implements App {
   }
 
   /**
-   * Loads this node's stored room state. An ended room is loaded too, so that this tab can inform members
-   * that missed the end.
+   * Loads this node's stored room state. It does so even if the room has ended, so that it can tell members
+   * that were offline at the time.
    */
   async #load({ code, nodeId }: LocalMember, hostKey: string | null): Promise<StoredRoom> {
     const kept = await this.#storage.load(code, nodeId);
@@ -345,11 +347,11 @@ export class LiveApp extends ReactiveRoomState implements App {
   }
 
   /**
-   * Joins the room on the signaling server and resolves to whether that succeeded. A returning member can
-   * enter while the server is unavailable, and connects to its peers once the server is back.
+   * Joins the room on the signaling server and resolves to whether that succeeded. A tab that has been in the
+   * room before may continue without the server, and connects to its peers later.
    */
   async #joinServer({ nodeId, code, name, claim, identity }: LocalMember, known: boolean): Promise<boolean> {
-    this.#signaling.setProver(createMembershipProver(identity));
+    this.#signaling.setProver(createNodeIdOwnershipProver(identity));
     try {
       const request = { code, name, nodeId, watch: claim === null, known };
       const join = () => this.#signaling.join(request);
@@ -371,11 +373,16 @@ export class LiveApp extends ReactiveRoomState implements App {
   ): Promise<void> {
     const { nodeId: self, identity, code, name, claim } = member;
     const watching = claim === null;
-    const keptKey = kept.version === null || !kept.byLink ? null : deriveHostKey(kept.version.document.host);
+    const keptKey =
+      kept.version === null || !kept.byLink ? null : getHostFingerprint(kept.version.document.host);
     const hostKey = linkKey ?? keptKey;
     const signer = createSigner(identity);
     const ports = createBrowserMeshDependencies(() => this.#signaling.iceServers);
-    const mesh = createPageMesh(this.#signaling, createLinkIdentity(code, signer), ports);
+    const mesh = createWebRtcMeshWithRelayFallback(
+      this.#signaling,
+      createMeshIdentityProvider(code, signer),
+      ports,
+    );
     const maxFullMeshSize = parseFullMeshLimit(window.location.search);
     const room = new Room({
       self,
@@ -435,8 +442,8 @@ export class LiveApp extends ReactiveRoomState implements App {
   }
 
   /**
-   * Waits until the node's disk is open, and aborts a first join if that fails. A node that others have seen
-   * must be able to return with its state.
+   * Waits until the node's persistent storage is open. If that fails for a new member, the join is aborted,
+   * because the node could not recover its state after a crash.
    */
   async #waitForDisk(room: Room, isReturning: boolean): Promise<void> {
     const { nodeHandle } = room;
@@ -479,7 +486,10 @@ export class LiveApp extends ReactiveRoomState implements App {
   }
 }
 
-/** Returns the room code and host key from this page's URL, or null if it is not an invitation. */
+/**
+ * Returns the room code and the host's key fingerprint from this page's URL, or null if the URL is not an
+ * invitation link.
+ */
 function invitation(): App['invitedTo'] {
   const address = parseRoute(window.location.search);
   if (address.page === 'host' || address.room === null) return null;

@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 import { beforeEach, expect, test } from 'vitest';
 import { createPartitionFaults, findLeaders } from '../narration/index.js';
-import { splitSentence } from '../strings/index.js';
+import { parseSentenceMarkup } from '../strings/index.js';
 import { startByzantineScenario } from '../views/cluster/byzantine-scenarios.js';
 import { describeEquivocation } from '../views/cluster/describe-equivocation.js';
 import { chooseHeadline } from '../views/cluster/HeadlineBar.js';
@@ -20,7 +20,7 @@ const narrationOf = (screen: Screen) => screen.store.now.value.narration;
 /** Returns the headline and its explanation as plain text. */
 function headline(screen: Screen): string {
   const { text = '', why = '' } = chooseHeadline(screen, null, null) ?? {};
-  return splitSentence(`${text} ${why}`.trim())
+  return parseSentenceMarkup(`${text} ${why}`.trim())
     .map((piece) => piece.text)
     .join('');
 }
@@ -44,7 +44,7 @@ async function headlinesDuring(screen: Screen, turns: number): Promise<readonly 
   return [...new Set(seen)];
 }
 
-test('the on-screen headline for an agreement violation names the conflicting commands, and is not replaced by later commits', async () => {
+test('the on-screen headline keeps reporting an agreement violation after later commits', async () => {
   const { app, screen, leader, others } = await start('pbft', 4);
   const colluders = [leader, others.at(-1)?.id ?? ''];
   for (const { id, quorate } of app.sim.tabs)
@@ -66,7 +66,7 @@ test('the on-screen headline for an agreement violation names the conflicting co
   expect([...narrationOf(screen).committed.values()].map(({ text }) => text)).toContain('kimbap');
 });
 
-test('the on-screen commentary does not name an equivocating primary as long as agreement is not violated', async () => {
+test('the on-screen commentary does not reveal that the primary equivocates while agreement still holds', async () => {
   const { app, screen, leader } = await start('pbft', 4);
   await app.sim.waitFor(app.quorate.pace.set(1 / 20));
   screen.act(() => startByzantineScenario(screen, 'equivocation', leader));
@@ -105,7 +105,7 @@ test.each(['best-effort', 'reliable'])(
   },
 );
 
-test('a command whose entry was overwritten is reported as committed by a retry', async () => {
+test('a command that commits after its first log entry was overwritten is described on screen as a retry', async () => {
   const { app, screen, leader, others } = await start('raft', 3);
   const { sim, quorate } = app;
   const old = sim.tabs.find(({ id }) => id === leader) ?? sim.host;
@@ -126,7 +126,7 @@ test('a command whose entry was overwritten is reported as committed by a retry'
   expect(headline(screen)).toContain('The client retried');
 });
 
-test('hides the result of the last command while a past time is displayed', async () => {
+test("hides the result of the user's last command while the user views an earlier point of the run", async () => {
   const { screen } = await start('raft', 3);
   screen.sendMessage('pizza');
   await advanceTimeUntilFound('it is committed', () => screen.visibleLastMessage?.outcome.type === 'sent');

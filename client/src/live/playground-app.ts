@@ -6,13 +6,13 @@ import { browserPageEnvironment } from './page.js';
 import { SimulatedApp } from './simulated-app.js';
 
 /**
- * How much further the simulation may fall behind real time before the offset that is added to event
- * timestamps is updated.
+ * Event timestamps are corrected for how far the simulation lags behind real time. The correction is updated
+ * only once the lag has grown by this much.
  */
 const lagToleranceMs = 50;
 /**
- * Maximum number of lag samples, enough for a few minutes on a machine that cannot keep up with the
- * simulation.
+ * Maximum number of stored measurements of how far the simulation lags behind real time. It covers a few
+ * minutes on a slow machine.
  */
 const maxLagSamples = 4_096;
 /** The application that displays one simulated history (branch) in the playground. */
@@ -66,8 +66,8 @@ export class PlaygroundApp extends SimulatedApp {
   }
 
   /**
-   * Returns how many ms the simulation lags behind real time. The value is added to event timestamps, so it
-   * is updated as rarely as possible: each update shifts new events relative to old ones.
+   * Returns how many ms the simulation lags behind real time. Small increases are ignored, because the value
+   * is added to event timestamps and each change distorts their spacing.
    */
   override behindMs(): number {
     const ms = super.behindMs();

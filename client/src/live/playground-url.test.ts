@@ -2,7 +2,7 @@ import { deflate, encodeValue } from '@quorate/shared/wire';
 import { expect, test } from 'vitest';
 import { encodeActionLog } from '../action-log/action-log.js';
 import {
-  detectRemovedFeature,
+  findRemovedFeatureUsedByLink,
   formatQuizQuery,
   initialPlaygroundState,
   isIncompatibleLink,
@@ -48,7 +48,7 @@ test('parses the protocol, seed and previous answers in a quiz URL', () => {
     });
 });
 
-test('detects a URL that was created by a different version', () => {
+test('detects a URL that was created by a different version of the app', () => {
   expect(findMismatchedVersionParam(addVersionParam('?challenge=lostEntry&moves=0'))).toBeNull();
   expect(findMismatchedVersionParam('?challenge=lostEntry')).toBeNull();
   expect(findMismatchedVersionParam('?challenge=lostEntry&v=0.0.9')).toBe('0.0.9');
@@ -81,12 +81,12 @@ test('distinguishes an action log encoded in an unsupported format from a valid 
 test('recognises links that were made with a removed feature', () => {
   const log = { actions: [], nowMs: 900 };
   const encoded = encodeActionLog(log);
-  expect(detectRemovedFeature('#~~abc')).toBe('savedRun');
-  expect(detectRemovedFeature(`#cluster~${encoded}~abc`)).toBe('savedRun');
-  expect(detectRemovedFeature(`#cluster~2:1.5@${encoded}`)).toBe('earlierRun');
+  expect(findRemovedFeatureUsedByLink('#~~abc')).toBe('savedRun');
+  expect(findRemovedFeatureUsedByLink(`#cluster~${encoded}~abc`)).toBe('savedRun');
+  expect(findRemovedFeatureUsedByLink(`#cluster~2:1.5@${encoded}`)).toBe('earlierRun');
   expect(parsePlaygroundHash(`#cluster~2:1.5@${encoded}`)).toEqual({ log, past: null });
   for (const hash of ['', '#cluster', `#~${encoded}`, `#~1.5@${encoded}`, `#~0:1.5@${encoded}`])
-    expect(detectRemovedFeature(hash)).toBeNull();
+    expect(findRemovedFeatureUsedByLink(hash)).toBeNull();
 });
 
 test('distinguishes a truncated action log from a URL without one', () => {

@@ -78,15 +78,12 @@ export function formatQuizQuery({ protocol, seed, answers }: QuizState): string 
   return `?quiz=${protocol}&seed=${seed}${answers.length === 0 ? '' : `&answers=${answers.join('.')}`}`;
 }
 
-/**
- * Separates the screen name from the action log in the URL fragment, which browsers do not send to the
- * server.
- */
+/** The character that separates the screen name from the encoded user actions in the URL fragment. */
 const actionLogSeparator = '~';
 
 /**
- * Matches the prefix of the action log that selects a past position: `2.5@` is halfway between the third and
- * fourth timeline events. Older links also have a run number, as in `1:2.5@`, where 0 is the current run.
+ * Matches the part of a playground URL that selects a past point of the run. `2.5@` means halfway between the
+ * third and fourth timeline events. Older links put a run number first, as in `1:2.5@`.
  */
 const pastPositionPattern = /^(?:(\d+):)?([\d.]+)@/;
 
@@ -123,16 +120,16 @@ export function isIncompatibleLink(search: string, hash: string): boolean {
   return isUnsupportedActionLogFormat(written.replace(pastPositionPattern, ''));
 }
 
-/** Returns the removed feature that a link was made with, or null if there is none. */
-export function detectRemovedFeature(hash: string): 'savedRun' | 'earlierRun' | null {
+/** Returns which discontinued feature a playground link depends on, or null if it depends on none. */
+export function findRemovedFeatureUsedByLink(hash: string): 'savedRun' | 'earlierRun' | null {
   const [, written = '', savedRun] = hash.split(actionLogSeparator);
   if (savedRun !== undefined) return 'savedRun';
   return (pastPositionPattern.exec(written)?.[1] ?? '0') === '0' ? null : 'earlierRun';
 }
 
 /**
- * Writes the playground state to the URL. The other branches go into `history.state`, so they survive a
- * reload but are not part of a shared link.
+ * Writes the current simulation's state to the URL. Its alternative histories (branches) go into
+ * `history.state`, so they survive a reload but are not part of a shared link.
  */
 export function savePlaygroundToUrl({ log, past }: PlaygroundUrlState, savedBranches: unknown): void {
   const mark = past === null ? '' : `${Number(past.toFixed(5))}@`;

@@ -146,7 +146,7 @@ test('a simulation branch describes how it differs from its parent branch, even 
   expect(compareWithParentBranch(reloaded.screen)).toEqual(comparison);
 });
 
-test('after a page reload, shows the same past point of the timeline, even if the user had switched to another screen', async () => {
+test('shows the same past point of the timeline after a page reload', async () => {
   const { now, pass } = await afterCrash();
   const shown = ({ store }: Screen) => store.past.shown.value?.view.narration.events.map(({ kind }) => kind);
   for (let back = 0; back < 3; back += 1) now().screen.stepBack();
@@ -157,7 +157,7 @@ test('after a page reload, shows the same past point of the timeline, even if th
   expect(shown((await openPlayground(3)).now().screen)).toEqual(['elected', 'committed']);
 });
 
-test('dropping a message in the past creates a simulation branch, which reports that the drop did not change the outcome', async () => {
+test('dropping a message at a past point of the run creates a new branch of the simulation', async () => {
   const { now, pass } = await openPlayground(3);
   const { quorate, screen } = now();
   await Promise.all([quorate.start({ protocol: 'raft' }), pass(2_000)]);
@@ -200,7 +200,7 @@ test.each(listProtocolNames('log'))(
   },
 );
 
-test("a new protocol run starts without the previous run's branches, actions or timeline events, even after a page reload", async () => {
+test('a new protocol run starts without the history of the previous run', async () => {
   const { now, pass, crash } = await afterCrash();
   await Promise.all([now().controls.branchWithout(crash), pass(1_000)]);
   const { quorate } = now();

@@ -17,27 +17,27 @@ import { PlaygroundApp } from './playground-app.js';
 import { type PlaygroundUrlState, playgroundNavigation, savePlaygroundToUrl } from './playground-url.js';
 
 /**
- * Limit, by device type, on the total number of simulated tabs in the background simulations (checkpoints)
- * that make rewinding fast. Each tab costs several megabytes and some CPU time.
+ * Limits the memory and CPU spent on fast rewinding, which keeps paused copies (checkpoints) of the
+ * simulation. The value is the total number of simulated tabs in all copies, by device type.
  */
 const checkpointTabBudget = { laptop: 100, phone: 40 } as const;
 const narrowPx = 720;
 /**
- * Maximum number of background simulations (checkpoints) kept to make rewinding fast. With this many,
- * rewinding a ten-minute run replays at most 30 seconds.
+ * Maximum number of paused copies (checkpoints) of the simulation that are kept for fast rewinding. With this
+ * many, rewinding a ten-minute run replays at most 30 seconds.
  */
 const maxCheckpoints = 20;
 const minCheckpointGapMs = 15_000;
 /**
- * Largest room, in tabs, for which background simulations (checkpoints) are kept to make rewinding fast.
- * Creating one for a larger room would block the page noticeably.
+ * Rooms with more tabs than this get no fast rewinding. It needs copies (checkpoints) of the simulation, and
+ * creating a large one would block the page.
  */
 const maxTabsForCheckpoints = 12;
 const checkpointIntervalMs = 200;
 const checkpointPauseMs = 10;
 /**
- * Real time spent in one go on the background simulations (checkpoints) that make rewinding fast. It is
- * longer while the run is paused and nothing is animating.
+ * Length of one time slice, in real ms, for preparing the copies (checkpoints) of the simulation that make
+ * rewinding fast. It is longer while the run is paused, because nothing is animating.
  */
 const checkpointWorkMs = { running: 4, still: 35 } as const;
 /**
@@ -134,8 +134,8 @@ export class Playground {
   }
 
   /**
-   * Advances the background simulations (checkpoints) that make rewinding fast, in short time slices, until
-   * they have caught up.
+   * Prepares for fast rewinding by advancing background copies (checkpoints) of the simulation to their
+   * target times. It works in short time slices.
    */
   async #advanceCheckpoints(): Promise<void> {
     const { scheduler } = browserPageEnvironment;

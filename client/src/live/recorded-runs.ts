@@ -11,7 +11,7 @@ import {
 import { runStrings } from '../strings/index.js';
 import { RecordedScreen, type RecordingLoader } from '../views/index.js';
 import { createRecordedApp } from './recorded-app.js';
-import { simulateScenario, simulateSeed } from './simulated-run.js';
+import { runSimulationFromSeed, simulateScenario } from './simulated-run.js';
 
 const renderDelayMs = 50;
 /**
@@ -51,7 +51,7 @@ export class LocalRecordingLoader implements RecordingLoader {
   }
 
   #playSeed(params: URLSearchParams): RecordedRun {
-    const { recorded, hashDiffers } = simulateSeed(params);
+    const { recorded, hashDiffers } = runSimulationFromSeed(params);
     const text = runStrings.peek().recordings;
     if (hashDiffers) this.error.value = text.otherCode(params.get('version') ?? '?', quorateVersion);
     return recorded;

@@ -20,14 +20,14 @@ import type { ActiveFault } from '../views/index.js';
  */
 const statusEveryMs = (): number => 250;
 /**
- * Minimum interval between room updates, in real milliseconds. Forty joining tabs produce about a hundred
- * updates per second.
+ * Minimum interval, in real ms, between UI updates of the room's state. Without it, forty joining tabs would
+ * cause about a hundred updates per second.
  */
 const refreshEveryMs = (): number => 200;
 
 /**
- * How long a node stays highlighted after its user asks to locate it. This leaves time to open the cluster
- * view.
+ * How long a node stays highlighted after its user asks to locate it. It is long enough to switch to the
+ * screen that draws the nodes.
  */
 const flashMs = 5_000;
 

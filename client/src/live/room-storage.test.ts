@@ -21,7 +21,7 @@ vi.mock('../browser/database.js', () => {
   };
 });
 vi.mock('./signatures.js', async () => ({
-  verifyWithCallback: (await import('../room/testing/fixtures.js')).verify,
+  verifySignatureWithCallback: (await import('../room/testing/fixtures.js')).verifyFakeSignature,
 }));
 
 const host = createSigner();

@@ -4,17 +4,17 @@ import * as v from 'valibot';
 import { Database } from '../browser/index.js';
 import {
   ByzantineRecordsSchema,
-  compareVersions,
+  compareDocumentVersions,
   decodeDocumentVersion,
   emptyByzantineRecords,
   emptyStoredAnswers,
-  InvalidVersionError,
+  InvalidDocumentVersionError,
   type PersistedRoomState,
   type RoomDocumentVersion,
   SignedDocumentSchema,
   StoredPollAnswersSchema,
   TabRecordSchema,
-  verifyVersionSignatures,
+  verifyDocumentSignatures,
 } from '../room/index.js';
 import { verifySignatureWithCallback } from './signatures.js';
 
@@ -38,7 +38,7 @@ interface Schema extends DBSchema {
 }
 
 export type StoredRoom = Omit<PersistedRoomState, 'version'> & {
-  /** The stored room document, or null if there is none or its signature is invalid. */
+  /** The room's stored settings, or null if there are none or their signature is invalid. */
   readonly version: RoomDocumentVersion | null;
   readonly byLink: boolean;
   readonly savedAtMs: number | null;
@@ -56,8 +56,8 @@ export const emptyStoredRoom: StoredRoom = {
 export type RoomToStore = PersistedRoomState & Pick<StoredRoom, 'byLink'> & { readonly node: NodeId };
 
 /**
- * Stores each node's room document and tab records in IndexedDB, so that a room survives all of its tabs
- * being closed.
+ * Stores a room's settings and member list in IndexedDB, so that the room survives all of its tabs being
+ * closed.
  */
 export class RoomStorage {
   readonly #database = new Database<Schema>('quorate-rooms', (database) => {
@@ -90,8 +90,8 @@ export class RoomStorage {
   }
 
   /**
-   * Saves the room state. Calls made during a write are coalesced, so that only the latest one is written
-   * next. A document older than the stored one is ignored, because another tab may have taken over this node.
+   * Saves the room state. If several calls are made during a write, only the latest is written next. Newer
+   * stored settings are never overwritten, because another tab may have taken over this node.
    */
   save(room: RoomToStore): Promise<void> {
     this.#waiting = room;
@@ -125,13 +125,15 @@ async function write(
   const stored = await store.get([room, node]);
   const before = stored === undefined ? null : parseStoredVersion(stored, room);
   const isOlder =
-    before !== null && before.document.host === version.document.host && compareVersions(before, version) > 0;
+    before !== null &&
+    before.document.host === version.document.host &&
+    compareDocumentVersions(before, version) > 0;
   if (isOlder) return;
   await store.put({ room, node, document: version.signed, ...rest, savedAtMs: Date.now() });
 }
 
 function isSigned(version: RoomDocumentVersion): Promise<boolean> {
-  return new Promise((resolve) => verifyVersionSignatures(version, verifySignatureWithCallback, resolve));
+  return new Promise((resolve) => verifyDocumentSignatures(version, verifySignatureWithCallback, resolve));
 }
 
 function parseStoredVersion(stored: StoredRecord, room: string): RoomDocumentVersion | null {
@@ -140,7 +142,7 @@ function parseStoredVersion(stored: StoredRecord, room: string): RoomDocumentVer
   try {
     return decodeDocumentVersion(signed.output, room);
   } catch (error) {
-    if (error instanceof InvalidVersionError) return null;
+    if (error instanceof InvalidDocumentVersionError) return null;
     throw error;
   }
 }

@@ -37,8 +37,8 @@ beforeEach(() => stubBrowser());
 const narrationOf = (screen: Screen) => screen.store.now.value.narration;
 
 /**
- * Starts a protocol in the slow motion used for teaching. Returns the host's screen once all nodes are
- * running and, if the protocol has a leader, one is elected.
+ * Starts a protocol in slow motion and returns the UI model of the host's tab. Waits until all nodes are
+ * running and any leader has been elected.
  */
 async function openHostScreen(protocol: string, tabs: number): Promise<Screen> {
   const app = new SimulatedApp(tabs);
@@ -121,7 +121,7 @@ test('starting another scenario dismisses the previous poll result', async () =>
   await advanceTimeUntilFound('the poll is dismissed', () => screen.poll.value === null);
 });
 
-test('when the leader’s tab freezes, the headline reports it as silent and then as offline, and the timeline shows when it returns', async () => {
+test('the on-screen headline reports that the leader is not responding when its tab freezes', async () => {
   const screen = await openHostScreen('raft', 5);
   const { app } = screen;
   if (!(app instanceof SimulatedApp)) throw new Error('expected a simulated app');
@@ -157,7 +157,7 @@ test('the slow-clock scenario makes the old leader serve a stale read', async ()
   await expectTimeline(screen, 'elected', 'committed', 'cut', 'elected', 'committed');
 });
 
-test('the Byzantine scenario shows that the primary equivocates, and the class poll resolves to the primary as the Byzantine node', async () => {
+test('in the Byzantine scenario, the correct answer to the class poll is the equivocating primary', async () => {
   const screen = await openHostScreen('pbft', 4);
   const [leader = ''] = findLeaders(narrationOf(screen));
   startScenario(screen, 'equivocation', leader);
@@ -180,7 +180,7 @@ test.each([
 );
 
 test.each(['silent', 'collusion'] as const)(
-  'shows the host a reminder that the secret %s scenario is active, until its faults are cleared',
+  'reminds the host that the %s scenario, which is hidden from students, is still active',
   async (scenario) => {
     const screen = await openHostScreen('pbft', 4);
     const [leader = ''] = findLeaders(narrationOf(screen));
@@ -225,7 +225,7 @@ test('Paxos chooses a crashed proposer’s value after a single acceptor has acc
   await expectTimeline(screen, 'cut', 'prepare', 'proposes', 'crashed', 'prepare', 'proposes', 'chosen');
 });
 
-/** Returns the screen of a non-voting phone that joins after the named fixture has run. */
+/** Sets up the named test scenario, adds a new tab that does not vote, and returns that tab's UI model. */
 async function lateJoinerScreen(name: string): Promise<Screen> {
   vi.stubGlobal('innerWidth', 390);
   const app = new SimulatedApp(6, 5);
@@ -238,16 +238,13 @@ test.each([
   ['leader-crashed', ['committed', 'crashed']],
   ['healed', ['elected', 'committed']],
   ['two-leaders', ['cut', 'elected', 'committed']],
-])(
-  '%s: a phone that joins late sees a summary of earlier events, although it receives trace events only from its own node',
-  async (name, kinds) => {
-    const screen = await lateJoinerScreen(name);
-    const summary = await advanceTimeUntilFound('the summary is available', () => {
-      const { lateJoin } = screen;
-      const events =
-        lateJoin.value === null ? [] : createRecapForLateJoiner(narrationOf(screen), lateJoin.value.joinedMs);
-      return events.length === kinds.length && events;
-    });
-    expect(summary.map(({ kind }) => kind)).toEqual(kinds);
-  },
-);
+])('%s: a device that joins late sees a summary of earlier events', async (name, kinds) => {
+  const screen = await lateJoinerScreen(name);
+  const summary = await advanceTimeUntilFound('the summary is available', () => {
+    const { lateJoin } = screen;
+    const events =
+      lateJoin.value === null ? [] : createRecapForLateJoiner(narrationOf(screen), lateJoin.value.joinedMs);
+    return events.length === kinds.length && events;
+  });
+  expect(summary.map(({ kind }) => kind)).toEqual(kinds);
+});

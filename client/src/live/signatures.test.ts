@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { deriveNodeId, generateKeys, signWithKeys } from '../node/keys/index.js';
-import { createLinkIdentity, createSigner } from './signatures.js';
+import { createMeshIdentityProvider, createSigner } from './signatures.js';
 
 const room = 'maple-otter-42';
 const bytes = new TextEncoder().encode('what is signed');
@@ -9,10 +9,10 @@ async function identity() {
   const keys = await generateKeys();
   const { publicKey } = keys;
   const sign = (message: Uint8Array) => signWithKeys(keys, message);
-  return createLinkIdentity(room, createSigner({ nodeId: deriveNodeId(publicKey), publicKey, sign }));
+  return createMeshIdentityProvider(room, createSigner({ nodeId: deriveNodeId(publicKey), publicKey, sign }));
 }
 
-describe('createLinkIdentity', () => {
+describe('the identity provider for peer-to-peer links', () => {
   it('verifies a peer’s signature, and rejects a wrong key or altered data', async () => {
     const [a, b] = [await identity(), await identity()];
     const signature = await new Promise<Uint8Array>((resolve, reject) =>

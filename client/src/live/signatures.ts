@@ -1,5 +1,5 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { encodeMembershipStatement, type MembershipProof } from '@quorate/shared/wire';
+import { encodeMembershipChallenge, type MembershipProof } from '@quorate/shared/wire';
 import type { MeshIdentityProvider } from '../mesh/index.js';
 import { deriveNodeId, type UnclaimedIdentity, verifySignature } from '../node/index.js';
 import type { SignatureVerifier, Signer } from '../room/index.js';
@@ -32,8 +32,11 @@ export function createSigner({ nodeId, publicKey, sign }: Omit<UnclaimedIdentity
   };
 }
 
-/** Adapts a signer to the `MeshIdentityProvider` that the mesh uses to authenticate links in one room. */
-export function createLinkIdentity(room: string, { publicKey, sign }: Signer): MeshIdentityProvider {
+/**
+ * Wraps this tab's signing key in the interface that peer-to-peer connections use to authenticate each other
+ * in one room.
+ */
+export function createMeshIdentityProvider(room: string, { publicKey, sign }: Signer): MeshIdentityProvider {
   const randomBytes = (length: number) => crypto.getRandomValues(new Uint8Array(length));
   return { room, publicKey, nodeIdOf: deriveNodeId, randomBytes, sign, verify: verifySignatureWithCallback };
 }
@@ -42,12 +45,12 @@ export function createLinkIdentity(room: string, { publicKey, sign }: Signer): M
  * Returns a function that signs a connection id, to prove to the signaling server that this tab owns its node
  * id.
  */
-export function createMembershipProver({
+export function createNodeIdOwnershipProver({
   publicKey,
   sign,
 }: UnclaimedIdentity): (connection: string) => Promise<MembershipProof> {
   return async (connection) => ({
     publicKey: bytesToHex(publicKey),
-    signature: bytesToHex(await sign(encodeMembershipStatement(connection))),
+    signature: bytesToHex(await sign(encodeMembershipChallenge(connection))),
   });
 }

@@ -22,7 +22,7 @@ test("gives the user's tab the name that they chose, and gives no simulated tab 
   ]);
 });
 
-test('shifts trace timestamps to the page’s clock, and shows an error page when the room ends', async () => {
+test('converts the timestamps of simulated trace events to the page’s clock', async () => {
   const app = new SimulatedApp(3);
   const late: number[] = [];
   app.onTrace((events) => {

@@ -99,9 +99,8 @@ export class SimulatedApp extends ReactiveRoomState implements App {
   }
 
   /**
-   * Calls `run`, which advances the simulation faster than real time, and emits the resulting trace events
-   * only at the end, all shifted by the same offset. Otherwise their spacing would depend on this machine's
-   * speed.
+   * Calls `run`, which advances the simulation faster than real time. Trace events are held back until it
+   * ends, so that their timestamps do not depend on this machine's speed.
    */
   protected async fastForward(run: () => Promise<unknown>): Promise<void> {
     const deferred: ((behindMs: number) => void)[] = [];

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { RecordedRun } from '../recordings/index.js';
 import { RecordedRunApi } from '../room/index.js';
 import { buildFinishedRun } from '../views/recorded/finished-run.js';
-import { simulateScenario, simulateSeed } from './simulated-run.js';
+import { runSimulationFromSeed, simulateScenario } from './simulated-run.js';
 
 const task = {
   protocol: 'raft',
@@ -22,11 +22,13 @@ function inspect(recorded: RecordedRun) {
   return { quorate, finished: buildFinishedRun(recorded) };
 }
 
-describe('simulateSeed', () => {
+describe('running a simulation from a seed', () => {
   const report = runSeedSimulation(createSeedOptions(task, 4));
 
   it('reproduces the command-line simulator’s run for the same seed', () => {
-    const { hashDiffers, recorded } = simulateSeed(new URLSearchParams(formatSeedQuery(task, report)));
+    const { hashDiffers, recorded } = runSimulationFromSeed(
+      new URLSearchParams(formatSeedQuery(task, report)),
+    );
     expect(hashDiffers).toBe(false);
     expect(recorded.events.length).toBeGreaterThan(1_000);
     expect(inspect(recorded).finished.view.nodes.size).toBe(3);
@@ -34,7 +36,7 @@ describe('simulateSeed', () => {
 
   it('reports when the hash of the simulated run differs from the expected hash in the URL', () => {
     const query = formatSeedQuery(task, { ...report, hash: '0123456789abcdef' });
-    expect(simulateSeed(new URLSearchParams(query)).hashDiffers).toBe(true);
+    expect(runSimulationFromSeed(new URLSearchParams(query)).hashDiffers).toBe(true);
   });
 });
 

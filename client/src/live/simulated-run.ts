@@ -1,8 +1,8 @@
 import { type NodeId, quorateVersion, type RunId, type Violation } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
 import {
-  formatStep,
-  parseScript,
+  formatScenarioStep,
+  parseScenarioFile,
   runScenario,
   type ScenarioClusterSpec,
   ScenarioError,
@@ -26,14 +26,15 @@ import {
 } from '../recordings/index.js';
 
 /**
- * The result of simulating a seed in the browser. `hashDiffers` means that the run does not match the hash in
- * the URL, which indicates a different version of the code.
+ * The result of running the simulator with a given seed in the browser. A shared URL can include a hash of
+ * the expected run. `hashDiffers` is true if this run does not match it, which suggests that the code has
+ * changed.
  */
-export type SimulatedSeedResult = { readonly recorded: RecordedRun; readonly hashDiffers: boolean };
+export type SeededSimulationResult = { readonly recorded: RecordedRun; readonly hashDiffers: boolean };
 
 type World = Parameters<NonNullable<SeedSimulationOptions['onTrace']>>[1];
 
-/** Collects the nodes' trace events and adds presence events for crashes and restarts. */
+/** Collects the simulated nodes' trace events, and adds an event whenever a node crashes or restarts. */
 class TraceRecorder {
   readonly #sortedEvents: (TraceEvent | PresenceEvent)[] = [];
   #down: readonly NodeId[] = [];
@@ -67,7 +68,7 @@ class TraceRecorder {
  * Runs the simulator with the seed and options in a URL's parameters, and returns the recording. Throws a
  * `RangeError` if the parameters are invalid.
  */
-export function simulateSeed(params: URLSearchParams): SimulatedSeedResult {
+export function runSimulationFromSeed(params: URLSearchParams): SeededSimulationResult {
   const { task, seed, hash } = parseSeedQuery((name) => params.get(name));
   const options = createSeedOptions(task, seed);
   const recorder = new TraceRecorder();
@@ -112,7 +113,7 @@ export function simulateSeed(params: URLSearchParams): SimulatedSeedResult {
 
 /** Runs a scenario script and returns the recording. Throws a `ScenarioError` if the script is invalid. */
 export async function simulateScenario(source: string): Promise<RecordedRun> {
-  const script = parseScript(source);
+  const script = parseScenarioFile(source);
   const recorder = new TraceRecorder();
   const driver = new RecordingDriver(recorder);
   const steps = script.map(({ step }) => step);
@@ -132,7 +133,12 @@ export async function simulateScenario(source: string): Promise<RecordedRun> {
           atMs: violation.atMs,
         }
       : failure !== null && failed !== null
-        ? { invariant: null, description: formatStep(failed), reason: failure.why, atMs: driver.nowMs }
+        ? {
+            invariant: null,
+            description: formatScenarioStep(failed),
+            reason: failure.why,
+            atMs: driver.nowMs,
+          }
         : null;
   return {
     version: quorateVersion,

@@ -32,8 +32,8 @@ export function cacheWorkerScripts(): void {
 }
 
 /**
- * Starts the node's worker, from the copy in memory if there is one: even a running server may no longer have
- * this build.
+ * Starts the Web Worker that runs this tab's node. It prefers the in-memory copy of the scripts, because the
+ * server may be offline or upgraded.
  */
 export function startWorker({ onMessage, onError }: NodeWorkerCallbacks): NodeWorkerConnection {
   const script = copy ?? nodeWorkerUrl;

@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 import { beforeEach, expect, test } from 'vitest';
 import { createPartitionFaults, findLeaders } from '../narration/index.js';
-import { splitSentence } from '../strings/index.js';
+import { parseSentenceMarkup } from '../strings/index.js';
 import { chooseHeadline } from '../views/cluster/HeadlineBar.js';
 import { getLobbyText } from '../views/lobby/protocol-choice.js';
 import { describeMemberState, getClusterMembers } from '../views/members.js';
@@ -26,13 +26,13 @@ async function start(protocol: string, tabs: number) {
   const waitForHeadline = (pattern: RegExp) =>
     advanceTimeUntilFound(`the headline matches ${pattern}`, () => {
       const { text = '', why = '' } = chooseHeadline(screen, null, null) ?? {};
-      const shown = splitSentence(`${text} ${why}`).map((piece) => piece.text);
+      const shown = parseSentenceMarkup(`${text} ${why}`).map((piece) => piece.text);
       return pattern.exec(shown.join(''))?.input;
     });
   return { app, screen, leader, others, waitForHeadline };
 }
 
-test('PBFT: the headline names the primary and the view change, but not the silent Byzantine node', async () => {
+test('PBFT: the on-screen headline reports a view change without revealing which node is Byzantine', async () => {
   const { app, screen, leader, others, waitForHeadline } = await start('pbft', 4);
   await waitForHeadline(/is the primary\. .*3f \+ 1/);
   await app.sim.waitFor(app.quorate.byzantine.add(leader, 'silent'));
@@ -57,7 +57,7 @@ test('Raft: the headline explains why a leader in a minority steps down', async 
   expect(await waitForHeadline(/lost contact with a quorum/)).toContain(screen.nameOf(leader));
 });
 
-test('broadcast protocols: the UI labels nodes by whether they have delivered the latest message, and does not call them voters', async () => {
+test('broadcast protocols: the UI labels each node by whether it has delivered the latest message', async () => {
   const { app, screen, others, waitForHeadline } = await start('best-effort', 4);
   const [from = '', , ...unreached] = others;
   await app.sim.waitFor(app.quorate.faults.set(unreached.map((to) => ({ kind: 'cut', from, to }))));

@@ -114,8 +114,8 @@ export const uiFixtures: { readonly [name: string]: (sim: SimulatedRoom) => Prom
     sim.advance(1_000);
   },
   /**
-   * Sets up a Paxos run in which the proposer and one acceptor that promised have crashed. The next proposer
-   * will learn of a value that another acceptor accepted.
+   * Sets up a Paxos run in which a proposer crashes after only one acceptor has accepted its value. Another
+   * acceptor, which had only promised, has crashed too.
    */
   'paxos-partial-accept': async (sim) => {
     await startProtocol(sim, 'paxos');
@@ -225,8 +225,8 @@ async function broadcast(sim: SimulatedRoom, tab: number, message: string): Prom
 }
 
 /**
- * Partitions the leader and one follower from the majority until there are two leaders, and submits a
- * different command at each. Returns the old leader.
+ * Partitions the leader and one follower from the majority, and waits until the majority elects a second
+ * leader. Then submits a different command to each leader and returns the old one.
  */
 async function leaveInMinority(sim: SimulatedRoom): Promise<VirtualTab> {
   const { host } = sim;

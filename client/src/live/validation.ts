@@ -4,7 +4,7 @@ import { QuorateError } from '../api/error.js';
 import type { QuorateErrorCode } from '../api/types.js';
 import { BrowserError } from '../browser/index.js';
 import { SignalingError } from '../mesh/index.js';
-import { isHostKey } from '../room/index.js';
+import { isValidHostFingerprint } from '../room/index.js';
 
 /** Normalises a room code typed by the user. Throws a `QuorateError` if it is not a valid code. */
 export function parseRoomCode(typed: string): string {
@@ -14,11 +14,11 @@ export function parseRoomCode(typed: string): string {
 }
 
 /**
- * Validates the host key from an invitation link, and throws if it is malformed. A truncated key could match
- * many hosts.
+ * Validates the fingerprint of the host's key from an invitation link. Throws if it is malformed or
+ * truncated, because a short fingerprint could match an impostor.
  */
 export function validateHostKey(given: string | null): string | null {
-  if (given === null || isHostKey(given)) return given;
+  if (given === null || isValidHostFingerprint(given)) return given;
   throw new QuorateError('bad-link', 'The host key in this link is incomplete. Copy the link again.');
 }
 

@@ -2,9 +2,9 @@
 const chunkReference = /\.\/[\w-]+-[\w-]{8}\.js/g;
 
 /**
- * Copies a built script and all its imports into memory, and resolves to the copy's blob URL. The HTTP cache
- * is not reliable enough: it can evict entries, and it stores nothing from a server whose certificate was
- * accepted manually.
+ * Copies a built script and all its imports into memory, so that it can be loaded while the server is
+ * offline. Resolves to the copy's blob URL. The HTTP cache is not enough: it can evict entries, and it is
+ * disabled for manually accepted certificates.
  */
 export function copyScriptToBlobUrl(
   url: string,

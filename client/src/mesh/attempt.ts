@@ -13,11 +13,14 @@ export type ConnectionAttempt = {
    * comes online later.
    */
   readonly sent: MeshSignalingMessage[];
-  /** The session id of the peer's page, known once its answer or offer has arrived. */
+  /**
+   * A random id for the peer's current page load. It is known once the peer's SDP offer or answer has
+   * arrived.
+   */
   peerSession: string | null;
   /**
-   * Whether the peer's SDP offer or answer came through the signaling server or through another tab. Whoever
-   * forwarded it could have substituted an impostor.
+   * Whether the peer's SDP offer or answer came through the signaling server or through another tab. If
+   * authentication fails, that forwarder is the suspect.
    */
   route: SignalRoute;
   /**

@@ -3,10 +3,7 @@ import type { CertificateFingerprints } from './fingerprint.js';
 import type { ConnectionSignal } from './signals.js';
 import type { LinkFailureReason, PacketTamperingKind } from './types.js';
 
-/**
- * How a connection ended. `peer` means that the other side closed it; a healthy page sends `goodbye` before
- * doing so.
- */
+/** Why a connection ended. `peer` means that the other side closed it. */
 export type ConnectionEndReason =
   | { readonly by: 'peer' }
   | { readonly by: 'failure'; readonly problem: LinkFailureReason };
@@ -48,9 +45,8 @@ export type Connection = {
   /** Returns the number of bytes that are buffered on the channel and not yet sent. */
   bufferedBytes(channel: ChannelName): number;
   /**
-   * Returns the certificate fingerprints of both ends, available from `onReady` onwards. Returns null unless
-   * each session description contains exactly one. The local DTLS stack verifies the peer against the remote
-   * fingerprint.
+   * Returns the DTLS certificate fingerprints of both ends, once the connection is ready. Returns null if
+   * either side's SDP has no fingerprint or more than one.
    */
   fingerprints(): CertificateFingerprints | null;
   /**

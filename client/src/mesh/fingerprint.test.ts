@@ -13,7 +13,7 @@ const sdp = (...lines: readonly string[]): string =>
   );
 
 describe('parseFingerprint', () => {
-  it('reads a single fingerprint in upper or lower case, at session or media level', () => {
+  it('reads the fingerprint regardless of its letter case and its position in the SDP', () => {
     expect(parseFingerprint(sdp(line()))).toEqual(bytes);
     expect(parseFingerprint(sdp(line().toLowerCase()))).toEqual(bytes);
     expect(parseFingerprint(sdp(line(bytes, 'SHA-256')))).toEqual(bytes);

@@ -14,10 +14,11 @@ const HASH = 'sha-256';
 const HASH_BYTES = 32;
 
 /**
- * Returns the certificate fingerprint in an SDP description, or null unless there is exactly one distinct
- * value. RFC 8122 allows several, but browsers differ in which one they use. An attacker could add a line so
- * that the certificate is checked against one value and the identity proof against another. No browser writes
- * more than one value, even across sections.
+ * Returns the certificate fingerprint in an SDP description, or null if it has none or several different
+ * ones.
+ *
+ * RFC 8122 allows several, but browsers write only one and differ in which they read. An attacker could add a
+ * second so that the browser and this code check different values.
  */
 export function parseFingerprint(sdp: string): Uint8Array<ArrayBuffer> | null {
   const values = new Set<string>();

@@ -1,7 +1,7 @@
 import { CounterSchema } from '@quorate/shared/core';
 import { decodeValue, encodeValue } from '@quorate/shared/wire';
 import * as v from 'valibot';
-import { MeshViolation } from '../framing/index.js';
+import { PeerProtocolViolation } from '../framing/index.js';
 
 /*
  * The mesh's own messages on the control lane, which let two unlinked tabs signal through other tabs. Each
@@ -29,8 +29,8 @@ const route = { id, from: node, to: node, hops };
 
 const schema = v.variant('kind', [
   /**
-   * A route request that searches for a tab linked to `to`. It is flooded once to all neighbours, and each
-   * remembers where it came from.
+   * A route request, which is flooded through the mesh to find a path to the tab `to`. Each tab remembers
+   * which neighbour sent it, so that the reply can travel back.
    */
   v.object({ kind: v.literal('find'), ...route }),
   /**
@@ -66,20 +66,20 @@ export function encodeForwardingMessage(message: ForwardingMessage): Uint8Array<
 }
 
 /** Decodes and validates a frame for which `isForwardingFrame` is true. */
-export function decodeForwardingMessage(frame: Uint8Array): ForwardingMessage | MeshViolation {
+export function decodeForwardingMessage(frame: Uint8Array): ForwardingMessage | PeerProtocolViolation {
   if (frame.length > MAX_FORWARDING_FRAME_BYTES) {
-    return new MeshViolation('oversized', `a forwarded signal of ${frame.length} bytes is too large`);
+    return new PeerProtocolViolation('oversized', `a forwarded signal of ${frame.length} bytes is too large`);
   }
   let value: unknown;
   try {
     value = decodeValue(frame.subarray(1));
   } catch (error) {
-    return new MeshViolation('malformed', `cannot decode forwarded signal: ${String(error)}`);
+    return new PeerProtocolViolation('malformed', `cannot decode forwarded signal: ${String(error)}`);
   }
   const result = v.safeParse(schema, value, { abortEarly: true });
   if (result.success) return result.output;
   const [issue] = result.issues;
-  return new MeshViolation(
+  return new PeerProtocolViolation(
     'malformed',
     `invalid forwarded signal: ${v.getDotPath(issue) ?? ''} ${issue.message}`,
   );

@@ -1,13 +1,13 @@
 import { equalBytes } from '@quorate/shared/core';
-import { MeshViolation } from '../framing/index.js';
+import { PeerProtocolViolation } from '../framing/index.js';
 import type { CertificateFingerprints } from './fingerprint.js';
 import type { MeshIdentityProvider } from './identity.js';
 import type { LinkMessage } from './link-messages.js';
 import {
-  checkHandshakeStatement,
-  encodeHandshakeStatement,
+  checkSignedHandshakeData,
+  encodeSignedHandshakeData,
   type HandshakeParty,
-  type HandshakeStatement,
+  type SignedHandshakeData,
 } from './link-proof.js';
 import type { AuthFailureReason } from './types.js';
 
@@ -38,10 +38,9 @@ type HandshakeState =
   | { readonly kind: 'ended' };
 
 /**
- * Mutual authentication over one connection: both sides exchange identities and then signed proofs. Each side
- * creates one signature and verifies one, however many messages the peer sends. It finishes only after
- * sending its own proof and checking the peer's, so a rejected peer has enough information to find the cause
- * itself.
+ * Mutual authentication over one connection: both sides exchange public keys and then signed proofs of
+ * identity. Each side signs once and verifies once, however many messages the peer sends. A side sends its
+ * own proof even if it rejects the peer's, so that the peer can diagnose the failure.
  */
 export class Handshake {
   readonly #options: HandshakeOptions;
@@ -82,7 +81,7 @@ export class Handshake {
   }
 
   /** Handles a handshake message from the peer. Returns a violation if the message is out of sequence. */
-  handleMessage(message: HandshakeMessage): MeshViolation | null {
+  handleMessage(message: HandshakeMessage): PeerProtocolViolation | null {
     switch (message.type) {
       case 'identity':
         return this.#onIdentity(message);
@@ -99,9 +98,12 @@ export class Handshake {
     this.#state = { kind: 'ended' };
   }
 
-  #onIdentity(message: Identity): MeshViolation | null {
+  #onIdentity(message: Identity): PeerProtocolViolation | null {
     if (this.#peerIdentity !== null)
-      return new MeshViolation('out-of-sequence', 'received a second identity message on the same link');
+      return new PeerProtocolViolation(
+        'out-of-sequence',
+        'received a second identity message on the same link',
+      );
     this.#peerIdentity = message;
     // The peer's channels may open before the local ones do.
     if (this.#state.kind === 'begun') this.#sendProof(message, this.#state.fingerprints);
@@ -111,7 +113,7 @@ export class Handshake {
   #sendProof(peerIdentity: Identity, fingerprints: CertificateFingerprints): void {
     const { identity, peer } = this.#options;
     if (identity.nodeIdOf(peerIdentity.publicKey) !== peer) return this.#fail('identity-mismatch', true);
-    const statement = encodeHandshakeStatement({
+    const statement = encodeSignedHandshakeData({
       room: identity.room,
       signer: this.#localParty(fingerprints),
       verifier: this.#remoteParty(peerIdentity, fingerprints),
@@ -125,17 +127,17 @@ export class Handshake {
     });
   }
 
-  #onProof(proof: Proof): MeshViolation | null {
+  #onProof(proof: Proof): PeerProtocolViolation | null {
     const { identity } = this.#options;
     const peerIdentity = this.#peerIdentity;
     if (this.#state.kind !== 'begun' || peerIdentity === null || this.#peerProof !== null)
-      return new MeshViolation(
+      return new PeerProtocolViolation(
         'out-of-sequence',
         'received a proof before the identity exchange, or a second proof',
       );
     this.#peerProof = proof;
     const { fingerprints } = this.#state;
-    const expected: HandshakeStatement = {
+    const expected: SignedHandshakeData = {
       room: identity.room,
       signer: this.#remoteParty(peerIdentity, fingerprints),
       verifier: this.#localParty(fingerprints),
@@ -147,7 +149,7 @@ export class Handshake {
       return null;
     }
     identity.verify(peerIdentity.publicKey, statement, signature, (isValid) =>
-      this.#setVerdict(isValid ? checkHandshakeStatement(expected, statement) : 'proof-invalid'),
+      this.#setVerdict(isValid ? checkSignedHandshakeData(expected, statement) : 'proof-invalid'),
     );
     return null;
   }

@@ -1,5 +1,5 @@
 export type { FrameLane } from '../framing/index.js';
-export { createPageMesh } from './browser/page-mesh.js';
+export { createWebRtcMeshWithRelayFallback } from './browser/page-mesh.js';
 export { createBrowserMeshDependencies } from './browser/ports.js';
 export { browserScheduler } from './browser/scheduler.js';
 export { SignalingClient } from './browser/signaling.js';

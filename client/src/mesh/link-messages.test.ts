@@ -1,7 +1,7 @@
 import { encodeValue } from '@quorate/shared/wire';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { MeshViolation } from '../framing/index.js';
+import { PeerProtocolViolation } from '../framing/index.js';
 import {
   decodeLinkMessage,
   encodeLinkMessage,
@@ -53,7 +53,7 @@ describe('link messages', () => {
       });
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 600 }), (frame) => {
-        expect(decodeLinkMessage(frame)).toBeInstanceOf(MeshViolation);
+        expect(decodeLinkMessage(frame)).toBeInstanceOf(PeerProtocolViolation);
       }),
     );
   });

@@ -1,6 +1,6 @@
 import { decodeValue, encodeValue } from '@quorate/shared/wire';
 import * as v from 'valibot';
-import { linkViolationCodes, MeshViolation } from '../framing/index.js';
+import { linkViolationCodes, PeerProtocolViolation } from '../framing/index.js';
 import { authFailureReasons, linkDownReasons } from './types.js';
 
 /**
@@ -13,7 +13,7 @@ export const LINK_PROTOCOL_VERSION = 5;
  * Maximum size of the data that a tab signs in the handshake. Two 26-character ids, a room code and six
  * 32-byte fields take about 350 bytes.
  */
-export const MAX_HANDSHAKE_STATEMENT_BYTES = 512;
+export const MAX_SIGNED_HANDSHAKE_BYTES = 512;
 const bytes: v.GenericSchema<Uint8Array> = v.instance(Uint8Array);
 const bytesOf = (length: number) => v.pipe(bytes, v.length(length));
 const tokenSchema = v.pipe(v.number(), v.safeInteger());
@@ -35,13 +35,13 @@ const schema = v.variant('type', [
   v.object({
     type: v.literal('proof'),
     signature: bytesOf(64),
-    statement: v.pipe(bytes, v.maxLength(MAX_HANDSHAKE_STATEMENT_BYTES)),
+    statement: v.pipe(bytes, v.maxLength(MAX_SIGNED_HANDSHAKE_BYTES)),
   }),
   /** Informs the receiver that its proof was rejected and the link is closing. */
   v.object({ type: v.literal('proofRejected'), problem: v.picklist(authFailureReasons) }),
   /**
-   * Informs the receiver that its identity proof was accepted, so it may send frames. `wanted` is true if the
-   * sender's tab has requested this link.
+   * Tells the receiver that it has been authenticated and may start sending data. `wanted` is true if the
+   * sender itself needs this link to stay open.
    */
   v.object({ type: v.literal('hello'), wanted: v.boolean() }),
   v.object({ type: v.literal('wanted'), wanted: v.boolean() }),
@@ -58,19 +58,22 @@ export function encodeLinkMessage(message: LinkMessage): Uint8Array<ArrayBuffer>
   return encodeValue([LINK_PROTOCOL_VERSION, message]);
 }
 
-export function decodeLinkMessage(frame: Uint8Array): LinkMessage | MeshViolation {
+export function decodeLinkMessage(frame: Uint8Array): LinkMessage | PeerProtocolViolation {
   let value: unknown;
   try {
     value = decodeValue(frame);
   } catch (error) {
-    return new MeshViolation('malformed', `cannot decode link message: ${String(error)}`);
+    return new PeerProtocolViolation('malformed', `cannot decode link message: ${String(error)}`);
   }
   if (!Array.isArray(value) || value[0] !== LINK_PROTOCOL_VERSION)
-    return new MeshViolation('wrong-version', `reload the page to get link version ${LINK_PROTOCOL_VERSION}`);
+    return new PeerProtocolViolation(
+      'wrong-version',
+      `reload the page to get link version ${LINK_PROTOCOL_VERSION}`,
+    );
   const result = v.safeParse(schema, value[1], { abortEarly: true });
   if (result.success) return result.output;
   const [issue] = result.issues;
-  return new MeshViolation(
+  return new PeerProtocolViolation(
     'malformed',
     `invalid link message: ${v.getDotPath(issue) ?? ''} ${issue.message}`,
   );

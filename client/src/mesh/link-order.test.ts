@@ -5,8 +5,8 @@ import {
   type FrameLane,
   FrameReader,
   MAX_MESSAGE_BYTES,
-  MeshViolation,
   MessageWriter,
+  PeerProtocolViolation,
 } from '../framing/index.js';
 import type { Connection, ConnectionEvents } from './connection.js';
 import { Handshake } from './handshake.js';
@@ -33,8 +33,8 @@ function setUp() {
   const buffers: Record<ChannelName, number[]> = { main: [], bulk: [] };
   const readers = { main: new FrameReader('main'), bulk: new FrameReader('bulk') };
   /**
-   * The data channel messages passed to the browser, in order. `lanes` gives the priority lane of each
-   * application frame that ends in that message.
+   * The data channel messages sent so far, in order. `lanes` lists the priority class of each frame that the
+   * message completes.
    */
   const sentMessages: SentMessage[] = [];
   const arrived: string[] = [];
@@ -70,7 +70,7 @@ function setUp() {
   });
   const deliverToPeer = (given: Uint8Array): void => {
     const message = decodeLinkMessage(given);
-    if (message instanceof MeshViolation) expect.fail(message.message);
+    if (message instanceof PeerProtocolViolation) expect.fail(message.message);
     if (message.type === 'identity' || message.type === 'proof') peer.handleMessage(message);
   };
   const sendFromPeer = (message: LinkMessage): void => {
@@ -158,7 +158,7 @@ const anyStep: fc.Arbitrary<Step> = fc.oneof(
 );
 
 describe('Link send order', () => {
-  it('sends a protocol frame ahead of telemetry that was queued earlier in the same turn', () => {
+  it('sends a consensus message ahead of telemetry that was queued earlier in the same event loop turn', () => {
     const { clock, link, sentMessages } = setUp();
     link.send('bulk', frame(1, 40_000));
     link.send('protocol', frame(2, 100));
@@ -166,7 +166,7 @@ describe('Link send order', () => {
     expect(sentMessages.map(({ channel }) => channel)).toEqual(['main', 'bulk']);
   });
 
-  it('buffers at most one telemetry message, so a protocol frame waits behind at most 16 KiB', () => {
+  it('buffers at most one telemetry message, so that a consensus message waits behind at most 16 KiB', () => {
     const { clock, link, connection, sentMessages, drain } = setUp();
     link.send('bulk', frame(1, 1_000_000));
     clock.run();
@@ -179,7 +179,7 @@ describe('Link send order', () => {
     expect(connection.bufferedBytes('bulk')).toBeLessThanOrEqual(MAX_MESSAGE_BYTES);
   });
 
-  it('holds back telemetry while protocol frames are queued and sends it afterwards', () => {
+  it('holds back telemetry until all queued consensus messages have been sent', () => {
     const { clock, link, sentMessages, arrived, drain } = setUp();
     link.send('protocol', frame(1, 600_000));
     link.send('bulk', frame(2, 100));
@@ -189,7 +189,7 @@ describe('Link send order', () => {
     expect(arrived).toEqual(['protocol 1', 'bulk 2']);
   });
 
-  it('for any sequence of sends and buffer drains, keeps the order within each priority lane, sends `bulk` data last, and buffers only one `bulk` message at a time', () => {
+  it('respects frame priorities for any sequence of sends and buffer drains', () => {
     fc.assert(
       fc.property(fc.array(anyStep, { maxLength: 80 }), (steps) => {
         const { clock, link, connection, arrived, onSent, drain } = setUp();

@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { MAX_HANDSHAKE_STATEMENT_BYTES } from './link-messages.js';
+import { MAX_SIGNED_HANDSHAKE_BYTES } from './link-messages.js';
 import {
-  checkHandshakeStatement,
-  decodeHandshakeStatement,
-  encodeHandshakeStatement,
+  checkSignedHandshakeData,
+  decodeSignedHandshakeData,
+  encodeSignedHandshakeData,
   type HandshakeParty,
-  type HandshakeStatement,
+  type SignedHandshakeData,
 } from './link-proof.js';
 
 const bytes32 = fc.uint8Array({ minLength: 32, maxLength: 32 });
@@ -16,7 +16,7 @@ const party = fc.record<HandshakeParty>({
   nonce: bytes32,
   fingerprint: bytes32,
 });
-const statement = fc.record<HandshakeStatement>({
+const statement = fc.record<SignedHandshakeData>({
   room: fc.string({ maxLength: 20 }),
   signer: party,
   verifier: party,
@@ -26,7 +26,7 @@ const statement = fc.record<HandshakeStatement>({
  * confuse.
  */
 const text = fc.constantFrom('', 'a', 'aa', 'ab', 'b', 'a\u0000', '\u0000a');
-const similarStatements = fc.record<HandshakeStatement>({
+const similarStatements = fc.record<SignedHandshakeData>({
   room: text,
   signer: fc.record<HandshakeParty>({ id: text, key: small(), nonce: small(), fingerprint: small() }),
   verifier: fc.record<HandshakeParty>({ id: text, key: small(), nonce: small(), fingerprint: small() }),
@@ -37,7 +37,7 @@ function small(): fc.Arbitrary<Uint8Array> {
 }
 
 const filled = (byte: number): Uint8Array => new Uint8Array(32).fill(byte);
-const expected: HandshakeStatement = {
+const expected: SignedHandshakeData = {
   room: 'maple-otter-42',
   signer: { id: 'b'.repeat(26), key: filled(1), nonce: filled(2), fingerprint: filled(3) },
   verifier: { id: 'a'.repeat(26), key: filled(4), nonce: filled(5), fingerprint: filled(6) },
@@ -47,7 +47,7 @@ describe('encoding the statement that a tab signs in the link handshake', () => 
   it('round-trips a statement', () => {
     fc.assert(
       fc.property(statement, (message) => {
-        expect(decodeHandshakeStatement(encodeHandshakeStatement(message))).toEqual(message);
+        expect(decodeSignedHandshakeData(encodeSignedHandshakeData(message))).toEqual(message);
       }),
     );
   });
@@ -56,37 +56,39 @@ describe('encoding the statement that a tab signs in the link handshake', () => 
     fc.assert(
       fc.property(similarStatements, similarStatements, (one, other) => {
         const isSame = JSON.stringify(one) === JSON.stringify(other);
-        expect(encodeHandshakeStatement(one).join() === encodeHandshakeStatement(other).join()).toBe(isSame);
+        expect(encodeSignedHandshakeData(one).join() === encodeSignedHandshakeData(other).join()).toBe(
+          isSame,
+        );
       }),
       { numRuns: 2_000 },
     );
   });
 
   it('fits the size limit with ids and a room code of maximum length', () => {
-    const longest = encodeHandshakeStatement({ ...expected, room: 'x'.repeat(64) });
-    expect(longest.length).toBeLessThanOrEqual(MAX_HANDSHAKE_STATEMENT_BYTES);
+    const longest = encodeSignedHandshakeData({ ...expected, room: 'x'.repeat(64) });
+    expect(longest.length).toBeLessThanOrEqual(MAX_SIGNED_HANDSHAKE_BYTES);
   });
 
   it('starts with a domain separation tag', () => {
-    const encoded = encodeHandshakeStatement(expected);
+    const encoded = encodeSignedHandshakeData(expected);
     expect(new TextDecoder().decode(encoded.subarray(0, 21))).toBe('quorate link proof 1\n');
-    expect(decodeHandshakeStatement(encoded.subarray(21))).toBeNull();
+    expect(decodeSignedHandshakeData(encoded.subarray(21))).toBeNull();
   });
 
   it('decodes invalid bytes as null and never throws', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 64 }), (bytes) => {
-        const tag = encodeHandshakeStatement(expected).subarray(0, 21);
-        expect(decodeHandshakeStatement(bytes)).toBeNull();
-        expect(decodeHandshakeStatement(new Uint8Array([...tag, ...bytes]))).toBeNull();
+        const tag = encodeSignedHandshakeData(expected).subarray(0, 21);
+        expect(decodeSignedHandshakeData(bytes)).toBeNull();
+        expect(decodeSignedHandshakeData(new Uint8Array([...tag, ...bytes]))).toBeNull();
       }),
     );
   });
 });
 
 describe('checking the statement that a peer signed in the link handshake', () => {
-  const problem = (change: Partial<HandshakeStatement>) =>
-    checkHandshakeStatement(expected, encodeHandshakeStatement({ ...expected, ...change }));
+  const problem = (change: Partial<SignedHandshakeData>) =>
+    checkSignedHandshakeData(expected, encodeSignedHandshakeData({ ...expected, ...change }));
   const signer = (change: Partial<HandshakeParty>) => problem({ signer: { ...expected.signer, ...change } });
   const verifier = (change: Partial<HandshakeParty>) =>
     problem({ verifier: { ...expected.verifier, ...change } });
@@ -119,9 +121,9 @@ describe('checking the statement that a peer signed in the link handshake', () =
   });
 
   it('rejects a malformed statement or one with trailing bytes', () => {
-    expect(checkHandshakeStatement(expected, new Uint8Array())).toBe('proof-invalid');
+    expect(checkSignedHandshakeData(expected, new Uint8Array())).toBe('proof-invalid');
     expect(
-      checkHandshakeStatement(expected, new Uint8Array([...encodeHandshakeStatement(expected), 0])),
+      checkSignedHandshakeData(expected, new Uint8Array([...encodeSignedHandshakeData(expected), 0])),
     ).toBe('proof-invalid');
   });
 });

@@ -5,12 +5,12 @@ import { LINK_PROTOCOL_VERSION } from './link-messages.js';
 import type { AuthFailureReason } from './types.js';
 
 /**
- * The statement that one side of a link signs to prove its identity. It names the signer and the verifier,
- * which prevents reflection attacks. It includes both nonces, both keys and the room, which prevents replay
- * on another link. It includes both certificate fingerprints as the signer sees them, which exposes a man in
- * the middle.
+ * The data that one side of a connection signs to prove its identity:
+ * - the signer and the verifier, which prevents reflection attacks;
+ * - both nonces, both keys and the room, which prevents replay on another connection;
+ * - both certificate fingerprints as the signer sees them, which exposes a man in the middle.
  */
-export type HandshakeStatement = {
+export type SignedHandshakeData = {
   readonly room: string;
   readonly signer: HandshakeParty;
   readonly verifier: HandshakeParty;
@@ -43,11 +43,11 @@ const StatementSchema = v.strictTuple([
 ]);
 
 /** Encodes a statement as the bytes to sign. Different statements always have different encodings. */
-export function encodeHandshakeStatement({
+export function encodeSignedHandshakeData({
   room,
   signer,
   verifier,
-}: HandshakeStatement): Uint8Array<ArrayBuffer> {
+}: SignedHandshakeData): Uint8Array<ArrayBuffer> {
   const content = encodeValue([LINK_PROTOCOL_VERSION, room, partyTuple(signer), partyTuple(verifier)]);
   const encoded = new Uint8Array(TAG.length + content.length);
   encoded.set(TAG);
@@ -55,8 +55,8 @@ export function encodeHandshakeStatement({
   return encoded;
 }
 
-/** Decodes a signed statement. Returns null if the bytes are not a link statement. */
-export function decodeHandshakeStatement(encoded: Uint8Array): HandshakeStatement | null {
+/** Decodes the data that a peer signed in the handshake. Returns null if the bytes are malformed. */
+export function decodeSignedHandshakeData(encoded: Uint8Array): SignedHandshakeData | null {
   if (!equalBytes(encoded.subarray(0, TAG.length), TAG)) return null;
   const result = v.safeParse(StatementSchema, tryDecode(encoded.subarray(TAG.length)));
   if (!result.success) return null;
@@ -65,15 +65,15 @@ export function decodeHandshakeStatement(encoded: Uint8Array): HandshakeStatemen
 }
 
 /**
- * Compares a statement that the peer has validly signed with the `expected` one. Returns the problem, or null
- * if they match. A man in the middle is reported only if everything except the fingerprints matches.
+ * Checks that the handshake data signed by the peer matches what this side expects. Returns the problem, or
+ * null if it matches. A difference in the certificate fingerprints alone is reported as a man in the middle.
  */
-export function checkHandshakeStatement(
-  expected: HandshakeStatement,
+export function checkSignedHandshakeData(
+  expected: SignedHandshakeData,
   encoded: Uint8Array,
 ): AuthFailureReason | null {
-  if (equalBytes(encoded, encodeHandshakeStatement(expected))) return null;
-  const given = decodeHandshakeStatement(encoded);
+  if (equalBytes(encoded, encodeSignedHandshakeData(expected))) return null;
+  const given = decodeSignedHandshakeData(encoded);
   if (given === null) return 'proof-invalid';
   const isForThisLink =
     given.room === expected.room &&

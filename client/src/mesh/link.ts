@@ -2,14 +2,14 @@ import {
   type ChannelName,
   type FrameLane,
   FrameReader,
-  getChannelForLane,
+  getChannelForPriorityClass,
   type LinkViolationCode,
   MAX_FRAME_BYTES,
   MAX_MESSAGE_BYTES,
-  MeshViolation,
   type MessageWriter,
+  PeerProtocolViolation,
   SendQueue,
-  type WireLane,
+  type WirePriorityClass,
 } from '../framing/index.js';
 import type { Connection, ConnectionEndReason } from './connection.js';
 import { Handshake, type HandshakeMessage } from './handshake.js';
@@ -25,10 +25,9 @@ import type {
 } from './types.js';
 
 /**
- * No more messages are passed to a channel while it has this many bytes buffered. The `main` limit is small
- * so that urgent frames do not queue behind others. `bulk` allows one message of up to `MAX_MESSAGE_BYTES` at
- * a time: all channels of a connection share one congestion window, so a protocol frame waits behind at most
- * that one message.
+ * Sending on a data channel pauses while this many bytes are buffered. The limits are low so that urgent
+ * frames do not wait behind much data. The low-priority `bulk` channel buffers only one message, because it
+ * shares its congestion window with `main`.
  */
 const HIGH_WATER_BYTES: Readonly<Record<ChannelName, number>> = { main: 256 * 1024, bulk: 1 };
 const LOW_WATER_BYTES: Readonly<Record<ChannelName, number>> = { main: 128 * 1024, bulk: 0 };
@@ -66,9 +65,9 @@ export type LinkEvents = {
   onUp(): void;
   onFrame(lane: FrameLane, frame: Uint8Array<ArrayBuffer>): void;
   onChange(): void;
-  /** Called with whether the peer's tab currently requests this link. */
+  /** Called when the peer announces whether it still needs this link. */
   onPeerWants(wanted: boolean): void;
-  onViolation(violation: MeshViolation): void;
+  onViolation(violation: PeerProtocolViolation): void;
   onViolationReported(code: LinkViolationCode): void;
   onTampered(tampering: PacketTamperingKind): void;
   /** Called once when the link ends, unless this side ended it. */
@@ -82,7 +81,7 @@ export type LinkOptions = Pick<
   readonly peer: string;
   readonly initiator: boolean;
   /**
-   * Returns whether any component of this tab currently requests the link. Called when the handshake
+   * Returns whether this tab still needs the link. The result is sent to the peer when the handshake
    * succeeds.
    */
   readonly wanted: () => boolean;
@@ -178,20 +177,23 @@ export class Link {
     if (frame.length > MAX_FRAME_BYTES) return 'too-large';
     if (this.#phase !== 'up') return 'no-link';
     if (!this.#push(lane, frame)) return 'overflow';
-    return this.#isBackedUp(getChannelForLane(lane)) ? 'queued' : 'sent';
+    return this.#isBackedUp(getChannelForPriorityClass(lane)) ? 'queued' : 'sent';
   }
 
   openChannel(id: number): RTCDataChannel | null {
     return this.#phase === 'up' ? (this.#connection.openChannel?.(id) ?? null) : null;
   }
 
-  /** Informs the peer whether any component of this tab currently requests the link. */
+  /** Tells the peer whether this tab still needs the link. A link that neither side needs is closed. */
   sendWanted(wanted: boolean): void {
     // Before authentication, the upcoming `hello` carries this flag instead.
     if (this.#handshake.isProven) this.#queueLinkMessage({ type: 'wanted', wanted });
   }
 
-  /** Informs the peer of a protocol violation in something that it sent outside this link. */
+  /**
+   * Tells the peer that it violated the protocol. Used for violations found outside this link, such as in a
+   * signaling message.
+   */
   reportViolation(code: LinkViolationCode): void {
     this.#queueLinkMessage({ type: 'violation', code });
   }
@@ -282,8 +284,8 @@ export class Link {
   }
 
   /**
-   * Aborts a link that is not up yet. Queued messages, in particular the local proof, are flushed before
-   * `finalMessage` is sent.
+   * Aborts a link during its handshake. Queued messages are sent before `finalMessage`, so that the peer
+   * still receives this side's identity proof.
    */
   #abort(problem: LinkFailureReason, finalMessage: LinkMessage = { type: 'goodbye', reason: 'lost' }): void {
     if (this.#phase !== 'opening') return;
@@ -312,16 +314,18 @@ export class Link {
     if (violation !== null) this.handleViolation(violation);
   }
 
-  #onFrame(lane: WireLane, frame: Uint8Array<ArrayBuffer>): void {
+  #onFrame(lane: WirePriorityClass, frame: Uint8Array<ArrayBuffer>): void {
     if (this.#phase === 'ended') return;
     if (lane === 'link') {
       const message = decodeLinkMessage(frame);
-      if (message instanceof MeshViolation) this.handleViolation(message);
+      if (message instanceof PeerProtocolViolation) this.handleViolation(message);
       else this.#onLinkMessage(message);
       return;
     }
     if (!this.#handshake.isProven) {
-      this.handleViolation(new MeshViolation('out-of-sequence', 'received a frame before sending hello'));
+      this.handleViolation(
+        new PeerProtocolViolation('out-of-sequence', 'received a frame before sending hello'),
+      );
       return;
     }
     // A frame on the bulk channel can overtake `hello`, which the peer must already have sent.
@@ -347,7 +351,7 @@ export class Link {
         // verified here.
         if (message.type === 'wanted' && this.#hello !== null) return this.#onHello(message.wanted);
         this.handleViolation(
-          new MeshViolation('out-of-sequence', `received ${message.type} before the proof`),
+          new PeerProtocolViolation('out-of-sequence', `received ${message.type} before the proof`),
         );
     }
   }
@@ -362,7 +366,10 @@ export class Link {
   #onHandshake(message: HandshakeMessage): void {
     const violation =
       this.#phase === 'up'
-        ? new MeshViolation('out-of-sequence', `received ${message.type} on a link that is already up`)
+        ? new PeerProtocolViolation(
+            'out-of-sequence',
+            `received ${message.type} on a link that is already up`,
+          )
         : this.#handshake.handleMessage(message);
     if (violation !== null) this.handleViolation(violation);
   }
@@ -405,7 +412,7 @@ export class Link {
    * Handles a protocol violation by the peer: notifies the peer, and ends the link if violations are too
    * frequent.
    */
-  handleViolation(violation: MeshViolation): void {
+  handleViolation(violation: PeerProtocolViolation): void {
     if (this.#phase === 'ended') return;
     const now = this.#options.scheduler.now();
     this.#violationsAtMs = [...this.#violationsAtMs, now].filter((atMs) => now - atMs < VIOLATION_WINDOW_MS);
@@ -439,8 +446,8 @@ export class Link {
     this.#push('link', encodeLinkMessage(message));
   }
 
-  #push(lane: WireLane, frame: Uint8Array): boolean {
-    if (!this.#channels[getChannelForLane(lane)].queue.push(lane, frame)) return false;
+  #push(lane: WirePriorityClass, frame: Uint8Array): boolean {
+    if (!this.#channels[getChannelForPriorityClass(lane)].queue.push(lane, frame)) return false;
     if (!this.#flushing) {
       this.#flushing = true;
       this.#options.scheduler.soon(() => {
@@ -465,8 +472,8 @@ export class Link {
   }
 
   /**
-   * Writes queued messages to the channels up to their high-water marks; `onWritable` continues from there.
-   * Bulk data is written only while the main queue is empty, so it never goes ahead of more urgent frames.
+   * Writes queued messages to the data channels until their buffers are full. `onWritable` resumes the work
+   * later. Low-priority (`bulk`) data is written only when nothing more urgent is queued.
    */
   #flush(): void {
     if (this.#phase === 'ended' || !this.isOpen) return;

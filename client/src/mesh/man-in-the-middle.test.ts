@@ -7,7 +7,7 @@ import { createMeshHarness, createPageWithScriptedPeer, getLinkInfo, getLinkStat
 const other32 = new Uint8Array(32).fill(0x55);
 
 describe('the mesh under a man-in-the-middle attack', () => {
-  it('detects the attack at both ends and then connects them by signaling through a third tab', () => {
+  it('connects two tabs by signaling through a third tab after both detect the attack', () => {
     const world = createMeshHarness();
     const { clock, open } = world;
     const [a, b, c] = [open('a'), open('b'), open('c')];
@@ -119,7 +119,7 @@ describe('the mesh under a man-in-the-middle attack', () => {
     expect(b.log.every((line) => line === 'auth-failed a identity-mismatch by server')).toBe(true);
   });
 
-  it('reports which forwarding tab impersonated the peer, and uses the signaling server for the next attempt', () => {
+  it('reports which tab impersonated the peer while forwarding its signaling messages', () => {
     const world = createMeshHarness();
     const { clock, relay, open } = world;
     const a = open('a');
@@ -158,7 +158,7 @@ describe('the mesh under a man-in-the-middle attack', () => {
     expect(d.log).toHaveLength(2);
   });
 
-  it('tries the signaling server again after a one-off attack, because no other tab may be able to forward to the peer', () => {
+  it('tries the signaling server again after a single attack through it', () => {
     const world = createMeshHarness();
     const { clock, relay, open } = world;
     const [a, b] = [open('a'), open('b')];
@@ -173,7 +173,7 @@ describe('the mesh under a man-in-the-middle attack', () => {
     expect([getLinkState(a, 'b'), getLinkState(b, 'a')]).toEqual(['direct', 'direct']);
   });
 
-  it('does not let forged session ids bypass the backoff', () => {
+  it('keeps backing off when the attacker pretends that the peer has reloaded its page', () => {
     const { clock, relay, a, puppet } = createPageWithScriptedPeer((made) =>
       made.sendIdentity(createFakePublicKey('eve')),
     );

@@ -78,25 +78,22 @@ describe('the mesh: reconnections and page reloads', () => {
     expect(getLinkInfo(a, 'b')?.generation).toBe(2);
   });
 
-  it.each(['a', 'b'])(
-    'when tab %s reloads, links to its new page immediately and reports the old page as crashed',
-    (id) => {
-      const { clock, relay, open, a, b } = createLinkedPagePair();
-      clock.advance(20_000);
-      const other = id === 'a' ? b : a;
-      const otherId = id === 'a' ? 'b' : 'a';
-      const old = relay.sent.filter(({ from }) => from === id);
-      const again = open(id);
-      again.mesh.want(otherId, 'test');
-      clock.run();
-      expect(other.log).toEqual([`up ${id}`, `down ${id} crashed`, `up ${id}`]);
-      expect(again.log).toEqual([`up ${otherId}`]);
-      for (const signal of old) relay.deliver(signal);
-      clock.run();
-      expect(getLinkState(again, otherId)).toBe('direct');
-      expect(other.log.length).toBe(3);
-    },
-  );
+  it.each(['a', 'b'])('links immediately to the new page when tab %s reloads', (id) => {
+    const { clock, relay, open, a, b } = createLinkedPagePair();
+    clock.advance(20_000);
+    const other = id === 'a' ? b : a;
+    const otherId = id === 'a' ? 'b' : 'a';
+    const old = relay.sent.filter(({ from }) => from === id);
+    const again = open(id);
+    again.mesh.want(otherId, 'test');
+    clock.run();
+    expect(other.log).toEqual([`up ${id}`, `down ${id} crashed`, `up ${id}`]);
+    expect(again.log).toEqual([`up ${otherId}`]);
+    for (const signal of old) relay.deliver(signal);
+    clock.run();
+    expect(getLinkState(again, otherId)).toBe('direct');
+    expect(other.log.length).toBe(3);
+  });
 
   it.each([
     ['from an older generation', (old: RelayedSignal, _last: RelayedSignal) => old],
@@ -130,7 +127,7 @@ describe('the mesh: reconnections and page reloads', () => {
     expect([getLinkState(a, 'b'), getLinkState(b, 'a')]).toEqual(['direct', 'direct']);
   });
 
-  it('buffers a bounded number of ICE candidates that arrive before their SDP offer, and applies them only to that offer', () => {
+  it('applies ICE candidates that arrive before their SDP offer to that offer only', () => {
     const { clock, relay, network, open } = createMeshHarness();
     relay.copies = () => 0;
     const a = open('a');
@@ -256,7 +253,7 @@ describe('the mesh: failures', () => {
     expect([getLinkState(a, 'b'), getLinkState(b, 'a')]).toEqual(['direct', 'direct']);
   });
 
-  it('reconnects after any sequence of lost or duplicated signaling messages, failures, reloads, link requests and departures', () => {
+  it('reconnects after any random sequence of network faults and page reloads', () => {
     const step = fc.tuple(
       fc.constantFrom('want', 'release', 'fail', 'reload', 'leave', 'close', 'stuck', 'gone', 'wait'),
       fc.constantFrom('a', 'b', 'c'),
@@ -315,7 +312,7 @@ describe('the mesh: failures', () => {
 });
 
 describe('the mesh: leaving and closing', () => {
-  it('notifies peers when the tab leaves and stays disconnected until it requests a link again', () => {
+  it('a tab that leaves stays disconnected until it requests a link again', () => {
     const { a, b, clock } = createLinkedPagePair();
     b.mesh.goodbye('leave');
     clock.advance(120_000);
@@ -328,7 +325,7 @@ describe('the mesh: leaving and closing', () => {
     expect(getLinkState(a, 'b')).toBe('direct');
   });
 
-  it('reports a page as crashed on `pagehide`, and reconnects it when it returns from the back/forward cache', () => {
+  it('reconnects a page that returns from the back/forward cache', () => {
     const { a, b, clock } = createLinkedPagePair();
     b.events.dispatchEvent(new Event('pagehide'));
     clock.advance(60_000);
@@ -341,7 +338,7 @@ describe('the mesh: leaving and closing', () => {
     expect([getLinkState(a, 'b'), getLinkState(b, 'a')]).toEqual(['direct', 'direct']);
   });
 
-  it('does not reconnect an unloading page when a listener requests a link that just went down', () => {
+  it('opens no new links while the page is unloading, even if a listener requests one', () => {
     const { a, b, clock } = createLinkedPagePair();
     b.mesh.on({ onDown: (peer) => b.mesh.want(peer, 'again') });
     b.events.dispatchEvent(new Event('pagehide'));
@@ -377,7 +374,7 @@ describe('the mesh: leaving and closing', () => {
 });
 
 describe('the mesh: unresponsive peers and round-trip times', () => {
-  it('measures the round-trip time with pings, and marks a link as `silent` when nothing arrives', () => {
+  it('marks a link as `silent` when nothing arrives from the peer', () => {
     const { a, b, clock, network } = createLinkedPagePair();
     expect(getLinkInfo(a, 'b')?.roundTripMs).toBe(0);
     clock.advance(30_000);
@@ -432,7 +429,7 @@ describe('the mesh: frames', () => {
     expect(b.frames.map(({ frame }) => frame[0])).toEqual(Array.from({ length: 50 }, (_, byte) => byte));
   });
 
-  it('queues frames while the data channel is full, rejects frames beyond the queue limit, and delivers the accepted frames in order', () => {
+  it('delivers the frames that it queued while the data channel was full, in order', () => {
     const { a, b, clock, network } = createLinkedPagePair();
     network.held = true;
     const outcomes: SendOutcome[] = [];

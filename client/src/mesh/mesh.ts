@@ -1,4 +1,4 @@
-import { type FrameLane, MeshViolation, MessageWriter } from '../framing/index.js';
+import { type FrameLane, MessageWriter, PeerProtocolViolation } from '../framing/index.js';
 import type { ConnectionFactory } from './connection.js';
 import { isForwardingFrame } from './forwarding-messages.js';
 import type { MeshIdentityProvider } from './identity.js';
@@ -22,7 +22,7 @@ import type {
   Scheduler,
   SignalingTransport,
   SignalRoute,
-  SinglePathMesh,
+  SingleTransportMesh,
 } from './types.js';
 
 const TICK_MS = 1_000;
@@ -38,8 +38,8 @@ const SUSPENDED_AFTER_MS = 3_000;
 const MAX_PEERS = 256;
 const SESSION_BYTES = 12;
 /**
- * Rate limits for error replies to invalid signaling messages. The server counts the replies against this
- * tab's own quota, so a flood of garbage must not cause a flood of replies.
+ * Rate limits for error replies to invalid signaling messages. Without them, a peer that sends garbage could
+ * make this tab exhaust its own quota on the signaling server.
  */
 const REFUSAL_LIMIT_PER_PEER = { maxMessages: 1, messagesPerSecond: 1 } as const;
 const REFUSAL_LIMIT_TOTAL = { maxMessages: 32, messagesPerSecond: 32 } as const;
@@ -70,14 +70,14 @@ export type MeshOptions = MeshDependencies & {
 };
 
 /**
- * Creates this tab's mesh. On `pagehide` it sends peers a crash `goodbye`, because a closed tab counts as
- * crashed. On `pageshow` from the back/forward cache it re-establishes its links.
+ * Creates the mesh, which manages this tab's links to other tabs. When the page is closed, it tells peers
+ * that this tab has crashed. If the page returns from the back/forward cache, it reconnects.
  */
-export function createMesh(options: MeshOptions): SinglePathMesh {
+export function createMesh(options: MeshOptions): SingleTransportMesh {
   return new PeerMesh(options);
 }
 
-class PeerMesh implements SinglePathMesh {
+class PeerMesh implements SingleTransportMesh {
   readonly #pairs = new Map<string, PeerConnector>();
   readonly #listeners = new Set<MeshListener>();
   readonly #events: Required<MeshListener>;
@@ -154,7 +154,7 @@ class PeerMesh implements SinglePathMesh {
     this.#pairs.get(peer)?.drop(reason);
   }
 
-  handleViolation(peer: string, violation: MeshViolation): boolean {
+  handleViolation(peer: string, violation: PeerProtocolViolation): boolean {
     const pair = this.#pairs.get(peer);
     if (pair?.isUp !== true) return false;
     pair.handleViolation(violation);
@@ -250,8 +250,8 @@ class PeerMesh implements SinglePathMesh {
   }
 
   /**
-   * Evicts one idle peer if the peer table is full. Idle peers are otherwise kept, because their records are
-   * needed to ignore late messages from before a reload.
+   * Evicts one idle peer if the peer table is full. Records of idle peers are normally kept, in order to
+   * recognise stale messages sent before the peer reloaded its page.
    */
   #evictIdlePair(): void {
     if (this.#pairs.size < MAX_PEERS) return;
@@ -267,20 +267,23 @@ class PeerMesh implements SinglePathMesh {
     if (isInvalidSignalReply(data))
       return this.#context.events.onViolationReported(from, invalidSignalReply.code);
     const signal = parseSignal(generation, data);
-    if (signal instanceof MeshViolation) return this.#refuseSignal(from, signal);
+    if (signal instanceof PeerProtocolViolation) return this.#refuseSignal(from, signal);
     this.#evictIdlePair();
     if (!this.#pairs.has(from) && this.#pairs.size >= MAX_PEERS)
-      return this.#refuseSignal(from, new MeshViolation('bad-signal', `more than ${MAX_PEERS} peers`));
+      return this.#refuseSignal(
+        from,
+        new PeerProtocolViolation('bad-signal', `more than ${MAX_PEERS} peers`),
+      );
     if (this.#pair(from).onSignal(generation, signal, route)) return;
     const text = `${signal.kind} came from the wrong side; the node with the smaller id sends the offers`;
-    this.#refuseSignal(from, new MeshViolation('bad-signal', text));
+    this.#refuseSignal(from, new PeerProtocolViolation('bad-signal', text));
   }
 
   /**
    * Reports an invalid signaling message to local listeners and notifies its sender, over the link if there
    * is one and otherwise by signaling.
    */
-  #refuseSignal(from: string, violation: MeshViolation): void {
+  #refuseSignal(from: string, violation: PeerProtocolViolation): void {
     this.#context.events.onViolation(from, violation);
     const now = this.#context.scheduler.now();
     if (!this.#refusals.tryConsume(from, now) || !this.#allRefusals.tryConsume('', now)) return;

@@ -1,4 +1,4 @@
-import type { FrameLane, LinkViolationCode, MeshViolation } from '../framing/index.js';
+import type { FrameLane, LinkViolationCode, PeerProtocolViolation } from '../framing/index.js';
 import { type ConnectionAttempt, toMeshSignal } from './attempt.js';
 import { EarlyCandidateBuffer } from './early-candidates.js';
 import { Link, type LinkEndReason } from './link.js';
@@ -22,13 +22,13 @@ const MAX_BACKOFF_MS = 15_000;
 /** A link that stays up this long counts as a success, so the backoff resets when it ends. */
 const STABLE_AFTER_MS = 10_000;
 /**
- * The minimum backoff exponent after the browser runs out of peer connections. Closed connections must be
- * garbage-collected first.
+ * After the browser runs out of peer connections, the retry delay is at least as long as after this many
+ * failures. That gives the browser time to garbage-collect closed connections.
  */
 const CONNECTION_LIMIT_PENALTY = 4;
 /**
- * The minimum backoff exponent after an authentication failure, because an attacker is likely to interfere
- * again.
+ * After an authentication failure, the retry delay is at least as long as after this many ordinary failures.
+ * An attacker is likely to interfere again.
  */
 const AUTH_FAILURE_PENALTY = 3;
 /** The minimum interval between connection attempts for a peer that keeps requesting them. */
@@ -46,10 +46,11 @@ type Phase =
 const IDLE: Phase = { kind: 'idle' };
 
 /**
- * Maintains the link to one peer for as long as either side requests it. The node with the smaller id is the
- * initiator and sends every SDP offer, each with a new attempt number (generation); the other side sends
- * `request-offer`. After a failure the initiator sends `probe` and waits for a request, so that it creates no
- * connections to an absent peer.
+ * Connects to one peer, and reconnects for as long as either side needs the link.
+ *
+ * Only the node with the smaller id (the initiator) sends SDP offers; the other side asks for one with
+ * `request-offer`. After a failure, the initiator sends `probe` to check that the peer is there before it
+ * creates another connection.
  */
 export class PeerConnector {
   readonly peer: string;
@@ -119,8 +120,8 @@ export class PeerConnector {
   }
 
   /**
-   * Sends `goodbye` to the peer and stops connecting. After a crash the requests for this link are kept, so
-   * that `start` can restore it.
+   * Says `goodbye` to the peer and stops connecting. If `reason` is `crashed`, a later call to `start`
+   * restores the link.
    */
   stop(reason: 'crashed' | 'left'): void {
     if (reason === 'left') this.#owners.clear();
@@ -165,7 +166,7 @@ export class PeerConnector {
     return true;
   }
 
-  handleViolation(violation: MeshViolation): void {
+  handleViolation(violation: PeerProtocolViolation): void {
     if (this.#phase.kind === 'linked') this.#phase.attempt.link.handleViolation(violation);
   }
 
@@ -407,8 +408,8 @@ export class PeerConnector {
   }
 
   /**
-   * Ends the attempt from this side. `goodbye` is the reason sent to the peer, and `end` is what local
-   * listeners receive.
+   * Ends the current connection attempt. The peer is given the reason `goodbye`, and local listeners are
+   * given the reason `end`.
    */
   #endAttempt(
     attempt: ConnectionAttempt,

@@ -6,7 +6,7 @@ import type { MeshListener } from './types.js';
 /** The state and dependencies that all `PeerConnector` instances of a mesh share. */
 export type PeerConnectorDependencies = Pick<MeshOptions, 'identity' | 'connect' | 'scheduler' | 'random'> & {
   readonly self: string;
-  /** The session id of this page load; see signals.ts. */
+  /** A random id for this page load, which lets peers recognise messages from before a reload. */
   readonly session: string;
   /**
    * Returns false after this tab has told its peers that it is leaving or closing. Link requests are then

@@ -1,24 +1,26 @@
 const MAX_RETIRED_SESSIONS = 8;
 /**
- * Upper bound on the delay of a signaling message. If a peer's page still sends messages this long after it
- * seemed to be replaced by a reload, it must still be open.
+ * Upper bound on the delay of a signaling message. It is used to tell a closed page's delayed messages from
+ * those of a page that is still open.
  */
 const MAX_SIGNAL_DELAY_MS = 10_000;
 
 type Retired = { readonly session: string; readonly sinceMs: number };
 
-/** Tracks a peer's page loads: its current session and its most recently superseded ones. */
+/**
+ * Detects when a peer reloads its page. Each page load has a session id, and this class remembers the current
+ * one and a few earlier ones.
+ */
 export class PeerSessionTracker {
   #session: string | null = null;
   #retired: readonly Retired[] = [];
 
   /**
-   * Records a signaling message from one of the peer's page loads (`session`). Returns `same` for the current
-   * session, `next` for one that replaces it, and `retired` for one that has been replaced.
+   * Records a signaling message from the peer. `session` identifies the page load that sent it. Returns
+   * `same` for the current page load, `next` for a new one, and `retired` for an old one.
    *
-   * An old page's last message can arrive after the new page's first, which wrongly retires the new page. A
-   * retired session that keeps sending is therefore reinstated, unless a link to the other session is up
-   * (`isUp`).
+   * Reordered messages can make the current page load look old. One that keeps sending therefore becomes
+   * current again, unless a link to the other is up (`isUp`).
    */
   observe(session: string, nowMs: number, isUp: boolean): 'same' | 'next' | 'retired' {
     const retired = this.#retired.find((page) => page.session === session);

@@ -2,7 +2,7 @@ import { encodeValue } from '@quorate/shared/wire';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { encodeLinkMessage, LINK_PROTOCOL_VERSION, type LinkMessage } from './link-messages.js';
-import type { HandshakeStatement } from './link-proof.js';
+import type { SignedHandshakeData } from './link-proof.js';
 import { authFailureReasons } from './types.js';
 import { ScriptedPeer } from './virtual-attackers.js';
 import { createFakeIdentityProvider, createFakePublicKey } from './virtual-identity.js';
@@ -46,7 +46,7 @@ describe('the link handshake', () => {
     expect(a.frames).toEqual([{ peer: 'b', lane: 'control', frame: Uint8Array.of(8) }]);
   });
 
-  it('does not bring the link up when the peer sends `hello`, `ping`, `wanted` or a data frame without proving its identity', () => {
+  it('does not bring the link up when the peer skips proving its identity', () => {
     const { clock, puppet, a } = createAfterIdentities();
     puppet.sendLinkMessages(
       { type: 'hello', wanted: true },
@@ -61,7 +61,7 @@ describe('the link handshake', () => {
     expect(puppet.received.filter(({ type }) => type === 'pong')).toEqual([]);
   });
 
-  it("applies the peer's request to keep the link (`wanted`) even if it arrives while the peer's identity proof is being verified", () => {
+  it("remembers a request to keep the link open that arrives while the peer's identity is being verified", () => {
     const { clock, puppet, a, statement } = createAfterIdentities();
     puppet.sendProof(statement);
     puppet.sendLinkMessages({ type: 'hello', wanted: true }, { type: 'wanted', wanted: false });
@@ -95,11 +95,11 @@ describe('the link handshake', () => {
 
 describe('identity proof verification', () => {
   const change = {
-    signer: (part: Partial<HandshakeStatement['signer']>) => (input: HandshakeStatement) => ({
+    signer: (part: Partial<SignedHandshakeData['signer']>) => (input: SignedHandshakeData) => ({
       ...input,
       signer: { ...input.signer, ...part },
     }),
-    verifier: (part: Partial<HandshakeStatement['verifier']>) => (input: HandshakeStatement) => ({
+    verifier: (part: Partial<SignedHandshakeData['verifier']>) => (input: SignedHandshakeData) => ({
       ...input,
       verifier: { ...input.verifier, ...part },
     }),
@@ -109,7 +109,7 @@ describe('identity proof verification', () => {
     [
       'made for another room',
       'proof-replayed',
-      (input: HandshakeStatement) => ({ ...input, room: 'another' }),
+      (input: SignedHandshakeData) => ({ ...input, room: 'another' }),
     ],
     ['with another verifier nonce', 'proof-replayed', change.verifier({ nonce: other32 })],
     ['with another signer nonce', 'proof-replayed', change.signer({ nonce: other32 })],
@@ -117,7 +117,7 @@ describe('identity proof verification', () => {
     [
       'made for the opposite direction',
       'proof-replayed',
-      ({ room, signer, verifier }: HandshakeStatement) => ({ room, signer: verifier, verifier: signer }),
+      ({ room, signer, verifier }: SignedHandshakeData) => ({ room, signer: verifier, verifier: signer }),
     ],
     ['with another signer certificate', 'fingerprint-swapped', change.signer({ fingerprint: other32 })],
     ['with another verifier certificate', 'fingerprint-swapped', change.verifier({ fingerprint: other32 })],
@@ -134,7 +134,7 @@ describe('identity proof verification', () => {
 
   it('rejects a proof that is corrupt or signed with the wrong key', () => {
     for (const sendBadProof of [
-      (puppet: ScriptedPeer, input: HandshakeStatement) =>
+      (puppet: ScriptedPeer, input: SignedHandshakeData) =>
         puppet.sendProof(input, createFakePublicKey('eve')),
       (puppet: ScriptedPeer) => puppet.sendProof(Uint8Array.of(1, 2, 3)),
       (puppet: ScriptedPeer) =>
@@ -166,7 +166,7 @@ describe('identity proof verification', () => {
     expect(a.log).toEqual(['up b', 'down b lost', 'auth-failed b proof-replayed by server']);
   });
 
-  it("rejects a page's own proof when the peer sends it back, without verifying the signature", () => {
+  it('rejects its own identity proof when the peer sends it back', () => {
     const { clock, puppet, a, cryptoOps } = createAfterIdentities();
     const own = puppet.received.find(({ type }) => type === 'proof');
     if (own === undefined) throw new Error('a has not sent its proof');
@@ -224,7 +224,7 @@ describe('identity proof verification', () => {
     expect(a.log.filter((line) => line === 'violation b out-of-sequence')).toHaveLength(10);
   });
 
-  it('reports `proof-refused` when the peer rejects the local proof, whatever reason it gives', () => {
+  it("reports `proof-refused` when the peer rejects this side's identity proof for any reason", () => {
     for (const problem of authFailureReasons) {
       const { clock, puppet, a, statement } = createAfterIdentities();
       puppet.sendProof(statement);
@@ -234,7 +234,7 @@ describe('identity proof verification', () => {
     }
   });
 
-  it("establishes no link if the peer rejects the local proof, even though the peer's proof was accepted", () => {
+  it("establishes no link if only one side accepts the other's identity proof", () => {
     const { clock, puppet, a, statement } = createAfterIdentities();
     puppet.sendProof(statement);
     clock.run();
@@ -243,7 +243,7 @@ describe('identity proof verification', () => {
     expect(a.log).toEqual(['auth-failed b proof-refused by server']);
   });
 
-  it('treats a `proofRejected` message on an established link as a protocol violation and keeps the link up', () => {
+  it('keeps an established link up when the peer sends a late `proofRejected` message', () => {
     const { a, clock, network } = createLinkedPagePair();
     const [mine] = network.connections;
     const frame = encodeLinkMessage({ type: 'proofRejected', problem: 'proof-invalid' });

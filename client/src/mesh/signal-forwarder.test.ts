@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { MeshViolation } from '../framing/index.js';
+import { PeerProtocolViolation } from '../framing/index.js';
 import {
   decodeForwardingMessage,
   encodeForwardingMessage,
@@ -54,7 +54,7 @@ describe('signaling through peers', () => {
     expect(getLinkState(page('b'), 'a')).toBe('direct');
   });
 
-  it('opens a new link across two hops and across the maximum number of hops', () => {
+  it('opens a link between tabs that are two hops, or the maximum number of hops, apart', () => {
     const ids = lettersTo('i');
     const { clock, page, relay } = createLinked(ids, chain(ids));
     relay.undelivered.length = 0;
@@ -65,17 +65,14 @@ describe('signaling through peers', () => {
     expect(ids.length).toBe(MAX_FORWARDING_HOPS + 1);
   });
 
-  it.each(['j', 'l'])(
-    'cannot connect to tab %s, which is beyond the hop limit, and reports no protocol violation',
-    (far) => {
-      const ids = lettersTo(far);
-      const { clock, page, pages } = createLinked(ids, chain(ids));
-      page('a').mesh.want(far, 'test');
-      clock.advance(60_000);
-      expect(getLinkState(page('a'), far)).not.toBe('direct');
-      for (const { log } of pages.values()) expect(log.filter((line) => !line.startsWith('up'))).toEqual([]);
-    },
-  );
+  it.each(['j', 'l'])('cannot connect to tab %s, which is beyond the hop limit', (far) => {
+    const ids = lettersTo(far);
+    const { clock, page, pages } = createLinked(ids, chain(ids));
+    page('a').mesh.want(far, 'test');
+    clock.advance(60_000);
+    expect(getLinkState(page('a'), far)).not.toBe('direct');
+    for (const { log } of pages.values()) expect(log.filter((line) => !line.startsWith('up'))).toEqual([]);
+  });
 
   it('fully connects two halves of a mesh that are joined by a single link', () => {
     const [left, right] = [
@@ -250,20 +247,17 @@ describe('SignalForwarder', () => {
       'with an invalid generation',
       encodeForwardingMessage({ ...pass('x', 'c', '1', null), generation: -1 } as ForwardingMessage),
     ],
-  ])(
-    'reports a protocol violation to the sender of a message %s, and closes the link after ten such messages',
-    (_, frame) => {
-      const { clock, page } = createLinked(['a', 'b'], [['a', 'b']]);
-      page('a').mesh.send('b', 'control', new Uint8Array(frame));
-      clock.run();
-      expect(page('a').log).toEqual(['up b', 'reported-by b malformed']);
-      expect(page('b').log).toEqual(['up a', 'violation a malformed']);
-      expect(page('b').frames).toEqual([]);
-      for (let i = 1; i < 10; i += 1) page('a').mesh.send('b', 'control', new Uint8Array(frame));
-      clock.run();
-      expect(page('b').log.at(-1)).toBe('down a lost');
-    },
-  );
+  ])('reports a protocol violation to a neighbour that sends a message %s', (_, frame) => {
+    const { clock, page } = createLinked(['a', 'b'], [['a', 'b']]);
+    page('a').mesh.send('b', 'control', new Uint8Array(frame));
+    clock.run();
+    expect(page('a').log).toEqual(['up b', 'reported-by b malformed']);
+    expect(page('b').log).toEqual(['up a', 'violation a malformed']);
+    expect(page('b').frames).toEqual([]);
+    for (let i = 1; i < 10; i += 1) page('a').mesh.send('b', 'control', new Uint8Array(frame));
+    clock.run();
+    expect(page('b').log.at(-1)).toBe('down a lost');
+  });
 
   it('reports an invalid signaling message to its original sender along the reverse route', () => {
     const { clock, page } = createLinked(
@@ -322,7 +316,7 @@ function createForwarders(links: Record<string, string[]>) {
   function deliver(from: string, to: string, frame: Uint8Array): void {
     queue.push(() => {
       const message = decodeForwardingMessage(frame);
-      if (message instanceof MeshViolation) throw message;
+      if (message instanceof PeerProtocolViolation) throw message;
       const hostileHandler = hostile.get(to);
       if (hostileHandler === undefined) forwarders.get(to)?.receive(from, frame);
       else hostileHandler(from, message);

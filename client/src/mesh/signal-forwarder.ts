@@ -1,5 +1,5 @@
 import { evictOldest } from '@quorate/shared/core';
-import { MeshViolation } from '../framing/index.js';
+import { PeerProtocolViolation } from '../framing/index.js';
 import {
   decodeForwardingMessage,
   encodeForwardingMessage,
@@ -38,7 +38,7 @@ type Search = { readonly sinceMs: number; readonly signals: WaitingSignal[] };
 
 export type SignalForwarderDependencies = {
   readonly self: string;
-  /** This page's session id, which makes its message ids unique. */
+  /** A random id for this page load. Message ids include it so that they stay unique across reloads. */
   readonly session: string;
   readonly now: () => number;
   /** Returns the peers whose links are up and responsive. */
@@ -52,10 +52,9 @@ export type SignalForwarderDependencies = {
 };
 
 /**
- * Forwards signaling messages between unlinked tabs through tabs that are linked. As in AODV routing, a route
- * is discovered by flooding a request, and the reply returns along the reverse path. Delivery is best-effort;
- * `PeerConnector` retries lost messages. Forwarding tabs can drop and forge messages; this folder's README
- * explains what is still guaranteed.
+ * Forwards signaling messages through other tabs, so that two tabs can connect without the server. Routes are
+ * discovered by flooding a request, as in AODV. Delivery is best-effort, and a forwarding tab can drop or
+ * forge messages (see this folder's README).
  */
 export class SignalForwarder {
   readonly #context: SignalForwarderDependencies;
@@ -100,14 +99,14 @@ export class SignalForwarder {
    * Handles a forwarding frame from a neighbour. Returns a violation if the frame is invalid or exceeds the
    * rate limit.
    */
-  receive(neighbour: string, frame: Uint8Array): MeshViolation | null {
+  receive(neighbour: string, frame: Uint8Array): PeerProtocolViolation | null {
     if (!this.#budgets.tryConsume(neighbour, this.#context.now(), frame.length))
-      return new MeshViolation(
+      return new PeerProtocolViolation(
         'too-often',
         'too many signals to forward for one neighbour; wait a few seconds',
       );
     const message = decodeForwardingMessage(frame);
-    if (message instanceof MeshViolation) return message;
+    if (message instanceof PeerProtocolViolation) return message;
     switch (message.kind) {
       case 'find':
         return this.#onFind(neighbour, message);
@@ -161,7 +160,7 @@ export class SignalForwarder {
     evictOldest(this.#finds, MAX_SEEN_FINDS);
   }
 
-  #onFind(neighbour: string, find: Find): MeshViolation | null {
+  #onFind(neighbour: string, find: Find): PeerProtocolViolation | null {
     const violation = this.#checkSender(neighbour, find);
     if (violation !== null) return violation;
     const { self, neighbours, now } = this.#context;
@@ -203,7 +202,7 @@ export class SignalForwarder {
     this.#send(neighbour, { kind: 'pass', id: this.#id(), from: self, to, hops: 0, ...signal });
   }
 
-  #onPass(neighbour: string, pass: Pass): MeshViolation | null {
+  #onPass(neighbour: string, pass: Pass): PeerProtocolViolation | null {
     const violation = this.#checkSender(neighbour, pass);
     if (violation !== null) return violation;
     const { id, from, to, hops, generation, data } = pass;
@@ -230,10 +229,13 @@ export class SignalForwarder {
     if (back !== null && back !== neighbour) this.#send(back, { kind: 'lost', from, to });
   }
 
-  /** Checks that a message on its first hop names the sending neighbour as its origin. */
-  #checkSender(neighbour: string, { from, hops }: Find | Pass): MeshViolation | null {
+  /**
+   * Rejects a forged origin: a message that has not been forwarded yet must name the neighbour that sent it
+   * as its origin.
+   */
+  #checkSender(neighbour: string, { from, hops }: Find | Pass): PeerProtocolViolation | null {
     if (hops > 0 || from === neighbour) return null;
-    return new MeshViolation(
+    return new PeerProtocolViolation(
       'malformed',
       'a forwarded signal names another tab as its origin on its first hop',
     );

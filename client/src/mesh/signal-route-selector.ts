@@ -1,9 +1,9 @@
 import type { SignalRoute } from './types.js';
 
 /**
- * Chooses whether signaling to a peer goes through the server or through linked tabs. It uses the server
- * until a connection set up that way fails authentication. After that it alternates between the two, because
- * no tab may have a route and the server may not have been at fault.
+ * Chooses whether signaling messages for a peer go through the server or through other tabs. It uses the
+ * server until authentication fails, which suggests that the server is an attacker. It then alternates,
+ * because the suspicion may be wrong and there may be no other route.
  */
 export class SignalRouteSelector {
   #distrustsServer = false;

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { MeshViolation } from '../framing/index.js';
+import { PeerProtocolViolation } from '../framing/index.js';
 import { type MeshSignalingMessage, parseConnectionSignal, parseSignal } from './signals.js';
 
 const valid: readonly MeshSignalingMessage[] = [
@@ -36,7 +36,7 @@ describe('parsing signaling messages', () => {
   it('never throws on arbitrary input', () => {
     fc.assert(
       fc.property(fc.anything(), fc.anything(), (generation, data) => {
-        expect(parseSignal(generation, data)).toBeInstanceOf(MeshViolation);
+        expect(parseSignal(generation, data)).toBeInstanceOf(PeerProtocolViolation);
       }),
     );
   });

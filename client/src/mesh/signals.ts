@@ -1,6 +1,6 @@
 import { CounterSchema } from '@quorate/shared/core';
 import * as v from 'valibot';
-import { MeshViolation } from '../framing/index.js';
+import { PeerProtocolViolation } from '../framing/index.js';
 
 /*
  * The signaling messages that two tabs exchange through a `SignalingTransport`. `session` identifies the sending
@@ -27,20 +27,21 @@ const schema = v.variant('kind', [
   /** An ICE candidate, sent by either side. */
   v.object({ kind: v.literal('candidate'), session, initiatorSession: session, candidate }),
   /**
-   * Asks the initiating side to send an SDP offer. `initiatorSession` and the accompanying attempt number
-   * (generation) identify the last offer that the sender saw, or are null and zero if it has seen none.
+   * Asks the peer to send an SDP offer. `initiatorSession` identifies the page load that sent the last offer
+   * seen, or is null if there was none. The accompanying `generation` is that offer's attempt number, or
+   * zero.
    */
   v.object({ kind: v.literal('request-offer'), session, initiatorSession: v.nullable(session) }),
   /**
-   * Sent by the initiator after a failed attempt, to ask the peer to send `request-offer` if it is there.
-   * This avoids creating a connection for an absent peer.
+   * Checks that the peer is still there after a failed attempt, before a new connection is created for it.
+   * The peer replies with `request-offer`.
    */
   v.object({ kind: v.literal('probe'), session }),
 ]);
 
 /**
- * The reply to an invalid signaling message. It is separate from the schema of those messages because tabs of
- * every version must recognise it and not reply.
+ * The error reply to an invalid signaling message. Its shape must be the same in every version, or two
+ * incompatible tabs would keep answering each other's errors.
  */
 export const invalidSignalReply = { kind: 'refused', code: 'bad-signal' } as const;
 
@@ -60,14 +61,17 @@ export type ConnectionSignal =
   | { readonly type: 'candidate'; readonly candidate: v.InferOutput<typeof candidate> };
 
 /** Validates a signal received from a `SignalingTransport`. */
-export function parseSignal(generation: unknown, data: unknown): MeshSignalingMessage | MeshViolation {
+export function parseSignal(
+  generation: unknown,
+  data: unknown,
+): MeshSignalingMessage | PeerProtocolViolation {
   if (!v.is(CounterSchema, generation)) {
-    return new MeshViolation('bad-signal', "a signal's generation must be a non-negative integer");
+    return new PeerProtocolViolation('bad-signal', "a signal's generation must be a non-negative integer");
   }
   const result = v.safeParse(schema, data, { abortEarly: true });
   if (result.success) return result.output;
   const issue = result.issues[0];
-  return new MeshViolation(
+  return new PeerProtocolViolation(
     'bad-signal',
     `invalid mesh signal: ${v.getDotPath(issue) ?? ''} ${issue.message}`,
   );

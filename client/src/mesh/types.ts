@@ -1,4 +1,4 @@
-import type { FrameLane, LinkViolationCode, MeshViolation } from '../framing/index.js';
+import type { FrameLane, LinkViolationCode, PeerProtocolViolation } from '../framing/index.js';
 
 /**
  * Carries signaling messages between tabs that are not linked yet. The implementation must set `from` to the
@@ -30,13 +30,12 @@ export type LinkState = 'connecting' | 'direct' | 'turn' | 'relayed' | 'backoff'
 export type SendOutcome = 'sent' | 'queued' | 'no-link' | 'overflow' | 'too-large';
 
 /**
- * The reasons why a link goes down.
- *
- * - `left`, `crashed`: stated in the peer's `goodbye`. A page that closes without one, or reloads, also
- *   counts as crashed.
+ * The reasons why a link goes down:
+ * - `left`: the peer left the room.
+ * - `crashed`: the peer's page was closed or reloaded.
  * - `lost`: the network failed, or one side abandoned the link.
- * - `released`: neither side wants the link.
- * - `replaced`: a newer generation has taken over.
+ * - `released`: neither side needs the link.
+ * - `replaced`: a newer connection to the same peer has taken over.
  */
 export const linkDownReasons = ['left', 'crashed', 'lost', 'released', 'replaced'] as const;
 export type LinkDownReason = (typeof linkDownReasons)[number];
@@ -113,10 +112,10 @@ export type MeshListener = {
   /** Called when a relayed packet from the peer fails verification. The link stays up. */
   onTampered?(peer: string, tampering: PacketTamperingKind): void;
   /**
-   * Called when the peer violates the link protocol. The frame or signal is dropped and the peer is notified;
-   * notifications about signals are rate-limited.
+   * Called when the peer violates the link protocol. The offending message is dropped and the peer is
+   * notified, subject to a rate limit for signaling messages.
    */
-  onViolation?(peer: string, violation: MeshViolation): void;
+  onViolation?(peer: string, violation: PeerProtocolViolation): void;
   /**
    * Called when the page claiming to be `peer` fails authentication, so that no link is established. `route`
    * is how its signals arrived.
@@ -127,9 +126,10 @@ export type MeshListener = {
 };
 
 /**
- * Manages this tab's links to other tabs and moves bytes over them. It runs on the main thread, which
- * RTCPeerConnection requires. Nothing latency-sensitive waits for a timer, because hidden tabs get only one
- * timer callback per second.
+ * Manages this tab's connections to other tabs and sends data over them. It runs on the main thread, because
+ * RTCPeerConnection is not available in workers.
+ *
+ * Sending never depends on a timer, because browsers throttle timers in hidden tabs.
  */
 export type Mesh = {
   /**
@@ -157,9 +157,9 @@ export type Mesh = {
   /** Adds a listener and returns an unsubscribe function. */
   on(listener: MeshListener): () => void;
   /**
-   * Notifies every peer immediately and closes all links. `leave` discards all link requests, and the mesh
-   * stays idle until `want` is called again. `crash` keeps them in case the page returns from the
-   * back/forward cache.
+   * Tells every peer that this tab is going away, and closes all links. After `crash`, the links are restored
+   * if the page returns from the back/forward cache. After `leave`, they have to be requested again with
+   * `want`.
    */
   goodbye(kind: 'crash' | 'leave'): void;
   /** Shuts the mesh down without notifying peers, cancelling its timers and removing its listeners. */
@@ -167,15 +167,15 @@ export type Mesh = {
 };
 
 /** A mesh whose links all use the same transport, either WebRTC or the relay. */
-export type SinglePathMesh = Mesh & {
+export type SingleTransportMesh = Mesh & {
   stateOf(peer: string): LinkState;
   /** Ends the link to a peer and sends it the reason. If the link is still wanted, it is re-established. */
   drop(peer: string, reason: LinkDownReason): void;
   /**
-   * Handles a violation that a higher layer found in the peer's frames as if the link had found it. Returns
-   * false if there is no link.
+   * Lets a higher layer report that the peer sent an invalid frame. It is handled like any other protocol
+   * violation on the link. Returns false if there is no link.
    */
-  handleViolation(peer: string, violation: MeshViolation): boolean;
+  handleViolation(peer: string, violation: PeerProtocolViolation): boolean;
 };
 
 /**

@@ -15,7 +15,7 @@ describe('the mesh: protocol violations by a peer', () => {
     expect(b.frames.length).toBe(1);
   });
 
-  it('closes the link after ten violations in ten seconds, but not after ten in a minute', () => {
+  it('closes the link after ten violations in ten seconds, but not if they are spread over a minute', () => {
     const { b, clock, network } = createLinkedPagePair();
     for (let count = 0; count < 10; count += 1) {
       network.connections[1]?.receive('main', 'text');
@@ -28,7 +28,7 @@ describe('the mesh: protocol violations by a peer', () => {
     expect(getLinkInfo(b, 'a')?.problem).toBe('too-many-violations');
   });
 
-  it('reports a signaling message that is invalid, or that only the other side may send, at both ends and keeps the link', () => {
+  it('reports an invalid signaling message at both ends and keeps the link', () => {
     const { a, b, clock, relay } = createLinkedPagePair();
     const bad = (from: string, to: string, data: unknown) => relay.deliver({ from, to, generation: 9, data });
     bad('a', 'b', 'nonsense');
@@ -51,7 +51,7 @@ describe('the mesh: protocol violations by a peer', () => {
     ['from a future version', { kind: 'restart-ice', session: 's' }, 1],
     ['of an invalid generation', { kind: 'probe', session: 's' }, -1],
   ])(
-    'sends an error reply through the server for a signaling message that is %s, when there is no link',
+    "replies through the server with an error when an unlinked peer's signaling message is %s",
     (_, data, generation) => {
       const { clock, relay, open } = createMeshHarness();
       const [a, b] = [open('a'), open('b')];
@@ -61,7 +61,7 @@ describe('the mesh: protocol violations by a peer', () => {
     },
   );
 
-  it('sends at most one error reply per second for invalid signaling messages, and never replies to an error reply', () => {
+  it('sends at most one error reply per second to invalid signaling messages', () => {
     const { clock, relay, open } = createMeshHarness();
     const [a, b] = [open('a'), open('b')];
     for (let count = 0; count < 100; count += 1)

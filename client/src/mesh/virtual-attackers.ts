@@ -1,4 +1,9 @@
-import { FrameReader, MeshViolation, MessageWriter, type WireLane } from '../framing/index.js';
+import {
+  FrameReader,
+  MessageWriter,
+  PeerProtocolViolation,
+  type WirePriorityClass,
+} from '../framing/index.js';
 import type { Connection } from './connection.js';
 import {
   decodeForwardingMessage,
@@ -6,7 +11,7 @@ import {
   type ForwardingMessage,
 } from './forwarding-messages.js';
 import { decodeLinkMessage, encodeLinkMessage, type LinkMessage } from './link-messages.js';
-import { encodeHandshakeStatement, type HandshakeStatement } from './link-proof.js';
+import { encodeSignedHandshakeData, type SignedHandshakeData } from './link-proof.js';
 import { type ConnectionSignal, parseSignal } from './signals.js';
 import type { SignalingTransport } from './types.js';
 import { createFakePublicKey, createFakeSignature } from './virtual-identity.js';
@@ -34,8 +39,8 @@ export function interceptLink(
     const writer = new MessageWriter();
     new FrameReader('main').read(message, (lane, frame) => {
       const message = lane === 'link' ? decodeLinkMessage(frame) : null;
-      const passed = message === null || message instanceof MeshViolation ? message : pass(message);
-      if (passed !== null && !(passed instanceof MeshViolation))
+      const passed = message === null || message instanceof PeerProtocolViolation ? message : pass(message);
+      if (passed !== null && !(passed instanceof PeerProtocolViolation))
         writer.put(lane, encodeLinkMessage(passed), 0);
     });
     if (!writer.isEmpty) to()?.send('main', writer.takeMessage());
@@ -67,7 +72,7 @@ export function interceptLink(
   relay.copies = (signal) => {
     if (![`${a} ${b}`, `${b} ${a}`].includes(`${signal.from} ${signal.to}`)) return 1;
     const parsed = parseSignal(signal.generation, signal.data);
-    if (parsed instanceof MeshViolation || parsed.kind === 'candidate') return 0;
+    if (parsed instanceof PeerProtocolViolation || parsed.kind === 'candidate') return 0;
     if (parsed.kind === 'offer') interceptOffer(signal, parsed.sdp);
     else if (parsed.kind === 'answer' && ends !== null) {
       ends.right.signal({ type: 'answer', sdp: parsed.sdp });
@@ -91,8 +96,8 @@ function withSdp(data: unknown, sdp: string): unknown {
 }
 
 /**
- * A malicious linked tab, `c`, that advertises a route to `b` and then impersonates `b` using its own key. It
- * must be linked to `page` before any signal is forwarded.
+ * A malicious tab for tests. It offers to forward signaling messages to tab `b`, and then impersonates `b`
+ * with its own key. Link it to the victim, `page`, before any message is forwarded.
  */
 export class MaliciousForwarder {
   readonly #puppet: ScriptedPeer;
@@ -108,7 +113,7 @@ export class MaliciousForwarder {
     this.#puppet.join(relay);
     this.#puppet.onOtherFrame = (lane, frame) => {
       const message = lane === 'control' ? decodeForwardingMessage(frame) : null;
-      if (message !== null && !(message instanceof MeshViolation)) this.#takeRelayed(page, message);
+      if (message !== null && !(message instanceof PeerProtocolViolation)) this.#takeRelayed(page, message);
     };
   }
 
@@ -149,11 +154,11 @@ export class ScriptedPeer {
    * Received frames that are not valid connection management messages: application frames, and frames that
    * could not be decoded.
    */
-  readonly otherFrames: { readonly lane: WireLane; readonly frame: Uint8Array }[] = [];
+  readonly otherFrames: { readonly lane: WirePriorityClass; readonly frame: Uint8Array }[] = [];
   nonce = new Uint8Array(32).fill(0xee);
   session = 'puppet';
   /** Called for each frame that is added to `otherFrames`. */
-  onOtherFrame: (lane: WireLane, frame: Uint8Array) => void = () => undefined;
+  onOtherFrame: (lane: WirePriorityClass, frame: Uint8Array) => void = () => undefined;
   /** The number of offers answered so far. */
   links = 0;
   #connection: Connection | null = null;
@@ -172,12 +177,15 @@ export class ScriptedPeer {
     this.#onReady = onReady;
   }
 
-  /** Joins the signaling server as `id` and replies to every `probe` with `request-offer`. */
+  /**
+   * Joins the signaling server as `id`. Whenever a page checks whether this peer is there, it asks that page
+   * for an SDP offer.
+   */
   join(relay: VirtualSignalingServer): SignalingTransport {
     const port = relay.join(this.id);
     port.onSignal((from, generation, data) => {
       const signal = parseSignal(generation, data);
-      if (!(signal instanceof MeshViolation) && signal.kind === 'probe')
+      if (!(signal instanceof PeerProtocolViolation) && signal.kind === 'probe')
         port.send(from, 0, { kind: 'request-offer', session: this.session, initiatorSession: null });
       this.answer(generation, data, (answer) => port.send(from, generation, answer));
     });
@@ -187,7 +195,7 @@ export class ScriptedPeer {
   /** Answers an offer, regardless of the route by which it arrived. */
   answer(generation: number, data: unknown, send: (answer: unknown) => void): void {
     const signal = parseSignal(generation, data);
-    if (signal instanceof MeshViolation || signal.kind !== 'offer') return;
+    if (signal instanceof PeerProtocolViolation || signal.kind !== 'offer') return;
     const { session: initiatorSession, sdp } = signal;
     const reader = new FrameReader('main');
     this.links += 1;
@@ -209,9 +217,9 @@ export class ScriptedPeer {
     this.#connection.signal({ type: 'offer', sdp });
   }
 
-  #onFrame(lane: WireLane, frame: Uint8Array): void {
+  #onFrame(lane: WirePriorityClass, frame: Uint8Array): void {
     const message = lane === 'link' ? decodeLinkMessage(frame) : null;
-    if (message === null || message instanceof MeshViolation) {
+    if (message === null || message instanceof PeerProtocolViolation) {
       this.otherFrames.push({ lane, frame });
       this.onOtherFrame(lane, frame);
       return;
@@ -224,7 +232,7 @@ export class ScriptedPeer {
     for (const message of messages) this.send('link', encodeLinkMessage(message));
   }
 
-  send(lane: WireLane, frame: Uint8Array): void {
+  send(lane: WirePriorityClass, frame: Uint8Array): void {
     this.#writer.put(lane, frame, 0);
     this.#connection?.send('main', this.#writer.takeMessage());
   }
@@ -237,7 +245,7 @@ export class ScriptedPeer {
    * Returns the handshake data that an honest peer with this id would sign to prove its identity to
    * `verifier`.
    */
-  statement(verifier: string): HandshakeStatement {
+  statement(verifier: string): SignedHandshakeData {
     const identity = this.received.find((message) => message.type === 'identity');
     const fingerprints = this.#connection?.fingerprints();
     if (identity === undefined || fingerprints === undefined || fingerprints === null)
@@ -255,8 +263,8 @@ export class ScriptedPeer {
     };
   }
 
-  sendProof(statement: HandshakeStatement | Uint8Array, key = createFakePublicKey(this.id)): void {
-    const bytes = statement instanceof Uint8Array ? statement : encodeHandshakeStatement(statement);
+  sendProof(statement: SignedHandshakeData | Uint8Array, key = createFakePublicKey(this.id)): void {
+    const bytes = statement instanceof Uint8Array ? statement : encodeSignedHandshakeData(statement);
     this.sendLinkMessages({ type: 'proof', statement: bytes, signature: createFakeSignature(key, bytes) });
   }
 }

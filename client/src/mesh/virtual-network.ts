@@ -153,7 +153,7 @@ export class VirtualNetwork {
   latencyMs: () => number = () => 0;
   /** When true, new connections fail as if the browser's connection limit had been reached. */
   exhausted = false;
-  /** When true, session descriptions do not contain exactly one certificate fingerprint. */
+  /** When true, simulates SDP with a missing or ambiguous certificate fingerprint. */
   ambiguous = false;
   /** Returns true if packets cannot travel between the two pages. */
   isCut: (one: string, other: string) => boolean = () => false;

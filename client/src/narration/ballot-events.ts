@@ -5,10 +5,10 @@ import type { EventTime, TimelineEvent } from './timeline-events.js';
 type Note = Extract<TraceEvent, { readonly type: 'note' }>;
 
 /**
- * Converts a `note` trace event, in which a single-decree Paxos node logs a protocol step, into an event for
- * the UI's timeline. Returns null for other notes.
+ * Converts a protocol step that a single-decree Paxos node has logged into an event for the UI's timeline.
+ * Returns null if the timeline does not show that step.
  */
-export function convertPaxosNoteToTimelineEvent(
+export function convertPaxosStepToTimelineEvent(
   { members, events }: Narration,
   { node, code, data }: Note,
   when: EventTime,

@@ -37,7 +37,7 @@ test('counts the votes for a value separately for each ballot', () => {
   });
 });
 
-test('lists the chosen value once, or both values if a Byzantine node caused two to be chosen', () => {
+test('lists two chosen values only if nodes report different ones', () => {
   expect(computePaxosProgress([chosen('red'), chosen('red'), node({})])).toMatchObject({
     learnerCount: 2,
     values: [{ text: 'red' }],

@@ -57,8 +57,8 @@ export type PaxosProgress =
       readonly isReproposed: boolean;
     }
   /**
-   * `learnerCount` nodes have learned the chosen value. There are several `values` only if a node is
-   * Byzantine.
+   * A value has been chosen, and `learnerCount` nodes have learned it. `values` has more than one element
+   * only if a Byzantine node has broken agreement.
    */
   | {
       readonly kind: 'chosen';

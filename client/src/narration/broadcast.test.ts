@@ -11,8 +11,8 @@ test.each(listProtocolNames('broadcast'))(
   (name) => {
     const headlineKinds = new Set<string>();
     /**
-     * Records, as `seed receiver sender`, which nodes have ever delivered a message from which senders. The
-     * test tracks this itself because a node's counters reset when it restarts.
+     * Records which nodes have ever delivered a message from which senders, as strings of the form `seed
+     * receiver sender`. The nodes' own counters cannot be used, because they reset on restart.
      */
     const deliveries = new Set<string>();
     /**

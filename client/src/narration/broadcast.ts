@@ -1,6 +1,10 @@
 import type { MessageId } from '@quorate/shared/trace';
 import type { TrackedBroadcast } from './broadcast-events.js';
-import { getCurrentNodeStatusChange, headlineDisplayDurationMs, type NodeStatusChange } from './headline.js';
+import {
+  type CrashedOrRestartedNodes,
+  findNodesStillAffectedByEvent,
+  headlineDisplayDurationMs,
+} from './headline.js';
 import type { Narration } from './narration.js';
 
 /**
@@ -21,7 +25,7 @@ export type BroadcastHeadline =
          */
         | { readonly kind: 'partially-delivered' }
       ))
-  | (NodeStatusChange & { readonly up: number });
+  | (CrashedOrRestartedNodes & { readonly up: number });
 
 /** The name of the running protocol and the messages that are still in flight. */
 export type BroadcastHeadlineInput = {
@@ -43,8 +47,8 @@ export function isNonRelayingProtocol(protocol: string | null | undefined): bool
 const crashSettleMs = 1_000;
 
 /**
- * Returns the headline for a broadcast run: a recent crash or restart, or else how many nodes have delivered
- * the latest message. `nowMs` is on this tab's clock.
+ * Returns the one-sentence status to show on screen for a broadcast protocol. It reports a recent crash or
+ * restart, or else how many nodes have delivered the latest message. `nowMs` is on this tab's clock.
  */
 export function computeBroadcastHeadline(
   narration: Narration,
@@ -67,7 +71,7 @@ export function computeBroadcastHeadline(
   // With no node running, "all have delivered it" would be true only vacuously.
   const statusChange =
     running.length === 0 || nowMs - (lastEvent?.seenMs ?? 0) < headlineDisplayDurationMs
-      ? getCurrentNodeStatusChange(narration, lastEvent)
+      ? findNodesStillAffectedByEvent(narration, lastEvent)
       : null;
   if (statusChange !== null && !(isIncomplete && statusChange.nodes.includes(counted.origin)))
     return { ...statusChange, up: running.length };

@@ -15,7 +15,7 @@ function cut(...what: readonly string[]): CutLinks {
   });
 }
 
-test('classifies cut links as an isolated minority, several partitions, one link or several links', () => {
+test('describes a set of cut links by how it divides the cluster', () => {
   expect(classifyPartition(cut('ab cde'), voters)).toEqual({ kind: 'minority', nodes: ['a', 'b'] });
   expect(classifyPartition(cut('ab cde', 'cd e'), voters)).toEqual({ kind: 'split', count: 3 });
   expect(classifyPartition(cut('ab cd'), ['a', 'b', 'c', 'd'])).toEqual({ kind: 'split', count: 2 });
@@ -36,8 +36,9 @@ test('classifies cut links as an isolated minority, several partitions, one link
 });
 
 /**
- * Creates a test harness. `emit` applies a trace event once for each given node. `timeline` lists the
- * resulting timeline events as pairs of a time and either the number of cut links or the event's kind.
+ * Creates a harness for testing which trace events appear on the UI's timeline. `emit` reports an event from
+ * each given node. `timeline` returns `[time, kind]` pairs, with the number of cut links in place of the kind
+ * for a partition.
  */
 function createHarness() {
   const envelope = { run: 'r', instance: 'server', seq: 1, count: 1, clock: 1, wallMs: 0, incarnation: 1 };
@@ -55,7 +56,7 @@ function createHarness() {
   return { emit, timeline };
 }
 
-test('adds a network partition to the timeline once, when a majority of nodes has reported it, and ignores later reports of it', () => {
+test('adds a network partition to the timeline only once, when a majority of nodes has reported it', () => {
   const { emit, timeline } = createHarness();
   const links = cut('ab cde');
   emit(1, 'ab', { type: 'cuts', links });
@@ -73,7 +74,7 @@ test('adds a network partition to the timeline once, when a majority of nodes ha
   ]);
 });
 
-test('adds no timeline event when the links to a crashed node are restored, but adds one when they are cut again', () => {
+test('adds no timeline event when the links to a crashed node are restored', () => {
   const { emit, timeline } = createHarness();
   const links = cut('a cde');
   emit(1, 'abcde', { type: 'cuts', links });

@@ -14,8 +14,8 @@ export type CutLinksByReportingNode = ReadonlyMap<
 >;
 
 /**
- * Returns the set of cut links that a majority of the running nodes report, or null if no set has a majority.
- * A node that learns of a cut late therefore does not change the result.
+ * Returns the set of cut links that a majority of the running nodes report, or null if no majority agrees.
+ * Using the majority hides the fact that nodes learn of a cut at different times.
  */
 export function findCutLinksReportedByMajority({
   members,

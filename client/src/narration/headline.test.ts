@@ -3,7 +3,7 @@ import type { TraceEvent } from '@quorate/shared/trace';
 import { expect, test } from 'vitest';
 import { emptyNarration } from './empty-narration.js';
 import { computeHeadline, findRecentlySteppedDownLeader, headlineDisplayDurationMs } from './headline.js';
-import { applyNodeDown, applyTraceEvent, type NarratedNodeState, type Narration } from './narration.js';
+import { applyTraceEvent, markNodeCrashed, type Narration, type NodeStateForNarration } from './narration.js';
 
 const voters = ['n1', 'n2', 'n3'];
 const quorum = { voters, needed: 2 };
@@ -12,7 +12,7 @@ const lateMs = 60_000;
 function narrationOf(members: {
   readonly [node: string]: readonly [role: string, epoch: number];
 }): Narration {
-  const all = Object.entries(members).map(([node, [role, epoch]]): [string, NarratedNodeState] => [
+  const all = Object.entries(members).map(([node, [role, epoch]]): [string, NodeStateForNarration] => [
     node,
     { incarnation: 1, isUp: true, role, epoch, observation: null },
   ]);
@@ -31,7 +31,7 @@ test('the headline does not report the crash of a node that is no longer a voter
     n3: ['follower', 5],
     n4: ['follower', 5],
   });
-  const gone = applyNodeDown(narration, 'n4', { atMs: 0, seenMs: 0 });
+  const gone = markNodeCrashed(narration, 'n4', { atMs: 0, seenMs: 0 });
   expect(computeHeadline(gone, { voters: [...voters, 'n4'], needed: 3 }, lateMs)?.kind).toBe('crashed');
   expect(computeHeadline(gone, quorum, lateMs)?.kind).toBe('elected');
 });
@@ -53,7 +53,7 @@ test("the headline keeps reporting an overwritten entry for a few seconds, even 
   expect(computeHeadline(withOverwrite, quorum, lateMs + headlineDisplayDurationMs)?.kind).toBe('committed');
 });
 
-test('the headline says that at least a quorum stores a committed entry, even before the nodes have reported storing it', () => {
+test('the headline for a committed entry never says that fewer than a quorum of nodes store it', () => {
   const narration = narrationOf({ n1: ['leader', 5], n2: ['follower', 5], n3: ['follower', 5] });
   const entry = { author: 'n3', text: 'pizza', request: '1/1', index: 3, epoch: 5, seenMs: 0 };
   const events: Narration['events'] = [{ kind: 'committed', atMs: 0, seenMs: 0, count: 1, entry }];
@@ -69,7 +69,7 @@ test.each([
   ['prospective-leader', 'discovery'],
   ['view-change', 'view-change'],
 ])(
-  'a node in the role `%s` makes the headline report the leader-change step `%s`, but only while there is no leader',
+  'while there is no leader, a node in the role `%s` makes the headline report the election step `%s`',
   (role, step) => {
     const others = { n2: [role, 6], n3: ['follower', 5] } as const;
     const headline = computeHeadline(narrationOf(others), quorum, lateMs);
@@ -92,7 +92,7 @@ test('the headline does not say that a candidate timed out if leadership was tra
   expect(computeHeadline(inTerm(7), quorum, lateMs)?.kind).toBe('candidate');
 });
 
-test('the headline reports that a leader stepped down only if that happened recently and for lack of a quorum (CheckQuorum)', () => {
+test('the headline reports a leader that has recently stepped down for lack of a quorum (CheckQuorum)', () => {
   const after = (reason: string): Narration => withNote(emptyNarration, 'n1', 'stepped-down', { reason });
   expect(findRecentlySteppedDownLeader(after('no-quorum'), 1_000)).toBe('n1');
   expect(findRecentlySteppedDownLeader(after('no-quorum'), headlineDisplayDurationMs)).toBeNull();

@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import { type CommandLogEntry, hasLogEntry, isSameRequest, type SubmittedCommand } from './command-entry.js';
-import { isActingAsLeader, isEntryRetried, type NarratedNodeState, type Narration } from './narration.js';
+import { isActingAsLeader, isEntryRetried, type Narration, type NodeStateForNarration } from './narration.js';
 import { computePbftPrepareProgress } from './prepare-progress.js';
 import type { ReceivedProposal } from './proposals.js';
 import { isViewChanging } from './protocol-phase.js';
@@ -20,8 +20,8 @@ export type Headline =
   | { readonly kind: 'no-quorum'; readonly up: number }
   | { readonly kind: 'leaderless'; readonly crashed: NodeId | null }
   /**
-   * `nodes` are trying to replace the leader, and have reached the same step (such as PreVote or a view
-   * change) in the same epoch.
+   * A leader change is under way. `nodes` are trying to become leader in the same epoch and are at the same
+   * step, such as PreVote or a view change.
    */
   | {
       readonly kind: 'succession';
@@ -57,9 +57,12 @@ export type Headline =
       readonly node: NodeId;
       readonly isRetried: boolean;
     }
-  | (NodeStatusChange & { readonly up: number });
+  | (CrashedOrRestartedNodes & { readonly up: number });
 
-/** A step towards a new leader, other than a Raft election that follows a timeout. */
+/**
+ * A phase of replacing the leader, such as Raft's PreVote or PBFT's view change. An ordinary Raft election is
+ * reported separately.
+ */
 export type LeaderChangeStep =
   | 'pre-vote'
   | 'transfer'
@@ -69,18 +72,21 @@ export type LeaderChangeStep =
   | 'view-change';
 
 /** A group of nodes that have crashed or restarted. */
-export type NodeStatusChange = { readonly kind: 'crashed' | 'restarted'; readonly nodes: readonly NodeId[] };
+export type CrashedOrRestartedNodes = {
+  readonly kind: 'crashed' | 'restarted';
+  readonly nodes: readonly NodeId[];
+};
 
 /**
- * How long an event such as a new leader stays in the headline, and how long an entry may be uncommitted
- * before the headline reports it as waiting, in real-time ms.
+ * How long an event, such as a new leader, stays in the on-screen status line, in real-time ms. An entry that
+ * stays uncommitted for this long is reported as waiting.
  */
 export const headlineDisplayDurationMs = 6_000;
 
 /**
- * Returns the current headline for a log-based protocol, or null if there is nothing to report. In order of
- * priority, it reports a newly elected leader, a condition that blocks all commits, or the latest event that
- * still applies. `nowMs` is on this tab's clock.
+ * Returns the one-sentence status to show on screen for a log-based protocol, or null if there is nothing to
+ * report. A newly elected leader comes first, then anything that blocks commits, then the latest event.
+ * `nowMs` is on this tab's clock.
  */
 export function computeHeadline(
   fullNarration: Narration,
@@ -147,22 +153,24 @@ export function computeHeadline(
     case 'equivocation':
       return { kind: 'equivocation', node: last.node, proposals: last.proposals };
     default: {
-      const statusChange = getCurrentNodeStatusChange(narration, last);
+      const statusChange = findNodesStillAffectedByEvent(narration, last);
       return statusChange === null ? leaderHeadline(narration, leaders) : { ...statusChange, up };
     }
   }
 }
 
 /**
- * Returns the latest timeline event that still applies. A recent overwrite takes priority over the commit
- * that follows it: the client usually retries at once, and the commit would hide the overwrite.
+ * Returns the latest timeline event that still describes the cluster. A recently overwritten entry takes
+ * priority, because otherwise the commit of the client's retry would hide it at once.
  */
 function latestRelevantEvent(
   narration: Narration,
   leaders: readonly NodeId[],
   nowMs: number,
 ): TimelineEvent | undefined {
-  const current = narration.events.filter((event) => isEventCurrent(narration, leaders, event));
+  const current = narration.events.filter((event) =>
+    doesEventStillDescribeCluster(narration, leaders, event),
+  );
   const [before, last] = [current.at(-2), current.at(-1)];
   const isRecentOverwrite =
     before?.kind === 'overwritten' && nowMs - before.seenMs < headlineDisplayDurationMs;
@@ -196,7 +204,7 @@ function electionHeadline({
   return nodes.length === 0 ? null : { kind: 'candidate', nodes, epoch };
 }
 
-function successionStepOf({ isUp, role, observation }: NarratedNodeState): LeaderChangeStep | null {
+function successionStepOf({ isUp, role, observation }: NodeStateForNarration): LeaderChangeStep | null {
   if (!isUp) return null;
   switch (role) {
     case 'pre-candidate':
@@ -253,13 +261,13 @@ function leaderlessHeadline(narration: Narration): Headline | null {
 }
 
 /**
- * Returns the part of a crash or restart event that still applies: the crashed nodes that are still down, or
- * the restarted nodes that are still up. Returns null if there are none.
+ * Returns the nodes of a crash event that are still down, or the nodes of a restart event that are still up.
+ * Returns null if there are none.
  */
-export function getCurrentNodeStatusChange(
+export function findNodesStillAffectedByEvent(
   { members }: Narration,
   event: TimelineEvent | undefined,
-): NodeStatusChange | null {
+): CrashedOrRestartedNodes | null {
   if (event?.kind !== 'crashed' && event?.kind !== 'restarted') return null;
   const { kind } = event;
   const all = kind === 'crashed' ? event.nodes : [event.node];
@@ -271,7 +279,7 @@ export function getCurrentNodeStatusChange(
  * Returns whether a timeline event still describes the cluster. For example, a crash no longer does once the
  * node has restarted.
  */
-export function isEventCurrent(
+export function doesEventStillDescribeCluster(
   narration: Narration,
   [leader]: readonly NodeId[],
   event: TimelineEvent,
@@ -282,7 +290,7 @@ export function isEventCurrent(
       return event.node === leader;
     case 'crashed':
     case 'restarted':
-      return getCurrentNodeStatusChange(narration, event) !== null;
+      return findNodesStillAffectedByEvent(narration, event) !== null;
     case 'overwritten': {
       const observation = members.get(event.node)?.observation ?? null;
       return observation !== null && hasLogEntry(observation, event.entry) === false;

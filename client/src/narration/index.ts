@@ -21,10 +21,10 @@ export {
 export { computeLeadershipSpans, type LeadershipSpan } from './leadership-spans.js';
 export { type LogBranch, type LogSegment, type MergedLog, mergeLogs } from './merged-log.js';
 export {
-  applyNodeDown,
-  applyNodeReturn,
   applyTraceEvent,
   isEntryRetried,
+  markNodeCrashed,
+  markNodeReachableAgain,
   type Narration,
 } from './narration.js';
 export { findPartitions, type NetworkPartition } from './network-partitions.js';

@@ -2,9 +2,9 @@ import type { TimelineEvent } from './timeline-events.js';
 import { convertTimeToTimelinePosition } from './timeline-position.js';
 
 /**
- * A stretch of the timeline during which the set of leaders does not change, with their epochs, newest first.
- * There are two epochs while an old leader has not yet learned of the new one. In leaderless Paxos, the epoch
- * is the highest ballot so far.
+ * A stretch of the UI's timeline during which the leaders do not change. `epochs` lists their epochs, newest
+ * first; there are two while an old leader is unaware of its successor. For single-decree Paxos, it holds the
+ * highest ballot so far.
  */
 export type LeadershipSpan = {
   readonly from: number;
@@ -13,8 +13,8 @@ export type LeadershipSpan = {
 };
 
 /**
- * Longest gap between two leaders that the timeline omits. The timeline spaces events evenly, so it would
- * exaggerate such a short gap.
+ * A period without a leader that is shorter than this is not drawn. The timeline spaces events evenly, so
+ * such a short period would look much longer than it was.
  */
 const maxHandoverMs = 50;
 

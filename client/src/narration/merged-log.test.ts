@@ -64,7 +64,7 @@ const entries = [
   [5, 2, 'bulgogi'],
 ] as const;
 
-test('merges divergent logs into a common prefix and one branch per conflicting suffix, and lists the nodes that store only part of a branch', () => {
+test('merges divergent logs into a common prefix and one branch for each conflicting suffix', () => {
   const old = { log: [1, 1, 1, 1], commit: 3 };
   const narration = narrationOf(
     {
@@ -81,7 +81,7 @@ test('merges divergent logs into a common prefix and one branch per conflicting 
   expect(branches.map(formatBranch)).toEqual(['pizza? at ab', '| bulgogi✓ at cd, not yet e']);
 });
 
-test('when the logs do not conflict, shows the uncommitted entries as a single branch, or no branch if all entries are committed', () => {
+test("shows uncommitted entries as a single branch when the nodes' logs do not conflict", () => {
   const nodes = { a: { log: [1, 1, 1, 1], commit: 2 }, b: { log: [1, 1, 1], commit: 2 } };
   const { commonPrefix, branches } = mergeLogs(narrationOf(nodes, entries), ['a', 'b']);
   expect([formatSegments(commonPrefix), ...branches.map(formatBranch)]).toEqual([
@@ -92,7 +92,7 @@ test('when the logs do not conflict, shows the uncommitted entries as a single b
   expect(mergeLogs(narrationOf(allCommitted, entries), ['a', 'b'])).toMatchObject({ branches: [] });
 });
 
-test('shows no log branch for entries without a user command, or for entries that a crash lost before they reached the disk', () => {
+test("the merged view of the nodes' logs has no branch for internal entries or entries lost in a crash", () => {
   const internalOnly = { a: { log: [1, 1, 1, 1], commit: 3 }, b: { log: [1, 1, 1, 2], commit: 4 } };
   expect(mergeLogs(narrationOf(internalOnly, entries.slice(0, 2)), ['a', 'b']).branches).toEqual([]);
   const narration = narrationOf({ ...internalOnly, a: { ...internalOnly.a, isUp: false } }, entries);

@@ -1,6 +1,6 @@
 import { type Epoch, getEpochAtIndex, type Index, type NodeId, type Observation } from '@quorate/shared/core';
 import { type CommandLogEntry, isSameRequest } from './command-entry.js';
-import type { NarratedNodeState, Narration } from './narration.js';
+import type { Narration, NodeStateForNarration } from './narration.js';
 
 /**
  * Part of a log for display: either one entry with a user's command, or `count` consecutive internal entries,
@@ -13,10 +13,7 @@ export type LogSegment =
 /** One of the suffixes that follow the point where the nodes' logs diverge. */
 export type LogBranch = {
   readonly segments: readonly LogSegment[];
-  /**
-   * `upToDate` lists the nodes that store every command of this branch, and `behind` those that store only a
-   * prefix.
-   */
+  /** The nodes that store every command of this branch of the log. */
   readonly upToDate: readonly NodeId[];
   readonly behind: readonly NodeId[];
 };
@@ -81,7 +78,7 @@ function isCommandSegment(piece: LogSegment): piece is Extract<LogSegment, { rea
   return piece.kind === 'command';
 }
 
-function logOf(node: NodeId, member: NarratedNodeState | undefined): readonly Log[] {
+function logOf(node: NodeId, member: NodeStateForNarration | undefined): readonly Log[] {
   const observation = member?.observation ?? null;
   if (member === undefined || observation === null) return [];
   const last = Math.max(observation.lastIndex, observation.accepted?.at(-1)?.[0] ?? 0);

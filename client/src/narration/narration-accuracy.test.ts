@@ -11,7 +11,7 @@ import type { TimelineEvent } from './timeline-events.js';
 const isFull = process.env['QUORATE_FULL'] === '1';
 
 test.each(listProtocolNames('log'))(
-  '%s: every on-screen headline, summary for late joiners and combined log view matches the actual state of the simulated nodes',
+  '%s: everything that the UI says about a run matches the actual state of the simulated nodes',
   (name) => {
     const headlineKinds = new Set<string>();
     let forks = 0;
@@ -35,8 +35,8 @@ test.each(listProtocolNames('log'))(
 );
 
 /**
- * Returns whether the combined log view is accurate: each node that it lists for a branch really stores that
- * branch's entries, and no entry shown as uncommitted is committed.
+ * Returns whether the UI's merged view of the nodes' logs is accurate. Each node must store the entries shown
+ * for it, and no committed entry may be shown as uncommitted.
  */
 function matchesLogs({ branches }: MergedLog, { nodes }: ActualNodeStates): boolean {
   const states = [...nodes.values()].filter((state) => state !== null);

@@ -7,7 +7,7 @@ import {
   serverInstanceName,
 } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
-import { convertPaxosNoteToTimelineEvent } from './ballot-events.js';
+import { convertPaxosStepToTimelineEvent } from './ballot-events.js';
 import { applyDeliveryEvent, type TrackedBroadcast } from './broadcast-events.js';
 import {
   type CommandLogEntry,
@@ -31,7 +31,7 @@ import {
 } from './timeline-events.js';
 
 /** The state of one node, limited to what is needed to describe the run on screen. */
-export type NarratedNodeState = {
+export type NodeStateForNarration = {
   readonly incarnation: number;
   readonly isUp: boolean;
   readonly role: string;
@@ -44,7 +44,7 @@ export type NarratedNodeState = {
  * parts that do not change.
  */
 export type Narration = {
-  readonly members: ReadonlyMap<NodeId, NarratedNodeState>;
+  readonly members: ReadonlyMap<NodeId, NodeStateForNarration>;
   readonly cuts: CutLinksByReportingNode;
   /** The links that are currently cut. */
   readonly cut: CutLinks;
@@ -64,17 +64,17 @@ export type Narration = {
   /** Raft: the leader that last stepped down because it had lost contact with a quorum. */
   readonly stepDown: { readonly node: NodeId; readonly seenMs: number } | null;
   /**
-   * For each node that has served a read under its leader lease, the highest log index that this tab knew to
-   * be committed at the time of the latest such read.
+   * For each node that has served a read under its leader lease, the highest index known to be committed at
+   * its latest such read. It is used to detect stale reads.
    */
   readonly leaseReads: ReadonlyMap<NodeId, Index>;
-  /** The most recent messages of a broadcast protocol, keyed by broadcast name. */
+  /** The most recent messages of a broadcast protocol, keyed by a string that identifies each message. */
   readonly broadcasts: ReadonlyMap<string, TrackedBroadcast>;
   /** The timeline events, oldest first. */
   readonly events: readonly TimelineEvent[];
 };
 
-/** Maximum number of uncommitted entries to track. The oldest are evicted first, as with the limits below. */
+/** Maximum number of uncommitted entries to track. The oldest are evicted first. */
 const maxUncommitted = 64;
 const maxCommitted = 512;
 const maxElections = 32;
@@ -85,13 +85,13 @@ const maxElections = 32;
  */
 const leadingRoles: ReadonlySet<string> = new Set(['leader', 'leading', 'primary']);
 
-export function isActingAsLeader({ isUp, role }: NarratedNodeState): boolean {
+export function isActingAsLeader({ isUp, role }: NodeStateForNarration): boolean {
   return isUp && leadingRoles.has(role);
 }
 
 type NodeIncarnation = { readonly node: NodeId; readonly incarnation: number };
 
-/** Returns the narration updated with one trace event. This function is pure. */
+/** Returns the summary of the run (the narration) updated with one trace event. This function is pure. */
 export function applyTraceEvent(narration: Narration, event: TraceEvent, when: EventTime): Narration {
   // When the runtime itself fails, its `crashed` event names no instance.
   if (event.instance !== serverInstanceName && event.type !== 'crashed') return narration;
@@ -99,7 +99,9 @@ export function applyTraceEvent(narration: Narration, event: TraceEvent, when: E
     case 'started':
       return applyStart(narration, event, event.recovered, when);
     case 'crashed':
-      return isFromOldIncarnation(narration, event) ? narration : applyNodeDown(narration, event.node, when);
+      return isFromOldIncarnation(narration, event)
+        ? narration
+        : markNodeCrashed(narration, event.node, when);
     case 'stopped':
       return isFromOldIncarnation(narration, event) ? narration : applyStop(narration, event.node, when);
     case 'role':
@@ -130,7 +132,7 @@ export function applyTraceEvent(narration: Narration, event: TraceEvent, when: E
 }
 
 /** Marks a node as crashed, either because it reported a crash or because the room lost contact with it. */
-export function applyNodeDown(narration: Narration, node: NodeId, when: EventTime): Narration {
+export function markNodeCrashed(narration: Narration, node: NodeId, when: EventTime): Narration {
   const member = narration.members.get(node);
   if (member?.isUp !== true) return narration;
   const leader = isActingAsLeader(member) ? node : null;
@@ -149,10 +151,10 @@ function isFromOldIncarnation({ members }: Narration, { node, incarnation }: Nod
 }
 
 /**
- * Marks a node as up after the room regains contact with it, for example when a phone is unlocked. If the
- * node's worker restarted, a `started` event reports the same return again.
+ * Marks a node as up when it becomes reachable again, for example because its phone was unlocked. If the node
+ * also restarted, a separate `started` trace event follows.
  */
-export function applyNodeReturn(narration: Narration, node: NodeId, when: EventTime): Narration {
+export function markNodeReachableAgain(narration: Narration, node: NodeId, when: EventTime): Narration {
   const member = narration.members.get(node);
   if (member === undefined || member.isUp) return narration;
   const back = withMember(narration, node, { ...member, isUp: true, role: '' }, when);
@@ -160,7 +162,7 @@ export function applyNodeReturn(narration: Narration, node: NodeId, when: EventT
 }
 
 /** Returns whether a node is reachable again after being down, but has not yet reported its role. */
-function hasJustReturned({ isUp, role }: NarratedNodeState): boolean {
+function hasJustReturned({ isUp, role }: NodeStateForNarration): boolean {
   return isUp && role === '';
 }
 
@@ -188,7 +190,7 @@ function applyRole(
   if (incarnation < (member?.incarnation ?? 0)) return narration;
   const before = member?.incarnation === incarnation ? member : undefined;
   if (before?.role === role && before.epoch === epoch) return narration;
-  const now: NarratedNodeState = {
+  const now: NodeStateForNarration = {
     incarnation,
     isUp: before?.isUp ?? true,
     role,
@@ -353,7 +355,7 @@ function applyNote(
       return { ...narration, leaseReads: new Map(narration.leaseReads).set(event.node, committed) };
     }
     default:
-      return withTimelineEvent(narration, convertPaxosNoteToTimelineEvent(narration, event, when));
+      return withTimelineEvent(narration, convertPaxosStepToTimelineEvent(narration, event, when));
   }
 }
 
@@ -372,7 +374,7 @@ function applyVote(
 function withMember(
   narration: Narration,
   node: NodeId,
-  member: NarratedNodeState,
+  member: NodeStateForNarration,
   { atMs }: EventTime,
 ): Narration {
   const before = narration.members.get(node);

@@ -34,7 +34,7 @@ test('keeps a crashed node in its partition but does not count it towards the qu
   expect(shown({ faults, isUp: (node) => node !== 'c' })).toEqual(['ab 2 waits', 'cde 2 waits']);
 });
 
-test('does not treat three of five nodes as a PBFT quorum, and does not count non-voters', () => {
+test('does not treat three of five voters as a PBFT quorum', () => {
   expect(shown({ faults: between('ab', 'cde') }, { ...quorum, needed: byzantineQuorumSize(5) })).toEqual([
     'ab 2 waits',
     'cde 3 waits',
@@ -45,7 +45,7 @@ test('does not treat three of five nodes as a PBFT quorum, and does not count no
   ]);
 });
 
-test('assigns a client to the only partition it can reach, and to none if it reaches both', () => {
+test('assigns a client to a partition only if it cannot reach the other partition', () => {
   const faults = [
     ...between('ab', 'cde'),
     ...[...'cde'].map((node) => cut('x', node)),

@@ -20,9 +20,8 @@ export type NetworkTopology = {
 };
 
 /**
- * Returns the partitions that the cut links create, in node order. The result is empty if all nodes are still
- * connected in at least one direction. A crashed node belongs to the partition that it will rejoin on
- * restart.
+ * Returns the partitions that the cut links create, or an empty list if the nodes are all still connected. A
+ * link that works in one direction counts as a connection. Crashed nodes are included.
  */
 export function findPartitions(
   { nodes, clients, isUp, faults }: NetworkTopology,

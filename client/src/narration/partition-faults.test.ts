@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { findPartitions } from './network-partitions.js';
 import { createPartitionFaults } from './partition-faults.js';
 
-test('a network partition divides the clients between its two sides in proportion to the voters, without exceeding the maximum number of cut links', () => {
+test('a network partition divides the clients between its two sides in proportion to their sizes', () => {
   const nodes = ['a', 'b', 'c', 'd', 'e'];
   const sizes = (count: number): readonly number[] => {
     const clients = Array.from({ length: count }, (_, i) => `client ${i}`);

@@ -15,9 +15,9 @@ export function createLinkCutFaults(
 }
 
 /**
- * Returns the faults that partition two groups of nodes and divide the clients between them in proportion. A
- * client reaches only its own side, so that users can see a command wait in the minority. Clients that would
- * exceed `maxCuts` stay connected to both sides.
+ * Returns the link cuts that partition two groups of nodes. Clients are divided between the sides in
+ * proportion to their sizes, so that some commands reach only the minority. Once `maxCuts` is reached, the
+ * remaining clients stay connected to both sides.
  */
 export function createPartitionFaults(
   left: readonly string[],

@@ -6,9 +6,9 @@ import {
   type ReportedPaxosValue,
 } from './ballots.js';
 import {
-  getCurrentNodeStatusChange,
+  type CrashedOrRestartedNodes,
+  findNodesStillAffectedByEvent,
   headlineDisplayDurationMs,
-  type NodeStatusChange,
   type QuorumConfig,
 } from './headline.js';
 import type { Narration } from './narration.js';
@@ -49,7 +49,7 @@ export type PaxosHeadline = { readonly of: number; readonly needed: number } & (
   | BallotProgress
   | { readonly kind: 'no-quorum'; readonly up: number }
   | { readonly kind: 'chosen'; readonly value: string; readonly by: NodeId; readonly votes: number }
-  | (NodeStatusChange & { readonly up: number; readonly chosen: string | null })
+  | (CrashedOrRestartedNodes & { readonly up: number; readonly chosen: string | null })
 );
 
 type Acceptor = { readonly node: NodeId; readonly isUp: boolean; readonly ballots: PaxosNodeState | null };
@@ -74,7 +74,7 @@ export function computePaxosHeadline(
   const last = narration.events.at(-1);
   const statusChange =
     nowMs - (last?.seenMs ?? 0) < headlineDisplayDurationMs
-      ? getCurrentNodeStatusChange(narration, last)
+      ? findNodesStillAffectedByEvent(narration, last)
       : null;
   // A value that a crashed proposer left accepted but not chosen matters more than the crash itself.
   if (statusChange !== null && (up >= needed || chosen !== null) && state?.kind !== 'accepted')

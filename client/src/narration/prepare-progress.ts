@@ -3,9 +3,8 @@ import type { SubmittedCommand } from './command-entry.js';
 import type { Narration } from './narration.js';
 
 /**
- * A PBFT command in the prepare phase, with the number of PREPARE messages collected for it. The number is
- * the lowest that any running replica reports, so it excludes a replica that accepts the command but sends no
- * PREPARE.
+ * A PBFT command in the prepare phase, with the number of PREPARE messages collected for it. Replicas may
+ * report different numbers, and `prepareCount` is the lowest.
  */
 export type PbftPrepareProgress = {
   readonly command: SubmittedCommand;
@@ -15,8 +14,8 @@ export type PbftPrepareProgress = {
 };
 
 /**
- * Returns the commands that no running replica has executed yet, ordered by sequence number. For each
- * sequence number, it picks the proposal with the most prepares.
+ * Returns the PREPARE count of each PBFT command that no running replica has executed yet, ordered by
+ * sequence number. If proposals conflict, the one with the most PREPARE messages is used.
  */
 export function computePbftPrepareProgress({
   proposals,

@@ -28,7 +28,7 @@ function accept(
   );
 }
 
-test('keeps conflicting PBFT proposals in the bounded history, even when newer proposals are evicted', () => {
+test('a full history of PBFT proposals never evicts those that conflict with each other', () => {
   let proposals = accept(accept(new Map(), 'a', 1, 'aaaa', 'pizza'), 'b', 1, 'bbbb');
   for (let sequence = 2; sequence < 400; sequence += 1)
     proposals = accept(proposals, 'a', sequence, 'cccc', 'tea');

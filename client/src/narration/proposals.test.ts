@@ -37,7 +37,7 @@ function describeEquivocation(events: readonly Event[]): string | null {
     : conflict.map(({ to, command }) => `${to} ${command?.text ?? '-'}`).join(', ');
 }
 
-test('finds two replicas that received conflicting proposals, starting at the first conflicting sequence number', () => {
+test('detects equivocation by finding two replicas that received different proposals for one sequence number', () => {
   const same = [
     proposed('ada', 1, 'a', 'tea'),
     proposed('jun', 1, 'a', 'tea'),
@@ -59,7 +59,7 @@ test('does not treat the primary’s own copy of a proposal as evidence of equiv
   expect(describeEquivocation([proposed('ada', 1, 'a', 'tea'), proposed('jun', 1, 'b', 'pizza')])).toBeNull();
 });
 
-test('reports the lowest number of PREPARE messages that any replica has collected for a command, until one replica executes it', () => {
+test('the PREPARE count shown for a pending command is the lowest that any replica has collected', () => {
   const withProposals = ['ada', 'jun', 'lea'].reduce<Narration>(
     (narration, node) =>
       applyTraceEvent(narration, proposed(node, 3, node === 'lea' ? 'b' : 'a', 'tea'), {

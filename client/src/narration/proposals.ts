@@ -93,14 +93,14 @@ export function getProposalCommands(
 }
 
 /**
- * One side of an equivocation: a replica (`to`) and the first command that the primary sent it from the
- * conflicting sequence number onwards, or null if there is none.
+ * What one replica (`to`) received from a primary that sent conflicting proposals. `command` is the first
+ * command at or after the conflicting sequence number, or null if there is none.
  */
 export type ReceivedProposal = { readonly to: NodeId; readonly command: SubmittedCommand | null };
 
 /**
- * Returns two nodes that received conflicting proposals from the leader in this epoch, starting at the first
- * sequence number with a conflict. Returns null if there is no conflict.
+ * Finds two nodes to which the leader of this epoch sent different proposals for the same sequence number.
+ * Uses the earliest such conflict, and returns null if there is none.
  */
 export function findEquivocation(
   proposals: AcceptedProposals,

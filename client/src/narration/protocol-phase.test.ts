@@ -1,4 +1,4 @@
-import type { Observation, SlotPhase } from '@quorate/shared/core';
+import type { Observation, SequenceNumberPhase } from '@quorate/shared/core';
 import { expect, test } from 'vitest';
 import { getClusterPhase, getNodePhase, protocolPhases } from './protocol-phase.js';
 import { checkNarrationInSimulations } from './testing/simulated.js';
@@ -8,7 +8,7 @@ function observed(role: string, epoch: number, rest: object = {}): Observation {
 }
 
 /** Returns a PBFT replica in view 0 that has sequence number 1 in the given phase. */
-function replica(role: string, phase: SlotPhase, prepares: number): Observation {
+function replica(role: string, phase: SequenceNumberPhase, prepares: number): Observation {
   const slots = { executed: phase === 'executed' ? 1 : 0, shown: [{ sequence: 1, phase, prepares }] };
   return observed(role, 0, { slots });
 }
@@ -20,7 +20,7 @@ test('PBFT: follows a request through pre-prepare, prepare and commit', () => {
   expect(getClusterPhase('pbft', [primary, replica('backup', 'prepared', 3)])).toBe('commit');
 });
 
-test('PBFT: the cluster is shown as idle once the primary has executed a request, even if a lagging replica is still preparing it', () => {
+test('PBFT: a lagging replica does not keep the cluster shown as busy after the primary has executed the request', () => {
   const behind = replica('backup', 'pre-prepared', 2);
   expect(getNodePhase('pbft', behind)).toBe('prepare');
   expect(getClusterPhase('pbft', [replica('primary', 'executed', 3), behind])).toBeNull();

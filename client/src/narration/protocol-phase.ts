@@ -31,8 +31,8 @@ export function getNodePhase(protocol: string, observation: Observation): string
 }
 
 /**
- * Returns the phase of the whole cluster from the observations of its running nodes, or null if it is idle.
- * The leader or proposer determines it, because the other nodes may be partitioned or out of date.
+ * Returns the protocol phase to show for the whole cluster, or null if it is idle. It uses the state of the
+ * leader or proposer, because other nodes may be partitioned or out of date.
  */
 export function getClusterPhase(protocol: string, running: readonly Observation[]): string | null {
   if (protocol === 'pbft') return pbftPhaseOf(running);
@@ -43,12 +43,15 @@ export function getClusterPhase(protocol: string, running: readonly Observation[
   return driver === undefined ? null : getNodePhase(protocol, driver);
 }
 
-/** The roles that determine the cluster's phase, in order of priority. */
+/**
+ * Node roles in order of priority. The cluster is shown in the phase of the node with the highest-priority
+ * role.
+ */
 const drivingRoles = [['leading'], ['preparing', 'proposing', 'prospective-leader'], ['looking']];
 
 /**
- * PBFT: returns whether the current view has ended. It continues while it has a primary and at most f
- * replicas have left it, because the rest still form a quorum.
+ * Returns true if a PBFT cluster is changing view: it has no primary, or more than f replicas have left the
+ * current view.
  */
 export function isViewChanging(running: readonly Observation[]): boolean {
   const primaryView = Math.max(

@@ -1,5 +1,5 @@
 import { areSameLinks } from './cuts.js';
-import { findLeaders, getCurrentNodeStatusChange, isEventCurrent } from './headline.js';
+import { doesEventStillDescribeCluster, findLeaders, findNodesStillAffectedByEvent } from './headline.js';
 import type { Narration } from './narration.js';
 import type { TimelineEvent } from './timeline-events.js';
 
@@ -13,13 +13,16 @@ const topics: readonly (readonly TimelineEvent['kind'][])[] = [
   ['committed', 'chosen', 'broadcast', 'delivered-by-all'],
 ];
 
-/** Maximum delay with which an event from just before the user joined may be reported, in ms. */
+/**
+ * Events seen up to this many ms after a user joined still count as earlier events, because reports take time
+ * to arrive.
+ */
 const maxReportDelayMs = 3_000;
 
 /**
- * Returns a recap for a user who joins mid-run: the latest relevant event of each topic, in chronological
- * order. Returns an empty list for a single event, which the headline already shows. Events after `joinedMs`
- * (on this tab's clock) are left out.
+ * Summarises what happened before a user joined the run at `joinedMs`, on this tab's clock. Returns the
+ * latest relevant event about each of leadership, faults and outcomes, oldest first. Returns an empty list if
+ * there is only one such event, because the screen already shows it.
  */
 export function createRecapForLateJoiner(narration: Narration, joinedMs: number): readonly TimelineEvent[] {
   const before = narration.events.filter(({ seenMs }) => seenMs <= joinedMs + maxReportDelayMs);
@@ -33,7 +36,7 @@ export function createRecapForLateJoiner(narration: Narration, joinedMs: number)
   // Some of the crashed nodes may have restarted since.
   return inOrder.map((event) =>
     event.kind === 'crashed'
-      ? { ...event, nodes: getCurrentNodeStatusChange(narration, event)?.nodes ?? [] }
+      ? { ...event, nodes: findNodesStillAffectedByEvent(narration, event)?.nodes ?? [] }
       : event,
   );
 }
@@ -48,6 +51,6 @@ function isStillRelevant(narration: Narration, event: TimelineEvent): boolean {
     case 'delivered-by-all':
       return true;
     default:
-      return isEventCurrent(narration, findLeaders(narration), event);
+      return doesEventStillDescribeCluster(narration, findLeaders(narration), event);
   }
 }

@@ -22,7 +22,7 @@ export type TimelineEvent = EventTime &
      */
     | { readonly kind: 'crashed'; readonly nodes: readonly NodeId[]; readonly leader: NodeId | null }
     | { readonly kind: 'restarted'; readonly node: NodeId }
-    /** The set of cut links changed to `links`. */
+    /** The set of disconnected network links changed. `links` is the new set. */
     | { readonly kind: 'cut'; readonly links: CutLinks }
     /** `count` consecutive entries were committed, of which `entry` is the last. */
     | { readonly kind: 'committed'; readonly entry: CommandLogEntry; readonly count: number }
@@ -63,8 +63,8 @@ const maxTimelineEvents = 400;
 const simultaneousCrashMs = 1_000;
 
 /**
- * Returns the timeline with an event added. Merges consecutive commits, simultaneous crashes, consecutive
- * broadcasts, repeated overwrites of one entry, and further evidence of a leader's equivocation.
+ * Returns the timeline with an event added. An event that continues an earlier one, such as another commit or
+ * a simultaneous crash, is merged into it.
  */
 export function appendTimelineEvent(
   events: readonly TimelineEvent[],

@@ -1,9 +1,6 @@
 import type { TimelineEvent } from './timeline-events.js';
 
-/**
- * Trace events that follow a timeline event within this many ms of cluster time are displayed together with
- * it.
- */
+/** When the UI shows a timeline event, it includes whatever happened up to this many simulated ms later. */
 export const simultaneousEventToleranceMs = 0.5;
 
 /*
@@ -52,8 +49,8 @@ export function previousEventIndex(events: readonly TimelineEvent[], atMs: numbe
 }
 
 /**
- * Returns the range of cluster time that led up to a timeline event, and the real time in which to replay it.
- * The replay runs at half the original speed and lasts between 4 and 15 seconds.
+ * Returns the time range to replay in order to show what led up to a timeline event. The replay runs at half
+ * the original speed, adjusted so that it lasts between 4 and 15 real seconds.
  */
 export function computeReplayRange(
   events: readonly TimelineEvent[],

@@ -7,7 +7,8 @@ export type NetworkCheckAddresses = {
   /** Other addresses of the server's machine, which may be on other networks. */
   readonly others: readonly string[];
   /**
-   * Whether the server is addressed by IP or loopback, which suggests that it runs on the teacher's laptop.
+   * True if the server appears to run on the teacher's laptop, because its URL has an IP address or
+   * `localhost` instead of a domain name.
    */
   readonly isLaptop: boolean;
 };

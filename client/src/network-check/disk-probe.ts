@@ -1,7 +1,10 @@
 import { withTimeout } from '../browser/index.js';
 import { reloadIfOutdated } from '../outdated.js';
 
-/** Timeout of the storage test. It is long because the worker's script loads over the network under test. */
+/**
+ * Timeout of the browser storage test. It is long because the test must first download a worker script,
+ * possibly over a slow network.
+ */
 const timeoutMs = 30_000;
 
 /** Checks whether a worker can write to node storage and read the data back in this browser. */

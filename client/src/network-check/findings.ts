@@ -7,8 +7,8 @@ import * as v from 'valibot';
 const maxClockOffsetMs = 100 * 365 * 86_400_000;
 
 /**
- * The results of the network check on one phone. `untried` means that the peer could not take part, so the
- * probe says nothing about the network.
+ * The results of the network check on one phone. A result of `untried` means that the other device could not
+ * take part in that test.
  */
 export const NetworkCheckResultsSchema = v.object({
   /** The transport used to reach the signaling server. */
@@ -25,7 +25,7 @@ export const NetworkCheckResultsSchema = v.object({
   /** Whether a packet makes a round trip to the host through the signaling server's relay. */
   relay: v.picklist(['ok', 'failed', 'off']),
   disk: v.picklist(['ok', 'failed']),
-  /** Lower bound on how far this clock is ahead of the host's. It is negative if the clock is behind. */
+  /** How far the phone's clock is ahead of the host's, at least, in ms. Negative if it is behind. */
   clockAheadMs: v.pipe(v.number(), v.minValue(-maxClockOffsetMs), v.maxValue(maxClockOffsetMs)),
   /** Whether the Screen Wake Lock API can keep the screen on. */
   screen: v.picklist(['ok', 'refused', 'missing', 'needs-https']),

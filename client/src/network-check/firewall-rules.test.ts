@@ -22,7 +22,7 @@ it('replaces localhost with the laptop’s LAN address and lists the required po
   ]);
 });
 
-it('lists the signaling server by hostname, and lists a separately hosted web page and each TURN host once', () => {
+it('lists each required host once: the signaling server, the web server and the TURN servers', () => {
   const addresses = resolveNetworkCheckAddresses(
     'https://school.example/quorate/check/',
     'https://signal.example:8443',
@@ -50,7 +50,7 @@ it('lists the signaling server by hostname, and lists a separately hosted web pa
   ]);
 });
 
-it('keeps a reverse proxy’s path prefix in URLs, except in a LAN address, which bypasses the proxy', () => {
+it('keeps a reverse proxy’s path prefix only in URLs that go through the proxy', () => {
   const [page, server] = ['http://localhost:8080/quorate/check/', 'http://localhost:8080/quorate/'];
   expect(resolveNetworkCheckAddresses(page, server, []).page.href).toBe(page);
   expect(resolveNetworkCheckAddresses(page, server, lan).page.href).toBe('http://192.168.1.20:3000/check/');

@@ -28,8 +28,8 @@ export class HostNetworkCheck {
   readonly error = signal<NetworkCheckError | null>(null);
 
   /**
-   * Creates the host's side of the check. The promise `found` must resolve once the signaling client has been
-   * given the server's URL.
+   * Creates the host's side of the network check. `found` must resolve once the signaling server's URL has
+   * been configured.
    */
   constructor(
     signaling: SignalingClient,

@@ -23,8 +23,11 @@ const maxIncomingProbes = 128;
 
 export const hasWebRtc = (): boolean => typeof RTCPeerConnection !== 'undefined';
 
-/** Filters the ICE servers for a path: only TURN servers for `turn`, and all others for `direct`. */
-export function selectIceServersForPath(path: LinkPath, iceServers: readonly IceServer[]): IceServer[] {
+/**
+ * Returns the ICE servers needed to test one kind of connection: the TURN servers for `turn`, and the STUN
+ * servers for `direct`.
+ */
+export function selectTurnOrStunServers(path: LinkPath, iceServers: readonly IceServer[]): IceServer[] {
   return iceServers
     .map((server) => ({
       ...server,
@@ -38,7 +41,10 @@ export function selectIceServersForPath(path: LinkPath, iceServers: readonly Ice
  * probes.
  */
 export class LinkProber {
-  /** Incoming probe connections, keyed by caller and path. */
+  /**
+   * Test connections that other pages have opened to this one, keyed by page and connection type (direct or
+   * TURN).
+   */
   readonly #answering = new Map<string, { readonly number: number; readonly connection: Connection }>();
   #probeCount = 0;
 
@@ -52,8 +58,8 @@ export class LinkProber {
   }
 
   /**
-   * Probes one path to a member. A failed probe is retried once, because a busy page can cause a single
-   * failure.
+   * Tests a direct or TURN connection to another page. A failed test is retried once, because the page may
+   * just have been busy.
    */
   async probe(to: string, path: LinkPath): Promise<ProbeOutcome> {
     const first = await this.#probeOnce(to, path);
@@ -132,7 +138,7 @@ export class LinkProber {
     initiator: boolean,
     events: Omit<ConnectionEvents, 'onWritable' | 'onIce'>,
   ): Connection {
-    const servers = () => selectIceServersForPath(path, this.iceServers());
+    const servers = () => selectTurnOrStunServers(path, this.iceServers());
     return createSimplePeerConnectionFactory(servers, path === 'turn' ? 'relay' : 'all')(
       { peer, initiator, lowWaterBytes: { main: 0, bulk: 0 } },
       { ...events, onWritable: () => undefined, onIce: () => undefined },

@@ -4,9 +4,9 @@ import type { Member } from '@quorate/shared/wire';
 export const networkCheckMemberNames = { host: 'Check: host', phone: 'Check: phone' } as const;
 
 /**
- * Whether the room that the tab `self` has joined exists only for a network check. Every other member must be
- * the check's host or a spectator, so a student cannot make a real room look like a check by taking the
- * host's name.
+ * Returns true if the room was opened for a network check rather than a lesson. Every member except `self`
+ * must be the check's host or a spectator. Checking only the host's name would not do, because a student
+ * could take that name.
  */
 export function isNetworkCheckRoom(members: readonly Member[], self: string): boolean {
   const others = members.filter(({ nodeId }) => nodeId !== self);

@@ -6,8 +6,8 @@ import { NetworkCheckResultsSchema } from './findings.js';
 const pathSchema = v.picklist(['direct', 'turn']);
 
 /**
- * The schema of the network check's messages, which travel through the signaling server. The `generation`
- * number sent with each one identifies the request or probe, and replies echo it.
+ * The schema of the messages that the host and phones exchange during a network check. They travel through
+ * the signaling server, each with a request number that its reply echoes.
  */
 const MessageSchema = v.variant('kind', [
   /**

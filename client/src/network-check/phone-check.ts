@@ -4,7 +4,7 @@ import type { SignalingClient } from '../mesh/index.js';
 import { type NetworkCheckError, toNetworkCheckError } from './check-error.js';
 import { probeDisk } from './disk-probe.js';
 import { type ClockSample, estimateClockOffsetMs, type PartialNetworkCheckResults } from './findings.js';
-import { hasWebRtc, LinkProber, selectIceServersForPath } from './link-probes.js';
+import { hasWebRtc, LinkProber, selectTurnOrStunServers } from './link-probes.js';
 import { networkCheckMemberNames } from './members.js';
 import { NetworkCheckChannel, type PhoneReportAck } from './messages.js';
 import { createRelayProbe } from './relay-probe.js';
@@ -15,8 +15,8 @@ export type LocalPhoneInfo = {
   readonly device: string;
   readonly browser: string;
   /**
-   * The wake lock result. It can change at any time, because Safari grants the lock only after the first
-   * touch.
+   * The result of testing whether the screen can be kept on (Screen Wake Lock API). It can change later,
+   * because Safari grants the lock only after the first touch.
    */
   readonly screen: ReadonlySignal<PartialNetworkCheckResults['screen']>;
 };
@@ -24,9 +24,9 @@ export type LocalPhoneInfo = {
 const clockSamples = 3;
 
 /**
- * A phone's side of the network check. It runs all probes when it finds the host, and again whenever either
- * side reconnects, since the server's options may have changed. Results are sent to the host through
- * signaling, so they arrive even if WebRTC fails.
+ * Runs the network check on a student's phone and reports the results to the host. Reports go through the
+ * signaling server, so they arrive even if WebRTC fails. The check is repeated whenever the phone or the host
+ * reconnects.
  */
 export class PhoneNetworkCheck {
   readonly found = signal<PartialNetworkCheckResults>({});
@@ -133,7 +133,7 @@ export class PhoneNetworkCheck {
   }
 
   async #probeTurn(host: string): Promise<PartialNetworkCheckResults['turn']> {
-    if (selectIceServersForPath('turn', this.signaling.iceServers).length === 0) return 'not-set-up';
+    if (selectTurnOrStunServers('turn', this.signaling.iceServers).length === 0) return 'not-set-up';
     return hasWebRtc() ? this.#links.probe(host, 'turn') : 'no-webrtc';
   }
 

@@ -22,8 +22,8 @@ export class PhoneList {
   readonly #entries = new Map<string, Entry>();
 
   /**
-   * Records a report and returns the phone's number. Returns null if the list is full or the member has
-   * already reported for another device.
+   * Records a phone's test results and returns its number in the list. Returns null if the list is full, or
+   * if the sending tab (`member`) has already reported under another device id.
    */
   recordReport(member: string, { device, browser, found }: PhoneReport): number | null {
     const known = this.#entries.get(device);
@@ -49,8 +49,8 @@ export class PhoneList {
   }
 
   /**
-   * Returns the newest other connected phone whose direct link to the host did not fail, or null if there is
-   * none. A probe to that phone tests only the network between the two.
+   * Picks another connected phone for the phone-to-phone test, or returns null if none is suitable. It skips
+   * phones that failed to connect directly to the host, since the test would fail because of them.
    */
   neighbourOf(member: string): string | null {
     const fits = ({ isHere, found }: Entry) =>

@@ -18,8 +18,8 @@ export const networkCheckNames = [
 export type NetworkCheckName = (typeof networkCheckNames)[number];
 
 /**
- * The displayed status of one check. A `warning` does not prevent a class, and `none` means that
- * the check does not apply.
+ * The displayed status of one check. `warning` marks a problem that does not prevent the lesson, and `none` a
+ * check that does not apply.
  */
 export type NetworkCheckStatus = 'ok' | 'failed' | 'warning' | 'none' | 'trying';
 
@@ -101,8 +101,8 @@ export function computePhoneVerdict(found: PartialNetworkCheckResults): PhoneVer
 }
 
 /**
- * Whether this check's failure prevents the phone from taking part. A failed path is not blocking if another
- * path works.
+ * Returns true if this check failed in a way that keeps the phone out of the lesson. For example, a failed
+ * direct connection is harmless if TURN works.
  */
 export function isBlockingFailure(check: NetworkCheckName, found: PartialNetworkCheckResults): boolean {
   if (getNetworkCheckStatus(check, found) !== 'failed') return false;
@@ -116,7 +116,7 @@ function bestPath(found: NetworkCheckResults): PhoneVerdict['path'] {
 }
 
 export type NetworkCheckSummary = {
-  /** Number of phones that have finished the check, and how many of those can take part. */
+  /** Number of phones that have finished the check. */
   readonly checked: number;
   readonly ready: number;
   /** The most urgent advice among all phones. */

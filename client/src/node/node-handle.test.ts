@@ -22,7 +22,7 @@ function idleWorker({ onMessage }: NodeWorkerCallbacks): IdleWorker {
   return { posted: [], emit: onMessage, isTerminated: false };
 }
 
-/** Creates a `NodeHandle` with fake workers and records the links that they request. */
+/** Creates a `NodeHandle` with fake workers, and records the peer connections that the workers request. */
 function createIdleNode(onCrash: (nodeHandle: NodeHandle) => void = () => undefined, generation = 1) {
   const workers: IdleWorker[] = [];
   const wanted = new Set<string>();
@@ -98,7 +98,7 @@ describe('NodeHandle requests', () => {
     expect([next, answers[0], answers[1]]).toEqual([['crashed'], [answer], ['crashed']]);
   });
 
-  test('fails pending requests only after calling `onCrash`, so that their callbacks can restart the node and retry', () => {
+  test('calls `onCrash` before failing pending requests, so that their callbacks can restart the node', () => {
     const order: string[] = [];
     const { nodeHandle, worker, time } = createIdleNode(() => order.push('crashed'));
     nodeHandle.request('r', 'read', operation, () => {
@@ -217,7 +217,7 @@ describe('the public key cache', () => {
     return [...nodes];
   };
 
-  test("`forgetKey` deletes a node's public key unless that node is a voter", () => {
+  test('`forgetKey` deletes the public key of a non-voter but keeps that of a voter', () => {
     const { nodeHandle, worker } = createIdleNode();
     nodeHandle.joinRun({ ...run, voters: ['n1', 'voter'] });
     for (const node of ['voter', 'guest']) nodeHandle.publicKey(node, key);
@@ -243,7 +243,7 @@ describe('the public key cache', () => {
 describe('Byzantine behaviour', () => {
   const spec = { strategies: ['silent'], plan: 1, colluders: ['n1'] } as const;
 
-  test("the handle resends a node's Byzantine behaviour to each restarted worker until it is cleared or the run ends", () => {
+  test("a node's Byzantine behaviour is restored each time its worker restarts", () => {
     const { nodeHandle, worker } = createIdleNode();
     nodeHandle.joinRun(run);
     nodeHandle.setByzantine('run1', spec);

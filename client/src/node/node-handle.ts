@@ -26,11 +26,14 @@ import type { TraceChunk } from './worker/trace-writer.js';
  * Maximum number of pending requests, which matches the runtime's limit. Further requests fail with `busy`.
  */
 const maxPendingRequests = 4_096;
-/** The range of incarnation numbers reserved for each page load. No page restarts its node this often. */
+/**
+ * How many incarnation numbers are reserved for each page load. Each restart of the node uses one, and no
+ * page restarts it this often.
+ */
 const incarnationsPerPage = 1_000_000;
 /**
- * Maximum number of cached public keys. This exceeds the size of a room's roster, and so the number of voters
- * and linked tabs.
+ * Maximum number of cached public keys. It exceeds the number of tabs in a room, so the keys in use always
+ * fit.
  */
 export const maxCachedPublicKeys = 1_024;
 const busy = { ok: false, error: 'busy' } as const;
@@ -58,7 +61,10 @@ export type FetchInputsOutcome = InputRecording | 'crashed' | null;
 
 export type NodeListener = {
   onFrames(frames: readonly OutgoingFrame[]): void;
-  /** Called when the node requests or releases a link. `owner` identifies the run and protocol instance. */
+  /**
+   * Called when the node starts or stops needing a connection to `peer`. `owner` identifies the run and the
+   * protocol process that needs it.
+   */
   onWantLink(peer: NodeId, owner: string, wanted: boolean): void;
   /** Called when the node has paused itself at the protocol event that `pauseAt` requested. */
   onMilestoneReached(run: RunId): void;
@@ -106,7 +112,7 @@ export class NodeHandle {
   readonly #linkRequests = new Map<string, WantLink>();
   #worker: NodeWorkerConnection | null = null;
   #runs = new Map<RunId, RunConfig>();
-  /** The runs that have ended. The set is bounded because the room document lists only a few runs. */
+  /** The ids of the runs that have ended. It stays small, because a room lists only a few runs. */
   readonly #ended = new Set<RunId>();
   readonly #steps = new Map<number, (outcome: ManualStepOutcome) => void>();
   /** The user's pending watches, which are one-time subscriptions to changes in the replicated store. */
@@ -146,8 +152,8 @@ export class NodeHandle {
   }
 
   /**
-   * Joins a run, now and after each restart. If the node is already in the run, updates its faults and starts
-   * any missing instances.
+   * Makes the node take part in a run, also after later restarts. If it already does, the call applies the
+   * new configuration, such as changed faults.
    */
   joinRun(run: RunConfig): void {
     const current = this.#runs.get(run.run);
@@ -209,8 +215,8 @@ export class NodeHandle {
   }
 
   /**
-   * Sets who takes part in a run, now and after each restart. The runtime authorises every incoming frame
-   * against it.
+   * Sets which nodes take part in a run, also after later restarts. Incoming messages are checked against
+   * this membership.
    */
   setMembership(run: RunId, membership: Membership): void {
     this.#membership = { type: 'membership', run, membership };
@@ -264,8 +270,8 @@ export class NodeHandle {
   }
 
   /**
-   * Registers a tab's public key for verifying its signatures. Anyone can create tabs with new keys, so a
-   * full cache evicts a key that belongs to neither a voter nor a linked tab.
+   * Registers a tab's public key for verifying its signatures. The cache is bounded, because anyone can
+   * create new keys. The keys of voters and connected tabs are never evicted.
    */
   publicKey(node: NodeId, publicKey: Uint8Array): void {
     if (this.#publicKeys.has(node)) return;
@@ -296,7 +302,10 @@ export class NodeHandle {
     this.#worker?.post({ type: 'frame', from, frame, isBulk }, [frame.buffer]);
   }
 
-  /** Sets whether any tab is displaying this node's trace. If none is, the worker sends it less often. */
+  /**
+   * Sets whether any tab is displaying this node's trace (its recorded events). If none is, the worker sends
+   * those events less often.
+   */
   setTraceLive(isLive: boolean): void {
     if (this.#hasTraceReaders === isLive) return;
     this.#hasTraceReaders = isLive;
@@ -422,8 +431,7 @@ export class NodeHandle {
   }
 
   /**
-   * Posts all requests from one event loop turn as one message. Separate messages would each cost the worker
-   * a turn.
+   * Posts the queued requests to the worker as one message, which is cheaper than posting each separately.
    */
   #postRequests(): void {
     if (this.#requestBatch.length > 0) this.#post({ type: 'requests', requests: this.#requestBatch });

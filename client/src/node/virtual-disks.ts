@@ -20,8 +20,8 @@ export class VirtualDisks {
   }
 
   /**
-   * Opens or creates a node's disk and fences off the previous writer. `schedule` is the opening worker's
-   * scheduler, so pending writes are lost when that worker ends.
+   * Opens or creates a node's simulated disk, and blocks writes from the worker that opened it before. Writes
+   * complete through `schedule`, so those still pending are lost when the calling worker stops.
    */
   open(
     node: NodeId,

@@ -26,8 +26,8 @@ export function createFakeKeyPair(name: string): StoredKeys {
 }
 
 /**
- * Returns fake `sign` and `verify` functions for simulations. Their signatures are compatible with those of
- * simulated network links.
+ * Returns fake `sign` and `verify` functions for simulations. They use the same fake signatures as the
+ * simulated network.
  */
 export function createFakeSignatureScheme(scheduler: Pick<Scheduler, 'soon'>): AsyncSignatureScheme {
   return {

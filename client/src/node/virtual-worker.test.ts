@@ -1,9 +1,9 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { getInstanceNamesForNode, type NodeId, nextFloat, seedRandom } from '@quorate/shared/core';
+import { getProcessNamesForNode, type NodeId, nextFloat, seedRandom } from '@quorate/shared/core';
 import { findProtocol } from '@quorate/shared/registry';
 import { type Command, decodeResult, encodeOperation } from '@quorate/shared/store';
 import type { TraceEvent } from '@quorate/shared/trace';
-import { decodeEvents, deriveNodeId } from '@quorate/shared/wire';
+import { decodeTraceEvents, deriveNodeId } from '@quorate/shared/wire';
 import { describe, expect, test } from 'vitest';
 import { VirtualClock } from '../mesh/virtual-network.js';
 import { NodeHandle, type NodeHandleOptions, type RequestOutcome } from './node-handle.js';
@@ -39,7 +39,7 @@ class TestCluster {
       protocol,
       voters: nodes,
       options: {},
-      instances: found === null ? [] : getInstanceNamesForNode(found, true),
+      instances: found === null ? [] : getProcessNamesForNode(found, true),
       faults: [],
       recoverFrom: null,
     };
@@ -64,7 +64,7 @@ class TestCluster {
         onMilestoneReached: () => undefined,
         onSummary: () => undefined,
         onTrace: ({ essential }) => {
-          this.#events.push(...(decodeEvents(essential, 1_000_000) as readonly TraceEvent[]));
+          this.#events.push(...(decodeTraceEvents(essential, 1_000_000) as readonly TraceEvent[]));
         },
         onCrash: (reason) => this.crashes.push(reason),
         onViolation: (from, _code, reason) => expect.fail(`${from}: ${reason}`),
@@ -151,7 +151,7 @@ const names = ['ada', 'ben', 'eve'] as const;
 const put = (value: number): Command => ({ op: 'put', path: '/x', value });
 const get: Command = { op: 'get', path: '/x' };
 
-describe('nodes in virtual time', () => {
+describe('simulated node workers', () => {
   test('elects a new Raft leader after a crash, and the old leader catches up after restarting', () => {
     const room = new TestCluster('raft', names);
     const first = room.leader();

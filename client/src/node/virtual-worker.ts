@@ -1,5 +1,5 @@
 import { DiskError } from '@quorate/shared/runtime';
-import { encodeEvents } from '@quorate/shared/wire';
+import { encodeTraceEvents } from '@quorate/shared/wire';
 import type { Scheduler } from '../mesh/index.js';
 import type { NodeWorkerCallbacks, NodeWorkerConnection } from './node-handle.js';
 import type { VirtualDisks } from './virtual-disks.js';
@@ -18,15 +18,14 @@ function needsCopy({ type }: FromWorkerMessage | ToWorkerMessage): boolean {
 }
 
 /**
- * Starts a node worker in the current process, in virtual time. As with a real worker, messages are copied
- * and delivered asynchronously. After termination it emits nothing, and durable writes remain on its disk.
- * `encode` serializes its trace events.
+ * Starts a simulated Web Worker that runs a node on the current thread, with a simulated clock. As with a
+ * real worker, its messages are copied and delivered asynchronously. `encode` serializes its trace events.
  */
 export function startVirtualWorker(
   scheduler: Scheduler,
   disks: VirtualDisks,
   { onMessage, onError }: NodeWorkerCallbacks,
-  encode = encodeEvents,
+  encode = encodeTraceEvents,
 ): NodeWorkerConnection {
   let isAlive = true;
   const whileAlive = (run: () => void) => () => {

@@ -8,7 +8,7 @@ function listener(): { readonly received: (number | null)[]; readonly callback: 
   return { received, callback: (index) => received.push(index) };
 }
 
-test("a watch's callback is called once, only for its own run, even if the change is reported before the callback is registered", () => {
+test('a watch on the store fires once, even if the change is reported before its callback is registered', () => {
   const watches = new WatchRegistry();
   const [early, late] = [listener(), listener()];
   watches.handleNotice('run', fired(1, 5));

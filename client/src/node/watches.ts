@@ -1,8 +1,8 @@
 import { type ClientNotification, evictOldest, type Index, type RunId } from '@quorate/shared/core';
 
 /**
- * Maximum number of buffered events that arrived before their watch was registered. Beyond that, the oldest
- * is dropped.
+ * Maximum number of store change notifications buffered until a callback is registered for them. The oldest
+ * is dropped first.
  */
 const maxEarlyEvents = 1_024;
 

@@ -7,7 +7,10 @@ import { generateRaftQuiz, type RaftQuestion } from './raft/questions.js';
 
 export type { PaxosAcceptorQuestion, PaxosProposerQuestion, RaftQuestion };
 
-/** One quiz question: a message that the learner's node must respond to, and the protocol's real response. */
+/**
+ * One quiz question, in which the student plays a node. It holds a message that the node receives and the
+ * protocol's real response.
+ */
 export type QuizQuestion = RaftQuestion | PaxosAcceptorQuestion | PaxosProposerQuestion;
 export type QuizProtocol = QuizQuestion['protocol'];
 

@@ -1,5 +1,5 @@
 import { assert, type Effect, type NodeId, type Protocol } from '@quorate/shared/core';
-import type { DriverAction } from '@quorate/shared/scenario';
+import type { ScenarioDriverAction } from '@quorate/shared/scenario';
 import { SimulatedScenarioDriver } from '@quorate/shared/sim';
 import type { Json } from '@quorate/shared/store';
 
@@ -40,8 +40,8 @@ export class QuizCluster<
   #delivered: Delivered<Message, Snapshot>[] | null = null;
 
   /**
-   * Creates the cluster. `snapshot` selects the part of the student's node's state that is recorded with each
-   * message delivered to it.
+   * Creates the cluster. `snapshot` extracts the state to record from the student's node whenever a message
+   * is delivered to it.
    */
   constructor(protocol: Protocol<State, unknown, Message, unknown>, snapshot: (state: State) => Snapshot) {
     const { server } = protocol.instances;
@@ -83,8 +83,8 @@ export class QuizCluster<
   }
 
   /**
-   * Manipulates messages of one kind from `from` to `to`. `hold` delays all of them, `deliver` releases the
-   * first delayed one, and `copy` duplicates it.
+   * Delays, releases or duplicates messages of one kind from `from` to `to`. `hold` delays all such messages.
+   * `deliver` releases the first delayed message, and `copy` duplicates that message.
    */
   async control(
     type: 'hold' | 'deliver' | 'copy',
@@ -93,7 +93,7 @@ export class QuizCluster<
     ...to: readonly NodeId[]
   ): Promise<void> {
     const filter = { kinds: [kind], from: [from], to };
-    const action: DriverAction = type === 'hold' ? { type, filter } : { type, filter, first: true };
+    const action: ScenarioDriverAction = type === 'hold' ? { type, filter } : { type, filter, first: true };
     await this.driver.act(action);
   }
 
@@ -111,8 +111,8 @@ export class QuizCluster<
   }
 
   /**
-   * Runs an action and then the cluster until no messages are in flight. Returns every message delivered to
-   * the node that the student plays, with the effects that it caused.
+   * Runs `action` and waits until no messages are in flight. Returns each message that the student's node
+   * received meanwhile, with that node's reaction.
    */
   protected async recordDeliveries(
     action: () => Promise<void> | void,
@@ -126,8 +126,8 @@ export class QuizCluster<
   }
 
   /**
-   * Runs an action, and returns the first message of this type from `from` to the node that the student
-   * plays, with that node's reply.
+   * Runs an action and captures the first message of this type that `from` sends to the student's node.
+   * Returns the message and the reply.
    */
   async capture(
     type: Message['type'],

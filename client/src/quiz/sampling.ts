@@ -11,7 +11,7 @@ const values = 'tea rice soup pizza cake bread tofu corn jam milk plums beans pa
  * Picks the scenarios for a quiz and returns their names in random order: up to four from `accepted` and up
  * to four from `refused`. Each scenario in `always` is included and replaces one from `accepted`.
  */
-export function sampleScenarios<Scenario extends string>(
+export function pickQuizScenarios<Scenario extends string>(
   random: RandomState,
   accepted: { readonly [scenario in Scenario]?: unknown },
   refused: { readonly [scenario in Scenario]?: unknown },
@@ -22,7 +22,7 @@ export function sampleScenarios<Scenario extends string>(
 }
 
 /** Returns a function that cycles through the example values in a shuffled order. */
-export function createValueGenerator(random: RandomState): () => string {
+export function createExampleValueGenerator(random: RandomState): () => string {
   const menu = shuffled(random, values);
   let count = 0;
   return () => menu[count++ % menu.length] ?? '';

@@ -1,7 +1,7 @@
 import { seedRandom } from '@quorate/shared/core';
 import { mutateValue } from '@quorate/shared/fuzz';
 import { expect, it } from 'vitest';
-import { simulateSeed } from '../live/simulated-run.js';
+import { runSimulationFromSeed } from '../live/simulated-run.js';
 import { RecordedRunApi } from '../room/index.js';
 import { buildFinishedRun } from '../views/recorded/finished-run.js';
 import { parseRecording, serialiseRecording, UnreadableRecordingError } from './json-lines.js';
@@ -20,10 +20,10 @@ function show(recorded: RecordedRun): void {
 }
 
 it.each(['raft', 'gossip'])(
-  'a %s recording with a mutated line is either rejected as unreadable or displayed without errors',
+  'opening a %s recording with a corrupted line never causes an unexpected error',
   (protocol) => {
     const params = new URLSearchParams({ protocol, nodes: '4', seed: '5', steps: '100', until: '900' });
-    const lines = serialiseRecording(simulateSeed(params).recorded).slice(0, 250);
+    const lines = serialiseRecording(runSimulationFromSeed(params).recorded).slice(0, 250);
     const random = seedRandom(1, protocol);
     let refused = 0;
     for (let round = 0; round < rounds; round++) {

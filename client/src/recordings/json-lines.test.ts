@@ -1,6 +1,6 @@
 import { listProtocolNames } from '@quorate/shared/manifest';
 import { describe, expect, it } from 'vitest';
-import { simulateSeed } from '../live/simulated-run.js';
+import { runSimulationFromSeed } from '../live/simulated-run.js';
 import {
   looksLikeRecording,
   parseRecording,
@@ -10,7 +10,8 @@ import {
 import type { RecordedRun } from './recorded-run.js';
 
 function recordedOf(protocol: string): RecordedRun {
-  return simulateSeed(new URLSearchParams({ protocol, nodes: '4', seed: '2', steps: '300' })).recorded;
+  return runSimulationFromSeed(new URLSearchParams({ protocol, nodes: '4', seed: '2', steps: '300' }))
+    .recorded;
 }
 
 const run = recordedOf('raft');

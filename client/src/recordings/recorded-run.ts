@@ -12,8 +12,8 @@ export type PresenceEvent = {
 };
 
 /**
- * A violated invariant or failed expectation in a recorded run. `atMs` is null if the failure concerns the
- * whole run.
+ * A check that failed during a recorded run: an invariant, or an outcome that the scenario expected. `atMs`
+ * is the time of the failure, or null if it concerns the whole run.
  */
 export type RecordedFailure = {
   /** The name of the violated invariant, or null if a scenario's expectation failed. */
@@ -32,7 +32,7 @@ export type RecordedRun = {
   readonly protocol: string;
   /** The protocol's parsed options. */
   readonly options: unknown;
-  /** The initial voters. Trace events can override them. */
+  /** The voters at the start of the run. Later membership changes appear in `events`. */
   readonly voters: readonly NodeId[];
   /** Display names, by node id. */
   readonly names: { readonly [node: NodeId]: string };

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { simulateSeed } from '../live/simulated-run.js';
+import { runSimulationFromSeed } from '../live/simulated-run.js';
 import type { RecordedRun } from './recorded-run.js';
 import { toShiViz } from './shiviz.js';
 import { assignVectorClocks, type ClockedEvent } from './vector-clocks.js';
 
 const seeds = ['raft', 'pbft', 'gossip'].map((protocol) => {
   const params = { protocol, nodes: '4', seed: '3', steps: '200', until: '1500' };
-  const { recorded } = simulateSeed(new URLSearchParams(params));
+  const { recorded } = runSimulationFromSeed(new URLSearchParams(params));
   return [protocol, { ...recorded, events: recorded.events.slice(0, 800) }] as const;
 });
 
@@ -59,7 +59,7 @@ describe('vector clocks', () => {
 
 describe('ShiViz export', () => {
   it.each(seeds)(
-    "writes a log that its own header's regular expression parses, with each node's events numbered from 1: %s",
+    'writes a log that ShiViz can parse with the regular expression in its header: %s',
     (_protocol, run) => {
       const names = { ...run.names, node1: 'Ada Lovelace', node2: 'Ada Lovelace' };
       const [parser = '', delimiter, ...lines] = toShiViz({ ...run, names });

@@ -3,8 +3,8 @@ import type { RecordedRun } from './recorded-run.js';
 import { assignVectorClocks } from './vector-clocks.js';
 
 /**
- * ShiViz's header: the expression that parses each event, then an empty delimiter because the log holds one
- * execution.
+ * The two header lines of a log for the ShiViz visualiser. The first is the regular expression that parses an
+ * event. The second separates executions, and is empty because there is only one.
  */
 const header = ['(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})', ''];
 

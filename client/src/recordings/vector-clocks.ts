@@ -73,8 +73,8 @@ function groupByNode(events: RecordedRun['events']): readonly NodeTimeline[] {
 }
 
 /**
- * Returns the node timeline with the earliest next event, skipping any whose next event delivers a message
- * whose send has not been processed yet. Returns null when all events are processed.
+ * Picks the node whose next event should be processed, or returns null when none remain. It picks the
+ * earliest event, but never a message's delivery before its send.
  */
 function nextTimeline(
   timelines: readonly NodeTimeline[],

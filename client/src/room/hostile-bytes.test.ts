@@ -8,8 +8,8 @@ import {
   FrameReader,
   MAX_FRAME_BYTES,
   MAX_MESSAGE_BYTES,
-  MeshViolation,
   MessageWriter,
+  PeerProtocolViolation,
 } from '../framing/index.js';
 import { decodeForwardingMessage, encodeForwardingMessage } from '../mesh/forwarding-messages.js';
 import { decodeLinkMessage, encodeLinkMessage } from '../mesh/link-messages.js';
@@ -25,11 +25,11 @@ import {
 } from './control-plane/messages.js';
 import {
   decodeDocumentVersion,
-  InvalidVersionError,
+  InvalidDocumentVersionError,
   type SignedDocument,
-  verifyVersionSignatures,
+  verifyDocumentSignatures,
 } from './document/signed.js';
-import { createSigner, openTestRoom, testRoomCode, verify } from './testing/fixtures.js';
+import { createSigner, openTestRoom, testRoomCode, verifyFakeSignature } from './testing/fixtures.js';
 import { encodeTraceRequest, readTraceMessage } from './trace/trace-messages.js';
 import { TraceReader } from './trace/trace-reader.js';
 import { TraceStore } from './trace/trace-store.js';
@@ -54,7 +54,7 @@ function feed(read: (input: number) => boolean): number {
 
 function isAccepted(read: () => unknown, refusals: readonly (new (...args: never[]) => Error)[]): boolean {
   try {
-    return !(read() instanceof MeshViolation);
+    return !(read() instanceof PeerProtocolViolation);
   } catch (error) {
     if (refusals.some((refusal) => error instanceof refusal)) return false;
     throw error;
@@ -62,7 +62,7 @@ function isAccepted(read: () => unknown, refusals: readonly (new (...args: never
 }
 
 describe('malicious input from another tab', () => {
-  test('reads or rejects mutated data channel messages, buffering at most one incomplete frame per channel', () => {
+  test('corrupted data channel messages cannot make the receiver buffer more than one incomplete frame', () => {
     const random = seedRandom(1, 'framing');
     const reader = new FrameReader('main');
     const valid = [1, 300, 40_000].flatMap((length) => messagesOf(new Uint8Array(length)));
@@ -195,13 +195,18 @@ describe('malicious input from another tab', () => {
       const bytes = mutateBytes(random, signed[part], signed.body);
       const changed = { ...signed, [part]: bytes };
       if (Buffer.from(bytes).equals(Buffer.from(signed[part]))) continue;
-      if (!isAccepted(() => decodeDocumentVersion(changed, testRoomCode), [InvalidVersionError])) continue;
+      if (!isAccepted(() => decodeDocumentVersion(changed, testRoomCode), [InvalidDocumentVersionError]))
+        continue;
       // Verifying a signature takes a millisecond, so check only a few hundred.
       if (bytes.length !== 64 || verified > 200) continue;
       verified += 1;
-      verifyVersionSignatures(decodeDocumentVersion(changed, testRoomCode), verify, (isValid) => {
-        if (isValid) accepted.push(changed);
-      });
+      verifyDocumentSignatures(
+        decodeDocumentVersion(changed, testRoomCode),
+        verifyFakeSignature,
+        (isValid) => {
+          if (isValid) accepted.push(changed);
+        },
+      );
     }
     expect(accepted).toEqual([]);
     expect(verified).toBeGreaterThan(0);
@@ -209,7 +214,7 @@ describe('malicious input from another tab', () => {
     expect(
       isAccepted(
         () => decodeDocumentVersion({ ...signed, body: encodeValue(value) }, testRoomCode),
-        [InvalidVersionError],
+        [InvalidDocumentVersionError],
       ),
     ).toBeTypeOf('boolean');
   });

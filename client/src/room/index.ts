@@ -2,17 +2,17 @@ export { checkDisplayName } from './api/checks.js';
 export { Quorate } from './api/quorate.js';
 export { RecordedRunApi } from './api/recorded-quorate.js';
 export { createRoomDocument, type RoomDocument } from './document/document.js';
-export { deriveHostKey, isHostKey } from './document/host-key.js';
+export { getHostFingerprint, isValidHostFingerprint } from './document/host-key.js';
 export {
-  compareVersions,
+  compareDocumentVersions,
   decodeDocumentVersion,
-  InvalidVersionError,
+  InvalidDocumentVersionError,
   type RoomDocumentVersion,
   type SignatureVerifier,
   SignedDocumentSchema,
   type Signer,
-  signFirstVersion,
-  verifyVersionSignatures,
+  signFirstDocumentVersion,
+  verifyDocumentSignatures,
 } from './document/signed.js';
 export {
   type ByzantineRecords,

@@ -18,7 +18,7 @@ import {
   type RoomDocument,
   type RunEntry,
 } from './document/document.js';
-import { describeHostTrust } from './document/host-key.js';
+import { describeHostVerification } from './document/host-key.js';
 import { checkControlPermission, getRoomRole, isRemovedFromRoom } from './document/permissions.js';
 import { RoomDocumentReplica } from './document/shared-document.js';
 import type { RoomDocumentVersion } from './document/signed.js';
@@ -51,7 +51,7 @@ export class Room {
   readonly #document: RoomDocumentReplica;
   /** Sends and receives room messages over all links. */
   readonly #controlPlane: ControlPlane;
-  /** Tracks which tabs are present and which links this tab requests. */
+  /** Tracks which tabs are present and decides which of them this tab connects to. */
   readonly links: RoomLinks;
   /** Tracks the room's tabs through the status record that each one publishes about itself. */
   readonly #presence: TabPresenceTracker;
@@ -317,7 +317,7 @@ export class Room {
     return findDisplayedRun(this.document, this.self, this.#selectedRun);
   }
 
-  /** Selects the run to view while it is active. Null selects the tab's own run or the first one. */
+  /** Selects which active run to display. Null selects the tab's own run, or else the first one. */
   show(run: RunId | null): void {
     this.#selectedRun = run;
     this.trace.follow();
@@ -331,7 +331,7 @@ export class Room {
       host: this.isHost,
       coHost: getRoomRole(version, this.self) === 'co-host',
       canControl: this.canControl,
-      ...describeHostTrust(version?.document.host ?? null, this.self, this.#options.hostKey),
+      ...describeHostVerification(version?.document.host ?? null, this.self, this.#options.hostKey),
       hostMismatch: this.#document.hasHostMismatch,
       rejectedUpdates: this.#document.rejectedUpdates,
       authFailures: this.#authFailures.entries,
@@ -380,7 +380,7 @@ export class Room {
     this.#flashed.emit(this.self, serial);
   }
 
-  /** Controls what every projector view shows. Effective only for the host and co-hosts. */
+  /** Lets the host or a co-host control what is shown on the classroom's projector screens. */
   get projector(): Pick<TabPresenceTracker, 'setProjectorReplay' | 'setProjectorOverlay'> {
     return this.#presence;
   }
@@ -478,7 +478,7 @@ export class Room {
     this.#changed.emit();
   }
 
-  /** Sends the document to a removed tab that is still syncing, in case it missed its own removal. */
+  /** Sends the room document to a removed tab that still sends messages, so it learns of its removal. */
   #notifyRemoved(node: NodeId, { type }: ControlMessage): void {
     const document = this.#document.version?.signed ?? null;
     if (type === 'digest')
@@ -496,7 +496,7 @@ export class Room {
     return isRemovedFromRoom(this.#document.version, node);
   }
 
-  /** Returns true if a tab is linked or in the roster. Any other id in gossip may be forged. */
+  /** Returns true if the id belongs to a connected or listed tab. Unknown ids in gossip may be forged. */
   #isKnown(node: NodeId): boolean {
     return this.#controlPlane.peers.has(node) || this.#presence.roster.get(node) !== undefined;
   }
@@ -545,7 +545,7 @@ export class Room {
     this.#options.onOver(isGone ? 'removed' : 'ended', document.changedAtMs);
   }
 
-  /** Batches link updates, because one overlay step may request several links. */
+  /** Schedules one update of this tab's connections, so that several changes in a row are batched. */
   #updateLinksSoon(): void {
     if (this.#isLinkUpdateDue) return;
     this.#isLinkUpdateDue = true;

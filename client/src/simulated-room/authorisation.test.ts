@@ -42,7 +42,7 @@ describe('a non-voting tab under Raft', () => {
     expect(voters.map(termOf)).toEqual([term - 1, term - 1, term - 1]);
   });
 
-  test('loses its server privileges when it is removed from the voters, and regains them when it is added again', async () => {
+  test('may act as a Raft server only while it is one of the voters', async () => {
     const { sim, run, voters, outsider } = await startWithOutsider('raft');
     const { quorate } = sim.host;
     const former = getTabByIndex(voters, 2);
@@ -92,24 +92,27 @@ test.each([
   ['paxos', {}, 'server', { type: 'chosen', ballot: 1, value: { by: 'x', payload: encodeValue('forged') } }],
   ['pbft', {}, 'server', { type: 'commit', view: 0, sequence: 1, digest }],
   ['pbft', {}, 'client', { type: 'reply', view: 0, number: 1, tentative: false, results: [] }],
-])('%s %j: a %s drops a server message from a non-voting tab', async (protocol, options, instance, body) => {
-  const { sim, run, outsider } = await startWithOutsider(protocol, options);
-  const { host } = sim;
-  await sim.waitFor(host.quorate.pace.set(0.1));
-  host.quorate.trace();
-  sim.advance(500);
-  sendForgedMessage(outsider, host, run, body, instance);
-  const isDropped = (): boolean =>
-    host.quorate
-      .trace()
-      .some(
-        (event) => event.type === 'lost' && event.from === outsider.id && event.reason === 'unauthorised',
-      );
-  sim.advanceUntil(isDropped);
-  expect(isDropped()).toBe(true);
-});
+])(
+  '%s %j: a %s ignores a non-voting tab that poses as a protocol server',
+  async (protocol, options, instance, body) => {
+    const { sim, run, outsider } = await startWithOutsider(protocol, options);
+    const { host } = sim;
+    await sim.waitFor(host.quorate.pace.set(0.1));
+    host.quorate.trace();
+    sim.advance(500);
+    sendForgedMessage(outsider, host, run, body, instance);
+    const isDropped = (): boolean =>
+      host.quorate
+        .trace()
+        .some(
+          (event) => event.type === 'lost' && event.from === outsider.id && event.reason === 'unauthorised',
+        );
+    sim.advanceUntil(isDropped);
+    expect(isDropped()).toBe(true);
+  },
+);
 
-test('a server of one group cannot disturb another group', async () => {
+test("a voter in one group's cluster cannot disrupt another group's cluster", async () => {
   const sim = createSimulatedRoom(6, 1);
   const { host, tabs } = sim;
   const [ours, theirs] = [tabs.slice(0, 3), tabs.slice(3)];
@@ -156,7 +159,7 @@ test.each(listProtocolNames('log'))(
 );
 
 test.each(['anti-entropy', 'gossip'])(
-  'a student cannot forge the record of a linked tab through %s',
+  'a student cannot forge a connected tab’s entry in the member list through %s',
   (way) => {
     const sim = createSimulatedRoom(3, 1);
     const [host, ada, eve] = [sim.host, sim.tab(1), sim.tab(2)];
@@ -188,7 +191,7 @@ test.each(['anti-entropy', 'gossip'])(
   },
 );
 
-test('a non-voting tab cannot pause a run by falsely reporting the event that the run should pause at', async () => {
+test('a non-voting tab cannot pause a run by falsely reporting that a breakpoint was hit', async () => {
   const { sim, run, outsider } = await startWithOutsider('raft');
   const { host } = sim;
   host.room.change({ kind: 'pause', run, paused: false, until: 'commit', committed: 1_000 }, (error) =>

@@ -54,7 +54,7 @@ describe('removing a Byzantine behaviour', () => {
     expect(host.room.info().byzantineNodes.map(({ node }) => node)).toEqual([other.id]);
   });
 
-  test('a behaviour that was made public and then removed does not return when another one is added', async () => {
+  test('a removed behaviour that had been made public does not return when another one is added', async () => {
     const sim = createSimulatedRoom(4, 3);
     const { quorate } = sim.host;
     await sim.waitFor(quorate.start({ protocol: 'pbft' }));

@@ -36,7 +36,7 @@ describe('classroom scenarios', () => {
     });
   });
 
-  test('ZAB serves local reads at a partitioned non-voter, which is up to date again after a sync', async () => {
+  test('a partitioned ZAB non-voter still serves reads from its local state', async () => {
     const sim = createSimulatedRoom(5, 4);
     const { tabs, host } = sim;
     const voters = tabs.slice(0, 3).map(({ id }) => id);
@@ -159,7 +159,7 @@ describe('classroom scenarios', () => {
     sim.advanceUntil(() => waitForLeader(sim, tabs) === successor);
   });
 
-  test('the host can change the membership of a group that it is not in, and force its recovery after quorum loss', async () => {
+  test("the host can reconfigure and recover a group's cluster without being a member of it", async () => {
     const sim = createSimulatedRoom(6, 21);
     const { host, tabs } = sim;
     const members = tabsExcept(tabs, host).toReversed();
@@ -179,7 +179,7 @@ describe('classroom scenarios', () => {
     expect(host.quorate.safety()?.missing).toBe(0);
   });
 
-  test('rejects reconfiguration and leadership transfer from a student, and invalid arguments from the host', async () => {
+  test('rejects unauthorised or invalid requests to reconfigure or to transfer leadership', async () => {
     const sim = createSimulatedRoom(3, 5);
     const { host } = sim;
     const guest = sim.tab(1);
@@ -250,7 +250,7 @@ describe('classroom scenarios', () => {
     waitForDeliveries(sim, tabs, ['together', 'word 0', 'word 1', 'word 2', 'word 3', 'word 4']);
   });
 
-  test('a restarted node broadcasts with a new incarnation, receives missed messages and delivers no duplicates', async () => {
+  test('a node that restarts during a broadcast run delivers the messages that it missed, without duplicates', async () => {
     const sim = createSimulatedRoom(3, 8);
     const { host, tabs } = sim;
     const back = sim.tab(2);
@@ -267,7 +267,7 @@ describe('classroom scenarios', () => {
     sim.advanceUntil(() => getDeliveredMessages(back).join() === 'after,before,before,meanwhile');
   });
 
-  test('a partial mesh of ten tabs delivers all broadcasts despite losing the server, a link and three tabs', async () => {
+  test('ten partly connected tabs deliver all broadcasts despite losing the signaling server, a link and three tabs', async () => {
     const sim = createSimulatedRoom(10, 9, { maxFullMeshTabs: 4 });
     const { tabs, host, server, relay, network } = sim;
     const voting = tabs.slice(0, 3);

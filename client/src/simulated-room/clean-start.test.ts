@@ -32,7 +32,7 @@ async function expectWorkingRun(sim: SimulatedRoom): Promise<void> {
   waitForAgreement(sim, tabs);
 }
 
-test('a new run inherits no faults, crashes, pause, Byzantine behaviour, poll, request or data', async () => {
+test('a new run inherits no faults, data or other state from the previous run', async () => {
   const sim = createSimulatedRoom(4, 1);
   const { host, tabs } = sim;
   const { quorate } = host;
@@ -79,7 +79,7 @@ test('an unresponsive crashed non-voter does not prevent a run from starting', a
   warn.mockRestore();
 });
 
-test('a node that reaches a requested pause point just as the run stops is not paused in the next run', async () => {
+test('a breakpoint that is hit just as a run stops does not pause the next run', async () => {
   const sim = createSimulatedRoom(3, 3);
   const { host } = sim;
   await sim.waitFor(host.quorate.start({ protocol: 'raft' }));
@@ -93,7 +93,7 @@ test('a node that reaches a requested pause point just as the run stops is not p
   await expectWorkingRun(sim);
 });
 
-test('the run pauses at the requested event even if the first report of that event is lost', async () => {
+test('a run pauses at a breakpoint even if the first report of the hit is lost', async () => {
   const sim = createSimulatedRoom(3, 4);
   const { host, tabs } = sim;
   const voter = sim.tab(1);
@@ -111,7 +111,7 @@ test('the run pauses at the requested event even if the first report of that eve
 });
 
 test.each(['request', 'reply'])(
-  'a remote command completes even if its %s is first dropped because the link’s send queue is full',
+  'a command to another tab completes even if a full send queue drops its %s at first',
   async (lost) => {
     const sim = createSimulatedRoom(3, 5);
     const { host } = sim;

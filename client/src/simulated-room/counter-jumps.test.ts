@@ -27,8 +27,8 @@ async function start(protocol: string) {
 }
 
 /**
- * For each protocol, builds a message that raises the receiver's term, epoch or ballot to at most `to`.
- * `place` is the sender's index among the voters.
+ * For each protocol, builds a message that makes the receiver jump to the term, epoch or ballot `to`. Paxos
+ * rounds `to` down to a ballot owned by the sender, whose index among the voters is `place`.
  */
 const raising: { readonly [protocol: string]: (to: number, place: number) => unknown } = {
   raft: (term) => ({ type: 'requestVoteResponse', term, voteGranted: false }),

@@ -1,18 +1,18 @@
 import { majority } from '@quorate/shared/core';
 import { beforeEach, expect, test } from 'vitest';
 import {
-  applyNodeDown,
   applyTraceEvent,
   createPartitionFaults,
   emptyNarration,
   findCorrectPollChoice,
   type KnownByzantineNodes,
+  markNodeCrashed,
   type Narration,
   type PollTopic,
   type SuggestedPoll,
   suggestPolls,
 } from '../narration/index.js';
-import { findFirstDivergence, type NodeDigests, withDigests } from '../views/model/digests.js';
+import { addNodeDigests, findFirstDivergence, type NodeDigests } from '../views/model/digests.js';
 import { createLeaseBreakingClockFault } from '../views/model/node-faults.js';
 import { createSimulatedRoom, type SimulatedRoom } from './simulated-room.js';
 import { tabsExcept, waitForLeader } from './testing/room-helpers.js';
@@ -45,7 +45,7 @@ function currentNarration(sim: SimulatedRoom): Narration {
   const narration = host.quorate
     .room()
     .tabs.filter(({ nodeState: node }) => node === 'crashed')
-    .reduce((before, { id }) => applyNodeDown(before, id, { atMs: now, seenMs: now }), reported);
+    .reduce((before, { id }) => markNodeCrashed(before, id, { atMs: now, seenMs: now }), reported);
   narrationState = { narration, traced: host.quorate.status().traceCursor };
   return narration;
 }
@@ -62,7 +62,7 @@ function byzantineState({ host, tabs }: SimulatedRoom): KnownByzantineNodes {
     .trace()
     .reduce<NodeDigests>(
       (all, event) =>
-        event.type === 'applied' ? withDigests(all, event.node, [[event.last, event.digest]]) : all,
+        event.type === 'applied' ? addNodeDigests(all, event.node, [[event.last, event.digest]]) : all,
       new Map(),
     );
   const evidence = host.quorate.evidence();
@@ -285,7 +285,7 @@ test('two colluding replicas out of four make the correct PBFT replicas diverge'
   expect(actualAnswer(sim, question)).toBe('no');
 });
 
-test('ZAB does not elect a node that lacks a committed entry, and the class poll about the election shows that entry', async () => {
+test('ZAB does not elect a node that lacks a committed entry', async () => {
   const sim = createSimulatedRoom(5, 6);
   const { tabs, host } = sim;
   host.quorate.trace();
@@ -319,7 +319,7 @@ test.each([
   ['best-effort', 'no'],
   ['reliable', 'yes'],
 ])(
-  '%s broadcast: the class poll’s correct answer matches whether all nodes deliver a message whose sender crashed midway',
+  '%s broadcast: a class poll correctly resolves whether all nodes deliver after the sender crashes',
   async (protocol, expected) => {
     const sim = createSimulatedRoom(5, 4);
     const { tabs, host } = sim;

@@ -4,8 +4,8 @@ import type { DocumentChange } from '../room/document/changes.js';
 import { createSimulatedRoom } from './simulated-room.js';
 
 /**
- * Starts a run in which the student `eve` is not a voter. The returned `flood` sends the host `count` change
- * requests from her tab.
+ * Starts a run with a malicious student, `eve`, who is not a voter. Calling `flood(count)` makes her tab send
+ * the host that many requests to change the room's settings.
  */
 async function startRoom() {
   const sim = createSimulatedRoom(4, 1, { isFast: true });
@@ -25,7 +25,7 @@ async function startRoom() {
   return { sim, host, eve, run, flood };
 }
 
-test('the host can remove a student who floods it with changes', async () => {
+test('the host can remove a student who floods it with requests to change settings', async () => {
   const { sim, host, eve, flood } = await startRoom();
   await sim.waitFor(host.quorate.setStudentPermissions('everything'));
   const outcomes: string[] = [];
@@ -42,7 +42,7 @@ test('the host can remove a student who floods it with changes', async () => {
   expect(host.room.document?.removed).toEqual([eve.id]);
 });
 
-test('the host rate-limits the room document changes that a student requests for their own node', async () => {
+test('the host rate-limits a student’s requests to change the settings of the student’s own node', async () => {
   const { sim, host, eve, run, flood } = await startRoom();
   const { version } = host.quorate.room();
   flood({ kind: 'endByzantine', run, node: eve.id, strategies: ['silent'] }, 200);

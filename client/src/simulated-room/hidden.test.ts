@@ -8,7 +8,7 @@ const countRemoteEvents = (tab: VirtualTab): number =>
   tab.quorate.trace().filter(({ node }) => node !== tab.id).length;
 
 describe('trace subscriptions of a hidden page', () => {
-  test('a hidden page still learns who the leader is while receiving few events, and catches up on the trace when shown', async () => {
+  test('a hidden page receives few trace events, and catches up when it is shown', async () => {
     const sim = createSimulatedRoom(5, 12);
     const { tabs, host } = sim;
     const [visible, hidden] = [sim.tab(3), sim.tab(4)];
@@ -38,7 +38,7 @@ describe('trace subscriptions of a hidden page', () => {
   });
 });
 
-test('a page receives only its own node’s trace, except for a while after a script calls trace()', async () => {
+test('a page temporarily receives the other nodes’ traces after a script calls trace()', async () => {
   const sim = createSimulatedRoom(3, 1);
   const { telemetry } = sim.tab(2).room.trace;
   sim.tab(2).room.trace.setScope('own');

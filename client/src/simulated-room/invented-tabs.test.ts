@@ -21,7 +21,7 @@ function record(id: string, change: Partial<TabRecord>): TabRecord {
   };
 }
 
-/** Sends records of tabs that do not exist, and claims to be linked to them. */
+/** Makes `attacker` announce `count` tabs that do not exist, and claim to be connected to them. */
 function invent(attacker: VirtualTab, to: VirtualTab, count: number, answered = 0): void {
   const ids = Array.from({ length: count }, (_, i) => {
     const letters = [...String(i).padStart(3, '0')].map((digit) => 'abcdefghjk'.charAt(Number(digit)));
@@ -44,8 +44,8 @@ function roomOfThree() {
   return { sim, host: sim.host, ada: sim.tab(1), eve: sim.tab(2) };
 }
 
-describe.each(['online', 'offline'] as const)('with the server %s', (server) => {
-  test('the poll’s owner counts only answers that it has received, not those claimed by fake tab records', async () => {
+describe.each(['online', 'offline'] as const)('fake tabs while the signaling server is %s', (server) => {
+  test('a poll does not count answers that are attributed to fake tabs', async () => {
     const { sim, host, ada, eve } = roomOfThree();
     await sim.waitFor(host.quorate.polls.open({ topic: 'own', about: ['Lunch?'], choices: ['a', 'b'] }));
     sim.advance(1_000);
@@ -58,7 +58,7 @@ describe.each(['online', 'offline'] as const)('with the server %s', (server) => 
   });
 });
 
-test('fake tab records disappear everywhere once their sender is removed, even at a tab that was closed', async () => {
+test('fake tabs disappear from every member list once the tab that announced them is removed', async () => {
   const { sim, host, ada, eve } = roomOfThree();
   invent(eve, host, 20);
   sim.advanceUntil(() => idsAt(ada).length === 23);
@@ -69,7 +69,7 @@ test('fake tab records disappear everywhere once their sender is removed, even a
   for (const tab of [host, ada]) expect(idsAt(tab)).toEqual([host.id, ada.id]);
 });
 
-test('a tab that has missed a removal cannot reintroduce fake tab records', async () => {
+test('a tab that has missed the attacker’s removal cannot reintroduce the attacker’s fake tabs', async () => {
   const { sim, host, ada, eve } = roomOfThree();
   invent(eve, host, 20);
   sim.advance(100);
@@ -79,7 +79,7 @@ test('a tab that has missed a removal cannot reintroduce fake tab records', asyn
   expect(idsAt(host)).toHaveLength(2);
 });
 
-test('a late joiner regains the record of a real closed tab after another tab is removed', async () => {
+test('a late joiner still lists a real but closed tab after the host removes another tab', async () => {
   const sim = createSimulatedRoom(4, 1, { isFast: true });
   const [ada, eve, late] = [sim.tab(1), sim.tab(2), sim.tab(3)];
   for (const tab of [ada, late]) tab.close();
@@ -92,7 +92,7 @@ test('a late joiner regains the record of a real closed tab after another tab is
   expect(idsAt(late)).toContain(ada.id);
 });
 
-test('a roster full of fake tab records keeps real closed tabs and admits a new tab', () => {
+test('a member list full of fake tabs still admits a real tab', () => {
   const { sim, host, ada, eve } = roomOfThree();
   ada.close();
   sim.advance(15_000);
@@ -105,7 +105,7 @@ test('a roster full of fake tab records keeps real closed tabs and admits a new 
   expect(idsAt(host)).toEqual(expect.arrayContaining([ada.id, projector.id]));
 });
 
-test('a forged record of an unlinked tab is corrected through common neighbours', () => {
+test('a forged member list entry for an indirectly connected tab is corrected by shared neighbours', () => {
   const sim = createSimulatedRoom(10, 9, { maxFullMeshTabs: 4, isFast: true });
   sim.advance(30_000);
   const seenBy = ({ quorate }: VirtualTab, { id }: VirtualTab) =>

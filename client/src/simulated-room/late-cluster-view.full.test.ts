@@ -8,7 +8,7 @@ function committedTexts({ narration }: ViewState): readonly string[] {
   return [...narration.committed.values()].sort((a, b) => a.index - b.index).map(({ text }) => text);
 }
 
-test('a cluster view opened late in a long run matches one that was always open, while processing under half as many events', async () => {
+test('a cluster view opened late in a long run reaches the same state from under half of the events', async () => {
   const sim = createSimulatedRoom(5, 3);
   const { host, tabs } = sim;
   const [always, late] = [sim.tab(3), sim.tab(4)];

@@ -3,7 +3,7 @@ import { createSimulatedRoom } from './simulated-room.js';
 import { observeViewState, toComparableViewState } from './testing/cluster-view.js';
 import { tabsExcept, waitForLeader } from './testing/room-helpers.js';
 
-test('a cluster view that is opened late, hidden and shown again matches one that was always open', async () => {
+test('a cluster view that was opened late and hidden for a while matches one that was always visible', async () => {
   const sim = createSimulatedRoom(6, 3);
   const { tabs, host } = sim;
   const [always, late] = [sim.tab(3), sim.tab(4)];

@@ -5,8 +5,8 @@ import { getTabByIndex, tabsExcept, waitForLeader } from './testing/room-helpers
 const path = '/x';
 
 /**
- * Starts a slowed-down cluster whose leader holds a read lease while the value is "old". The leader's page
- * keeps running, but its links deliver nothing.
+ * Starts a slowed-down cluster, writes the value "old", and then cuts off the leader while it holds a read
+ * lease.
  */
 async function withSilentLeader(protocol: 'raft' | 'multi-paxos') {
   const sim = createSimulatedRoom(4, 1);
@@ -39,7 +39,7 @@ async function withSilentLeader(protocol: 'raft' | 'multi-paxos') {
 }
 
 test.each(['multi-paxos', 'raft'] as const)(
-  '%s: a partitioned leader does not serve a stale read under its lease when the rest of the cluster is sped up',
+  '%s: speeding up the cluster does not make a partitioned lease holder serve a stale read',
   async (protocol) => {
     const { sim, quorate, readAfterWrite } = await withSilentLeader(protocol);
     await sim.waitFor(quorate.pace.set(1));

@@ -32,7 +32,7 @@ test('appends numbers to names that look the same', () => {
   ]);
 });
 
-test('a name with a number appended stays valid, and keeps the number when it is shortened', () => {
+test('shortening a duplicate name preserves the number that was appended to it', () => {
   const long = 'x'.repeat(32);
   expect(unique(long, long).map(checkDisplayName)).toEqual([long, `${'x'.repeat(28)} (2)`]);
   expect(abbreviateNames(unique('Maximilian Alexandrov', 'Maximilian Alexandrov'))).toEqual([
@@ -78,7 +78,7 @@ test('refuses to rename a tab to a name that is in use', async () => {
   expect(namesAt(sim.host).get(sim.tab(2).id)).toBe('JUN');
 });
 
-test('a voter that rejoins as a new node, with a number appended to its name, is recognised as the same person', () => {
+test('a voter that rejoins as a new node is recognised by its name, despite the appended number', () => {
   const [self] = createSimulatedRoom(1, 1).host.quorate.room().tabs;
   if (self === undefined) throw new Error('the room is empty');
   const old = { ...self, id: 'old', name: 'Ada', presence: 'crashed' } as const;

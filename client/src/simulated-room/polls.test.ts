@@ -17,7 +17,7 @@ const errorCodeOf = (call: Promise<unknown>): Promise<unknown> =>
 
 const lunch = { topic: 'own', about: ['What is for lunch?'], choices: ['kimbap', 'tea'] };
 
-test('a poll reaches every tab, and only its owner sees the counts until the result is revealed', async () => {
+test('only the tab that opened a poll sees the answer counts before the result is revealed', async () => {
   const sim = createSimulatedRoom(5, 3);
   const { tabs, host } = sim;
   const [, ada, jun, minji] = tabs as [VirtualTab, VirtualTab, VirtualTab, VirtualTab];
@@ -110,7 +110,7 @@ test('poll answers survive a reload of both the host and the student', async () 
   sim.advanceUntil(() => tabs.every((tab) => currentPoll(tab).answered === 1));
 });
 
-test('during a poll, rejects crashes, resuming, invalid answers and host-only calls from students', async () => {
+test('rejects actions that are not allowed during a poll, such as crashing a node or resuming the run', async () => {
   const sim = createSimulatedRoom(3, 6);
   const { host } = sim;
   const ada = sim.tab(1);

@@ -19,7 +19,7 @@ test('only the host can set the preset messages, and an empty list is rejected',
   });
 });
 
-test('a non-voter sees every voter’s state, and how many tabs sent each value as their latest message', async () => {
+test('a non-voter sees a tally of the latest message that each tab has sent', async () => {
   const sim = createSimulatedRoom(5, 1);
   const { host, tabs } = sim;
   const voters = tabs.slice(0, 3).map(({ id }) => id);
@@ -41,7 +41,7 @@ test('a non-voter sees every voter’s state, and how many tabs sent each value 
   sim.advanceUntil(() => voters.every((id) => quorate.status().nodes[id]?.observation.leader));
 });
 
-test('a word that the host redacts stays redacted for all tabs, even after late joins and a host reload, until the host restores it', async () => {
+test('a word that the host redacts stays redacted in every tab until the host restores it', async () => {
   const sim = createSimulatedRoom(3, 1);
   const { host, tabs } = sim;
   const isHidden = (word: string) => tabs.every(({ room }) => room.info().hiddenWords.includes(word));
@@ -57,7 +57,7 @@ test('a word that the host redacts stays redacted for all tabs, even after late 
   sim.advanceUntil(() => late.room.info().hiddenWords.length === 0);
 });
 
-test('a redacted word that contains line breaks counts as one word, and a word with only punctuation cannot be redacted', async () => {
+test('redaction accepts a word that contains line breaks but rejects bare punctuation', async () => {
   const sim = createSimulatedRoom(2, 1);
   const { quorate } = sim.host;
   await sim.waitFor(quorate.hideWord('a\n\nthe'));

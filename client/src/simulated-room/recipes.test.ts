@@ -8,7 +8,7 @@ import { tabsExcept, waitForLeader } from './testing/room-helpers.js';
 import type { VirtualTab } from './virtual-tab.js';
 
 type HeldLock = { readonly path: string; readonly token: number; unlock(): Promise<CommandResult> };
-/** The coordination recipes in docs/api.md. */
+/** The example functions in docs/api.md that implement coordination, such as locks and barriers. */
 type Recipes = {
   lock(parent: string, name: string): Promise<HeldLock>;
   barrier(parent: string, count: number): Promise<void>;
@@ -51,13 +51,13 @@ async function startRoom(protocol: string, seed: number): Promise<SimulatedRoom>
 }
 
 /**
- * The protocols to test. By default these are Raft and PBFT, which cover both client implementations. The
- * others use Raft's client and run only in the full suite.
+ * The protocols to test. Raft and PBFT cover both client implementations, so the other protocols run only in
+ * the full suite.
  */
 const protocols = process.env['QUORATE_FULL'] === '1' ? listProtocolNames('log') : ['raft', 'pbft'];
 
 describe.each(protocols)('coordination recipes under %s', (protocol) => {
-  test('a lock is granted in request order, and released when its holder, the leader, closes its tab', async () => {
+  test('a lock passes to the next requester when the tab that holds it, the leader, closes', async () => {
     const sim = await startRoom(protocol, 1);
     const { tabs } = sim;
     const leader = waitForLeader(sim, tabs);
@@ -134,7 +134,7 @@ describe.each(protocols)('coordination recipes under %s', (protocol) => {
     await left;
   });
 
-  test('a frozen lock holder briefly assumes that it still holds the lock, but its successor has a higher fencing token', async () => {
+  test('a lock’s new holder has a higher fencing token than a frozen holder whose session expired', async () => {
     const sim = await startRoom(protocol, 6);
     const [frozen, next] = [sim.tab(2), sim.tab(3)];
     const [old, successor] = [
@@ -165,7 +165,7 @@ describe.each(protocols)('coordination recipes under %s', (protocol) => {
   });
 });
 
-test('a frozen lock holder that watches its lock entry is notified, once it resumes, that it has lost the lock', async () => {
+test('a frozen lock holder is notified on resuming that it has lost the lock', async () => {
   const sim = await startRoom('raft', 7);
   const [frozen, next] = [sim.tab(2), sim.tab(3)];
   const old = await sim.waitFor(loadRecipes(frozen).lock('/lock', 'old'));
@@ -205,7 +205,7 @@ test('a waiter does not acquire a held lock when the waiter ahead of it gives up
   expect(held).toEqual(['holder', 'last']);
 });
 
-test('no live session expires at 1/20 speed, where a round trip takes almost the session timeout', async () => {
+test('client sessions do not expire when the cluster is slowed to 1/20 speed', async () => {
   const sim = createSimulatedRoom(6, 1);
   const voters = sim.tabs.slice(0, 5).map(({ id }) => id);
   await sim.waitFor(sim.host.quorate.start({ protocol: 'multi-paxos', voters }));

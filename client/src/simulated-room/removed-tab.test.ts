@@ -11,7 +11,7 @@ async function start(protocol: string, count: number): Promise<SimulatedRoom> {
   return sim;
 }
 
-test('a removed tab’s message is left out of the counts of broadcast values until the tab is readmitted', async () => {
+test('a message from a removed tab is left out of the message tally until the tab is readmitted', async () => {
   const sim = await start('raft', 3);
   const { quorate } = sim.host;
   const eve = sim.tab(3);
@@ -42,7 +42,7 @@ test.each([
   ['raft', 3],
   ['pbft', 4],
 ])(
-  '%s: a removed tab loses its locks and its places in lock queues without waiting for its session to time out',
+  '%s: a removed tab loses its locks without waiting for its session to time out',
   async (protocol, count) => {
     const sim = await start(protocol, count);
     const { quorate } = sim.host;

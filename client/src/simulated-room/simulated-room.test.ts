@@ -70,7 +70,7 @@ describe('SimulatedRoom', () => {
     }
   });
 
-  test('runs a broadcast protocol in a room with more tabs than the voter limit', async () => {
+  test('runs a broadcast protocol on more tabs than a consensus protocol allows as voters', async () => {
     const sim = createSimulatedRoom(10, 1);
     await sim.waitFor(sim.host.quorate.start({ protocol: 'gossip' }));
     expect(sim.host.quorate.status().voters).toHaveLength(9);
@@ -78,7 +78,7 @@ describe('SimulatedRoom', () => {
     waitForDeliveries(sim, sim.tabs, ['hello']);
   });
 
-  test('reconnects tabs to a host that opens a second page while its first is frozen, even if signaling was turned off', async () => {
+  test('reconnects the tabs to a host who opens a second page because the first is frozen', async () => {
     const sim = createSimulatedRoom(2, 1);
     const [host, other] = [sim.host, sim.tab(1)];
     await sim.waitFor(host.quorate.stopSignaling());

@@ -3,7 +3,7 @@ import { deriveNodeId } from '@quorate/shared/wire';
 import { VirtualClock, VirtualNetwork, VirtualSignalingServer } from '../mesh/virtual-network.js';
 import { VirtualDisks } from '../node/virtual-disks.js';
 import { createFakeKeyPair } from '../node/virtual-ports.js';
-import { deriveHostKey } from '../room/index.js';
+import { getHostFingerprint } from '../room/index.js';
 import { SimulatedSignalingServer } from './virtual-server.js';
 import { type SimulationEnvironment, VirtualTab } from './virtual-tab.js';
 
@@ -53,7 +53,7 @@ export class SimulatedRoom {
       relay: this.relay,
       server: this.server,
       disks: new VirtualDisks(() => 0.5 + 2 * random()),
-      hostKey: deriveHostKey(deriveNodeId(hostPublicKey)),
+      hostKey: getHostFingerprint(deriveNodeId(hostPublicKey)),
     };
     this.tabs = names.map((name) => new VirtualTab(name, this.#world));
     this.tabs[0]?.createRoomDocument();

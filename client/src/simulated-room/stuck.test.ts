@@ -83,7 +83,7 @@ describe('losing the majority during joint consensus', () => {
     expect(await sim.waitFor(host.quorate.submit({ op: 'get', path: '/a' }))).toMatchObject({ value: 1 });
   });
 
-  test('reports that there is no majority, and keeps the data when the host forces a recovery from a surviving node', async () => {
+  test('keeps the data when the host forces a recovery from a surviving node', async () => {
     const { sim, host, left } = await startStuckReconfiguration(34);
     expect(getCommandWaitReason(host.quorate.status(), host.room.info().tabs)).toBe('no-majority');
     await sim.waitFor(host.quorate.unsafeRecovery());
@@ -124,7 +124,7 @@ describe('a removed tab', () => {
 });
 
 describe('a PBFT replica that was partitioned for a few seconds', () => {
-  test('is reported as waiting alone for a view change, and participates again in the next view', async () => {
+  test('waits alone for a view change, and rejoins the others in the next view', async () => {
     const sim = createSimulatedRoom(4, 36);
     const { host, tabs } = sim;
     await sim.waitFor(host.quorate.start({ protocol: 'pbft' }));
@@ -160,7 +160,7 @@ describe('a PBFT replica that was partitioned for a few seconds', () => {
 
 describe('voters that lose their browser storage', () => {
   test.each([1, 2])(
-    '%i of three voters rejoin as new nodes and regain their votes in one action',
+    '%i of three voters rejoin as new nodes, and the host restores their votes in one step',
     async (lost) => {
       const sim = createSimulatedRoom(3, 37);
       const { host, tabs } = sim;

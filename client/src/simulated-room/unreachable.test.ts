@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { SimulatedRoom, simulatedRoomCode } from './simulated-room.js';
 
-test('two tabs list each other as unreachable while the network blocks traffic between devices, until it allows a link', () => {
+test('two tabs list each other as unreachable while the network blocks traffic between them', () => {
   const sim = new SimulatedRoom(2, 3, { names: ['Kim', 'Ada'] });
   sim.network.isCut = () => true;
   const [host, ada] = [sim.host, sim.tab(1)];

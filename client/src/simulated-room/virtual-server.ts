@@ -23,8 +23,8 @@ export type VirtualServerConnection = {
 };
 
 /**
- * Simulates the signaling server's member list and availability. Signals are carried separately, by the
- * mesh's `VirtualSignalingServer`.
+ * Simulates the signaling server's member list and outages. It does not relay WebRTC offers and answers;
+ * `VirtualSignalingServer` does that.
  */
 export class SimulatedSignalingServer {
   readonly #clock: Scheduler;

@@ -1,5 +1,5 @@
 import { type NodeId, nextFloat, nextInt, type RandomState, seedRandom } from '@quorate/shared/core';
-import { deriveNodeId, encodeEvents, encodeEventsUncompressed } from '@quorate/shared/wire';
+import { deriveNodeId, encodeTraceEvents, encodeTraceEventsUncompressed } from '@quorate/shared/wire';
 import { type ConnectionEvents, createMesh, type Mesh, type MeshIdentityProvider } from '../mesh/index.js';
 import { createFakeSignature } from '../mesh/virtual-identity.js';
 import type {
@@ -14,7 +14,7 @@ import type { VirtualDisks } from '../node/virtual-disks.js';
 import { createFakeKeyPair, createFakeSignatureScheme } from '../node/virtual-ports.js';
 import { startVirtualWorker } from '../node/virtual-worker.js';
 import {
-  compareVersions,
+  compareDocumentVersions,
   createRoomDocument,
   emptyByzantineRecords,
   emptyStoredAnswers,
@@ -24,7 +24,7 @@ import {
   Room,
   type RoomDocumentVersion,
   type Signer,
-  signFirstVersion,
+  signFirstDocumentVersion,
   type TabRecord,
 } from '../room/index.js';
 import { SimulatedPageScheduler } from './page-scheduler.js';
@@ -33,7 +33,7 @@ import type { SimulatedSignalingServer, VirtualServerConnection } from './virtua
 const noSecrets = { byzantine: emptyByzantineRecords, answers: emptyStoredAnswers };
 /**
  * Maximum time that a page takes, after it is unfrozen, to notice that another page has taken over its node.
- * It equals the renewal interval of the identity's lease.
+ * A page checks this whenever it renews its lease on the node's identity.
  */
 const takeoverDetectionMs = 2_000;
 /** Time allowed for a superseded page to shut down and close its connections. */
@@ -160,7 +160,7 @@ export class VirtualTab {
       sign: (bytes, done) => done(createFakeSignature(publicKey, bytes)),
     };
     const { code, clock } = this.#environment;
-    signFirstVersion(signer, createRoomDocument(code, this.id, clock.dateMs()), (version) => {
+    signFirstDocumentVersion(signer, createRoomDocument(code, this.id, clock.dateMs()), (version) => {
       this.#version = version;
     });
   }
@@ -242,8 +242,8 @@ export class VirtualTab {
   }
 
   /**
-   * Opens the room in a second page while the current page is frozen. Over plain HTTP the frozen page's lease
-   * expires, and the new page takes over the node.
+   * Opens the room in a second page while the current page is frozen. The frozen page cannot renew its lease
+   * on the node's identity, so the new page takes over the node.
    */
   takeOverFrozenPage(): void {
     if (!this.isFrozen) return;
@@ -255,8 +255,8 @@ export class VirtualTab {
   }
 
   /**
-   * True if an old page of this tab, whose node another page has taken over, still runs that node or has live
-   * connections after its time to shut down.
+   * True if a page that a newer page has replaced failed to shut down in time, and so still runs the node or
+   * has open connections.
    */
   get hasDuplicateNode(): boolean {
     if (this.#previousPage === null || this.#environment.clock.now() - this.#haltedAtMs < shutdownGraceMs)
@@ -394,7 +394,7 @@ export class VirtualTab {
         }
         // Never overwrite a newer version, which another page may have stored. The production storage behaves
         // the same way.
-        if (this.#version !== null && compareVersions(this.#version, version) > 0)
+        if (this.#version !== null && compareDocumentVersions(this.#version, version) > 0)
           return scheduler.soon(() => done(null));
         this.#version = version;
         this.#tabs = tabs;
@@ -433,7 +433,7 @@ export class VirtualTab {
 
   #createNodeHandle(scheduler: SimulatedPageScheduler, listener: NodeListener): NodeHandle {
     const { code, disks, isFast } = this.#environment;
-    const encode = isFast === true ? encodeEventsUncompressed : encodeEvents;
+    const encode = isFast === true ? encodeTraceEventsUncompressed : encodeTraceEvents;
     return new NodeHandle({
       self: this.id,
       room: code,

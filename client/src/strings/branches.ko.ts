@@ -1,5 +1,5 @@
 import type { branchesEn } from './branches.en.js';
-import { josa } from './josa.js';
+import { appendKoreanParticle } from './josa.js';
 
 /** Korean text for playground branches, undo and links that replay a run. */
 export const branchesKo: typeof branchesEn = {
@@ -15,21 +15,21 @@ export const branchesKo: typeof branchesEn = {
   leftOut: (what) => `제외: ${what}`,
   goBackFirst: '먼저 이전 이벤트로 돌아가세요.',
   comparison: {
-    same: (branch) => `${josa(`“${branch}”`, '과/와')} 아직 차이가 없습니다.`,
-    first: (branch) => `${josa(`“${branch}”`, '과/와')} 처음 달라진 지점입니다.`,
+    same: (branch) => `${appendKoreanParticle(`“${branch}”`, '과/와')} 아직 차이가 없습니다.`,
+    first: (branch) => `${appendKoreanParticle(`“${branch}”`, '과/와')} 처음 달라진 지점입니다.`,
     other: (here, there) => `이 분기: ${here}. 다른 분기: ${there}.`,
     onlyHere: (here) => `이 분기: ${here}. 다른 분기에서는 그때까지 없었던 일입니다.`,
     beyond: (here) => `이 분기: ${here}. 다른 분기는 아직 여기까지 진행되지 않았습니다.`,
     onlyThere: (there) => `다른 분기: ${there}. 이 분기에서는 일어나지 않았습니다.`,
-    otherRun: (branch) => `${josa(`“${branch}”`, '은/는')} 다른 실행입니다.`,
-    notPlayed: (branch) => `비교하려면 ${josa(`“${branch}”`, '을/를')} 한 번 여세요.`,
+    otherRun: (branch) => `${appendKoreanParticle(`“${branch}”`, '은/는')} 다른 실행입니다.`,
+    notPlayed: (branch) => `비교하려면 ${appendKoreanParticle(`“${branch}”`, '을/를')} 한 번 여세요.`,
     committed: (word) => `“${word}” 커밋됨`,
     broadcast: (word) => `“${word}” 브로드캐스트됨`,
     anotherCommand: '다른 명령',
   },
   message: {
     press: '메시지를 누르면 유실·전달 가능',
-    between: (message, from, to) => `${josa(from, '이/가')} ${to}에게 보낸 ${message}`,
+    between: (message, from, to) => `${appendKoreanParticle(from, '이/가')} ${to}에게 보낸 ${message}`,
     lose: '유실시키기',
     deliver: '지금 전달',
   },
@@ -54,8 +54,9 @@ export const branchesKo: typeof branchesEn = {
     crash: (name) => `${name} 다운`,
     restart: (name) => `${name} 재시작`,
     message: '메시지',
-    deliver: (message, from, to) => `${josa(from, '이/가')} ${to}에게 보낸 ${message} 먼저 전달`,
-    lose: (message, from, to) => `${josa(from, '이/가')} ${to}에게 보낸 ${message} 유실`,
+    deliver: (message, from, to) =>
+      `${appendKoreanParticle(from, '이/가')} ${to}에게 보낸 ${message} 먼저 전달`,
+    lose: (message, from, to) => `${appendKoreanParticle(from, '이/가')} ${to}에게 보낸 ${message} 유실`,
     fire: (name) => `${name}의 타이머 먼저 만료`,
     byzantine: '노드 하나에 비잔틴 장애',
     leads: (name) => `${name}에게 리더십 이양`,

@@ -1,8 +1,8 @@
 import { formatCount, formatNumber, pluralize } from './sentence.js';
 
 /**
- * English text that describes the progress of a broadcast. Names and messages in the arguments are already
- * formatted for display by `isolated` or `quoted`.
+ * English text that describes the progress of a broadcast. Callers pass names and messages already formatted
+ * for display.
  */
 export const broadcastNarrationEn = {
   /** Short label for the timeline. */

@@ -3,10 +3,7 @@ import { formatCount } from './sentence.js';
 /** English text for Byzantine behaviours and the controls that enable and reveal them. */
 export const byzantineEn = {
   own: 'Become Byzantine…',
-  /**
-   * Text for the host's buttons that start scripted Byzantine attacks. Only the selected nodes' own tabs show
-   * that they are Byzantine.
-   */
+  /** Labels of the host's buttons that start scripted Byzantine attacks. */
   scenarios: {
     equivocation: 'Secret Byzantine node',
     silent: 'Secret silent node',
@@ -43,8 +40,8 @@ export const byzantineEn = {
     random: { name: 'Random', text: 'Picks a different behaviour for each message.' },
   },
   /**
-   * Descriptions that replace those in `strategies` under broadcast protocols, which have no ordering or
-   * votes.
+   * Descriptions of the Byzantine behaviours under broadcast protocols. They override the general
+   * descriptions in `strategies`.
    */
   broadcasts: {
     equivocating: 'Sends half of the nodes different content for the same broadcast.',
@@ -53,7 +50,10 @@ export const byzantineEn = {
     'forge-votes': 'Also broadcasts in every other node’s name.',
     'corrupt-checkpoint': 'Claims to have more messages than it does.',
   } as { readonly [strategy: string]: string },
-  /** Descriptions that replace those in `strategies` under single-decree Paxos. */
+  /**
+   * Descriptions of the Byzantine behaviours under single-decree Paxos. They override the general
+   * descriptions in `strategies`.
+   */
   decisions: {
     equivocating: 'Proposes, or claims to accept, a different value for half of the nodes.',
     'corrupt-digest': 'Corrupts values and hides what it has accepted.',
@@ -74,7 +74,10 @@ export const byzantineEn = {
   revealed: 'This is visible to everyone.',
   ended: (how: string) =>
     `This node was Byzantine (${how}) and now follows the protocol. It stays marked until the run ends.`,
-  /** Shown when there is evidence against a node, but this tab does not know the node's behaviour. */
+  /**
+   * Shown when signatures prove that a node has equivocated, but its current Byzantine behaviour has not been
+   * revealed.
+   */
   proved:
     'This node’s signatures prove that it equivocated. Press Reveal to ask its tab what it is doing now.',
   contradicted:

@@ -10,8 +10,8 @@ export type ChallengeText = {
   readonly now: (cast: readonly string[]) => string;
   readonly moves: { readonly [move: string]: (cast: readonly string[]) => string };
   /**
-   * The explanation of each way in which an attempt at the challenge can end. `others` holds the names of the
-   * other nodes that caused that result.
+   * Explains each possible result of an attempt at the challenge. `others` holds the names of any other nodes
+   * that the explanation mentions.
    */
   readonly reasons: {
     readonly [reason: string]: (cast: readonly string[], others: readonly string[]) => string;

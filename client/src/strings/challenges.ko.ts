@@ -1,5 +1,5 @@
 import type { challengesEn } from './challenges.en.js';
-import { josa } from './josa.js';
+import { appendKoreanParticle } from './josa.js';
 
 /** Korean text for the challenges, in which the learner must reach a goal in a simulated cluster. */
 export const challengesKo: typeof challengesEn = {
@@ -70,38 +70,40 @@ export const challengesKo: typeof challengesEn = {
       goal: ([who = '']) =>
         `${who}의 “hello”가 일부 노드에만 전달되고, 나머지에는 끝내 전달되지 않게 하세요.`,
       now: ([who = '']) =>
-        `최선 노력(best-effort) 브로드캐스트: ${josa(who, '이/가')} 모든 노드에 직접 보내고, 받은 노드는 중계하지 않습니다.`,
+        `최선 노력(best-effort) 브로드캐스트: ${appendKoreanParticle(who, '이/가')} 모든 노드에 직접 보내고, 받은 노드는 중계하지 않습니다.`,
       moves: {
-        cutHalf: ([who = '']) => `${josa(who, '과/와')} 노드 절반 사이의 링크 끊기`,
+        cutHalf: ([who = '']) => `${appendKoreanParticle(who, '과/와')} 노드 절반 사이의 링크 끊기`,
         broadcast: ([who = '']) => `${who} 노드에서 “hello” 브로드캐스트`,
         crash: ([who = '']) => `${who} 다운시키기`,
         heal: () => '네트워크 복구',
       },
       reasons: {
         allDelivered: ([who = '']) =>
-          `모든 노드에 전달되었습니다. ${josa(who, '이/가')} 동작 중이었고 모두와 통신할 수 있었습니다.`,
+          `모든 노드에 전달되었습니다. ${appendKoreanParticle(who, '이/가')} 동작 중이었고 모두와 통신할 수 있었습니다.`,
         willRetransmit: ([who = '']) =>
-          `받지 못한 노드가 있지만, ${josa(who, '이/가')} 동작 중이라 연결되는 대로 재전송합니다.`,
-        noneDelivered: ([who = '']) => `${josa(who, '은/는')} 어느 노드에도 보내지 못하고 다운되었습니다.`,
+          `받지 못한 노드가 있지만, ${appendKoreanParticle(who, '이/가')} 동작 중이라 연결되는 대로 재전송합니다.`,
+        noneDelivered: ([who = '']) =>
+          `${appendKoreanParticle(who, '은/는')} 어느 노드에도 보내지 못하고 다운되었습니다.`,
         senderCrashed: ([who = '']) =>
           `나머지에 보낼 수 있는 노드는 ${who}뿐이었습니다. 최선 노력 브로드캐스트는 송신자가 정상일 때만 전달을 보장합니다.`,
       },
-      hint: ([who = '']) => `${josa(who, '이/가')} 동작하는 한, 끊겼던 노드에도 나중에 재전송합니다.`,
+      hint: ([who = '']) =>
+        `${appendKoreanParticle(who, '이/가')} 동작하는 한, 끊겼던 노드에도 나중에 재전송합니다.`,
     },
     underdogElection: {
-      goal: ([who = '']) => `${josa(who, '이/가')} 리더로 선출되게 하세요.`,
+      goal: ([who = '']) => `${appendKoreanParticle(who, '이/가')} 리더로 선출되게 하세요.`,
       now: ([who = '', rival = '']) =>
-        `Raft: 리더가 다운되었고, ${josa(rival, '이/가')} 곧 후보가 됩니다. ${josa(who, '은/는')} 선거 타임아웃이 가장 길고 링크도 느립니다.`,
+        `Raft: 리더가 다운되었고, ${appendKoreanParticle(rival, '이/가')} 곧 후보가 됩니다. ${appendKoreanParticle(who, '은/는')} 선거 타임아웃이 가장 길고 링크도 느립니다.`,
       moves: {
-        timeOut: ([who = '']) => `${josa(who, '을/를')} 지금 후보로 만들기`,
+        timeOut: ([who = '']) => `${appendKoreanParticle(who, '을/를')} 지금 후보로 만들기`,
         slowRival: ([, rival = '']) => `${rival}의 메시지 지연시키기`,
         resume: () => '재개',
       },
       reasons: {
         tookVote: (_, [winner = '', voter = '']) =>
-          `${josa(winner, '이/가')} ${voter}의 표를 먼저 얻어 정족수를 채웠습니다.`,
+          `${appendKoreanParticle(winner, '이/가')} ${voter}의 표를 먼저 얻어 정족수를 채웠습니다.`,
         requestArrivedFirst: (_, [winner = '', voter = '']) =>
-          `${josa(voter, '은/는')} ${winner}의 RequestVote를 먼저 받았고, 표는 임기마다 하나뿐입니다. 그 표로 정족수를 채웠습니다.`,
+          `${appendKoreanParticle(voter, '은/는')} ${winner}의 RequestVote를 먼저 받았고, 표는 임기마다 하나뿐입니다. 그 표로 정족수를 채웠습니다.`,
       },
       hint: () => 'RequestVote를 먼저 보낸 쪽이 아니라 먼저 도착한 쪽이 표를 얻습니다.',
     },
@@ -109,14 +111,14 @@ export const challengesKo: typeof challengesEn = {
       goal: () => '어느 후보도 선출되지 않는 표 분산(split vote)을 일으키세요.',
       now: () => 'Raft: 리더가 다운되었습니다. 먼저 타임아웃된 노드가 후보가 되어 투표를 요청합니다.',
       moves: {
-        firstTimesOut: ([a = '']) => `${josa(a, '을/를')} 지금 후보로 만들기`,
-        otherTimesOut: ([, b = '']) => `${josa(b, '을/를')} 지금 후보로 만들기`,
+        firstTimesOut: ([a = '']) => `${appendKoreanParticle(a, '을/를')} 지금 후보로 만들기`,
+        otherTimesOut: ([, b = '']) => `${appendKoreanParticle(b, '을/를')} 지금 후보로 만들기`,
         delayCrosswise: ([a = '', b = '', c = '', d = '']) => `${a}→${c}, ${b}→${d} 메시지 지연시키기`,
         resume: () => '재개',
       },
       reasons: {
         tookVote: (_, [winner = '', voter = '']) =>
-          `${josa(winner, '이/가')} ${voter}의 표를 먼저 얻어 정족수를 채웠습니다.`,
+          `${appendKoreanParticle(winner, '이/가')} ${voter}의 표를 먼저 얻어 정족수를 채웠습니다.`,
         votesSplit: () => '두 후보가 두 표씩 얻었습니다. 정족수는 5표 중 3표입니다.',
       },
       hint: () =>
@@ -126,7 +128,7 @@ export const challengesKo: typeof challengesEn = {
       goal: ([who = '']) =>
         `${who}의 “pizza”를 모든 로그에서 사라지게 하세요. 마지막에는 노드 5개가 모두 동작해야 합니다.`,
       now: ([who = '']) =>
-        `Raft: 리더 ${josa(who, '이/가')} “pizza”를 로그에 추가했습니다. AppendEntries는 아직 전송 중입니다.`,
+        `Raft: 리더 ${appendKoreanParticle(who, '이/가')} “pizza”를 로그에 추가했습니다. AppendEntries는 아직 전송 중입니다.`,
       moves: {
         isolate: ([who = '']) => `${who} 고립시키기`,
         crash: ([who = '']) => `${who} 다운시키기`,
@@ -138,12 +140,13 @@ export const challengesKo: typeof challengesEn = {
         retried: ([who = '']) => `${who}의 클라이언트가 새 리더에게 다시 보낸 “pizza”가 커밋되었습니다.`,
         overwritten: ([who = '']) => `${who}의 로그에만 있던 커밋 전 엔트리여서 새 리더가 덮어썼습니다.`,
       },
-      hint: ([who = '']) => `${josa(who, '이/가')} 동작하는 한 클라이언트가 “pizza”를 다시 보냅니다.`,
+      hint: ([who = '']) =>
+        `${appendKoreanParticle(who, '이/가')} 동작하는 한 클라이언트가 “pizza”를 다시 보냅니다.`,
     },
     rescuedEntry: {
       goal: ([who = '']) => `${who}의 “pizza”가 커밋되게 하세요.`,
       now: ([who = '']) =>
-        `ZAB: 리더 ${josa(who, '이/가')} “pizza”를 기록했지만 복제하기 전에 고립되고 다운되었습니다. 나머지는 이 엔트리 없이 새 에포크를 시작하려 합니다.`,
+        `ZAB: 리더 ${appendKoreanParticle(who, '이/가')} “pizza”를 기록했지만 복제하기 전에 고립되고 다운되었습니다. 나머지는 이 엔트리 없이 새 에포크를 시작하려 합니다.`,
       moves: {
         restart: ([who = '']) => `${who} 재시작`,
         isolateOne: ([, one = '']) => `${one} 고립시키기`,
@@ -152,16 +155,16 @@ export const challengesKo: typeof challengesEn = {
       },
       reasons: {
         newEpoch: (_, [winner = '']) =>
-          `${josa(winner, '이/가')} 먼저 정족수를 채워 “pizza” 없이 새 에포크를 시작했습니다.`,
+          `${appendKoreanParticle(winner, '이/가')} 먼저 정족수를 채워 “pizza” 없이 새 에포크를 시작했습니다.`,
         newestHistory: ([who = '']) =>
-          `${josa(who, '이/가')} 늦지 않게 재시작했습니다. zxid가 가장 최신인 노드가 리더로 선출됩니다.`,
+          `${appendKoreanParticle(who, '이/가')} 늦지 않게 재시작했습니다. zxid가 가장 최신인 노드가 리더로 선출됩니다.`,
       },
       hint: () => '새 에포크를 시작하려면 정족수(5개 중 3개)가 필요합니다.',
     },
     adoptedValue: {
       goal: () => '“red”가 선택되게 하세요.',
       now: ([holder = '', , , , asker = '']) =>
-        `Paxos: “red”를 수락한 노드는 ${josa(asker, '과/와')} ${holder}뿐인데, 둘 다 고립된 채 다운되었습니다. 네트워크를 복구해도 ${holder}의 응답이 가장 늦게 도착합니다.`,
+        `Paxos: “red”를 수락한 노드는 ${appendKoreanParticle(asker, '과/와')} ${holder}뿐인데, 둘 다 고립된 채 다운되었습니다. 네트워크를 복구해도 ${holder}의 응답이 가장 늦게 도착합니다.`,
       moves: {
         proposeBlue: ([, one = '']) => `${one} 노드에서 “blue” 제안`,
         restart: ([holder = '']) => `${holder} 재시작`,
@@ -172,14 +175,15 @@ export const challengesKo: typeof challengesEn = {
         noQuorum: () =>
           '아직 약속을 정족수(3개)만큼 받은 제안자가 없습니다. 다운되거나 고립된 노드가 너무 많습니다.',
         free: ([holder = ''], [who = '']) =>
-          `${josa(who, '은/는')} ${holder} 없이 약속 3개를 받아 자기 값을 제안할 수 있었습니다.`,
+          `${appendKoreanParticle(who, '은/는')} ${holder} 없이 약속 3개를 받아 자기 값을 제안할 수 있었습니다.`,
         bound: ([holder = ''], [who = '']) =>
           `${who}에게 필요했던 ${holder}의 약속에 “red”가 담겨 있었습니다. 그러면 2단계에서 그 값을 제안해야 합니다.`,
       },
       hint: ([holder = '']) => `1단계에는 약속 3개가 필요합니다. 그중 하나가 ${holder}의 약속이어야 합니다.`,
     },
     primaryRotation: {
-      goal: ([, , , last = '']) => `${josa(last, '이/가')} 프라이머리일 때 “tea”가 커밋되게 하세요.`,
+      goal: ([, , , last = '']) =>
+        `${appendKoreanParticle(last, '이/가')} 프라이머리일 때 “tea”가 커밋되게 하세요.`,
       now: (cast) =>
         `PBFT: 프라이머리는 ${cast.join(', ')} 순으로 바뀝니다. 레플리카 4개는 장애 하나를 견딥니다.`,
       moves: {
@@ -191,17 +195,18 @@ export const challengesKo: typeof challengesEn = {
         noTimeoutYet: () => '대기 중인 요청이 타임아웃되어야 뷰 변경(view change)이 시작됩니다.',
         toleratesOne: () => '4개 중 하나가 다운되었고, 남은 3개가 딱 정족수입니다.',
         otherPrimary: ([, , , last = '']) =>
-          `“tea”가 커밋되었지만, 그때 프라이머리는 ${josa(last, '이/가')} 아니었습니다.`,
+          `“tea”가 커밋되었지만, 그때 프라이머리는 ${appendKoreanParticle(last, '이/가')} 아니었습니다.`,
         twoAreDown: () => '4개 중 2개가 다운되어 정족수 미달로 커밋할 수 없습니다.',
         rotated: ([, , , last = '']) =>
-          `${josa(last, '은/는')} 선출된 것이 아닙니다. 뷰 변경 때마다 다음 레플리카가 프라이머리가 됩니다.`,
+          `${appendKoreanParticle(last, '은/는')} 선출된 것이 아닙니다. 뷰 변경 때마다 다음 레플리카가 프라이머리가 됩니다.`,
       },
       hint: () => '다음 프라이머리를 다운시키기 전에 다운된 노드를 재시작하세요.',
     },
     staleRead: {
-      goal: ([who = '']) => `점심으로 “bulgogi”가 선택된 뒤에도 ${josa(who, '이/가')} “pizza”를 읽게 하세요.`,
+      goal: ([who = '']) =>
+        `점심으로 “bulgogi”가 선택된 뒤에도 ${appendKoreanParticle(who, '이/가')} “pizza”를 읽게 하세요.`,
       now: ([who = '']) =>
-        `Multi-Paxos: 리더 ${josa(who, '은/는')} 리스(lease)가 만료될 때까지 정족수 확인 없이 읽기에 응답합니다.`,
+        `Multi-Paxos: 리더 ${appendKoreanParticle(who, '은/는')} 리스(lease)가 만료될 때까지 정족수 확인 없이 읽기에 응답합니다.`,
       moves: {
         slowClock: ([who = '']) => `${who}의 시계 늦추기`,
         isolate: ([who = '']) => `${who} 고립시키기`,
@@ -209,49 +214,53 @@ export const challengesKo: typeof challengesEn = {
         read: ([who = '']) => `${who} 노드에서 점심 읽기`,
       },
       reasons: {
-        noReply: ([who = '']) => `응답이 없습니다. ${josa(who, '은/는')} 리스가 만료된 것을 압니다.`,
+        noReply: ([who = '']) =>
+          `응답이 없습니다. ${appendKoreanParticle(who, '은/는')} 리스가 만료된 것을 압니다.`,
         readBeforeWrite: ([who = '']) =>
-          `${josa(who, '은/는')} “pizza”를 읽었지만, 그때는 “bulgogi”가 아직 선택되지 않았습니다.`,
-        freshRead: ([who = '']) => `${josa(who, '은/는')} 최신 값인 “bulgogi”를 읽었습니다.`,
+          `${appendKoreanParticle(who, '은/는')} “pizza”를 읽었지만, 그때는 “bulgogi”가 아직 선택되지 않았습니다.`,
+        freshRead: ([who = '']) => `${appendKoreanParticle(who, '은/는')} 최신 값인 “bulgogi”를 읽었습니다.`,
         leaseAssumed: ([who = '']) =>
-          `${josa(who, '은/는')} 오래된 값 “pizza”를 읽었습니다. 느린 시계로는 리스가 아직 유효했습니다. 리스는 시계 오차가 작아야 안전합니다.`,
+          `${appendKoreanParticle(who, '은/는')} 오래된 값 “pizza”를 읽었습니다. 느린 시계로는 리스가 아직 유효했습니다. 리스는 시계 오차가 작아야 안전합니다.`,
       },
-      hint: ([who = '']) => `${josa(who, '은/는')} 자기 시계로 리스 만료를 판단합니다.`,
+      hint: ([who = '']) => `${appendKoreanParticle(who, '은/는')} 자기 시계로 리스 만료를 판단합니다.`,
     },
     figureEight: {
       goal: () => '노드 5개 중 3개가 “pizza”를 저장했습니다. 그 인덱스에 다른 엔트리가 커밋되게 하세요.',
       now: ([leader = '', last = '']) =>
-        `Raft: 다시 리더가 된 ${josa(leader, '이/가')} 이전 임기의 “pizza”를 복제하고 있습니다. 다운된 ${last}에게는 더 높은 임기의 엔트리가 있습니다.`,
+        `Raft: 다시 리더가 된 ${appendKoreanParticle(leader, '이/가')} 이전 임기의 “pizza”를 복제하고 있습니다. 다운된 ${last}에게는 더 높은 임기의 엔트리가 있습니다.`,
       moves: {
         crash: ([leader = '']) => `${leader} 다운시키기`,
         restart: ([, last = '']) => `${last} 재시작`,
-        lastTimesOut: ([, last = '']) => `${josa(last, '을/를')} 지금 후보로 만들기`,
-        otherTimesOut: ([, , other = '']) => `${josa(other, '을/를')} 지금 후보로 만들기`,
+        lastTimesOut: ([, last = '']) => `${appendKoreanParticle(last, '을/를')} 지금 후보로 만들기`,
+        otherTimesOut: ([, , other = '']) => `${appendKoreanParticle(other, '을/를')} 지금 후보로 만들기`,
       },
       reasons: {
         committed: () => '“pizza”가 커밋되었습니다. 커밋된 엔트리는 사라지지 않습니다.',
         hasVoted: (_, [voter = '']) =>
-          `${josa(voter, '은/는')} 이번 임기에 이미 투표했습니다. 다시 타임아웃되면 새 임기가 시작됩니다.`,
+          `${appendKoreanParticle(voter, '은/는')} 이번 임기에 이미 투표했습니다. 다시 타임아웃되면 새 임기가 시작됩니다.`,
         newerTerm: ([, last = '']) =>
-          `${josa(last, '은/는')} 마지막 엔트리의 임기가 더 높아 리더로 선출되었습니다. 이전 임기의 엔트리는 과반수가 저장했다는 것만으로는 커밋되지 않습니다(Raft 논문 그림 8).`,
+          `${appendKoreanParticle(last, '은/는')} 마지막 엔트리의 임기가 더 높아 리더로 선출되었습니다. 이전 임기의 엔트리는 과반수가 저장했다는 것만으로는 커밋되지 않습니다(Raft 논문 그림 8).`,
       },
       hint: ([leader = '']) =>
         `${leader}의 새 임기 엔트리가 정족수만큼 복제되면 “pizza”도 커밋됩니다. 그 엔트리가 지금 전송 중입니다.`,
     },
     pbftDivergence: {
       goal: ([, , one = '', two = '']) =>
-        `정상 레플리카인 ${josa(one, '과/와')} ${josa(two, '이/가')} 서로 다른 명령을 커밋하게 하세요.`,
+        `정상 레플리카인 ${appendKoreanParticle(one, '과/와')} ${appendKoreanParticle(two, '이/가')} 서로 다른 명령을 커밋하게 하세요.`,
       now: ([leader = '', other = '']) =>
-        `PBFT: 프라이머리는 ${leader}이고, ${josa(other, '은/는')} 다운되어 있습니다. 레플리카 4개(3f + 1)는 다운되거나 비잔틴인 노드를 f = 1개까지 견딥니다.`,
+        `PBFT: 프라이머리는 ${leader}이고, ${appendKoreanParticle(other, '은/는')} 다운되어 있습니다. 레플리카 4개(3f + 1)는 다운되거나 비잔틴인 노드를 f = 1개까지 견딥니다.`,
       moves: {
-        leaderEquivocates: ([leader = '']) => `${josa(leader, '이/가')} 노드마다 다른 값 보내기`,
-        otherEquivocates: ([, other = '']) => `${josa(other, '이/가')} 노드마다 다른 값 보내기`,
+        leaderEquivocates: ([leader = '']) =>
+          `${appendKoreanParticle(leader, '이/가')} 노드마다 다른 값 보내기`,
+        otherEquivocates: ([, other = '']) =>
+          `${appendKoreanParticle(other, '이/가')} 노드마다 다른 값 보내기`,
         restart: ([, other = '']) => `${other} 재시작`,
         submitTwo: ([, , one = '', two = '']) =>
-          `${josa(one, '은/는')} “tea”, ${josa(two, '은/는')} “pizza” 보내기`,
+          `${appendKoreanParticle(one, '은/는')} “tea”, ${appendKoreanParticle(two, '은/는')} “pizza” 보내기`,
       },
       reasons: {
-        isDown: ([, other = '']) => `${josa(other, '은/는')} 다운되어 메시지를 보낼 수 없습니다.`,
+        isDown: ([, other = '']) =>
+          `${appendKoreanParticle(other, '은/는')} 다운되어 메시지를 보낼 수 없습니다.`,
         noByzantine: () => '비잔틴 노드가 없어 레플리카의 결과가 모두 일치합니다.',
         oneByzantine: () =>
           '비잔틴 노드가 하나뿐입니다. 어느 순서든 3표가 필요한데, 두 정족수에는 공통된 정상 레플리카가 반드시 있습니다.',
@@ -259,7 +268,7 @@ export const challengesKo: typeof challengesEn = {
         isBehind: ([, , one = '', two = '']) =>
           `이제 비잔틴 노드가 둘이지만, ${one}, ${two} 중 하나가 앞선 명령을 받지 못해 따라잡기 전에는 새 명령을 실행하지 못합니다.`,
         diverged: ([, , one = '', two = '']) =>
-          `비잔틴 노드 둘이 두 순서에 모두 찬성해서 ${josa(one, '과/와')} ${josa(two, '이/가')} 각각 정족수인 3표를 모았습니다.`,
+          `비잔틴 노드 둘이 두 순서에 모두 찬성해서 ${appendKoreanParticle(one, '과/와')} ${appendKoreanParticle(two, '이/가')} 각각 정족수인 3표를 모았습니다.`,
       },
       hint: () =>
         '비잔틴 노드가 f + 1 = 2개 필요하고, 둘 다 동작해야 합니다. 다운된 노드는 비잔틴으로 만들 수 없습니다.',

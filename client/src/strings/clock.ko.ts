@@ -1,5 +1,5 @@
 import type { clockEn, leasesEn } from './clock.en.js';
-import { josa } from './josa.js';
+import { appendKoreanParticle } from './josa.js';
 
 /** Korean text for clock faults: a clock that runs at the wrong rate, jumps ahead or stops. */
 export const clockKo: typeof clockEn = {
@@ -28,5 +28,5 @@ export const leasesKo: typeof leasesEn = {
   lunch: '점심',
   before: '피자',
   after: '불고기',
-  now: (name) => `${josa(name, '은/는')} 아직 리스(lease)를 믿고 로컬에서 읽기를 처리합니다.`,
+  now: (name) => `${appendKoreanParticle(name, '은/는')} 아직 리스(lease)를 믿고 로컬에서 읽기를 처리합니다.`,
 };

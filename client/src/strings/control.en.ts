@@ -4,7 +4,7 @@ import { formatNumber } from './sentence.js';
 export const roomControlEn = {
   title: 'Permissions',
   /**
-   * The default topic and preset commands of a new room. The host's language determines which set is used.
+   * The default discussion topic of a new room, and the preset commands that students can submit about it.
    */
   words: {
     topic: 'What is for lunch?',

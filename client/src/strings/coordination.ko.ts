@@ -1,5 +1,5 @@
 import type { coordinationEn } from './coordination.en.js';
-import { josa } from './josa.js';
+import { appendKoreanParticle } from './josa.js';
 
 /** Korean text for the presence list and the lock, which are built on the replicated store. */
 export const coordinationKo: typeof coordinationEn = {
@@ -13,7 +13,7 @@ export const coordinationKo: typeof coordinationEn = {
   releaseLock: '락 해제',
   youHold: (number) => `락(lock)을 보유하고 있습니다(대기 번호 ${number}).`,
   youLost: (number) =>
-    `탭이 오프라인인 동안 세션이 끝나 대기 번호 ${josa(String(number), '을/를')} 잃었습니다.`,
+    `탭이 오프라인인 동안 세션이 끝나 대기 번호 ${appendKoreanParticle(String(number), '을/를')} 잃었습니다.`,
   holds: (number) => `락 보유, ${number}번`,
   waits: (number) => `대기 중, ${number}번`,
 };

@@ -5,7 +5,7 @@ import { formatNumber, pluralize } from './sentence.js';
  * English text for replicas whose state has diverged, and for replicas that are waiting to rejoin the others.
  */
 export const divergenceEn = {
-  /** Reports the first log index after which the stores differ. */
+  /** Reports the log index at which the replicas' states first differ. */
   entry: (index: number, who: readonly string[]) =>
     `After entry ${formatNumber(index)}, the store differs on ${summarizeNames(who)}.`,
   batch: (sequence: number, who: readonly string[]) =>

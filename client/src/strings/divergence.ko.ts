@@ -1,5 +1,5 @@
 import type { divergenceEn } from './divergence.en.js';
-import { josa } from './josa.js';
+import { appendKoreanParticle } from './josa.js';
 import { summarizeNames } from './names.ko.js';
 import { formatNumber } from './sentence.js';
 
@@ -13,12 +13,12 @@ export const divergenceKo: typeof divergenceEn = {
   entryHere: '이 엔트리를 적용한 저장소가 다수와 다름',
   batchHere: '여기서 다른 레플리카와 다름',
   lacks: (who, sequence) =>
-    `${josa(who, '은/는')} 순번 ${josa(formatNumber(sequence), '이/가')} 없어 다음 체크포인트나 뷰 변경을 기다립니다.`,
+    `${appendKoreanParticle(who, '은/는')} 순번 ${appendKoreanParticle(formatNumber(sequence), '이/가')} 없어 다음 체크포인트나 뷰 변경을 기다립니다.`,
   youLack: (sequence) =>
-    `순번 ${josa(formatNumber(sequence), '이/가')} 없어 다음 체크포인트나 뷰 변경을 기다립니다.`,
+    `순번 ${appendKoreanParticle(formatNumber(sequence), '이/가')} 없어 다음 체크포인트나 뷰 변경을 기다립니다.`,
   loneViewChange: (who) =>
-    `${josa(summarizeNames(who), '이/가')} 시작한 뷰 변경이 정족수를 채우지 못했습니다. 프라이머리가 바뀌어야 다시 합류합니다.`,
+    `${appendKoreanParticle(summarizeNames(who), '이/가')} 시작한 뷰 변경이 정족수를 채우지 못했습니다. 프라이머리가 바뀌어야 다시 합류합니다.`,
   ownLoneViewChange: (primary) =>
-    `다른 노드는 아직 ${josa(primary, '을/를')} 따릅니다. 다음 뷰 변경 때 다시 합류합니다.`,
+    `다른 노드는 아직 ${appendKoreanParticle(primary, '을/를')} 따릅니다. 다음 뷰 변경 때 다시 합류합니다.`,
   lacksShort: (sequence) => `${formatNumber(sequence)}번 없음`,
 };

@@ -166,8 +166,8 @@ export const en = {
   },
 
   /**
-   * Text that replaces the entries of `lobby` (the screen shown before a run starts) for broadcast protocols,
-   * in which every tab is a node and none votes.
+   * Overrides the text of the lobby (the screen before a run starts) for broadcast protocols, because they
+   * have no voters.
    */
   broadcastLobby: {
     meshLegend: ['filled: core node', 'outlined: other node', 'dotted: connecting', 'dashed: relayed'],

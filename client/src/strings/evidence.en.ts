@@ -3,9 +3,8 @@ import { joinNames } from './names.en.js';
 import { formatNumber, pluralize } from './sentence.js';
 
 /**
- * Phrases that say what two conflicting messages were about, for each kind of protocol position
- * (`ClaimSlotKind`). `a` and `b` are the numbers that identify the position, such as the view and the
- * sequence number.
+ * Phrases that name the protocol step in which a node equivocated, such as "its PREPARE for sequence number 6
+ * in view 0". The arguments are the numbers in the phrase.
  */
 const places: { readonly [Kind in ClaimSlotKind]: (a: number, b: number) => string } = {
   'pre-prepare': (view, sequence) =>
@@ -24,7 +23,7 @@ const places: { readonly [Kind in ClaimSlotKind]: (a: number, b: number) => stri
   promise: (epoch) => `its promise for epoch ${formatNumber(epoch)}`,
 };
 
-/** Labels for those fields of signed messages whose own names are unclear. */
+/** Readable labels for fields of signed messages, for the fields whose names are not self-explanatory. */
 const fields: { readonly [field: string]: string } = {
   '': 'content',
   sequence: 'sequence number',

@@ -1,6 +1,6 @@
 import type { ClaimSlotKind } from '@quorate/shared/core';
 import type { evidenceEn } from './evidence.en.js';
-import { josa } from './josa.js';
+import { appendKoreanParticle } from './josa.js';
 import { formatNumber } from './sentence.js';
 
 const places: { readonly [Kind in ClaimSlotKind]: (a: number, b: number) => string } = {
@@ -33,9 +33,9 @@ export const evidenceKo: typeof evidenceEn = {
   title: '증거',
   summaries: {
     signed: (names, count) =>
-      `${josa(names === null ? `노드 ${count}개` : names.join(', '), '이/가')} 비잔틴임이 서명으로 증명되었습니다`,
+      `${appendKoreanParticle(names === null ? `노드 ${count}개` : names.join(', '), '이/가')} 비잔틴임이 서명으로 증명되었습니다`,
     unsigned: (names, count) =>
-      `${josa(names === null ? `노드 ${count}개` : names.join(', '), '이/가')} 모순된 메시지를 보냈다는 보고가 있습니다`,
+      `${appendKoreanParticle(names === null ? `노드 ${count}개` : names.join(', '), '이/가')} 모순된 메시지를 보냈다는 보고가 있습니다`,
   },
   showWho: '누구인지 보기',
   show: '보기',
@@ -43,18 +43,19 @@ export const evidenceKo: typeof evidenceEn = {
   field: (name) => fields[name] ?? name,
   equivocates: (name, place) => `${name}의 모순된 메시지: ${place}`,
   conflicting: (name, message, view, sequence) =>
-    `${josa(name, '이/가')} 뷰 ${formatNumber(view)}, 순번 ${formatNumber(sequence)}에서 서로 모순되는 ${message} 두 개에 서명했습니다.`,
+    `${appendKoreanParticle(name, '이/가')} 뷰 ${formatNumber(view)}, 순번 ${formatNumber(sequence)}에서 서로 모순되는 ${message} 두 개에 서명했습니다.`,
   request: '요청',
   commands: (commands) =>
     commands.length === 0 ? '빈 요청(null)' : commands.map((command) => `“${command}”`).join(', '),
   place: (kind, a, b) => (Object.hasOwn(places, kind) ? places[kind as ClaimSlotKind](a, b) : kind),
   statement: (which) => `메시지 ${which}`,
   passedOn: (name) => `${name} 경유`,
-  receivedBy: (name) => `${josa(name, '이/가')} 받은 내용`,
+  receivedBy: (name) => `${appendKoreanParticle(name, '이/가')} 받은 내용`,
   signature: '서명',
-  signed: (name) => `둘 다 ${josa(name, '이/가')} 서명했으므로 어느 노드든 검증할 수 있습니다.`,
+  signed: (name) =>
+    `둘 다 ${appendKoreanParticle(name, '이/가')} 서명했으므로 어느 노드든 검증할 수 있습니다.`,
   unsigned: '서명이 없습니다. 수신자의 주장일 뿐이어서 증명할 수 없습니다.',
-  foundBy: (name) => `${josa(name, '이/가')} 발견했고, 이 탭이 검증했습니다.`,
+  foundBy: (name) => `${appendKoreanParticle(name, '이/가')} 발견했고, 이 탭이 검증했습니다.`,
   differs: '다름',
   of: (at, all) => `${all}개 중 ${at}번째`,
   earlier: '이전 증거',

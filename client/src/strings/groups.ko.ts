@@ -1,5 +1,5 @@
 import type { groupsEn } from './groups.en.js';
-import { josa } from './josa.js';
+import { appendKoreanParticle } from './josa.js';
 import { formatNumber } from './sentence.js';
 
 /** Korean text for groups, which are separate clusters that run side by side in one room. */
@@ -24,8 +24,8 @@ export const groupsKo: typeof groupsEn = {
   none: '이 크기의 그룹을 만들기에는 탭이 모자랍니다.',
   few: (group, min) =>
     min === 3
-      ? `${josa(group, '은/는')} 투표 노드가 2개라 하나만 다운되어도 멈춥니다. 3개나 1개로 하세요.`
-      : `${josa(group, '은/는')} 이 프로토콜을 실행하기에 투표 노드가 모자랍니다. ${min}개나 1개로 하세요.`,
+      ? `${appendKoreanParticle(group, '은/는')} 투표 노드가 2개라 하나만 다운되어도 멈춥니다. 3개나 1개로 하세요.`
+      : `${appendKoreanParticle(group, '은/는')} 이 프로토콜을 실행하기에 투표 노드가 모자랍니다. ${min}개나 1개로 하세요.`,
   many: (group) => `${group}의 투표 노드가 9개를 넘습니다.`,
   running: (groups) => `그룹 ${formatNumber(groups)}개가 실행 중입니다.`,
   stop: '종료',

@@ -8,7 +8,7 @@ export { noteSentences } from './notes.js';
 export type { PollTopicText } from './polls.en.js';
 export type { ProtocolText } from './protocol-text.en.js';
 export { runStrings } from './run-strings.js';
-export { formatNumber, markName, markQuote, splitSentence } from './sentence.js';
+export { formatNumber, markUpNodeName, markUpUserText, parseSentenceMarkup } from './sentence.js';
 
 /**
  * The UI text in the current language. A view that reads this signal re-renders when the language changes.

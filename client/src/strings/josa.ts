@@ -33,8 +33,14 @@ function hasRieul(last: string): boolean {
   return ending === null ? digitsWithRieul.has(last) || /l/i.test(last) : ending === rieul;
 }
 
-/** Appends the form of a Korean particle (josa) that fits the word: `josa('민지', '은/는')` is `민지는`. */
-export function josa(word: string, pair: '은/는' | '이/가' | '을/를' | '과/와' | '으로/로'): string {
+/**
+ * Appends the form of a Korean particle (josa) that fits the word's final sound. For example, `민지` with `은/는`
+ * gives `민지는`.
+ */
+export function appendKoreanParticle(
+  word: string,
+  pair: '은/는' | '이/가' | '을/를' | '과/와' | '으로/로',
+): string {
   const [withFinal = '', without = ''] = pair.split('/');
   const last = lastCharacter(word);
   const isOpen = !hasFinal(last) || (pair === '으로/로' && hasRieul(last));

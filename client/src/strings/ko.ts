@@ -2,7 +2,7 @@ import { roomControlKo, signalingKo } from './control.ko.js';
 import type { Strings } from './en.js';
 import { errorsKo } from './errors.ko.js';
 import { groupsKo } from './groups.ko.js';
-import { josa } from './josa.js';
+import { appendKoreanParticle } from './josa.js';
 import { protocolNamesKo } from './protocol-names.ko.js';
 import { formatNumber } from './sentence.js';
 
@@ -150,14 +150,14 @@ export const ko: Strings = {
     keepScreenOn: '화면을 켜 두세요. 화면이 꺼지면 내 노드도 오프라인이 됩니다.',
     electionTakes: (time) => `리더 선출에 약 ${time}`,
     start: (protocol) => `${protocol} 시작`,
-    willStart: (host) => `${josa(host, '이/가')} 시작하기를 기다립니다.`,
+    willStart: (host) => `${appendKoreanParticle(host, '이/가')} 시작하기를 기다립니다.`,
     votersNone: '투표 노드를 고르세요.',
     votersFew: (protocol, min) =>
       min === 3
         ? '투표 노드가 2개면 하나만 다운되어도 멈춥니다. 1개나 3개 이상을 고르세요.'
         : `${protocol}에는 투표 노드가 ${min}개 이상(시험용은 1개) 필요합니다.`,
     votersMany: '투표 노드는 최대 9개입니다.',
-    running: (protocol) => `${josa(protocol, '이/가')} 실행 중입니다.`,
+    running: (protocol) => `${appendKoreanParticle(protocol, '이/가')} 실행 중입니다.`,
     viewCluster: '클러스터 보기',
     stop: '종료',
   },

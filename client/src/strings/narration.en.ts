@@ -7,8 +7,8 @@ function shortNames(names: readonly string[]): string {
 }
 
 /**
- * English sentences that describe what is happening to a replicated log: headlines, their explanations and
- * timeline labels. Callers pass names and commands already marked up with `markName` or `markQuote`.
+ * English sentences that narrate a run of a replicated log protocol. Callers pass node names and commands
+ * already formatted for display.
  */
 export const narrationEn = {
   title: 'Narration',
@@ -19,10 +19,7 @@ export const narrationEn = {
   committedSoFar: 'Committed so far',
   commandCount: (count: number) => formatCount(count, 'command'),
   nothingCommitted: 'Nothing yet.',
-  /**
-   * The first of the labels that say whether a part of the replicated log is committed and which nodes store
-   * it.
-   */
+  /** The label for log entries that are not yet committed. */
   uncommitted: 'uncommitted',
   uncommittedCount: (count: number) => `${formatNumber(count)} uncommitted`,
   committedLabel: 'committed',
@@ -96,8 +93,8 @@ export const narrationEn = {
   } as { readonly [words: string]: (node: string, epoch: number, votes: number, of: number) => string },
   twoLeaders: (node: string, stale: string) => `${node} is the leader. ${stale} is a stale leader.`,
   /**
-   * Explains why two nodes act as leader: the node `stale` is still in the epoch `older` (such as `term 2`)
-   * and has not learned of `newer`.
+   * Explains why two nodes act as leader at once. The old leader, `stale`, is still in the epoch `older`
+   * (such as `term 2`) and has not learned of the epoch `newer`.
    */
   twoLeadersWhy: (stale: string, older: string, newer: string) =>
     `${stale} is still in ${older} and has not learned of ${newer}.`,
@@ -183,8 +180,8 @@ export const narrationEn = {
       ? `Prepare phase: ${agree} matching. The quorum is ${needed}, because replicas may be Byzantine.`
       : `Commit phase: a quorum of ${needed} has prepared it, and the replicas exchange COMMITs.`,
   /**
-   * Headline for a node that sent the command `word` to `to` but `otherWord` (null for nothing) to `other`.
-   * `who` is the sender, or null while its identity is secret.
+   * Headline for a node that sent conflicting commands to two nodes. The sender, `who`, is null while its
+   * identity is secret. `otherWord` is null if the second node received nothing.
    */
   equivocation: (who: string | null, to: string, word: string, other: string, otherWord: string | null) =>
     otherWord === null

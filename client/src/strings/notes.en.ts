@@ -3,17 +3,17 @@ import { paxosNotesEn } from './paxos.en.js';
 import { pbftNotesEn } from './pbft-notes.en.js';
 import { formatEntryRange } from './run.en.js';
 import {
+  type EventSentenceFormatter,
+  type EventSentenceFormatters,
   formatCount,
-  formatNoteField,
+  formatEventField,
   formatNumber,
-  formatRange,
+  formatRangeFromFields,
   getNodeNameFromField,
   getNodeNamesFromField,
-  getNoteEmitterNames,
   getReasonText,
   getRejectionReasonText,
-  type NoteSentence,
-  type NoteSentencesByCode,
+  getReportingNodeNames,
 } from './sentence.js';
 import { zabNotesEn } from './zab.en.js';
 
@@ -57,35 +57,35 @@ const neighbourDown: { readonly [why: string]: string } = {
  */
 export const protocolNotesEn = {
   committed: (me, d, name) =>
-    `${me} committed ${formatRange(d, 'first', 'last', formatEntryRange)}, stored by a quorum: ${summarizeNames(getNodeNamesFromField(d, 'holders', name))}.`,
+    `${me} committed ${formatRangeFromFields(d, 'first', 'last', formatEntryRange)}, stored by a quorum: ${summarizeNames(getNodeNamesFromField(d, 'holders', name))}.`,
   'vote-granted': (me, d, name) =>
-    `${summarizeNames(getNoteEmitterNames(me, d, name))} voted for ${getNodeNameFromField(d, 'to', name)} in term ${formatNoteField(d, 'term')}.`,
+    `${summarizeNames(getReportingNodeNames(me, d, name))} voted for ${getNodeNameFromField(d, 'to', name)} in term ${formatEventField(d, 'term')}.`,
   'vote-refused': (me, d, name) =>
-    `${summarizeNames(getNoteEmitterNames(me, d, name))} did not vote for ${getNodeNameFromField(d, 'to', name)}: ${getRejectionReasonText(voteRejections, d, name)}.`,
+    `${summarizeNames(getReportingNodeNames(me, d, name))} did not vote for ${getNodeNameFromField(d, 'to', name)}: ${getRejectionReasonText(voteRejections, d, name)}.`,
   'pre-vote-granted': (me, d, name) =>
-    `${summarizeNames(getNoteEmitterNames(me, d, name))} granted ${getNodeNameFromField(d, 'to', name)} a pre-vote for term ${formatNoteField(d, 'term')}.`,
+    `${summarizeNames(getReportingNodeNames(me, d, name))} granted ${getNodeNameFromField(d, 'to', name)} a pre-vote for term ${formatEventField(d, 'term')}.`,
   'pre-vote-refused': (me, d, name) =>
-    `${summarizeNames(getNoteEmitterNames(me, d, name))} denied ${getNodeNameFromField(d, 'to', name)} a pre-vote: ${getRejectionReasonText(voteRejections, d, name)}.`,
+    `${summarizeNames(getReportingNodeNames(me, d, name))} denied ${getNodeNameFromField(d, 'to', name)} a pre-vote: ${getRejectionReasonText(voteRejections, d, name)}.`,
   'read-by-lease': (me, d, name) => {
     const client = getNodeNameFromField(d, 'client', name);
-    return `${me} used its lease to serve a read for ${client === me ? 'its own client' : client} at entry ${formatNoteField(d, 'index')}, without a quorum.`;
+    return `${me} used its lease to serve a read for ${client === me ? 'its own client' : client} at entry ${formatEventField(d, 'index')}, without a quorum.`;
   },
   'pre-vote-not-won': (me, d) =>
-    `${me} lost the pre-vote (${formatNoteField(d, 'yes')} for, ${formatNoteField(d, 'no')} against) and stays in term ${formatNoteField(d, 'term')}.`,
+    `${me} lost the pre-vote (${formatEventField(d, 'yes')} for, ${formatEventField(d, 'no')} against) and stays in term ${formatEventField(d, 'term')}.`,
   'election-not-won': (me, d) =>
-    `${me} did not win the election for term ${formatNoteField(d, 'term')}: ${formatNoteField(d, 'yes')} for, ${formatNoteField(d, 'no')} against.`,
+    `${me} did not win the election for term ${formatEventField(d, 'term')}: ${formatEventField(d, 'yes')} for, ${formatEventField(d, 'no')} against.`,
   'stepped-down': (me, d) =>
-    `${me} stepped down as ${roles[formatNoteField(d, 'was')] ?? formatNoteField(d, 'was')}: ${getReasonText(steppedDown, d)}.`,
+    `${me} stepped down as ${roles[formatEventField(d, 'was')] ?? formatEventField(d, 'was')}: ${getReasonText(steppedDown, d)}.`,
   'term-raised': (me, d, name) =>
-    `${me} moved to term ${formatNoteField(d, 'term')} after a message from ${getNodeNameFromField(d, 'from', name)}.`,
+    `${me} moved to term ${formatEventField(d, 'term')} after a message from ${getNodeNameFromField(d, 'from', name)}.`,
   'second-leader': (me, d, name) =>
-    `${getNodeNameFromField(d, 'from', name)} claims to be the leader of term ${formatNoteField(d, 'term')}, but ${me} is.`,
+    `${getNodeNameFromField(d, 'from', name)} claims to be the leader of term ${formatEventField(d, 'term')}, but ${me} is.`,
   'log-truncated': (me, d) =>
-    `${me} removed ${formatRange(d, 'from', 'to', formatEntryRange)} from its log, because of a conflict with the leader’s log.`,
+    `${me} removed ${formatRangeFromFields(d, 'from', 'to', formatEntryRange)} from its log, because of a conflict with the leader’s log.`,
   'append-rejected': (me, d, name) =>
-    `${getNodeNameFromField(d, 'from', name)} rejected AppendEntries (no match at entry ${formatNoteField(d, 'prevLogIndex')}), so ${me} retries from entry ${formatNoteField(d, 'nextIndex')}.`,
+    `${getNodeNameFromField(d, 'from', name)} rejected AppendEntries (no match at entry ${formatEventField(d, 'prevLogIndex')}), so ${me} retries from entry ${formatEventField(d, 'nextIndex')}.`,
   'snapshot-sent': (me, d, name) =>
-    `${getNodeNameFromField(d, 'to', name)} needs entry ${formatNoteField(d, 'nextIndex')}, which ${me} has compacted, so it gets a snapshot (InstallSnapshot).`,
+    `${getNodeNameFromField(d, 'to', name)} needs entry ${formatEventField(d, 'nextIndex')}, which ${me} has compacted, so it gets a snapshot (InstallSnapshot).`,
   'learners-added': (me, d, name) =>
     `${me} added ${summarizeNames(getNodeNamesFromField(d, 'learners', name))} without a vote, to catch up first.`,
   'learner-caught-up': (me, d, name) =>
@@ -109,42 +109,42 @@ export const protocolNotesEn = {
   'snapshot-stale': (me, d, name) =>
     `${me} already had everything in the snapshot from ${getNodeNameFromField(d, 'from', name)}.`,
   'broadcast-dropped': (me, d, name) =>
-    `${me} stopped resending broadcast ${formatNoteField(d, 'sequence')} to ${getNodeNameFromField(d, 'to', name)}: too many are unacknowledged.`,
+    `${me} stopped resending broadcast ${formatEventField(d, 'sequence')} to ${getNodeNameFromField(d, 'to', name)}: too many are unacknowledged.`,
   'relays-for-suspected': (me, d, name) =>
-    `${getNodeNameFromField(d, 'origin', name)} may have crashed, so its broadcasts are relayed by ${summarizeNames(getNoteEmitterNames(me, d, name))}.`,
+    `${getNodeNameFromField(d, 'origin', name)} may have crashed, so its broadcasts are relayed by ${summarizeNames(getReportingNodeNames(me, d, name))}.`,
   'broadcast-missed': (me, d, name) =>
-    `${me} will never deliver ${getNodeNameFromField(d, 'origin', name)}’s ${formatRange(d, 'first', 'last', broadcasts)}: the other nodes ran out of buffer space.`,
+    `${me} will never deliver ${getNodeNameFromField(d, 'origin', name)}’s ${formatRangeFromFields(d, 'first', 'last', broadcasts)}: the other nodes ran out of buffer space.`,
   'node-suspected': (me, d, name) =>
     d['isReported'] === true
-      ? `${getNodeNameFromField(d, 'node', name)} is suspected by ${summarizeNames(getNoteEmitterNames(me, d, name))}, based on another node’s failure detector.`
-      : `${getNodeNameFromField(d, 'node', name)} is suspected by ${summarizeNames(getNoteEmitterNames(me, d, name))}: the failure detector got no response.`,
+      ? `${getNodeNameFromField(d, 'node', name)} is suspected by ${summarizeNames(getReportingNodeNames(me, d, name))}, based on another node’s failure detector.`
+      : `${getNodeNameFromField(d, 'node', name)} is suspected by ${summarizeNames(getReportingNodeNames(me, d, name))}: the failure detector got no response.`,
   'node-trusted': (me, d, name) =>
-    `${getNodeNameFromField(d, 'node', name)} is no longer suspected by ${summarizeNames(getNoteEmitterNames(me, d, name))}.`,
+    `${getNodeNameFromField(d, 'node', name)} is no longer suspected by ${summarizeNames(getReportingNodeNames(me, d, name))}.`,
   'node-confirmed': (me, d, name) =>
-    `${summarizeNames(getNoteEmitterNames(me, d, name))} declared ${getNodeNameFromField(d, 'node', name)} failed: the suspicion was not refuted in time.`,
+    `${summarizeNames(getReportingNodeNames(me, d, name))} declared ${getNodeNameFromField(d, 'node', name)} failed: the suspicion was not refuted in time.`,
   'suspicion-refuted': (me, d) =>
-    `${me} refuted a suspicion by announcing incarnation ${formatNoteField(d, 'incarnation')}.`,
+    `${me} refuted a suspicion by announcing incarnation ${formatEventField(d, 'incarnation')}.`,
   'neighbour-down': (me, d, name) =>
-    `${me} removed ${getNodeNameFromField(d, 'node', name)} as a neighbour: ${neighbourDown[formatNoteField(d, 'why')] ?? formatNoteField(d, 'why')}.`,
+    `${me} removed ${getNodeNameFromField(d, 'node', name)} as a neighbour: ${neighbourDown[formatEventField(d, 'why')] ?? formatEventField(d, 'why')}.`,
   'candidate-failed': (me, d, name) =>
     `${me} could not add ${getNodeNameFromField(d, 'node', name)} as a neighbour: there was no response.`,
   graft: (me, d, name) =>
-    `${me} received only the ID of ${getNodeNameFromField(d, 'origin', name)}’s broadcast ${formatNoteField(d, 'sequence')}, so it requests the message from ${getNodeNameFromField(d, 'to', name)} (GRAFT).`,
+    `${me} received only the ID of ${getNodeNameFromField(d, 'origin', name)}’s broadcast ${formatEventField(d, 'sequence')}, so it requests the message from ${getNodeNameFromField(d, 'to', name)} (GRAFT).`,
   'message-abandoned': (me, d, name) =>
-    `${me} has no neighbour left to ask for ${getNodeNameFromField(d, 'origin', name)}’s broadcast ${formatNoteField(d, 'sequence')}, and waits for anti-entropy.`,
+    `${me} has no neighbour left to ask for ${getNodeNameFromField(d, 'origin', name)}’s broadcast ${formatEventField(d, 'sequence')}, and waits for anti-entropy.`,
   'tree-optimized': (me, d, name) =>
     `${me} now receives broadcasts from ${getNodeNameFromField(d, 'to', name)} instead of ${getNodeNameFromField(d, 'from', name)}, which saves ${formatCount(Number(d['fewer']), 'hop')}.`,
   'gap-abandoned': (me, d, name) =>
-    `${me} stopped waiting for ${getNodeNameFromField(d, 'origin', name)}’s ${formatRange(d, 'from', 'to', broadcasts)}.`,
+    `${me} stopped waiting for ${getNodeNameFromField(d, 'origin', name)}’s ${formatRangeFromFields(d, 'from', 'to', broadcasts)}.`,
   'origin-refused': (me, d, name) =>
     `${me} rejects broadcasts from ${getNodeNameFromField(d, 'origin', name)}: it already tracks too many senders.`,
   ...paxosNotesEn,
   ...pbftNotesEn,
   ...zabNotesEn,
-} as const satisfies NoteSentencesByCode;
+} as const satisfies EventSentenceFormatters;
 
 /**
  * One language's sentences for the explanatory notes that protocols add to the trace. It must have a sentence
  * for every note code.
  */
-export type NoteSentenceTable = { readonly [Code in keyof typeof protocolNotesEn]: NoteSentence };
+export type EventSentenceTable = { readonly [Code in keyof typeof protocolNotesEn]: EventSentenceFormatter };

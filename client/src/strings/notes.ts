@@ -1,12 +1,12 @@
 import { computed } from '@preact/signals';
 import { koreanStringsBundle } from './language.js';
 import { protocolNotesEn } from './notes.en.js';
-import type { NoteSentencesByCode } from './sentence.js';
+import type { EventSentenceFormatters } from './sentence.js';
 
 /**
- * The sentences, in the current language, for the explanatory notes that protocols add to the trace. They are
- * separate from `strings` because only lazily loaded screens need them.
+ * The sentences, in the current language, with which the event log explains a protocol's decisions, such as a
+ * rejected vote. They are kept apart from the other UI text so that they load lazily.
  */
-export const noteSentences = computed<NoteSentencesByCode>(
+export const noteSentences = computed<EventSentenceFormatters>(
   () => koreanStringsBundle.value?.protocolNotesKo ?? protocolNotesEn,
 );

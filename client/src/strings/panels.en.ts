@@ -41,8 +41,8 @@ export const deliveriesEn = {
     `“${text}”: ${formatCount(nodes, 'node')}, at most ${formatCount(hops, 'hop')}, ${formatCount(copies, 'copy', 'copies')};`,
   redundancy: (more: number) => `redundancy ${Math.round(more * 100) / 100}`,
   /**
-   * Says how many nodes a broadcast reached, for when this tab may not have seen every copy and so cannot
-   * give full statistics.
+   * Says how many nodes a broadcast reached. It is shown instead of the full statistics when this tab's data
+   * may be incomplete.
    */
   spreadInPart: (text: string, nodes: number) =>
     `“${text}”: ${formatCount(nodes, 'node')}; this tab may have missed some copies`,

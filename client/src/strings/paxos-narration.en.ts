@@ -2,7 +2,7 @@ import { formatNumber, pluralize } from './sentence.js';
 
 /**
  * English sentences that describe what is happening in single-decree Paxos. Callers pass names and values
- * already marked up with `markName` or `markQuote`.
+ * already marked up with `markUpNodeName` or `markUpUserText`.
  */
 export const paxosNarrationEn = {
   timeline: {

@@ -1,11 +1,11 @@
 import { summarizeNames } from './names.en.js';
 import {
+  type EventSentenceFormatters,
   formatCount,
-  formatNoteField,
+  formatEventField,
   formatNumber,
   getNodeNameFromField,
-  getNoteEmitterNames,
-  type NoteSentencesByCode,
+  getReportingNodeNames,
   pluralize,
 } from './sentence.js';
 
@@ -70,23 +70,23 @@ export const proposeEn = {
 
 /** English sentences for the explanatory notes that Paxos adds to the trace, keyed by the note's code. */
 export const paxosNotesEn = {
-  'ballot-begun': (me, d) => `Phase 1: ${me} sent Prepare for ballot ${formatNoteField(d, 'ballot')}.`,
+  'ballot-begun': (me, d) => `Phase 1: ${me} sent Prepare for ballot ${formatEventField(d, 'ballot')}.`,
   promised: (me, d, name) =>
-    `${summarizeNames(getNoteEmitterNames(me, d, name))} promised ${getNodeNameFromField(d, 'to', name)} to reject ballots below ${formatNoteField(d, 'ballot')}.`,
+    `${summarizeNames(getReportingNodeNames(me, d, name))} promised ${getNodeNameFromField(d, 'to', name)} to reject ballots below ${formatEventField(d, 'ballot')}.`,
   'ballot-refused': (me, d, name) =>
-    `${summarizeNames(getNoteEmitterNames(me, d, name))} rejected ${getNodeNameFromField(d, 'to', name)}’s ballot ${formatNoteField(d, 'ballot')}, having promised ballot ${formatNoteField(d, 'promised')}.`,
+    `${summarizeNames(getReportingNodeNames(me, d, name))} rejected ${getNodeNameFromField(d, 'to', name)}’s ballot ${formatEventField(d, 'ballot')}, having promised ballot ${formatEventField(d, 'promised')}.`,
   'ballot-won': (me, d) =>
-    `${me} completed phase 1 and is the leader: a quorum promised ballot ${formatNoteField(d, 'ballot')} for all later slots.`,
+    `${me} completed phase 1 and is the leader: a quorum promised ballot ${formatEventField(d, 'ballot')} for all later slots.`,
   'value-free': (me, d) =>
-    `Phase 2: no promise for ballot ${formatNoteField(d, 'ballot')} reported an accepted value, so ${me} is free to propose “${formatNoteField(d, 'value')}”.`,
+    `Phase 2: no promise for ballot ${formatEventField(d, 'ballot')} reported an accepted value, so ${me} is free to propose “${formatEventField(d, 'value')}”.`,
   'value-bound': (me, d, name) =>
-    `Phase 2: ${me} must propose ${getNodeNameFromField(d, 'by', name)}’s “${formatNoteField(d, 'value')}” in ballot ${formatNoteField(d, 'ballot')}, because it was accepted in ballot ${formatNoteField(d, 'earlier')}.`,
+    `Phase 2: ${me} must propose ${getNodeNameFromField(d, 'by', name)}’s “${formatEventField(d, 'value')}” in ballot ${formatEventField(d, 'ballot')}, because it was accepted in ballot ${formatEventField(d, 'earlier')}.`,
   'pre-empted': (me, d, name) =>
-    `${me} abandoned ballot ${formatNoteField(d, 'ballot')}: ${getNodeNameFromField(d, 'from', name) === me ? 'it has itself' : `${getNodeNameFromField(d, 'from', name)} has`} promised ballot ${formatNoteField(d, 'promised')}.`,
+    `${me} abandoned ballot ${formatEventField(d, 'ballot')}: ${getNodeNameFromField(d, 'from', name) === me ? 'it has itself' : `${getNodeNameFromField(d, 'from', name)} has`} promised ballot ${formatEventField(d, 'promised')}.`,
   'no-ballot-left': (me) =>
     `${me} can’t propose: a Byzantine node used the highest possible ballot. Start a new run.`,
   accepted: (me, d, name) =>
-    `${summarizeNames(getNoteEmitterNames(me, d, name))} accepted “${formatNoteField(d, 'value')}” in ballot ${formatNoteField(d, 'ballot')}.`,
+    `${summarizeNames(getReportingNodeNames(me, d, name))} accepted “${formatEventField(d, 'value')}” in ballot ${formatEventField(d, 'ballot')}.`,
   chosen: (me, d, name) =>
-    `${summarizeNames(getNoteEmitterNames(me, d, name))} learned that ${getNodeNameFromField(d, 'by', name)}’s “${formatNoteField(d, 'value')}” is chosen.`,
-} as const satisfies NoteSentencesByCode;
+    `${summarizeNames(getReportingNodeNames(me, d, name))} learned that ${getNodeNameFromField(d, 'by', name)}’s “${formatEventField(d, 'value')}” is chosen.`,
+} as const satisfies EventSentenceFormatters;

@@ -1,7 +1,7 @@
-import { josa } from './josa.js';
+import { appendKoreanParticle } from './josa.js';
 import { summarizeNames } from './names.ko.js';
 import type { ballotsEn, paxosNotesEn, proposeEn } from './paxos.en.js';
-import { formatNoteField, formatNumber, getNodeNameFromField, getNoteEmitterNames } from './sentence.js';
+import { formatEventField, formatNumber, getNodeNameFromField, getReportingNodeNames } from './sentence.js';
 
 /** Korean text for the table of Paxos ballots. */
 export const ballotsKo: typeof ballotsEn = {
@@ -22,7 +22,7 @@ export const ballotsKo: typeof ballotsEn = {
   notLearned: (value, votes, ballot) =>
     `“${value}”: 제안 번호 ${formatNumber(ballot)}에서 ${votes}개가 수락해 선택되었지만, 아직 학습한 노드가 없습니다.`,
   isChosen: (value, by, known, all) =>
-    `${josa(by, '이/가')} 제안한 ${josa(`“${value}”`, '이/가')} 선택되었습니다. ${known === all ? '모든 노드가' : `노드 ${all}개 중 ${known}개가`} 학습했습니다.`,
+    `${appendKoreanParticle(by, '이/가')} 제안한 ${appendKoreanParticle(`“${value}”`, '이/가')} 선택되었습니다. ${known === all ? '모든 노드가' : `노드 ${all}개 중 ${known}개가`} 학습했습니다.`,
   conflict: (one, other) => `노드들이 서로 다른 값을 학습했습니다: “${one}”, “${other}”.`,
   of: (value, by) => `“${value}”, ${by}의 제안`,
   crashMidProposal: '2단계 도중 제안자 다운시키기',
@@ -50,33 +50,34 @@ export const proposeKo: typeof proposeEn = {
   title: (name) => `${name} 노드에서 값 제안`,
   placeholder: '피자',
   help: '제안된 값 중 하나만 선택됩니다.',
-  pending: (value) => `${josa(`“${value}”`, '을/를')} 제안하는 중…`,
-  own: (value) => `${josa(`“${value}”`, '이/가')} 선택되었습니다.`,
-  same: (value, by) => `${josa(`“${value}”`, '이/가')} 선택되었습니다. ${by}도 같은 값을 제안했습니다.`,
+  pending: (value) => `${appendKoreanParticle(`“${value}”`, '을/를')} 제안하는 중…`,
+  own: (value) => `${appendKoreanParticle(`“${value}”`, '이/가')} 선택되었습니다.`,
+  same: (value, by) =>
+    `${appendKoreanParticle(`“${value}”`, '이/가')} 선택되었습니다. ${by}도 같은 값을 제안했습니다.`,
   another: (own, value, by) =>
-    `${josa(`“${own}”`, '이/가')} 아니라 ${by}의 ${josa(`“${value}”`, '이/가')} 선택되었습니다.`,
+    `${appendKoreanParticle(`“${own}”`, '이/가')} 아니라 ${by}의 ${appendKoreanParticle(`“${value}”`, '이/가')} 선택되었습니다.`,
 };
 
 /** Korean sentences for the explanatory notes that Paxos adds to the trace, keyed by the note's code. */
 export const paxosNotesKo: typeof paxosNotesEn = {
   'ballot-begun': (me, d) =>
-    `1단계: ${josa(me, '이/가')} 제안 번호 ${josa(formatNoteField(d, 'ballot'), '으로/로')} Prepare를 보냈습니다.`,
+    `1단계: ${appendKoreanParticle(me, '이/가')} 제안 번호 ${appendKoreanParticle(formatEventField(d, 'ballot'), '으로/로')} Prepare를 보냈습니다.`,
   promised: (me, d, name) =>
-    `${josa(summarizeNames(getNoteEmitterNames(me, d, name)), '이/가')} ${formatNoteField(d, 'ballot')}보다 작은 제안 번호는 거절하겠다고 ${getNodeNameFromField(d, 'to', name)}에게 약속했습니다.`,
+    `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} ${formatEventField(d, 'ballot')}보다 작은 제안 번호는 거절하겠다고 ${getNodeNameFromField(d, 'to', name)}에게 약속했습니다.`,
   'ballot-refused': (me, d, name) =>
-    `${josa(summarizeNames(getNoteEmitterNames(me, d, name)), '이/가')} ${getNodeNameFromField(d, 'to', name)}의 제안 번호 ${josa(formatNoteField(d, 'ballot'), '을/를')} 거절했습니다: 이미 ${formatNoteField(d, 'promised')}번에 약속했습니다.`,
+    `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} ${getNodeNameFromField(d, 'to', name)}의 제안 번호 ${appendKoreanParticle(formatEventField(d, 'ballot'), '을/를')} 거절했습니다: 이미 ${formatEventField(d, 'promised')}번에 약속했습니다.`,
   'ballot-won': (me, d) =>
-    `${josa(me, '이/가')} 1단계를 마치고 리더가 되었습니다: 정족수 이상이 이후 모든 슬롯에 대해 제안 번호 ${formatNoteField(d, 'ballot')}에 약속했습니다.`,
+    `${appendKoreanParticle(me, '이/가')} 1단계를 마치고 리더가 되었습니다: 정족수 이상이 이후 모든 슬롯에 대해 제안 번호 ${formatEventField(d, 'ballot')}에 약속했습니다.`,
   'value-free': (me, d) =>
-    `2단계: 제안 번호 ${formatNoteField(d, 'ballot')}의 약속에 수락된 값이 없어 ${josa(me, '이/가')} ${josa(`“${formatNoteField(d, 'value')}”`, '을/를')} 제안합니다.`,
+    `2단계: 제안 번호 ${formatEventField(d, 'ballot')}의 약속에 수락된 값이 없어 ${appendKoreanParticle(me, '이/가')} ${appendKoreanParticle(`“${formatEventField(d, 'value')}”`, '을/를')} 제안합니다.`,
   'value-bound': (me, d, name) =>
-    `2단계: ${josa(me, '은/는')} 제안 번호 ${formatNoteField(d, 'ballot')}에서 ${getNodeNameFromField(d, 'by', name)}의 ${josa(`“${formatNoteField(d, 'value')}”`, '을/를')} 제안해야 합니다. 제안 번호 ${formatNoteField(d, 'earlier')}에서 이미 수락된 값입니다.`,
+    `2단계: ${appendKoreanParticle(me, '은/는')} 제안 번호 ${formatEventField(d, 'ballot')}에서 ${getNodeNameFromField(d, 'by', name)}의 ${appendKoreanParticle(`“${formatEventField(d, 'value')}”`, '을/를')} 제안해야 합니다. 제안 번호 ${formatEventField(d, 'earlier')}에서 이미 수락된 값입니다.`,
   'pre-empted': (me, d, name) =>
-    `${josa(me, '이/가')} 제안 번호 ${josa(formatNoteField(d, 'ballot'), '을/를')} 포기했습니다: ${getNodeNameFromField(d, 'from', name) === me ? '자신이' : josa(getNodeNameFromField(d, 'from', name), '이/가')} 이미 ${formatNoteField(d, 'promised')}번에 약속했습니다.`,
+    `${appendKoreanParticle(me, '이/가')} 제안 번호 ${appendKoreanParticle(formatEventField(d, 'ballot'), '을/를')} 포기했습니다: ${getNodeNameFromField(d, 'from', name) === me ? '자신이' : appendKoreanParticle(getNodeNameFromField(d, 'from', name), '이/가')} 이미 ${formatEventField(d, 'promised')}번에 약속했습니다.`,
   'no-ballot-left': (me) =>
-    `${josa(me, '은/는')} 더 제안할 수 없습니다. 비잔틴 노드가 제안 번호를 최댓값까지 올렸습니다. 새로 시작하세요.`,
+    `${appendKoreanParticle(me, '은/는')} 더 제안할 수 없습니다. 비잔틴 노드가 제안 번호를 최댓값까지 올렸습니다. 새로 시작하세요.`,
   accepted: (me, d, name) =>
-    `${josa(summarizeNames(getNoteEmitterNames(me, d, name)), '이/가')} 제안 번호 ${formatNoteField(d, 'ballot')}에서 ${josa(`“${formatNoteField(d, 'value')}”`, '을/를')} 수락했습니다.`,
+    `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} 제안 번호 ${formatEventField(d, 'ballot')}에서 ${appendKoreanParticle(`“${formatEventField(d, 'value')}”`, '을/를')} 수락했습니다.`,
   chosen: (me, d, name) =>
-    `${josa(summarizeNames(getNoteEmitterNames(me, d, name)), '이/가')} ${getNodeNameFromField(d, 'by', name)}의 ${josa(`“${formatNoteField(d, 'value')}”`, '이/가')} 선택되었음을 학습했습니다.`,
+    `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} ${getNodeNameFromField(d, 'by', name)}의 ${appendKoreanParticle(`“${formatEventField(d, 'value')}”`, '이/가')} 선택되었음을 학습했습니다.`,
 };

@@ -1,13 +1,13 @@
-import { josa } from './josa.js';
+import { appendKoreanParticle } from './josa.js';
 import { summarizeNames } from './names.ko.js';
 import type { pbftNotesEn } from './pbft-notes.en.js';
 import {
-  formatNoteField,
+  type EventSentenceFormatter,
+  formatEventField,
   formatNumber,
   getNodeNameFromField,
-  getNoteEmitterNames,
   getReasonText,
-  type NoteSentence,
+  getReportingNodeNames,
 } from './sentence.js';
 
 const viewChangeReasons: { readonly [reason: string]: string } = {
@@ -19,35 +19,35 @@ const viewChangeReasons: { readonly [reason: string]: string } = {
 };
 
 /** Korean sentences for the explanatory notes that PBFT adds to the trace, keyed by the note's code. */
-export const pbftNotesKo: { readonly [Code in keyof typeof pbftNotesEn]: NoteSentence } = {
+export const pbftNotesKo: { readonly [Code in keyof typeof pbftNotesEn]: EventSentenceFormatter } = {
   'view-change': (me, d, name) =>
-    `${josa(summarizeNames(getNoteEmitterNames(me, d, name)), '이/가')} 뷰 ${josa(formatNoteField(d, 'view'), '으로/로')} 뷰 변경을 요청했습니다: ${getReasonText(viewChangeReasons, d)}.`,
+    `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} 뷰 ${appendKoreanParticle(formatEventField(d, 'view'), '으로/로')} 뷰 변경을 요청했습니다: ${getReasonText(viewChangeReasons, d)}.`,
   'view-entered': (me, d, name) =>
-    `${josa(summarizeNames(getNoteEmitterNames(me, d, name)), '이/가')} 뷰 ${formatNoteField(d, 'view')}에 진입했습니다(이어받은 제안 ${formatNumber(Number(d['prePrepares']))}개).`,
+    `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} 뷰 ${formatEventField(d, 'view')}에 진입했습니다(이어받은 제안 ${formatNumber(Number(d['prePrepares']))}개).`,
   'conflicting-pre-prepare': (me, d) =>
-    `${josa(me, '이/가')} 순번 ${formatNoteField(d, 'sequence')}에서 서로 모순된 PRE-PREPARE 두 개를 받았습니다. 둘 다 뷰 ${formatNoteField(d, 'view')}의 프라이머리가 서명했습니다.`,
+    `${appendKoreanParticle(me, '이/가')} 순번 ${formatEventField(d, 'sequence')}에서 서로 모순된 PRE-PREPARE 두 개를 받았습니다. 둘 다 뷰 ${formatEventField(d, 'view')}의 프라이머리가 서명했습니다.`,
   'wrong-digest': (me, d, name) =>
-    `${josa(me, '이/가')} 순번 ${formatNoteField(d, 'sequence')}에 대한 ${getNodeNameFromField(d, 'from', name)}의 제안을 거절했습니다: 다이제스트가 배치와 맞지 않습니다.`,
+    `${appendKoreanParticle(me, '이/가')} 순번 ${formatEventField(d, 'sequence')}에 대한 ${getNodeNameFromField(d, 'from', name)}의 제안을 거절했습니다: 다이제스트가 배치와 맞지 않습니다.`,
   'batch-missing': (me, d) =>
-    `${josa(me, '은/는')} 순번 ${formatNoteField(d, 'sequence')}의 다이제스트만 있어 배치를 요청합니다.`,
+    `${appendKoreanParticle(me, '은/는')} 순번 ${formatEventField(d, 'sequence')}의 다이제스트만 있어 배치를 요청합니다.`,
   'view-change-refused': (me, d, name) =>
-    `${josa(me, '이/가')} 뷰 ${formatNoteField(d, 'view')}에 대한 ${getNodeNameFromField(d, 'from', name)}의 VIEW-CHANGE를 거절했습니다: 증명(certificate)이 유효하지 않습니다.`,
+    `${appendKoreanParticle(me, '이/가')} 뷰 ${formatEventField(d, 'view')}에 대한 ${getNodeNameFromField(d, 'from', name)}의 VIEW-CHANGE를 거절했습니다: 증명(certificate)이 유효하지 않습니다.`,
   'new-view-incomplete': (me, d, name) =>
-    `${josa(me, '은/는')} 뷰 ${formatNoteField(d, 'view')}에 대한 ${getNodeNameFromField(d, 'from', name)}의 NEW-VIEW를 아직 검증할 수 없습니다: 빠진 VIEW-CHANGE가 있습니다.`,
+    `${appendKoreanParticle(me, '은/는')} 뷰 ${formatEventField(d, 'view')}에 대한 ${getNodeNameFromField(d, 'from', name)}의 NEW-VIEW를 아직 검증할 수 없습니다: 빠진 VIEW-CHANGE가 있습니다.`,
   'new-view-refused': (me, d) =>
-    `${josa(me, '이/가')} 뷰 ${josa(formatNoteField(d, 'view'), '을/를')} 떠났습니다: 프라이머리의 NEW-VIEW가 증명(certificate)과 맞지 않습니다.`,
+    `${appendKoreanParticle(me, '이/가')} 뷰 ${appendKoreanParticle(formatEventField(d, 'view'), '을/를')} 떠났습니다: 프라이머리의 NEW-VIEW가 증명(certificate)과 맞지 않습니다.`,
   'checkpoint-stable': (me, d, name) =>
-    `${summarizeNames(getNoteEmitterNames(me, d, name))}에서 순번 ${formatNoteField(d, 'sequence')}의 체크포인트가 안정(stable) 상태가 되었습니다: 정족수 이상이 같은 상태입니다.`,
+    `${summarizeNames(getReportingNodeNames(me, d, name))}에서 순번 ${formatEventField(d, 'sequence')}의 체크포인트가 안정(stable) 상태가 되었습니다: 정족수 이상이 같은 상태입니다.`,
   'state-diverged': (me, d) =>
-    `순번 ${formatNoteField(d, 'sequence')}에서 ${me}의 상태가 정족수를 이룬 노드들과 다릅니다: 비잔틴 노드가 f개를 넘습니다.`,
+    `순번 ${formatEventField(d, 'sequence')}에서 ${me}의 상태가 정족수를 이룬 노드들과 다릅니다: 비잔틴 노드가 f개를 넘습니다.`,
   'state-requested': (me, d, name) =>
-    `뒤처진 ${josa(me, '이/가')} ${getNodeNameFromField(d, 'from', name)}에게 순번 ${formatNoteField(d, 'sequence')}의 상태를 요청합니다.`,
+    `뒤처진 ${appendKoreanParticle(me, '이/가')} ${getNodeNameFromField(d, 'from', name)}에게 순번 ${formatEventField(d, 'sequence')}의 상태를 요청합니다.`,
   'state-sent': (me, d, name) =>
-    `${josa(me, '이/가')} 순번 ${formatNoteField(d, 'sequence')}의 상태를 ${getNodeNameFromField(d, 'to', name)}에게 보냈습니다.`,
+    `${appendKoreanParticle(me, '이/가')} 순번 ${formatEventField(d, 'sequence')}의 상태를 ${getNodeNameFromField(d, 'to', name)}에게 보냈습니다.`,
   'state-refused': (me, d, name) =>
-    `${josa(me, '이/가')} ${getNodeNameFromField(d, 'from', name)}에게서 받은 상태를 거절했습니다: 체크포인트 증명과 맞지 않습니다.`,
+    `${appendKoreanParticle(me, '이/가')} ${getNodeNameFromField(d, 'from', name)}에게서 받은 상태를 거절했습니다: 체크포인트 증명과 맞지 않습니다.`,
   'request-refused': (me, d, name) =>
-    `${josa(me, '이/가')} ${getNodeNameFromField(d, 'client', name)}의 요청을 거절했습니다: 대기 중인 요청이 너무 많습니다.`,
+    `${appendKoreanParticle(me, '이/가')} ${getNodeNameFromField(d, 'client', name)}의 요청을 거절했습니다: 대기 중인 요청이 너무 많습니다.`,
   'read-refused': (me, d, name) =>
-    `${josa(me, '이/가')} ${getNodeNameFromField(d, 'client', name)}의 읽기를 거절했습니다: 대기 중인 읽기가 너무 많습니다.`,
+    `${appendKoreanParticle(me, '이/가')} ${getNodeNameFromField(d, 'client', name)}의 읽기를 거절했습니다: 대기 중인 읽기가 너무 많습니다.`,
 };

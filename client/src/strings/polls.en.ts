@@ -3,7 +3,7 @@ import { formatNumber, pluralize } from './sentence.js';
 
 /**
  * The outcome of a classroom poll, which is used to explain the correct answer. Names and commands are
- * already marked up with `markName`.
+ * already marked up with `markUpNodeName`.
  */
 export type PollOutcome = {
   /** The correct choice: the key of a predefined answer, a node ID or a command. */
@@ -12,15 +12,15 @@ export type PollOutcome = {
   /** The key under which the running protocol's UI text is stored, such as `raft`. */
   readonly protocol: string;
   /**
-   * For a poll about an election: a losing node and the command (`word`) that its log lacked, or null if
-   * there is no such node.
+   * For a poll about an election, a node that lost because its log lacked a command. `word` is that command.
+   * Null if no node lost for that reason.
    */
   readonly lacking: { readonly node: string; readonly word: string } | null;
 };
 
 /**
- * The text of one kind of built-in classroom poll. Its functions take `about`, the names and commands that
- * the question mentions, already marked up with `markName`.
+ * The text of one kind of built-in classroom poll. Its functions receive the node names and commands that the
+ * question mentions, already formatted for display.
  */
 export type PollTopicText = {
   readonly before: (about: readonly string[]) => string;

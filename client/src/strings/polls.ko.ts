@@ -1,4 +1,4 @@
-import { josa } from './josa.js';
+import { appendKoreanParticle } from './josa.js';
 import { summarizeNames } from './names.ko.js';
 import type { PollOutcome, pollsEn } from './polls.en.js';
 import { formatNumber } from './sentence.js';
@@ -9,12 +9,13 @@ const protocolsWithElectionTimeout: ReadonlySet<string> = new Set(['raft', 'mult
 function explainLeader({ choice, text, protocol, lacking }: PollOutcome): string {
   if (choice === 'nobody') return '동작 중인 노드가 정족수에 못 미칩니다.';
   if (protocol === 'pbft') return `뷰 변경 때마다 프라이머리가 순서대로 바뀌는데, ${text}의 차례였습니다.`;
-  if (protocol === 'multi-paxos') return `${josa(text, '이/가')} 1단계에서 약속을 정족수만큼 받았습니다.`;
+  if (protocol === 'multi-paxos')
+    return `${appendKoreanParticle(text, '이/가')} 1단계에서 약속을 정족수만큼 받았습니다.`;
   if (lacking !== null)
-    return `${lacking.node}의 로그는 ${josa(lacking.word, '이/가')} 없어 뒤처져 있었습니다.`;
+    return `${lacking.node}의 로그는 ${appendKoreanParticle(lacking.word, '이/가')} 없어 뒤처져 있었습니다.`;
   return protocol === 'zab'
     ? `${text}보다 최신 zxid를 가진 노드가 없었습니다.`
-    : `${josa(text, '이/가')} 타임아웃되어 후보가 되었고, 정족수만큼 표를 얻었습니다.`;
+    : `${appendKoreanParticle(text, '이/가')} 타임아웃되어 후보가 되었고, 정족수만큼 표를 얻었습니다.`;
 }
 
 /** Korean text for polls, which ask the class to predict what the cluster will do. */
@@ -27,7 +28,7 @@ export const pollsKo: typeof pollsEn = {
       why: () => '',
     },
     'next-leader': {
-      before: ([node = '']) => `리더 ${josa(node, '이/가')} 다운되었습니다.`,
+      before: ([node = '']) => `리더 ${appendKoreanParticle(node, '이/가')} 다운되었습니다.`,
       ask: () => '다음 리더는 누구일까요?',
       hint: (words) =>
         protocolsWithElectionTimeout.has(words)
@@ -43,17 +44,17 @@ export const pollsKo: typeof pollsEn = {
       why: ({ choice, text }) =>
         choice === 'nobody'
           ? '그 임기에는 정족수만큼 표를 얻은 후보가 없습니다.'
-          : `${josa(text, '이/가')} 정족수만큼 표를 얻었습니다.`,
+          : `${appendKoreanParticle(text, '이/가')} 정족수만큼 표를 얻었습니다.`,
     },
     'who-is-byzantine': {
       before: ([node = '', one = '', other = '']) =>
-        `${josa(one, '과/와')} ${josa(other, '은/는')} ${node}에게서 서로 모순된 메시지를 받았다고 주장합니다.`,
+        `${appendKoreanParticle(one, '과/와')} ${appendKoreanParticle(other, '은/는')} ${node}에게서 서로 모순된 메시지를 받았다고 주장합니다.`,
       ask: () => '누가 비잔틴 노드일까요?',
       choices: { 'one-of-them': '주장한 둘 중 하나', 'cannot-know': '알 수 없다' },
       why: ({ choice, text }) =>
         choice === 'cannot-know'
           ? '서명된 증거가 없어 어느 쪽 주장이 맞는지 가릴 수 없습니다.'
-          : `${josa(text, '이/가')} 두 메시지에 모두 서명했습니다.`,
+          : `${appendKoreanParticle(text, '이/가')} 두 메시지에 모두 서명했습니다.`,
     },
     'agreement-holds': {
       before: ([count]) => `비잔틴 노드 ${count}개가 몰래 공모합니다. 이제 명령 두 개를 더 보냅니다.`,
@@ -83,8 +84,8 @@ export const pollsKo: typeof pollsEn = {
     },
     'stale-read': {
       before: ([node = '', path = '', newer = '']) =>
-        `다른 노드들이 ${josa(path, '을/를')} ${josa(newer, '으로/로')} 바꿨습니다. 파티션에 고립된 ${josa(node, '은/는')} 리스(lease)가 있는 동안 로컬에서 읽기를 처리하는데, 시계가 느립니다.`,
-      ask: ([node = '']) => `${josa(node, '은/는')} 무엇을 읽을까요?`,
+        `다른 노드들이 ${appendKoreanParticle(path, '을/를')} ${appendKoreanParticle(newer, '으로/로')} 바꿨습니다. 파티션에 고립된 ${appendKoreanParticle(node, '은/는')} 리스(lease)가 있는 동안 로컬에서 읽기를 처리하는데, 시계가 느립니다.`,
+      ask: ([node = '']) => `${appendKoreanParticle(node, '은/는')} 무엇을 읽을까요?`,
       choices: { 'no-answer': '응답이 없다' },
       why: ({ choice }) =>
         choice === 'no-answer'
@@ -93,14 +94,15 @@ export const pollsKo: typeof pollsEn = {
     },
     'is-overwritten': {
       before: ([node = '', word = '']) =>
-        `${node}의 로그에 ${josa(word, '이/가')} 있습니다. 다른 파티션은 이 엔트리 없이 진행했고, 이제 네트워크가 복구됩니다.`,
-      ask: ([node, word = '']) => `${node}의 로그에 있는 ${josa(word, '은/는')} 어떻게 될까요?`,
+        `${node}의 로그에 ${appendKoreanParticle(word, '이/가')} 있습니다. 다른 파티션은 이 엔트리 없이 진행했고, 이제 네트워크가 복구됩니다.`,
+      ask: ([node, word = '']) =>
+        `${node}의 로그에 있는 ${appendKoreanParticle(word, '은/는')} 어떻게 될까요?`,
       choices: { stays: '그대로 있다', overwritten: '덮어쓰인다', both: '둘 다 남는다' },
       why: () => '커밋되지 않은 엔트리여서 새 리더가 덮어썼습니다.',
     },
     'retry-outcome': {
-      before: ([, word = '']) => `${josa(word, '이/가')} 덮어쓰였습니다.`,
-      ask: ([, word = '']) => `${josa(word, '은/는')} 완전히 사라졌을까요?`,
+      before: ([, word = '']) => `${appendKoreanParticle(word, '이/가')} 덮어쓰였습니다.`,
+      ask: ([, word = '']) => `${appendKoreanParticle(word, '은/는')} 완전히 사라졌을까요?`,
       choices: {
         lost: '그렇다',
         behind: '아니다, 뒤에 추가된다',
@@ -112,7 +114,8 @@ export const pollsKo: typeof pollsEn = {
           : '응답을 받지 못한 클라이언트가 재시도했습니다.',
     },
     'when-committed': {
-      before: ([, word = '']) => `${josa(word, '이/가')} 로그에 있지만 동작 중인 노드가 모자랍니다.`,
+      before: ([, word = '']) =>
+        `${appendKoreanParticle(word, '이/가')} 로그에 있지만 동작 중인 노드가 모자랍니다.`,
       ask: () => '언제 커밋될까요?',
       choices: { now: '바로', 'after-restart': '노드가 재시작하면', never: '커밋되지 않는다' },
       why: ({ choice }) =>
@@ -123,26 +126,27 @@ export const pollsKo: typeof pollsEn = {
         })[choice] ?? '',
     },
     'state-after-restart': {
-      before: ([node = '']) => `${josa(node, '이/가')} 다운된 동안 놓친 엔트리가 있습니다.`,
+      before: ([node = '']) => `${appendKoreanParticle(node, '이/가')} 다운된 동안 놓친 엔트리가 있습니다.`,
       ask: ([node = '']) => `재시작 직후 ${node}의 로그에는 무엇이 있을까요?`,
       choices: { nothing: '아무것도 없다', 'until-crash': '다운 전까지의 엔트리', everything: '전부' },
       why: () => '디스크에 있던 엔트리입니다. 나머지는 다른 노드에서 받습니다.',
     },
     'which-value': {
       before: ([value = '', node = '', proposer = '', wanted = '']) =>
-        `${josa(node, '이/가')} ${josa(value, '을/를')} 수락했습니다. 이제 ${josa(proposer, '이/가')} ${josa(wanted, '을/를')} 제안하려 합니다.`,
+        `${appendKoreanParticle(node, '이/가')} ${appendKoreanParticle(value, '을/를')} 수락했습니다. 이제 ${appendKoreanParticle(proposer, '이/가')} ${appendKoreanParticle(wanted, '을/를')} 제안하려 합니다.`,
       ask: () => '어느 값이 선택될까요?',
       hint: () => '수락자가 딱 정족수만큼 동작 중입니다.',
       choices: { nothing: '선택되지 않는다' },
       why: ({ choice, text }) =>
         choice === 'nothing'
           ? '동작 중인 수락자가 정족수에 못 미쳤습니다.'
-          : `1단계에서 동작 중인 수락자 모두의 약속이 필요했습니다. ${josa(text, '을/를')} 알게 된 제안자는 그 값을 제안해야 합니다.`,
+          : `1단계에서 동작 중인 수락자 모두의 약속이 필요했습니다. ${appendKoreanParticle(text, '을/를')} 알게 된 제안자는 그 값을 제안해야 합니다.`,
     },
     'will-deliver': {
       before: ([by = '', text = '']) =>
-        `${josa(by, '이/가')} ${josa(text, '을/를')} 브로드캐스트하다가 모두에게 도달하기 전에 다운되었습니다.`,
-      ask: ([, text = '', node = '']) => `${josa(text, '은/는')} 결국 ${node}에게 전달될까요?`,
+        `${appendKoreanParticle(by, '이/가')} ${appendKoreanParticle(text, '을/를')} 브로드캐스트하다가 모두에게 도달하기 전에 다운되었습니다.`,
+      ask: ([, text = '', node = '']) =>
+        `${appendKoreanParticle(text, '은/는')} 결국 ${node}에게 전달될까요?`,
       choices: { yes: '전달된다', no: '전달되지 않는다', 'if-restarted': '송신자가 재시작하면' },
       why: ({ choice }) =>
         ({

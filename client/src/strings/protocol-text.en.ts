@@ -32,18 +32,15 @@ export type ProtocolText = {
     readonly lead: string;
     readonly follow: string;
     readonly electionTitles: { readonly [role: string]: string };
-    /**
-     * A description of each role, shown to the user whose node has that role. It is not shown while the node
-     * is collecting votes.
-     */
+    /** A description of each protocol role, shown to the user whose node has that role. */
     readonly roleDescriptions: { readonly [role: string]: string };
     readonly stateTitle: string;
     readonly summary: (of: Observation) => string;
     readonly ofEpoch: (leader: string, epoch: number) => string;
     readonly epoch: (epoch: number) => string;
     /**
-     * Says what the node will do if it receives nothing from `leader` within `time`. `ifNoLeader` and
-     * `ifLeading` say the same for a node without a leader and for the leader itself.
+     * Says what a follower will do if it receives nothing from `leader` within `time`, such as start an
+     * election.
      */
     readonly ifSilent?: (leader: string, time: string) => string;
     readonly ifNoLeader?: (time: string) => string;

@@ -1,4 +1,4 @@
-import { josa } from './josa.js';
+import { appendKoreanParticle } from './josa.js';
 import type { ProtocolTextTable, pbftSequenceTableEn } from './protocol-text.en.js';
 import { formatNumber } from './sentence.js';
 
@@ -172,7 +172,8 @@ export const protocolTextKo: ProtocolTextTable = {
       State: '상태',
       Batch: '배치',
     },
-    electionStatus: (_, epoch, yes, needed) => `뷰 ${josa(String(epoch), '으로/로')} 변경 · ${yes}/${needed}`,
+    electionStatus: (_, epoch, yes, needed) =>
+      `뷰 ${appendKoreanParticle(String(epoch), '으로/로')} 변경 · ${yes}/${needed}`,
     myNode: {
       lead: '내 노드는 프라이머리입니다',
       follow: '내 노드는 백업입니다',
@@ -191,7 +192,7 @@ export const protocolTextKo: ProtocolTextTable = {
       ofEpoch: (leader, epoch) => `프라이머리 ${leader}, 뷰 ${epoch}`,
       epoch: (epoch) => `뷰 ${epoch}`,
       ifSilent: (leader, time) =>
-        `${josa(leader, '이/가')} ${time} 안에 요청을 처리하지 못하면 뷰 변경(view change)을 시작합니다.`,
+        `${appendKoreanParticle(leader, '이/가')} ${time} 안에 요청을 처리하지 못하면 뷰 변경(view change)을 시작합니다.`,
       ifNoLeader: (time) => `${time} 안에 새 뷰가 시작되지 않으면 그다음 뷰로 넘어갑니다.`,
       votesSoFar: (yes, needed) => `VIEW-CHANGE가 정족수 ${needed}개 중 ${yes}개 모였습니다.`,
     },

@@ -1,4 +1,4 @@
-import { josa } from './josa.js';
+import { appendKoreanParticle } from './josa.js';
 import type { quizEn } from './quiz.en.js';
 
 /**
@@ -33,10 +33,12 @@ export const quizKo: typeof quizEn = {
   raft: {
     glossaryTitle: '임기, 로그, 리더란?',
     task: 'Raft 노드 5개 중 하나를 맡았습니다. Raft라면 어떻게 응답할까요?',
-    asksForVote: (who, term) => `후보 ${josa(who, '이/가')} 임기 ${term}의 투표를 요청합니다(RequestVote).`,
-    leads: (who, term) => `${josa(who, '이/가')} 임기 ${term}의 리더로서 AppendEntries를 보냈습니다.`,
+    asksForVote: (who, term) =>
+      `후보 ${appendKoreanParticle(who, '이/가')} 임기 ${term}의 투표를 요청합니다(RequestVote).`,
+    leads: (who, term) =>
+      `${appendKoreanParticle(who, '이/가')} 임기 ${term}의 리더로서 AppendEntries를 보냈습니다.`,
     sends: (who, term, words) =>
-      `${josa(who, '이/가')} 임기 ${term}의 리더로서 ${josa(words, '을/를')} 보냈습니다(AppendEntries).`,
+      `${appendKoreanParticle(who, '이/가')} 임기 ${term}의 리더로서 ${appendKoreanParticle(words, '을/를')} 보냈습니다(AppendEntries).`,
     voted: (term, who) => `내 임기는 ${term}이고, 이미 ${who}에게 투표했습니다.`,
     notVoted: (term) => `내 임기는 ${term}이고, 아직 투표하지 않았습니다.`,
     youLead: (term) => `내 노드는 임기 ${term}의 리더입니다.`,
@@ -65,11 +67,11 @@ export const quizKo: typeof quizEn = {
       votedAlready: (who, votedFor) =>
         `표는 임기마다 하나이고, 이미 ${votedFor}에게 주었습니다. 또 투표하면 ${who}도 같은 임기의 리더가 될 수 있습니다.`,
       otherWon: (who) =>
-        `내 노드도 이 임기의 후보였지만 ${josa(who, '이/가')} 선출되었으므로 팔로워가 됩니다.`,
+        `내 노드도 이 임기의 후보였지만 ${appendKoreanParticle(who, '이/가')} 선출되었으므로 팔로워가 됩니다.`,
       leaderStepsDown: (who) => `${who}의 임기가 더 높으므로 리더에서 물러나, 다른 팔로워처럼 투표합니다.`,
       lateRequest: (who) => `요청이 늦게 도착했습니다. ${who}의 임기가 내 임기보다 낮습니다.`,
       oldLeader: (who) =>
-        `${josa(who, '은/는')} 이전 임기의 리더입니다. 내 응답에서 더 높은 임기를 보고 물러납니다.`,
+        `${appendKoreanParticle(who, '은/는')} 이전 임기의 리더입니다. 내 응답에서 더 높은 임기를 보고 물러납니다.`,
       longerLog: (who) => `${who}의 로그가 내 로그보다 최신이므로 투표할 수 있습니다.`,
       newerLog: (who) =>
         `내 로그가 더 길지만 ${who}의 마지막 엔트리 임기가 더 높습니다. 길이보다 임기를 먼저 비교합니다. 내 로그의 끝부분은 커밋된 적이 없습니다.`,
@@ -79,9 +81,9 @@ export const quizKo: typeof quizEn = {
         `${who}의 로그가 더 길지만 마지막 엔트리의 임기가 더 낮습니다. 길이보다 임기를 먼저 비교합니다. 리더는 커밋된 엔트리를 모두 가져야 합니다.`,
       nextEntry: () => '바로 앞 엔트리가 두 로그에서 일치합니다. 그러면 그 앞도 모두 일치합니다.',
       missingEntry: (who) =>
-        `바로 앞 엔트리가 내 로그에 없습니다. 로그에는 빈칸이 있을 수 없으므로 ${josa(who, '이/가')} 둘 다 다시 보냅니다.`,
+        `바로 앞 엔트리가 내 로그에 없습니다. 로그에는 빈칸이 있을 수 없으므로 ${appendKoreanParticle(who, '이/가')} 둘 다 다시 보냅니다.`,
       previousEntryMismatch: (who) =>
-        `바로 앞 엔트리가 내 로그와 다릅니다. ${josa(who, '은/는')} 일치하는 마지막 엔트리까지 거슬러 올라갑니다.`,
+        `바로 앞 엔트리가 내 로그와 다릅니다. ${appendKoreanParticle(who, '은/는')} 일치하는 마지막 엔트리까지 거슬러 올라갑니다.`,
       otherValue: () => '리더의 로그가 기준입니다. 그 자리의 내 엔트리는 커밋된 적이 없으므로 덮어쓰입니다.',
     },
   },
@@ -89,19 +91,20 @@ export const quizKo: typeof quizEn = {
     glossaryTitle: '제안 번호와 약속이란?',
     task: 'Paxos 노드 5개 중 하나를 맡았습니다. 각 문제는 별개의 인스턴스입니다. Paxos라면 어떻게 응답할까요?',
     asksPromise: (who, number) =>
-      `1단계: ${josa(who, '이/가')} 제안 번호 ${josa(String(number), '으로/로')} Prepare를 보냈습니다.`,
+      `1단계: ${appendKoreanParticle(who, '이/가')} 제안 번호 ${appendKoreanParticle(String(number), '으로/로')} Prepare를 보냈습니다.`,
     proposes: (who, number, word) =>
-      `2단계: ${josa(who, '이/가')} 제안 번호 ${josa(String(number), '으로/로')} “${word}”의 수락을 요청합니다.`,
+      `2단계: ${appendKoreanParticle(who, '이/가')} 제안 번호 ${appendKoreanParticle(String(number), '으로/로')} “${word}”의 수락을 요청합니다.`,
     promised: (number) =>
       number === 0
         ? '아직 아무 약속도 하지 않았습니다.'
         : `${number}보다 작은 제안 번호는 거절하기로 약속했습니다.`,
-    accepted: (number, word) => `제안 번호 ${number}의 ${josa(`“${word}”`, '을/를')} 수락했습니다.`,
+    accepted: (number, word) =>
+      `제안 번호 ${number}의 ${appendKoreanParticle(`“${word}”`, '을/를')} 수락했습니다.`,
     promise: '약속',
     whichValue: (wanted, number) =>
-      `${josa(`“${wanted}”`, '을/를')} 제안하려고 제안 번호 ${josa(String(number), '으로/로')} 약속 3개를 받았습니다. 어느 값을 제안해야 할까요?`,
+      `${appendKoreanParticle(`“${wanted}”`, '을/를')} 제안하려고 제안 번호 ${appendKoreanParticle(String(number), '으로/로')} 약속 3개를 받았습니다. 어느 값을 제안해야 할까요?`,
     reported: (who, number, word) =>
-      `${josa(who, '은/는')} 제안 번호 ${number}의 ${josa(`“${word}”`, '을/를')} 수락했습니다.`,
+      `${appendKoreanParticle(who, '은/는')} 제안 번호 ${number}의 ${appendKoreanParticle(`“${word}”`, '을/를')} 수락했습니다.`,
     propose: (word) => `“${word}” 제안하기`,
     highestValue: (word) =>
       `약속에 담긴 값 중 “${word}”의 제안 번호가 가장 큽니다. 이미 선택되었을 수 있으므로 내 값은 제안할 수 없습니다.`,
@@ -118,13 +121,13 @@ export const quizKo: typeof quizEn = {
     because: {
       higherBallot: () => '약속은 더 작은 제안 번호만 막습니다. 더 큰 제안 번호에는 새로 약속합니다.',
       reportsAcceptedValue: (who, word) =>
-        `제안 번호가 더 큽니다. 약속하면서 ${josa(`“${word}”`, '을/를')} 수락했다고 알립니다. 이미 선택되었을 수 있으므로, 다른 약속에 제안 번호가 더 큰 값이 없다면 ${josa(who, '은/는')} 이 값을 제안해야 합니다.`,
+        `제안 번호가 더 큽니다. 약속하면서 ${appendKoreanParticle(`“${word}”`, '을/를')} 수락했다고 알립니다. 이미 선택되었을 수 있으므로, 다른 약속에 제안 번호가 더 큰 값이 없다면 ${appendKoreanParticle(who, '은/는')} 이 값을 제안해야 합니다.`,
       missedPrepare: () =>
         'Prepare가 유실되어 이 제안 번호에는 약속한 적이 없습니다. 그래도 제안 번호가 충분히 크므로 수락합니다.',
       otherValue: (who, word) =>
-        `다른 값을 수락해도 됩니다. ${josa(`“${word}”`, '이/가')} 이미 선택되었다면 ${josa(who, '이/가')} 1단계에서 알고 그 값을 제안했을 것입니다.`,
+        `다른 값을 수락해도 됩니다. ${appendKoreanParticle(`“${word}”`, '이/가')} 이미 선택되었다면 ${appendKoreanParticle(who, '이/가')} 1단계에서 알고 그 값을 제안했을 것입니다.`,
       lowerBallot: (who) =>
-        `이미 더 큰 제안 번호에 약속했습니다. ${josa(who, '은/는')} 그보다 큰 번호로 재시도할 수 있습니다.`,
+        `이미 더 큰 제안 번호에 약속했습니다. ${appendKoreanParticle(who, '은/는')} 그보다 큰 번호로 재시도할 수 있습니다.`,
       supersededPromise: (who) =>
         `${who}에게도 약속했지만 그 뒤에 더 큰 제안 번호에 약속했습니다. 가장 큰 번호의 약속을 지킵니다.`,
       newerAccepted: () => '늦게 도착한 메시지입니다. 그사이 더 큰 제안 번호의 값을 수락했습니다.',

@@ -31,12 +31,12 @@ import { recordingsEn } from './recordings.en.js';
 import { roomSettingsEn } from './room-settings.en.js';
 import { safetyEn } from './safety.en.js';
 import {
+  type EventSentenceFormatters,
   formatCount,
-  formatNoteField,
+  formatEventField,
   formatNumber,
   getNodeNamesFromField,
-  getNoteEmitterNames,
-  type NoteSentencesByCode,
+  getReportingNodeNames,
   pluralize,
 } from './sentence.js';
 import { submitEn } from './submit.en.js';
@@ -213,35 +213,38 @@ export const runScreensEn = {
     empty: 'No events yet.',
     times: (n: number) => formatCount(n, 'time'),
     sentences: {
-      'role:leader': (me, d) => `${me} became the leader of term ${formatNoteField(d, 'epoch')}.`,
+      'role:leader': (me, d) => `${me} became the leader of term ${formatEventField(d, 'epoch')}.`,
       'role:candidate': (me, d) =>
-        `${me} became a candidate in term ${formatNoteField(d, 'epoch')} and sent RequestVote.`,
+        `${me} became a candidate in term ${formatEventField(d, 'epoch')} and sent RequestVote.`,
       'role:pre-candidate': (me) => `${me} timed out and started a trial election (PreVote).`,
       'role:follower': (_, d, name) => {
         const names = getNodeNamesFromField(d, 'nodes', name);
         const follow = pluralize(names.length, 'follows', 'follow');
-        return `${summarizeNames(names)} ${follow} ${name(formatNoteField(d, 'leader'))} in term ${formatNoteField(d, 'epoch')}.`;
+        return `${summarizeNames(names)} ${follow} ${name(formatEventField(d, 'leader'))} in term ${formatEventField(d, 'epoch')}.`;
       },
-      'role:primary': (me, d) => `${me} is the primary of view ${formatNoteField(d, 'epoch')}.`,
+      'role:primary': (me, d) => `${me} is the primary of view ${formatEventField(d, 'epoch')}.`,
       'role:backup': (_, d, name) =>
-        `${summarizeNames(getNodeNamesFromField(d, 'nodes', name))}: ${name(formatNoteField(d, 'leader'))} is the primary of view ${formatNoteField(d, 'epoch')}.`,
+        `${summarizeNames(getNodeNamesFromField(d, 'nodes', name))}: ${name(formatEventField(d, 'leader'))} is the primary of view ${formatEventField(d, 'epoch')}.`,
       'slot:pre-prepared': (me, d, name) =>
-        `${summarizeNames(getNoteEmitterNames(me, d, name))} accepted the PRE-PREPARE for sequence number ${formatNoteField(d, 'sequence')}, digest ${formatNoteField(d, 'digest')}.`,
+        `${summarizeNames(getReportingNodeNames(me, d, name))} accepted the PRE-PREPARE for sequence number ${formatEventField(d, 'sequence')}, digest ${formatEventField(d, 'digest')}.`,
       'slot:prepared': (me, d, name) =>
-        `Sequence number ${formatNoteField(d, 'sequence')} is prepared on ${summarizeNames(getNoteEmitterNames(me, d, name))}: a quorum of ${formatNoteField(d, 'quorum')} agrees on digest ${formatNoteField(d, 'digest')}.`,
+        `Sequence number ${formatEventField(d, 'sequence')} is prepared on ${summarizeNames(getReportingNodeNames(me, d, name))}: a quorum of ${formatEventField(d, 'quorum')} agrees on digest ${formatEventField(d, 'digest')}.`,
       'slot:executed': (me, d, name) =>
-        `${summarizeNames(getNoteEmitterNames(me, d, name))} committed and executed sequence number ${formatNoteField(d, 'sequence')}, with ${formatCount(Number(d['quorum']), 'COMMIT')}.`,
+        `${summarizeNames(getReportingNodeNames(me, d, name))} committed and executed sequence number ${formatEventField(d, 'sequence')}, with ${formatCount(Number(d['quorum']), 'COMMIT')}.`,
       crashed: (me) => `${me} crashed. Its disk is intact.`,
       started: (me) => `${me} started with an empty disk.`,
       restarted: (me) => `${me} restarted and recovered from its disk.`,
       stopped: (me) => `${me} stopped.`,
-      'snapshot:taken': (me, d) => `${me} took a snapshot up to entry ${formatNoteField(d, 'index')}.`,
-      'snapshot:sent': (me, d, name) => `${me} sent its snapshot to ${name(formatNoteField(d, 'peer'))}.`,
+      'snapshot:taken': (me, d) => `${me} took a snapshot up to entry ${formatEventField(d, 'index')}.`,
+      'snapshot:sent': (me, d, name) => `${me} sent its snapshot to ${name(formatEventField(d, 'peer'))}.`,
       'snapshot:installed': (me, d) =>
-        `${me} installed a snapshot up to entry ${formatNoteField(d, 'index')}.`,
+        `${me} installed a snapshot up to entry ${formatEventField(d, 'index')}.`,
       'snapshot:rejected': (me) => `${me} rejected a snapshot.`,
-    } as NoteSentencesByCode,
-    /** Fallback for an event code that has no sentence. */
+    } as EventSentenceFormatters,
+    /**
+     * The fallback text for an event type that has no translation. It shows the node's name (`me`) and the
+     * event's raw code and data.
+     */
     unknown: (me: string, code: string, data: string) => `${me}: ${code}${data === '' ? '' : ` (${data})`}`,
   },
 

@@ -9,7 +9,7 @@ import { costsKo } from './costs.ko.js';
 import { dialogsKo } from './dialogs.ko.js';
 import { divergenceKo } from './divergence.ko.js';
 import { evidenceKo } from './evidence.ko.js';
-import { josa } from './josa.js';
+import { appendKoreanParticle } from './josa.js';
 import { summarizeNames } from './names.ko.js';
 import { narrationKo } from './narration.ko.js';
 import { offlineKo } from './offline.ko.js';
@@ -32,7 +32,7 @@ import { recordingsKo } from './recordings.ko.js';
 import { roomSettingsKo } from './room-settings.ko.js';
 import type { RunStrings } from './run.en.js';
 import { safetyKo } from './safety.ko.js';
-import { formatNoteField, formatNumber, getNodeNamesFromField, getNoteEmitterNames } from './sentence.js';
+import { formatEventField, formatNumber, getNodeNamesFromField, getReportingNodeNames } from './sentence.js';
 import { submitKo } from './submit.ko.js';
 import { protocolTextOverridesKo } from './variants.ko.js';
 
@@ -110,15 +110,17 @@ export const runScreensKo: RunStrings = {
   },
   membership: {
     title: '멤버십과 리더',
-    transferLeadership: (name) => `${josa(name, '을/를')} 리더로`,
+    transferLeadership: (name) => `${appendKoreanParticle(name, '을/를')} 리더로`,
     removeVoter: (name) => `${name} 투표권 회수`,
-    replace: (gone, next) => `${josa(gone, '을/를')} ${josa(next, '으로/로')} 교체`,
+    replace: (gone, next) =>
+      `${appendKoreanParticle(gone, '을/를')} ${appendKoreanParticle(next, '으로/로')} 교체`,
     addVoter: (name) => `${name} 투표권 부여`,
-    alreadyLeader: (name) => `${josa(name, '은/는')} 이미 리더입니다.`,
+    alreadyLeader: (name) => `${appendKoreanParticle(name, '은/는')} 이미 리더입니다.`,
     tooFew: (n) => `다운을 견디려면 투표 노드가 ${n}개 이상 필요합니다.`,
     tooMany: (n) => `투표 노드는 최대 ${n}개입니다.`,
     changing: '멤버십 변경이 진행 중입니다.',
-    catchingUp: (names) => `${josa(names, '이/가')} 로그를 따라잡기를 기다립니다. 그 뒤에 투표권을 받습니다.`,
+    catchingUp: (names) =>
+      `${appendKoreanParticle(names, '이/가')} 로그를 따라잡기를 기다립니다. 그 뒤에 투표권을 받습니다.`,
     cancel: '취소',
     jointConsensus: '공동 합의(joint consensus): 이전 구성과 새 구성 양쪽의 과반수가 필요합니다.',
     allVote: '모든 탭이 투표 노드입니다. 나중에 들어온 탭은 여기에 표시됩니다.',
@@ -128,7 +130,7 @@ export const runScreensKo: RunStrings = {
     recovered: (name, last, committed) =>
       `강제 복구: ${last}번 엔트리까지 있던 ${name}의 로그에서 이어 갑니다. 그 뒤에 커밋된 엔트리는 유실되었습니다` +
       (committed < last
-        ? `. ${josa(formatEntryRange(committed + 1, last), '은/는')} 커밋되었는지 알 수 없습니다.`
+        ? `. ${appendKoreanParticle(formatEntryRange(committed + 1, last), '은/는')} 커밋되었는지 알 수 없습니다.`
         : '.'),
   },
 
@@ -204,33 +206,34 @@ export const runScreensKo: RunStrings = {
     times: (n) => `${formatNumber(n)}회`,
     sentences: {
       'role:leader': (me, d) =>
-        `${josa(me, '이/가')} 임기 ${formatNoteField(d, 'epoch')}의 리더가 되었습니다.`,
+        `${appendKoreanParticle(me, '이/가')} 임기 ${formatEventField(d, 'epoch')}의 리더가 되었습니다.`,
       'role:candidate': (me, d) =>
-        `${josa(me, '이/가')} 임기 ${formatNoteField(d, 'epoch')}의 후보가 되어 RequestVote를 보냈습니다.`,
+        `${appendKoreanParticle(me, '이/가')} 임기 ${formatEventField(d, 'epoch')}의 후보가 되어 RequestVote를 보냈습니다.`,
       'role:pre-candidate': (me) =>
-        `${josa(me, '이/가')} 선거 타임아웃으로 사전 투표(PreVote)를 시작했습니다.`,
+        `${appendKoreanParticle(me, '이/가')} 선거 타임아웃으로 사전 투표(PreVote)를 시작했습니다.`,
       'role:follower': (_, d, name) =>
-        `${josa(summarizeNames(getNodeNamesFromField(d, 'nodes', name)), '은/는')} 임기 ${formatNoteField(d, 'epoch')}에서 ${josa(name(formatNoteField(d, 'leader')), '을/를')} 따릅니다.`,
-      'role:primary': (me, d) => `${josa(me, '이/가')} 뷰 ${formatNoteField(d, 'epoch')}의 프라이머리입니다.`,
+        `${appendKoreanParticle(summarizeNames(getNodeNamesFromField(d, 'nodes', name)), '은/는')} 임기 ${formatEventField(d, 'epoch')}에서 ${appendKoreanParticle(name(formatEventField(d, 'leader')), '을/를')} 따릅니다.`,
+      'role:primary': (me, d) =>
+        `${appendKoreanParticle(me, '이/가')} 뷰 ${formatEventField(d, 'epoch')}의 프라이머리입니다.`,
       'role:backup': (_, d, name) =>
-        `${summarizeNames(getNodeNamesFromField(d, 'nodes', name))}: 뷰 ${formatNoteField(d, 'epoch')}의 프라이머리는 ${name(formatNoteField(d, 'leader'))}입니다.`,
+        `${summarizeNames(getNodeNamesFromField(d, 'nodes', name))}: 뷰 ${formatEventField(d, 'epoch')}의 프라이머리는 ${name(formatEventField(d, 'leader'))}입니다.`,
       'slot:pre-prepared': (me, d, name) =>
-        `${josa(summarizeNames(getNoteEmitterNames(me, d, name)), '이/가')} 순번 ${formatNoteField(d, 'sequence')}의 PRE-PREPARE를 수락했습니다(다이제스트 ${formatNoteField(d, 'digest')}).`,
+        `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} 순번 ${formatEventField(d, 'sequence')}의 PRE-PREPARE를 수락했습니다(다이제스트 ${formatEventField(d, 'digest')}).`,
       'slot:prepared': (me, d, name) =>
-        `${summarizeNames(getNoteEmitterNames(me, d, name))}에서 순번 ${josa(formatNoteField(d, 'sequence'), '이/가')} prepared 상태가 되었습니다: 정족수인 ${formatNoteField(d, 'quorum')}개가 다이제스트 ${formatNoteField(d, 'digest')}에 동의합니다.`,
+        `${summarizeNames(getReportingNodeNames(me, d, name))}에서 순번 ${appendKoreanParticle(formatEventField(d, 'sequence'), '이/가')} prepared 상태가 되었습니다: 정족수인 ${formatEventField(d, 'quorum')}개가 다이제스트 ${formatEventField(d, 'digest')}에 동의합니다.`,
       'slot:executed': (me, d, name) =>
-        `${josa(summarizeNames(getNoteEmitterNames(me, d, name)), '이/가')} COMMIT ${formatNoteField(d, 'quorum')}개를 모아 순번 ${josa(formatNoteField(d, 'sequence'), '을/를')} 커밋하고 실행했습니다.`,
-      crashed: (me) => `${josa(me, '이/가')} 다운되었습니다. 디스크는 그대로 남습니다.`,
-      started: (me) => `${josa(me, '이/가')} 빈 디스크로 시작했습니다.`,
-      restarted: (me) => `${josa(me, '이/가')} 재시작해 디스크에서 상태를 복구했습니다.`,
-      stopped: (me) => `${josa(me, '이/가')} 종료되었습니다.`,
+        `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} COMMIT ${formatEventField(d, 'quorum')}개를 모아 순번 ${appendKoreanParticle(formatEventField(d, 'sequence'), '을/를')} 커밋하고 실행했습니다.`,
+      crashed: (me) => `${appendKoreanParticle(me, '이/가')} 다운되었습니다. 디스크는 그대로 남습니다.`,
+      started: (me) => `${appendKoreanParticle(me, '이/가')} 빈 디스크로 시작했습니다.`,
+      restarted: (me) => `${appendKoreanParticle(me, '이/가')} 재시작해 디스크에서 상태를 복구했습니다.`,
+      stopped: (me) => `${appendKoreanParticle(me, '이/가')} 종료되었습니다.`,
       'snapshot:taken': (me, d) =>
-        `${josa(me, '이/가')} ${formatNoteField(d, 'index')}번 엔트리까지의 스냅샷을 만들었습니다.`,
+        `${appendKoreanParticle(me, '이/가')} ${formatEventField(d, 'index')}번 엔트리까지의 스냅샷을 만들었습니다.`,
       'snapshot:sent': (me, d, name) =>
-        `${josa(me, '이/가')} ${name(formatNoteField(d, 'peer'))}에게 스냅샷을 보냈습니다.`,
+        `${appendKoreanParticle(me, '이/가')} ${name(formatEventField(d, 'peer'))}에게 스냅샷을 보냈습니다.`,
       'snapshot:installed': (me, d) =>
-        `${josa(me, '이/가')} ${formatNoteField(d, 'index')}번 엔트리까지의 스냅샷을 설치했습니다.`,
-      'snapshot:rejected': (me) => `${josa(me, '이/가')} 스냅샷을 거절했습니다.`,
+        `${appendKoreanParticle(me, '이/가')} ${formatEventField(d, 'index')}번 엔트리까지의 스냅샷을 설치했습니다.`,
+      'snapshot:rejected': (me) => `${appendKoreanParticle(me, '이/가')} 스냅샷을 거절했습니다.`,
     },
     unknown: (me, code, data) => `${me}: ${code}${data === '' ? '' : ` (${data})`}`,
   },
@@ -347,7 +350,7 @@ export const runScreensKo: RunStrings = {
     crashed: '내 노드가 다운되었습니다',
     crashedText: '메모리는 잃었지만 디스크는 남아 있습니다. 재시작해서 무엇이 복구되는지 보세요.',
     nothing: '실행 중인 프로토콜이 없습니다',
-    nothingText: (host) => `${josa(host, '이/가')} 시작하기를 기다립니다.`,
+    nothingText: (host) => `${appendKoreanParticle(host, '이/가')} 시작하기를 기다립니다.`,
     inbox: '수신 대기 메시지',
     faults: '내 노드에 장애 주입',
   },

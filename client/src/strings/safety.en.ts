@@ -27,8 +27,8 @@ const reportsOf = (who: readonly string[]): string =>
   )} reports`;
 
 /**
- * One side of a PBFT agreement violation: some replicas, and the commands that they hold at the disputed
- * sequence number.
+ * One of the two conflicting sides in a PBFT agreement violation: a set of replicas, and the commands that
+ * they hold at the disputed sequence number.
  */
 type Side = { readonly nodes: readonly string[]; readonly commands: readonly string[] };
 
@@ -57,7 +57,10 @@ export const safetyEn = {
     const words = names[invariant] ?? invariant.replaceAll('-', ' ');
     return words.charAt(0).toUpperCase() + words.slice(1);
   },
-  /** Returns the invariant's description. The protocol already supplies it in English. */
+  /**
+   * Returns the description of an invariant. Protocols describe their invariants in English, so this version
+   * needs no translation.
+   */
   sentenceOf: (_invariant: string, english: string): string => english,
   verdicts: { holds: '(holds)', violated: '(violated)', unchecked: '(no data yet)' },
   allHold: (all: number) =>
@@ -69,9 +72,8 @@ export const safetyEn = {
   incomplete: (missing: number) =>
     `No violations, but ${formatCount(missing, 'report is', 'reports are')} missing`,
   /**
-   * Gives the possible causes of a violation in a protocol that tolerates Byzantine nodes: too many nodes are
-   * Byzantine, or the nodes in `who` misreported their state. Those nodes are not accused outright, because
-   * they may be victims of colluders.
+   * Gives the two possible causes of a violation under a Byzantine-tolerant protocol: too many nodes are
+   * Byzantine, or the nodes in `who` misreported their state.
    */
   unless: (who: readonly string[], tolerance: number, all: number) =>
     who.length === 0
@@ -89,10 +91,7 @@ export const safetyEn = {
     byzantineNodes === 0
       ? 'This cluster tolerates no Byzantine nodes.'
       : `This cluster tolerates f = ${formatCount(byzantineNodes, 'Byzantine node')} (n ≥ 3f + 1).`,
-  /**
-   * Says how many known Byzantine nodes the invariant checks ignore. It does not name them; the evidence
-   * panel does that on request.
-   */
+  /** Says how many known Byzantine nodes the invariant checks ignore, without naming them. */
   leftOut: (count: number) => `Reports from ${formatCount(count, 'known Byzantine node')} are ignored.`,
   andMore: (more: number) => `And ${more} more.`,
   show: (who: string) => `Show on ${who}`,

@@ -1,5 +1,5 @@
 import { evidenceKo } from './evidence.ko.js';
-import { josa } from './josa.js';
+import { appendKoreanParticle } from './josa.js';
 import type { safetyEn } from './safety.en.js';
 import { formatNumber } from './sentence.js';
 
@@ -83,7 +83,7 @@ export const safetyKo: typeof safetyEn = {
     `비잔틴 노드가 다른 노드를 속였거나, ${who.length === 0 ? '여러 노드' : who.join(' 또는 ')}의 보고가 거짓입니다`,
   clocks: '리스는 시계 오차가 작아야 안전한데, 오차가 큰 시계가 있습니다',
   tooMany: (known, all, protocol, tolerated) =>
-    `노드 ${all}개 중 ${known}개가 비잔틴으로 밝혀졌고, ${josa(protocol, '은/는')} ${tolerated === 0 ? '하나도 견디지 못합니다' : `f = ${tolerated}개까지 견딥니다`}`,
+    `노드 ${all}개 중 ${known}개가 비잔틴으로 밝혀졌고, ${appendKoreanParticle(protocol, '은/는')} ${tolerated === 0 ? '하나도 견디지 못합니다' : `f = ${tolerated}개까지 견딥니다`}`,
   tolerance: (byzantineNodes) =>
     byzantineNodes === 0
       ? '이 클러스터는 비잔틴 노드를 견디지 못합니다.'
@@ -92,27 +92,30 @@ export const safetyKo: typeof safetyEn = {
   andMore: (more) => `외 ${more}건.`,
   show: (who) => `${who}에서 보기`,
   reasons: {
-    leads: (one, other, epoch) => `${josa(one, '과/와')} ${josa(other, '이/가')} 모두 ${epoch}의 리더입니다.`,
+    leads: (one, other, epoch) =>
+      `${appendKoreanParticle(one, '과/와')} ${appendKoreanParticle(other, '이/가')} 모두 ${epoch}의 리더입니다.`,
     votes: (me, one, other, epoch) =>
-      `${josa(me, '이/가')} ${epoch}에서 ${josa(one, '과/와')} ${josa(other, '을/를')} 모두 지지했습니다.`,
+      `${appendKoreanParticle(me, '이/가')} ${epoch}에서 ${appendKoreanParticle(one, '과/와')} ${appendKoreanParticle(other, '을/를')} 모두 지지했습니다.`,
     stale: (me, client, read, other, decided) =>
-      `오래된 읽기: ${josa(me, '이/가')} 리스로 ${client === me ? '자기 클라이언트' : client}에게 ${read}번 엔트리 기준으로 응답했지만, ${other}에게는 이미 ${decided}번 엔트리가 있었습니다.`,
+      `오래된 읽기: ${appendKoreanParticle(me, '이/가')} 리스로 ${client === me ? '자기 클라이언트' : client}에게 ${read}번 엔트리 기준으로 응답했지만, ${other}에게는 이미 ${decided}번 엔트리가 있었습니다.`,
     chosen: (one, other) =>
-      `${josa(one.join(', '), '이/가')} 학습한 값이 ${other.join(', ')}의 값과 다릅니다.`,
+      `${appendKoreanParticle(one.join(', '), '이/가')} 학습한 값이 ${other.join(', ')}의 값과 다릅니다.`,
     accepted: (ballot, one, other) =>
-      `제안 번호 ${ballot}에서 ${josa(one.join(', '), '이/가')} 수락한 값이 ${other.join(', ')}의 값과 다릅니다.`,
+      `제안 번호 ${ballot}에서 ${appendKoreanParticle(one.join(', '), '이/가')} 수락한 값이 ${other.join(', ')}의 값과 다릅니다.`,
     applied: (index, one, a, other, b) =>
       `${index}번 엔트리 적용 후 저장소 다이제스트가 ${one.join(', ')}에서는 ${a}, ${other.join(', ')}에서는 ${b}입니다.`,
     prepared: (view, number, one, other) =>
-      `뷰 ${view}, 순번 ${number}에서 ${josa(one.join(', '), '이/가')} prepare한 요청이 ${other.join(', ')}의 요청과 다릅니다.`,
+      `뷰 ${view}, 순번 ${number}에서 ${appendKoreanParticle(one.join(', '), '이/가')} prepare한 요청이 ${other.join(', ')}의 요청과 다릅니다.`,
     committed: (sequence, one, other) =>
-      `순번 ${sequence}에서 ${josa(one.join(', '), '이/가')} 커밋한 요청이 ${other.join(', ')}의 요청과 다릅니다.`,
+      `순번 ${sequence}에서 ${appendKoreanParticle(one.join(', '), '이/가')} 커밋한 요청이 ${other.join(', ')}의 요청과 다릅니다.`,
     inOrder: (me, now, before) =>
-      `${josa(me, '이/가')} ${before}번 엔트리 바로 다음에 ${now}번을 적용했습니다.`,
-    epoch: (me, before, now) => `${josa(me, '이/가')} ${before}에서 ${josa(now, '으로/로')} 되돌아갔습니다.`,
-    twice: (me) => `${josa(me, '이/가')} 같은 메시지를 두 번 전달했습니다.`,
+      `${appendKoreanParticle(me, '이/가')} ${before}번 엔트리 바로 다음에 ${now}번을 적용했습니다.`,
+    epoch: (me, before, now) =>
+      `${appendKoreanParticle(me, '이/가')} ${before}에서 ${appendKoreanParticle(now, '으로/로')} 되돌아갔습니다.`,
+    twice: (me) => `${appendKoreanParticle(me, '이/가')} 같은 메시지를 두 번 전달했습니다.`,
     content: (one, other) =>
       `메시지 ID가 같은데 ${one.join(', ')}에 전달된 내용이 ${other.join(', ')}에 전달된 내용과 다릅니다.`,
-    fifo: (me, now, before) => `${josa(me, '이/가')} ${before}번 메시지 다음에 ${now}번을 전달했습니다.`,
+    fifo: (me, now, before) =>
+      `${appendKoreanParticle(me, '이/가')} ${before}번 메시지 다음에 ${now}번을 전달했습니다.`,
   },
 };

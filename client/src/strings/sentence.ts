@@ -1,17 +1,15 @@
-/**
- * The data fields, by name, of a trace event or of an explanatory note that a protocol added to the trace.
- */
-export type NoteData = { readonly [key: string]: string | number | boolean | null };
+/** The named fields of a logged event, whose values are inserted into the sentence that describes it. */
+export type EventFields = { readonly [key: string]: string | number | boolean | null };
 
 /** Returns the display name for a node ID. */
 export type NodeNameLookup = (node: string) => string;
 
 /**
- * Turns an explanatory note from a protocol's trace into a sentence. `me` is the display name of the node
- * that emitted the note, `data` holds the note's fields, and `name` converts node IDs to display names.
+ * Turns a logged protocol event into a sentence. `me` is the name of the node that reported the event, `data`
+ * holds the event's fields, and `name` converts node IDs to names.
  */
-export type NoteSentence = (me: string, data: NoteData, name: NodeNameLookup) => string;
-export type NoteSentencesByCode = { readonly [code: string]: NoteSentence };
+export type EventSentenceFormatter = (me: string, data: EventFields, name: NodeNameLookup) => string;
+export type EventSentenceFormatters = { readonly [code: string]: EventSentenceFormatter };
 
 // Shared, because constructing a formatter takes longer than rendering a panel.
 const format = new Intl.NumberFormat('en-US', { maximumFractionDigits: 0 });
@@ -21,22 +19,25 @@ export function formatNumber(n: number): string {
   return format.format(n);
 }
 
-/** Formats a field of a note as text. Returns a dash if the field is missing. */
-export function formatNoteField(data: NoteData, key: string): string {
+/** Formats one field of a logged event as text. Returns a dash if the field is missing. */
+export function formatEventField(data: EventFields, key: string): string {
   const value = data[key];
   if (value === undefined || value === null) return '–';
   return typeof value === 'number' ? formatNumber(value) : String(value);
 }
 
 /** Returns the display name of the node whose ID is in the field `key`, or a dash if the field is missing. */
-export function getNodeNameFromField(data: NoteData, key: string, name: NodeNameLookup): string {
+export function getNodeNameFromField(data: EventFields, key: string, name: NodeNameLookup): string {
   const value = data[key];
   return typeof value === 'string' ? name(value) : '–';
 }
 
-/** Looks up the text for a note's `reason` code. Returns the code itself if the table has no entry for it. */
-export function getReasonText(words: { readonly [reasonText: string]: string }, data: NoteData): string {
-  const code = formatNoteField(data, 'reason');
+/**
+ * Looks up the text for a logged event's `reason` code. Returns the code itself if the table has no entry for
+ * it.
+ */
+export function getReasonText(words: { readonly [reasonText: string]: string }, data: EventFields): string {
+  const code = formatEventField(data, 'reason');
   return words[code] ?? code;
 }
 
@@ -46,10 +47,10 @@ export function getReasonText(words: { readonly [reasonText: string]: string }, 
  */
 export function getRejectionReasonText(
   words: { readonly [reasonText: string]: (to: string) => string },
-  data: NoteData,
+  data: EventFields,
   name: NodeNameLookup,
 ): string {
-  const code = formatNoteField(data, 'reason');
+  const code = formatEventField(data, 'reason');
   return words[code]?.(getNodeNameFromField(data, 'to', name)) ?? code;
 }
 
@@ -57,8 +58,8 @@ export function getRejectionReasonText(
  * Formats the range between the numeric fields `first` and `last` with the given function. Returns a dash if
  * `last` is missing.
  */
-export function formatRange(
-  data: NoteData,
+export function formatRangeFromFields(
+  data: EventFields,
   first: string,
   last: string,
   words: (first: number, last: number) => string,
@@ -76,20 +77,20 @@ const isolateStart = '\u2068';
 const isolateEnd = '\u2069';
 
 /** Marks a node name in a sentence by enclosing it in Unicode isolates, so that the view can highlight it. */
-export function markName(name: string): string {
+export function markUpNodeName(name: string): string {
   // An isolate character inside the name would end the marked range early.
   return `${isolateStart}${name.replace(/[\u2068\u2069]/g, '')}${isolateEnd}`;
 }
 
 /** Marks user-written text by enclosing it in two pairs of Unicode isolates. Node names have one pair. */
-export function markQuote(words: string): string {
-  return `${isolateStart}${markName(words)}${isolateEnd}`;
+export function markUpUserText(words: string): string {
+  return `${isolateStart}${markUpNodeName(words)}${isolateEnd}`;
 }
 
 export type SentencePiece = { readonly text: string; readonly kind: 'plain' | 'name' | 'quote' };
 
 /** Splits a sentence at its Unicode isolates into plain text, node names and user-written text. */
-export function splitSentence(sentence: string): readonly SentencePiece[] {
+export function parseSentenceMarkup(sentence: string): readonly SentencePiece[] {
   const kinds = ['plain', 'name', 'quote'] as const;
   let depth = 0;
   return sentence.split(/([\u2068\u2069])/).flatMap((text): readonly SentencePiece[] => {
@@ -101,16 +102,20 @@ export function splitSentence(sentence: string): readonly SentencePiece[] {
 }
 
 /** Returns the display names for a field that contains space-separated node IDs. */
-export function getNodeNamesFromField(data: NoteData, key: string, name: NodeNameLookup): readonly string[] {
+export function getNodeNamesFromField(
+  data: EventFields,
+  key: string,
+  name: NodeNameLookup,
+): readonly string[] {
   const value = data[key];
   return typeof value === 'string' && value !== '' ? value.split(' ').map(name) : [];
 }
 
 /**
- * Returns the names of the nodes that emitted a note: all of them if identical notes from several nodes were
- * merged, otherwise only `me`.
+ * Returns the names of the nodes that reported a logged event. That is only `me`, unless identical reports
+ * from several nodes were merged.
  */
-export function getNoteEmitterNames(me: string, d: NoteData, name: NodeNameLookup): readonly string[] {
+export function getReportingNodeNames(me: string, d: EventFields, name: NodeNameLookup): readonly string[] {
   const names = getNodeNamesFromField(d, 'nodes', name);
   return names.length > 1 ? names : [me];
 }

@@ -1,16 +1,17 @@
 import type { Observation } from '@quorate/shared/core';
 import { describe, expect, it } from 'vitest';
 import { en } from './en.js';
-import { josa } from './josa.js';
+import { appendKoreanParticle } from './josa.js';
 import { ko } from './ko.js';
 import { protocolNotesEn } from './notes.en.js';
 import { protocolNotesKo } from './notes.ko.js';
 import { runScreensEn } from './run.en.js';
 import { runScreensKo } from './run.ko.js';
-import { markName, markQuote, splitSentence } from './sentence.js';
+import { markUpNodeName, markUpUserText, parseSentenceMarkup } from './sentence.js';
 
 /**
- * Lists the key path of every string or function. Skips PBFT's message names, which only Korean translates.
+ * Lists the key path of every entry in a table of UI text. PBFT's message names are skipped, because only the
+ * Korean table has them.
  */
 function paths(value: unknown, at = ''): readonly string[] {
   if (at.endsWith('/pbft/kinds')) return [];
@@ -19,16 +20,16 @@ function paths(value: unknown, at = ''): readonly string[] {
 }
 
 describe('UI strings', () => {
-  it('have the same keys in every language, including tables with arbitrary keys', () => {
+  it('have the same keys in every language', () => {
     expect(paths(ko)).toEqual(paths(en));
     expect(paths(runScreensKo)).toEqual(paths(runScreensEn));
     expect(Object.keys(protocolNotesKo)).toEqual(Object.keys(protocolNotesEn));
   });
 
-  it('mark node names in a sentence as separate pieces, in any script', () => {
-    const name = (id: string): string => markName(id === 'b' ? '민지 Minji' : id);
-    const sentence = protocolNotesEn['vote-granted'](markName('Ada'), { to: 'b', term: 7 }, name);
-    expect(splitSentence(sentence)).toEqual([
+  it('mark up node names so that they can be highlighted, in Latin script or Hangul', () => {
+    const name = (id: string): string => markUpNodeName(id === 'b' ? '민지 Minji' : id);
+    const sentence = protocolNotesEn['vote-granted'](markUpNodeName('Ada'), { to: 'b', term: 7 }, name);
+    expect(parseSentenceMarkup(sentence)).toEqual([
       { text: 'Ada', kind: 'name' },
       { text: ' voted for ', kind: 'plain' },
       { text: '민지 Minji', kind: 'name' },
@@ -36,8 +37,10 @@ describe('UI strings', () => {
     ]);
   });
 
-  it('keep a name or quoted text in one piece when it contains isolate characters', () => {
-    expect(splitSentence(`${markName('A\u2068d\u2069a')} wrote ${markQuote('piz\u2069za')}.`)).toEqual([
+  it('keep a name intact even if it contains the Unicode characters that are used as markup', () => {
+    expect(
+      parseSentenceMarkup(`${markUpNodeName('A\u2068d\u2069a')} wrote ${markUpUserText('piz\u2069za')}.`),
+    ).toEqual([
       { text: 'Ada', kind: 'name' },
       { text: ' wrote ', kind: 'plain' },
       { text: 'pizza', kind: 'quote' },
@@ -45,7 +48,7 @@ describe('UI strings', () => {
     ]);
   });
 
-  it('say "its own client" when the node that serves a lease read is also the node that requested it', () => {
+  it('say "its own client" when a node serves a lease read to itself', () => {
     const read = (client: string): string =>
       protocolNotesEn['read-by-lease']('Ada', { client, index: 7 }, (id) => id);
     expect(read('Ada')).toBe(
@@ -87,14 +90,18 @@ describe('UI strings', () => {
   });
 
   it('choose the Korean particle from the final sound of the word', () => {
-    expect(josa('민지', '이/가')).toBe('민지가');
-    expect(josa('하준', '이/가')).toBe('하준이');
-    expect(josa(markName('Jun'), '은/는')).toBe(`${markName('Jun')}은`);
-    expect(josa('Ada', '을/를')).toBe('Ada를');
-    expect(josa('피자', '으로/로')).toBe('피자로');
-    expect(josa('김밥', '으로/로')).toBe('김밥으로');
+    expect(appendKoreanParticle('민지', '이/가')).toBe('민지가');
+    expect(appendKoreanParticle('하준', '이/가')).toBe('하준이');
+    expect(appendKoreanParticle(markUpNodeName('Jun'), '은/는')).toBe(`${markUpNodeName('Jun')}은`);
+    expect(appendKoreanParticle('Ada', '을/를')).toBe('Ada를');
+    expect(appendKoreanParticle('피자', '으로/로')).toBe('피자로');
+    expect(appendKoreanParticle('김밥', '으로/로')).toBe('김밥으로');
     // Only 으로/로 treats a final ㄹ like a vowel.
-    expect(['와플', '7', '3'].map((word) => josa(word, '으로/로'))).toEqual(['와플로', '7로', '3으로']);
-    expect(josa('와플', '이/가')).toBe('와플이');
+    expect(['와플', '7', '3'].map((word) => appendKoreanParticle(word, '으로/로'))).toEqual([
+      '와플로',
+      '7로',
+      '3으로',
+    ]);
+    expect(appendKoreanParticle('와플', '이/가')).toBe('와플이');
   });
 });

@@ -1,6 +1,6 @@
 /**
  * English text for submitting a preset or typed command and for reporting its outcome. Callers pass names and
- * commands already marked up with `markName`.
+ * commands already marked up with `markUpNodeName`.
  */
 export const submitEn = {
   own: 'your own word',

@@ -1,4 +1,4 @@
-import { josa } from './josa.js';
+import { appendKoreanParticle } from './josa.js';
 import { narrationKo } from './narration.ko.js';
 import { formatNumber } from './sentence.js';
 import type { protocolTextOverridesEn } from './variants.en.js';
@@ -11,13 +11,14 @@ export const protocolTextOverridesKo: typeof protocolTextOverridesEn = {
   pbft: {
     narration: {
       timeline: { ...narrationKo.timeline, elected: (node) => `${node} 프라이머리` },
-      elected: (node) => `${josa(node, '이/가')} 프라이머리입니다.`,
+      elected: (node) => `${appendKoreanParticle(node, '이/가')} 프라이머리입니다.`,
       twoLeaders: (node, stale) => `새 프라이머리는 ${node}, 이전 프라이머리는 ${stale}입니다.`,
-      previousLeaderSilent: (stale) => `이전 프라이머리 ${josa(stale, '은/는')} 응답이 없습니다.`,
+      previousLeaderSilent: (stale) =>
+        `이전 프라이머리 ${appendKoreanParticle(stale, '은/는')} 응답이 없습니다.`,
       leaderInMinority: (primary, up, of) =>
-        `프라이머리 ${josa(primary, '은/는')} 백업 ${of - 1}개 중 ${up - 1}개와만 통신합니다.`,
+        `프라이머리 ${appendKoreanParticle(primary, '은/는')} 백업 ${of - 1}개 중 ${up - 1}개와만 통신합니다.`,
       noLeader: '프라이머리가 없습니다.',
-      leaderCrashed: (node) => `프라이머리 ${josa(node, '이/가')} 다운되었습니다.`,
+      leaderCrashed: (node) => `프라이머리 ${appendKoreanParticle(node, '이/가')} 다운되었습니다.`,
     },
     submit: {
       pendingWhy: {
@@ -28,7 +29,7 @@ export const protocolTextOverridesKo: typeof protocolTextOverridesEn = {
       noLeader: '프라이머리가 없습니다. 명령은 뷰 변경이 끝날 때까지 대기합니다.',
       leaderless: '프라이머리가 없는',
     },
-    offline: { leader: (node) => `프라이머리 ${josa(node, '이/가')} 오프라인이 되었습니다.` },
+    offline: { leader: (node) => `프라이머리 ${appendKoreanParticle(node, '이/가')} 오프라인이 되었습니다.` },
     groups: {
       leads: (name, view) => `프라이머리 ${name}, ${view}`,
       noLeader: (view) => (view === '' ? '아직 프라이머리 없음' : `프라이머리 없음, ${view}`),
@@ -37,7 +38,7 @@ export const protocolTextOverridesKo: typeof protocolTextOverridesEn = {
     milestones: { lead: '새 뷰가 시작될 때' },
     pollTopics: {
       'next-leader': {
-        before: ([node = '']) => `프라이머리 ${josa(node, '이/가')} 다운되었습니다.`,
+        before: ([node = '']) => `프라이머리 ${appendKoreanParticle(node, '이/가')} 다운되었습니다.`,
         ask: () => '다음 프라이머리는 누구일까요?',
         choices: { nobody: '정해지지 않는다' },
       },
@@ -52,12 +53,13 @@ export const protocolTextOverridesKo: typeof protocolTextOverridesEn = {
       allDownWhy: (count) =>
         count === 0 ? '' : `선택된 명령 ${formatNumber(count)}개는 디스크에 남아 있습니다.`,
       notCommitted: (author, command) =>
-        `2단계: ${author}의 ${josa(`“${command}”`, '이/가')} 제안되었습니다.`,
+        `2단계: ${author}의 ${appendKoreanParticle(`“${command}”`, '이/가')} 제안되었습니다.`,
       notCommittedWhy: (holders, of, needed) =>
         holders < needed
           ? `수락자 ${of}개 중 ${holders}개가 수락했습니다. 정족수(quorum)는 ${needed}개입니다.`
           : `수락자 ${of}개 중 ${holders}개가 수락했지만, 리더는 아직 모릅니다.`,
-      committed: (author, command) => `${author}의 ${josa(`“${command}”`, '이/가')} 선택되었습니다.`,
+      committed: (author, command) =>
+        `${author}의 ${appendKoreanParticle(`“${command}”`, '이/가')} 선택되었습니다.`,
       committedWhy: () => '2단계에서 정족수가 수락했으므로 이 슬롯에 다른 값은 선택(chosen)될 수 없습니다.',
       committedOnRetry: '처음 슬롯은 다른 값이 차지했지만, 클라이언트가 재시도해 뒤 슬롯에서 선택되었습니다.',
       committedInARow: (count) => `${formatNumber(count)}건 연속 선택되었습니다.`,
@@ -71,7 +73,7 @@ export const protocolTextOverridesKo: typeof protocolTextOverridesEn = {
       },
       replyPending: '선택되었지만 응답이 아직 오지 않았습니다.',
       noReply: (needed, of) => `아직 응답이 없습니다. 정족수(${of}개 중 ${needed}개)가 수락해야 선택됩니다.`,
-      committed: (command) => `내 명령 ${josa(command, '이/가')} 선택되었습니다.`,
+      committed: (command) => `내 명령 ${appendKoreanParticle(command, '이/가')} 선택되었습니다.`,
       noQuorum: '정족수에 못 미쳐 명령이 선택되지 않습니다.',
     },
     groups: {

@@ -8,7 +8,7 @@ import { Lobby } from './lobby/Lobby.js';
 import { Button } from './parts/Button.js';
 import { NodeFailureNotice } from './parts/NodeFailureNotice.js';
 import { Overlay } from './parts/Overlay.js';
-import { ReopenedRoomPrompt } from './parts/Reopened.js';
+import { ReopenedRoomPrompt } from './parts/ReopenedRoomPrompt.js';
 import { PreferenceButtons, TopBar } from './parts/TopBar.js';
 import { loadRunScreens, RunScreen } from './RunScreen.js';
 import { type Screen, ScreenProvider, useScreen } from './screen.js';
@@ -217,8 +217,8 @@ function headingOf({ code }: AppError): string {
 }
 
 /**
- * Shows details of an error: when the room ended, the room code that was entered, or the error's own message
- * if the UI is in English.
+ * Shows the detail that suits an error, such as the time at which the room ended or the room code that was
+ * not found.
  */
 function ProblemDetail(props: { readonly problem: AppError; readonly asked: string | null }) {
   const text = strings.value;

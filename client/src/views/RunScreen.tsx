@@ -6,8 +6,8 @@ import { loadedReducers } from './screens.js';
 const loaded = signal<typeof import('./run-screens.js') | 'missing' | null>(null);
 
 /**
- * Imports the lazy chunk with the screens of a run. It must be a separate function, or Vite would load the
- * chunk's styles outside the caller's error handler.
+ * Lazily imports the screens that show a running protocol. Keep this a separate function: if it is inlined,
+ * Vite loads the styles outside the caller's error handler.
  */
 const runScreens = () => import('./run-screens.js');
 

@@ -39,9 +39,8 @@ export type AppError = {
 };
 
 /**
- * A non-fatal warning for the user: the browser cannot connect to any peer, the room is not being persisted,
- * a tab runs another version, the server refused a packet, a chunk failed to load, or the server uses another
- * protocol version.
+ * A non-fatal warning for the user, such as that the browser cannot connect to any peer or that another tab
+ * runs a different version.
  */
 export type AppNotice =
   | 'server-upgraded'
@@ -51,10 +50,7 @@ export type AppNotice =
   | 'mixed-versions'
   | 'packet-too-large';
 
-/**
- * The progress of a challenge, a puzzle that the user solves in a simulated cluster. The names of the
- * challenge and its moves are keys of UI strings.
- */
+/** The user's progress in a challenge, a puzzle that is solved in a simulated cluster. */
 export type ChallengeState = {
   readonly name: string;
   /** The names of all challenges, in order. */
@@ -67,10 +63,7 @@ export type ChallengeState = {
   /** The moves that the user has made so far, as indexes into the challenge's list of available `moves`. */
   readonly done: readonly number[];
   readonly isPlaying: boolean;
-  /**
-   * Whether the challenge is still open, solved or lost. `decisiveEvent` holds the trace event that decided
-   * this and any other nodes that the explanation mentions.
-   */
+  /** Whether the challenge is still open, solved or lost, and which trace event decided the result. */
   readonly verdict: {
     readonly state: 'open' | 'solved' | 'lost';
     readonly reason: string | null;
@@ -131,7 +124,7 @@ export type PlaygroundAction = {
   readonly args: readonly unknown[];
 };
 
-/** The `App` for one branch of a playground run. */
+/** The application interface for one branch (an alternative history) of a simulated run. */
 export interface PlaygroundBranchApp extends App {
   /** Converts a time on this page's clock to the simulation time that was displayed then. */
   simulationTimeAt(wallMs: number): number;
@@ -146,8 +139,8 @@ export type PlaygroundBranch = {
   /** The id of the parent branch, or null for the original run. */
   readonly from: number | null;
   /**
-   * The first user action that distinguishes this branch from its parent, or null if there is none yet.
-   * `isLeftOut` is true if the branch omits the action instead of adding it.
+   * The first difference from the parent branch: a user action that this branch adds or, if `isLeftOut` is
+   * true, omits. Null if there is no difference yet.
    */
   readonly change: (PlaygroundAction & { readonly isLeftOut: boolean }) | null;
 };
@@ -157,8 +150,8 @@ export interface ChallengeSubmissions {
   /** The student's name, or an empty string if none was entered. */
   readonly name: string;
   /**
-   * Restarts the challenge in the version that is derived from this student's name. An empty name selects the
-   * default version.
+   * Restarts the challenge for the named student. Each name gets its own variant of the challenge, and an
+   * empty name gets the default one.
    */
   playAs(name: string): Promise<void>;
   /** Encodes the student's moves and explanation as one line of text to send to the teacher. */
@@ -179,8 +172,8 @@ export interface FreePlaygroundControls extends PlaygroundNavigation {
   /** All branches, in order of creation. */
   readonly branches: ReadonlySignal<readonly PlaygroundBranch[]>;
   /**
-   * True once the user's actions no longer fit in the page's URL, where they are saved. The URL then keeps
-   * the last state that fitted.
+   * True if the history of user actions has grown too long to be saved in the page's URL. The URL then keeps
+   * the last history that fitted.
    */
   readonly isTooLong: ReadonlySignal<boolean>;
   /** Returns how many ms the simulation's clock is behind this page's clock. */
@@ -250,8 +243,8 @@ export interface App {
    */
   readonly invitedTo: { readonly room: string; readonly key: string | null } | null;
   /**
-   * Set while the user must choose whether to continue a room that they reopened and found empty: the Unix
-   * time in ms at which this tab was last in it. Null otherwise.
+   * When this tab was last in the room that it has reopened and found empty, as Unix time in ms. Null unless
+   * the user is being asked whether to continue that room.
    */
   readonly reopened: ReadonlySignal<number | null>;
   /** The recording that this page displays. Null until one is opened, and absent in a live room. */
@@ -270,7 +263,10 @@ export interface App {
    * Selects which of the server's URLs is shown in invitations, in this tab and in the browser's other tabs.
    */
   chooseAddress?(address: string): void;
-  /** The node that last asked to be highlighted in the cluster view. `serial` increases with each request. */
+  /**
+   * The node whose user last asked for it to be highlighted in the cluster view. `serial` increases with each
+   * request, so that repeats can be detected.
+   */
   readonly flashed: ReadonlySignal<{ readonly node: string; readonly serial: number } | null>;
   readonly quorate: QuorateApi;
   /** The controls of the in-page simulation, which no other tab can join. Null in a live room. */

@@ -1,18 +1,16 @@
 /**
- * How long the main thread idles after a frame, as a multiple of the frame's drawing time. Idling lets this
- * node's messages through, which share the thread. In slow motion their delay matters less, so the idle time
- * shrinks in proportion.
+ * How long to wait after a frame, as a multiple of the time that the frame took to draw. The wait frees the
+ * main thread for this node's network messages.
  */
 const idleToDrawRatio = 5;
 /**
- * Maximum idle time between frames, in ms. It is reached when a frame takes 200 ms, which indicates an
- * overloaded machine, such as one with many open pages. Drawing more often there would starve the voting
- * nodes.
+ * Maximum wait between frames, in ms. It is this long so that drawing does not starve the nodes on an
+ * overloaded machine.
  */
 const maxIdleMs = 1_000;
 
 /** Limits the frame rate by measuring the cost of each frame, including the browser's layout and paint. */
-export class DrawBudget {
+export class FrameRateLimiter {
   readonly #drawn = new MessageChannel();
   #beganMs = 0;
   #endedMs = 0;
@@ -33,8 +31,8 @@ export class DrawBudget {
   }
 
   /**
-   * Starts measuring a frame. Call it inside the animation frame callback: the message that it posts arrives
-   * after layout and paint.
+   * Starts measuring the cost of a frame. Call it inside the `requestAnimationFrame` callback, so that the
+   * measurement includes layout and paint.
    */
   beginFrame(): void {
     this.#isDrawing = true;

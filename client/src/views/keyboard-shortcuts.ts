@@ -96,8 +96,8 @@ function handleShortcut(screen: Screen, event: KeyboardEvent, isClicked: boolean
 }
 
 /**
- * Returns the Latin key for an event. With a Korean input method, `key` is ㅂ for q, or always `Process`, so
- * the physical key code is used instead.
+ * Returns the Latin character of the pressed key. It falls back to the physical key code, because a Korean
+ * input method reports a Hangul letter or `Process` in `key`.
  */
 function keyOf({ key, code, shiftKey }: KeyboardEvent): string {
   if (key <= '~' && key !== 'Process') return key;

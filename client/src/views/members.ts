@@ -5,12 +5,12 @@ import { getPaxosNodeState } from '../narration/index.js';
 import { type ProtocolText, runStrings } from '../strings/index.js';
 import type { ActiveFault } from './app.js';
 import { findAgreementViolation } from './cluster/violation.js';
-import { findBlockingSequence } from './model/blocking-sequence.js';
+import { findBlockingSequenceNumber } from './model/blocking-sequence.js';
 import {
   findCurrentLeader,
   getNodeAppearance,
-  isIsolated,
-  isUp,
+  isNodeIsolated,
+  isNodeShownAsRunning,
   type NodeAppearance,
 } from './model/node-appearance.js';
 import { newNodeView } from './model/reduce.js';
@@ -36,8 +36,8 @@ export type ClusterMember = {
   readonly look: NodeAppearance;
   readonly membershipRole: MembershipRole;
   /**
-   * The node's publicly known Byzantine strategies. Empty if a violation proved it Byzantine but its
-   * strategies are unknown. Null if it is correct or only secretly Byzantine.
+   * The Byzantine strategies that the node is publicly known to use. Null if the node is not known to be
+   * Byzantine, and empty if it is but its strategies are unknown.
    */
   readonly byzantineStrategies: readonly ByzantineStrategy[] | null;
   /** The Byzantine strategies that the node is publicly known to have used earlier. */
@@ -46,8 +46,8 @@ export type ClusterMember = {
   readonly clockRate: number;
   readonly isSelf: boolean;
   /**
-   * The number shown in the node's disc: its epoch or, in a broadcast protocol, its count of delivered
-   * messages.
+   * The number drawn inside the node's circle: its epoch or, in a broadcast protocol, how many messages it
+   * has delivered.
    */
   readonly number: number;
   /** The 1-based index of the colour of the node's epoch, or 0 for no colour. */
@@ -89,8 +89,8 @@ export function getClusterMembers(screen: Screen): readonly ClusterMember[] {
 }
 
 /**
- * Returns the voters of one group's cluster for display. Their state comes from the status summaries that all
- * nodes send to every tab, so no traces are needed.
+ * Returns the voters of one group's cluster for display. It needs no trace events, because it uses the short
+ * status that every node broadcasts.
  */
 export function getGroupMembers(
   screen: Screen,
@@ -129,7 +129,7 @@ function memberOf(screen: Screen, known: Known, id: string, membershipRole: Memb
   const look = getNodeAppearance({
     node,
     tab: isPast ? undefined : tab,
-    isCut: isIsolated(id, nodes, faults),
+    isCut: isNodeIsolated(id, nodes, faults),
     leader: findCurrentLeader(view),
   });
   const delivered = Number(node?.observation?.detail['delivered'] ?? 0);
@@ -160,7 +160,7 @@ function memberOf(screen: Screen, known: Known, id: string, membershipRole: Memb
     number,
     tint,
     profile,
-    missingSequence: findBlockingSequence(view, nodes, id),
+    missingSequence: findBlockingSequenceNumber(view, nodes, id),
     hasDelivered: latest === undefined ? null : latest.deliveredBy.has(id),
   };
 }
@@ -195,7 +195,8 @@ export function describeMemberState(member: ClusterMember): string {
     membershipRole === 'joining' || membershipRole === 'leaving' ? text.membershipStatus[membershipRole] : '';
   const missingSequence =
     member.missingSequence === null ? [] : [text.divergence.lacksShort(member.missingSequence)];
-  const paxosText = observation === null || !isUp(member.look) ? '' : ballotsText(member, observation);
+  const paxosText =
+    observation === null || !isNodeShownAsRunning(member.look) ? '' : ballotsText(member, observation);
   const isRole = member.look === 'running' || member.look === 'candidate';
   const does = paxosText !== '' ? paxosText : isRole ? roleText : looks;
   const first = [does, ...missingSequence].join(' · ');

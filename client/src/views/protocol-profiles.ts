@@ -17,7 +17,8 @@ export type MessageShape =
   | 'triangle';
 
 /**
- * The display settings for one protocol. `terminology` is the key of the protocol's terms in the UI strings.
+ * The display settings for one protocol. `terminology` selects its vocabulary in the UI, such as "primary"
+ * instead of "leader".
  */
 export type ProtocolDisplayProfile = {
   readonly terminology: 'raft' | 'multi-paxos' | 'zab' | 'pbft' | 'paxos';
@@ -31,20 +32,28 @@ export type ProtocolDisplayProfile = {
   /** The name of the timer drawn as an arc around each node, or null for whichever timer expires next. */
   readonly arcTimer: string | null;
   /**
-   * The message kinds that begin a protocol phase, and whether the phase belongs to a sequence number or an
-   * epoch. The space-time diagram labels these phases.
+   * The message kinds that the space-time diagram labels as the start of a protocol phase. The value says
+   * whether the phase occurs once per sequence number or once per epoch.
    */
   readonly phases: { readonly [kind: string]: 'sequence' | 'epoch' };
-  /** Whether an epoch begins with an election whose start time can be predicted from the timers. */
+  /**
+   * Whether the protocol starts a leader election when a timer expires, so that the UI can predict the next
+   * election.
+   */
   readonly hasElections: boolean;
-  /** The first epoch that can have a leader. It gets the first colour. */
+  /**
+   * The number of the first epoch (term, ballot or view) that can have a leader. Epoch colours are counted
+   * from it.
+   */
   readonly firstEpoch: 0 | 1;
   /**
    * The shape drawn for each message kind, keyed by the kind's name in the protocol's paper. Unlisted kinds
    * get the shape `entries`.
    */
   readonly shapes: { readonly [kind: string]: MessageShape };
-  /** The message kinds that belong to no epoch. */
+  /**
+   * The message kinds that carry no epoch (term, ballot or view), and so are drawn without an epoch's colour.
+   */
   readonly epochlessKinds: ReadonlySet<string>;
   /**
    * The message kinds of leader election or of Paxos phase 1. Responses without a payload need not be listed.
@@ -269,7 +278,10 @@ export function getMessageShape(profile: ProtocolDisplayProfile, kind: string): 
   return profile.shapes[kind] ?? 'entries';
 }
 
-/** Returns the 1-based colour index of an epoch. Index 0 means no epoch. */
+/**
+ * Returns the index of the colour in which an epoch (term, ballot or view) is drawn. Indexes start at 1, and
+ * 0 stands for "no epoch".
+ */
 export function epochColourIndex({ firstEpoch }: ProtocolDisplayProfile, epoch: number): number {
   return epoch + 1 - firstEpoch;
 }

@@ -5,8 +5,9 @@ import { isTabRunning } from './model/waiting.js';
 import type { Screen } from './screen.js';
 
 /**
- * Returns the voters and the quorum size of the displayed run. During a membership change there are two voter
- * sets, and it prefers one that currently lacks a majority.
+ * Returns the voters and the quorum size of the displayed cluster.
+ * During a membership change, both the old and the new voters need a majority. If one of these sets lacks it,
+ * that set is returned.
  */
 export function getQuorumConfig(screen: Screen): QuorumConfig {
   const status = screen.app.status.value;

@@ -1,12 +1,12 @@
 import { TraceRecording } from './model/recording.js';
-import { reduceRunViews } from './model/reduce-runs.js';
+import { applyEventsToRunViews } from './model/reduce-runs.js';
 
 /**
  * The functions that turn trace events into view state. They are loaded lazily with the run screens, after a
  * page has joined a room.
  */
 export const reducers = {
-  reduceRuns: reduceRunViews,
+  reduceRuns: applyEventsToRunViews,
   newRecording: (run: string): TraceRecording => new TraceRecording(run),
 };
 

@@ -72,7 +72,7 @@ test('discards the command results of the previous run, including those that arr
   expect([...screen.ownCommands.value.keys()]).toEqual([1]);
 });
 
-test('subscribes to all nodes’ traces in the cluster view, but on the “My node” screen only for broadcast protocols', () => {
+test('subscribes to other nodes’ trace events only while the current screen needs them', () => {
   const { screen, start, observed } = makeScreen();
   for (const view of ['lobby', 'cluster', 'my-node'] as const) screen.chosenView.value = view;
   start('gossip');

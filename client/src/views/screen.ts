@@ -10,9 +10,9 @@ import type {
   CommandResult,
   GroupInfo,
   PollInfo,
-  PresetSubmissionValues,
   QuorateErrorCode,
   SafetyReport,
+  SuggestedCommandValues,
   TabInfo,
 } from '../api/types.js';
 import { convertTimelinePositionToTime, previousEventIndex, type ReplayRange } from '../narration/index.js';
@@ -36,7 +36,10 @@ export type ViewName = 'lobby' | 'cluster' | 'my-node';
 export const clusterViewPanes = ['cluster', 'results'] as const;
 export type ClusterViewPane = (typeof clusterViewPanes)[number];
 
-/** The views of the results pane: merged log, per-node logs, delivered broadcasts and ZooKeeper recipes. */
+/**
+ * The views that the results pane offers: the merged log, each node's log, the delivered broadcasts, and the
+ * coordination demos (lock and attendance list).
+ */
 export const resultsViews = ['history', 'nodes', 'deliveries', 'coordination'] as const;
 export type ResultsView = (typeof resultsViews)[number];
 
@@ -74,10 +77,11 @@ export type SentMessage = {
 };
 
 /**
- * The measured cost of one command for a protocol and cluster size. `isViaFollower` means that it was
- * submitted at a node other than the leader, which takes two more messages.
+ * The measured cost of committing one command, for one protocol and cluster size.
+ * `isViaFollower` is true if the command was submitted at a follower, which takes two more messages than at
+ * the leader.
  */
-export type MeasuredCost = {
+export type CommandCostMeasurement = {
   readonly protocol: string;
   readonly nodes: number;
   readonly isViaFollower: boolean;
@@ -116,8 +120,8 @@ export class Screen {
   readonly chosenView: Signal<ViewName | null> = signal(viewOfHash());
   readonly chosenNode: Signal<string | null> = signal(null);
   /**
-   * Whether the cluster view shows the overview of all groups. If null, it does so when there are several
-   * groups and this tab is in none.
+   * The user's choice of whether to show all groups (independent clusters in one room) at once.
+   * Null selects the default, which is to show all if there are several and this tab belongs to none.
    */
   readonly chosenOverview: Signal<boolean | null> = signal(screenHash() === overviewHash ? true : null);
   readonly overlay: Signal<'code' | 'keys' | 'refused' | 'evidence' | 'new-poll' | null> = signal(null);
@@ -138,7 +142,7 @@ export class Screen {
   /** The number of rejected updates to the room's settings that the user has already seen. */
   readonly refusedSeen: Signal<number> = signal(0);
   /** The latest cost measurements for each protocol in this room. */
-  readonly costs: Signal<readonly MeasuredCost[]> = signal([]);
+  readonly costs: Signal<readonly CommandCostMeasurement[]> = signal([]);
   /** The error from the last user action. The next action clears it. */
   readonly actionError: Signal<string | null> = signal(null);
   /** The room's current poll, or null. */
@@ -150,7 +154,7 @@ export class Screen {
    * has no invariants.
    */
   readonly safety: ReadonlySignal<SafetyReport | null>;
-  /** The name of the running scenario, or null if there is none or it is unnamed. */
+  /** The name of the scripted scenario that is running, or null if there is none or it is unnamed. */
   readonly scenarioName: Signal<string | null> = signal(null);
   /** The run that was in progress when this tab joined, or null once the user has dismissed its summary. */
   readonly lateJoin: Signal<{ readonly run: string; readonly joinedMs: number } | null> = signal(null);
@@ -243,8 +247,8 @@ export class Screen {
   }
 
   /**
-   * The tabs that only submit commands to the run. Empty while groups are running, because a group has no
-   * outside clients.
+   * The IDs of the tabs that submit commands to the cluster without being one of its servers. Empty while the
+   * room is split into groups.
    */
   get clients(): readonly string[] {
     if (this.groups.length > 0) return [];
@@ -272,8 +276,8 @@ export class Screen {
   }
 
   /**
-   * Whether the poll fills the screen. A projector view shows it until it closes, and a student's tab until
-   * the result is dismissed.
+   * Whether the classroom poll fills the screen. On the projector it does so until the poll closes. In a
+   * student's tab it does so until the student dismisses the result.
    */
   get isPollFullScreen(): boolean {
     const poll = this.poll.value;
@@ -306,8 +310,8 @@ export class Screen {
   }
 
   /**
-   * The id of the displayed run. Actions pass it explicitly, so that they cannot affect another run if this
-   * one has just stopped.
+   * The id of the protocol run on screen. User actions pass this id along, so that a late action cannot
+   * affect the next run.
    */
   get run(): string | undefined {
     return this.app.status.value.run ?? undefined;
@@ -334,7 +338,7 @@ export class Screen {
   }
 
   /** The preset messages that users can submit with one press. */
-  get presets(): PresetSubmissionValues {
+  get presets(): SuggestedCommandValues {
     return this.app.room.value?.presets ?? strings.value.control.words;
   }
 
@@ -379,8 +383,8 @@ export class Screen {
   }
 
   /**
-   * Ends the current scenario and registers the next one with its clean-up function `end`. Pass null for no
-   * scenario.
+   * Replaces the active scripted scenario, after calling the previous one's clean-up function. `end` is the
+   * new scenario's clean-up function, or null for no scenario.
    */
   setScenario(end: (() => void) | null, scenarioName: string | null = null): void {
     this.#endScenario?.();
@@ -404,8 +408,8 @@ export class Screen {
   }
 
   /**
-   * Resets selections and command results when the next run starts. They stay visible after a run has merely
-   * stopped.
+   * Clears the user's selections and command results whenever a new run starts. Stopping a run does not clear
+   * them.
    */
   #followRuns(): void {
     onRunChange(
@@ -515,15 +519,15 @@ export class Screen {
   }
 
   /** Stores a cost measurement, replacing any earlier one for the same configuration. */
-  storeCost(counted: MeasuredCost): void {
-    const isOther = ({ protocol, nodes, isViaFollower }: MeasuredCost): boolean =>
+  storeCost(counted: CommandCostMeasurement): void {
+    const isOther = ({ protocol, nodes, isViaFollower }: CommandCostMeasurement): boolean =>
       protocol !== counted.protocol || nodes !== counted.nodes || isViaFollower !== counted.isViaFollower;
     this.costs.value = [...this.costs.value.filter(isOther), counted];
   }
 
   /**
-   * Shows the run at an earlier cluster time, and pauses it if this tab has permission. Projector views show
-   * the same time unless `isSearching` is set.
+   * Shows the cluster as it was at an earlier time, and pauses it if this tab has permission.
+   * Projector views follow, unless `isSearching` indicates that the user is still looking for the right time.
    */
   showTime(clusterMs: number, isSearching = false): void {
     if (!isSearching) publishReplayToProjectors(this, { fromMs: clusterMs, toMs: clusterMs, durationMs: 1 });
@@ -661,8 +665,8 @@ export function useScreen(): Screen {
 }
 
 /**
- * Matches a hint such as `: quorate.start()` at the end of an error message. The UI removes it, because users
- * have a button instead.
+ * Matches a suggested API call, such as `: quorate.start()`, at the end of an error message. The UI strips
+ * it, because its users press buttons instead of calling the API.
  */
 const apiCallHint = /: quorate\.[\w.]+\(\)(?=\.$)/;
 

@@ -78,7 +78,7 @@ function makeStore(loaded = signal<TraceReducers | null>(reducers)) {
   return { store, room, reported, draw, selectRun, emit: (...events: TraceEvent[]) => emit(events) };
 }
 
-test('reports a drawing callback that throws in every frame only once, and keeps calling the other callbacks', async () => {
+test('reports only the first error of a drawing callback that throws in every frame', async () => {
   const { store, reported, draw } = makeStore();
   const failure = new Error('simulated painter failure');
   store.onFrame(() => {
@@ -157,7 +157,7 @@ test('shows the current state of another run as soon as it is selected', async (
   expect([...store.panels.value.nodes.keys()]).toEqual(['n2', 'n3']);
 });
 
-test('waits longer between frames when the run is faster, and then draws the trace events queued meanwhile', async () => {
+test('delays the next frame after a slow one at real-time speed, but not in slow motion', async () => {
   for (const [timeScale, rests] of [
     [1, true],
     [0.01, false],

@@ -4,7 +4,7 @@ import type { TraceEvent } from '@quorate/shared/trace';
 import type { RoomInfo } from '../api/types.js';
 import type { TimelineEvent } from '../narration/index.js';
 import type { App } from './app.js';
-import { DrawBudget } from './draw-budget.js';
+import { FrameRateLimiter } from './draw-budget.js';
 import { ErrorGuard } from './error-guard.js';
 import { localToClusterTime } from './model/clock.js';
 import type { ViewStatesByRun } from './model/reduce-runs.js';
@@ -27,8 +27,8 @@ export type RenderFrame = {
 /** Minimum interval between updates of the DOM panels, in ms. Animations are drawn on every frame. */
 const panelUpdateIntervalMs = 100;
 /**
- * Number of queued events above which they are reduced immediately, because a hidden tab gets no animation
- * frames.
+ * Number of queued trace events above which they are processed without waiting for an animation frame. A
+ * hidden tab gets no frames, so its queue would otherwise grow forever.
  */
 const maxPendingEvents = 4000;
 /**
@@ -40,15 +40,16 @@ const overloadHoldMs = 1000;
 /** While the run is paused, drawing stops this many ms after the last event, once the markers have faded. */
 const idleAfterMs = 3000;
 /**
- * How long a reloaded page waits for its peers to reconnect before it shows them as down, in ms. It must be
- * less than `idleAfterMs`, or a paused run would never show them as down.
+ * How long a reloaded page waits for its peers to reconnect before it shows them as down, in ms.
+ * It must be less than `idleAfterMs`, because a paused page stops drawing after that time.
  */
 const reconnectGraceMs = 2000;
 
 /**
- * Applies trace events to the view state once per animation frame and calls the drawing callbacks. `panels`
- * is the state of the displayed run at the displayed time, which may be in the past. `now` is always the live
- * state. Both are at most `panelUpdateIntervalMs` old.
+ * Builds the view state from trace events once per animation frame, and calls the drawing callbacks.
+ * - `panels` is the state at the displayed time, which may be in the past.
+ * - `now` is always the live state.
+ * Both signals lag by at most `panelUpdateIntervalMs`.
  */
 export class ViewStore {
   readonly panels: ReadonlySignal<ViewState>;
@@ -65,7 +66,7 @@ export class ViewStore {
   #view = emptyViewState(null);
   #shown: RunId | null = null;
   #pending: TraceEvent[] = [];
-  readonly #budget = new DrawBudget(() => this.#drawn());
+  readonly #budget = new FrameRateLimiter(() => this.#drawn());
   readonly #guard: ErrorGuard;
   #isFrameScheduled = false;
   /** Whether another frame was requested while the current one is being drawn. */
@@ -101,7 +102,8 @@ export class ViewStore {
   }
 
   /**
-   * Calls `painter` on animation frames, as often as the draw budget allows. Returns an unsubscribe function.
+   * Registers a drawing callback for animation frames. Frames are skipped when drawing takes too much time.
+   * Returns an unsubscribe function.
    */
   onFrame(painter: (frame: RenderFrame) => void): () => void {
     this.#painters.add(painter);
@@ -117,7 +119,7 @@ export class ViewStore {
     this.#scheduleFrame();
   }
 
-  /** Returns the displayed time in cluster time, which all panels share. */
+  /** Returns the time that the screen shows, in ms on the cluster's clock, which can be slowed and paused. */
   displayedClusterMs(): number {
     return this.past.shown.peek()?.clusterMs ?? this.liveMs();
   }
@@ -128,8 +130,9 @@ export class ViewStore {
   }
 
   /**
-   * Returns the displayed time on this tab's clock. It stops while the run is paused, so that a headline does
-   * not expire during a class discussion.
+   * Returns the time that the screen shows, in ms on this tab's wall clock.
+   * It stops while the cluster is paused, so that temporary messages stay on screen during a class
+   * discussion.
    */
   localNowMs(): number {
     const { paused, segments } = this.#view.clock;

@@ -1,13 +1,13 @@
 import type { TraceEvent, TraceEventBody } from '@quorate/shared/trace';
 import { afterEach, expect, test, vi } from 'vitest';
-import { reduceView } from './model/reduce.js';
+import { applyEventsToViewState } from './model/reduce.js';
 import { emptyViewState } from './model/state.js';
 import { reducers } from './reducers.js';
 import { TimeTravel } from './time-travel.js';
 
 afterEach(() => vi.useRealTimers());
 
-test('shows a tab that joined late a link that was cut earlier, by reconstructing the fault from the nodes’ traces', () => {
+test('a tab that joins late can see that a link was cut before it joined', () => {
   const past = new TimeTravel(() => undefined);
   past.selectRun('r', reducers.newRecording);
   const eventsFromAll = (wallMs: number, body: TraceEventBody): readonly TraceEvent[] =>
@@ -31,7 +31,7 @@ test('shows a tab that joined late a link that was cut earlier, by reconstructin
     ...eventsFromAll(5_000, { type: 'cuts', links: [] }),
   ];
   const before = emptyViewState('r');
-  past.record(before, reduceView(before, { run: 'r', events, nowMs: 5_000 }), events, 5_000);
+  past.record(before, applyEventsToViewState(before, { run: 'r', events, nowMs: 5_000 }), events, 5_000);
   past.recordFaults([], 6_000);
   const shown = (clusterMs: number): unknown => {
     past.show(clusterMs);
@@ -42,7 +42,7 @@ test('shows a tab that joined late a link that was cut earlier, by reconstructin
   expect(shown(5_500)).toEqual([]);
 });
 
-test('exposes the event that a replay leads up to during the whole replay, but not when a single instant is shown', () => {
+test('reports which timeline event a replay leads up to, for as long as the replay lasts', () => {
   vi.useFakeTimers();
   const past = new TimeTravel(() => undefined);
   past.selectRun('r', reducers.newRecording);
@@ -63,7 +63,7 @@ test('exposes the event that a replay leads up to during the whole replay, but n
     };
   });
   const before = emptyViewState('r');
-  past.record(before, reduceView(before, { run: 'r', events, nowMs: 2_000 }), events, 2_000);
+  past.record(before, applyEventsToViewState(before, { run: 'r', events, nowMs: 2_000 }), events, 2_000);
   const outcome = () => past.shown.peek()?.outcome?.kind;
   past.replay(500, 1_001, 4_000);
   expect(outcome()).toBe('crashed');
@@ -75,7 +75,7 @@ test('exposes the event that a replay leads up to during the whole replay, but n
   expect(outcome()).toBeUndefined();
 });
 
-test('places a crash before the election that it caused when old events arrive in one batch', () => {
+test('orders a crash before the election that it caused, even when both are received late', () => {
   const past = new TimeTravel(() => undefined);
   past.selectRun('r', reducers.newRecording);
   const at = (node: string, seq: number, wallMs: number, body: TraceEventBody): TraceEvent => ({
@@ -101,7 +101,13 @@ test('places a crash before the election that it caused when old events arrive i
     at('b', 3, 3_000, leads(2)),
   ];
   const before = emptyViewState('r');
-  const view = reduceView(before, { run: 'r', events, nowMs: 9_000, down: ['a'], hasSharedClock: true });
+  const view = applyEventsToViewState(before, {
+    run: 'r',
+    events,
+    nowMs: 9_000,
+    down: ['a'],
+    hasSharedClock: true,
+  });
   const better = past.record(before, view, events, 9_000, true);
   expect(better?.narration.events.map(({ kind }) => kind)).toEqual(['elected', 'crashed', 'elected']);
 });

@@ -2,11 +2,14 @@ import { type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import { getTraceEventPriority, type TraceEvent } from '@quorate/shared/trace';
 import type { TimelineEvent } from '../narration/index.js';
 import type { ActiveFault } from './app.js';
-import { clusterToLocalTime, localToClusterTime, type ViewClock } from './model/clock.js';
+import { clusterToLocalTime, type DisplayClock, localToClusterTime } from './model/clock.js';
 import type { RecordedItem, TraceRecording } from './model/recording.js';
 import type { ViewState } from './model/state.js';
 
-/** The state of a run at an earlier time, which is given both on this tab's clock and in cluster time. */
+/**
+ * The state of the cluster at an earlier time. That time is given twice: on this tab's wall clock and on the
+ * cluster's clock.
+ */
 export type HistoricalView = {
   readonly view: ViewState;
   readonly faults: readonly ActiveFault[];
@@ -37,7 +40,7 @@ export class TimeTravel {
   readonly finished: Signal<FinishedRun | null> = signal(null);
   readonly #changed: () => void;
   #recording: { readonly run: string; readonly recording: TraceRecording } | null = null;
-  #clock: ViewClock | null = null;
+  #clock: DisplayClock | null = null;
   /** The history of the active faults: each item applies from `localMs` onwards. */
   #faults: readonly { readonly localMs: number; readonly on: readonly ActiveFault[] }[] = [];
   #replay: ReturnType<typeof setInterval> | null = null;
@@ -56,8 +59,8 @@ export class TimeTravel {
   }
 
   /**
-   * Records a batch of trace events and the view state that resulted from it. If events arrived out of order,
-   * as they do for a tab that joins late, returns the corrected clock and timeline; otherwise returns null.
+   * Adds a batch of trace events, and the resulting view state, to the history.
+   * Returns null, unless events arrived out of order. In that case it returns a corrected clock and timeline.
    * `hasSharedClock` means that all nodes use this tab's clock, so that the time of a crash is known exactly.
    */
   record(

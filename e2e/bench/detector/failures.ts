@@ -18,8 +18,8 @@ export type FailureDetectionTimes = {
    */
   readonly lastMessageMs: number;
   /**
-   * Time from the failure until the link closed, or null if the suspicion came first. A fixed-timeout
-   * detector suspects as soon as the link closes.
+   * Time from the failure until the link to the failed tab closed, or null if the tab was suspected before
+   * that.
    */
   readonly linkEndedMs: number | null;
   /** Time from resuming a frozen tab until it was trusted again. Null if the tab was not frozen. */
@@ -28,7 +28,7 @@ export type FailureDetectionTimes = {
 
 export type DetectionResult = {
   readonly detections: readonly FailureDetectionTimes[];
-  /** Number of times that a resumed node wrongly suspected other nodes. */
+  /** Number of times that the frozen tab, after resuming, wrongly suspected other nodes. */
   readonly accusations: number;
 };
 

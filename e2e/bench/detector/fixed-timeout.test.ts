@@ -12,13 +12,13 @@ test('suspects a node one timeout after its last message, or as soon as its link
   expect(computeFixedTimeoutSuspicionMs(seen, 'c', 1_000, 5_000)).toBeNull();
 });
 
-test('ignores messages that arrive after the cut-off time when it computes when a node is suspected', () => {
+test('ignores messages that arrive after the end of the observed period', () => {
   const seen = [received(1_000), received(9_000)];
   expect(findLastReceivedMs(seen, 'a', 5_000)).toBe(1_000);
   expect(computeFixedTimeoutSuspicionMs(seen, 'a', 1_000, 5_000)).toBe(2_000);
 });
 
-test('counts a gap longer than the timeout as a false suspicion only if another message follows', () => {
+test('counts a silence longer than the timeout as a false suspicion if the node later sends again', () => {
   const seen = [received(0), received(100, 'b'), received(900), received(2_000), received(3_500, 'b')];
   expect(countFalseSuspicions(seen, 1_000)).toBe(2);
   expect(countFalseSuspicions(seen, 5_000)).toBe(0);

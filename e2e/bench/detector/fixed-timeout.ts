@@ -6,8 +6,10 @@ import type { DetectorObservation } from './observations.js';
  */
 
 /**
- * Returns the time at which a fixed timeout would suspect `node`: `timeoutMs` after its last message before
- * `untilMs`, or when its link closes if that is earlier. Returns null if no message was received.
+ * Returns the time at which a fixed-timeout failure detector would suspect `node`, or null if the node sent
+ * nothing.
+ * That is `timeoutMs` after the node's last message, or when its link closes if that is earlier. Messages
+ * after `untilMs` are ignored.
  */
 export function computeFixedTimeoutSuspicionMs(
   seen: readonly DetectorObservation[],

@@ -3,7 +3,7 @@ import { parseArgs } from 'node:util';
 import { type RunningServer, startServer } from '../../support/server.js';
 import { createProfile, describeMachine, type MachineInfo } from '../browser.js';
 import { measureFailureDetection } from './failures.js';
-import { observeQuietPeriod } from './quiet.js';
+import { observeFailureFreePeriod } from './quiet.js';
 import { formatDetectorTable, type NetworkConditionResult } from './report.js';
 import { BenchRoom } from './room.js';
 
@@ -55,7 +55,7 @@ async function measureLossless(
   { endings, stableMs }: Size,
 ): Promise<NetworkConditionResult> {
   log('no failures');
-  const quiet = await observeQuietPeriod(room, stableMs);
+  const quiet = await observeFailureFreePeriod(room, stableMs);
   log('closing tabs');
   const closed = await measureFailureDetection(room, 'closed', endings, Math.random);
   log('killing tabs');
@@ -67,7 +67,7 @@ async function measureLossless(
 
 async function measureLossy(room: BenchRoom, { endings, lossyMs }: Size): Promise<NetworkConditionResult> {
   log('20 % loss: no failures');
-  const quiet = await observeQuietPeriod(room, lossyMs);
+  const quiet = await observeFailureFreePeriod(room, lossyMs);
   log('killing tabs');
   const killed = await measureFailureDetection(room, 'killed', endings, Math.random);
   const name = '5 tabs, 2 of them hidden, 20 % loss';

@@ -2,17 +2,20 @@ import { nowMs } from './failures.js';
 import { type DetectorObservation, readObservations } from './observations.js';
 import { type BenchRoom, sleep } from './room.js';
 
-/** Interval at which the traces are read. Each holds only a few thousand events. */
+/**
+ * Interval at which each tab's trace is read. It must be short, because a trace keeps only the last few
+ * thousand events.
+ */
 const readEveryMs = 4_000;
 
 /** Each node's observations during a period without failures. */
-export type QuietPeriod = {
+export type FailureFreePeriod = {
   readonly forMs: number;
   readonly seen: readonly (readonly DetectorObservation[])[];
 };
 
 /** Collects the observations of all tabs for `forMs`. */
-export async function observeQuietPeriod(room: BenchRoom, forMs: number): Promise<QuietPeriod> {
+export async function observeFailureFreePeriod(room: BenchRoom, forMs: number): Promise<FailureFreePeriod> {
   const startMs = nowMs();
   const since = room.tabs.map(() => startMs);
   const seen: DetectorObservation[][] = room.tabs.map(() => []);

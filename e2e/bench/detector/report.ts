@@ -1,7 +1,7 @@
 import { summariseSamples } from '../statistics.js';
 import type { DetectionResult, FailureDetectionTimes } from './failures.js';
 import { countFalseSuspicions } from './fixed-timeout.js';
-import type { QuietPeriod } from './quiet.js';
+import type { FailureFreePeriod } from './quiet.js';
 
 /**
  * The measurements under one network condition: detection times for each kind of failure, and a period
@@ -13,7 +13,7 @@ export type NetworkConditionResult = {
   readonly closed: DetectionResult | null;
   readonly killed: DetectionResult;
   readonly frozen: DetectionResult | null;
-  readonly quiet: QuietPeriod;
+  readonly quiet: FailureFreePeriod;
 };
 
 const columns = [
@@ -60,8 +60,8 @@ function phiRow(condition: NetworkConditionResult): readonly string[] {
 }
 
 /**
- * Builds the table row for a fixed-timeout detector, evaluated on the message arrivals recorded for the real
- * detector. It omits what happens after a frozen tab resumes, which those arrivals do not determine.
+ * Builds the table row that shows how a fixed-timeout detector would have performed on the recorded messages.
+ * The columns about resuming a frozen tab stay empty, because they cannot be derived from that recording.
  */
 function fixedRow(condition: NetworkConditionResult): readonly string[] {
   const { name, closed, killed, frozen, quiet } = condition;
@@ -95,6 +95,6 @@ function heartbeats(
   return (summariseSamples(killed.detections.map(of)).p50 / heartbeatMs).toFixed(1);
 }
 
-function rates(wrong: number, { forMs }: QuietPeriod): readonly string[] {
+function rates(wrong: number, { forMs }: FailureFreePeriod): readonly string[] {
   return [String(wrong), (forMs / 60_000).toFixed(1), (wrong / (forMs / 3_600_000)).toFixed(0)];
 }

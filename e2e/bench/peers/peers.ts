@@ -15,12 +15,12 @@ import { startChromium } from './chromium.js';
 import { startEtcd } from './etcd.js';
 import { ChildProcesses, findProgram } from './processes.js';
 import type { SystemComparison } from './report.js';
-import { type ComparedSystem, measureSystemWrites, type WriteResult } from './writes.js';
+import { type ComparedSystem, measureSystemWrites, type WriteBenchmarkResult } from './writes.js';
 import { startZookeeper } from './zookeeper.js';
 
 /**
- * The Quorate protocols to compare, with their options. Timeouts are close to etcd's and ZooKeeper's, or as
- * long as allowed, so that a slow machine is not mistaken for a failed leader.
+ * The Quorate protocols to compare with etcd and ZooKeeper, and their options. The timeouts are long, so that
+ * a slow machine is not mistaken for a failed leader.
  */
 const ours = {
   raft: { name: 'Raft', options: generousRaftTimeouts },
@@ -53,9 +53,9 @@ export async function compareWithOtherSystems(
     await processes.stop();
     return result;
   };
-  const measureCluster = async (protocol: keyof typeof ours): Promise<WriteResult> =>
+  const measureCluster = async (protocol: keyof typeof ours): Promise<WriteBenchmarkResult> =>
     logResult(await inBrowser((context) => measureQuorate(context, server.url, protocol, tabs, size)), log);
-  const measureOtherSystem = async (starting: Promise<ComparedSystem>): Promise<WriteResult> => {
+  const measureOtherSystem = async (starting: Promise<ComparedSystem>): Promise<WriteBenchmarkResult> => {
     const figures = await measureSystemWrites(await starting, size);
     await processes.stop();
     return logResult(figures, log);
@@ -79,13 +79,13 @@ export async function compareWithOtherSystems(
   }
 }
 
-function logResult(figures: WriteResult, log: Logger): WriteResult {
+function logResult(figures: WriteBenchmarkResult, log: Logger): WriteBenchmarkResult {
   const { name, latency, perSecond } = figures;
   log(`${name}: ${latency.p50.toFixed(1)} ms, ${Math.round(perSecond)}/s`);
   return figures;
 }
 
-function pooled(before: DurableBaselineResult, after: DurableBaselineResult): WriteResult {
+function pooled(before: DurableBaselineResult, after: DurableBaselineResult): WriteBenchmarkResult {
   return {
     name: 'bare loop',
     latency: summariseSamples([...before.tookMs, ...after.tookMs]),
@@ -101,7 +101,7 @@ async function measureQuorate(
   protocol: keyof typeof ours,
   tabs: number,
   size: BenchSampleSizes,
-): Promise<WriteResult> {
+): Promise<WriteBenchmarkResult> {
   const { name, options } = ours[protocol];
   const cluster = await Cluster.open(context, url, tabs);
   await cluster.start(protocol, options);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { summariseSamples } from '../statistics.js';
 import { formatComparisonJson, formatComparisonReport, type SystemComparison } from './report.js';
-import type { WriteResult } from './writes.js';
+import type { WriteBenchmarkResult } from './writes.js';
 
 const machine = {
   browser: 'Chromium 1',
@@ -14,7 +14,7 @@ const machine = {
   date: '2026-12-20',
 };
 
-const figuresOf = (name: string, ms: number, perSecond: number, elections = 0): WriteResult => ({
+const figuresOf = (name: string, ms: number, perSecond: number, elections = 0): WriteBenchmarkResult => ({
   name,
   latency: summariseSamples([ms]),
   perSecond,
@@ -29,7 +29,7 @@ const figures: SystemComparison = {
   pairs: [{ ours: figuresOf('Raft', 6, 1_000, 2), peer: figuresOf('etcd 3', 3, 4_000) }],
 };
 
-test('the report gives Quorate’s results relative to etcd or ZooKeeper, and both relative to the no-protocol baseline', () => {
+test('the report shows each system’s results as ratios to those of its reference system', () => {
   const cells = formatComparisonReport(figures)
     .split('\n')
     .slice(-3)

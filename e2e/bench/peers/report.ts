@@ -1,13 +1,13 @@
 import type { MachineInfo } from '../browser.js';
 import { alignColumns, formatMachine, formatMs, formatRate } from '../report-parts.js';
-import type { WriteResult } from './writes.js';
+import type { WriteBenchmarkResult } from './writes.js';
 
 export type SystemComparison = {
   readonly machine: MachineInfo;
   readonly tabs: number;
   readonly size: string;
-  readonly bare: WriteResult;
-  readonly pairs: readonly { readonly ours: WriteResult; readonly peer: WriteResult }[];
+  readonly bare: WriteBenchmarkResult;
+  readonly pairs: readonly { readonly ours: WriteBenchmarkResult; readonly peer: WriteBenchmarkResult }[];
 };
 
 /**
@@ -16,7 +16,7 @@ export type SystemComparison = {
  */
 type Ratios = { readonly p50: number; readonly p95: number; readonly perSecond: number };
 
-function ratiosOf(figures: WriteResult, reference: WriteResult): Ratios {
+function ratiosOf(figures: WriteBenchmarkResult, reference: WriteBenchmarkResult): Ratios {
   return {
     p50: figures.latency.p50 / reference.latency.p50,
     p95: figures.latency.p95 / reference.latency.p95,
@@ -40,7 +40,11 @@ export function formatComparisonReport({ machine, tabs, size, bare, pairs }: Sys
   ].join('\n');
 }
 
-function rowOf(figures: WriteResult, peer: WriteResult | null, bare: WriteResult | null): readonly string[] {
+function rowOf(
+  figures: WriteBenchmarkResult,
+  peer: WriteBenchmarkResult | null,
+  bare: WriteBenchmarkResult | null,
+): readonly string[] {
   const { name, elections, latency } = figures;
   const cells = (figure: string, kind: keyof Ratios): readonly string[] => [
     figure,

@@ -10,7 +10,7 @@ export type ComparedSystem = {
   readonly close: () => void;
 };
 
-export type WriteResult = {
+export type WriteBenchmarkResult = {
   readonly name: string;
   /** Latency of sequential writes, in milliseconds. */
   readonly latency: SampleSummary;
@@ -20,8 +20,8 @@ export type WriteResult = {
 };
 
 /**
- * The same keys as in Quorate's own benchmark: 16 that sequential writes cycle through, and one for each
- * concurrent write.
+ * The keys to write, which are the same as in Quorate's own benchmark. Sequential writes cycle through 16
+ * keys. Concurrent writes each have their own key.
  */
 export const benchKeys = {
   latency: Array.from({ length: 16 }, (_, i) => `/bench/latency/${i}`),
@@ -37,7 +37,7 @@ const value = 'v'.repeat(valueBytes);
 export async function measureSystemWrites(
   { name, put, close }: ComparedSystem,
   size: BenchSampleSizes,
-): Promise<WriteResult> {
+): Promise<WriteBenchmarkResult> {
   await putConcurrently(put, size.warmUpMs);
   await putSequentially(put, size.warmUp);
   const tookMs = await putSequentially(put, size.commits);

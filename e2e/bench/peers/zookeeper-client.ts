@@ -9,8 +9,8 @@ import {
 } from './zookeeper-wire.js';
 
 /**
- * The longest session timeout that a server with two-second ticks allows. This client sends no pings, so it
- * must not be idle for that long.
+ * The session timeout. It is the longest that the ZooKeeper server allows, because this client sends no pings
+ * to keep its session alive.
  */
 const sessionTimeoutMs = 40_000;
 

@@ -41,8 +41,9 @@ async function joinTab(url: string, code: string, transport?: 'polling'): Promis
 }
 
 /**
- * Joins all simulated tabs to their rooms, and measures the join rate and the servers' CPU time and memory
- * per join. All clients come from one address, and one client per room uses long polling.
+ * Joins all simulated tabs to their rooms. Measures the join rate, and the servers' CPU time and memory per
+ * join.
+ * All tabs share one IP address, and one tab per room uses long polling.
  */
 async function fill(
   url: string,

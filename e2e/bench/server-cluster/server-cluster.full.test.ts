@@ -102,7 +102,7 @@ it('a new room code works on the other server immediately, and a wrong code is r
   }
 });
 
-it('a second connection can take over a node ID through the other server only if it proves that it has the private key', async () => {
+it('a connection to another server can take over a node ID only by proving ownership of its key', async () => {
   const [ann, ben] = [tabAt(one), tabAt(two)];
   const code = await fillRoom(ann, ben);
   const answer = await tabAt(two).socket.emitWithAck('join', { code, name: 'eve', nodeId: ann.nodeId });
@@ -114,7 +114,7 @@ it('a second connection can take over a node ID through the other server only if
   expect(await one.metric('quorate_members')).toBe(0);
 });
 
-it('the load balancer keeps long-polling clients on their server even when it is not ready, and exposes no metrics or cookies', async () => {
+it('the load balancer keeps a long-polling client on its server even while that server reports not ready', async () => {
   const { room } = await openRoomViaBalancer();
   expect(await fetchHttpStatus(`${site.balancer.url}/metrics`)).toBe(403);
   const handshake = await fetch(`${site.balancer.url}/socket.io/?EIO=4&transport=polling`);
@@ -127,7 +127,7 @@ it('the load balancer keeps long-polling clients on their server even when it is
   expect(room.map(({ connections }) => connections)).toEqual(room.map(() => 1));
 });
 
-it('the tabs of a killed server move to the other server, and the killed server recovers the member list after it restarts', async () => {
+it('tabs move to the other server when their own server is killed', async () => {
   const { room, code } = await openRoomViaBalancer();
   const gone = tabAt(one);
   await gone.join(code);
@@ -149,7 +149,7 @@ it('a server that resumes after a freeze does not overwrite current room members
   await admit(room, code, one);
 });
 
-it('a rolling upgrade drains and restarts each server in turn, and the logs contain no personal data or secrets', async () => {
+it('rooms survive a rolling upgrade that drains and restarts each server in turn', async () => {
   const { room, code } = await openRoomViaBalancer();
   for (const server of site.servers) {
     const stopped = server.stop('SIGTERM');
@@ -229,7 +229,7 @@ it('a server that cannot use Redis fails to start and prints the reason without 
   }
 });
 
-it('a thousand tabs behind one address can join despite typos, a server restart and a client that guesses codes', async () => {
+it('rate limits let a thousand tabs behind one IP address join, even while another client guesses room codes', async () => {
   await two.stop();
   const slowed = () => one.metric('quorate_attempts_delayed_total');
   const lesson = async () => {

@@ -2,7 +2,7 @@ import { generateKeyPairSync, sign } from 'node:crypto';
 import {
   type ClientToServerEvents,
   deriveNodeId,
-  encodeMembershipStatement,
+  encodeMembershipChallenge,
   type RoomResponse,
   type ServerToClientEvents,
   signalingVersion,
@@ -96,7 +96,7 @@ export class SimulatedTab {
     if (!this.socket.connected) await new Promise<void>((resolve) => this.socket.once('connect', resolve));
     const signature = sign(
       null,
-      encodeMembershipStatement(this.socket.id ?? ''),
+      encodeMembershipChallenge(this.socket.id ?? ''),
       this.keys.privateKey,
     ).toString('hex');
     const request = {
@@ -139,8 +139,8 @@ export function hasConsistentMembers(room: readonly SimulatedTab[]): boolean {
 }
 
 /**
- * Returns a function that checks whether every tab has received a new packet from the previous tab in the
- * list, treated as a ring. Each call resends the packets that have not arrived, as real tabs do.
+ * Returns a function that checks packet delivery: each tab sends a packet to the next one in a ring.
+ * The function returns true once all packets have arrived, and resends the missing ones on each call.
  */
 export function createRingDeliveryCheck(room: readonly SimulatedTab[]): () => boolean {
   const before = room.map(({ packets }) => packets.got);

@@ -1,4 +1,4 @@
-import { DiskError, type DiskUnderTest, diskAcceptanceCases } from '@quorate/shared/runtime';
+import { DiskError, type DiskUnderTest, diskConformanceTests } from '@quorate/shared/runtime';
 import { hasStoredDisk, removeStoredDisk } from '../../../client/src/node/disk/index.js';
 import type { DiskBackendKind } from './protocol.js';
 import { RemoteDisk } from './remote-disk.js';
@@ -44,10 +44,10 @@ const codeOf = async (promise: Promise<unknown>): Promise<string> => {
 };
 
 const harness = {
-  cases: (): string[] => diskAcceptanceCases.map(({ name }) => name),
+  cases: (): string[] => diskConformanceTests.map(({ name }) => name),
   /** Runs one acceptance case. Returns `ok` or the error message. */
   run: async (name: string, kind: DiskBackendKind): Promise<string> => {
-    const found = diskAcceptanceCases.find((one) => one.name === name);
+    const found = diskConformanceTests.find((one) => one.name === name);
     if (found === undefined) return 'no such case';
     const drops: (() => void)[] = [];
     try {
@@ -81,7 +81,7 @@ const harness = {
       return error instanceof DiskError ? error.code : String(error);
     }
   },
-  /** Writes `key` to the storage area `a`. */
+  /** Writes `key` to the disk that was opened under `slot`. */
   set: (slot: number, key: string): Promise<string> => {
     const disk = held.get(slot);
     if (disk === undefined) return Promise.resolve('no such disk');

@@ -1,4 +1,4 @@
-import type { DiskErrorCode, DiskStats, EncodedDiskOp, StoredContents } from '@quorate/shared/runtime';
+import type { DiskAreaContents, DiskErrorCode, DiskStats, EncodedDiskOp } from '@quorate/shared/runtime';
 
 export type DiskBackendKind = 'opfs' | 'indexeddb' | 'any';
 
@@ -19,7 +19,7 @@ export type DiskRequest =
 
 export type DiskResponse = {
   readonly error: { readonly code: DiskErrorCode | null; readonly message: string } | null;
-  readonly image?: StoredContents;
+  readonly image?: DiskAreaContents;
   readonly areas?: readonly string[];
   readonly stats?: DiskStats;
   readonly kind?: 'opfs' | 'indexeddb';

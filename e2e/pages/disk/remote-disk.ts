@@ -1,4 +1,4 @@
-import { type Disk, DiskError, type EncodedDiskOp, type StoredContents } from '@quorate/shared/runtime';
+import { type Disk, type DiskAreaContents, DiskError, type EncodedDiskOp } from '@quorate/shared/runtime';
 import type {
   DiskBackendKind,
   DiskRequest,
@@ -41,7 +41,7 @@ export class RemoteDisk implements Disk {
     return answer;
   }
 
-  open(area: string, done: (error: Error | null, image: StoredContents) => void): void {
+  open(area: string, done: (error: Error | null, image: DiskAreaContents) => void): void {
     const nothing = { values: new Map(), log: [], snapshot: null };
     this.#post({ call: 'open', area }, (answer) => done(errorOf(answer), answer.image ?? nothing));
   }

@@ -69,8 +69,8 @@ const harness = {
   },
   claim: (options: ClaimIdentityOptions) => claimAndOpenDisk(options),
   /**
-   * Acquires a node identity as the creator of a room. The creator's key is generated before the room code is
-   * known.
+   * Acquires a node identity as a room's creator does: it generates a key first, and then registers it under
+   * the room code.
    */
   open: async (code: string, name: string) => {
     const fresh = await createIdentity();

@@ -28,8 +28,8 @@ export type MeshLogEntry =
       readonly lane: FrameLane;
       readonly bytes: number;
       /**
-       * The frame's first byte, which identifies it. `whole` is true if the remaining bytes match the pattern
-       * derived from it.
+       * The frame's first byte, which tests use as its identifier. `whole` is true if the rest of the frame
+       * arrived intact.
        */
       readonly name: number;
       readonly whole: boolean;

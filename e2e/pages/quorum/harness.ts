@@ -50,7 +50,7 @@ worker.onmessage = ({ data }: MessageEvent<MessageFromEchoWorker>) => {
   else finished?.reject(new Error(data.why));
 };
 
-/** First byte of a ping frame on the control lane, which the receiver's main thread answers with a pong. */
+/** The first byte that marks a frame as a ping. The receiver's main thread answers it with a pong. */
 const ping = 1;
 const pong = 2;
 let answered: (() => void) | null = null;

@@ -19,7 +19,7 @@ const frameMs = 1_000 / 60;
 
 type RecordedBatch = { readonly atMs: number; readonly events: readonly TraceEvent[] };
 
-/** An app whose UI receives the trace events that the harness replays, instead of those of its simulation. */
+/** A simulated app whose UI is fed prerecorded trace events instead of live ones. */
 class RecordedApp extends SimulatedApp {
   emit: (events: readonly TraceEvent[]) => void = () => undefined;
 

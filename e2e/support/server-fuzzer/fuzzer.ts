@@ -29,9 +29,8 @@ const restFactor = 4;
 const maxRestMs = 2000;
 
 /**
- * Attacks a server over HTTP, WebSocket, long polling and STUN. Each round runs every kind of attack once.
- * The seed and an attack's number determine its inputs; how concurrent attacks interleave is left to the
- * operating system.
+ * Fuzzes a server over HTTP, WebSocket, long polling and STUN. Each round runs every kind of attack once.
+ * The seed determines the inputs, but not how concurrent attacks interleave.
  */
 export class ServerFuzzer {
   /** Attacks run, inputs sent and responses received, by kind. */

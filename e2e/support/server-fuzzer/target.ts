@@ -17,8 +17,8 @@ const heapMegabytes = 256;
 /** The real server process under attack, with its own copy of the built client. */
 export class FuzzTargetServer {
   /**
-   * All stderr output except the server's logged warnings: logged errors, Node's own warnings and crash
-   * stacks.
+   * The server's unexpected stderr output, such as errors and crash stacks. Warnings that the server logs on
+   * purpose are left out.
    */
   readonly errors: string[] = [];
   port = 0;

@@ -104,5 +104,5 @@ const mutants: readonly Mutant[] = [
   },
 ];
 
-/** The mutants of best-effort broadcast and its underlying links, each of which breaks one rule. */
+/** Deliberate bugs (mutants) in best-effort broadcast and its links, which the simulator must detect. */
 export const bestEffortMutants: MutantList = { protocol: 'best-effort', mutants };

@@ -294,5 +294,5 @@ const overlay: readonly Mutant[] = [
   },
 ];
 
-/** The mutants of gossip broadcast, each of which breaks one rule. */
+/** Deliberate bugs (mutants) in gossip broadcast, which the simulator must detect. */
 export const gossipMutants: MutantList = { protocol: 'gossip', mutants: [...messages, ...tree, ...overlay] };

@@ -150,7 +150,7 @@ const relaying: readonly Mutant[] = [
   },
 ];
 
-/** Mutants of the conditions for delivery. */
+/** Mutants that break the rules for when a node may deliver a message. */
 const deliveries: readonly Mutant[] = [
   {
     name: 'accept-duplicates',
@@ -216,7 +216,7 @@ const deliveries: readonly Mutant[] = [
   },
 ];
 
-/** The mutants of reliable broadcast, each of which breaks one rule. */
+/** Deliberate bugs (mutants) in reliable broadcast, which the simulator must detect. */
 export const reliableMutants: MutantList = {
   protocol: 'reliable',
   mutants: [...durability, ...relaying, ...deliveries],

@@ -6,7 +6,8 @@ const session = 'consensus/client/session';
 const ownership = 'consensus/client/session-resources';
 
 /**
- * Mutants of ephemeral entries, watches and watch events. This code is shared by every protocol with a log.
+ * Mutants of the store's ZooKeeper-style ephemeral entries and watches. All protocols with a replicated log
+ * share this code.
  */
 export const sessionResourceMutants: readonly Mutant[] = [
   {
@@ -67,9 +68,9 @@ export const sessionResourceMutants: readonly Mutant[] = [
     edits: [
       {
         file: session,
-        find: 'applySessionUpdate(step, answer.update, request.sequence); if (request.request === null) handleRenewalResponse',
+        find: 'applySessionInfoFromResponse(step, answer.update, request.sequence); if (request.request === null) handleSessionRenewalResponse',
         replace: `replyToUser(step, request, answer.result);
-          applySessionUpdate(step, answer.update, request.sequence); if (request.request === null) handleRenewalResponse`,
+          applySessionInfoFromResponse(step, answer.update, request.sequence); if (request.request === null) handleSessionRenewalResponse`,
       },
     ],
     nodes: 3,

@@ -9,7 +9,10 @@ import { PartiallyConnectedRoom } from './testing/index.js';
 const voters = ['v1', 'v2', 'v3'];
 const others = Array.from({ length: 17 }, (_, i) => `n${i + 1}`);
 const all = [...voters, ...others];
-/** The initial number of links: each voter is linked to every node, and non-voters only to voters. */
+/**
+ * The initial number of links among 3 voters and 17 non-voters. Voters link to every node, and non-voters
+ * only to the voters.
+ */
 const linksOfVoters = 3 + 3 * 17;
 
 const protocols: readonly (readonly [
@@ -59,7 +62,7 @@ test('reaches all of two hundred nodes while opening only a limited number of li
   expect(crowd.filter((node) => room.delivered(node).join() !== 'hello')).toEqual([]);
 });
 
-test('keeps the links that a sender opened for broadcasting for a minute after its last broadcast, and then closes them', () => {
+test("closes a sender's extra links a minute after its last broadcast", () => {
   const [[, process, options] = []] = protocols;
   if (process === undefined) expect.fail();
   const room = new PartiallyConnectedRoom(process, { options, voters, others });

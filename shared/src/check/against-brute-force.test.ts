@@ -168,8 +168,8 @@ describe('the linearizability checker agrees with a brute-force search', () => {
 
 describe('the linearizability checker reaches a verdict on large histories within its step limit', () => {
   /**
-   * Generates a history of sequential processes in which each operation takes effect at a random instant of
-   * its interval.
+   * Generates a large linearizable history. Each client runs one operation at a time, which takes effect at a
+   * random instant between its start and end.
    */
   function bigHistory(
     seed: number,

@@ -2,12 +2,12 @@ import * as v from 'valibot';
 import type { BasicStoreCommand, Json } from '../store/index.js';
 
 /**
- * One line of an operation history, as returned by `window.quorate.history()`. Each operation has an
- * invocation line and a completion line, and `op` numbers the operations of one process.
- *
- * On `invoke`, `value` is the value to write (`[from, to]` for a cas). On `ok`, it is the result of a get or
- * the paths of a list. `fail` means that the operation was executed but its condition did not hold. `info`
- * means that the outcome is unknown.
+ * One line of a Jepsen-style operation history, as returned by `window.quorate.history()`. Each operation has
+ * an `invoke` line and a completion line with the same `process` and `op` number. The line types are:
+ * - `invoke`: `value` is the value to write, or `[from, to]` for a compare-and-set.
+ * - `ok`: `value` is the result of a `get` or `list`.
+ * - `fail`: the operation was executed, but its condition did not hold.
+ * - `info`: the outcome is unknown.
  */
 export type HistoryLine = {
   readonly op: number;
@@ -42,7 +42,7 @@ const LineSchema = v.object({
 });
 
 /**
- * Parses a history with one JSON object per line, ignoring empty lines. Throws a `InvalidHistoryError` with
+ * Parses a history with one JSON object per line, ignoring empty lines. Throws an `InvalidHistoryError` with
  * the line number.
  */
 export function parseHistory(text: string): HistoryLine[] {

@@ -98,7 +98,7 @@ describe('checkLinearizability accepts', () => {
     ).toBe('linearizable');
   });
 
-  it('two reads that overlap each other and a write, where only the read that started first sees the new value', () => {
+  it('two concurrent reads during a write, of which only the earlier one sees the new value', () => {
     expect(
       verdictOf(
         operation('w', 0, 10, put('/a', 1)),
@@ -125,7 +125,7 @@ describe('checkLinearizability accepts', () => {
     ).toBe('linearizable');
   });
 
-  it("a history in which a key's version starts at 1 and starts again at 1 after the key is deleted", () => {
+  it('a key whose version restarts at 1 after it is deleted', () => {
     expect(
       verdictOf(
         operation('p', 0, 1, put('/a', 1, 0)),
@@ -156,7 +156,7 @@ describe('checkLinearizability accepts', () => {
     ).toBe('linearizable');
   });
 
-  it('a read of the old value that starts at the timestamp at which a write completes', () => {
+  it('a read of the old value that starts at the same instant as the write completes', () => {
     expect(verdictOf(operation('p', 0, 5, put('/a', 1)), operation('q', 5, 6, get('/a'), ok(null)))).toBe(
       'linearizable',
     );
@@ -265,7 +265,7 @@ describe('checkLinearizability reports a violation', () => {
     ).toBe('violated');
   });
 
-  it('for a `list` result that combines the states at two different instants, although each key alone is consistent', () => {
+  it('for a `list` result that mixes the states of two different instants', () => {
     expect(
       verdictOf(
         operation('p', 0, 1, put('/a', 1)),
@@ -284,7 +284,7 @@ describe('checkLinearizability reports a violation', () => {
     );
   });
 
-  it('on the one inconsistent key among many consistent ones, and names that key and the reason', () => {
+  it('that names the one inconsistent key among many consistent ones', () => {
     const operations = [
       ...Array.from({ length: 5 }, (_, i) => operation('p', 10 * i, 10 * i + 1, put(`/fine/${i}`, i))),
       operation('p', 60, 61, put('/bad', 1)),
@@ -299,12 +299,12 @@ describe('checkLinearizability reports a violation', () => {
     expect(verdict.operations.map(({ type }) => type)).toEqual(['invoke', 'ok']);
   });
 
-  it('for a stale read that starts at the timestamp at which the write ends, if events are ordered by line', () => {
+  it("for a stale read whose timestamp ties with the write's, when line order decides", () => {
     const lines = historyOf([operation('p', 0, 5, put('/a', 1)), operation('q', 5, 6, get('/a'), ok(null))]);
     expect(checkLinearizability(lines, { order: 'lines' }).verdict).toBe('violated');
   });
 
-  it('for a stale read only if the allowed clock skew between clients cannot explain it', () => {
+  it('for a stale read that the allowed clock skew cannot explain', () => {
     const lines = historyOf([operation('p', 0, 5, put('/a', 1)), operation('q', 7, 8, get('/a'), ok(null))]);
     expect(checkLinearizability(lines).verdict).toBe('violated');
     expect(checkLinearizability(lines, { clockErrorMs: 1 }).verdict).toBe('linearizable');

@@ -1,6 +1,6 @@
 import type { Json } from '../store/index.js';
 import type { HistoryLine } from './history.js';
-import { findChildContainingPath, type ModelOperation, StoreModel, type StoreModelState } from './model.js';
+import { findDirectChildOnPath, type ModelOperation, StoreModel, type StoreModelState } from './model.js';
 import {
   describeOperation,
   type HistoryOperation,
@@ -10,16 +10,16 @@ import {
 import { findLinearization, type LinearizationSearchLimits } from './search.js';
 
 /**
- * Default limit on search steps for each independently checked group of paths. It allows a few seconds of
- * work, about a thousand times what a typical history needs.
+ * Default limit on the steps of the linearizability search, per key or group of related keys. It allows a few
+ * seconds of work, about a thousand times what a typical history needs.
  */
 export const defaultMaxSearchSteps = 2_000_000;
 
 export type LinearizabilityOptions = Partial<HistoryOrdering & LinearizationSearchLimits>;
 
 /**
- * The result of a linearizability check. For a violation, `key` is the affected path, and `operations` holds
- * the history lines of the operation that cannot be ordered and of those concurrent with it.
+ * The result of a linearizability check. For a violation, `key` is the affected key. `operations` then lists
+ * the operation that cannot be ordered and those concurrent with it.
  */
 export type LinearizabilityVerdict =
   | { readonly verdict: 'linearizable' }
@@ -32,13 +32,12 @@ export type LinearizabilityVerdict =
   | { readonly verdict: 'undecided'; readonly key: string; readonly reason: string };
 
 /**
- * Checks whether a history of an initially empty store is linearizable, that is, whether each operation can
- * have taken effect at one instant between its invocation and its completion.
+ * Checks whether a history of an initially empty key-value store is linearizable. Throws
+ * `InvalidHistoryError` if the history's lines are inconsistent.
  *
- * Paths are checked separately (Herlihy and Wing, locality), except that a list operation joins the paths
- * below it into one partition. A partition is `undecided` after `maxSteps` search steps or once `expired`
- * returns true. The verdict is `linearizable` only if an order was found. Throws `InvalidHistoryError` if the lines
- * are inconsistent.
+ * Each path (key) is checked separately, because linearizability is a local property (Herlihy and Wing).
+ * Paths that one `list` operation covers are checked together. A search gives up as `undecided` after
+ * `maxSteps` steps or once `expired` returns true.
  */
 export function checkLinearizability(
   lines: readonly HistoryLine[],
@@ -113,7 +112,7 @@ function partition(operations: readonly HistoryOperation[]): HistoryOperation[][
     // A list operation gets its own key, because it reveals nothing about the value at its own path.
     leaders.set(listingOf(parent), listingOf(parent));
     for (const path of paths) {
-      if (findChildContainingPath(parent, path) !== null)
+      if (findDirectChildOnPath(parent, path) !== null)
         leaders.set(leaderOf(path), leaderOf(listingOf(parent)));
     }
   }

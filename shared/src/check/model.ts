@@ -4,8 +4,9 @@ import type { HistoryLine } from './history.js';
 import { type HistoryOperation, isJsonArray } from './operations.js';
 
 /**
- * The condition that the store must meet for an operation to take effect. `cell` is the index of a path in
- * the model, and `wanted` is the required value ID or version; see `StoreModel`.
+ * The condition that the store must meet for an operation to take effect, such as a path having a certain
+ * value or version. `cell` is the path's index in `StoreModel`, and `wanted` is the required value ID or
+ * version.
  */
 export type OperationPrecondition =
   | { readonly kind: 'none' }
@@ -16,8 +17,8 @@ export type OperationPrecondition =
       readonly equal: boolean;
     }
   /**
-   * The condition for a `list` operation. For each child of the listed path, it holds the indexes of the
-   * paths at or below that child, and whether the result included the child.
+   * The condition that the store matches a `list` result. Each child path must exist exactly if the result
+   * included it. A child exists if any path at or below it does.
    */
   | {
       readonly kind: 'children';
@@ -32,8 +33,8 @@ export type OperationEffect = {
 };
 
 /**
- * An operation as the linearizability search sees it. `effect` is null for a read-only step. An `optional`
- * step has an unknown outcome and may never take effect.
+ * An operation in the form that the linearizability search uses. `effect` is null if it changes nothing.
+ * `optional` is true if its outcome is unknown, so that it may never have taken effect.
  */
 export type ModelOperation = {
   readonly operation: HistoryOperation;
@@ -49,13 +50,16 @@ export type StoreModelState = {
   readonly versions: readonly number[];
 };
 
-/** The value ID of an absent path. It is also the ID of `null`, which get and cas treat in the same way. */
+/**
+ * The value ID that stands for a path with no value. A stored `null` has the same ID, because `get` and
+ * compare-and-set cannot tell the two apart.
+ */
 const absentValueId = 0;
 
 /**
- * A sequential model of the key-value store, restricted to one independently checked group of paths. To keep
- * the number of states small, version numbers stop increasing once no operation in the history could tell the
- * difference.
+ * A sequential model of the key-value store, against which a history is checked for linearizability. It
+ * covers one group of related paths. Version numbers are capped where the history cannot tell them apart,
+ * which keeps the number of states small.
  */
 export class StoreModel {
   readonly paths: readonly string[];
@@ -110,11 +114,14 @@ export class StoreModel {
     return this.#intern(state.values.with(cell, value), state.versions.with(cell, version));
   }
 
-  /** Describes, for error messages, what an operation `f` on `path` would observe in `state`. */
+  /**
+   * Describes, for error messages, what an operation of type `f` (such as `get`) would observe at `path` in
+   * `state`.
+   */
   describe(state: StoreModelState, f: HistoryLine['f'], path: string): string {
     if (f === 'list') {
       const children = this.paths.map((at, cell) =>
-        state.versions[cell] === 0 ? null : findChildContainingPath(path, at),
+        state.versions[cell] === 0 ? null : findDirectChildOnPath(path, at),
       );
       return `[${[...new Set(children.filter((child) => child !== null))].join(', ')}]`;
     }
@@ -147,7 +154,7 @@ export class StoreModel {
   #raiseCaps({ invoke }: HistoryOperation): void {
     if (invoke.f === 'list') {
       this.paths.forEach((path, cell) => {
-        if (findChildContainingPath(invoke.key, path) !== null) this.#raiseCap(cell, 1);
+        if (findDirectChildOnPath(invoke.key, path) !== null) this.#raiseCap(cell, 1);
       });
       return;
     }
@@ -160,8 +167,8 @@ export class StoreModel {
   }
 
   /**
-   * Converts an operation to a step. Returns null if it constrains nothing, such as a read without a response
-   * or a rejected unconditional write.
+   * Converts an operation of the history to the form that the search uses. Returns null if it cannot affect
+   * the verdict, such as a read that got no response.
    */
   #stepOf(operation: HistoryOperation): ModelOperation | null {
     const { invoke, completion } = operation;
@@ -208,7 +215,7 @@ export class StoreModel {
     const shown = new Set(isJsonArray(found) ? found : []);
     const cellsBelow = new Map<string, number[]>();
     this.paths.forEach((path, cell) => {
-      const child = findChildContainingPath(parent, path);
+      const child = findDirectChildOnPath(parent, path);
       if (child === null) return;
       const cells = cellsBelow.get(child);
       if (cells === undefined) cellsBelow.set(child, [cell]);
@@ -226,7 +233,7 @@ export class StoreModel {
  * Returns the direct child of `parent` that equals or contains `path`, or null if `path` is not below
  * `parent`.
  */
-export function findChildContainingPath(parent: string, path: string): string | null {
+export function findDirectChildOnPath(parent: string, path: string): string | null {
   const prefix = parent === '/' ? '/' : `${parent}/`;
   if (!path.startsWith(prefix)) return null;
   const end = path.indexOf('/', prefix.length);
@@ -241,9 +248,8 @@ function toCanonicalKey(value: Json): string {
 }
 
 /**
- * Removes writes of unknown outcome that no other operation could have observed, which shrinks the search
- * without changing the verdict. A write is unobservable if no operation depends on its path's version,
- * requires its value or requires a different value.
+ * Shrinks the search by removing writes of unknown outcome that no other operation could have observed. This
+ * does not change the verdict.
  */
 function dropUnobservableSteps(steps: readonly ModelOperation[]): readonly ModelOperation[] {
   const wanted = new Set<string>();

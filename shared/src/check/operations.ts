@@ -9,18 +9,17 @@ export type HistoryOperation = {
    * the operation may take effect at any time after its invocation, or never.
    */
   readonly completion: HistoryLine | null;
-  /**
-   * Position of the invocation in the order of all events. `until` is that of the completion, or infinity if
-   * the outcome is unknown.
-   */
+  /** The position of the operation's invocation among all events of the history. */
   readonly from: number;
   readonly until: number;
 };
 
 export type HistoryOrdering = {
   /**
-   * How events are ordered. `time`: by `timeMs`, for histories from several recorders, where equal times
-   * count as concurrent. `lines`: by line order, for a single recorder.
+   * How the history's events are ordered:
+   * - `time`: by timestamp, with equal times counting as concurrent. Use it for histories merged from several
+   *   clients.
+   * - `lines`: in the order of the lines. Use it for a history recorded in one place.
    */
   readonly order: 'time' | 'lines';
   /**
@@ -38,9 +37,11 @@ type PairedLines = {
 };
 
 /**
- * Pairs the invocations and completions of a history. If a process reuses an operation number after its tab
- * was reopened, the earlier open operation keeps an unknown outcome. Throws `InvalidHistoryError` for
- * inconsistent lines.
+ * Pairs each invocation in a history with its completion. Throws `InvalidHistoryError` for inconsistent
+ * lines.
+ *
+ * A reopened browser tab may reuse the number of an unfinished operation. That operation's outcome then stays
+ * unknown.
  */
 export function pairInvocationsWithCompletions(
   lines: readonly HistoryLine[],

@@ -12,8 +12,8 @@ export type LinearizationSearchLimits = {
 export type LinearizationSearchResult =
   | { readonly kind: 'order' }
   /**
-   * No valid order exists. `stuck` is the first completed operation that no order could get past, and
-   * `states` are the states in which it was tried.
+   * The result when no linearization exists. `stuck` is the first operation that could not be placed in any
+   * order, and `states` are the store states in which it was tried.
    */
   | {
       readonly kind: 'none';
@@ -24,9 +24,11 @@ export type LinearizationSearchResult =
   | { readonly kind: 'undecided'; readonly steps: number; readonly expired: boolean };
 
 /**
- * A node of the search. All operations that complete before the `at`-th completed one have been linearized,
- * leading to `state`. `done` lists the linearized operations that complete later, and `used` the operations
- * of unknown outcome that have taken effect.
+ * A search state, which represents a partial linearization:
+ * - `at`: the index of the next operation to complete. All that complete earlier are linearized.
+ * - `state`: the resulting state of the store.
+ * - `done`: the operations that complete later but are already linearized.
+ * - `used`: the operations of unknown outcome that have taken effect.
  */
 type Configuration = {
   readonly at: number;
@@ -46,7 +48,7 @@ type ValueUsers = {
 type Frame = { readonly configuration: Configuration; next: number; candidates: readonly Candidate[] | null };
 /**
  * An operation that may be linearized next. `optional` is true if its outcome is unknown. `rank` is its index
- * in the list of such operations, or otherwise in the list of completed ones.
+ * in `#optional` in that case, and in `#completed` otherwise.
  */
 type Candidate = { readonly step: ModelOperation; readonly rank: number; readonly optional: boolean };
 type Pending = {
@@ -60,15 +62,15 @@ const maxStatesShown = 5;
 const expiryInterval = 1_024;
 
 /**
- * Searches for a sequential order that explains a history, using just-in-time linearization (Lowe, Testing
- * for linearizability, 2017). This is Wing and Gong's search with memoised configurations, in which an
- * operation is linearized only when a completion requires it. It adds four optimisations:
- * - A read is linearized as soon as the state matches, because it changes nothing.
- * - A configuration is skipped if an otherwise equal one that used a subset of its unknown outcomes was
- *   visited.
- * - A value that a completed operation has yet to read is not overwritten unless another write can restore
- *   it.
- * - An operation of unknown outcome takes effect only directly before an operation that needs it.
+ * Searches for a linearization of a history: a sequential order of its operations that explains their
+ * results.
+ *
+ * It is a backtracking search with memoisation that places each operation as late as possible (Lowe, "Testing
+ * for linearizability", 2017). It adds four optimisations:
+ * - A read is placed as soon as the state matches, because it changes nothing.
+ * - A search state is skipped if it was already reached with a subset of its operations of unknown outcome.
+ * - A value that some operation has yet to read is not overwritten, unless another write can restore it.
+ * - An operation of unknown outcome is placed only directly before an operation that needs it.
  */
 export function findLinearization(
   model: StoreModel,
@@ -80,10 +82,7 @@ export function findLinearization(
 class Search {
   readonly #model: StoreModel;
   readonly #limits: LinearizationSearchLimits;
-  /**
-   * Completed operations, sorted by completion. `#optional` holds those of unknown outcome, sorted by
-   * invocation.
-   */
+  /** The operations whose outcome is known, sorted by completion time. */
   readonly #completed: readonly ModelOperation[];
   readonly #optional: readonly ModelOperation[];
   readonly #pending: readonly Pending[];
@@ -133,8 +132,8 @@ class Search {
   }
 
   /**
-   * Linearizes all pending reads that match the state, and advances past completions that are already
-   * linearized.
+   * Advances the search as far as it can without making a choice. It linearizes every pending read that
+   * matches the current state, and moves past operations that are already linearized.
    */
   #settle({ at: from, state, done: before, used }: Configuration): Configuration {
     let at = from;
@@ -213,9 +212,8 @@ class Search {
   }
 
   /**
-   * Returns the operations that may be linearized next, in the order in which to try them. Those that enable
-   * the next operation to complete come first. Within each of the two groups, operations of unknown outcome
-   * come last.
+   * Returns the operations that may be linearized next, most promising first. An operation is preferred if it
+   * enables the next operation that completes, and then if its outcome is known.
    */
   #candidates({ at, state, done, used }: Configuration): Candidate[] {
     const pending = this.#pending[at];
@@ -245,8 +243,8 @@ class Search {
   }
 
   /**
-   * Returns whether this search state can be skipped, because the same state was already visited using a
-   * subset of its operations of unknown outcome. Otherwise records the state as visited.
+   * Returns whether this search state is redundant, and otherwise records it as visited. It is redundant if
+   * the search has already reached the same point using a subset of its operations of unknown outcome.
    */
   #isSeen({ at, state, done, used }: Configuration): boolean {
     const key = `${at} ${state.id} ${done.join()}`;
@@ -347,8 +345,8 @@ class BlockedConditions {
   }
 
   /**
-   * Returns whether applying `step` now would satisfy the condition of a blocked operation or change a
-   * version number. If not, the search need not try it yet.
+   * Returns whether applying `step` now could enable an operation that cannot take effect yet. Any change of
+   * a version number counts. If not, the search can postpone `step`.
    */
   areUnblockedBy(step: ModelOperation): boolean {
     const { effect } = step;

@@ -1,9 +1,8 @@
 import * as v from 'valibot';
 
 /**
- * Maximum value of a monotonic counter, such as a clock, timestamp or version. No correct node comes near it:
- * as a Unix time in ms, it is the year 10889. Twice this value is still a safe integer, so a peer's value
- * cannot make arithmetic inexact.
+ * Maximum value of a monotonic counter, such as a timestamp or version. It is far above any realistic value,
+ * yet low enough that adding two counters gives a safe integer.
  */
 export const maxCounter = 2 ** 48;
 
@@ -19,29 +18,31 @@ export function nextCounterValue(...known: readonly number[]): number {
 }
 
 /**
- * The most that a single message can add to a term, ballot, epoch, view, round or incarnation. Correct nodes
- * never drift this far apart.
+ * The most by which a single message from a peer can advance a counter such as a term, ballot or view.
+ * Correct nodes are never this far apart.
  */
 export const maxCounterJump = 2 ** 32;
 
 /**
- * The state with which `admitCounterJump` limits how far a peer's messages can advance a counter, such as a
- * term.
+ * The state with which `mayAdoptPeerCounter` limits how far a peer's messages can advance a counter, such as
+ * a term.
  */
 export type CounterJumpGuard = {
   /**
-   * Number of messages rejected for advancing a counter too far, since the last large advance that was
-   * accepted. Not persisted.
+   * Number of messages rejected for advancing a counter too far. It is reset when a large advance is
+   * accepted, and is not persisted.
    */
   rejectedJumps: number;
 };
 
 /**
- * Returns whether a node whose counter (such as its term) is `known` may adopt a peer's value, `received`. A
- * value that is n times `maxCounterJump` ahead is accepted only on the nth message. One message therefore
- * cannot exhaust the counter, and a node that is far behind still catches up, because its peers retransmit.
+ * Returns whether a node may advance a counter, such as its term, from `known` to a peer's value `received`.
+ * This stops one malicious message from exhausting the counter.
+ *
+ * A value that is n times `maxCounterJump` ahead is accepted only on the nth attempt, so a node that really
+ * is far behind still catches up.
  */
-export function admitCounterJump(guard: CounterJumpGuard, received: number, known: number): boolean {
+export function mayAdoptPeerCounter(guard: CounterJumpGuard, received: number, known: number): boolean {
   const jump = received - known;
   if (jump <= maxCounterJump) return true;
   const isAdmitted = jump <= maxCounterJump * (guard.rejectedJumps + 1);

@@ -1,23 +1,23 @@
 import type { NodeId } from './ids.js';
 
 /**
- * Identifies a broadcast uniquely within a run. The origin increments and persists its incarnation on each
- * restart, and increments the sequence number for each broadcast, so an id is never reused.
+ * Uniquely identifies a broadcast message by its original sender, that sender's incarnation (a number that
+ * increases on each restart) and a sequence number.
  */
 export type BroadcastId = {
   readonly origin: NodeId;
-  /** The origin's incarnation number, starting at 1. */
+  /** The original sender's incarnation number, which starts at 1 and increases on each restart. */
   readonly originIncarnation: number;
   /**
-   * Sequence number, starting at 1. A protocol that persists its broadcasts may continue the previous
-   * incarnation's count.
+   * The broadcast's number among those of its sender, starting at 1. Depending on the protocol, numbering
+   * either continues or starts again after a restart.
    */
   readonly sequence: number;
 };
 
 /**
- * The output of a broadcast protocol's server when it delivers a broadcast. The origin also delivers its own
- * broadcasts.
+ * The event that a broadcast protocol emits when it delivers a message to the application. The sender also
+ * delivers its own messages.
  */
 export type DeliveredBroadcast = BroadcastId & {
   readonly type: 'delivery';
@@ -25,9 +25,9 @@ export type DeliveredBroadcast = BroadcastId & {
 };
 
 /**
- * The broadcasts that a server delivered before its restart, in order, as found in its log. The server emits
- * this list once, before any new delivery, and does not deliver them again. If it crashed after logging a
- * broadcast but before delivering it, the layer above can detect the missed broadcast by its id.
+ * The broadcasts that a node delivered before its restart, in order, as read from its log. The node emits
+ * this list once at start-up instead of delivering them again. The application can use it to detect a
+ * delivery that it missed because of the crash.
  */
 export type RecoveredDeliveries = {
   readonly type: 'recovery';

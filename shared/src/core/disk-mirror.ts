@@ -5,7 +5,9 @@ import type { Effect, ProcessEvent } from './process.js';
 type Snapshot = { readonly index: Index; readonly meta: unknown };
 export type WrittenValue = { readonly key: string; readonly value: unknown };
 
-/** A write in progress, with the log's last index after it completes. Snapshot writes have no write id. */
+/**
+ * A disk write that has started but not completed. `lastIndex` is where the log will end once it completes.
+ */
 type PendingWrite = {
   readonly write: WriteId | null;
   readonly ops: readonly DiskOp[];
@@ -20,7 +22,7 @@ type PendingWrite = {
 export type DiskMirror = {
   readonly values: Map<string, unknown>;
   snapshot: Snapshot | null;
-  /** The index just before the first entry of `log`, which holds the durable entries in their stored form. */
+  /** The log index just before the first entry of the `log` array. */
   offset: Index;
   readonly log: unknown[];
   /** Writes in progress, oldest first. */
@@ -32,8 +34,8 @@ export function createDiskMirror(): DiskMirror {
 }
 
 /**
- * Applies to the disk model the writes that `event` completes, and returns the values that became durable, in
- * order. Call it before `recordStartedWrites`, because a completion always refers to an earlier step's write.
+ * Updates the disk model with the writes that `event` reports as complete. Returns the values that became
+ * durable, in order. Within a step, call it before `recordStartedWrites`.
  */
 export function recordCompletedWrites<Message>(
   mirror: DiskMirror,

@@ -1,9 +1,8 @@
 import type { Epoch, Index } from './ids.js';
 
 /**
- * One disk operation that a process requests in a `persist` effect. Each process's disk holds a few named
- * values, one indexed log and at most one snapshot. The operations of one effect are atomic. `compactTo`
- * drops log entries up to and including `index`.
+ * One disk operation that a process requests in a `persist` effect. It sets a named value, or appends to,
+ * truncates or compacts the log. `compactTo` is inclusive. The operations of one effect are atomic.
  */
 export type DiskOp =
   | { readonly kind: 'set'; readonly key: string; readonly value: unknown }
@@ -11,7 +10,7 @@ export type DiskOp =
   | { readonly kind: 'truncateFrom'; readonly index: Index }
   | { readonly kind: 'compactTo'; readonly index: Index };
 
-/** A command that a disk write stores at a log index or slot, with the epoch of the entry. */
+/** A log entry that is being written to disk: its index, its epoch (term or ballot) and its command. */
 export type WrittenEntry = { readonly index: Index; readonly epoch: Epoch; readonly command: Uint8Array };
 
 /**
@@ -26,8 +25,8 @@ export type AcceptedCommandBatch = {
 };
 
 /**
- * The contents of an instance's disk when it starts. `log` is contiguous and ascending. `snapshot` covers all
- * entries up to its index.
+ * What a process finds on its disk when it starts. The `log` entries have consecutive, ascending indexes.
+ * `snapshot` covers all entries up to its index.
  */
 export type DiskContents = {
   readonly values: { readonly [key: string]: unknown };

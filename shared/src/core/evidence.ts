@@ -8,16 +8,15 @@ import type { NodeId } from './ids.js';
 export type Claim = { readonly slot: string; readonly what: string };
 
 /**
- * The assertion that a signed statement makes about one subject (its slot), such as a vote in a view. A
- * correct signer never asserts a different value for that slot, even after a restart. `basis` is the
- * statement of another node that the signer must have received first. If two claims have conflicting bases,
- * some node is Byzantine.
+ * What a signed message asserts, such as "my vote in view 3 is for digest d". A correct signer never
+ * contradicts it, even after a restart. `basis` is another node's assertion on which this one relies, such as
+ * the proposal that is voted for.
  */
 export type SignedClaim = Claim & { readonly basis?: Claim & { readonly signer: NodeId } };
 
 /**
- * The kinds of subject (slot) about which a correct node asserts only one value, such as a log entry. A
- * slot's name is its kind followed by numbers, such as `entry 3/17`.
+ * The kinds of subject about which a correct node never contradicts itself, such as a vote or a log entry.
+ * One particular subject is called a slot, and has a name such as `entry 3/17`.
  */
 export type ClaimSlotKind =
   | 'accept'

@@ -1,11 +1,11 @@
 /** Identifies a node: 26 characters of lower-case base32, derived from the tab's public key. */
 export type NodeId = string;
 /**
- * Identifies a run of a protocol. Frames, disks, sessions and traces carry it, so that stale data cannot
- * reach a new run.
+ * Identifies one run of a protocol, from start to stop. Messages and stored data carry it, so that data from
+ * an old run cannot reach a new one.
  */
 export type RunId = string;
-/** Names one of a node's Processes within a run, such as `server`, `client` or `detector`. */
+/** The name of one of the protocol processes that a node runs, such as `server`, `client` or `detector`. */
 export type InstanceName = string;
 /** A log index, starting at 1. Index 0 is the position before the first entry. */
 export type Index = number;
@@ -15,7 +15,7 @@ export type Index = number;
 export type Epoch = number;
 /** Identifies one disk write (`persist` effect) of a process. It increases by one with each write. */
 export type WriteId = number;
-/** Identifies a request that the local user has submitted to a client Process. */
+/** Identifies a request that a node's own user has submitted to the protocol. */
 export type RequestId = number;
 
 /** Compares node ids by code unit. Use it wherever the order of nodes must be deterministic. */

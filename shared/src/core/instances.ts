@@ -2,14 +2,11 @@ import { assert } from './assert.js';
 import type { InstanceName, NodeId } from './ids.js';
 import type { Process } from './process.js';
 
-/**
- * Name of the instance that orders commands and applies them to the store. Invariant checkers and views
- * observe it.
- */
+/** Name of a protocol's main process on each node, which orders commands and applies them to the store. */
 export const serverInstanceName: InstanceName = 'server';
 /**
- * Name of the instance that handles the local user's requests. If a protocol has no client, its server
- * handles them.
+ * Name of the process that handles requests from a node's own user. If a protocol has no such process, its
+ * `server` process handles them.
  */
 export const clientInstanceName: InstanceName = 'client';
 
@@ -24,7 +21,7 @@ export type LowerLayerEvent =
   | SuspicionChange
   | { readonly type: 'indicated'; readonly from: InstanceName; readonly output: unknown };
 
-/** Describes one Process of a protocol: the nodes on which it runs and the instances on which it depends. */
+/** Describes one of a protocol's processes: which nodes run it, and which other processes it depends on. */
 export type ProtocolInstance<State, Message, Options> = {
   readonly process: Process<State, Message, Options>;
   /**
@@ -33,9 +30,9 @@ export type ProtocolInstance<State, Message, Options> = {
    */
   readonly runsAt: 'servers' | 'all';
   /**
-   * The local instances that this one depends on, each with a function that converts its outputs to events,
-   * such as `toSuspicionEvent` or `toIndicatedEvent`. This instance receives only outputs emitted after its
-   * own `start`.
+   * The lower-layer processes on the same node that this process depends on, by name. Each entry is a
+   * function that converts that layer's output into an event for this process. Outputs from before this
+   * process's `start` event are not delivered.
    */
   readonly uses?: {
     readonly [below: InstanceName]: (output: unknown, from: InstanceName) => LowerLayerEvent;
@@ -43,8 +40,8 @@ export type ProtocolInstance<State, Message, Options> = {
 };
 
 /**
- * A protocol's Processes by name. The names `server` and `client` are fixed, and the protocol names any
- * others. Broadcast protocols have no client, because each node's own server handles its user's requests.
+ * The processes that make up a protocol, by name. Every protocol has a `server`. It may also have a `client`
+ * and helper processes, such as a failure detector.
  */
 export type ProtocolInstances<State, ClientState, Message, Options> = {
   readonly server: ProtocolInstance<State, Message, Options>;
@@ -52,8 +49,8 @@ export type ProtocolInstances<State, ClientState, Message, Options> = {
   readonly [name: InstanceName]: ProtocolInstance<unknown, Message, Options>;
 };
 
-/** Maps each instance name of a protocol to the nodes on which the instance runs. */
-export type InstancePlacement = {
+/** Specifies which nodes run each of a protocol's processes, by process name. */
+export type ProcessPlacement = {
   readonly [name: InstanceName]: Pick<ProtocolInstance<unknown, unknown, unknown>, 'runsAt'>;
 };
 
@@ -63,16 +60,20 @@ export function toSuspicionEvent(output: unknown): LowerLayerEvent {
   return { type: output.type, node: output.node };
 }
 
-/** Wraps an output, such as a delivered broadcast, in an `indicated` event without changing it. */
-export function toIndicatedEvent(output: unknown, from: InstanceName): LowerLayerEvent {
+/**
+ * Wraps a lower layer's output, such as a delivered broadcast, in an `indicated` event for the process above
+ * it.
+ */
+export function toLowerLayerOutputEvent(output: unknown, from: InstanceName): LowerLayerEvent {
   return { type: 'indicated', from, output };
 }
 
 /**
- * Returns the names of the instances that run on a server node or a non-server node, in the protocol's order.
+ * Returns the names of the protocol's processes that a node must run, depending on whether the node is a
+ * server.
  */
-export function getInstanceNamesForNode(
-  { instances }: { readonly instances: InstancePlacement },
+export function getProcessNamesForNode(
+  { instances }: { readonly instances: ProcessPlacement },
   isServer: boolean,
 ): InstanceName[] {
   return Object.keys(instances).filter((name) => isServer || instances[name]?.runsAt === 'all');

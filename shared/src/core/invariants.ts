@@ -42,9 +42,9 @@ export interface InvariantChecker<State, Message> {
    */
   markByzantine?(node: NodeId): void;
   /**
-   * Checks liveness properties once all faults and client requests have ended and the `remaining` nodes stay
-   * up. Returns the first property that is not yet satisfied, or null. It has no side effects and is called
-   * repeatedly.
+   * Checks liveness properties after all faults and client requests have ended. `remaining` lists the nodes
+   * that stay up. Returns the first property that is not yet satisfied, or null. It is polled, so it must
+   * have no side effects.
    */
   atQuiescence?(remaining: readonly NodeId[]): Violation | null;
 }

@@ -2,8 +2,7 @@ import type { NodeId } from './ids.js';
 import { nextInt, pickRandom, type RandomState } from './random.js';
 
 /**
- * The Byzantine strategies that need protocol-specific message mutation. Withholding, delaying and replaying
- * messages work for any protocol and are not listed.
+ * The Byzantine strategies that alter the contents of messages, and therefore need protocol-specific code.
  */
 export const mutationStrategies = [
   'equivocating',
@@ -58,13 +57,13 @@ export type MutationContext<Message = never> = {
   readonly voters: readonly NodeId[];
   readonly random: RandomState;
   /**
-   * True if this node colludes with other Byzantine nodes, which must all forge the same proposal. The
-   * forgery may then depend only on the original proposal, not on `savedMessages`.
+   * True if this node colludes with other Byzantine nodes. All colluders must forge the same proposal, so the
+   * forgery must not depend on this node's own `savedMessages`.
    */
   readonly isColluding?: boolean;
   /**
-   * Maps each proposal seen so far, by a protocol-specific key, to the digest that it has once its requests
-   * are reordered.
+   * For each proposal seen so far, the digest of a forged version in which its requests are reordered. The
+   * protocol chooses the keys.
    */
   readonly reorderedDigests: Map<string, string>;
   /**
@@ -74,10 +73,9 @@ export type MutationContext<Message = never> = {
 };
 
 /**
- * Mutates one protocol's messages on behalf of a Byzantine node. The node's own statements are left unsigned,
- * and its runtime signs them as usual. Other nodes' statements can be relayed, or fabricated without a valid
- * signature. All randomness comes from the context, so colluders with the same seed produce the same
- * mutations.
+ * Alters one protocol's messages on behalf of a Byzantine node. It signs nothing: the runtime later adds the
+ * node's own signatures, so other nodes' signatures cannot be forged. All randomness must come from the
+ * context, so that colluding nodes make the same changes.
  */
 export interface MessageMutator<Message> {
   /**

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 
-/** Thrown when a frame's body is not a valid message of its protocol. */
+/** Thrown when received data is not a valid message of the protocol. */
 export class InvalidMessageError extends Error {
   override readonly name = 'InvalidMessageError';
 }

@@ -5,9 +5,8 @@ import { isWellFormed } from './bytes.js';
 export const maxNodeIdLength = 64;
 
 /**
- * Validates a node id received from a peer. It rejects `__proto__`, which cannot be stored as a key of a
- * plain object. It also rejects lone surrogates, because two such ids could become equal in transit, and
- * followers would then reject any entry that lists both.
+ * Validates a node id received from a peer. It rejects `__proto__`, which cannot be a key of a plain object.
+ * It also rejects malformed Unicode (lone surrogates), because encoding could make two such ids equal.
  */
 export const ReceivedNodeIdSchema = v.pipe(
   v.string(),

@@ -4,8 +4,8 @@ import type { Epoch, Index, NodeId } from './ids.js';
 export type LeadershipStatus = Pick<Observation, 'role' | 'epoch' | 'leader'>;
 
 /**
- * A protocol-independent summary of a Process's state, for display. `logEpochs` is run-length encoded as
- * ascending `[first index, epoch]` pairs, so its size depends only on the number of epoch changes.
+ * A protocol-independent summary of a process's state, for display. `logEpochs` gives the epochs of the log
+ * entries as ascending `[first index, epoch]` pairs, one per change of epoch.
  */
 export type Observation = {
   readonly role: string;
@@ -17,9 +17,8 @@ export type Observation = {
   readonly appliedIndex: Index;
   readonly logEpochs: readonly (readonly [Index, Epoch])[];
   /**
-   * Number of votes needed to start the epoch (term, ballot or view). It is set only while this node is
-   * waiting for the epoch to start. Raft never sets it, because a term starts as soon as there is a
-   * candidate.
+   * Number of votes needed to start the epoch (ballot or view) that this node is waiting for. Absent if the
+   * node is not waiting. Raft never sets it, because a term starts without a vote.
    */
   readonly votesNeeded?: number;
   /** The vote responses that a candidate has received so far. Absent in other roles. */
@@ -35,10 +34,10 @@ export type Observation = {
   /** Nodes that receive the log but do not vote. */
   readonly learners?: readonly NodeId[];
   /** The progress of individual sequence numbers, for protocols that count votes per sequence number. */
-  readonly slots?: ObservedSlots;
+  readonly slots?: SequenceWindowProgress;
   /**
-   * Slots beyond the end of the log in which this node has accepted a value not yet known to be chosen.
-   * Contains at most `maxObservedSlots` ascending `[index, epoch]` pairs.
+   * The log positions at which this node has accepted a value that is not yet known to be chosen. They lie
+   * beyond the end of its log. Contains at most `maxShownSequenceNumbers` ascending `[index, epoch]` pairs.
    */
   readonly accepted?: readonly (readonly [Index, Epoch])[];
   /** The node's lease status. Absent if leases are not in use. */
@@ -48,8 +47,8 @@ export type Observation = {
 };
 
 /**
- * Lease expiry times in ms, or null for no lease. A Process reports them on the node's clock, and the runtime
- * converts them to cluster time.
+ * The expiry times of a node's leader leases in ms, or null for no lease. The process reports them on the
+ * node's own clock, and the runtime converts them to the cluster's shared clock.
  */
 export type LeaseStatus = {
   /** The time until which this node may serve reads without a quorum. */
@@ -74,10 +73,9 @@ export function isLeader(node: NodeId, { leader }: Pick<Observation, 'leader'>):
 }
 
 /**
- * Returns the leader of the highest epoch that has started, judging by the states of the running nodes, or
- * null if that epoch has no leader yet. The leader is the node that reports itself as leader in that epoch.
- * Failing that, it is a node that others report as leader while its own reported state is still from an older
- * epoch.
+ * Returns the cluster's current leader, given the states of the running nodes. This is the leader of the
+ * highest epoch that has started, or null if that epoch has none yet. If the leader's own state is out of
+ * date, the other nodes' states identify it.
  */
 export function findLeader(
   running: Iterable<readonly [NodeId, Pick<Observation, 'leader' | 'epoch' | 'votesNeeded'>]>,
@@ -93,22 +91,24 @@ export function findLeader(
 }
 
 /** Maximum length of a string in `Observation.detail`. Readers reject an observation with a longer one. */
-export const maxDetailLength = 4_096;
+export const maxObservationDetailLength = 4_096;
 
 /**
- * Joins node ids with spaces for display, leaving out those that do not fit in `maxDetailLength` characters.
- * The list can be long, because many nodes may have left and peers can invent ids.
+ * Joins node ids with spaces for display, leaving out those that do not fit in `maxObservationDetailLength`
+ * characters. The list can be long, because many nodes may have left and peers can invent ids.
  */
 export function formatNodeList(nodes: readonly NodeId[]): string {
   const text = nodes.join(' ');
-  return text.length <= maxDetailLength ? text : text.slice(0, text.lastIndexOf(' ', maxDetailLength));
+  return text.length <= maxObservationDetailLength
+    ? text
+    : text.slice(0, text.lastIndexOf(' ', maxObservationDetailLength));
 }
 
-/** Maximum number of sequence numbers whose progress an observation includes. */
-export const maxObservedSlots = 16;
+/** Maximum number of sequence numbers whose progress a node reports for display. */
+export const maxShownSequenceNumbers = 16;
 
 /** The phases that a sequence number passes through at a node, in order. */
-export const slotPhases = [
+export const sequenceNumberPhases = [
   'batch-missing',
   'pre-prepared',
   'prepared',
@@ -116,15 +116,15 @@ export const slotPhases = [
   'tentative',
   'executed',
 ] as const;
-export type SlotPhase = (typeof slotPhases)[number];
+export type SequenceNumberPhase = (typeof sequenceNumberPhases)[number];
 
 /**
- * The progress of one sequence number at one node. `prepares` includes the pre-prepare. Both counts may
- * exceed the quorum.
+ * The progress of one PBFT sequence number at one node. The `prepares` count includes the pre-prepare. The
+ * prepare and commit counts may exceed the quorum.
  */
-export type ObservedSlot = {
+export type SequenceNumberProgress = {
   readonly sequence: number;
-  readonly phase: SlotPhase;
+  readonly phase: SequenceNumberPhase;
   /** The epoch in which this sequence number was most recently proposed. */
   readonly epoch: Epoch;
   readonly prepares: number;
@@ -139,7 +139,7 @@ export type ObservedSlot = {
  * The progress of a node's sequence numbers between its low watermark (the last stable checkpoint, exclusive)
  * and its high watermark.
  */
-export type ObservedSlots = {
+export type SequenceWindowProgress = {
   readonly low: number;
   readonly high: number;
   readonly executed: number;
@@ -148,10 +148,10 @@ export type ObservedSlots = {
   /** Number of replicas whose matching messages are needed to prepare or commit a sequence number. */
   readonly quorum: number;
   /**
-   * The most recently executed slots and the first unexecuted ones, in ascending order. Contains at most
-   * `maxObservedSlots`.
+   * The sequence numbers to display, in ascending order: the last few that were executed and the next few.
+   * Contains at most `maxShownSequenceNumbers`.
    */
-  readonly shown: readonly ObservedSlot[];
+  readonly shown: readonly SequenceNumberProgress[];
 };
 
 /** Default `Observation` fields for a protocol that has no log and no leader. */

@@ -10,16 +10,18 @@ export type ApplyResult = {
   readonly index: Index;
   readonly result: Uint8Array;
   /**
-   * The clients that must be notified separately that this entry triggered one of their watches
-   * (subscriptions to changes in the store), because no reply will tell them.
+   * The clients whose subscriptions to store changes (watches) this entry triggered, and that need a separate
+   * notification.
    */
   readonly clientsToNotify?: readonly NodeId[];
 };
 
 /**
- * A notification that a client process sends to its user without a request. `fired` means that the log entry
- * at `index` triggered the watch (a subscription to changes) that the entry at index `watch` created.
- * `session-expired` means that the client's session has ended, along with its watches and ephemeral entries.
+ * An unsolicited notification from a client process to its user.
+ *
+ * - `fired`: the log entry at `index` changed data that the user subscribed to. `watch` identifies the
+ *   subscription by the index of the entry that created it.
+ * - `session-expired`: the client's session has ended, along with its subscriptions and ephemeral entries.
  */
 export type ClientNotification =
   | { readonly kind: 'fired'; readonly watch: Index; readonly index: Index }
@@ -34,15 +36,14 @@ export type AdminAction =
   | { readonly kind: 'transferLeadership'; readonly to: NodeId };
 
 /**
- * An input to a Process. `now` is the node's own clock in ms. It may be skewed, drift or jump, but never
- * decreases within an incarnation. The runtime has already decoded, validated and authenticated any message.
+ * An input to a protocol's state machine. `now` is the node's own clock in ms, which may be wrong but never
+ * decreases until the node restarts. Any message has already been validated and authenticated.
  */
 export type ProcessEvent<Message> =
   | { readonly type: 'start'; readonly now: number; readonly disk: DiskContents }
   /**
-   * A message has arrived. `snapshot` is set if the message accompanies a snapshot that the runtime has
-   * received in full, and includes its digest if the protocol has `provesSnapshots`. The snapshot is
-   * discarded unless this step installs it.
+   * A message has arrived. If it came with a snapshot, `snapshot` describes that snapshot. The runtime
+   * discards the snapshot unless the process installs it in this step.
    */
   | {
       readonly type: 'deliver';
@@ -100,7 +101,7 @@ export type ProcessEvent<Message> =
     }
   /** The underlying failure detector now suspects a node, or trusts it again. */
   | { readonly type: 'suspect' | 'trust'; readonly now: number; readonly node: NodeId }
-  /** An output of an underlying instance, such as a delivered broadcast. */
+  /** An output of a lower-layer process on the same node, such as a delivered broadcast. */
   | {
       readonly type: 'indicated';
       readonly now: number;
@@ -130,9 +131,9 @@ export type ProcessEvent<Message> =
   | { readonly type: 'snapshotInstalled'; readonly now: number; readonly index: Index }
   | { readonly type: 'snapshotRejected'; readonly now: number; readonly reason: string }
   /**
-   * The node's clock now runs at `speed` times real time, or is paused. Sent after `start` and on every
-   * change, but only to the server of a protocol whose safety depends on clocks (`FaultModel.clocks`). Other
-   * nodes may apply the same change earlier, later or never.
+   * The cluster's speed has changed: the node's clock now runs at `speed` times real time, or is paused.
+   * Other nodes may apply the change at a different time or never. Only a `server` process whose safety
+   * depends on clocks (`FaultModel.clocks`) gets this event, first after `start`.
    */
   | {
       readonly type: 'speedChanged';
@@ -141,8 +142,8 @@ export type ProcessEvent<Message> =
       readonly isPaused: boolean;
     }
   /**
-   * The node's clock is discontinuous: its machine slept for `byMs`, or, if `byMs` is 0, the cluster resumed
-   * or changed speed. Intervals measured across this event are unreliable, so a leader ends its lease.
+   * The node's clock has jumped, so a leader can no longer trust its lease. `byMs` is how long the machine
+   * slept. It is 0 if the cause was that the cluster resumed or changed speed.
    */
   | { readonly type: 'clockJumped'; readonly now: number; readonly byMs: number };
 
@@ -177,7 +178,9 @@ export type Effect<Message> =
       readonly type: 'send';
       readonly to: NodeId;
       readonly message: Message;
-      /** The destination instance on the receiving node. Defaults to the sending instance's name. */
+      /**
+       * The name of the destination process on the receiving node. Defaults to the sending process's name.
+       */
       readonly instance?: InstanceName;
       readonly after?: WriteId;
     }
@@ -185,9 +188,9 @@ export type Effect<Message> =
   | { readonly type: 'setTimer'; readonly timer: string; readonly afterMs: number }
   | { readonly type: 'cancelTimer'; readonly timer: string }
   /**
-   * Applies entries to the store, in order. A null `command` marks an entry that does not change the store,
-   * such as a no-op or a configuration. Tentative entries are executed on top of the committed state, and
-   * must later be committed or undone by `rollback`.
+   * Applies log entries to the store, in order. An entry with a null `command`, such as a no-op, leaves the
+   * store unchanged. Entries may be applied tentatively, and must then later be committed or undone by
+   * `rollback`.
    */
   | {
       readonly type: 'commit';
@@ -201,7 +204,7 @@ export type Effect<Message> =
   /** Undoes all tentatively executed entries that have not been committed. */
   | { readonly type: 'rollback' }
   /**
-   * Reads the store once it has applied `atIndex`, ignoring tentative entries. The result arrives in a
+   * Reads the store's committed state once it has applied the entry at `atIndex`. The result arrives in a
    * `queried` event.
    */
   | {
@@ -219,13 +222,13 @@ export type Effect<Message> =
    */
   | { readonly type: 'indicate'; readonly output: unknown }
   /**
-   * Requests or releases a link. A request lasts until `disconnect` or until the instance stops. It is
-   * followed by `peerUp` or `connectFailed`, unless the link is already up.
+   * Requests or releases a link to `peer`. Unless the link is already up, a `peerUp` or `connectFailed` event
+   * reports the outcome. The request lasts until `disconnect` or until the process stops.
    */
   | { readonly type: 'connect' | 'disconnect'; readonly peer: NodeId }
   /**
-   * Takes a snapshot of the store at the applied index, and writes it atomically with `meta` and the
-   * compaction `ops`.
+   * Takes a snapshot of the store and writes it to disk. The same atomic write stores the protocol's metadata
+   * (`meta`) and compacts the log (`ops`).
    */
   | {
       readonly type: 'takeSnapshot';
@@ -238,8 +241,8 @@ export type Effect<Message> =
    */
   | { readonly type: 'sendSnapshot'; readonly to: NodeId; readonly message: Message }
   /**
-   * Replaces the store's state with the snapshot from this step's `deliver` event, and writes it atomically
-   * with `meta` and `ops`.
+   * Replaces the store's state with the snapshot that has just arrived in a `deliver` event. The snapshot is
+   * written to disk atomically with the protocol's metadata (`meta`) and the disk operations `ops`.
    */
   | {
       readonly type: 'installSnapshot';
@@ -258,8 +261,8 @@ export type Effect<Message> =
     };
 
 /**
- * The parameters with which a Process is created. `voters` is the run's initial configuration, and a server
- * outside it waits until it is added. `seed` seeds the Process's random generator.
+ * The parameters with which a process is created. `voters` lists the initial voting nodes. A server that is
+ * not among them waits until it is added. `seed` seeds the process's random generator.
  */
 export type ProcessInit<Options> = {
   readonly self: NodeId;
@@ -280,8 +283,8 @@ export interface Process<State, Message, Options> {
   /** Returns a summary of the state for display. */
   observe(state: State): Observation;
   /**
-   * Returns only the leadership fields of `observe`, for callers that poll after every step. Implement it if
-   * `observe` is expensive.
+   * Returns only the node's role, epoch and leader. It is a cheap alternative to `observe`, for callers that
+   * check after every step.
    */
   leadershipStatus?(state: State): LeadershipStatus;
 }

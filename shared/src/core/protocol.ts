@@ -1,7 +1,7 @@
 import type { AcceptedCommandBatch, DiskContents, DiskOp, WrittenEntry } from './disk.js';
 import type { LazyClaim, SignedClaim } from './evidence.js';
 import type { Epoch, Index, InstanceName, NodeId } from './ids.js';
-import type { InstancePlacement, ProtocolInstances } from './instances.js';
+import type { ProcessPlacement, ProtocolInstances } from './instances.js';
 import type { InvariantChecker } from './invariants.js';
 import type { MessageMutator } from './message-mutator.js';
 import type { RandomState } from './random.js';
@@ -24,14 +24,12 @@ export type ProtocolName = (typeof protocolNames)[number];
 /**
  * The service that a protocol provides.
  *
- * - `log`: applies commands to a store in a total order. `propose` and `read` return the store's results.
- * - `broadcast`: `propose` sends a payload to every node of the run. The `reply` contains the broadcast's id
- *   (`shared/src/broadcast/common/accepted.ts`) and means that the local node has accepted it. Each receiver
- *   emits a `DeliveredBroadcast`.
- * - `decision`: chooses exactly one of the payloads proposed in a run. The `reply` contains the chosen value
- *   (`shared/src/consensus/paxos/value.ts`), and each node emits it as its only `DeliveredBroadcast`.
+ * - `log`: applies commands to a replicated store in a total order. Only this kind supports `read`.
+ * - `broadcast`: sends each proposed payload to every node. The reply is the broadcast's id, and means only
+ *   that the local node has accepted it.
+ * - `decision`: chooses exactly one of the proposed payloads. The reply is the chosen value.
  *
- * Only `log` protocols have a store. The others refuse `read` with `unsupported`.
+ * The last two kinds output each delivered or chosen payload as a `DeliveredBroadcast`.
  */
 export type ProtocolKind = 'log' | 'broadcast' | 'decision';
 
@@ -49,8 +47,8 @@ export type MessageDisplayInfo = {
 };
 
 /**
- * The initial state for a new run, recovered from one node's disk of an earlier run, and how far that disk's
- * log reaches.
+ * The result of recovering from a permanently lost quorum: the disk contents with which one surviving node
+ * starts a new run, and where its log ends.
  */
 export type UnsafeRecoveryResult = {
   /** The disk contents for the new run's only voter. The store's snapshot is carried over unchanged. */
@@ -82,24 +80,27 @@ export type LinkAssumptions = {
   readonly toleratesPartialConnectivity: boolean;
 };
 
-/** Describes the signed statements in a protocol's messages, so that the runtime can sign and verify them. */
-export interface SignedStatements<Message, Options> {
+/**
+ * Describes the signed parts (statements) of a protocol's messages, so that the runtime can sign and verify
+ * them.
+ */
+export interface ProtocolSigningSpec<Message, Options> {
   /** Returns the signed statements inside a message, outermost first. */
   statementsIn(message: Message): readonly Signed<unknown>[];
   /**
-   * Returns the maximum number of statements in a correct node's message. The runtime does not verify a
-   * message with more.
+   * Returns the maximum number of signed parts that a correct node puts in one message. The runtime refuses
+   * to verify a message with more.
    */
   maxStatements?(voters: number, options: Options): number;
   /**
-   * Returns what a signed statement asserts: a value for a subject (slot), such as a vote in a view. Two
-   * different values for one slot prove that the signer has equivocated. Returns null if the statement
-   * asserts nothing or belongs to another protocol. The statement's `body` has not been validated.
+   * Returns what a signed statement asserts, such as "my vote in view 3 is for digest d". It is used to
+   * detect equivocation. Returns null if the statement asserts nothing or belongs to another protocol. The
+   * statement's `body` has not been validated.
    */
   claimOf?(statement: Signed<unknown>, voters: readonly NodeId[]): SignedClaim | null;
   /**
-   * Whether the protocol proves a snapshot's contents to other nodes. If so, the runtime reports the digest
-   * of each snapshot. Equal stores serialise to equal bytes.
+   * True if nodes verify a received snapshot by its digest. The runtime then reports the digest of each
+   * snapshot to the process. Stores with equal contents have equal digests.
    */
   readonly provesSnapshots?: boolean;
 }
@@ -140,13 +141,13 @@ export interface ProtocolInvariants<State, Message, Options> {
   /** Returns the invariants that can be checked from nodes' traces alone. Defaults to none. */
   traceInvariants?(options: Options): readonly TraceInvariant[];
   /**
-   * Codes of the trace notes that can prove an invariant violation when they are compared across nodes. Rate
-   * limiting never drops these notes.
+   * The kinds of diagnostic note in a node's trace that can prove an invariant violation. Rate limiting never
+   * drops these notes.
    */
   readonly evidenceNotes?: readonly string[];
   /**
-   * Returns the assertions in an unsigned message to `self` that a correct sender never contradicts, such as
-   * its vote in a term. Receivers can compare them to detect equivocation, but cannot prove it.
+   * Returns what an unsigned message to `self` asserts, such as the sender's vote in a term. A correct sender
+   * never contradicts these assertions, so receivers can compare them to detect equivocation.
    */
   claims?(message: Message, self: NodeId): readonly LazyClaim[];
 }
@@ -159,8 +160,8 @@ export interface Protocol<State, ClientState, Message, Options> {
   readonly name: ProtocolName;
   readonly kind: ProtocolKind;
   /**
-   * The protocol's Processes: the server, the client and any that they depend on. They share one message
-   * union.
+   * The processes that make up the protocol: the server, the client and their helpers. They all use the same
+   * `Message` type.
    */
   readonly instances: ProtocolInstances<State, ClientState, Message, Options>;
   readonly voters: {
@@ -169,8 +170,8 @@ export interface Protocol<State, ClientState, Message, Options> {
     /** Whether the client accepts `control` requests, which change the voters or the leader during a run. */
     readonly canChange: boolean;
     /**
-     * Returns whether every server serves reads under these options, so that non-voting nodes can run an
-     * observer. Such reads may be stale, but are monotonic for each client.
+     * Returns whether non-voting nodes can serve reads as observers under these options. Such reads may be
+     * stale, but are monotonic for each client.
      */
     allowsObservers?(options: Options): boolean;
     /**
@@ -181,19 +182,21 @@ export interface Protocol<State, ClientState, Message, Options> {
   };
   /** Validates user-supplied options and fills in defaults. Throws `OptionsError` if one is invalid. */
   parseOptions(given: unknown): Options;
-  /** Validates a decoded frame body. Throws if it is not a valid message for the instance `to`. */
+  /**
+   * Validates a received message that is addressed to the local process named `to`. Throws if it is invalid.
+   */
   parseMessage(body: unknown, to: InstanceName): Message;
   /**
-   * Returns who may send this message. The runtime drops it if it comes from anyone else, so no Process sees
-   * it. Look the answer up in a `PermittedSenderTable` table, which has to list every message type.
+   * Returns which nodes may send this message. The runtime drops it if it comes from any other node.
+   * Implement it with a `PermittedSenderTable`, so that no message type is forgotten.
    */
   senderOf(message: Message, options: Options): PermittedSender;
   /** Describes the protocol's signed statements. Absent if the protocol signs nothing. */
-  readonly signed?: SignedStatements<Message, Options>;
+  readonly signed?: ProtocolSigningSpec<Message, Options>;
   describe(message: Message): MessageDisplayInfo;
   /**
-   * Returns the command that a server's disk write stores, or null if it stores none. Views use it to show
-   * uncommitted commands. Optional.
+   * Returns the log entry that a disk operation stores, or null if it stores none. The UI uses it to show
+   * uncommitted commands.
    */
   entryIn?(write: DiskOp): WrittenEntry | null;
   /**
@@ -222,9 +225,9 @@ export type ProtocolManifest<Message, Options> = Pick<
   Protocol<unknown, unknown, Message, Options>,
   'name' | 'kind' | 'voters' | 'parseOptions'
 > & {
-  readonly instances: InstancePlacement;
+  readonly instances: ProcessPlacement;
   readonly mutator?: Pick<MessageMutator<Message>, 'strategies'>;
-  readonly signed?: Pick<SignedStatements<Message, Options>, 'claimOf'>;
+  readonly signed?: Pick<ProtocolSigningSpec<Message, Options>, 'claimOf'>;
   readonly faultModel: Pick<FaultModel<Options>, 'maxCrashes' | 'maxByzantineNodes'>;
   readonly invariants: Pick<ProtocolInvariants<unknown, Message, Options>, 'traceInvariants' | 'claims'>;
 };

@@ -16,7 +16,7 @@ describe('quorum arithmetic', () => {
     }
   });
 
-  it('a majority remains after the tolerated number of crashes, but not after one more', () => {
+  it('a majority survives `maxToleratedCrashes(n)` crashes, but no more', () => {
     for (let n = 1; n <= 20; n++) {
       expect(n - maxToleratedCrashes(n)).toBeGreaterThanOrEqual(majority(n));
       expect(n - maxToleratedCrashes(n) - 1).toBeLessThan(majority(n));

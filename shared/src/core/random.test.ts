@@ -54,7 +54,7 @@ describe('the seeded random generator', () => {
     for (const count of counts) expect(Math.abs(count - 10_000)).toBeLessThan(500);
   });
 
-  it('samples log-uniform integers from every order of magnitude about equally often, including both ends of the range', () => {
+  it('samples log-uniform integers from every order of magnitude about equally often', () => {
     const state = seedRandom(7);
     const samples = Array.from({ length: 2_000 }, () => nextLogUniformInt(state, 0, 1_000));
     expect([Math.min(...samples), Math.max(...samples)]).toEqual([0, 1_000]);

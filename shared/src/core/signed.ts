@@ -1,16 +1,16 @@
 import type { InstanceName, NodeId } from './ids.js';
 
 /**
- * A signed statement that any node can verify, even when it is relayed. A Process creates it with `signature:
- * null`. The sending runtime signs the room, run, `instance`, `statement` (the type name) and `body`. The
- * receiving runtime verifies all signatures, including nested ones, before `deliver`. The signer may differ
- * from the sender, so the protocol must check that the signer is the expected one.
+ * A signed part of a message, which any node can verify even after it has been relayed. A process creates it
+ * with `signature: null`, and the runtime signs it on sending and verifies it on receipt. The signature
+ * covers `body`, its type name (`statement`), `instance`, the room and the run. The protocol must still check
+ * that the signer is the expected node.
  */
 export type Signed<Body> = {
   readonly signer: NodeId;
   /**
-   * The name of the process on the signing node that made the statement. It prevents a statement by a node's
-   * client from passing as one by its server.
+   * The name of the signing process, such as `server` or `client`. It is signed too, so that a client's
+   * signature cannot pass for that of the server on the same node.
    */
   readonly instance: InstanceName;
   readonly statement: string;

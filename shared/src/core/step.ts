@@ -13,8 +13,8 @@ export type StepContext<State, Message> = {
 };
 
 /**
- * The context of a step that may write to disk. `ops` collects the step's operations into one atomic write,
- * and is null until the first one.
+ * The context of a step that may write to disk. `ops` collects the step's disk operations into one atomic
+ * write. It is null until an operation is added.
  */
 export type DiskWritingStepContext<State, Message> = StepContext<State, Message> & { ops: DiskOp[] | null };
 

@@ -25,7 +25,7 @@ test('runs the first request immediately and merges the following ones into one 
   expect(run).toHaveBeenCalledTimes(3);
 });
 
-test('defers a request made inside the callback, and keeps working after the callback throws', () => {
+test('defers a call that is requested from inside the throttled callback', () => {
   let runs = 0;
   const throttle = new Throttle(
     () => {

@@ -1,22 +1,25 @@
 import type { Invariant } from './invariants.js';
 
 /**
- * Specifies how an invariant is checked against nodes' traces.
+ * Specifies how an invariant is checked against the events that nodes have recorded (their traces). Some
+ * checks read notes, which are diagnostic events that a protocol emits.
  *
- * - `leads`: at most one node has `role` in each epoch. `rivalNote` is the note (with `from` and `term`) that
- *   a leader emits when it learns of a second leader.
- * - `votes`: within an incarnation, a node votes once per term. `note` has the fields `to` and `term`.
+ * - `leads`: at most one node has `role` in each epoch. A leader that learns of a second leader emits the
+ *   note `rivalNote`, with `from` and `term`.
+ * - `votes`: a node votes once per term. `note` has the fields `to` and `term`.
  * - `applied`: all stores have the same digest after the same index.
- * - `in-order`: within an incarnation, entries are applied consecutively.
- * - `epoch-monotonic`: within an incarnation, the epoch never decreases.
- * - `delivered-once`: within an incarnation, a broadcast is delivered at most once.
+ * - `in-order`: a node applies entries consecutively.
+ * - `epoch-monotonic`: a node's epoch never decreases.
+ * - `delivered-once`: a node delivers a broadcast at most once.
  * - `same-content`: all deliveries of a broadcast have the same payload.
- * - `fifo`: within an incarnation, broadcasts from one incarnation of an origin are delivered in order.
- * - `prepared`: at most one batch is prepared per slot and epoch. Only observed slots are checked.
- * - `fresh-reads`: when a leader serves a local read (`note`, with `index` and `client`), no node has applied
- *   a later index.
- * - `one-value`: all nodes that emit `note` give the same `by` and `digest` for each value of the field
- *   `subject`, or for the whole run if `subject` is null.
+ * - `fifo`: a node delivers the broadcasts from one incarnation of a sender in order.
+ * - `prepared`: at most one batch is prepared per reported sequence number and epoch.
+ * - `fresh-reads`: when a leader serves a local read, no node has applied a later index. `note` has the
+ *   fields `index` and `client`.
+ * - `one-value`: all notes of the kind `note` that have the same value in the field `subject` agree on `by`
+ *   and `digest`. If `subject` is null, they all must agree.
+ *
+ * The checks that concern a single node start afresh when it restarts.
  */
 export type TraceInvariantCheck =
   | { readonly kind: 'leads'; readonly role: string; readonly rivalNote?: string }

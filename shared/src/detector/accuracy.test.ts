@@ -9,8 +9,8 @@ function expectNoSuspicions(cluster: TestCluster, since = 0): void {
   expect(cluster.indications.filter(({ at, type }) => at > since && type === 'suspect')).toEqual([]);
 }
 
-describe('a running node', () => {
-  it('is not suspected for long if it can reach the other nodes only through one intermediary', () => {
+describe('suspicions of running nodes', () => {
+  it('a node that is reachable only through one intermediary is not suspected for long', () => {
     const cluster = new TestCluster(6, { lambda: 1 });
     const [, ...leaves] = cluster.nodes;
     cluster.cutAll(leaves, leaves);
@@ -25,7 +25,7 @@ describe('a running node', () => {
     expect([...lasting]).toEqual([]);
   });
 
-  it('is not suspected because of reports from a node that was partitioned', () => {
+  it('reports from a partitioned node do not make healthy nodes suspect each other', () => {
     for (const cutOffMs of [6_500, 30_000]) {
       const cluster = new TestCluster(6, { watchedMax: 3 });
       const [one = '', ...others] = cluster.nodes;
@@ -43,7 +43,7 @@ describe('a running node', () => {
     }
   });
 
-  it('is trusted again promptly after being frozen for an hour, and suspects no other node', () => {
+  it('a node that was frozen for an hour is trusted again promptly', () => {
     const cluster = new TestCluster(4, { heartbeatMs: 10_000, intervalMaxMs: 20_000 });
     cluster.freeze('n4', 60 * minute);
     cluster.advanceTime(60 * minute - 1);
@@ -54,7 +54,7 @@ describe('a running node', () => {
   });
 
   it.each(['deaf', 'mute'])(
-    'that is %s (its links work in only one direction) for minutes does not make the other nodes suspect each other',
+    'a node whose links work in only one direction (%s) does not make others suspect each other',
     (what) => {
       const cluster = new TestCluster(4);
       const others = ['n1', 'n2', 'n3'];

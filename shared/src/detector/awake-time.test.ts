@@ -15,7 +15,7 @@ describe('the detector’s clock, which excludes time spent paused', () => {
     expect([750, 751].map(asksAfter)).toEqual([true, false]);
   });
 
-  it('makes a failure take as long to detect after a pause as without one', () => {
+  it('an earlier pause does not change how long it takes to detect a failure', () => {
     const silence = (sleptMs: number): string[] => {
       const node = createSettled(['b', 'c']);
       node.sleep(sleptMs);

@@ -5,14 +5,14 @@ import { type DetectorState, resetSilenceTimer } from './state.js';
  */
 const maxTimerLateness = 0.5;
 /**
- * Minimum number of heartbeats between two grace periods, in which the detector restarts its peers' timeouts
- * after a pause. It lets a node that is paused repeatedly still detect failures.
+ * Minimum number of heartbeats between two grace periods. A grace period restarts all peers' timeouts after
+ * this node was paused. Without a minimum, a node that is paused often would never detect a failure.
  */
 const graceEveryHeartbeats = 10;
 
 /**
- * Converts the local clock to awake time, which stops while the heartbeat timer is overdue. Peers are then
- * not suspected for a silence during which this node could not ping them.
+ * Returns the local time minus the time for which this node was paused. A pause is inferred from an overdue
+ * heartbeat timer. Excluding it keeps the node from suspecting peers that it had no chance to ping.
  */
 export function toTimeExcludingPauses(state: DetectorState, clockMs: number): number {
   const { awake, options } = state;
@@ -26,9 +26,8 @@ export function toTimeExcludingPauses(state: DetectorState, clockMs: number): nu
 }
 
 /**
- * Restarts the timeout of every monitored peer after a pause or a speed change, because messages may have
- * been lost and links reconnect one by one. Peers that are already suspected stay suspected until they refute
- * the suspicion.
+ * Gives every monitored peer a fresh timeout after this node was paused or its clock changed speed. Messages
+ * may have been lost meanwhile, so the peers' silence proves nothing. Existing suspicions are kept.
  */
 export function startGracePeriod({ awake, options, members, watches }: DetectorState, now: number): void {
   if (now < awake.graceFrom) return;

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { createDetectorInstance } from './instance.js';
+import { createFailureDetectorLayer } from './instance.js';
 import { parseDetectorOptions } from './options.js';
 import { makeAck, makePing, makePingReq, makePingReqResponse, TestDetector } from './testing/index.js';
 
 const { createSettled } = TestDetector;
 
 describe('a silent node', () => {
-  it('is probed indirectly first, and suspected once the probe times out and φ reaches the threshold', () => {
+  it('is probed indirectly before it is suspected', () => {
     const node = createSettled(['b', 'c', 'd', 'e']);
     node.answering.delete('b');
     node.advanceTime(900);
@@ -30,7 +30,7 @@ describe('a silent node', () => {
     }
   });
 
-  it('is still suspected if the only successful indirect probe response belongs to an earlier probe', () => {
+  it('is still suspected if a successful response to an outdated indirect probe arrives', () => {
     const node = createSettled(['b', 'c', 'd', 'e']);
     node.answering.delete('b');
     node.advanceTime(900);
@@ -62,7 +62,7 @@ describe('a silent node', () => {
     expect(noticedAfter(1_000)).toBeGreaterThan(noticedAfter(0) + 500);
   });
 
-  it('is confirmed as failed if it does not refute the suspicion in time, and is then pinged periodically', () => {
+  it('is confirmed as failed if it does not refute the suspicion in time', () => {
     const node = createSettled(['b', 'c', 'd']);
     node.answering.delete('b');
     node.advanceTime(2_500);
@@ -175,7 +175,7 @@ describe('a node that is asked to probe a target indirectly', () => {
 describe('a suspicion reported by another node', () => {
   const suspect = { updates: [{ node: 'b', status: 'suspect', incarnation: 1 }] } as const;
 
-  it('is forwarded to the suspect, and reaches the upper layer only once this node gets no response either', () => {
+  it('is not reported to the application until this node also gets no response from the suspect', () => {
     const node = createSettled(['b', 'c', 'd']);
     node.answering.delete('b');
     node.receive('c', makePing(1, suspect));
@@ -186,7 +186,7 @@ describe('a suspicion reported by another node', () => {
     expect(node.indicated()).toEqual(['suspect b']);
   });
 
-  it('reaches the upper layer for a responsive node only if that node does not refute it in time', () => {
+  it('is reported to the application if the suspect responds but does not refute it in time', () => {
     const node = createSettled(['b', 'c', 'd']);
     node.receive('c', makePing(1, suspect));
     node.advanceTime(4_999);
@@ -195,7 +195,7 @@ describe('a suspicion reported by another node', () => {
     expect(node.indicated()).toEqual(['suspect b']);
   });
 
-  it('triggers a ping to a suspect that is not being monitored, and reaches the upper layer if there is no reply', () => {
+  it('makes this node ping the suspect even if it was not monitoring it', () => {
     const node = createSettled(['b', 'c', 'd'], { watchedMax: 1 });
     const [other = ''] = ['b', 'c', 'd'].filter((one) => node.state.watches[one] === undefined);
     node.answering.delete(other);
@@ -219,7 +219,7 @@ describe('a suspicion reported by another node', () => {
 });
 
 describe('dissemination of updates', () => {
-  it('piggybacks each status update on λ ln(n + 1) messages, starting with the updates sent least often', () => {
+  it('piggybacks each status update on λ ln(n + 1) messages', () => {
     const node = createSettled(['b', 'c', 'd', 'e', 'f'], { updatesMax: 1, lambda: 2 });
     node.receive('c', makePing(1, { updates: [{ node: 'b', status: 'alive', incarnation: 5 }] }));
     node.receive('c', makePing(2, { updates: [{ node: 'd', status: 'alive', incarnation: 5 }] }));
@@ -249,7 +249,7 @@ it('answers a PING without re-evaluating suspicions', () => {
 
 it('reads the detector’s options from those of the enclosing protocol', () => {
   const options = { detector: parseDetectorOptions({ heartbeatMs: 77 }) };
-  const { process, runsAt } = createDetectorInstance((all: typeof options) => all.detector);
+  const { process, runsAt } = createFailureDetectorLayer((all: typeof options) => all.detector);
   const state = process.create({ self: 'a', run: 'run', voters: ['a'], seed: 1, options });
   expect(state.options.heartbeatMs).toBe(77);
   expect(runsAt).toBe('servers');
@@ -320,7 +320,7 @@ describe('a detector in a large cluster', () => {
     expect([...seen].sort()).toEqual([...others].sort());
   });
 
-  it('keeps monitoring an unresponsive node until its failure is confirmed, even if the monitored set rotates quickly', () => {
+  it('keeps monitoring an unresponsive node until its failure is confirmed', () => {
     const node = TestDetector.createStarted(others, { rotateMs: 100 });
     node.answering.delete('n1');
     node.advanceTime(120_000);

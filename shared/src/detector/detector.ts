@@ -45,8 +45,8 @@ function step(state: DetectorState, event: ProcessEvent<DetectorMessage>): Effec
 }
 
 /**
- * Returns whether suspicions must be re-evaluated after this event. Among messages, only an indirect probe's
- * result can cause an immediate suspicion. The rest wait for the next timer.
+ * Returns whether suspicions must be re-evaluated after this event. It is false for all messages except the
+ * result of an indirect probe, because no other message needs an immediate re-evaluation.
  */
 function mayChangeSuspicions(event: ProcessEvent<DetectorMessage>): boolean {
   return event.type !== 'deliver' || event.message.type === 'pingReqResponse';

@@ -40,8 +40,8 @@ export function sendPing(step: DetectorStepContext, node: NodeId, sequence: numb
 }
 
 /**
- * Restarts a node's timeout and ends any indirect probe of it, after it has responded directly or through
- * another node.
+ * Records that a peer has responded, directly or through another node. This restarts the peer's timeout and
+ * ends any indirect probe of it.
  */
 export function onSignOfLife({ state, now }: DetectorStepContext, node: NodeId): void {
   const watch = state.watches[node];

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { maxCounter, maxCounterJump } from '../core/counter.js';
-import { incarnationBlockSize, incarnationDiskKey } from './incarnation.js';
+import { incarnationDiskKey, incarnationNumbersPerReservation } from './incarnation.js';
 import { makePing, TestDetector } from './testing/index.js';
 
 describe('incarnation numbers', () => {
@@ -13,13 +13,13 @@ describe('incarnation numbers', () => {
     expect(node.sent('ping')[0]?.message.incarnation).toBe(1);
   });
 
-  it('a restarted node uses a number above all those that it had reserved on disk', () => {
+  it('a restarted node uses an incarnation number above any that it reserved before the restart', () => {
     const node = new TestDetector(['b'], {}, 130);
     node.persisted();
     expect(node.sent('ping')[0]?.message.incarnation).toBe(131);
   });
 
-  it('a node raises its number when it is suspected at its current or a later number, but not at an earlier one', () => {
+  it('a node raises its incarnation number to refute a suspicion, unless the suspicion is outdated', () => {
     const node = TestDetector.createStarted(['b']);
     const { incarnation } = node.state;
     node.receive('b', makePing(1, { suspectedIncarnation: 1 }));
@@ -30,16 +30,16 @@ describe('incarnation numbers', () => {
     expect(incarnation.current).toBe(8);
   });
 
-  it('a node that has used up its reserved numbers waits for a disk write before it uses another', () => {
+  it('a node that runs out of reserved incarnation numbers waits until more are reserved on disk', () => {
     const node = TestDetector.createStarted(['b']);
-    const claimed = 10 * incarnationBlockSize;
+    const claimed = 10 * incarnationNumbersPerReservation;
     node.receive('b', makePing(1, { suspectedIncarnation: claimed }));
     expect(node.state.incarnation.current).toBe(1);
     node.persisted();
     expect(node.state.incarnation.current).toBe(claimed + 1);
   });
 
-  it('a node that refutes many suspicions writes to disk only once per block of reserved numbers', () => {
+  it('a node writes to disk only once per block of incarnation numbers', () => {
     const node = TestDetector.createStarted(['b']);
     const persists = () => node.effects.filter(({ type }) => type === 'persist');
     const write = (id: number, value: number) => ({
@@ -47,24 +47,24 @@ describe('incarnation numbers', () => {
       write: id,
       ops: [{ kind: 'set', key: incarnationDiskKey, value }],
     });
-    expect(persists()).toEqual([write(1, incarnationBlockSize + 1)]);
+    expect(persists()).toEqual([write(1, incarnationNumbersPerReservation + 1)]);
     expect(node.notes()).toEqual([]);
-    for (let accused = 1; accused <= incarnationBlockSize; accused++)
+    for (let accused = 1; accused <= incarnationNumbersPerReservation; accused++)
       node.receive('b', makePing(0, { suspectedIncarnation: accused }));
-    expect(node.state.incarnation.current).toBe(incarnationBlockSize + 1);
+    expect(node.state.incarnation.current).toBe(incarnationNumbersPerReservation + 1);
     expect(persists()).toHaveLength(1);
     node.clearEffects();
     for (let times = 0; times < 2; times++)
-      node.receive('b', makePing(0, { suspectedIncarnation: incarnationBlockSize + 1 }));
-    expect(persists()).toEqual([write(2, 2 * incarnationBlockSize + 2)]);
+      node.receive('b', makePing(0, { suspectedIncarnation: incarnationNumbersPerReservation + 1 }));
+    expect(persists()).toEqual([write(2, 2 * incarnationNumbersPerReservation + 2)]);
     expect(node.notes()).toEqual([]);
     node.persisted();
-    expect(node.notes()).toEqual([`suspicion-refuted ${incarnationBlockSize + 2}`]);
+    expect(node.notes()).toEqual([`suspicion-refuted ${incarnationNumbersPerReservation + 2}`]);
     // The second write does not restart the detector.
     expect(node.sent('ping')).toEqual([]);
   });
 
-  it('a node keeps its number when it is reported as alive, or as suspect at the maximum number', () => {
+  it('a node does not raise its incarnation number when it is reported as alive', () => {
     const node = TestDetector.createStarted(['b']);
     node.receive('b', makePing(0, { updates: [{ node: 'a', status: 'alive', incarnation: 9 }] }));
     expect(node.state.incarnation.current).toBe(1);
@@ -73,13 +73,13 @@ describe('incarnation numbers', () => {
     expect(node.state.incarnation.current).toBe(1);
   });
 
-  it('a node ignores a suspicion of a peer at a number too high for that peer to refute', () => {
+  it('a node ignores a suspicion whose incarnation number is too high to be refuted', () => {
     const node = TestDetector.createStarted(['b', 'c']);
     node.receive('b', makePing(0, { updates: [{ node: 'c', status: 'suspect', incarnation: maxCounter }] }));
     expect(node.state.members['c']?.status).toBe('alive');
   });
 
-  it('a node accepts an implausibly high number from a peer once the peer has sent it several times', () => {
+  it('a node accepts an implausibly high incarnation number once the peer has sent it several times', () => {
     const node = TestDetector.createStarted(['b']);
     for (let times = 0; times < 3; times++)
       node.receive('b', makePing(0, { incarnation: 3 * maxCounterJump }));

@@ -1,18 +1,19 @@
 import * as v from 'valibot';
 import {
   addTraceNote,
-  admitCounterJump,
   CounterSchema,
   type DiskContents,
+  mayAdoptPeerCounter,
   nextCounterValue,
 } from '../core/index.js';
 import type { DetectorStepContext } from './step.js';
 
 export const incarnationDiskKey = 'incarnation';
 /**
- * Number of incarnation numbers reserved on disk at a time, so that a refutation rarely waits for a write.
+ * How many SWIM incarnation numbers a node reserves with one disk write. Reserving a block lets it refute
+ * most suspicions without waiting for the disk.
  */
-export const incarnationBlockSize = 64;
+export const incarnationNumbersPerReservation = 64;
 
 /**
  * Reserves incarnation numbers above any that the node may have used before its restart. The node sends
@@ -33,7 +34,7 @@ export function refuteSuspicion(step: DetectorStepContext, suspectedIn: number):
   const { incarnation } = step.state;
   const to = nextCounterValue(suspectedIn);
   if (to <= incarnation.current) return;
-  if (!admitCounterJump(step.state, suspectedIn, incarnation.current)) return;
+  if (!mayAdoptPeerCounter(step.state, suspectedIn, incarnation.current)) return;
   if (to > incarnation.durableLimit) reserve(step, to);
   else adoptIncarnation(step, to);
 }
@@ -44,8 +45,8 @@ function adoptIncarnation(step: DetectorStepContext, to: number): void {
 }
 
 /**
- * Adopts the reserved incarnation number once it is durable. Returns true if it is the first since the node
- * started.
+ * Starts using a new incarnation number once its reservation is on disk. Returns true if this is the node's
+ * first incarnation number since it started.
  */
 export function onIncarnationPersisted(step: DetectorStepContext): boolean {
   const { incarnation } = step.state;
@@ -66,7 +67,7 @@ function reserve(step: DetectorStepContext, wanted: number): void {
   const { incarnation } = step.state;
   // Allow one write at a time. A suspicion that arrives meanwhile will be repeated.
   if (incarnation.writing !== null) return;
-  const limit = nextCounterValue(wanted + incarnationBlockSize - 1);
+  const limit = nextCounterValue(wanted + incarnationNumbersPerReservation - 1);
   incarnation.lastWrite += 1;
   incarnation.writing = { limit, wanted };
   const ops = [{ kind: 'set', key: incarnationDiskKey, value: limit } as const];

@@ -1,5 +1,5 @@
 export { failureDetector } from './detector.js';
-export { createDetectorInstance } from './instance.js';
+export { createFailureDetectorLayer } from './instance.js';
 export { DetectorChecker } from './invariants.js';
 export {
   type DetectorMessage,

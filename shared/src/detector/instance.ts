@@ -5,14 +5,13 @@ import type { DetectorOptions } from './options.js';
 import type { DetectorState } from './state.js';
 
 /**
- * Wraps the failure detector as an instance of a protocol that uses it: `instances: { detector:
- * detectorInstance(...), server: { process, uses: { detector: suspicions } } }`.
+ * Wraps the failure detector so that a protocol can list it among its processes (`instances`). `read`
+ * extracts the detector's options from the protocol's options.
  *
- * The protocol's message union must include `DetectorMessage`, and its `parseMessage` must pass this
- * instance's messages to `parseDetectorMessage`. `read` extracts the detector's options from the protocol's
- * options.
+ * The protocol's message type must include `DetectorMessage`, and its `parseMessage` must pass those messages
+ * to `parseDetectorMessage`.
  */
-export function createDetectorInstance<Message extends { readonly type: string }, Options>(
+export function createFailureDetectorLayer<Message extends { readonly type: string }, Options>(
   read: (options: Options) => DetectorOptions,
   runsAt: 'servers' | 'all' = 'servers',
 ): ProtocolInstance<DetectorState, Message | DetectorMessage, Options> {

@@ -46,7 +46,7 @@ type InvariantFinding = readonly [invariant: InvariantName, reason: string];
 export const detectorInvariants = defineInvariants(descriptions);
 
 type MemberStatus = Pick<MemberState, 'status' | 'incarnation'>;
-/** The status that a node records for a member, and the local time since which it has done so. */
+/** The status that a node records for a member, and the local time at which that status began. */
 type ObservedStatus = MemberStatus & { readonly since: number; readonly isOwnSuspicion: boolean };
 
 /** The checker's record of one node, carried from step to step. */
@@ -162,8 +162,8 @@ export class DetectorChecker implements InvariantChecker<DetectorState, Detector
 }
 
 /**
- * Checks that a node waited long enough before it confirmed a peer as failed, or before it suspected the peer
- * on its own evidence. Returns the violation, or null.
+ * Checks that a node did not suspect a peer, or confirm it as failed, too early. Returns the violation, or
+ * null.
  */
 function checkSuspicion(
   { probing }: NodeHistory,

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { maxDetailLength } from '../core/index.js';
+import { maxObservationDetailLength } from '../core/index.js';
 import { failureDetector } from './detector.js';
 import { overridesStatus } from './members.js';
 import { type MemberUpdate, memberStatuses } from './messages.js';
@@ -36,7 +36,7 @@ describe('status updates (SWIM section 4.2)', () => {
     ['alive 4', 'confirmed 3', true],
     ['alive 3', 'confirmed 3', false],
   ])(
-    'whether the received status "%s" overrides the recorded status "%s" is %s',
+    'given the received status "%s" and the recorded status "%s", `overridesStatus` returns %s',
     (incoming, known, expected) => {
       const read = (text: string) => {
         const [status, incarnation] = text.split(' ');
@@ -106,7 +106,7 @@ describe('membership', () => {
     }
     node.advanceTime(3_000);
     const shown = String(failureDetector.observe(node.state).detail['suspected']);
-    expect(shown.length).toBeLessThanOrEqual(maxDetailLength);
+    expect(shown.length).toBeLessThanOrEqual(maxObservationDetailLength);
     expect(shown).toMatch(/^x+\d+( x+\d+){60,}$/);
   });
 
@@ -120,7 +120,7 @@ describe('membership', () => {
     expect(detail).toMatchObject({ suspected: 'n1 n10 n2', confirmed: 'n10 n2', members: 4, watched: 2 });
   });
 
-  it('evicts the disconnected member that has been failed longest when the member table is full', () => {
+  it('a full member table evicts the member that failed longest ago', () => {
     const others = Array.from({ length: 255 }, (_, i) => `n${i + 1}`);
     const node = TestDetector.createStarted(others, { watchedMax: 1, confirmAfterMs: 100 });
     for (const gone of ['n7', 'n5', 'n3']) {

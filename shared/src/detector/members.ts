@@ -1,4 +1,4 @@
-import { addTraceNote, admitCounterJump, type NodeId } from '../core/index.js';
+import { addTraceNote, mayAdoptPeerCounter, type NodeId } from '../core/index.js';
 import { sendPing } from './heartbeat.js';
 import { refuteSuspicion } from './incarnation.js';
 import type { MemberStatusReport, MemberUpdate } from './messages.js';
@@ -16,8 +16,7 @@ import { chooseNodesToMonitor, releaseLink } from './watching.js';
 
 /**
  * Returns whether an update overrides a member's recorded status (SWIM section 4.2). Unlike in the paper, a
- * higher incarnation also overrides a confirmed failure, because a frozen or reopened tab is still the same
- * node. Statuses are thus totally ordered, and a node keeps the highest that it has received.
+ * higher incarnation number also overrides a confirmed failure, because a frozen browser tab can come back.
  */
 export function overridesStatus(
   update: MemberStatusReport,
@@ -38,7 +37,7 @@ export function applyMemberUpdate(step: DetectorStepContext, update: MemberUpdat
     if (status === 'suspect') refuteSuspicion(step, incarnation);
     return;
   }
-  if (!admitCounterJump(state, incarnation, state.members[node]?.incarnation ?? 0)) return;
+  if (!mayAdoptPeerCounter(state, incarnation, state.members[node]?.incarnation ?? 0)) return;
   const member = state.members[node] ?? addMember(step, update);
   if (member === null || !overridesStatus(update, member)) return;
   const was = member.status;
@@ -79,9 +78,8 @@ function addMember(step: DetectorStepContext, { node, status }: MemberUpdate): M
 }
 
 /**
- * Evicts the member that has been failed and disconnected for longest, and returns whether there was one. It
- * emits `trust` for that member so that upper layers drop the suspicion. They already know that it has no
- * link. A connected member, such as a frozen tab, is never evicted.
+ * Evicts the disconnected member that failed longest ago, and returns whether there was one. It emits `trust`
+ * for that member, so that upper layers do not keep the suspicion forever.
  */
 function evictFailedMember(step: DetectorStepContext): boolean {
   const { state, effects } = step;
@@ -112,9 +110,9 @@ export function emitSuspicionIfChanged(step: DetectorStepContext, node: NodeId, 
 }
 
 /**
- * Returns whether upper layers should suspect the member. Another node's report is not enough, because one
- * isolated tab would then make every node suspect all others. A report counts once the member is also silent
- * or disconnected here, or has not refuted it in time.
+ * Returns whether to report the member as suspected to the layers above. A suspicion that comes from another
+ * node counts only if the member is also silent or disconnected here, or fails to refute it in time.
+ * Otherwise one isolated node could make all nodes suspect each other.
  */
 function shouldIndicateSuspect(
   { state, now }: DetectorStepContext,
@@ -126,9 +124,9 @@ function shouldIndicateSuspect(
 }
 
 /**
- * Returns the time at which this node adopts another node's suspicion of a member: when the member has been
- * silent for as long as would trigger an indirect probe. If this node does not monitor the member, the
- * silence is measured from when the suspicion was reported.
+ * Returns the time at which this node accepts another node's suspicion of a member, if the member stays
+ * silent. The timeout is the same as for starting an indirect probe. It runs from the member's last response,
+ * or from the report if this node does not monitor the member.
  */
 export function getReportedSuspicionDeadline(state: DetectorState, node: NodeId): number {
   const watch = state.watches[node] ?? createMonitoredPeer(state.members[node]?.since ?? 0, state.options);

@@ -51,8 +51,8 @@ export type PingReq = PiggybackedFields & {
   readonly held: MemberStatusReport;
 };
 /**
- * A helper's answer to a PING-REQ. `reached` is true if the target answered and false if the helper has no
- * link to it. `held` is the helper's recorded status for the target.
+ * The answer to SWIM's PING-REQ. `reached` is true if the target answered, and false if the responder has no
+ * link to it. `held` is the status that the responder has recorded for the target.
  */
 export type PingReqResponse = PiggybackedFields & {
   readonly type: 'pingReqResponse';

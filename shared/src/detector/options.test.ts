@@ -42,7 +42,7 @@ describe('failure detector options', () => {
     }
   });
 
-  it('the random generator for simulations covers each option’s full range, including both ends', () => {
+  it('randomly sampled options cover each option’s full range, including both ends', () => {
     const sampled = Array.from({ length: 2_000 }, (_, seed) => sampleDetectorOptions(seedRandom(seed)));
     for (const [name, [, min, max]] of Object.entries(detectorOptionRanges)) {
       const values = sampled.map((options) => options[name as keyof typeof detectorOptionRanges]);

@@ -4,8 +4,8 @@ import { type InstanceName, OptionsError } from '../core/index.js';
 export const detectorInstanceName: InstanceName = 'detector';
 
 /**
- * Options of the failure detector. Durations are in milliseconds of cluster time, and each field's name
- * includes its unit.
+ * Options of the failure detector. Durations are in milliseconds on the cluster's clock, which can be slowed
+ * or paused.
  */
 export type DetectorOptions = {
   /** Interval between pings to each watched node. The node's ACKs serve as its heartbeats. */

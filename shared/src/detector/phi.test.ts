@@ -25,12 +25,9 @@ describe('the suspicion level φ', () => {
     [5.6120012, 8],
     [-2, 0.00999],
     [-30, 0],
-  ])(
-    'for a silence of %d standard deviations above the mean is %d, as in normal distribution tables',
-    (z, expected) => {
-      expect(computePhi(1_000 + 100 * z, { meanMs: 1_000, deviationMs: 100 })).toBeCloseTo(expected, 4);
-    },
-  );
+  ])('a silence of %d standard deviations above the mean gives φ = %d', (z, expected) => {
+    expect(computePhi(1_000 + 100 * z, { meanMs: 1_000, deviationMs: 100 })).toBeCloseTo(expected, 4);
+  });
 
   it('never decreases as the silence gets longer', () => {
     fc.assert(

@@ -5,9 +5,8 @@ import type { DetectorOptions } from './options.js';
 export type IntervalStats = { readonly meanMs: number; readonly deviationMs: number };
 
 /**
- * Number of terms in the continued fraction that approximates the tail of the normal distribution. It is used
- * from `seriesUpTo` standard deviations on, and a power series below that. Both are accurate to 1e-12 at that
- * point.
+ * Number of terms in the continued fraction that approximates the tail of the normal distribution. This many
+ * give an accuracy of 1e-12.
  */
 const fractionTerms = 80;
 const seriesUpTo = 2.5;
@@ -46,8 +45,8 @@ export function computePhi(silenceMs: number, { meanMs, deviationMs }: IntervalS
 }
 
 /**
- * The inverse of `phi`: returns the number of standard deviations above the mean at which φ reaches the
- * threshold, to six decimal places.
+ * Returns how many standard deviations above the mean a silence must last for φ to reach `phiTenths` / 10.
+ * The result is accurate to six decimal places.
  */
 export function deviationsForPhi(phiTenths: number): number {
   const wanted = (-phiTenths / 10) * Math.LN10;

@@ -25,8 +25,9 @@ type ProbeHistory = {
 type Sent = { readonly to: NodeId; readonly message: DetectorMessage };
 
 /**
- * Tracks, for the invariant checker, how long each peer of one detector has been silent and which indirect
- * probes were sent. It uses only the detector's events and effects since it last started, not its state.
+ * Tracks how long each peer of one failure detector has been silent, and which indirect probes were sent. The
+ * invariant checker uses it as an independent record, so it is built from the detector's inputs and outputs
+ * alone.
  */
 export class ProbeTracker {
   readonly #histories = new Map<NodeId, ProbeHistory>();
@@ -53,7 +54,10 @@ export class ProbeTracker {
     }
   }
 
-  /** Returns an upper bound on how long the peer has been silent while the detector was awake. */
+  /**
+   * Returns an upper bound on how long the peer has been silent, not counting time for which the detector was
+   * paused.
+   */
   silenceMs(node: NodeId): number {
     return this.#awakeMs - this.#historyOf(node).lastSeenAtMs;
   }

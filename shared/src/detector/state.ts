@@ -11,8 +11,8 @@ import type { DetectorOptions } from './options.js';
 import { computeIntervalStats, createInitialIntervals, deviationsForPhi, type IntervalStats } from './phi.js';
 
 /**
- * This node's view of one member. All times in the detector's state are awake time: the local clock minus the
- * time spent paused.
+ * This node's view of one member. Its times are on the local clock, excluding any time for which this node
+ * was paused.
  */
 export type MemberState = {
   /** The member's status. `confirmed` means that a suspicion was not refuted in time. */
@@ -25,11 +25,11 @@ export type MemberState = {
   since: number;
   /** True if this node itself found the member silent or disconnected, as opposed to receiving a report. */
   isOwnSuspicion: boolean;
-  /** True if the last indication to upper layers was `suspect`. */
+  /** True if the member is currently reported as suspected to the layers above. */
   isSuspected: boolean;
   /**
-   * When the member was last chosen to be monitored or pinged again, as a position in the round-robin order
-   * (SWIM section 4.3), or 0 if it never was.
+   * The round-robin counter's value when this member was last picked to be monitored or retried, or 0 if it
+   * never was. The member with the lowest value is picked next (SWIM section 4.3).
    */
   turn: number;
 };
@@ -57,7 +57,7 @@ export type IndirectProbe = {
 
 /** The heartbeat history of a node that this node pings. */
 export type MonitoredPeerState = {
-  /** The time of the last message from the node, or of the last report from a helper that reached it. */
+  /** The time at which the peer last responded, directly or to an indirect probe. */
   lastSeenAt: number;
   /** The time of the last heartbeat ACK, or null if the next interval should not be sampled. */
   lastHeartbeatAt: number | null;
@@ -68,8 +68,11 @@ export type MonitoredPeerState = {
   probe: IndirectProbe | null;
 };
 
-export type IncarnationState = {
-  /** The incarnation number in use, or 0 until the first reservation is durable. */
+export type IncarnationNumberReservation = {
+  /**
+   * The node's current SWIM incarnation number. It is 0 after a start, until a number has been reserved on
+   * disk.
+   */
   current: number;
   /** The highest incarnation number reserved on disk. After a restart the node uses only higher ones. */
   durableLimit: number;
@@ -86,7 +89,10 @@ export type PauseTrackingState = {
   sleptMs: number;
   /** The time at which the heartbeat timer is due, or null before it is first set. */
   tickDueAt: number | null;
-  /** The earliest time at which the detector may again restart its peers' timeouts because it was paused. */
+  /**
+   * The earliest time of the next grace period, in which all peers get a fresh timeout because this node was
+   * paused.
+   */
   graceFrom: number;
 };
 
@@ -95,12 +101,13 @@ export type DetectorState = CounterJumpGuard & {
   readonly self: NodeId;
   readonly options: DetectorOptions;
   /**
-   * The numbers of standard deviations above the mean at which φ reaches the probe and suspect thresholds.
+   * How many standard deviations above the mean heartbeat interval a silence must last to trigger an indirect
+   * probe. `suspectDeviations` is the same for a suspicion.
    */
   readonly probeDeviations: number;
   readonly suspectDeviations: number;
   readonly random: RandomState;
-  readonly incarnation: IncarnationState;
+  readonly incarnation: IncarnationNumberReservation;
   readonly awake: PauseTrackingState;
   readonly members: { [node: NodeId]: MemberState };
   readonly watches: { [node: NodeId]: MonitoredPeerState };
@@ -203,7 +210,10 @@ export function maxDetectionTimeMs(options: DetectorOptions): number {
   return intervalMaxMs + deviationsForPhi(suspectPhiTenths) * deviationMs + acceptablePauseMs;
 }
 
-/** Returns the length of silence after which a watched node is suspected, unless a helper reaches it. */
+/**
+ * Returns the length of silence after which a monitored node is suspected, unless an indirect probe reaches
+ * it.
+ */
 export function computeSuspectTimeoutMs(
   { options, suspectDeviations }: DetectorState,
   { intervalStats }: MonitoredPeerState,

@@ -39,8 +39,8 @@ function suspectedIncarnation(member: MemberState | undefined): number | null {
 }
 
 /**
- * Picks the updates to piggyback on a message, least-sent first, each a limited number of times (SWIM section
- * 4.1). A suspicion of the receiver goes in the `suspectedIncarnation` field of every message instead.
+ * Picks the status updates to piggyback on a message, starting with those sent least often (SWIM section
+ * 4.1). It skips updates about the receiver, which have their own field in the message.
  */
 function takeUpdates(state: DetectorState, to: NodeId): MemberUpdate[] {
   const { members, options } = state;

@@ -3,13 +3,12 @@ import { makePing, makePingReqResponse, TestDetector } from './testing/index.js'
 
 const { createSettled } = TestDetector;
 /**
- * The silence after which a peer is probed indirectly, in ms: φ reaches 1 after 628.2 ms. The peer is
- * suspected at φ = 8, which takes 1561.2 ms including the acceptable pause.
+ * The silence after which a peer is probed indirectly, in ms. This is when the suspicion level φ reaches 1.
  */
 const probeMs = 629;
 const suspectMs = 1_562;
 
-/** Returns the helpers that were asked to probe `b` since the last call. */
+/** Returns the nodes that were asked to probe node `b` indirectly since the last call. */
 function askedForB(node: TestDetector): string[] {
   const requests = node.sent('pingReq').filter(({ message }) => message.target === 'b');
   node.clearEffects();
@@ -68,7 +67,7 @@ it('the detector sets only the heartbeat timer when there are no other members',
 });
 
 describe('a closed link', () => {
-  it('triggers repeated indirect probes through the same nodes, and a suspicion when the probes time out', () => {
+  it('triggers repeated indirect probes, and a suspicion once they time out', () => {
     const node = createSettled(['b', 'c', 'd', 'e', 'f'], { helpers: 1 });
     node.answering.delete('b');
     node.event({ type: 'peerDown', peer: 'b' });
@@ -111,7 +110,7 @@ describe('the nodes that are asked to probe a target indirectly (helpers)', () =
     expect(askedForB(node)).toEqual(['e', 'f']);
   });
 
-  it('are not asked again after they fail to reach the target, and are replaced only when they disconnect', () => {
+  it('are not asked again after they fail to reach the target', () => {
     const node = createSettled(['b', 'c', 'd', 'e', 'f'], { helpers: 2 });
     node.answering.delete('b');
     node.event({ type: 'peerDown', peer: 'b' });
@@ -126,7 +125,7 @@ describe('the nodes that are asked to probe a target indirectly (helpers)', () =
     expect(askedForB(node)).toEqual(['c', 'd', 'e', 'f'].filter((one) => ![first, second].includes(one)));
   });
 
-  it('have their failure counted only once, only if they were asked, and only for the current probe', () => {
+  it('have duplicate, unsolicited and outdated failure reports ignored', () => {
     const node = createSettled(['b', 'c', 'd', 'e'], { helpers: 2 });
     node.answering.delete('b');
     node.event({ type: 'peerDown', peer: 'b' });

@@ -61,7 +61,7 @@ export function onLinkLost({ state, now }: DetectorStepContext, node: NodeId): v
 }
 
 /**
- * Returns the probe to which a helper's response belongs, or null if the response is for an earlier probe.
+ * Returns the indirect probe in progress to which a response belongs, or null if the response is outdated.
  */
 export function findProbeForResponse(
   { watches }: DetectorState,
@@ -72,7 +72,7 @@ export function findProbeForResponse(
   return probe !== null && sequence > probe.after ? probe : null;
 }
 
-/** Records that a helper has no link to the probed node either. */
+/** Records that a node that was asked to probe a target indirectly has no link to that target. */
 export function onHelperCannotReachTarget({ asked, refused }: IndirectProbe, helper: NodeId): void {
   if (asked.includes(helper) && !refused.includes(helper)) refused.push(helper);
 }
@@ -98,8 +98,8 @@ function evaluateSilence(
 }
 
 /**
- * Returns whether to suspect a node: it has been silent too long or its link has closed, and the helpers have
- * either timed out or all failed to reach it.
+ * Returns whether to suspect a node. The node must have been silent too long or have lost its link. In
+ * addition, the indirect probes of it must have failed or timed out.
  */
 function shouldSuspect(
   state: DetectorState,

@@ -18,7 +18,7 @@ function watchedOrRetried({ state }: TestDetector): string[] {
 }
 
 describe('a detector that monitors only a subset of the nodes', () => {
-  it('requests links only to the nodes that it monitors and the failed nodes that it tries to reach again', () => {
+  it('requests links only to monitored nodes and to failed nodes that it is retrying', () => {
     const node = TestDetector.createStarted(others, { watchedMax: 2, rotateMs: 1_000, confirmAfterMs: 500 });
     for (const gone of [['b'], ['b', 'c', 'd'], ['b', 'c', 'd', 'e', 'f', 'g'], ['g'], []]) {
       for (const other of others) {
@@ -65,7 +65,7 @@ describe('a detector that monitors only a subset of the nodes', () => {
     expect(node.effects.filter(({ type }) => type === 'connect' || type === 'disconnect')).toEqual([]);
   });
 
-  it('replaces one monitored node at a time, and monitors every node once before it repeats any', () => {
+  it('monitors every node once before it monitors any node a second time', () => {
     const many = Array.from({ length: 40 }, (_, i) => `n${i + 1}`);
     const node = TestDetector.createStarted(many, { watchedMax: 1, rotateMs: 1_000 });
     const seen = Array.from({ length: 80 }, () => {

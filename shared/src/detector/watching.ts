@@ -8,8 +8,8 @@ import {
 import type { DetectorStepContext } from './step.js';
 
 /**
- * Fills the set of watched nodes, and the set of failed nodes to retry, up to `watchedMax` each. In a larger
- * cluster only a random subset is watched, which keeps each node's traffic constant.
+ * Chooses which live nodes to monitor and which failed nodes to retry, up to `watchedMax` of each. The limit
+ * keeps each node's traffic constant in a large cluster.
  */
 export function chooseNodesToMonitor(step: DetectorStepContext): void {
   const { state, now } = step;

@@ -34,8 +34,8 @@ export type EvidenceScope = {
 };
 
 /**
- * Decodes an untrusted `evidence` trace event. Returns null unless its two statements conflict. It does not
- * verify signatures.
+ * Decodes another node's untrusted evidence of equivocation, which consists of two signed statements. Returns
+ * null unless they conflict. It does not verify their signatures.
  */
 export function parseEvidence(
   event: Extract<TraceEventBody, { type: 'evidence' }>,

@@ -50,14 +50,14 @@ describe('detecting equivocation from the unsigned values that nodes report havi
     expect(detector.addEvents([{ ...claimEvent('c', 'a', ['vote 3', 'c']), run: 'other' }])).toEqual([]);
   });
 
-  it('keeps the values that one node reported when another node reports too many', () => {
+  it('a node that floods the detector with reports does not evict another node’s reports', () => {
     const detector = new UnsignedEquivocationDetector(100);
     detector.addEvents([claimEvent('b', 'a', ['vote 3', 'b'])]);
     for (let i = 0; i < 1_000; i++) detector.addEvents([claimEvent('a', 'x', [`vote ${i}`, 'a'])]);
     expect(detector.addEvents([claimEvent('c', 'a', ['vote 3', 'c'])])).toHaveLength(1);
   });
 
-  it('limits the number of stored slots and the conflicts reported per sender', () => {
+  it('limits the number of stored reports, and the number of conflicts per sender', () => {
     const detector = new UnsignedEquivocationDetector(100);
     const many = (by: string, count: number) =>
       Array.from({ length: count }, (_, i) => claimEvent(by, 'a', [`entry 1/${i}`, by]));

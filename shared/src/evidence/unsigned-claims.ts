@@ -16,8 +16,8 @@ export type ClaimConflict = {
 };
 
 /**
- * Default number of reported values that are remembered for comparison. A receiver reports up to 32 per trace
- * batch, so this covers about the last minute of a busy cluster.
+ * Default number of received values that are remembered in order to detect equivocation. This covers about
+ * the last minute of a busy cluster.
  */
 const defaultMaxSlots = 16_384;
 /** Maximum number of conflicts reported per sender and run. More would add no information. */
@@ -37,8 +37,8 @@ type StoredClaim = { readonly claim: ReceivedClaim; isContradicted: boolean };
  */
 export class UnsignedEquivocationDetector {
   /**
-   * The first value that each node reported receiving for each slot, keyed by the reporting node and then by
-   * run, sender and slot.
+   * The first value that each node reported receiving from a sender on one subject, such as a vote in one
+   * term. Keyed by the reporting node, and then by run, sender and subject.
    */
   readonly #claims = new Map<NodeId, Map<string, StoredClaim>>();
   #slots = 0;
@@ -52,7 +52,7 @@ export class UnsignedEquivocationDetector {
 
   /**
    * Records the values that nodes report having received in these trace events. Returns the newly found cases
-   * in which a sender gave two nodes different values, at most one per slot.
+   * in which a sender gave two nodes conflicting values.
    */
   addEvents(events: readonly TraceEvent[]): ClaimConflict[] {
     return events.flatMap((event) => {

@@ -124,7 +124,7 @@ describe('ByzantineAdversary', () => {
     expect(correctTo).toHaveLength(2);
   });
 
-  it('a colluding node withholds votes from a correct leader, and equivocates in the same way as the other colluders', () => {
+  it('a colluding node withholds its votes from a correct leader', () => {
     const colluders = ['a', 'c'];
     const of = colluders.map((self) => createAdversary('colluding', { colluders }, self, self.length));
     expect(of.map((each) => texts(each, 'b', toy('vote', 'e')))).toEqual([[], []]);
@@ -153,7 +153,7 @@ describe('ByzantineAdversary', () => {
     expect(texts(createAdversary(['silent', 'forge-votes']), 'b', toy('vote'))).toEqual([]);
   });
 
-  it('applies to an injected vote only the strategies listed after the one that injected it', () => {
+  it('a vote that one strategy injects passes only through the later strategies', () => {
     const injectedDelays = (...how: readonly ByzantineStrategy[]): readonly number[] =>
       createAdversary(how)
         .onReceive(toy('proposal', 'c'))

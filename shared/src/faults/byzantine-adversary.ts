@@ -45,13 +45,12 @@ const maxRememberedVotes = 4_096;
 const replayChance = 0.3;
 
 /**
- * Makes a node Byzantine by intercepting messages between its correct process and its signer. Altered
- * messages are therefore signed with the node's own key only. The behaviour is deterministic for a given
- * seed, plan and message sequence.
+ * Makes a node Byzantine by altering, dropping or delaying the messages that its correct protocol code sends.
+ * Messages are altered before they are signed, so they carry the node's valid signature. The behaviour is
+ * deterministic.
  *
- * Strategies form a pipeline: each receives the output of the previous one, and delays add up. For example,
- * `equivocating` followed by `delaying` delays both versions, and `silent` leaves nothing for later
- * strategies. A message that a strategy injects passes only through the strategies after it.
+ * The configured strategies form a pipeline, in which each receives the output of the previous one. For
+ * example, `equivocating` followed by `delaying` delays both conflicting versions.
  */
 export class ByzantineAdversary {
   readonly #options: ByzantineAdversaryOptions & { readonly mutator: MessageMutator<unknown> };
@@ -63,7 +62,7 @@ export class ByzantineAdversary {
    * The half of the non-colluding voters that receives altered messages. All colluders choose the same half.
    */
   readonly #targets: ReadonlySet<NodeId>;
-  /** Recently sent messages by target instance, for the `replay` strategy. */
+  /** Recently sent messages, by the name of the destination process. The `replay` strategy resends them. */
   readonly #sentHistory = new Map<InstanceName, unknown[]>();
   /**
    * The injected votes as JSON, newest last. Each is sent only once, because two `vote-for-all` nodes would
@@ -100,8 +99,8 @@ export class ByzantineAdversary {
   }
 
   /**
-   * Returns the message to send in place of a snapshot announcement, or null to drop it with its snapshot.
-   * There is only one snapshot, so the announcement is never duplicated.
+   * Applies the Byzantine strategies to the message that accompanies an outgoing snapshot. Returns the one
+   * message to send in its place, or null to drop both it and the snapshot.
    */
   interceptSnapshot(to: NodeId, target: InstanceName, announcement: unknown): DelayedMessage | null {
     // Use a separate replay history, because an announcement replayed without its snapshot is meaningless.
@@ -232,9 +231,9 @@ export class ByzantineAdversary {
   }
 
   /**
-   * Withholds proposals and votes unless the leader is a colluder. With more colluders than the protocol
-   * tolerates, this forces one of them to become leader. The colluders then show each half of the other nodes
-   * a different order of the same requests, and vote for both.
+   * Implements collusion between Byzantine nodes. Under a correct leader, the colluders withhold proposals
+   * and votes in order to force a leader change. Once a colluder leads, they show each half of the correct
+   * nodes a different order of requests, and vote for both.
    */
   #collude(to: NodeId, message: unknown): readonly DelayedMessage[] {
     const { mutator, spec, voters } = this.#options;

@@ -21,8 +21,8 @@ export const byzantineSpecSchema = v.strictObject({
 });
 
 /**
- * Schema of a fault that adds one Byzantine strategy to a node. Colluding nodes with the same `plan` (default
- * 1) act together.
+ * Schema of a fault that adds one Byzantine strategy to a node. `plan` is a number (default 1) that colluding
+ * nodes share, so that they make the same random choices.
  */
 export const byzantineFaultSchema = v.strictObject({
   kind: v.literal('byzantine'),

@@ -66,7 +66,7 @@ describe('FaultTable', () => {
     expect(table.faultsOnLink('a', 'b')).toEqual([]);
   });
 
-  it('keeps a fault’s count of affected messages when the list of faults is replaced by one that still contains it', () => {
+  it('keeps a fault’s count of affected messages when other faults are added or removed', () => {
     const table = new FaultTable();
     table.replace([drop, cut]);
     table.recordHit(drop);

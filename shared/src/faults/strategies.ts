@@ -33,7 +33,10 @@ function needsMutator(strategy: ByzantineStrategy): boolean {
   return mutationStrategies.some((forged) => forged === strategy);
 }
 
-/** Describes a node's Byzantine behaviour. Nodes with the same `plan` and `colluders` act together. */
+/**
+ * Describes a node's Byzantine behaviour. Colluding nodes coordinate by sharing the same `colluders` list and
+ * the same random seed, `plan`.
+ */
 export type ByzantineSpec = {
   /** At least one strategy, without duplicates. Each is applied to the output of the previous one. */
   readonly strategies: readonly ByzantineStrategy[];

@@ -2,10 +2,7 @@ import { maxCounter, nextFloat, nextInt, pickRandom, type RandomState } from '..
 
 type Fields = { readonly [name: string]: unknown };
 
-/**
- * Length of the list that one mutation produces by repeating a single item. That mutation leaves longer lists
- * unchanged.
- */
+/** The length to which the fuzzer grows a list by repeating one item. */
 const maxRepeatedItems = 200;
 const longText = 'x'.repeat(5_000);
 

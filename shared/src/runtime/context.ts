@@ -40,9 +40,8 @@ export type RuntimeContext = {
   readonly onStep: StepObserver | null;
   readonly fail: (why: string, cause: Error) => void;
   /**
-   * Runs `work`, which handles a frame from the peer `from`. If it throws, the error is reported as that
-   * peer's protocol violation and does not stop this node. This is needed because a frame may be handled
-   * after a delay or a signature check, when no caller can catch the exception.
+   * Runs `work`, which handles data received from the peer `from`. If it throws, the error is reported as
+   * that peer's protocol violation instead of crashing this node.
    */
   readonly runForPeer: (from: NodeId, work: () => void) => void;
   /** Notifies every `Process` if the machine has slept. Called before any other event is dispatched. */

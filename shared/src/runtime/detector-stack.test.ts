@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { type AnyProtocol, getInstanceNamesForNode, toSuspicionEvent } from '../core/index.js';
+import { type AnyProtocol, getProcessNamesForNode, toSuspicionEvent } from '../core/index.js';
 import {
-  createDetectorInstance,
+  createFailureDetectorLayer,
   detectorInstanceName,
   parseDetectorMessage,
   parseDetectorOptions,
@@ -21,7 +21,7 @@ const stack: AnyProtocol = {
     to === detectorInstanceName ? parseDetectorMessage(body) : toyProtocol.parseMessage(body, to),
   instances: {
     ...toyProtocol.instances,
-    detector: createDetectorInstance<ToyMessage, ToyOptions>(() =>
+    detector: createFailureDetectorLayer<ToyMessage, ToyOptions>(() =>
       parseDetectorOptions({ heartbeatMs: 100 }),
     ),
     server: { ...toyProtocol.instances.server, uses: { [detectorInstanceName]: toSuspicionEvent } },
@@ -32,7 +32,7 @@ function startStack(): RuntimeHarness {
   const harness = new RuntimeHarness({ nodes: 3 });
   for (const node of harness.nodes) {
     node.boot();
-    harness.startRun(node, { protocol: stack, instances: getInstanceNamesForNode(stack, true) });
+    harness.startRun(node, { protocol: stack, instances: getProcessNamesForNode(stack, true) });
   }
   harness.run(1_000);
   return harness;
@@ -51,7 +51,7 @@ function waitUntil(harness: RuntimeHarness, condition: () => boolean): void {
   for (let i = 0; i < 100 && !condition(); i++) harness.run(100);
 }
 
-it('a protocol that uses the failure detector gets a `suspect` event when a peer crashes and `trust` when it restarts', () => {
+it('a protocol gets `suspect` from the failure detector when a peer crashes, and `trust` when it restarts', () => {
   const harness = startStack();
   const [watcher, other, victim] = [harness.node(1), harness.node(2), harness.node(3)];
   expect(suspected(watcher)).toEqual([]);
@@ -61,7 +61,7 @@ it('a protocol that uses the failure detector gets a `suspect` event when a peer
   expect(suspected(other)).toEqual(['suspect n3']);
   expect(watcher.indications).toEqual([]);
   victim.boot();
-  harness.startRun(victim, { protocol: stack, instances: getInstanceNamesForNode(stack, true) });
+  harness.startRun(victim, { protocol: stack, instances: getProcessNamesForNode(stack, true) });
   waitUntil(harness, () => suspected(watcher).length > 1 && suspected(other).length > 1);
   expect(suspected(watcher)).toEqual(['suspect n3', 'trust n3']);
   expect(suspected(other)).toEqual(['suspect n3', 'trust n3']);

@@ -93,7 +93,7 @@ describe('a send that depends on a write', () => {
     expect(harness.node(2).texts()).toEqual(['late promise']);
   });
 
-  it('is sent before any message that the process sends in response to the write’s `persisted` event', () => {
+  it('is sent before any messages that the completion of the write triggers', () => {
     const harness = new RuntimeHarness({
       nodes: 2,
       toy: { on: { persisted: [send('n2', 'second')] } },
@@ -112,7 +112,7 @@ describe('a send that depends on a write', () => {
     expect(harness.node(2).texts()).toEqual([]);
   });
 
-  it('waits only for its own disk write, and is sent in the order in which the writes complete', () => {
+  it('waits only for its own disk write, not for later ones', () => {
     const harness = new RuntimeHarness({ nodes: 2, flushMs: 10 }).start();
     harness
       .node(1)
@@ -129,7 +129,7 @@ describe('a send that depends on a write', () => {
 });
 
 describe('fatal node failures', () => {
-  it('the node crashes once when the disk fails, and sends none of the messages that were waiting for a write', () => {
+  it('the node crashes without sending its waiting messages when a disk write fails', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
     harness.node(1).disk.failNext();
     harness.node(1).performEffects([persist(1), persist(2), send('n2', 'promise', 1)]);

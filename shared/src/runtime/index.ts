@@ -19,7 +19,7 @@ export {
   type ManualStep,
   type ManualStepError,
   type PauseCondition,
-  type PauseMilestone,
-  pauseMilestones,
+  type PauseTrigger,
+  pauseTriggers,
 } from './time/stepping.js';
 export type { RequestResult } from './user-requests.js';

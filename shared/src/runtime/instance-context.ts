@@ -22,8 +22,10 @@ import type { ClusterClock } from './time/cluster-clock.js';
  */
 export type LocalSnapshot = { readonly serial: number; readonly index: Index; readonly data: Uint8Array };
 
-/** The services that an `Instance` needs from its runtime. */
-export type InstanceContext = {
+/**
+ * The services that the node's runtime provides to an `Instance`, the object that runs one protocol process.
+ */
+export type ProcessRunnerContext = {
   readonly self: NodeId;
   readonly run: string;
   readonly name: InstanceName;
@@ -42,13 +44,13 @@ export type InstanceContext = {
   /** Called with applied entries while tracing is on. */
   readonly committed: (entries: Extract<Effect<unknown>, { type: 'commit' }>['entries']) => void;
   /**
-   * Extracts the log entry from a disk operation, so that its command can be shown before it is committed.
-   * Null if the protocol does not support this, in which case entries are traced only when they are executed.
+   * Extracts the log entry from a disk operation, so that the UI can show it before it is committed. Null if
+   * the protocol does not support this.
    */
   readonly entryIn: ((write: DiskOp) => WrittenEntry | null) | null;
-  /** Called with the entries whose command text this node must report to the trace. */
+  /** Records the commands of these log entries in the trace, so that the UI can show them. */
   readonly reportEntries: (entries: readonly WrittenEntry[]) => void;
-  /** Called with this instance's disk writes while tracing is on. */
+  /** Called with the process's disk writes while tracing is on. */
   readonly onDiskWrite: (ops: readonly DiskOp[]) => void;
   readonly send: (to: NodeId, instance: InstanceName, message: unknown) => void;
   /** Called when an outgoing message is dropped because a queue is full. */
@@ -57,7 +59,7 @@ export type InstanceContext = {
   readonly connect: (peer: NodeId, wanted: boolean) => void;
   readonly answer: (request: RequestId, result: Uint8Array | RequestError) => void;
   readonly notify: (notice: ClientNotification) => void;
-  /** Configures how sessions in the instance's store expire. */
+  /** Configures how client sessions expire in the process's replicated store. */
   readonly expiry: Pick<SessionExpiryDependencies, 'trustsLeader' | 'claim' | 'reattachClaim'> & {
     readonly claimsNeeded: number;
   };
@@ -73,8 +75,8 @@ export type InstanceContext = {
   /** Stops the node, because a write failed or an internal assertion was violated. */
   readonly fail: (why: string, cause: Error) => void;
   readonly detectSleep: () => void;
-  /** Limits for the replayable input recording. Null disables recording. */
+  /** Limits on recording the process's inputs for later replay. Null disables recording. */
   readonly recordInputs: InputRecordingLimits | null;
-  /** Decodes the message in a frame that this instance received. */
+  /** Decodes the protocol message in the received bytes. */
   readonly decode: (frame: Uint8Array) => unknown;
 };

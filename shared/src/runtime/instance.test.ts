@@ -77,11 +77,11 @@ it('answers a query once, as soon as the store has applied its index', () => {
   expect(answered()).toEqual(['0 at 0', '1 at 1', '2 at 2', '3 at 3']);
 });
 
-describe('starting an instance', () => {
+describe('the runner of one protocol process', () => {
   it.each<[string, ToyEffect]>([
     ['a log', { type: 'persist', write: 1, ops: [{ kind: 'append', index: 1, value: 'one' }] }],
     ['a snapshot', { type: 'takeSnapshot', index: 0, meta: null, ops: [] }],
-  ])('marks the instance as recovered in the trace when its disk holds only %s', (_what, effect) => {
+  ])('reports the process as recovered when its disk holds only %s', (_what, effect) => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     harness.node(1).performEffects([effect]);
     harness.run(20);
@@ -94,7 +94,7 @@ describe('starting an instance', () => {
     expect(servers.map(({ recovered }) => recovered)).toEqual([false, true]);
   });
 
-  it('while paused, dispatches events from other instances but defers user requests until resumed', () => {
+  it('defers user requests while the cluster is paused', () => {
     const harness = new RuntimeHarness({ nodes: 2 });
     const node = harness.node(1);
     node.boot();
@@ -115,7 +115,7 @@ describe('starting an instance', () => {
     [0, 0],
     [1, 1],
   ])(
-    'queues events that arrive before the start, and fails the node only if they exceed the limit (%i over)',
+    'fails the node only if too many events arrive before the process starts (%i over the limit)',
     (more, failures) => {
       const hello: ToyEffect = {
         type: 'send',
@@ -134,7 +134,7 @@ describe('starting an instance', () => {
   );
 });
 
-it('drops messages that wait for a slow disk write once they exceed the limit, and traces the loss', () => {
+it('drops outgoing messages when too many are waiting for a slow disk write', () => {
   const harness = new RuntimeHarness({ nodes: 2, flushMs: 1_000 });
   const node = harness.node(1);
   node.boot();

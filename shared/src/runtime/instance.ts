@@ -18,7 +18,7 @@ import { type ChatValueCounts, extractChatMessageFromEntry } from '../store/inde
 import type { RunningTimer, TraceEventBody } from '../trace/index.js';
 import { encodeValue } from '../wire/index.js';
 import { decodeDiskContents, encodeDiskOps } from './disk/disk-codec.js';
-import type { InstanceContext, LocalSnapshot } from './instance-context.js';
+import type { LocalSnapshot, ProcessRunnerContext } from './instance-context.js';
 import { maxEventsBeforeStart, maxPendingQueries } from './limits.js';
 import { SendAfterWriteQueue } from './messages/held-sends.js';
 import { PausedRequests, type PausedRequestsCheckpoint } from './paused-requests.js';
@@ -27,8 +27,8 @@ import { toDeliveryEvent } from './record/delivery-event.js';
 import { InputRecorder, type InputRecording } from './record/input-recording.js';
 import { computeSnapshotDigest } from './snapshots/snapshot-digest.js';
 import { SessionExpiry, type SessionExpiryCheckpoint } from './store/session-expiry.js';
-import { TentativeStores, type TentativeStoresCheckpoint } from './store/stores.js';
-import { Timers, type TimersCheckpoint } from './time/timers.js';
+import { StoreWithTentativeCopy, type TentativeStoreCheckpoint } from './store/stores.js';
+import { type ProcessTimersCheckpoint, Timers } from './time/timers.js';
 
 type AnyProcess = Process<unknown, unknown, unknown>;
 type AnyEvent = ProcessEvent<unknown>;
@@ -52,13 +52,13 @@ type QueuedEvent = {
   readonly snapshot?: Uint8Array | null;
 };
 
-/** The checkpoint of a running, idle instance: one with no write in progress and no queued events. */
+/** The saved state of one protocol process, taken while it has no pending writes or events. */
 export type InstanceCheckpoint = {
   /** The state of the `Process`. It is a reference to the live object, not a copy. */
   readonly state: unknown;
-  readonly timers: TimersCheckpoint;
+  readonly timers: ProcessTimersCheckpoint;
   readonly lastDurable: WriteId;
-  readonly stores: TentativeStoresCheckpoint;
+  readonly stores: TentativeStoreCheckpoint;
   readonly sessionExpiry: SessionExpiryCheckpoint;
   readonly queries: readonly Query[];
   readonly snapshot: LocalSnapshot | null;
@@ -73,11 +73,11 @@ export type InstanceCheckpoint = {
  * their results back as events.
  */
 export class Instance {
-  readonly #context: InstanceContext;
+  readonly #context: ProcessRunnerContext;
   readonly #process: AnyProcess;
   readonly #area: string;
   readonly #events: QueuedEvent[] = [];
-  /** Local events that arrived before the disk was open: user requests and outputs of other instances. */
+  /** User requests and other processes' outputs that arrived before the disk was open. */
   readonly #earlyEvents: UntimedEvent[] = [];
   readonly #pausedRequests: PausedRequests<RequestBody>;
   readonly #timers: Timers;
@@ -85,7 +85,7 @@ export class Instance {
   /** The snapshot that arrived with the current step. The `Process` can install it only during this step. */
   #receivedSnapshot: Uint8Array | null = null;
   #state: unknown;
-  readonly #stores: TentativeStores;
+  readonly #stores: StoreWithTentativeCopy;
   readonly #sessionExpiry: SessionExpiry;
   #queries: Query[] = [];
   #snapshot: LocalSnapshot | null = null;
@@ -93,16 +93,16 @@ export class Instance {
   readonly #inputs: InputRecorder | null;
   #draining = false;
   #role = '';
-  /** The last `state` event emitted, as JSON. */
+  /** The process's state as it was last written to the trace, as JSON. */
   #lastTracedState = '';
 
-  constructor(process: AnyProcess, context: InstanceContext) {
+  constructor(process: AnyProcess, context: ProcessRunnerContext) {
     this.#process = process;
     this.#context = context;
     this.#area = `${context.run}/${context.name}`;
     this.#pausedRequests = new PausedRequests(context.clock, (request) => this.dispatch(request));
     this.#timers = new Timers(context.localClock, (timer) => this.#onTimerFired(timer));
-    this.#stores = new TentativeStores(context.expiry.claimsNeeded);
+    this.#stores = new StoreWithTentativeCopy(context.expiry.claimsNeeded);
     this.#sessionExpiry = new SessionExpiry({
       ...context.expiry,
       self: context.self,
@@ -124,12 +124,12 @@ export class Instance {
     return this.#stores.committed.digest();
   }
 
-  /** Counts how many clients have each value as their latest broadcast, in this node's store. */
+  /** Counts the clients by the chat message that each sent last, according to this node's store. */
   tally(): ChatValueCounts {
     return this.#stores.committed.tally(this.#context.isRemoved);
   }
 
-  /** Call this when a tab may have been removed, so that its sessions expire promptly. */
+  /** Call this when a node may have been removed, so that its client sessions expire promptly. */
   membershipChanged(): void {
     this.#sessionExpiry.scheduleCheck();
   }
@@ -245,8 +245,8 @@ export class Instance {
   }
 
   /**
-   * Traces the store's digest after restoring a snapshot. Otherwise readers would not know it until the next
-   * entry is applied.
+   * Writes the store's digest to the trace after a snapshot is restored, so that the UI need not wait for the
+   * next entry.
    */
   #traceRestored(index: number): void {
     this.#sessionExpiry.scheduleCheck();
@@ -270,7 +270,7 @@ export class Instance {
     else this.dispatch(event);
   }
 
-  /** Dispatches an event from another instance on this node, deferring it until this instance has started. */
+  /** Dispatches an event from another process on this node, deferring it until this process has started. */
   dispatchLocal(event: UntimedEvent): void {
     if (this.#phase !== 'opening') return this.dispatch(event);
     assert(
@@ -308,7 +308,7 @@ export class Instance {
     this.#drain();
   }
 
-  /** Queues an event caused by the current step or write. The running drain loop processes it. */
+  /** Queues an event that the current step or disk write has caused, to be dispatched afterwards. */
   #enqueueFollowUp(body: UntimedEvent): void {
     this.#events.push({ body });
   }
@@ -333,7 +333,7 @@ export class Instance {
     return this.#context.usesSnapshotDigests ? { digest: computeSnapshotDigest(data) } : {};
   }
 
-  /** Returns whether the instance is closed. Unlike an inline check, TypeScript does not narrow it. */
+  /** Returns whether the instance is closed. A method avoids TypeScript's narrowing of the field. */
   #isClosed(): boolean {
     return this.#phase === 'closed';
   }
@@ -370,8 +370,8 @@ export class Instance {
   }
 
   /**
-   * Traces role changes immediately, as events that are never dropped. The rest of the observation goes into
-   * the next `state` event.
+   * Writes a change of the node's role to the trace immediately. Other state changes wait for the next
+   * `state` event.
    */
   #traceRole(): void {
     const { role, epoch, leader } = this.#roleState();
@@ -490,7 +490,7 @@ export class Instance {
     this.#answerQueries();
   }
 
-  /** Traces broadcast commands in the log as `delivery` events, as the dedicated broadcast protocols do. */
+  /** Writes a `delivery` trace event for each broadcast command among these committed log entries. */
   #traceBroadcasts(entries: Commit['entries'], outcomes: readonly ApplyResult[]): void {
     entries.forEach(({ index, command }, i) => {
       const broadcast =

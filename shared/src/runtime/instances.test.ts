@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { getInstanceNamesForNode } from '../core/index.js';
+import { getProcessNamesForNode } from '../core/index.js';
 import { type HarnessNode, harnessRunId, layeredToyProtocol, RuntimeHarness } from '../sim/testing/index.js';
 
-const names = getInstanceNamesForNode(layeredToyProtocol, true);
+const names = getProcessNamesForNode(layeredToyProtocol, true);
 
 /**
  * Creates a harness of the given size whose first node runs a test protocol made of several layered
@@ -27,10 +27,10 @@ const suspected = (node: HarnessNode, instance = 'server'): string[] =>
       : [],
   );
 
-describe('instance definitions of a protocol', () => {
+describe('a protocol that consists of several processes', () => {
   it('voters and non-voters run different sets of processes', () => {
-    expect(getInstanceNamesForNode(layeredToyProtocol, false)).toEqual(['broadcast', 'client']);
-    expect(getInstanceNamesForNode(layeredToyProtocol, true)).toEqual([
+    expect(getProcessNamesForNode(layeredToyProtocol, false)).toEqual(['broadcast', 'client']);
+    expect(getProcessNamesForNode(layeredToyProtocol, true)).toEqual([
       'detector',
       'broadcast',
       'server',
@@ -65,7 +65,7 @@ describe('failure detector output', () => {
     expect(suspected(node)).toEqual(['suspect n2', 'trust n2']);
   });
 
-  it('reaches neither unrelated processes nor the runtime’s `onIndicate` callback', () => {
+  it('does not reach processes that do not use the detector', () => {
     const { node } = stackedNode(3);
     expect(suspected(node)).not.toEqual([]);
     expect(suspected(node, 'client')).toEqual([]);

@@ -18,26 +18,24 @@ export const maxOutboxMessages = 20_000;
 export const maxSignaturesPerMessage = 256;
 /** Maximum number of messages held until a write is durable. Further messages are dropped. */
 export const maxMessagesAwaitingDiskWrite = 20_000;
-/**
- * Maximum number of events that other local instances may queue for an instance whose disk is not open yet.
- */
+/** Maximum number of events that may be queued for a protocol process while it is still opening its disk. */
 export const maxEventsBeforeStart = 20_000;
-/** Maximum number of links that one instance may request. A browser tab supports no more. */
+/** Maximum number of links that one protocol process may request. A browser tab supports no more. */
 export const maxRequestedLinks = 256;
 /** Maximum number of pending local requests. Further requests fail with `busy`. */
 export const maxPendingRequests = 4_096;
 /** Maximum number of queries waiting for the store to catch up. Exceeding it indicates a protocol bug. */
 export const maxPendingQueries = 20_000;
 /**
- * Size of a snapshot chunk, in bytes. A chunk fills three WebRTC data channel messages, and is small enough
- * for other low-priority data to be sent in between.
+ * Size of a snapshot chunk, in bytes. It is small, so that a snapshot transfer does not hold up other traffic
+ * for long.
  */
 export const snapshotChunkBytes = 48 * 1024;
 /** Size of the largest snapshot that a node accepts, which is the largest that the store produces. */
 export const maxSnapshotBytes = maxStoreSnapshotBytes;
 /**
- * Minimum number of snapshots that an instance can receive concurrently, including those awaiting delivery.
- * The limit is higher if more nodes may be Byzantine.
+ * Number of snapshots that a process can receive at once. The actual limit is raised above this if many nodes
+ * may be Byzantine.
  */
 export const minConcurrentIncomingSnapshots = 4;
 /**
@@ -45,7 +43,7 @@ export const minConcurrentIncomingSnapshots = 4;
  * only a few in flight.
  */
 export const maxQueuedSnapshotFrames = 1_024;
-export const maxBulkBytes = 8 * 1024 * 1024;
+export const maxQueuedSnapshotBytes = 8 * 1024 * 1024;
 /**
  * Maximum number of queued frames that request or return signed statements as evidence of equivocation.
  * Further frames are dropped, and the request is retried.
@@ -78,8 +76,8 @@ export const partialSnapshotRetentionMs = 120_000;
  */
 export const sleepThresholdMs = 1_000;
 /**
- * If the date advances this much more than the monotonic clock, the machine has slept. Smaller differences
- * come from browsers rounding both. In real ms.
+ * How much further `Date` must advance than the monotonic clock to show that the machine has slept, in real
+ * ms. Smaller differences come from rounding by the browser.
  */
 export const clockStallThresholdMs = 250;
 /**

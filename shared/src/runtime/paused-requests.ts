@@ -1,7 +1,10 @@
 import type { TimerPosition } from '../core/index.js';
 import type { CancelCallback, ClusterClock } from './time/cluster-clock.js';
 
-/** Each deferred request with the position of its timer in the clock's queue. */
+/**
+ * The saved form of the requests that wait for a paused cluster to resume. Each comes with its position in
+ * the timer queue, which preserves their order.
+ */
 export type PausedRequestsCheckpoint<Request> = readonly (readonly [request: Request, at: TimerPosition])[];
 
 /**

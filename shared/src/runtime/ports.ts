@@ -12,31 +12,33 @@ export type EncodedDiskOp =
       readonly data: Uint8Array;
     };
 
-/** The contents of a disk area at the time it was opened. `log` has contiguous, ascending indices. */
-export type StoredContents = {
+/**
+ * The contents of a disk area (the storage of one process) at the time it was opened. `log` has contiguous,
+ * ascending indices.
+ */
+export type DiskAreaContents = {
   readonly values: ReadonlyMap<string, Uint8Array>;
   readonly log: readonly { readonly index: Index; readonly value: Uint8Array }[];
   readonly snapshot: { readonly index: Index; readonly meta: Uint8Array; readonly data: Uint8Array } | null;
 };
 
 /**
- * One node's disk, divided into independent areas, one per instance and run (`RUN/server`). Every call
- * completes asynchronously, and calls complete in order. An area must be opened before it is written.
+ * One node's disk. It is divided into independent areas, one for each process of each run. An area must be
+ * opened before it is written. Calls complete asynchronously and in order.
  *
- * `write` is one atomic batch that is durable on completion. After a crash, a batch is either fully present
- * or absent, and never present without the earlier batches. Operations in a batch take effect in order.
- * Writes that arrive during another write are committed as one group, across areas.
+ * Each `write` is an atomic batch of operations, which is durable on completion. A batch never survives a
+ * crash without the earlier batches. Its operations take effect in order:
  *
  * - `append` must continue the log: its index is the last index + 1, or any index if the log is empty.
  * - `truncateFrom` removes the entries from `index` on.
  * - `compactTo` removes the entries up to and including `index`.
  * - `snapshot` replaces the previous snapshot and leaves the log unchanged.
  *
- * Errors are `DiskError`s. After a failed or rejected write, every later call fails with `broken`. The disk
- * may retain and return the buffers it is given, so callers must not modify them.
+ * Errors are `DiskError`s. After a failed or rejected write, every later call fails with `broken`. Callers
+ * must not modify buffers that they have passed to the disk or received from it.
  */
 export interface Disk {
-  open(area: string, done: (error: Error | null, contents: StoredContents) => void): void;
+  open(area: string, done: (error: Error | null, contents: DiskAreaContents) => void): void;
   write(area: string, ops: readonly EncodedDiskOp[], done: (error: Error | null) => void): void;
   /** Deletes an area and its contents. */
   remove(area: string, done: (error: Error | null) => void): void;
@@ -60,9 +62,9 @@ export interface Network {
   /** Returns false if the frame was dropped because there is no link or the queue is full. */
   send(to: NodeId, frame: Uint8Array, priority: FramePriority): boolean;
   /**
-   * Requests a link on behalf of `owner` and keeps retrying until that owner calls `disconnect`. Calls `done`
-   * once, when the link is up or an attempt has failed, unless the owner has disconnected or made a new
-   * request in the meantime. Later link changes reach the runtime through `peerUp` and `peerDown`.
+   * Requests a link to `peer`, and keeps retrying until `disconnect` is called with the same `owner` name.
+   * Calls `done` once, when the link is up or an attempt has failed. `done` is not called if the owner has
+   * withdrawn or repeated the request by then.
    */
   connect(peer: NodeId, owner: string, done: (up: boolean) => void): void;
   disconnect(peer: NodeId, owner: string): void;

@@ -9,8 +9,7 @@ import {
 import { decodeFrame } from '../wire/index.js';
 
 /**
- * The current participants of a run. Membership comes from outside the protocol: in a live room, from the
- * signed room document.
+ * The nodes that currently take part in a run. This is decided outside the protocol, by the host of the room.
  */
 export type Membership = {
   /**
@@ -29,7 +28,10 @@ export type Membership = {
   readonly removed: readonly NodeId[];
 };
 
-/** Describes a run on one node: the protocol, its initial voters, and the instances that this node runs. */
+/**
+ * Describes what one node needs to start a protocol run: the protocol, its initial voters, and the processes
+ * that this node runs.
+ */
 export type RunSpec = {
   readonly run: RunId;
   readonly protocol: AnyProtocol;
@@ -39,8 +41,11 @@ export type RunSpec = {
   readonly instances: readonly InstanceName[];
 };
 
-/** Returns the definition of an instance. Throws if the protocol lacks it, or an instance that it uses. */
-export function getInstanceDefinition(
+/**
+ * Returns the definition of the protocol's process with this name. Throws if the protocol does not define it,
+ * or a process that it depends on.
+ */
+export function getProcessDefinition(
   { instances }: AnyProtocol,
   name: InstanceName,
 ): ProtocolInstance<unknown, unknown, unknown> {
@@ -51,7 +56,7 @@ export function getInstanceDefinition(
   return definition;
 }
 
-/** Parses the message in a frame that was delivered to this instance earlier. */
+/** Decodes the protocol message in bytes that the process `name` received earlier. */
 export function parseFrameMessage(protocol: AnyProtocol, name: InstanceName, bytes: Uint8Array): unknown {
   const frame = decodeFrame(bytes);
   assert(frame.kind === 'message', 'a delivered frame is a message frame');

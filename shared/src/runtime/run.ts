@@ -42,16 +42,16 @@ import { CommandReporter } from './record/command-reporter.js';
 import { toDeliveryEvent } from './record/delivery-event.js';
 import { ProposalReporter } from './record/proposal-reporter.js';
 import { RecentCommands } from './record/recent-commands.js';
-import { getInstanceDefinition, parseFrameMessage, type RunSpec } from './run-spec.js';
+import { getProcessDefinition, parseFrameMessage, type RunSpec } from './run-spec.js';
 import { type OutgoingSnapshot, SnapshotExchange } from './snapshots/snapshot-exchange.js';
 import { ClockFaults } from './time/clock-faults.js';
 import { ClusterClock } from './time/cluster-clock.js';
-import { getClockDriftBound, notifyServerOfClockSpeed } from './time/speed.js';
+import { getClockDriftBound, notifyProtocolOfClockSpeed } from './time/speed.js';
 import {
   type ManualStep,
   type ManualStepError,
-  MilestoneDetector,
   type PauseCondition,
+  PauseTriggerDetector,
 } from './time/stepping.js';
 import { type RequestResult, UserRequests } from './user-requests.js';
 
@@ -81,7 +81,7 @@ export class Run {
   /** Snapshots that this node is delaying or withholding because it is Byzantine. */
   readonly #withheldSnapshots = new Set<OutgoingSnapshot>();
   readonly #peersUp = new Set<NodeId>();
-  #milestone: { readonly watch: MilestoneDetector; readonly reached: () => void } | null = null;
+  #milestone: { readonly watch: PauseTriggerDetector; readonly reached: () => void } | null = null;
   #closed = false;
 
   constructor(spec: RunSpec, runtime: RuntimeContext) {
@@ -149,7 +149,7 @@ export class Run {
     for (const name of spec.instances) this.#add(name);
   }
 
-  /** Opens every instance's disk area and calls `ready` once all instances have started. */
+  /** Loads each process's data from disk and calls `ready` once all processes have started. */
   start(ready: () => void): void {
     this.#open([...this.#instances.values()], ready);
   }
@@ -170,7 +170,7 @@ export class Run {
     let waiting = instances.length;
     for (const instance of instances) {
       instance.start(() => {
-        notifyServerOfClockSpeed(this, this.#context.clock);
+        notifyProtocolOfClockSpeed(this, this.#context.clock);
         for (const peer of this.#peersUp) {
           if (!this.#links.isPartitionedFrom(peer)) instance.dispatch({ type: 'peerUp', peer });
         }
@@ -256,12 +256,12 @@ export class Run {
     return this.#instances;
   }
 
-  /** The latest commands that this incarnation has seen committed, newest last. */
+  /** The latest commands that this node has seen committed since it started, newest last. */
   get recentCommands(): readonly string[] {
     return this.#recentCommands.texts();
   }
 
-  /** How many clients have each of the most common values as their latest broadcast. Empty with no store. */
+  /** Counts the clients by their latest chat message, for the most common messages only. */
   get tally(): ChatValueCounts {
     const counts = this.#instances.get(serverInstanceName)?.tally() ?? [];
     return counts
@@ -321,16 +321,16 @@ export class Run {
     return this.#inbound.deliverOrDrop(step.message, step.kind === 'lose');
   }
 
-  /** Calls `reached` once when this node's server meets the condition `until`. Passing null cancels it. */
+  /** Calls `reached` once when this node meets the pause condition `until`. Null cancels the condition. */
   watchFor(until: PauseCondition | null, reached: () => void): void {
     const server = this.#instances.get(serverInstanceName);
     this.#milestone = null;
     if (until === null || server === undefined) return;
-    const watch = new MilestoneDetector(until, this.#context.self, server.observe(), this.spec.protocol);
+    const watch = new PauseTriggerDetector(until, this.#context.self, server.observe(), this.spec.protocol);
     this.#milestone = { watch, reached };
   }
 
-  /** Writes buffered data to the trace: values from peers' unsigned messages, and the text of commands. */
+  /** Writes buffered diagnostic data, such as the text of recent commands, to the trace. */
   flushReports(): void {
     this.#equivocationDetector.flushClaims();
     const written = this.#commandReporter.takeEvent();
@@ -383,9 +383,9 @@ export class Run {
   }
 
   /**
-   * Notifies the processes that the node resumed or changed speed, which ends a leader's lease. It is skipped
-   * if an injected fault has slowed the clock beyond the protocol's drift bound, so that students can pause
-   * and discuss the resulting stale read before it happens.
+   * Notifies the processes that the cluster resumed or changed speed, which ends a leader's lease. Does
+   * nothing if an injected fault has made the clock too slow for leases to be safe. Otherwise pausing would
+   * prevent the stale read that the fault is meant to demonstrate.
    */
   timeScaleChanged(): void {
     if (!this.#clockFaults.isSlowerThan(getClockDriftBound(this.spec))) this.clockJumped(0);
@@ -426,7 +426,7 @@ export class Run {
   #add(name: InstanceName): Instance {
     const context = this.#context;
     const { protocol } = this.spec;
-    const { process } = getInstanceDefinition(protocol, name);
+    const { process } = getProcessDefinition(protocol, name);
     const toleratesByzantine = this.spec.protocol.faultModel.maxByzantineNodes !== undefined;
     const connectionRequests = this.#createConnectionRequests(name);
     const instance: Instance = new Instance(process, {
@@ -493,9 +493,7 @@ export class Run {
     }
   }
 
-  /**
-   * Passes an instance's output to the instances that use it, or to the runtime's owner if there are none.
-   */
+  /** Passes a process's output to the processes layered on it, or to `onIndicate` if there are none. */
   #indicate(name: InstanceName, output: unknown): void {
     const { run, protocol } = this.spec;
     if (this.#context.tracing) this.#traceDeliveries(name, output);

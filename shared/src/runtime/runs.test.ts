@@ -82,7 +82,7 @@ describe('starting a run', () => {
   });
 });
 
-describe('several instances in one runtime', () => {
+describe('several protocol processes on one node', () => {
   it('exchange messages without the network', () => {
     const harness = new RuntimeHarness({ nodes: 1, passes: () => false }).start();
     const hello: ToyEffect = {
@@ -97,7 +97,7 @@ describe('several instances in one runtime', () => {
     ]);
   });
 
-  it('have separate disk areas', () => {
+  it('have separate disk storage', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
     harness
       .node(1)
@@ -139,7 +139,7 @@ describe('messages without a recipient', () => {
     ).toEqual(['run3 stale-run', 'run1 stale-run']);
   });
 
-  it('drops a message for an instance that is not running', () => {
+  it('drops a message for a process that is not running', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
     harness.node(1).injectMessage('n2', say('x'), 'detector');
     harness.run(20);
@@ -147,7 +147,7 @@ describe('messages without a recipient', () => {
     expect(harness.node(1).violations).toEqual([]);
   });
 
-  it('never sends a stopped run’s messages that were waiting for a disk write, even when the write completes', () => {
+  it('does not send messages that were waiting for a disk write once the run has stopped', () => {
     const harness = new RuntimeHarness({ nodes: 2, flushMs: 50 }).start();
     harness.node(1).performEffects([
       { type: 'persist', write: 1, ops: [] },

@@ -7,7 +7,7 @@ import {
   RuntimeHarness,
   type ToyEffect,
   toyProtocol,
-  withModifiedProcess,
+  withPatchedProtocolRole,
 } from '../sim/testing/index.js';
 import { type TraceEvent, unlimitedTraceLimits } from '../trace/index.js';
 import { encodeFrame } from '../wire/index.js';
@@ -83,7 +83,7 @@ describe('managing protocol runs', () => {
     expect(startedBy).toEqual([[1, 1]]);
   });
 
-  it('rejects user requests and manual steps if the node runs neither a server nor a client', () => {
+  it('rejects user requests if the node runs no process that can handle them', () => {
     const harness = new RuntimeHarness({ nodes: 1 });
     const node = harness.node(1);
     node.boot();
@@ -176,7 +176,7 @@ describe('fatal node failures', () => {
   });
 
   it('the node fails at the next trace flush if the process’s `observe` method throws', () => {
-    const protocol = withModifiedProcess(toyProtocol, 'server', ({ observe }) => ({
+    const protocol = withPatchedProtocolRole(toyProtocol, 'server', ({ observe }) => ({
       leadershipStatus: () => ({ role: 'toy', epoch: 1, leader: null }),
       observe,
     }));
@@ -286,7 +286,7 @@ describe('tracing', () => {
     ]);
   });
 
-  it('traces each value that a peer asserts in an unsigned message only once', () => {
+  it('traces a value from a peer’s unsigned message only once, even if the peer repeats it', () => {
     const invariants = {
       ...toyProtocol.invariants,
       claims: (message: unknown, self: string) => [

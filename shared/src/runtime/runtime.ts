@@ -18,7 +18,7 @@ import type { InputRecording, InputRecordingLimits } from './record/input-record
 import type { CreateRun, Run } from './run.js';
 import type { Membership, RunSpec } from './run-spec.js';
 import { type CancelCallback, ClusterClock } from './time/cluster-clock.js';
-import { notifyServerOfClockSpeed } from './time/speed.js';
+import { notifyProtocolOfClockSpeed } from './time/speed.js';
 import type { ManualStep, ManualStepError, PauseCondition } from './time/stepping.js';
 import type { RequestResult } from './user-requests.js';
 
@@ -33,7 +33,7 @@ export type RuntimeOptions = {
   readonly incarnation: number;
   readonly seed: number;
   readonly ports: RuntimePlatformServices;
-  /** Creates a `Run`. Injected so that a page can load that code after joining its room. */
+  /** Creates a `Run`, which executes a protocol. It is injected so that its code can be loaded lazily. */
   readonly createRun: CreateRun;
   /** Returns Unix time in ms. Used only for trace timestamps. */
   readonly wallMs: () => number;
@@ -49,15 +49,15 @@ export type RuntimeOptions = {
   readonly onViolation: (from: NodeId, error: Error) => void;
   /** Called when a client `Process` has a notification for its user. */
   readonly onNotify?: (run: RunId, notice: ClientNotification) => void;
-  /** Called with a `Process` output that no other instance on this node consumes. */
+  /**
+   * Called with a process's output, such as a delivered broadcast, if no other process on this node consumes
+   * it.
+   */
   readonly onIndicate?: (run: RunId, instance: InstanceName, output: unknown) => void;
   /** Called when this node holds two conflicting statements from one signer. */
   readonly onEvidence?: (run: RunId, contradiction: EquivocationProof) => void;
   readonly onStep?: StepObserver;
-  /**
-   * If set, each instance records its latest events, within these limits, together with the state that
-   * preceded them.
-   */
+  /** If set, each process's latest inputs are recorded, within these limits, so that they can be replayed. */
   readonly recordInputs?: InputRecordingLimits;
   /** Returns whether another node may request a change of voters or leader. By default any node may. */
   readonly isAdministrator?: (node: NodeId) => boolean;
@@ -76,9 +76,9 @@ export type RuntimeInternals = {
 };
 
 /**
- * Runs protocol processes. The runtime owns their timers, disk areas, links and trace, and applies speed
- * changes, pauses and injected faults. It is independent of protocol and platform: the live node, the
- * simulator and the tests each supply their own ports.
+ * Runs protocol processes on one node, and provides their timers, disk and network. It also applies pauses,
+ * speed changes and injected faults. It does not depend on any protocol or platform, so browser tabs, the
+ * simulator and tests all use it.
  */
 export class Runtime {
   readonly #options: RuntimeOptions;
@@ -141,7 +141,10 @@ export class Runtime {
     return this.#clock.paused;
   }
 
-  /** Starts this node's instances of a run from their state on disk. Calls `ready` once all have started. */
+  /**
+   * Starts this node's processes for a protocol run, from their state on disk. Calls `ready` once all have
+   * started.
+   */
   startRun(spec: RunSpec, ready: () => void = () => undefined): void {
     if (this.#closed) return;
     this.stopRun(spec.run);
@@ -156,12 +159,12 @@ export class Runtime {
     run.start(ready);
   }
 
-  /** Starts additional instances in a run that is in progress. */
+  /** Starts additional protocol processes on this node in a run that is in progress. */
   extendRun(id: RunId, names: readonly InstanceName[]): void {
     this.#runs.get(id)?.extend(names);
   }
 
-  /** Stops this node's instances of a run and keeps their disk areas. */
+  /** Stops this node's processes of a run and keeps their data on disk. */
   stopRun(id: RunId): void {
     const run = this.#runs.get(id);
     if (run === undefined) return;
@@ -171,10 +174,7 @@ export class Runtime {
     if (this.#runs.size === 0) this.#cancelWatchdog?.();
   }
 
-  /**
-   * The internal state that `takeCheckpoint` saves and `restoreRuntime` fills. `hasPendingTrace` is true
-   * while a trace flush is scheduled.
-   */
+  /** The runtime's internal state, exposed so that checkpoints can save and restore it. */
   get internals(): RuntimeInternals {
     const hasPendingTrace = this.#cancelTrace !== null;
     return { context: this.#context, runs: this.#runs, peersUp: this.#peersUp, hasPendingTrace };
@@ -184,14 +184,16 @@ export class Runtime {
     return this.#runs.get(id);
   }
 
-  /** Returns an instance's recorded inputs, or null if recording is off or the instance is not running. */
+  /**
+   * Returns the recorded inputs of the named process, or null if recording is off or the process is not
+   * running.
+   */
   inputs(id: RunId, name: InstanceName): InputRecording | null {
     return this.#runs.get(id)?.instance(name)?.inputs() ?? null;
   }
 
   /**
-   * Submits a local user's request and calls `done` exactly once. Returns the request id, with which
-   * `Run#reattachRequest` can resume waiting after a checkpoint is restored.
+   * Submits a local user's request and calls `done` exactly once with the result. Returns the request's id.
    */
   request(
     id: RunId,
@@ -274,15 +276,15 @@ export class Runtime {
   }
 
   /**
-   * Applies a new speed and pause state, and notifies the servers. The clock is stopped while they adjust
-   * their deadlines, so that no time passes at a speed that they do not know yet.
+   * Applies a new speed and pause state, and notifies the protocol processes. The clock is stopped meanwhile,
+   * so that they can adjust their deadlines before time passes at the new speed.
    */
   #changeSpeed(timeScale: number, paused: boolean): void {
     // Sleep is not detected while the clock is stopped.
     this.#detectSleep();
     this.#clock.setPaused(true);
     this.#clock.setTimeScale(timeScale);
-    for (const run of this.#runs.values()) notifyServerOfClockSpeed(run, { timeScale, paused });
+    for (const run of this.#runs.values()) notifyProtocolOfClockSpeed(run, { timeScale, paused });
     this.#clock.setPaused(paused);
   }
 
@@ -294,8 +296,8 @@ export class Runtime {
   }
 
   /**
-   * Pauses this node as soon as its server meets the condition `until`, such as a new commit, then calls
-   * `reached` once. Passing null cancels the condition. Other nodes keep running until they are paused too.
+   * Pauses this node as soon as it meets the condition `until`, such as a new commit, and then calls
+   * `reached`. Passing null cancels the condition. Other nodes are not paused.
    */
   pauseAt(id: RunId, until: PauseCondition | null, reached: () => void): void {
     this.#runs.get(id)?.watchFor(until, () => {
@@ -310,7 +312,7 @@ export class Runtime {
     this.#recorder.setLimits(limits);
   }
 
-  /** Emits each instance's complete visible state to the trace, for readers that missed earlier events. */
+  /** Writes each process's complete visible state to the trace, for readers that missed earlier events. */
   emitKeyframes(): void {
     for (const [id, run] of this.#runs) {
       for (const [name, instance] of run.instances()) {
@@ -367,9 +369,8 @@ export class Runtime {
   }
 
   /**
-   * Detects that the machine slept and notifies every `Process` before any other event. If the monotonic
-   * clock stopped during the sleep, a leader would keep using a lease that has expired for the other nodes,
-   * so the date is compared as well.
+   * Detects that the machine slept, and notifies every process so that a leader stops trusting its lease. It
+   * checks the date as well as the monotonic clock, because the latter may stop during sleep.
    */
   #detectSleep(): void {
     const { clock } = this.#options.ports;
@@ -417,7 +418,7 @@ export class Runtime {
     this.#cancelTrace = this.#options.ports.clock.schedule(this.#traceEveryMs, () => this.#flushTrace());
   }
 
-  /** Flushes the buffered trace events together with each instance's current state. */
+  /** Sends the buffered trace events together with each process's current state. */
   #flushTrace(): void {
     this.#cancelTrace = null;
     const { onTrace } = this.#options;

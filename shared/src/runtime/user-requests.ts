@@ -19,9 +19,8 @@ export class UserRequests {
   #closed = false;
 
   /**
-   * Assigns a request id and calls `dispatch` to pass the request to the protocol process `target`, which is
-   * undefined if this node runs none that can handle it. Returns the id, or null if the request was rejected
-   * immediately.
+   * Assigns an id to a user's request and calls `dispatch` to pass it to the process `target`. Returns the
+   * id, or null if the request was rejected immediately, for example because there is no `target`.
    */
   submit(
     target: Instance | undefined,

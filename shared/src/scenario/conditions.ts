@@ -1,9 +1,9 @@
 import { type NodeId, type Observation, unreachable } from '../core/index.js';
 import type { Json } from '../store/index.js';
 import {
-  DriverError,
   type ObservableNodeState,
   type ScenarioDriver,
+  ScenarioDriverError,
   type ScenarioRequestAnswer,
 } from './driver.js';
 import { type NodeResolver, NoMatchingNodeError } from './node-resolver.js';
@@ -20,8 +20,8 @@ export type ConditionEvaluationContext = {
 export type ConditionResult = { readonly holds: boolean; readonly found: string };
 
 /**
- * Evaluates a condition against the current cluster. Throws a `DriverError` if the condition is invalid for
- * this cluster.
+ * Evaluates a condition against the current cluster. Throws a `ScenarioDriverError` if the condition is
+ * invalid for this cluster.
  */
 export function evaluateCondition(
   condition: ScenarioCondition,
@@ -99,7 +99,7 @@ function evaluate(condition: ScenarioCondition, context: ConditionEvaluationCont
   }
 }
 
-/** Describes a request's answer for the transcript. */
+/** Formats the answer to a client request as text for a scenario's output. */
 export function describeRequestAnswer(answer: ScenarioRequestAnswer): string {
   if (!answer.ok) return `refused: ${answer.error}`;
   const { result } = answer;
@@ -161,7 +161,7 @@ function fieldOf(observation: Observation, field: string): string | number | boo
   const value = observation.detail[field];
   if (value !== undefined) return value;
   const names = [...fields, ...Object.keys(observation.detail)].join(', ');
-  throw new DriverError(`nodes of this protocol have no ${field}: write ${names}`);
+  throw new ScenarioDriverError(`nodes of this protocol have no ${field}: write ${names}`);
 }
 
 function describeHeld(path: string, held: ReturnType<ObservableNodeState['value']>): string {
@@ -206,7 +206,7 @@ function describeLog({ lastIndex, logEpochs }: Observation, fromIndex: number): 
 function answerTo(request: string, { answers }: ConditionEvaluationContext): ScenarioRequestAnswer | null {
   const answer = answers.get(request);
   if (answer !== undefined) return answer;
-  throw new DriverError(`no request is called ${request}: write as ${request} after one`);
+  throw new ScenarioDriverError(`no request is called ${request}: write as ${request} after one`);
 }
 
 function describeAnswerTo(request: string, answer: ScenarioRequestAnswer | null): string {

@@ -3,8 +3,8 @@ import type { BasicStoreCommand, CommandResult, Json } from '../store/index.js';
 import type { TraceEvent } from '../trace/index.js';
 
 /** Thrown when a scenario step cannot be performed. The message says why and what to do instead. */
-export class DriverError extends Error {
-  override readonly name = 'DriverError';
+export class ScenarioDriverError extends Error {
+  override readonly name = 'ScenarioDriverError';
 }
 
 export type ScenarioClusterSpec = {
@@ -16,7 +16,10 @@ export type ScenarioClusterSpec = {
 
 export type ScenarioLink = { readonly from: NodeId; readonly to: NodeId };
 
-/** A message selector with its nodes resolved to ids. Null matches any node. */
+/**
+ * Selects the messages that a scenario step applies to, by kind and by the ids of the sender and receiver.
+ * Null matches any node.
+ */
 export type MessageFilter = {
   readonly kinds: readonly string[];
   readonly from: readonly NodeId[] | null;
@@ -24,7 +27,7 @@ export type MessageFilter = {
 };
 
 /** The action that a step performs on the cluster, with roles and names resolved to node ids. */
-export type DriverAction =
+export type ScenarioDriverAction =
   | { readonly type: 'crash'; readonly node: NodeId; readonly survivingWrites: number }
   | { readonly type: 'restart'; readonly node: NodeId }
   /** Replaces the set of cut links. */
@@ -78,17 +81,17 @@ export type ScenarioViolation = Violation & { readonly description: string; read
 /**
  * The interface through which a scenario controls its cluster, which is either simulated or made of real
  * tabs. A driver identifies nodes only by id and knows nothing of the scenario language. Its methods reject
- * with a `DriverError` if they cannot perform an action.
+ * with a `ScenarioDriverError` if they cannot perform an action.
  */
 export interface ScenarioDriver {
   /** Time since the cluster was opened, in ms. */
   readonly nowMs: number;
   /** The first invariant violation, after which the cluster stops. */
   readonly violation: ScenarioViolation | null;
-  /** Starts the cluster and resolves to its nodes in numeric order. May be called only once. */
+  /** Starts the cluster and resolves to its node ids, ordered by node number. May be called only once. */
   open(spec: ScenarioClusterSpec): Promise<readonly NodeId[]>;
   /** Performs an action. Resolves to the messages affected by a `deliver`, `copy` or `drop`, oldest first. */
-  act(action: DriverAction): Promise<readonly HeldMessage[]>;
+  act(action: ScenarioDriverAction): Promise<readonly HeldMessage[]>;
   /** Submits a command through a node's client and calls `done` once with the answer. */
   request(node: NodeId, command: BasicStoreCommand, done: (answer: ScenarioRequestAnswer) => void): void;
   /** Submits a value to broadcast or propose, and calls `done` once with the answer. */
@@ -99,8 +102,8 @@ export interface ScenarioDriver {
     done: (answer: ScenarioRequestAnswer) => void,
   ): void;
   /**
-   * Advances time until `untilMs`, a violation, or `done` returns true. `done` is checked after each event.
-   * Resolves to whether it returned true.
+   * Advances time until `done` returns true, an invariant is violated or the time `untilMs` is reached.
+   * Resolves to true only in the first case. `done` is checked after each event.
    */
   run(untilMs: number, done: () => boolean): Promise<boolean>;
   /**

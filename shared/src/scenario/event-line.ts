@@ -2,8 +2,8 @@ import type { MessageDisplayInfo } from '../core/index.js';
 import type { TraceEvent } from '../trace/index.js';
 
 /**
- * The transcript text for a trace event. `to` is set for a sent message, and lines that differ only in `to`
- * are merged.
+ * One line of a scenario's output, describing a trace event. `to` is the receiver if the event is a sent
+ * message, so that sends to several nodes can be merged into one line.
  */
 export type TranscriptEventLine = { readonly text: string; readonly to: string | null };
 
@@ -47,7 +47,10 @@ export function toTranscriptEventLine(
   }
 }
 
-/** Formats a message for the transcript: its kind, answer, epoch and number of entries. */
+/**
+ * Formats a message for a scenario's output: its kind, its yes or no answer if any, its epoch and its number
+ * of entries.
+ */
 export function formatMessage({ kind, epoch, entries, answer }: MessageDisplayInfo): string {
   const parts = [
     kind,
@@ -58,7 +61,7 @@ export function formatMessage({ kind, epoch, entries, answer }: MessageDisplayIn
   return parts.join(', ');
 }
 
-/** Formats a delivery, for example `delivers "hello" (1/1 of n1)`. */
+/** Formats a delivered broadcast for a scenario's output, with its value, its id and its sender. */
 function deliveryText(event: Extract<TraceEvent, { type: 'delivery' }>): string {
   const { origin, originIncarnation, sequence, preview, isRecovered } = event;
   const when = isRecovered ? 'had delivered' : 'delivers';

@@ -1,22 +1,22 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { formatStep } from './format.js';
-import { parseStep } from './parse-step.js';
+import { formatScenarioStep } from './format.js';
+import { parseScenarioStep } from './parse-step.js';
 import {
+  type BasicScenarioStep,
   type ExpectedAnswer,
   type MessageSelector,
   type NodeRef,
   type NodeSelector,
-  roleKeywords,
+  nodeSelectorKeywords,
   type ScenarioCondition,
   type ScenarioStep,
-  type UnwrappedScenarioStep,
 } from './steps.js';
 
 const name = fc.constantFrom('old', 'new-one', 'boss');
 const target: fc.Arbitrary<NodeRef> = fc.oneof(
   fc.record({ kind: fc.constant('node' as const), number: fc.integer({ min: 1, max: 9 }) }),
-  fc.record({ kind: fc.constant('role' as const), role: fc.constantFrom(...roleKeywords) }),
+  fc.record({ kind: fc.constant('role' as const), role: fc.constantFrom(...nodeSelectorKeywords) }),
   fc.record({ kind: fc.constant('name' as const), name }),
 );
 const nodes: fc.Arbitrary<NodeSelector> = fc.record({
@@ -85,7 +85,7 @@ const command = fc.oneof(
   }),
 );
 
-const plainStep: fc.Arbitrary<UnwrappedScenarioStep> = fc.oneof(
+const plainStep: fc.Arbitrary<BasicScenarioStep> = fc.oneof(
   fc.record({
     type: type('cluster'),
     nodes: fc.integer({ min: 1, max: 9 }),
@@ -121,7 +121,7 @@ const step: fc.Arbitrary<ScenarioStep> = fc.oneof(
 test('parses every formatted step back to the same step', () => {
   fc.assert(
     fc.property(step, (built) => {
-      expect(parseStep(formatStep(built))).toEqual(built);
+      expect(parseScenarioStep(formatScenarioStep(built))).toEqual(built);
     }),
     { numRuns: 1_000 },
   );

@@ -9,8 +9,8 @@ import {
   type ScenarioStep,
 } from './steps.js';
 
-/** Formats a step as a scenario command. The inverse of `parseStep`. */
-export function formatStep(step: ScenarioStep): string {
+/** Formats a step as a scenario command. The inverse of `parseScenarioStep`. */
+export function formatScenarioStep(step: ScenarioStep): string {
   switch (step.type) {
     case 'cluster': {
       const options = JSON.stringify(step.options);
@@ -20,18 +20,18 @@ export function formatStep(step: ScenarioStep): string {
     case 'call':
       return `call ${formatNodeSelector(step.node)} as ${step.name}`;
     case 'run': {
-      const condition = step.while === null ? '' : ` while ${formatCondition(step.while)}`;
+      const condition = step.while === null ? '' : ` while ${formatScenarioCondition(step.while)}`;
       return `run ${formatMs(step.forMs)}${condition}`;
     }
     case 'runUntil': {
       const within = step.withinMs === defaultRunUntilTimeoutMs ? '' : ` within ${formatMs(step.withinMs)}`;
-      return `run until ${formatCondition(step.condition)}${within}`;
+      return `run until ${formatScenarioCondition(step.condition)}${within}`;
     }
     case 'settle':
     case 'heal':
       return step.type;
     case 'expect':
-      return `expect ${formatCondition(step.condition)}`;
+      return `expect ${formatScenarioCondition(step.condition)}`;
     case 'crash': {
       const { survivingWrites: kept } = step;
       const keeping = kept === 0 ? '' : ` keeping ${kept} ${kept === 1 ? 'write' : 'writes'}`;
@@ -61,7 +61,7 @@ export function formatStep(step: ScenarioStep): string {
       return `fail write at ${formatNodeSelector(step.nodes)}`;
     case 'request': {
       const name = step.name === null ? '' : ` as ${step.name}`;
-      return `${formatCommand(step.command)} at ${formatNodeSelector(step.at)}${name}`;
+      return `${formatStoreCommand(step.command)} at ${formatNodeSelector(step.at)}${name}`;
     }
     case 'broadcast':
     case 'propose': {
@@ -69,7 +69,7 @@ export function formatStep(step: ScenarioStep): string {
       return `${formatBroadcastOrPropose(step.type, step.value)} at ${formatNodeSelector(step.at)}${name}`;
     }
     case 'quietly':
-      return `quietly ${formatStep(step.step)}`;
+      return `quietly ${formatScenarioStep(step.step)}`;
     case 'show':
       return `show ${step.kinds.length === 0 ? 'nothing' : step.kinds.join(' ')}`;
     default:
@@ -78,7 +78,7 @@ export function formatStep(step: ScenarioStep): string {
 }
 
 /** Formats a store command in scenario syntax. */
-export function formatCommand(command: BasicStoreCommand): string {
+export function formatStoreCommand(command: BasicStoreCommand): string {
   switch (command.op) {
     case 'put':
       return `put ${command.path} ${JSON.stringify(command.value)}${formatIfVersion(command)}`;
@@ -118,12 +118,12 @@ export function formatMessageSelector({ kinds, from, to }: MessageSelector): str
   return words.join(' ');
 }
 
-export function formatCondition(condition: ScenarioCondition): string {
+export function formatScenarioCondition(condition: ScenarioCondition): string {
   const at = (nodes: NodeSelector | null): string =>
     nodes === null ? '' : ` at ${formatNodeSelector(nodes)}`;
   switch (condition.type) {
     case 'not':
-      return `not ${formatCondition(condition.condition)}`;
+      return `not ${formatScenarioCondition(condition.condition)}`;
     case 'leads':
       return condition.among === null ? 'leader' : `leader among ${formatNodeSelector(condition.among)}`;
     case 'is':

@@ -1,26 +1,26 @@
 export {
   type ChosenValue,
-  type DriverAction,
-  DriverError,
   type HeldMessage,
   type MessageFilter,
   type ObservableNodeState,
   type ScenarioClusterSpec,
   type ScenarioDriver,
+  type ScenarioDriverAction,
+  ScenarioDriverError,
   type ScenarioLink,
   type ScenarioRequestAnswer,
   type ScenarioViolation,
   type TimedTraceEvent,
 } from './driver.js';
-export { formatStep } from './format.js';
-export { parseStep } from './parse-step.js';
-export { runScenario, type ScenarioResult, ScenarioRunner, type StepResult } from './runner.js';
+export { formatScenarioStep } from './format.js';
+export { parseScenarioStep } from './parse-step.js';
+export { runScenario, type ScenarioResult, ScenarioRunner, type ScenarioStepResult } from './runner.js';
 export {
   describeTranscriptDifference,
-  formatScript,
-  parseScript,
-  rewriteScript,
-  type ScriptStep,
+  formatScenarioFile,
+  parseScenarioFile,
+  type ScenarioFileStep,
+  updateExpectedOutput,
 } from './script.js';
 export * from './steps.js';
 export { ScenarioError } from './tokenizer.js';

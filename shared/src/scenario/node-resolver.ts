@@ -1,10 +1,15 @@
 import { type NodeId, unreachable } from '../core/index.js';
-import { DriverError, type MessageFilter, type ObservableNodeState, type ScenarioDriver } from './driver.js';
+import {
+  type MessageFilter,
+  type ObservableNodeState,
+  type ScenarioDriver,
+  ScenarioDriverError,
+} from './driver.js';
 import { formatNodeSelector } from './format.js';
-import type { MessageSelector, NodeRef, NodeSelector, RoleKeyword } from './steps.js';
+import type { MessageSelector, NodeRef, NodeSelector, NodeSelectorKeyword } from './steps.js';
 
 /** Thrown when a valid node selector, such as `leader`, currently matches no node. */
-export class NoMatchingNodeError extends DriverError {}
+export class NoMatchingNodeError extends ScenarioDriverError {}
 
 /** Resolves the node numbers, roles and names in a scenario step to node ids, at the time the step runs. */
 export class NodeResolver {
@@ -28,8 +33,8 @@ export class NodeResolver {
   }
 
   /**
-   * Returns the selected nodes in numeric order, without duplicates. Throws a `DriverError` if a selector
-   * currently matches no node.
+   * Returns the selected nodes in numeric order, without duplicates. Throws a `ScenarioDriverError` if a
+   * selector currently matches no node.
    */
   resolve({ of, but }: NodeSelector): readonly NodeId[] {
     const chosen = new Set(of.flatMap((target) => this.#resolveTarget(target)));
@@ -43,12 +48,14 @@ export class NodeResolver {
   resolveOne(nodes: NodeSelector): NodeId {
     const [id, ...others] = this.resolve(nodes);
     if (id !== undefined && others.length === 0) return id;
-    throw new DriverError(`${formatNodeSelector(nodes)} is ${[id, ...others].join(', ')}: name one of them`);
+    throw new ScenarioDriverError(
+      `${formatNodeSelector(nodes)} is ${[id, ...others].join(', ')}: name one of them`,
+    );
   }
 
   /**
-   * Returns the given nodes, or all running nodes. Throws if there are none, because any condition would hold
-   * vacuously.
+   * Returns the selected nodes, or all running nodes if `nodes` is null. Throws if there are none, because a
+   * check on no nodes would always pass.
    */
   resolveOrUp(nodes: NodeSelector | null): readonly NodeId[] {
     if (nodes !== null) return this.resolve(nodes);
@@ -78,12 +85,16 @@ export class NodeResolver {
       case 'node': {
         const id = this.ids[target.number - 1];
         if (id !== undefined) return [id];
-        throw new DriverError(`there is no node ${target.number}: the cluster has ${this.ids.length}`);
+        throw new ScenarioDriverError(
+          `there is no node ${target.number}: the cluster has ${this.ids.length}`,
+        );
       }
       case 'name': {
         const id = this.#names.get(target.name);
         if (id !== undefined) return [id];
-        throw new DriverError(`no node is called ${target.name}: write call leader as ${target.name} first`);
+        throw new ScenarioDriverError(
+          `no node is called ${target.name}: write call leader as ${target.name} first`,
+        );
       }
       case 'role':
         return this.#resolveRole(target.role);
@@ -92,7 +103,7 @@ export class NodeResolver {
     }
   }
 
-  #resolveRole(role: RoleKeyword): readonly NodeId[] {
+  #resolveRole(role: NodeSelectorKeyword): readonly NodeId[] {
     const isUp = (id: NodeId): boolean => this.#driver.inspect(id).up;
     switch (role) {
       case 'all':

@@ -7,7 +7,7 @@ import {
   maxStepDurationMs,
   type NodeRef,
   type NodeSelector,
-  roleKeywords,
+  nodeSelectorKeywords,
   type ScenarioCondition,
 } from './steps.js';
 import type { ScenarioToken, TokenReader } from './tokenizer.js';
@@ -42,8 +42,8 @@ const keywords = [
   'while',
   'within',
 ];
-const reservedNames: ReadonlySet<string> = new Set([...roleKeywords, ...keywords]);
-const nodesHelp = `write nodes: numbers from 1 to ${maxScenarioNodes}, ${roleKeywords.join(', ')}, or names given by call`;
+const reservedNames: ReadonlySet<string> = new Set([...nodeSelectorKeywords, ...keywords]);
+const nodesHelp = `write nodes: numbers from 1 to ${maxScenarioNodes}, ${nodeSelectorKeywords.join(', ')}, or names given by call`;
 
 /** Parses a name for a node or a request. */
 export function parseNameToken(words: TokenReader): string {
@@ -102,7 +102,7 @@ export function parsePathOrRootToken(words: TokenReader): string {
 function readTarget(text: string): NodeRef | null {
   const [, digit] = /^n?([1-9])$/.exec(text) ?? [];
   if (digit !== undefined) return { kind: 'node', number: Number(digit) };
-  const role = roleKeywords.find((word) => word === text);
+  const role = nodeSelectorKeywords.find((word) => word === text);
   if (role !== undefined) return { kind: 'role', role };
   return nameShape.test(text) && !reservedNames.has(text) ? { kind: 'name', name: text } : null;
 }

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { parseStep } from './parse-step.js';
+import { parseScenarioStep } from './parse-step.js';
 import { excludeNodes, selectMessages, selectNodes } from './steps.js';
 import { ScenarioError } from './tokenizer.js';
 
 function errorOf(source: string): ScenarioError {
   try {
-    parseStep(source, 7);
+    parseScenarioStep(source, 7);
   } catch (error) {
     if (error instanceof ScenarioError) return error;
     throw error;
@@ -13,16 +13,16 @@ function errorOf(source: string): ScenarioError {
   throw new Error(`${source} was parsed without an error`);
 }
 
-describe('parseStep', () => {
+describe('parseScenarioStep', () => {
   test('parses a `cluster` command with an optional seed and options', () => {
-    expect(parseStep('cluster 3 raft')).toEqual({
+    expect(parseScenarioStep('cluster 3 raft')).toEqual({
       type: 'cluster',
       nodes: 3,
       protocol: 'raft',
       seed: 1,
       options: {},
     });
-    expect(parseStep('cluster 5 raft seed 9 {"preVote": false}')).toMatchObject({
+    expect(parseScenarioStep('cluster 5 raft seed 9 {"preVote": false}')).toMatchObject({
       seed: 9,
       options: { preVote: false },
     });
@@ -30,15 +30,15 @@ describe('parseStep', () => {
 
   test('selects nodes by number, role, name and exclusion', () => {
     const crashed = (nodes: unknown) => ({ type: 'crash', nodes, survivingWrites: 0 });
-    expect(parseStep('crash 1 n2')).toEqual(crashed(selectNodes(1, 2)));
-    expect(parseStep('crash leader')).toEqual(crashed(selectNodes('leader')));
-    expect(parseStep('crash all but old 3')).toEqual(
+    expect(parseScenarioStep('crash 1 n2')).toEqual(crashed(selectNodes(1, 2)));
+    expect(parseScenarioStep('crash leader')).toEqual(crashed(selectNodes('leader')));
+    expect(parseScenarioStep('crash all but old 3')).toEqual(
       crashed(excludeNodes(selectNodes('all'), selectNodes('old', 3))),
     );
   });
 
   test('reads a JSON value that contains spaces, quotes and brackets as one token', () => {
-    expect(parseStep('put /x {"a": ["b ]}\\"", {}]} at 2 as write')).toEqual({
+    expect(parseScenarioStep('put /x {"a": ["b ]}\\"", {}]} at 2 as write')).toEqual({
       type: 'request',
       command: { op: 'put', path: '/x', value: { a: ['b ]}"', {}] } },
       at: selectNodes(2),
@@ -47,18 +47,18 @@ describe('parseStep', () => {
   });
 
   test('ignores a trailing comment', () => {
-    expect(parseStep('heal   # the janitor found the plug')).toEqual({ type: 'heal' });
+    expect(parseScenarioStep('heal   # the janitor found the plug')).toEqual({ type: 'heal' });
   });
 
   test('parses durations in ms and seconds', () => {
-    expect(parseStep('run 200ms')).toEqual({ type: 'run', forMs: 200, while: null });
-    expect(parseStep('run 1.5s')).toMatchObject({ forMs: 1_500 });
-    expect(parseStep('run until leader within 3s')).toMatchObject({ withinMs: 3_000 });
+    expect(parseScenarioStep('run 200ms')).toEqual({ type: 'run', forMs: 200, while: null });
+    expect(parseScenarioStep('run 1.5s')).toMatchObject({ forMs: 1_500 });
+    expect(parseScenarioStep('run until leader within 3s')).toMatchObject({ withinMs: 3_000 });
   });
 
   test('selects messages by kind, sender and receiver', () => {
-    expect(parseStep('hold messages')).toEqual({ type: 'hold', messages: selectMessages() });
-    expect(parseStep('deliver first AppendEntries RequestVote from leader to 2 3')).toEqual({
+    expect(parseScenarioStep('hold messages')).toEqual({ type: 'hold', messages: selectMessages() });
+    expect(parseScenarioStep('deliver first AppendEntries RequestVote from leader to 2 3')).toEqual({
       type: 'deliver',
       first: true,
       messages: selectMessages(['AppendEntries', 'RequestVote'], {
@@ -90,7 +90,7 @@ describe('parseStep', () => {
     ['write answered null', { type: 'answered', request: 'write', expected: { kind: 'value', value: null } }],
     ['write refused', { type: 'refused', request: 'write' }],
   ])('parses the condition: %s', (condition, parsed) => {
-    expect(parseStep(`expect ${condition}`)).toEqual({ type: 'expect', condition: parsed });
+    expect(parseScenarioStep(`expect ${condition}`)).toEqual({ type: 'expect', condition: parsed });
   });
 });
 

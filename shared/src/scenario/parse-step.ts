@@ -12,15 +12,15 @@ import {
   parseScenarioCondition,
 } from './parse-parts.js';
 import {
+  type BasicScenarioStep,
   defaultRunUntilTimeoutMs,
   maxScenarioNodes,
   type NodeSelector,
   type ScenarioStep,
-  type UnwrappedScenarioStep,
 } from './steps.js';
 import { TokenReader } from './tokenizer.js';
 
-type Reader = (words: TokenReader) => UnwrappedScenarioStep;
+type Reader = (words: TokenReader) => BasicScenarioStep;
 
 /** The parser for each command, by its first word. */
 const readers: ReadonlyMap<string, Reader> = new Map<string, Reader>([
@@ -58,7 +58,7 @@ const readers: ReadonlyMap<string, Reader> = new Map<string, Reader>([
 ]);
 
 /** Parses one scenario command. Throws a `ScenarioError` that says what to write instead. */
-export function parseStep(source: string, line = 1): ScenarioStep {
+export function parseScenarioStep(source: string, line = 1): ScenarioStep {
   const words = new TokenReader(source, line);
   const isQuiet = words.takeIf('quietly');
   const command = words.take('a command');
@@ -72,7 +72,7 @@ export function parseStep(source: string, line = 1): ScenarioStep {
   return isQuiet ? { type: 'quietly', step } : step;
 }
 
-function takeCluster(words: TokenReader): UnwrappedScenarioStep {
+function takeCluster(words: TokenReader): BasicScenarioStep {
   const nodes = parseIntegerToken(words, 'the number of nodes', 1, maxScenarioNodes);
   const { text: protocol } = words.take('a protocol such as raft');
   const seed = words.takeIf('seed') ? parseIntegerToken(words, 'a seed', 0, 0xffffffff) : 1;
@@ -85,13 +85,13 @@ function takeCluster(words: TokenReader): UnwrappedScenarioStep {
   };
 }
 
-function takeCall(words: TokenReader): UnwrappedScenarioStep {
+function takeCall(words: TokenReader): BasicScenarioStep {
   const node = parseNodeSelector(words);
   words.takeWord('as');
   return { type: 'call', node, name: parseNameToken(words) };
 }
 
-function takeRun(words: TokenReader): UnwrappedScenarioStep {
+function takeRun(words: TokenReader): BasicScenarioStep {
   if (words.takeIf('until')) {
     const condition = parseScenarioCondition(words);
     return {
@@ -104,7 +104,7 @@ function takeRun(words: TokenReader): UnwrappedScenarioStep {
   return { type: 'run', forMs, while: words.takeIf('while') ? parseScenarioCondition(words) : null };
 }
 
-function takeCrash(words: TokenReader): UnwrappedScenarioStep {
+function takeCrash(words: TokenReader): BasicScenarioStep {
   const nodes = parseNodeSelector(words);
   let survivingWrites = 0;
   if (words.takeIf('keeping')) {
@@ -114,13 +114,13 @@ function takeCrash(words: TokenReader): UnwrappedScenarioStep {
   return { type: 'crash', nodes, survivingWrites };
 }
 
-function takeCut(words: TokenReader): UnwrappedScenarioStep {
+function takeCut(words: TokenReader): BasicScenarioStep {
   const from = parseNodeSelector(words);
   const bothWays = words.takeWord('->', '<->') === '<->';
   return { type: 'cut', from, to: parseNodeSelector(words), bothWays };
 }
 
-function takePartition(words: TokenReader): UnwrappedScenarioStep {
+function takePartition(words: TokenReader): BasicScenarioStep {
   const sides: [NodeSelector, ...NodeSelector[]] = [parseNodeSelector(words)];
   while (words.takeIf('|')) sides.push(parseNodeSelector(words));
   return { type: 'partition', sides };
@@ -130,13 +130,13 @@ function takeHandling(type: 'deliver' | 'copy' | 'drop'): Reader {
   return (words) => ({ type, first: words.takeIf('first'), messages: parseMessageSelector(words) });
 }
 
-function takeFire(words: TokenReader): UnwrappedScenarioStep {
+function takeFire(words: TokenReader): BasicScenarioStep {
   const { text: timer } = words.take('a timer such as election');
   words.takeWord('at');
   return { type: 'fire', timer, nodes: parseNodeSelector(words) };
 }
 
-function takeSlow(words: TokenReader): UnwrappedScenarioStep {
+function takeSlow(words: TokenReader): BasicScenarioStep {
   const isDisk = words.takeWord('disk', 'clock') === 'disk';
   words.takeWord('at');
   const nodes = parseNodeSelector(words);
@@ -147,7 +147,7 @@ function takeSlow(words: TokenReader): UnwrappedScenarioStep {
   return { type: 'slowClock', nodes, percent };
 }
 
-function takeFailWrite(words: TokenReader): UnwrappedScenarioStep {
+function takeFailWrite(words: TokenReader): BasicScenarioStep {
   words.takeWord('write');
   words.takeWord('at');
   return { type: 'failWrite', nodes: parseNodeSelector(words) };

@@ -5,16 +5,21 @@ import {
   describeRequestAnswer,
   evaluateCondition,
 } from './conditions.js';
-import { DriverError, type ScenarioDriver, type ScenarioLink, type ScenarioRequestAnswer } from './driver.js';
+import {
+  type ScenarioDriver,
+  ScenarioDriverError,
+  type ScenarioLink,
+  type ScenarioRequestAnswer,
+} from './driver.js';
 import { formatMessage, toTranscriptEventLine } from './event-line.js';
-import { formatBroadcastOrPropose, formatCommand, formatCondition } from './format.js';
+import { formatBroadcastOrPropose, formatScenarioCondition, formatStoreCommand } from './format.js';
 import { NodeResolver } from './node-resolver.js';
 import {
+  type BasicScenarioStep,
   type NodeSelector,
   type ScenarioCondition,
   type ScenarioStep,
-  type UnwrappedScenarioStep,
-  unwrapStep,
+  stripQuietlyModifier,
 } from './steps.js';
 import { StepTranscript } from './transcript.js';
 
@@ -54,7 +59,7 @@ export async function runScenario(
 type PendingLine = { readonly atMs: number; readonly node: NodeId; readonly text: string };
 
 /** A step's transcript, and the reason why it failed or null. */
-export type StepResult = { readonly lines: readonly string[]; readonly why: string | null };
+export type ScenarioStepResult = { readonly lines: readonly string[]; readonly why: string | null };
 
 /** Runs a scenario one step at a time, so that a lesson can wait between steps. */
 export class ScenarioRunner {
@@ -67,9 +72,8 @@ export class ScenarioRunner {
   #kindsShown: ReadonlySet<string> = new Set();
   #lostToCuts = 0;
   /**
-   * Answers to requests that have not yet been added to the transcript. They are held back so that they
-   * appear after the node events that caused them, which have the same timestamp but are traced slightly
-   * later.
+   * Answers to client requests that are waiting to be added to the scenario's output. They are held back so
+   * that they appear after the events that caused them.
    */
   #pendingAnswers: PendingLine[] = [];
   #transcript = new StepTranscript();
@@ -79,8 +83,8 @@ export class ScenarioRunner {
   }
 
   /** Runs a step, whose zero-based number is `at`. Nothing more happens after an invariant is violated. */
-  async runStep(given: ScenarioStep, at: number): Promise<StepResult> {
-    const step = unwrapStep(given);
+  async runStep(given: ScenarioStep, at: number): Promise<ScenarioStepResult> {
+    const step = stripQuietlyModifier(given);
     this.#transcript = new StepTranscript();
     let why: string | null = null;
     try {
@@ -89,7 +93,7 @@ export class ScenarioRunner {
       // Events that the step triggers at this same instant belong to its transcript.
       if (this.#resolver !== null) await this.#driver.run(this.#driver.nowMs, () => false);
     } catch (error) {
-      if (!(error instanceof DriverError)) throw error;
+      if (!(error instanceof ScenarioDriverError)) throw error;
       why = error.message;
     }
     this.#recordEvents();
@@ -101,8 +105,8 @@ export class ScenarioRunner {
   }
 
   /**
-   * Returns a failure if a step named a message kind that was never sent, because a fault that affects
-   * nothing tests nothing.
+   * Returns a failure if the scenario mentions a message kind that was never sent. This catches steps, such
+   * as dropping those messages, that had no effect.
    */
   checkUnusedKinds(): ScenarioResult['failure'] {
     const kinds = this.#driver.kindsSent();
@@ -120,17 +124,17 @@ export class ScenarioRunner {
 
   #requireCluster(): NodeResolver {
     if (this.#resolver === null)
-      throw new DriverError('there is no cluster yet: begin with a line such as cluster 3 raft');
+      throw new ScenarioDriverError('there is no cluster yet: begin with a line such as cluster 3 raft');
     return this.#resolver;
   }
 
   /** Executes a step. Resolves to the reason if it failed, or null. */
-  async #executeStep(step: UnwrappedScenarioStep): Promise<string | null> {
+  async #executeStep(step: BasicScenarioStep): Promise<string | null> {
     if (step.type !== 'cluster') this.#requireCluster();
     switch (step.type) {
       case 'cluster': {
         if (this.#resolver !== null)
-          throw new DriverError('there is a cluster already: one for each scenario');
+          throw new ScenarioDriverError('there is a cluster already: one for each scenario');
         this.#resolver = new NodeResolver(await this.#driver.open(step), this.#driver);
         return null;
       }
@@ -150,12 +154,14 @@ export class ScenarioRunner {
           : `messages or writes were still pending after ${maxSettleMs}ms: hold some, or run for a fixed time instead`;
       case 'expect': {
         const { holds, found } = evaluateCondition(step.condition, this.#conditionContext);
-        return holds ? null : `expected ${formatCondition(step.condition)}, but ${found}`;
+        return holds ? null : `expected ${formatScenarioCondition(step.condition)}, but ${found}`;
       }
       case 'request': {
         const { command, at, name } = step;
         const node = this.#requireCluster().resolveOne(at);
-        this.#submit(node, name, formatCommand(command), (done) => this.#driver.request(node, command, done));
+        this.#submit(node, name, formatStoreCommand(command), (done) =>
+          this.#driver.request(node, command, done),
+        );
         return null;
       }
       case 'broadcast':
@@ -221,7 +227,7 @@ export class ScenarioRunner {
     type,
     first,
     messages,
-  }: Extract<UnwrappedScenarioStep, { type: 'deliver' | 'copy' | 'drop' }>): Promise<void> {
+  }: Extract<BasicScenarioStep, { type: 'deliver' | 'copy' | 'drop' }>): Promise<void> {
     const filter = this.#requireCluster().filter(messages);
     const done = { deliver: 'delivered', copy: 'copied', drop: 'dropped' }[type];
     for (const { from, to, info } of await this.#driver.act({ type, first, filter })) {
@@ -244,7 +250,7 @@ export class ScenarioRunner {
     const ended = await this.#advance(untilMs, () => !watch().holds);
     const { holds, found } = watch();
     if (!ended && holds) return null;
-    return `expected ${formatCondition(condition)} throughout, but at ${Math.round(this.#driver.nowMs)}ms ${found}`;
+    return `expected ${formatScenarioCondition(condition)} throughout, but at ${Math.round(this.#driver.nowMs)}ms ${found}`;
   }
 
   async #runUntil(condition: ScenarioCondition, withinMs: number): Promise<string | null> {
@@ -254,7 +260,9 @@ export class ScenarioRunner {
       () => evaluateCondition(condition, this.#conditionContext).holds,
     );
     const { holds, found } = evaluateCondition(condition, this.#conditionContext);
-    return came || holds ? null : `waited ${withinMs}ms for ${formatCondition(condition)}, but ${found}`;
+    return came || holds
+      ? null
+      : `waited ${withinMs}ms for ${formatScenarioCondition(condition)}, but ${found}`;
   }
 
   /** Advances time and records events as they occur, so that a long run does not buffer them all. */
@@ -272,7 +280,7 @@ export class ScenarioRunner {
     ask: (done: (answer: ScenarioRequestAnswer) => void) => void,
   ): void {
     if (name !== null && this.#answers.has(name)) {
-      throw new DriverError(`a request is called ${name} already: choose another name`);
+      throw new ScenarioDriverError(`a request is called ${name} already: choose another name`);
     }
     if (name !== null) this.#answers.set(name, null);
     ask((answer) => {
@@ -293,7 +301,7 @@ export class ScenarioRunner {
     const rest = resolver.ids.filter((id) => !given.some((side) => side.includes(id)));
     const sides = rest.length === 0 ? given : [...given, rest];
     const twice = resolver.ids.find((id) => sides.filter((side) => side.includes(id)).length > 1);
-    if (twice !== undefined) throw new DriverError(`${twice} is on two sides: name it once`);
+    if (twice !== undefined) throw new ScenarioDriverError(`${twice} is on two sides: name it once`);
     resolver.setPartition(sides);
     const links = sides.flatMap((side) =>
       pairs(
@@ -316,7 +324,7 @@ export class ScenarioRunner {
     this.#lostToCuts = 0;
   }
 
-  #noteKinds(step: UnwrappedScenarioStep, at: number): void {
+  #noteKinds(step: BasicScenarioStep, at: number): void {
     const kinds = step.type === 'show' ? step.kinds : 'messages' in step ? step.messages.kinds : [];
     for (const kind of kinds) if (!this.#kindsNamed.has(kind)) this.#kindsNamed.set(kind, at);
   }
@@ -346,7 +354,7 @@ export class ScenarioRunner {
 
 /** The steps that change the cluster and have no result to check. */
 type ActionStep = Exclude<
-  UnwrappedScenarioStep,
+  BasicScenarioStep,
   {
     type:
       | 'cluster'

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import {
   describeTranscriptDifference,
-  formatScript,
-  maxScriptLines,
-  parseScript,
-  rewriteScript,
+  formatScenarioFile,
+  maxScenarioFileLines,
+  parseScenarioFile,
+  updateExpectedOutput,
 } from './script.js';
 import { selectNodes } from './steps.js';
 import { ScenarioError } from './tokenizer.js';
@@ -26,7 +26,7 @@ const result = {
 
 describe('scenario files', () => {
   test('parses each command together with the expected output written below it', () => {
-    expect(parseScript(source)).toEqual([
+    expect(parseScenarioFile(source)).toEqual([
       expect.objectContaining({ line: 2, expected: ['0ms n1 n2 n3: is follower, epoch 0'] }),
       expect.objectContaining({
         line: 5,
@@ -37,8 +37,8 @@ describe('scenario files', () => {
     ]);
   });
 
-  test('rewrites transcripts and preserves comments, blank lines and commands', () => {
-    expect(rewriteScript(source, result)).toBe(`# A story.
+  test('replaces the expected output and preserves comments, blank lines and commands', () => {
+    expect(updateExpectedOutput(source, result)).toBe(`# A story.
 cluster 3 raft
 | 0ms n1 n2 n3: is follower, epoch 0
 
@@ -50,10 +50,10 @@ heal
 `);
   });
 
-  test("reports no difference from a run after the file has been rewritten with that run's output", () => {
-    const rewritten = rewriteScript(source, result);
-    expect(rewriteScript(rewritten, result)).toBe(rewritten);
-    expect(describeTranscriptDifference(parseScript(rewritten), result)).toBeNull();
+  test('a file that was updated with a run’s output matches that run', () => {
+    const rewritten = updateExpectedOutput(source, result);
+    expect(updateExpectedOutput(rewritten, result)).toBe(rewritten);
+    expect(describeTranscriptDifference(parseScenarioFile(rewritten), result)).toBeNull();
   });
 
   test('formats steps as a file that parses back to them', () => {
@@ -61,8 +61,8 @@ heal
       { type: 'cluster', nodes: 3, protocol: 'raft', seed: 1, options: {} },
       { type: 'crash', nodes: selectNodes('leader'), survivingWrites: 0 },
     ] as const;
-    expect(formatScript(steps)).toBe('cluster 3 raft\ncrash leader\n');
-    expect(parseScript(formatScript(steps)).map(({ step }) => step)).toEqual(steps);
+    expect(formatScenarioFile(steps)).toBe('cluster 3 raft\ncrash leader\n');
+    expect(parseScenarioFile(formatScenarioFile(steps)).map(({ step }) => step)).toEqual(steps);
   });
 
   test.each([
@@ -70,11 +70,11 @@ heal
     ['an unknown command', 'cluster 3 raft\n\nexplode', 3, 'there is no command explode'],
     ['a first command other than cluster', '# Hm.\nheal', 2, 'begin with a cluster'],
     ['no commands', '', 1, 'begin with a cluster'],
-    ['too many lines', '\n'.repeat(maxScriptLines), maxScriptLines + 1, 'split it into two'],
+    ['too many lines', '\n'.repeat(maxScenarioFileLines), maxScenarioFileLines + 1, 'split it into two'],
   ])('rejects a file with %s and reports the line', (_what, text, line, why) => {
     let error: unknown;
     try {
-      parseScript(text);
+      parseScenarioFile(text);
     } catch (thrown) {
       error = thrown;
     }
@@ -85,7 +85,7 @@ heal
 
 describe('describeTranscriptDifference', () => {
   test('lists missing, unexpected and unchanged output lines below the command that they belong to', () => {
-    const script = parseScript('cluster 3 raft\n| one\n| two\n| three');
+    const script = parseScenarioFile('cluster 3 raft\n| one\n| two\n| three');
     const transcripts = [['one', 'zwei', 'three']];
     expect(describeTranscriptDifference(script, { transcripts, failure: null })).toBe(
       'line 1: cluster 3 raft\n  | one\n- | two\n+ | zwei\n  | three',
@@ -93,14 +93,14 @@ describe('describeTranscriptDifference', () => {
   });
 
   test('reports output that the file does not expect, and expected output that the run did not produce', () => {
-    const script = parseScript('cluster 3 raft\nheal\n| gone');
+    const script = parseScenarioFile('cluster 3 raft\nheal\n| gone');
     expect(describeTranscriptDifference(script, { transcripts: [['new'], []], failure: null })).toBe(
       'line 1: cluster 3 raft\n+ | new\nline 2: heal\n- | gone',
     );
   });
 
   test('ends with the failure reason and omits steps that did not run', () => {
-    const script = parseScript('cluster 3 raft\nexpect leader\nheal\n| not there yet');
+    const script = parseScenarioFile('cluster 3 raft\nexpect leader\nheal\n| not there yet');
     const failure = { step: 1, why: 'expected leader, but no node leads' };
     expect(describeTranscriptDifference(script, { transcripts: [[], []], failure })).toBe(
       'line 2: expect leader\n  failed: expected leader, but no node leads',

@@ -1,28 +1,28 @@
-import { formatStep } from './format.js';
-import { parseStep } from './parse-step.js';
+import { formatScenarioStep } from './format.js';
+import { parseScenarioStep } from './parse-step.js';
 import type { ScenarioResult } from './runner.js';
-import { type ScenarioStep, unwrapStep } from './steps.js';
+import { type ScenarioStep, stripQuietlyModifier } from './steps.js';
 import { ScenarioError, tokenizeCommand } from './tokenizer.js';
 
 /** A command in a scenario file, with the expected transcript written below it. */
-export type ScriptStep = {
+export type ScenarioFileStep = {
   readonly line: number;
   readonly step: ScenarioStep;
   readonly expected: readonly string[];
 };
 
 /** Maximum number of lines in a scenario file. */
-export const maxScriptLines = 2_000;
+export const maxScenarioFileLines = 2_000;
 const mark = '|';
 
 /** Parses a scenario file. Throws a `ScenarioError` if it is invalid. */
-export function parseScript(source: string): readonly ScriptStep[] {
+export function parseScenarioFile(source: string): readonly ScenarioFileStep[] {
   const lines = source.split('\n');
-  if (lines.length > maxScriptLines) {
+  if (lines.length > maxScenarioFileLines) {
     throw new ScenarioError(
-      maxScriptLines + 1,
+      maxScenarioFileLines + 1,
       1,
-      `a scenario has at most ${maxScriptLines} lines: split it into two`,
+      `a scenario has at most ${maxScenarioFileLines} lines: split it into two`,
     );
   }
   const steps: { line: number; step: ScenarioStep; expected: string[] }[] = [];
@@ -39,10 +39,10 @@ export function parseScript(source: string): readonly ScriptStep[] {
       }
       last.expected.push(text.slice(mark.length).trim());
     } else if (tokenizeCommand(text, line).length > 0) {
-      steps.push({ line, step: parseStep(text, line), expected: [] });
+      steps.push({ line, step: parseScenarioStep(text, line), expected: [] });
     }
   }
-  if (steps[0] === undefined || unwrapStep(steps[0].step).type !== 'cluster') {
+  if (steps[0] === undefined || stripQuietlyModifier(steps[0].step).type !== 'cluster') {
     throw new ScenarioError(steps[0]?.line ?? 1, 1, 'begin with a cluster: a line such as cluster 3 raft');
   }
   return steps;
@@ -52,8 +52,8 @@ export function parseScript(source: string): readonly ScriptStep[] {
  * Returns the text of a scenario file with the expected output below each command replaced by this run's
  * output. Everything else is unchanged.
  */
-export function rewriteScript(source: string, { transcripts }: ScenarioResult): string {
-  const linesOf = new Map(parseScript(source).map(({ line }, at) => [line, transcripts[at] ?? []]));
+export function updateExpectedOutput(source: string, { transcripts }: ScenarioResult): string {
+  const linesOf = new Map(parseScenarioFile(source).map(({ line }, at) => [line, transcripts[at] ?? []]));
   const lines = source.split('\n').flatMap((text, at) => {
     if (text.startsWith(mark)) return [];
     return [text, ...(linesOf.get(at + 1) ?? []).map((line) => `${mark} ${line}`)];
@@ -61,27 +61,27 @@ export function rewriteScript(source: string, { transcripts }: ScenarioResult): 
   return lines.join('\n');
 }
 
-/** Formats steps built in TypeScript as a scenario file without transcripts. */
-export function formatScript(steps: readonly ScenarioStep[]): string {
-  return steps.map((step) => `${formatStep(step)}\n`).join('');
+/** Formats scenario steps as the text of a scenario file, without any expected output. */
+export function formatScenarioFile(steps: readonly ScenarioStep[]): string {
+  return steps.map((step) => `${formatScenarioStep(step)}\n`).join('');
 }
 
 /**
- * Describes how a run differs from the file's transcripts, and why it failed. Returns null if it passed and
- * matches.
+ * Describes how a run's output differs from the output that the scenario file expects, and why the run
+ * failed. Returns null if it passed and matches.
  */
 export function describeTranscriptDifference(
-  script: readonly ScriptStep[],
+  script: readonly ScenarioFileStep[],
   { transcripts, failure }: ScenarioResult,
 ): string | null {
   const parts = script.slice(0, transcripts.length).flatMap(({ line, step, expected }, at) => {
     const actual = transcripts[at] ?? [];
     if (actual.join('\n') === expected.join('\n')) return [];
-    return [`line ${line}: ${formatStep(step)}`, ...compareLines(expected, actual)];
+    return [`line ${line}: ${formatScenarioStep(step)}`, ...compareLines(expected, actual)];
   });
   const failed = failure === null ? undefined : script[failure.step];
   if (failed !== undefined && failure !== null) {
-    parts.push(`line ${failed.line}: ${formatStep(failed.step)}`, `  failed: ${failure.why}`);
+    parts.push(`line ${failed.line}: ${formatScenarioStep(failed.step)}`, `  failed: ${failure.why}`);
   }
   return parts.length === 0 ? null : parts.join('\n');
 }

@@ -6,7 +6,7 @@ type NonEmpty<T> = readonly [T, ...T[]];
 export const maxScenarioNodes = 9;
 
 /** Keywords that select nodes by their role or state at the time a step runs. */
-export const roleKeywords = [
+export const nodeSelectorKeywords = [
   'leader',
   'follower',
   'followers',
@@ -16,11 +16,11 @@ export const roleKeywords = [
   'majority',
   'minority',
 ] as const;
-export type RoleKeyword = (typeof roleKeywords)[number];
+export type NodeSelectorKeyword = (typeof nodeSelectorKeywords)[number];
 
 export type NodeRef =
   | { readonly kind: 'node'; readonly number: number }
-  | { readonly kind: 'role'; readonly role: RoleKeyword }
+  | { readonly kind: 'role'; readonly role: NodeSelectorKeyword }
   /** Refers to a node by the name that an earlier `call` step gave it. */
   | { readonly kind: 'name'; readonly name: string };
 
@@ -46,8 +46,8 @@ export type ScenarioCondition =
   /** Each node regards `leader` as the leader. */
   | { readonly type: 'follows'; readonly nodes: NodeSelector; readonly leader: NodeSelector }
   /**
-   * Holds if each selected node has this value in the named field of its visible state (`Observation`), or of
-   * that state's protocol-specific `detail`.
+   * A condition that holds if, on each selected node, the named field of the node's reported state has the
+   * given value.
    */
   | {
       readonly type: 'has';
@@ -74,12 +74,10 @@ export type ExpectedAnswer =
   | { readonly kind: 'version'; readonly version: number };
 
 /** One step of a scenario. `quietly` omits the step's events from the transcript. */
-export type ScenarioStep =
-  | UnwrappedScenarioStep
-  | { readonly type: 'quietly'; readonly step: UnwrappedScenarioStep };
+export type ScenarioStep = BasicScenarioStep | { readonly type: 'quietly'; readonly step: BasicScenarioStep };
 
 /** A scenario action or assertion. Times are in ms on the driver's clock. */
-export type UnwrappedScenarioStep =
+export type BasicScenarioStep =
   | {
       readonly type: 'cluster';
       readonly nodes: number;
@@ -95,8 +93,8 @@ export type UnwrappedScenarioStep =
   | { readonly type: 'settle' }
   | { readonly type: 'expect'; readonly condition: ScenarioCondition }
   /**
-   * Crashes the nodes. The first `survivingWrites` of each node's pending disk writes are stored without
-   * being acknowledged, and the rest are lost.
+   * Crashes the nodes. Of each node's pending disk writes, the first `survivingWrites` still reach the disk
+   * and the rest are lost.
    */
   | { readonly type: 'crash'; readonly nodes: NodeSelector; readonly survivingWrites: number }
   | { readonly type: 'restart'; readonly nodes: NodeSelector }
@@ -114,8 +112,8 @@ export type UnwrappedScenarioStep =
   | { readonly type: 'hold'; readonly messages: MessageSelector }
   | { readonly type: 'release'; readonly messages: MessageSelector }
   /**
-   * Delivers, duplicates or drops messages that an earlier `hold` step held back. `copy` delivers a duplicate
-   * and keeps the original held. `first` selects only the oldest message.
+   * Delivers, duplicates (`copy`) or drops messages that an earlier `hold` step held back. If `first` is set,
+   * only the oldest matching message is affected.
    */
   | {
       readonly type: 'deliver' | 'copy' | 'drop';
@@ -139,7 +137,7 @@ export type UnwrappedScenarioStep =
       readonly at: NodeSelector;
       readonly name: string | null;
     }
-  /** From now on, the transcript shows sent messages of exactly these kinds. */
+  /** Chooses the kinds of message that appear in the scenario's output from now on. */
   | { readonly type: 'show'; readonly kinds: readonly string[] };
 
 /** The timeout of a `run until` step that has no `within` clause, in ms. */
@@ -148,7 +146,7 @@ export const defaultRunUntilTimeoutMs = 10_000;
 export const maxStepDurationMs = 3_600_000;
 
 /** Returns the step without its `quietly` wrapper. */
-export function unwrapStep(step: ScenarioStep): UnwrappedScenarioStep {
+export function stripQuietlyModifier(step: ScenarioStep): BasicScenarioStep {
   return step.type === 'quietly' ? step.step : step;
 }
 
@@ -182,6 +180,6 @@ function target(item: number | string): NodeRef {
       return { kind: 'node', number: item };
     throw new RangeError(`there is no node ${item}: give 1 to ${maxScenarioNodes}`);
   }
-  const role = roleKeywords.find((word) => word === item);
+  const role = nodeSelectorKeywords.find((word) => word === item);
   return role === undefined ? { kind: 'name', name: item } : { kind: 'role', role };
 }

@@ -123,7 +123,9 @@ export class TokenReader {
     }
   }
 
-  /** Throws a `ScenarioError` located at `word`, or at the end of the line if there is none. */
+  /**
+   * Throws a `ScenarioError` at the position of the given token, or at the end of the line if there is none.
+   */
   fail(why: string, word: ScenarioToken | undefined = this.#words[this.#at]): never {
     throw new ScenarioError(this.#line, word?.column ?? this.#end, why);
   }

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { maxLinesPerStep, StepTranscript } from './transcript.js';
 
 describe('StepTranscript', () => {
-  test('merges identical events that occur on several nodes within a few ms into one line, with the earliest timestamp', () => {
+  test('merges identical events that occur on several nodes at almost the same time into one line', () => {
     const transcript = new StepTranscript();
     transcript.add(10, 'n3', 'applies 1');
     transcript.add(11, 'n1', 'applies 1');

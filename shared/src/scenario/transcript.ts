@@ -10,7 +10,7 @@ const mergeWindowMs = 5;
 
 type Line = { readonly atMs: number; readonly nodes: NodeId[]; readonly to: NodeId[]; readonly text: string };
 
-/** Collects the transcript of one step and merges equivalent lines. */
+/** Collects the events of one scenario step as lines of text. Repeated events are merged into one line. */
 export class StepTranscript {
   readonly #lines: Line[] = [];
   #more = 0;
@@ -35,8 +35,8 @@ export class StepTranscript {
   }
 
   /**
-   * Finds a recent transcript line with the same text to which this node can be added without changing the
-   * order of the node's own events.
+   * Finds a recent line with the same text into which this node's event can be merged. Merging must not
+   * reorder the node's events.
    */
   #findMergeableEvent(atMs: number, node: NodeId, text: string): Line | undefined {
     const at = this.#lines.findLastIndex((line) => line.text === text && line.to.length === 0);
@@ -46,8 +46,8 @@ export class StepTranscript {
   }
 
   /**
-   * Finds an identical send with the same sender or receiver, so that heartbeats and retries appear once per
-   * step.
+   * Finds an earlier line for the same message with the same sender or receiver. Merging with it keeps
+   * heartbeats and retries from filling the transcript.
    */
   #findMergeableSend(node: NodeId, to: NodeId, text: string): Line | undefined {
     const isOnly = (ids: readonly NodeId[], id: NodeId): boolean => ids.length === 1 && ids[0] === id;

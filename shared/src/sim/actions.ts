@@ -12,8 +12,8 @@ export type InjectedFault =
   /** Isolates the current leader, which may continue to act as leader for a while. */
   | { readonly type: 'cut-leader'; readonly forMs: number }
   /**
-   * Asks the current leader to transfer leadership to `to` (or to the next node, if `to` leads), and isolates
-   * it as soon as the successor starts a new epoch.
+   * Asks the leader to transfer leadership to `to`, or to the next node if `to` is the leader. Isolates the
+   * old leader as soon as its successor starts a new epoch.
    */
   | { readonly type: 'transfer-leadership'; readonly to: NodeId; readonly forMs: number }
   /** The link buffers all messages and then delivers them at once. */
@@ -51,15 +51,15 @@ export type InjectedFault =
       readonly forMs: number;
     }
   | { readonly type: 'jump-clock'; readonly node: NodeId; readonly byMs: number }
-  /** Pauses this node only: its cluster time stops and its messages wait. */
+  /** Pauses a single node: its protocol clock stops and its incoming messages wait. */
   | { readonly type: 'pause'; readonly node: NodeId; readonly forMs: number }
   /** The node handles its events in bursts, once every `everyMs`, like a hidden tab. */
   | { readonly type: 'throttle'; readonly node: NodeId; readonly everyMs: number; readonly forMs: number }
   /** The node runs nothing while its clock continues, then handles everything that has accumulated. */
   | { readonly type: 'freeze'; readonly node: NodeId; readonly forMs: number }
   /**
-   * Puts a node's machine to sleep: it runs nothing, its monotonic clock stops, and only the date advances.
-   * The network returns `offlineMs` after waking. A null node means the current leader.
+   * Puts a node's machine to sleep, like a closed laptop. Its monotonic clock stops while its wall clock
+   * advances. Its network returns `offlineMs` after it wakes. A null node means the current leader.
    */
   | {
       readonly type: 'sleep';
@@ -68,8 +68,8 @@ export type InjectedFault =
       readonly offlineMs: number;
     }
   /**
-   * Changes the speed of the cluster, pauses it or stops it, and reverts that after `forMs`. `seed` decides
-   * which nodes receive the change or its reversal late or never; see `ControlFaults`.
+   * Changes the cluster's speed, pauses it or stops it for `forMs`. Some nodes, chosen by `seed`, receive the
+   * command late or never; see `PlaybackFaultInjector`.
    */
   | {
       readonly type: 'control';
@@ -84,8 +84,8 @@ export type InjectedFault =
   /** The node crashes and is never restarted. */
   | { readonly type: 'leave-down'; readonly node: NodeId }
   /**
-   * Starts a stable period, in which a quorum runs without faults until its nodes have answered test
-   * requests. `seed` selects the quorum and which of the other links are cut.
+   * Starts a fault-free period in which one quorum must answer test requests. `seed` selects the quorum, and
+   * the links outside it that are cut.
    */
   | { readonly type: 'stable-period'; readonly seed: number };
 

@@ -22,16 +22,15 @@ export type FaultBudget = {
   /** The protocol's assumption about clocks, or null if it makes none. */
   readonly clockBound: ClockAssumptions | null;
   /**
-   * Whether clock faults stay within `clockBound`. In a few runs they do not, and stale reads are then
+   * Whether clock faults stay within the clock error that the protocol assumes. If not, stale reads are
    * expected.
    */
   readonly respectsClockBound: boolean;
 };
 
 /**
- * What is expected of a simulation after its faults have ended. With `progress`, it must answer requests
- * again. With `too-few-nodes`, no quorum remains, so only safety is checked and the run does not count as
- * passing the liveness check.
+ * What a simulation must achieve after its faults have ended. `progress`: the cluster must answer requests
+ * again. `too-few-nodes`: no quorum remains, so only safety is checked.
  */
 export type LivenessExpectation = 'progress' | 'too-few-nodes';
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { TraceInvariantChecker } from '../check/index.js';
-import { type AnyProtocol, getInstanceNamesForNode } from '../core/index.js';
+import { type AnyProtocol, getProcessNamesForNode } from '../core/index.js';
 import { UnsignedEquivocationDetector } from '../evidence/index.js';
 import type { ByzantineStrategy } from '../faults/index.js';
 import { listProtocolNames } from '../manifest.js';
@@ -21,7 +21,7 @@ function broadcastFromByzantine(name: string, strategy: ByzantineStrategy) {
   const harness = new RuntimeHarness({ nodes: 4 });
   for (const node of harness.nodes) {
     node.boot();
-    harness.startRun(node, { protocol, options, instances: getInstanceNamesForNode(protocol, true) });
+    harness.startRun(node, { protocol, options, instances: getProcessNamesForNode(protocol, true) });
   }
   harness.run(2_000);
   const byzantineNode = harness.node(1);
@@ -46,7 +46,7 @@ function broadcastFromByzantine(name: string, strategy: ByzantineStrategy) {
 }
 
 describe.each(listProtocolNames('broadcast'))('%s broadcast', (name) => {
-  test('a sender that equivocates makes correct nodes deliver different payloads for one message id, and is detected', () => {
+  test('an equivocating sender makes correct nodes deliver different payloads for one message id', () => {
     const { texts, failures, violated, evidence } = broadcastFromByzantine(name, 'equivocating');
     expect(texts[0]).toEqual(['meet at 5']);
     // Each correct node delivers once, but they disagree.

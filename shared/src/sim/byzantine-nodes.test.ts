@@ -85,14 +85,14 @@ describe('PBFT with f + 1 colluding nodes', () => {
     expect(['node3', 'node4']).toContain(violation?.node);
   });
 
-  test('violates the `one-prepared` invariant in a later view if the first primary is correct', () => {
+  test('lets conflicting requests be prepared after a view change, even if the first primary is correct', () => {
     const { invariant, reason } = run(4, 1, byzantineNodesWith('colluding', 'node2', 'node3'));
     expect(invariant).toBe('one-prepared');
     expect(reason).toMatch(/in view [1-9]/);
   });
 });
 
-describe('PBFT with f + 1 colluding nodes sampled from the seed', () => {
+describe('PBFT with f + 1 randomly chosen colluding nodes', () => {
   const isFull = process.env['QUORATE_FULL'] === '1';
 
   test.each(
@@ -107,7 +107,7 @@ describe('PBFT with f + 1 colluding nodes sampled from the seed', () => {
           [7, 3],
         ],
   )(
-    'makes correct replicas of a %i-node cluster diverge in nine of ten seeds, as expected',
+    'makes the correct replicas of a %i-node cluster diverge in at least 90 percent of runs',
     (nodes, count) => {
       const reports = Array.from({ length: count }, (_, i) =>
         runSeedSimulation({
@@ -159,7 +159,7 @@ describe('a protocol without Byzantine fault tolerance', () => {
     ['gossip', 'equivocating', 'node1'],
     ['gossip', 'forge-votes', 'node1'],
   ] as const)(
-    '%s: one %s node causes a violation, which is reported as expected',
+    '%s: a single Byzantine node with the strategy %s violates an invariant',
     (name, strategy, byzantineNode) => {
       const hasViolation = seeds.some((seed) => {
         const byzantineNodes = byzantineNodesWith(strategy, byzantineNode);

@@ -25,10 +25,9 @@ const byzantineChance = 0.5;
 const secondStrategyChance = 0.25;
 
 /**
- * Randomly selects the nodes that are Byzantine for the whole run, even after other faults end. Together with
- * permanently lost nodes, they stay within the number of faults that the protocol tolerates. A few seeds
- * deliberately have one more, and then no invariant is guaranteed. All selected nodes share one attack plan,
- * so that they can collude.
+ * Randomly selects the nodes that are Byzantine for the whole run. Normally the Byzantine and permanently
+ * lost nodes together number no more than the protocol tolerates. A few seeds exceed that limit by one on
+ * purpose.
  */
 export function sampleByzantineNodes(
   seed: number,

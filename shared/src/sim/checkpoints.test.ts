@@ -9,14 +9,13 @@ import { runSeedSimulation } from './run-seed.js';
 const seeds = process.env['QUORATE_FULL'] === '1' ? 12 : 4;
 const steps = 300;
 /**
- * All fault kinds except the fault-free periods used for liveness checks, which take most of a short run's
- * time and add nothing to a checkpoint test.
+ * The fault kinds to inject. Fault-free periods are left out, because they would take up most of a short run.
  */
 const faults = new Set(faultKinds.filter((kind) => kind !== 'stable-periods'));
 
 describe('runtimes restored from checkpoints mid-run', () => {
   it.each(listProtocolNames())(
-    'behave and trace exactly like the originals: %s',
+    '%s: behave exactly like runtimes that were never restored',
     (name) => {
       const protocol = findProtocol(name);
       if (protocol === null) throw new Error(`there is no ${name}`);

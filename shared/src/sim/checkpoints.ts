@@ -2,10 +2,7 @@ import { nextInt, pickRandom, type RandomState, seedRandom } from '../core/index
 import { sampleLogUniform } from './sampling.js';
 import type { SimulatedCluster } from './world.js';
 
-/**
- * The earliest simulated time at which checkpoints are scheduled, in ms. They are taken sooner if a random
- * step limit is reached first.
- */
+/** Lower end of the range from which the time of a checkpoint is sampled, in simulated ms. */
 const fromMs = 5;
 const untilMs = 20_000;
 /**
@@ -19,7 +16,7 @@ const beforeEndMs = 0.5;
  * Runs the simulation to a random point, pauses all nodes, and takes a checkpoint of each idle runtime. If
  * `shouldRestore` is set, replaces those runtimes with restored ones. Returns the number of checkpoints.
  */
-export function takeCheckpoints(
+export function takeRuntimeCheckpoints(
   world: SimulatedCluster,
   seed: number,
   maxSteps: number,
@@ -44,8 +41,8 @@ export function takeCheckpoints(
 }
 
 /**
- * Advances the simulation to exactly `atMs`, even if no event is due then. This keeps a run that restores
- * checkpoints at the same time as a run that does not.
+ * Advances the simulation to exactly `atMs`, even if no event is due then. Two runs that are being compared
+ * thus stop at the same time.
  */
 function runTo(world: SimulatedCluster, atMs: number): void {
   world.scheduler.schedule(atMs - world.scheduler.nowMs, () => undefined);

@@ -3,8 +3,8 @@ import type { InjectedFault } from './actions.js';
 import { sampleLogUniform, sampleUniform } from './sampling.js';
 
 /**
- * Returns the slowest and fastest clock rates (1 is correct) such that any two clocks between them satisfy
- * the bound.
+ * Returns the slowest and fastest clock rates that the protocol's drift assumption allows. A rate of 1 means
+ * no drift.
  */
 function ratesWithin({ driftPercent }: ClockAssumptions): readonly [slowest: number, fastest: number] {
   const fastest = Math.sqrt(1 + driftPercent / 100);
@@ -12,8 +12,8 @@ function ratesWithin({ driftPercent }: ClockAssumptions): readonly [slowest: num
 }
 
 /**
- * Samples the rate of a drifting clock. With a bound, the rate stays within it and is often at one of its
- * extremes.
+ * Samples the rate of a drifting clock. If `bound` limits the drift, the rate is within that limit and often
+ * exactly at it.
  */
 export function sampleClockRate(random: RandomState, bound: ClockAssumptions | null): number {
   const isSlight = nextBoolean(random, 0.6);

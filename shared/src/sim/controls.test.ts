@@ -4,7 +4,7 @@ import { raft } from '../consensus/raft/index.js';
 import { type AnyProtocol, assert, serverInstanceName } from '../core/index.js';
 import { parseFault } from '../faults/index.js';
 import { type BasicStoreCommand, decodeResult, encodeOperation, type Json } from '../store/index.js';
-import { ControlFaults } from './controls.js';
+import { PlaybackFaultInjector } from './controls.js';
 import { perfectNetwork } from './network.js';
 import type { VirtualNode } from './node.js';
 import { createSimulatedNodeIds, SimulatedCluster, simulatedRunId } from './world.js';
@@ -49,7 +49,7 @@ class Cluster {
     this.run(500 / speed);
   }
 
-  /** Advances real time, and fails on any violated invariant. */
+  /** Advances the simulation by `ms`, and fails on any violated invariant. */
   run(ms: number, isDone?: () => boolean): void {
     const { scheduler } = this.world;
     scheduler.schedule(ms, () => undefined);
@@ -84,8 +84,7 @@ class Cluster {
   }
 
   /**
-   * Writes `value` through `node` and waits for the answer. Returns the simulated real time that this took,
-   * in ms.
+   * Writes `value` through `node` and waits for the answer. Returns the simulated time that this took, in ms.
    */
   write(node: VirtualNode, value: string): number {
     const startMs = this.world.scheduler.nowMs;
@@ -155,7 +154,7 @@ describe.each([multiPaxos, raft])('$name with leases', (protocol) => {
       expect(cluster.readAfterFailover()).toBeUndefined();
     });
 
-    test('only the leader is paused, and a read request is delivered to it by a manual step', () => {
+    test('only the leader is paused, and a user delivers a read request to it by hand', () => {
       const cluster = new Cluster(protocol);
       cluster.setSpeed([cluster.leader], 1, true);
       cluster.isolateLeader();
@@ -171,18 +170,21 @@ describe.each([multiPaxos, raft])('$name with leases', (protocol) => {
       expect(request.value).toBeUndefined();
     });
 
-    test.each([1, 0.95, 2])('the leader resumes late, with a clock fault of rate %d', (rate) => {
-      const cluster = new Cluster(protocol);
-      const fault = parseFault({ kind: 'clock', node: cluster.leader.id, rate });
-      cluster.leader.runtime?.setFaults(simulatedRunId, [{ id: 'f', fault }]);
-      cluster.setSpeed([cluster.leader], 1, true);
-      cluster.isolateLeader();
-      cluster.write(cluster.followers[0], 'new');
-      cluster.setSpeed([cluster.leader], 1);
-      expect(cluster.readLocally()).toBeUndefined();
-    });
+    test.each([1, 0.95, 2])(
+      'the leader resumes later than its followers and its clock runs at rate %d',
+      (rate) => {
+        const cluster = new Cluster(protocol);
+        const fault = parseFault({ kind: 'clock', node: cluster.leader.id, rate });
+        cluster.leader.runtime?.setFaults(simulatedRunId, [{ id: 'f', fault }]);
+        cluster.setSpeed([cluster.leader], 1, true);
+        cluster.isolateLeader();
+        cluster.write(cluster.followers[0], 'new');
+        cluster.setSpeed([cluster.leader], 1);
+        expect(cluster.readLocally()).toBeUndefined();
+      },
+    );
 
-    test('the election timers of paused followers are fired by manual steps', () => {
+    test('a user fires the election timers of paused followers by hand', () => {
       const cluster = new Cluster(protocol, slow);
       cluster.isolateLeader();
       cluster.setSpeed(cluster.followers, 1, true);
@@ -200,7 +202,7 @@ describe.each([multiPaxos, raft])('$name with leases', (protocol) => {
     },
   );
 
-  test('replaces the leader within the usual time once the leader has applied a command to speed up its clock', () => {
+  test('recovers from a crash of all nodes within the usual time after their clocks were sped up', () => {
     const cluster = new Cluster(protocol, 1 / 1000);
     cluster.setSpeed(cluster.world.nodes, 1);
     expect(cluster.write(cluster.followers[0], 'newer')).toBeLessThan(100);
@@ -210,7 +212,7 @@ describe.each([multiPaxos, raft])('$name with leases', (protocol) => {
     expect(cluster.write(cluster.followers[0], 'new')).toBeLessThan(2_000);
   });
 
-  test("waits only once for an unreachable leader's lease to expire, however often the cluster is paused", () => {
+  test("does not restart the wait for an old leader's lease to expire each time the cluster is paused", () => {
     const cluster = new Cluster(protocol, slow);
     cluster.isolateLeader();
     for (let i = 0; i < 30; i++) {
@@ -239,7 +241,7 @@ describe('speed, pause and stop commands injected as faults', () => {
       const { world } = cluster;
       const later = (afterMs: number, callback: () => void): void =>
         void world.scheduler.schedule(afterMs, callback);
-      const controls = new ControlFaults({ world, later, isolate: () => undefined });
+      const controls = new PlaybackFaultInjector({ world, later, isolate: () => undefined });
       const seen = new Set<string>();
       for (let seed = 1; seed <= 5; seed++) {
         controls.operate({ type: 'control', command, speed: slow, forMs: 200, seed });

@@ -13,8 +13,8 @@ type Settings = { readonly speed: number; readonly isPaused: boolean; readonly i
 const normal: Settings = { speed: 1, isPaused: false, isStopped: false };
 
 /**
- * How long a node that misses a speed, pause or stop command keeps its old settings. Long enough for the
- * others to replace a leader.
+ * How long a node keeps its old settings after missing a speed, pause or stop command. The other nodes can
+ * elect a new leader in this time.
  */
 const missedMs = 4_000;
 /**
@@ -23,34 +23,32 @@ const missedMs = 4_000;
  */
 const stepsPerPause = 40;
 
-export type ControlFaultsDependencies = {
+export type PlaybackFaultDependencies = {
   readonly world: SimulatedCluster;
-  /** Schedules a callback that is dropped when the faults end. */
+  /** Schedules a callback. It does not run if fault injection has ended by then. */
   readonly later: (afterMs: number, callback: () => void) => void;
   /** Partitions a node from all others for a while. */
   readonly isolate: (node: VirtualNode, forMs: number) => void;
 };
 
 /**
- * Injects the host's playback commands as faults: speed changes, pauses with manual steps, and stops. Each
- * node receives a command at once, late or never. Like a real tab, it ignores a command that is older than
- * its current settings. All invariants must still hold under these faults.
+ * Injects speed changes, pauses and stops as faults. Each node receives such a command at once, late or
+ * never, so that the nodes' clocks disagree. All invariants must still hold.
  */
-export class ControlFaults {
-  readonly #context: ControlFaultsDependencies;
+export class PlaybackFaultInjector {
+  readonly #context: PlaybackFaultDependencies;
   /** The newest speed, pause and stop settings that each node has applied. */
   readonly #applied = new Map<VirtualNode, Settings & { readonly version: number }>();
   #isBusy = false;
   #latest = { ...normal, version: 0 };
 
-  constructor(context: ControlFaultsDependencies) {
+  constructor(context: PlaybackFaultDependencies) {
     this.#context = context;
   }
 
   /**
-   * Sends a command now, and the command that reverts it after `forMs`. Nodes that miss the second one catch
-   * up only after `missedMs`. Does nothing while an earlier command is in effect: overlapping ones would keep
-   * the cluster leaderless, which tests little.
+   * Sends a speed, pause or stop command to the nodes, and reverts it after `forMs`. Does nothing while an
+   * earlier command is in effect, because overlapping commands would keep the cluster leaderless.
    */
   operate({ command, speed, forMs, seed }: Extract<InjectedFault, { readonly type: 'control' }>): void {
     if (this.#isBusy) return;
@@ -99,8 +97,8 @@ export class ControlFaults {
   }
 
   /**
-   * Sends the command that restores normal speed. Usually skips the leader and then partitions it, because
-   * leases are most at risk when the leader's clock stays slow or paused while the others run normally.
+   * Sends the command that restores normal speed. Usually withholds it from the leader and then isolates the
+   * leader. This tests leases, because the leader's clock then lags behind the others.
    */
   #revert(random: RandomState): void {
     const { world, later, isolate } = this.#context;
@@ -118,8 +116,8 @@ export class ControlFaults {
   }
 
   /**
-   * Restarts every running node except the leader, as a page reload would. They get the newest speed
-   * settings, while the lease that they granted may still be valid.
+   * Restarts every running node except the leader, as a page reload would. This tests that they still honour
+   * the lease that they granted before the restart.
    */
   #reloadAllBut(leader: VirtualNode): void {
     const { world } = this.#context;

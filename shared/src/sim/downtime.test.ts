@@ -4,7 +4,7 @@ import { measureLeaderlessTime } from './downtime.js';
 const downtimes = (minMs: number, maxMs: number): readonly number[] =>
   [1, 2, 3, 4, 5].map((seed) => measureLeaderlessTime({ minMs, maxMs, messageMs: 2.5 }, seed));
 
-test('a crashed Raft leader is replaced no sooner than half the minimum election timeout, and never if the timeouts are not randomised', () => {
+test('Raft replaces a crashed leader only if its election timeouts are randomised', () => {
   for (const downMs of downtimes(150, 300)) {
     expect(downMs).toBeGreaterThan(75);
     expect(downMs).toBeLessThan(1_000);

@@ -23,9 +23,8 @@ const retrySeedOffset = 1_000_000;
 const maxDowntimeMs = 10_000;
 
 /**
- * Runs one trial of Figure 16 in the Raft paper: the leader of five servers stops, and the result is the time
- * without a leader in ms. As in the paper, the leader stops at a random point in its heartbeat interval,
- * which is half the minimum timeout, and some servers lack its last entry and cannot be elected.
+ * Measures how long five Raft servers have no leader after their leader stops, in ms. This is one trial of
+ * Figure 16 in the Raft paper. As in the paper, some servers lack the last entry and cannot be elected.
  */
 export function measureLeaderlessTime(downtime: LeaderlessTimeOptions, seed: number): number {
   const world = openWorld(downtime, seed);

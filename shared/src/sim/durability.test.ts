@@ -70,7 +70,7 @@ describe('DurabilityChecker', () => {
     expect(verdict(...steps, [start(contents({}, 1, 2, 3, 4, 5))])).not.toBeNull();
   });
 
-  test('uses the completion event of a snapshot to track whether the snapshot was stored or rejected', () => {
+  test('treats a snapshot as durable only once the disk reports that it was stored', () => {
     const snapshot = { index: 2, meta: { term: 1 } };
     const take: Effect<unknown> = {
       type: 'takeSnapshot',
@@ -92,7 +92,7 @@ describe('DurabilityChecker', () => {
     expect(verdict(...rejected, [start({ ...emptyDisk, snapshot: { index: 9, meta: {} } })])).not.toBeNull();
   });
 
-  test('treats contents recovered after a restart as durable, and tracks the disk of each process on each node separately', () => {
+  test('treats whatever a process recovers from its own disk after a restart as durable', () => {
     const restarted: Step[] = [...written, [start(contents({ term: 5 }, 1, 2))]];
     expect(verdict(...restarted, [tick], [start(contents({ term: 5 }))])).not.toBeNull();
     const checker = new DurabilityChecker();

@@ -27,7 +27,8 @@ export class DurabilityChecker {
   readonly #disks = new Map<string, DiskModel>();
 
   /**
-   * Called after each step of any instance. Returns a violation if a disk has lost or invented data, or null.
+   * Checks one step of a protocol process. Returns a violation if its disk has lost data or holds data that
+   * was never written, and otherwise null.
    */
   afterStep(
     node: NodeId,
@@ -58,8 +59,8 @@ class DiskModel {
   readonly #pending: PendingWrite[] = [];
 
   /**
-   * Checks the disk contents found on restart and makes them the model's new state. Returns why the earlier
-   * writes cannot have produced them, or null if they can.
+   * Checks the disk contents found after a restart against the writes made before it. Returns a description
+   * of any mismatch, or null. Later checks start from these contents.
    */
   restart(found: DiskContents): string | null {
     const pending = this.#pending.splice(0);

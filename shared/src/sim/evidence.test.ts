@@ -63,7 +63,7 @@ describe('a correct replica', () => {
     ).toEqual([]);
   });
 
-  it('makes the simulator report a `false-evidence` violation if it is accused of equivocation', () => {
+  it('fails the simulation if a bug causes it to be accused of equivocation', () => {
     const careless: AnyProtocol = {
       ...pbft,
       signed: {
@@ -80,8 +80,8 @@ describe('a correct replica', () => {
 });
 
 /**
- * Returns the protocol with a checker that only adds to `contradictions` when a sender's unsigned messages
- * give different values for the same slot, such as a view and sequence number.
+ * Returns a copy of the protocol that records in `contradictions` whenever a sender contradicts itself. An
+ * example is two different requests for the same view and sequence number.
  */
 function listeningTo(protocol: AnyProtocol, contradictions: string[]): AnyProtocol {
   const received = new Map<string, string>();
@@ -112,19 +112,16 @@ describe('unsigned messages from one sender', () => {
     ['best-effort', 'node1'],
     ['reliable', 'node1'],
     ['gossip', 'node1'],
-  ])(
-    'in %s, contradict each other only if the sender equivocates, and never because it crashed',
-    (name, byzantineNode) => {
-      const protocol = findProtocol(name);
-      if (protocol === null) throw new Error(`there is no ${name}`);
-      const contradictions: string[] = [];
-      for (const seed of seeds(5)) run(listeningTo(protocol, contradictions), seed, 3);
-      expect(contradictions).toEqual([]);
-      const isDetected = seeds(10).some((seed) => {
-        run(listeningTo(protocol, contradictions), seed, 3, 'equivocating', byzantineNode);
-        return contradictions.length > 0;
-      });
-      expect(isDetected).toBe(true);
-    },
-  );
+  ])('never contradict each other in %s unless the sender is Byzantine', (name, byzantineNode) => {
+    const protocol = findProtocol(name);
+    if (protocol === null) throw new Error(`there is no ${name}`);
+    const contradictions: string[] = [];
+    for (const seed of seeds(5)) run(listeningTo(protocol, contradictions), seed, 3);
+    expect(contradictions).toEqual([]);
+    const isDetected = seeds(10).some((seed) => {
+      run(listeningTo(protocol, contradictions), seed, 3, 'equivocating', byzantineNode);
+      return contradictions.length > 0;
+    });
+    expect(isDetected).toBe(true);
+  });
 });

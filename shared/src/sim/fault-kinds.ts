@@ -1,5 +1,5 @@
 /** Fault kinds that affect each message or write with some probability. */
-export const backgroundFaultKinds = [
+export const probabilisticFaultKinds = [
   'loss',
   'delay',
   'duplication',
@@ -24,21 +24,21 @@ export const scheduledFaultKinds = [
   'controls',
   'stable-periods',
 ] as const;
-/** Fault kinds that remove a node permanently and count against the fault budget. */
+/** Fault kinds that remove a node permanently. A protocol tolerates only a limited number of them. */
 export const permanentFaultKinds = ['lost-disks', 'left-down'] as const;
 /** Fault kinds that make nodes Byzantine for the whole run. */
 export const byzantineFaultKinds = ['byzantine'] as const;
 /** Fault kinds in which a non-voting tab sends malicious commands and frames until the faults end. */
 export const hostileClientFaultKinds = ['hostile-clients'] as const;
 export const faultKinds = [
-  ...backgroundFaultKinds,
+  ...probabilisticFaultKinds,
   ...scheduledFaultKinds,
   ...permanentFaultKinds,
   ...byzantineFaultKinds,
   ...hostileClientFaultKinds,
 ] as const;
 
-export type BackgroundFaultKind = (typeof backgroundFaultKinds)[number];
+export type ProbabilisticFaultKind = (typeof probabilisticFaultKinds)[number];
 export type ScheduledFaultKind = (typeof scheduledFaultKinds)[number];
 export type PermanentFaultKind = (typeof permanentFaultKinds)[number];
 export type FaultKind = (typeof faultKinds)[number];

@@ -6,7 +6,7 @@ import { decodeLogCommand } from '../store/index.js';
 import { HostileClient } from './hostile-client.js';
 import { perfectNetwork } from './network.js';
 import { runSeedSimulation } from './run-seed.js';
-import { withModifiedProcess } from './testing/index.js';
+import { withPatchedProtocolRole } from './testing/index.js';
 import { createSimulatedNodeIds, SimulatedCluster } from './world.js';
 
 function known(name: string): AnyProtocol {
@@ -48,7 +48,7 @@ test.each(listProtocolNames('log'))(
   '%s: survives a hostile client that gets malformed entries committed',
   (name) => {
     let odd = 0;
-    const watched = withModifiedProcess(known(name), 'server', (server) => ({
+    const watched = withPatchedProtocolRole(known(name), 'server', (server) => ({
       step: (state, event) => {
         const effects = server.step(state, event);
         for (const effect of effects)
@@ -62,7 +62,7 @@ test.each(listProtocolNames('log'))(
 );
 
 test('reports a violation if hostile input crashes a node', () => {
-  const fragile = withModifiedProcess(known('raft'), 'server', (server) => ({
+  const fragile = withPatchedProtocolRole(known('raft'), 'server', (server) => ({
     step: (state, event) => {
       const effects = server.step(state, event);
       const ends = effects.some(

@@ -15,9 +15,14 @@ import {
   mutateValue,
   randomBytes,
 } from '../fuzz/index.js';
-import { decodeLogCommand, encodeEnvelope, encodeExpiryClaim, encodeOpenSession } from '../store/index.js';
+import {
+  decodeLogCommand,
+  encodeEnvelope,
+  encodeOpenSession,
+  encodeSessionExpiryClaim,
+} from '../store/index.js';
 import { decodeFrame, encodeFrame, encodeValue, type Frame } from '../wire/index.js';
-import { ServerImpostor, signStatementsAs } from './impostor.js';
+import { ServerImpostor, signMessagePartsAs } from './impostor.js';
 import type { VirtualNode } from './node.js';
 import { sampleExponential } from './sampling.js';
 import { type SimulatedCluster, simulatedRunId } from './world.js';
@@ -32,9 +37,8 @@ const unusedRequestOffset = 1_000_000;
 type Message = Extract<Frame, { kind: 'message' }>;
 
 /**
- * Simulates a malicious non-voting tab. It submits arbitrary operations, mutates and re-signs its client's
- * messages, and sends garbage and unsolicited snapshots, some in a voter's name. Under a consensus protocol
- * it also poses as a server (`ServerImpostor`).
+ * Simulates a malicious client. It submits arbitrary operations, altered messages, random bytes and forged
+ * snapshots. In a consensus protocol it also poses as a server (`ServerImpostor`).
  */
 export class HostileClient {
   readonly #world: SimulatedCluster;
@@ -94,10 +98,7 @@ export class HostileClient {
     }
   }
 
-  /**
-   * Makes a request that only an administrator may make: a single-voter configuration, or a leadership
-   * transfer.
-   */
+  /** Attempts an administrator-only request: to make one node the only voter, or to transfer leadership. */
   #requestTakeover(): void {
     const { id } = pickRandom(this.#random, this.#world.nodes);
     const action = pickRandom(this.#random, [
@@ -108,8 +109,8 @@ export class HostileClient {
   }
 
   /**
-   * Sends a forged snapshot to `node`, always under the attacker's own id. The snapshot carries a valid
-   * protocol message, and real links do not let a node send one under another's id.
+   * Sends a forged snapshot to `node`. It uses the attacker's own id, because real links authenticate the
+   * sender.
    */
   #announce(node: VirtualNode): void {
     const frame = this.#snapshot();
@@ -142,15 +143,15 @@ export class HostileClient {
         ? mutateValue(this.#random, message.body, pickRandom(this.#random, this.#sentMessages).body)
         : this.#withOtherCommands(message.body, as);
       const read = this.#read({ ...message, body });
-      if (read !== null) return { ...message, body: signStatementsAs(guestId, this.#protocol, read) };
+      if (read !== null) return { ...message, body: signMessagePartsAs(guestId, this.#protocol, read) };
     }
     return message;
   }
 
   /**
-   * Returns a copy of a client message in which every command (any byte array) is replaced with a malicious
-   * one. When posing as the node `as`, it uses a request id that this node has not reached, because without
-   * signatures the node could mistake the answer for its own.
+   * Returns a copy of a client message with every command replaced by a malicious one. The copy appears to
+   * come from the node `as`. A forged request gets an unused id, so that this node cannot mistake the answer
+   * for its own.
    */
   #withOtherCommands(value: unknown, as: NodeId): unknown {
     if (value instanceof Uint8Array) {
@@ -184,8 +185,8 @@ export class HostileClient {
   }
 
   /**
-   * Returns a frame that holds a tiny random snapshot in one chunk, with one of the attacker's earlier client
-   * messages in place of the message that should describe it. Returns null if there is no such message yet.
+   * Returns a frame with a forged snapshot of random bytes. Its header is copied from one of the attacker's
+   * earlier messages, so the result is null until one has been sent.
    */
   #snapshot(): Uint8Array | null {
     const messages = this.#sentMessages.filter(({ to }) => to === 'server');
@@ -237,7 +238,7 @@ function hostileOperation(random: RandomState): Uint8Array {
     encodeValue({ op: 'create', path, value, ephemeral: true, sequential: true }),
     encodeValue({ op: 'watch', path: '/watched/1', of: 'value' }),
     // Only a server may submit this.
-    encodeExpiryClaim({ session: nextInt(random, 1, 20), lastUse: nextInt(random, 1, 200) }),
+    encodeSessionExpiryClaim({ session: nextInt(random, 1, 20), lastUse: nextInt(random, 1, 200) }),
   ];
   const kind = nextInt(random, 0, 9);
   if (kind === 0) return new Uint8Array(nextInt(random, 0, maxCommandBytes));
@@ -252,8 +253,8 @@ function sessionOf({ runtime }: VirtualNode): number | null {
 }
 
 /**
- * Returns a malicious replacement for a log command, possibly in another client's session to use up its
- * sequence numbers.
+ * Returns a malicious replacement for a command. Sometimes it uses another client's session, in an attempt to
+ * use up that session's sequence numbers.
  */
 function otherCommand(
   random: RandomState,

@@ -18,9 +18,9 @@ const maxFramesPerType = 4;
 type Captured = { readonly to: NodeId; readonly frame: Frame };
 
 /**
- * Simulates a non-voting node that poses as a server. It captures the messages that real nodes send, and
- * sends well-formed altered copies under its own identity. It ignores the protocol's declaration of who may
- * send each message (`Protocol.senderOf`), so it also exposes a declaration that permits too much.
+ * Simulates an attacker that poses as a server. It captures real messages and sends altered copies under its
+ * own identity. It tries every message type, which tests that `Protocol.senderOf` restricts who may send each
+ * one.
  */
 export class ServerImpostor {
   readonly #world: SimulatedCluster;
@@ -62,7 +62,7 @@ export class ServerImpostor {
       ? this.#advance(message, nextInt(this.#random, 0, 3))
       : mutateValue(this.#random, message, message);
     try {
-      return signStatementsAs(this.#self, this.#protocol, this.#protocol.parseMessage(variant, instance));
+      return signMessagePartsAs(this.#self, this.#protocol, this.#protocol.parseMessage(variant, instance));
     } catch (error) {
       if (isValidationError(error)) return message;
       throw error;
@@ -70,8 +70,8 @@ export class ServerImpostor {
   }
 
   /**
-   * Returns a copy of a message that looks newer: randomly chosen numbers in it are increased by `step`, and
-   * randomly chosen `signer` fields are set to this node.
+   * Returns a copy of a message that looks newer, because some of its numbers are increased by `step`. Some
+   * `signer` fields are also changed to this node.
    */
   #advance(value: unknown, step: number): unknown {
     if (typeof value === 'number') return nextBoolean(this.#random, 0.6) ? value + step : value;
@@ -86,8 +86,8 @@ export class ServerImpostor {
   }
 }
 
-/** Returns a copy of the message with a valid signature on every statement that names `signer`. */
-export function signStatementsAs(signer: NodeId, protocol: AnyProtocol, message: unknown): unknown {
+/** Returns a copy of the message in which every signed part attributed to `signer` has a valid signature. */
+export function signMessagePartsAs(signer: NodeId, protocol: AnyProtocol, message: unknown): unknown {
   const copy = decodeValue(encodeValue(message));
   for (const part of (protocol.signed?.statementsIn(copy) ?? []).toReversed()) {
     if (part.signer !== signer) continue;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { listProtocolNames } from '../manifest.js';
 import { findProtocol } from '../registry.js';
-import type { StoredContents } from '../runtime/index.js';
+import type { DiskAreaContents } from '../runtime/index.js';
 import { perfectNetwork } from './network.js';
 import { createSimulatedNodeIds, SimulatedCluster, simulatedRunId } from './world.js';
 
@@ -40,7 +40,7 @@ test.each(listProtocolNames('log').filter((name) => name !== 'pbft'))(
     expect(world.violation).toBeNull();
     expect(answered).toBe(commands);
     for (const node of world.nodes) {
-      const images: StoredContents[] = [];
+      const images: DiskAreaContents[] = [];
       node.crash();
       node.disk.open(`${simulatedRunId}/server`, (_error, image) => images.push(image));
       world.run(61_000, Number.POSITIVE_INFINITY);

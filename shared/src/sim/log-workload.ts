@@ -24,8 +24,8 @@ export class LogWorkload implements Workload {
   readonly #owners: WatchAndEphemeralClients | null;
 
   /**
-   * Creates the workload. If `owners` is set, it also simulates clients that use watches and ephemeral
-   * entries.
+   * Creates the workload. If `owners` is set, it also simulates ZooKeeper-style clients that watch paths and
+   * own ephemeral entries.
    */
   constructor(
     world: SimulatedCluster,
@@ -91,8 +91,8 @@ export class LogWorkload implements Workload {
   }
 
   /**
-   * Waits for the liveness properties, because a node may still lag after clients have their answers. Returns
-   * the one that is not met in time, or null.
+   * Runs the simulation until all liveness properties hold. Returns a violation if one does not hold in time,
+   * and otherwise null.
    */
   #awaitLiveness(): Violation | null {
     const world = this.#world;

@@ -30,7 +30,7 @@ describe('SimulatedMachine', () => {
     expect(run()).toEqual(['frame at 3']);
   });
 
-  test('delays timers to fixed intervals, as in a hidden tab, but handles network frames immediately', () => {
+  test('delays timers but not network frames when it simulates a hidden tab', () => {
     const { machine, turnAt, note, run } = world();
     machine.clampTimers(10);
     const clock = machine.clock(() => true);
@@ -73,7 +73,7 @@ describe('SimulatedMachine', () => {
     expect(run()).toEqual(['a at 10', 'b at 10', 'c at 20', 'd at 35', 'e at 36']);
   });
 
-  test('while throttled, runs a task that is queued during a burst in that same burst', () => {
+  test('runs a task at once if it is queued while a throttled machine is already running tasks', () => {
     const { machine, at, note, run } = world();
     at(1, () => machine.throttle(10, 100));
     at(2, () =>
@@ -86,7 +86,7 @@ describe('SimulatedMachine', () => {
     expect(run()).toEqual(['a at 10', 'b at 10', 'timer at 10']);
   });
 
-  test('runs no bursts while both frozen and throttled, and resumes them when the freeze ends', () => {
+  test('runs no tasks during a freeze, even at the intervals at which throttling would allow them', () => {
     const { machine, at, turnAt, run } = world();
     at(1, () => machine.throttle(10, 100));
     at(2, () => machine.freeze(33));

@@ -6,9 +6,8 @@ type Turn = { readonly run: () => void; readonly dropped: () => void };
 const noop = (): void => undefined;
 
 /**
- * Simulates the event loop of one node. Each frame, timer, disk completion and request runs as one task (a
- * turn), in order. A frozen machine runs no tasks until the freeze ends. A throttled machine runs them in
- * periodic bursts. A sleeping machine is frozen and its clock is stopped.
+ * Simulates the event loop of one node, which runs tasks one at a time. It can be frozen (no tasks run),
+ * throttled (tasks run in periodic bursts) or asleep (frozen, with its clock stopped).
  */
 export class SimulatedMachine {
   readonly #scheduler: Scheduler;
@@ -17,7 +16,7 @@ export class SimulatedMachine {
   #frozenUntilMs = 0;
   #throttledUntilMs = 0;
   #everyMs = 1;
-  /** The interval to whose multiples timers are delayed, as in a hidden tab. 0 if timers fire on time. */
+  /** Timers fire only at multiples of this many ms, as in a hidden tab. 0 if they fire on time. */
   #timersEveryMs = 0;
   /**
    * When a throttled machine last ran a burst of tasks. Tasks queued at that same instant run immediately.

@@ -29,9 +29,8 @@ export type MembershipPlan = {
 };
 
 /**
- * Randomly selects the initial voters. Normally all nodes vote. In a third of the seeds some do not, provided
- * that non-voters have something to do in the protocol: taking part in a broadcast, or answering reads as
- * observers.
+ * Randomly selects the initial voters. A third of the seeds leave some nodes out, if the protocol supports
+ * non-voting nodes. Otherwise all nodes vote.
  */
 export function sampleVoters(
   { kind, voters }: AnyProtocol,
@@ -45,9 +44,8 @@ export function sampleVoters(
 }
 
 /**
- * Samples a membership plan. If the protocol supports it, half of the seeds change voters and leaders during
- * the run. Seeds that lose nodes permanently do not, because those nodes might be a majority of a small
- * configuration.
+ * Randomly decides whether and how often a run changes its voters and leader. A run that loses nodes
+ * permanently makes no changes, because a smaller voter set could lose its majority.
  */
 export function sampleMembershipPlan(
   protocol: AnyProtocol,

@@ -17,7 +17,7 @@ describe('minimiseFailingInput', () => {
     );
   });
 
-  test('returns a list from which no single item can be removed, even if failure is not monotonic', () => {
+  test('returns a list from which no single item can be removed, even if adding items can hide the failure', () => {
     fc.assert(
       fc.property(
         fc.array(fc.nat(9), { minLength: 1, maxLength: 30 }),

@@ -1,7 +1,6 @@
 /**
- * Returns a subsequence of `items` that still fails and from which no single item can be removed (Zeller's
- * ddmin). The full list must fail. A caller can stop early by making `fails` return false, which gives a
- * larger result.
+ * Shrinks a failing list of items until removing any single item would make it pass (Zeller's delta
+ * debugging). `fails` must return true for the full list. The order of items is preserved.
  */
 export function minimiseFailingInput<Item>(
   items: readonly Item[],

@@ -5,7 +5,7 @@ import { encodeOperation } from '../store/index.js';
 import type { InjectedFault } from './actions.js';
 import { Nemesis } from './nemesis.js';
 import { perfectNetwork } from './network.js';
-import { withModifiedProcess } from './testing/index.js';
+import { withPatchedProtocolRole } from './testing/index.js';
 import { TranscriptLog } from './transcript-log.js';
 import { createSimulatedNodeIds, SimulatedCluster, simulatedRunId } from './world.js';
 
@@ -18,7 +18,7 @@ function world(faults: readonly (readonly [atMs: number, fault: InjectedFault])[
   const seen: Seen[] = [];
   const transcript = new TranscriptLog();
   let nodeOf = new WeakMap<object, string>();
-  const watched = withModifiedProcess(raft, 'server', (server) => ({
+  const watched = withPatchedProtocolRole(raft, 'server', (server) => ({
     create: (init) => {
       const state = server.create(init) as object;
       nodeOf = nodeOf.set(state, init.self);
@@ -81,7 +81,7 @@ describe('Nemesis', () => {
     for (const { id } of others) expect(it.network.isCut(leader?.id ?? '', id)).toBe(false);
   });
 
-  test('cuts nothing if there is no leader', () => {
+  test('skips a fault that isolates the leader if there is no leader', () => {
     const { it, run } = world([[1, { type: 'cut-leader', forMs: 1_000 }]]);
     run(2);
     for (const { id: from } of it.nodes)
@@ -135,7 +135,7 @@ describe('Nemesis', () => {
     expect(it.node(node)).toMatchObject({ up: false, gone: true });
   });
 
-  test('freezes a node, whose first event afterwards is `clockJumped`', () => {
+  test('freezes a node, which then sees its clock jump before it handles any other event', () => {
     const { run, of, types } = world([[2_000, { type: 'freeze', node, forMs: 3_000 }]]);
     run(6_000);
     expect(types(node, 2_000, 5_000)).toEqual([]);
@@ -185,7 +185,7 @@ describe('Nemesis', () => {
     expect(types(node, 2_000, 2_001)).toContain('timeout');
   });
 
-  test("puts the leader's machine to sleep, and on waking the leader gets a `clockJumped` event before any message", () => {
+  test("puts the leader's machine to sleep, after which the leader sees its clock jump before any message", () => {
     const { it, run, of, types } = world([
       [2_000, { type: 'sleep', node: null, forMs: 3_000, offlineMs: 200 }],
     ]);

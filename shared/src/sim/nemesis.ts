@@ -1,22 +1,22 @@
 import type { NodeId } from '../core/index.js';
 import { encodeOperation } from '../store/index.js';
 import type { InjectedFault, ScheduledFault } from './actions.js';
-import { ControlFaults } from './controls.js';
+import { PlaybackFaultInjector } from './controls.js';
 import type { VirtualNode } from './node.js';
 import type { DirectedLink } from './partitions.js';
 import { type SimulatedCluster, simulatedRunId } from './world.js';
 
 /**
- * Maximum time for which the nemesis polls the progress of a leadership transfer. It polls in order to
- * isolate the old leader before that leader learns of the new epoch.
+ * Maximum time to wait for a leadership transfer to start a new epoch, at which point the old leader is
+ * isolated.
  */
 const maxHandOverMs = 500;
 const pollIntervalMs = 0.5;
-/** One write is submitted to an isolated leader for every this many ms that the isolation lasts. */
+/** Interval between the writes that are submitted to an isolated leader, in ms. */
 const isolatedWriteIntervalMs = 100;
 /**
- * In the fault that tests leases, the followers are restarted after a delay: the length of the leader's
- * isolation divided by this number. The delay is at most a few election timeouts.
+ * Determines when followers are restarted in the fault that tests leases. The delay is the fault's duration
+ * divided by this number.
  */
 const restartDelayDivisor = 8;
 
@@ -27,8 +27,8 @@ const restartDelayDivisor = 8;
 export type StablePeriodStarter = (seed: number, ended: () => void) => boolean;
 
 /**
- * Injects a schedule of faults into a simulation until it is stopped. The schedule is suspended during stable
- * periods.
+ * Injects scheduled faults into a simulation. The schedule is suspended during the fault-free periods in
+ * which liveness is checked.
  */
 export class Nemesis {
   /** The scheduled faults that have been injected so far, in order. */
@@ -36,7 +36,7 @@ export class Nemesis {
   readonly #world: SimulatedCluster;
   readonly #actions: readonly ScheduledFault[];
   readonly #beginStablePeriod: StablePeriodStarter;
-  readonly #controls: ControlFaults;
+  readonly #controls: PlaybackFaultInjector;
   #next = 0;
   #active = true;
   /** Start time of the current fault-free (stable) period, or null if none is in progress. */
@@ -58,7 +58,7 @@ export class Nemesis {
     this.#world = world;
     this.#actions = actions;
     this.#beginStablePeriod = beginStablePeriod;
-    this.#controls = new ControlFaults({
+    this.#controls = new PlaybackFaultInjector({
       world,
       later: (afterMs, callback) => this.#later(afterMs, callback),
       isolate: (node, forMs) => this.#cut(this.#linksOf(node), forMs),
@@ -70,7 +70,7 @@ export class Nemesis {
     return this.#stableSinceMs !== null;
   }
 
-  /** Starts a stable period and injects no faults until it ends. */
+  /** Starts a fault-free period in which liveness is checked. Scheduled faults wait until it ends. */
   startStablePeriod(seed: number): void {
     const { scheduler } = this.#world;
     if (this.isStable || !this.#beginStablePeriod(seed, () => this.#resume())) return;
@@ -172,8 +172,8 @@ export class Nemesis {
   }
 
   /**
-   * Starts a leadership transfer, if there is a leader. If the protocol has leases but no transfer, makes
-   * another node try to become leader while the lease is valid instead.
+   * Starts a leadership transfer, if there is a leader. For a protocol that has leases but no transfer, calls
+   * `#challengeLease` instead.
    */
   #transferLeadership({ to, forMs }: Extract<InjectedFault, { readonly type: 'transfer-leadership' }>): void {
     const { leader, nodes, scheduler } = this.#world;
@@ -195,9 +195,8 @@ export class Nemesis {
   }
 
   /**
-   * Tests that a lease survives restarts. First cuts the link between `successor` and the leader, so that
-   * `successor` starts an election that it cannot win. Then isolates the leader and restarts the other nodes,
-   * which must still honour the lease that they granted.
+   * Tests that followers still honour the leader's lease after a restart. It makes `successor` start an
+   * election, isolates the leader, and restarts the other nodes.
    */
   #challengeLease(leader: VirtualNode, successor: VirtualNode, epoch: number, forMs: number): void {
     const { nodes, scheduler } = this.#world;

@@ -50,8 +50,8 @@ export type NetworkOptions = {
   readonly scheduler: Scheduler;
   readonly random: RandomState;
   /**
-   * A separate random generator for frames that the protocol never sees, so that adding such frames does not
-   * change the protocol's execution for a seed. Defaults to `random`.
+   * A separate random generator for frames that are not protocol messages. With it, sending such frames does
+   * not change which protocol messages are lost or delayed. Defaults to `random`.
    */
   readonly auxiliaryRandom?: RandomState;
   readonly nodes: readonly NodeId[];

@@ -3,7 +3,7 @@ import {
   type AnyProtocol,
   type ClientNotification,
   type Effect,
-  getInstanceNamesForNode,
+  getProcessNamesForNode,
   type NodeId,
   type ProcessEvent,
   type RequestId,
@@ -56,7 +56,10 @@ export type VirtualNodeOptions = {
    */
   readonly connectTimeoutMs?: number;
   readonly send: (to: NodeId, frame: Uint8Array) => void;
-  /** Whether a hostile client is present, in which case unparsable frames are not failures. */
+  /**
+   * Whether the simulation includes a malicious client. If so, receiving an unparsable frame does not fail
+   * the run.
+   */
   readonly expectsHostileFrames?: boolean;
   /** Returns whether another node may request a change of voters or leader. */
   readonly isAdministrator?: (node: NodeId) => boolean;
@@ -77,7 +80,7 @@ export type VirtualNodeOptions = {
   readonly onFailure: (node: NodeId, why: string, cause: Error) => void;
   /** Called when the node starts or crashes. */
   readonly onStartOrCrash: () => void;
-  /** Called when the node's client has a notification for its users. */
+  /** Called when the node's store client emits a notification, such as a watch event. */
   readonly onNotice?: (notice: ClientNotification) => void;
   /** Receives the runtime's trace. Null disables tracing. */
   readonly onTrace: ((events: readonly TraceEvent[]) => void) | null;
@@ -104,10 +107,7 @@ export class VirtualNode {
   #pausedUntilMs = 0;
   /** Whether a `pause` fault has paused this node alone, as opposed to the whole cluster being paused. */
   #isPausedAlone = false;
-  /**
-   * The cluster speed and pause setting that the node last received. They survive a crash, as they do in a
-   * real tab.
-   */
+  /** The speed and pause settings that the node last received. They survive a simulated crash. */
   #controls = { speed: 1, isPaused: false };
   #clockRate = 1;
   #clockOffsetMs = 0;
@@ -146,7 +146,7 @@ export class VirtualNode {
     return this.#runtime;
   }
 
-  /** The node's local clock in its run, or undefined while the node is down. */
+  /** The clock that the protocol sees on this node, or undefined while the node is down. */
   get clock(): ClusterClock | undefined {
     return this.#runtime === null ? undefined : this.#clock;
   }
@@ -325,8 +325,8 @@ export class VirtualNode {
   }
 
   /**
-   * Performs the manual step (delivering a message, for example) that `choose` returns, if `setSpeed` has
-   * paused this node. A pause made with `pause` allows no steps.
+   * Performs one manual step on a paused node, such as delivering a message. `choose` selects the step. Does
+   * nothing unless the node was paused with `setSpeed`.
    */
   step(id: string, choose: (run: Run) => ManualStep | null): void {
     this.machine.turn(() => {
@@ -433,8 +433,8 @@ export class VirtualNode {
 }
 
 /**
- * Builds the configuration with which a simulated node runs the protocol. Every node runs the client role,
- * and all except client-only nodes also run the server role.
+ * Builds the configuration with which a simulated node runs the protocol. The node always runs a client, and
+ * also a server if `hasServer` is set.
  */
 export function createSimulatedRunSpec(
   run: string,
@@ -443,5 +443,5 @@ export function createSimulatedRunSpec(
   options: unknown,
   hasServer = true,
 ): RunSpec {
-  return { run, protocol, voters, options, instances: getInstanceNamesForNode(protocol, hasServer) };
+  return { run, protocol, voters, options, instances: getProcessNamesForNode(protocol, hasServer) };
 }

@@ -2,9 +2,8 @@ import { equalBytes, type NodeId } from '../core/index.js';
 import type { Crypto } from '../runtime/index.js';
 
 /**
- * Returns a `Crypto` with idealised signatures for one simulated node: no other node's `Crypto` can produce
- * them. Uses a fast keyed hash instead of a secure one, because nothing in a simulation searches for
- * collisions.
+ * Creates a fast fake `Crypto` for one simulated node. It signs with a non-cryptographic keyed hash. That is
+ * enough because simulated attackers never try to break the hash.
  */
 export function createIdealisedCrypto(self: NodeId): Crypto {
   return {

@@ -53,7 +53,10 @@ export function samplePartition(
   return cuts;
 }
 
-/** Returns a predicate for whether the nodes at positions `first` < `second` are separated. */
+/**
+ * Returns a function that tells whether the partition separates two nodes, given their positions in the node
+ * list (lower position first).
+ */
 function separation(
   random: RandomState,
   count: number,

@@ -13,7 +13,7 @@ import { findProtocol } from '../registry.js';
 import { type FaultKind, faultKinds } from './fault-kinds.js';
 import { runSeedSimulation, type SeedSimulationReport } from './run-seed.js';
 import { shrinkFailingFaults } from './shrink.js';
-import { withModifiedProcess } from './testing/index.js';
+import { withPatchedProtocolRole } from './testing/index.js';
 import { TranscriptLog } from './transcript-log.js';
 
 const swarm: ReadonlySet<FaultKind> = new Set(faultKinds);
@@ -60,8 +60,8 @@ class AgreementChecker implements InvariantChecker<unknown, unknown> {
 }
 
 /**
- * Returns the named broadcast protocol with its default options, checked only for agreement. All three nodes
- * are voters, because a non-voter may miss messages sent before the others knew of it.
+ * Returns the named broadcast protocol with agreement as its only checked invariant. All three nodes are
+ * initial members (voters), because a node that joins later may miss messages.
  */
 function withAgreementChecker(name: string): AnyProtocol {
   const protocol = known(name);
@@ -94,7 +94,7 @@ describe('senders that crash during a broadcast', () => {
     expect(firstViolation(withAgreementChecker('reliable'), 10, crashes)).toBeNull();
   });
 
-  test('are necessary for a violation: without crashes, even best-effort broadcast keeps agreement', () => {
+  test('are needed to violate agreement under best-effort broadcast', () => {
     expect(
       firstViolation(withAgreementChecker('best-effort'), 10, new Set(['loss', 'delay', 'duplication'])),
     ).toBeNull();
@@ -130,7 +130,7 @@ describe.each(['best-effort', 'reliable'])('simulating %s broadcast', (name) => 
   });
 
   test('reports a liveness violation if the protocol ignores the completion of its disk writes', () => {
-    const deaf = withModifiedProcess(protocol, 'server', (server) => ({
+    const deaf = withPatchedProtocolRole(protocol, 'server', (server) => ({
       step: (state, event) => (event.type === 'persisted' ? [] : server.step(state, event)),
     }));
     const report = runSeedSimulation({ protocol: deaf, nodes: 3, seed: 1, steps: 200, faults: new Set() });
@@ -138,7 +138,7 @@ describe.each(['best-effort', 'reliable'])('simulating %s broadcast', (name) => 
   });
 });
 
-test('reduces the faults of a run that violates agreement to the one crash that causes the violation', () => {
+test('shrinks the faults of a failing run to the single crash that violates agreement', () => {
   const protocol = withAgreementChecker('best-effort');
   const faults: ReadonlySet<FaultKind> = new Set(['crashes', 'loss', 'delay', 'clock-jumps', 'pauses']);
   const report = firstViolation(protocol, 10, faults);
@@ -151,7 +151,10 @@ test('reduces the faults of a run that violates agreement to the one crash that 
 });
 
 describe('a liveness property that stops holding after it was met', () => {
-  /** Runs a seed whose liveness check returns these answers in turn and then repeats the last. */
+  /**
+   * Runs a simulation with a stubbed liveness check and returns its verdict. The stub returns `answers` in
+   * order, and then keeps returning the last one.
+   */
   const verdictOf = (answers: readonly boolean[]): SeedSimulationReport['verdict'] => {
     let asked = 0;
     const checker: InvariantChecker<unknown, unknown> = {

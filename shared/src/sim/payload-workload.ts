@@ -34,8 +34,8 @@ export class BroadcastOrProposeWorkload implements Workload {
   readonly #random: RandomState;
   readonly #isDecision: boolean;
   /**
-   * Whether each simulated user proposes only once. True in half of the single-decree runs, so that retries
-   * cannot hide a proposal that a crash left unfinished.
+   * Whether each simulated user proposes only once. This is set in some single-decree runs, because a retry
+   * could hide that the protocol failed to finish the first proposal.
    */
   readonly #submitsOnce: boolean;
   #active = true;
@@ -74,10 +74,8 @@ export class BroadcastOrProposeWorkload implements Workload {
   }
 
   /**
-   * Checks liveness after the faults have ended. In a broadcast protocol, all remaining nodes broadcast
-   * concurrently, and then one broadcasts alone; the protocol's guarantees must hold after each round. In
-   * single-decree consensus, pending proposals must first finish without new requests. Then one node
-   * proposes, and then all do.
+   * Checks liveness after the faults have ended. It submits a few more rounds of broadcasts or proposals, and
+   * each round must complete.
    */
   check(budget: FaultBudget, _done: readonly ScheduledFault[]): SeedOutcome {
     const world = this.#world;

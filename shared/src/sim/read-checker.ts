@@ -17,21 +17,21 @@ type Requests = {
 };
 
 /**
- * Checks linearizable reads. A server must read at an index that includes everything committed anywhere when
- * the read arrived, and may hold a lease only while no newer leader exists. Assumes that clocks stay within
- * the protocol's bound.
+ * Checks that reads are linearizable. A read must see every entry that was committed before the read arrived.
+ * A server may hold a lease only while no newer leader exists. Assumes that clock drift stays within the
+ * protocol's bound.
  */
 export class LinearizableReadChecker {
   readonly #holdsLease: AnyProtocol['invariants']['holdsLease'];
   readonly #roleState: (state: unknown) => LeadershipStatus;
   /**
-   * For each read request, the highest index that was committed when it arrived. The key is the request's
-   * byte array, which the server keeps until it executes the read.
+   * For each pending read, the highest log index that was committed when the read arrived. Keyed by the
+   * identity of the request's byte array.
    */
   readonly #committedBefore = new WeakMap<Uint8Array, number>();
   /**
-   * Each node's total sleep time at its last step. A node that has slept since then will discard its lease
-   * before using it.
+   * How long each node's machine had slept in total when the node last handled an event. A node that has
+   * slept since then is not counted as a lease holder, because it discards its lease on waking.
    */
   readonly #sleptMs = new Map<NodeId, number>();
   #committed = 0;
@@ -74,8 +74,8 @@ export class LinearizableReadChecker {
   }
 
   /**
-   * Checks leases after a step of `node`. `states` holds the servers' current states, each evaluated by its
-   * own clock.
+   * Checks that no server holds a lease while a newer leader exists. Called after `node` has handled an
+   * event. `states` holds each server's current state.
    */
   checkLeases(
     node: NodeId,

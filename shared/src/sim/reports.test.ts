@@ -61,7 +61,7 @@ const violated = ({ invariants }: SafetyReport): string[] =>
   invariants.filter(({ verdict }) => verdict === 'violated').map(({ invariant }) => invariant);
 
 test.each(['raft', 'pbft', 'paxos'])(
-  '%s: checking the trace events of correct nodes finds no invariant violation, under all kinds of fault',
+  '%s: the traces of correct nodes show no invariant violation under any kind of fault',
   (name) => {
     for (const seed of [1, 2]) {
       const { report, safety } = run(name, name === 'pbft' ? 4 : 3, seed, new Map(), true);
@@ -77,12 +77,12 @@ test.each(['raft', 'pbft', 'paxos'])(
   },
 );
 
-test("PBFT with f known Byzantine nodes: checking the other nodes' trace events finds no invariant violation", () => {
+test('PBFT with f Byzantine nodes: the traces of the correct nodes show no invariant violation', () => {
   const { safety } = run('pbft', 4, 1, colluding('node1'), false);
   expect(violated(safety('node1'))).toEqual([]);
 });
 
-test("PBFT with f + 1 colluding nodes: the correct nodes' trace events show an agreement violation and prove that the colluders equivocated", () => {
+test('PBFT with f + 1 colluding nodes: the traces of the correct nodes show an agreement violation', () => {
   const runs = [1, 2, 3, 4].map((seed) => run('pbft', 4, seed, 'beyond', false));
   // In some seeds one of the colluders never has to equivocate.
   const minRuns = 3;

@@ -7,7 +7,7 @@ import { encodeValue } from '../wire/index.js';
 import { sampleFaultBudget } from './budget.js';
 import { type FaultKind, faultKinds } from './fault-kinds.js';
 import { runSeedSimulation, type SeedSimulationReport } from './run-seed.js';
-import { withModifiedProcess } from './testing/index.js';
+import { withPatchedProtocolRole } from './testing/index.js';
 import { TranscriptLog } from './transcript-log.js';
 import { createSimulatedNodeIds } from './world.js';
 
@@ -25,11 +25,10 @@ const raft = known('raft');
 const pbft = known('pbft');
 
 /**
- * Returns Raft with its server's effects modified, which injects a bug without a switch in the protocol's
- * code.
+ * Returns a faulty version of Raft in which `change` rewrites the actions (effects) that a server requests.
  */
 function broken(change: (effects: readonly Effect<unknown>[]) => Effect<unknown>[]): AnyProtocol {
-  return withModifiedProcess(raft, 'server', (server) => ({
+  return withPatchedProtocolRole(raft, 'server', (server) => ({
     step: (state, event) => change(server.step(state, event)),
   }));
 }
@@ -126,7 +125,7 @@ describe('runSeedSimulation', () => {
 
   test('notifies leaders and followers when links go down and up', () => {
     const seen = new Set<string>();
-    const watched = withModifiedProcess(raft, 'server', (server) => ({
+    const watched = withPatchedProtocolRole(raft, 'server', (server) => ({
       step: (state, event) => {
         if (event.type === 'peerUp' || event.type === 'peerDown')
           seen.add(`${server.observe(state).role} ${event.type}`);
@@ -148,7 +147,7 @@ describe('runSeedSimulation', () => {
     );
   });
 
-  test('never gives the verdict `clean` if more nodes are lost than the cluster tolerates', () => {
+  test('never reports a run as passed if it loses more nodes than the cluster tolerates', () => {
     const verdicts = new Set<string>();
     // About one seed in 25 loses two or all nodes, and some of those runs end before it happens.
     for (let seed = 95; seed <= 115 || (verdicts.size < 2 && seed <= 400); seed++) {
@@ -244,9 +243,9 @@ describe('the invariant checkers', () => {
     expect(firstViolation(mute, 3)?.invariant).toBe('progress');
   });
 
-  test("report stale reads as expected only if clock faults exceeded the protocol's bound", () => {
+  test('excuse stale reads only if clocks drifted more than the protocol assumes', () => {
     const nothing = encodeValue({ ok: true, op: 'get', path: '/', value: 'old', version: 1 });
-    const lying = withModifiedProcess(raft, 'client', (client) => ({
+    const lying = withPatchedProtocolRole(raft, 'client', (client) => ({
       step: (state, event) => {
         if (event.type !== 'read') return client.step(state, event);
         const { request } = event;
@@ -279,7 +278,7 @@ describe('the invariant checkers', () => {
 
   test('detect a cluster that answers a write without a quorum', () => {
     const result = { ok: false, op: 'put', path: '/', reason: 'full', value: null, version: 0 };
-    const hasty = withModifiedProcess(raft, 'client', () => ({
+    const hasty = withPatchedProtocolRole(raft, 'client', () => ({
       step: (_state, event) => {
         if (event.type === 'propose')
           return [{ type: 'reply', request: event.request, result: encodeValue(result) }];

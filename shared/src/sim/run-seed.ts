@@ -19,7 +19,7 @@ import {
   sampleByzantineNodes,
   sampleExcessByzantineNodes,
 } from './byzantine-nodes.js';
-import { takeCheckpoints } from './checkpoints.js';
+import { takeRuntimeCheckpoints } from './checkpoints.js';
 import { simulateFailureDetector } from './detector/run-seed.js';
 import { standaloneDetector } from './detector/standalone.js';
 import type { FaultKind } from './fault-kinds.js';
@@ -31,7 +31,7 @@ import { BroadcastOrProposeWorkload } from './payload-workload.js';
 import { maxFaultPhaseMs, sampleFaultSchedule } from './schedule.js';
 import { WatchAndEphemeralClients } from './session-clients.js';
 import { StablePeriod } from './stable-period.js';
-import { sampleSwarmTestPlan } from './swarm.js';
+import { sampleFaultAndLoadPlan } from './swarm.js';
 import { TraceHash } from './trace-hash.js';
 import type { TranscriptLog } from './transcript-log.js';
 import {
@@ -43,16 +43,16 @@ import {
 import { createSimulatedNodeIds, SimulatedCluster, type SimulationViolation } from './world.js';
 
 /**
- * Extra time to simulate after an invariant is violated in a run with too many Byzantine nodes, so that
- * replicas go on to execute the conflicting requests that they prepared.
+ * How long a run with too many Byzantine nodes continues after its first violation. This gives the replicas
+ * time to execute conflicting requests, so that their states visibly diverge.
  */
 const divergenceWaitMs = 5_000;
 /**
- * Maximum time by which the proposals of a single-decree run start before a fault, so that the fault hits
- * them in progress. It covers a few round trips plus the users' think time.
+ * How long before a fault the proposals of a single-decree run may start, at most. It is short so that the
+ * fault strikes while they are in progress.
  */
 const maxLeadTimeMs = 200;
-/** Every nth seed runs with tracing on, as a live runtime does. Nothing else differs. */
+/** Tracing is enabled for one in this many seeds, so that simulations also exercise the tracing code. */
 const tracedEvery = 10;
 const hostileChance = 0.25;
 /** The invariants that are violated when correct nodes execute or choose different values. */
@@ -63,8 +63,8 @@ const disagreementInvariants: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Fraction of runs with users of watches and ephemeral entries. The other runs have no session traffic that
- * could mask a stalled server.
+ * Fraction of runs whose clients also use watches and ephemeral entries. The other runs omit them, because
+ * their keep-alive traffic could hide a stalled server.
  */
 const sessionClientsChance = 0.3;
 
@@ -80,14 +80,14 @@ export type SeedSimulationOptions = {
   /** Virtual time at which the faults end even if steps remain. The default and maximum is one minute. */
   readonly untilMs?: number | undefined;
   readonly faults: ReadonlySet<FaultKind>;
-  /** Ids of the sampled fault actions to perform. By default all are performed. */
+  /** Ids of the scheduled faults to inject. By default all are injected. */
   readonly actions?: ReadonlySet<string> | undefined;
   readonly transcript?: TranscriptLog | undefined;
   /** Receives the runtimes' trace events as they are emitted. */
   readonly onTrace?: ((events: readonly TraceEvent[], world: SimulatedCluster) => void) | undefined;
   /**
-   * Overrides the sampled Byzantine nodes. `beyond` selects one more colluding node than the protocol
-   * tolerates, and the run then continues until two correct nodes disagree or it ends.
+   * The Byzantine nodes to use instead of randomly chosen ones. `beyond` selects one more colluding node than
+   * the protocol tolerates.
    */
   readonly byzantineNodes?: ByzantineNodes | 'beyond' | undefined;
   /** Whether to checkpoint all runtimes mid-run and verify that restored ones behave identically. */
@@ -116,7 +116,7 @@ export type SeedSimulationReport = {
   readonly operations: number;
   /** Number of writes that were answered, or of broadcasts that were accepted. */
   readonly acknowledged: number;
-  /** The fault actions that were performed, in order. */
+  /** The scheduled faults that were injected, in order. */
   readonly schedule: readonly ScheduledFault[];
   /** The Byzantine nodes and their strategies. */
   readonly byzantineNodes: { readonly [node: NodeId]: readonly ByzantineStrategy[] };
@@ -130,9 +130,8 @@ export type SeedSimulationReport = {
 };
 
 /**
- * Runs the simulation that one random seed determines. If `checkpoints` is set, runs it twice without
- * Byzantine nodes, restores the nodes from checkpoints midway through the second run, and requires identical
- * executions and traces. Throws the same errors as `runOnce`.
+ * Runs the simulation that one random seed determines. If `checkpoints` is set, it also checks that saving
+ * and restoring the nodes mid-run does not change the execution. Throws the same errors as `runOnce`.
  */
 export function runSeedSimulation(options: SeedSimulationOptions): SeedSimulationReport {
   if (options.checkpoints !== true) return runOnce(options, null);
@@ -159,9 +158,9 @@ export function runSeedSimulation(options: SeedSimulationOptions): SeedSimulatio
 }
 
 /**
- * Runs one seed: faults and load, then healing and liveness checks, then the check of the clients' history.
- * Throws a `RangeError` if an action id is not in the seed's schedule, or if Byzantine nodes are requested
- * for a protocol without a message mutator.
+ * Runs one simulation: injects faults under client load, ends the faults, and checks liveness and the
+ * clients' history. Throws a `RangeError` for an unknown fault id, or if the protocol does not support the
+ * requested Byzantine nodes.
  */
 function runOnce(options: SeedSimulationOptions, shouldRestore: boolean | null): SeedSimulationReport {
   if (options.byzantineNodes === 'beyond' && options.protocol.mutator === undefined) {
@@ -182,7 +181,7 @@ function runOnce(options: SeedSimulationOptions, shouldRestore: boolean | null):
       StablePeriod.begin({ ...run, protocol, workload, seed: periodSeed, isLast, ended }) !== null,
   );
   const changes = new MembershipChangeDriver(world, run.membership, seedRandom(seed, 'changes'));
-  const checkpoints = shouldRestore === null ? 0 : takeCheckpoints(world, seed, steps, shouldRestore);
+  const checkpoints = shouldRestore === null ? 0 : takeRuntimeCheckpoints(world, seed, steps, shouldRestore);
   world.run(Math.min(options.untilMs ?? maxFaultPhaseMs, maxFaultPhaseMs), steps);
   const faultyMs = world.scheduler.nowMs;
   for (const activity of [workload, changes, hostile]) activity?.stop();
@@ -232,7 +231,7 @@ function runOnce(options: SeedSimulationOptions, shouldRestore: boolean | null):
 function sampleRun(options: SeedSimulationOptions) {
   const { protocol, seed, faults, transcript = null, onTrace } = options;
   const nodes = createSimulatedNodeIds(options.nodes);
-  const { network, diskLatencyMaxMs, ...load } = sampleSwarmTestPlan(seed, faults);
+  const { network, diskLatencyMaxMs, ...load } = sampleFaultAndLoadPlan(seed, faults);
   const protocolOptions = protocol.faultModel.sampleOptions(seedRandom(seed, 'options'));
   const initialVoters = sampleVoters(protocol, protocolOptions, nodes, seed);
   const tolerated =
@@ -314,8 +313,8 @@ function firstRequestMs(
 }
 
 /**
- * Returns whether the run ends with a fault-free period in which test requests check liveness. Half of the
- * single-decree runs do not, so that pending proposals must finish without new requests.
+ * Returns whether the run ends by submitting test requests to check liveness. Half of the single-decree runs
+ * do not, to check that pending proposals finish without the help of new requests.
  */
 function endsWithStablePeriod({ protocol, seed, faults }: SeedSimulationOptions): boolean {
   return (

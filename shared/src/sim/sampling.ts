@@ -16,8 +16,8 @@ export function sampleExponential(random: RandomState, meanMs: number): number {
 }
 
 /**
- * Returns the factor by which a seed scales the probability of each fault kind. Half of the seeds are mild,
- * because constant faults allow little progress and so hide bugs that take several steps to trigger.
+ * Returns the factor by which all fault probabilities are scaled for this seed. Half of the seeds get a low
+ * factor, because some bugs appear only if the cluster can make progress between faults.
  */
 export function sampleFaultIntensity(seed: number): number {
   return nextBoolean(seedRandom(seed, 'harshness'), 0.5) ? 0.25 : 1;

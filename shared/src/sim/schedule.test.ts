@@ -4,7 +4,7 @@ import { getLivenessExpectation, sampleFaultBudget } from './budget.js';
 import { exceedsClockBound } from './clocks.js';
 import { type FaultKind, faultKinds, scheduledFaultKinds } from './fault-kinds.js';
 import { maxFaultPhaseMs, sampleFaultSchedule } from './schedule.js';
-import { sampleSwarmTestPlan } from './swarm.js';
+import { sampleFaultAndLoadPlan } from './swarm.js';
 import { createSimulatedNodeIds } from './world.js';
 
 const nodes = createSimulatedNodeIds(5);
@@ -48,7 +48,7 @@ describe('a fault schedule', () => {
     }
   });
 
-  test('changes only how many pending writes survive each crash when torn writes are disabled', () => {
+  test('keeps the same crashes when partial disk writes are disabled', () => {
     const withoutTorn = new Set(faultKinds.filter((kind) => kind !== 'torn'));
     let torn = 0;
     for (const seed of seeds.slice(0, 50)) {
@@ -73,7 +73,7 @@ describe('a fault schedule', () => {
 });
 
 describe('the permanent node losses sampled for a seed', () => {
-  test('stay within the number that the protocol tolerates, except in a few seeds that exceed it on purpose', () => {
+  test('exceed the number that the protocol tolerates in only a few seeds', () => {
     const counts = seeds.map((seed) => sampleFaultBudget(seed, nodes).gone.length);
     const beyond = counts.filter((count) => count > 2).length;
     expect(beyond).toBeGreaterThan(0);
@@ -91,7 +91,7 @@ describe('the permanent node losses sampled for a seed', () => {
     expect(ways).toEqual(new Set(['lost-disks', 'left-down']));
   });
 
-  test('require progress if the protocol tolerates that many, and otherwise only safety', () => {
+  test('waive the liveness check if they exceed the number that the protocol tolerates', () => {
     for (const [count, tolerated] of [
       [1, 0],
       [3, 1],
@@ -108,21 +108,21 @@ describe('the permanent node losses sampled for a seed', () => {
 describe("a seed's probabilistic faults, such as message loss", () => {
   test('keep their intensity when other fault kinds are disabled', () => {
     for (const seed of seeds) {
-      const { network, diskLatencyMaxMs } = sampleSwarmTestPlan(seed, all);
-      expect(sampleSwarmTestPlan(seed, new Set(['loss'])).network.lossChance).toBe(network.lossChance);
-      expect(sampleSwarmTestPlan(seed, new Set(['duplication'])).network.duplicateChance).toBe(
+      const { network, diskLatencyMaxMs } = sampleFaultAndLoadPlan(seed, all);
+      expect(sampleFaultAndLoadPlan(seed, new Set(['loss'])).network.lossChance).toBe(network.lossChance);
+      expect(sampleFaultAndLoadPlan(seed, new Set(['duplication'])).network.duplicateChance).toBe(
         network.duplicateChance,
       );
-      expect(sampleSwarmTestPlan(seed, new Set(['delay'])).network.delayMaxMs).toBe(network.delayMaxMs);
-      expect(sampleSwarmTestPlan(seed, new Set(['reordering'])).network.straggleChance).toBe(
+      expect(sampleFaultAndLoadPlan(seed, new Set(['delay'])).network.delayMaxMs).toBe(network.delayMaxMs);
+      expect(sampleFaultAndLoadPlan(seed, new Set(['reordering'])).network.straggleChance).toBe(
         network.straggleChance,
       );
-      expect(sampleSwarmTestPlan(seed, new Set(['slow-disk'])).diskLatencyMaxMs).toBe(diskLatencyMaxMs);
+      expect(sampleFaultAndLoadPlan(seed, new Set(['slow-disk'])).diskLatencyMaxMs).toBe(diskLatencyMaxMs);
     }
   });
 
   test('are absent if no fault kind is allowed', () => {
-    expect(sampleSwarmTestPlan(3, new Set()).network).toMatchObject({
+    expect(sampleFaultAndLoadPlan(3, new Set()).network).toMatchObject({
       lossChance: 0,
       duplicateChance: 0,
       straggleChance: 0,
@@ -138,7 +138,7 @@ describe('clock faults for a protocol that assumes a bound on clock drift', () =
       exceedsClockBound(fault, bound),
     );
 
-  test('exceed the bound only in the few seeds that are chosen to exceed it', () => {
+  test('exceed the bound only in seeds that are meant to violate the assumption', () => {
     for (const seed of seeds) {
       if (sampleFaultBudget(seed, nodes, bound).respectsClockBound)
         expect(beyond(seed), String(seed)).toBe(false);

@@ -29,21 +29,21 @@ const maxSurvivingWrites = 4;
  */
 const minSleepMs = 300;
 /**
- * The label that seeds the random generator for the `stable-periods` fault kind. It is that kind's former
- * name, so that existing seeds keep their schedules.
+ * The string from which the random generator for fault-free periods is seeded. Changing it would change the
+ * fault schedule of every existing seed.
  */
 const stablePeriodsLabel = 'lulls';
 
 /**
- * For one fault kind: the probability that a run includes it, the range of its mean interval, and how to
- * sample one fault.
+ * Describes how faults of one kind are generated: how likely a run is to include them, how often they occur,
+ * and how to sample one.
  */
 type FaultProfile = {
   readonly chance: number;
   readonly everyMs: readonly [min: number, max: number];
   readonly sample: (random: RandomState, nodes: readonly NodeId[], swarm: SwarmParameters) => InjectedFault;
 };
-/** Parameters shared by all fault actions of one run. */
+/** Randomly chosen parameters that apply to all scheduled faults of one run. */
 type SwarmParameters = {
   readonly tornChance: number;
   readonly oneWayChance: number;
@@ -185,8 +185,8 @@ const faultProfiles: { readonly [kind in ScheduledFaultKind]: FaultProfile } = {
 };
 
 /**
- * Samples a seed's fault actions, sorted by time. Each kind has its own generator, so an action keeps its id
- * and time when other kinds are disabled.
+ * Samples the faults of one run, sorted by time. Each fault kind has its own random generator, so disabling
+ * one kind does not change the others.
  */
 export function sampleFaultSchedule(
   seed: number,
@@ -238,8 +238,8 @@ function sampleActions(
 }
 
 /**
- * Samples a fault that isolates the leader, either at an arbitrary moment or during a leadership transfer.
- * The second form tests leases and votes while the old leader is unaware of its successor.
+ * Samples a fault that isolates the leader, either at an arbitrary moment or in the middle of a leadership
+ * transfer.
  */
 function sampleLeaderCut(random: RandomState, nodes: readonly NodeId[]): InjectedFault {
   const forMs = sampleLogUniform(random, 100, 4_000);
@@ -250,8 +250,8 @@ function sampleLeaderCut(random: RandomState, nodes: readonly NodeId[]): Injecte
 }
 
 /**
- * Samples how many pending writes survive a crash. Always consumes the same random numbers, so that disabling
- * torn writes changes nothing else.
+ * Samples how many pending writes survive a crash. It draws the same random numbers even if none may survive,
+ * so that the rest of the schedule is unaffected.
  */
 function sampleSurvivingWrites(random: RandomState, { tornChance }: SwarmParameters): number {
   const count = nextInt(random, 1, maxSurvivingWrites);

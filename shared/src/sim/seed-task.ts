@@ -5,8 +5,8 @@ import { maxFaultPhaseMs } from './schedule.js';
 import { findSimulatedProtocol, listSimulatedProtocolNames } from './simulated.js';
 
 /**
- * The parameters shared by all seeds of a simulation task, as plain data that can be sent to another thread
- * or put in a URL.
+ * The parameters of a batch of simulations that differ only in their random seed. They are plain data, so
+ * they can be sent to another thread or put in a URL.
  */
 export type SimulationTask = {
   readonly protocol: string;
@@ -15,12 +15,15 @@ export type SimulationTask = {
   readonly until: number;
   readonly faults: ReadonlySet<FaultKind>;
   readonly byzantineNodes: 'sampled' | 'beyond';
-  /** Ids of the sampled fault actions to perform, or null for all. */
+  /** Ids of the scheduled faults to inject, or null for all. */
   readonly actions: ReadonlySet<string> | null;
   readonly checkpoints: boolean;
 };
 
-/** Returns the options for one seed of a task. Throws a `RangeError` for an unknown protocol. */
+/**
+ * Returns the options for simulating `task` with one random seed. Throws a `RangeError` for an unknown
+ * protocol.
+ */
 export function createSeedOptions(task: SimulationTask, seed: number): SeedSimulationOptions {
   const { nodes, steps, until, faults, actions, checkpoints } = task;
   const byzantineNodes = task.byzantineNodes === 'beyond' ? task.byzantineNodes : undefined;
@@ -43,8 +46,8 @@ export function createSeedOptions(task: SimulationTask, seed: number): SeedSimul
 }
 
 /**
- * Formats one seed's run as a URL query string. Includes the run's hash, so that a replay with different code
- * can be detected.
+ * Formats the parameters of one simulation as a URL query string, from which it can be replayed. It includes
+ * a hash of the execution, so that a replay can detect that it ran differently.
  */
 export function formatSeedQuery(
   task: SimulationTask,

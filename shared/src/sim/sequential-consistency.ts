@@ -18,9 +18,9 @@ type AnswerCheck = (result: CommandResult, bytes: Uint8Array) => string | null;
 const emptyStore = createStore();
 
 /**
- * Checks sequential consistency in runs where any server answers reads. Each client's answers must match the
- * commit order and never go backwards in it. A client therefore sees its own writes and, after a `sync`,
- * everything committed before the `sync`.
+ * Checks sequential consistency, for runs in which followers may answer reads. Each client must see the
+ * store's states in commit order and never go back to an older one. After a `sync`, it must see everything
+ * committed before the `sync`.
  */
 export class SequentialConsistencyChecker {
   readonly #store = createStore();
@@ -58,8 +58,8 @@ export class SequentialConsistencyChecker {
   }
 
   /**
-   * Returns the earliest log index at which the read would return `bytes`, ignoring values that were
-   * overwritten at or before index `seen`. Returns null if there is none.
+   * Returns the earliest log index at which the read would have returned `bytes`, or null if there is none.
+   * The client has already seen index `seen`, so values overwritten by then do not count.
    */
   #earliestMatchingIndex(read: ReadCommand, bytes: Uint8Array, seen: Index, committed: Index): Index | null {
     if (read.op === 'sync') return committed;

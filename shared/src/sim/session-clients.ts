@@ -23,8 +23,8 @@ const thinkMs = 60;
 /** Maximum session timeout that the users request. */
 const maxSessionMs = 1_500;
 /**
- * Session timeout after the faults have ended. Long, because a client may still try several wrong servers and
- * time out on each.
+ * The session timeout used once faults have ended. It is long so that a session does not expire while its
+ * client is still searching for the leader.
  */
 const faultFreeSessionMs = 6_000;
 /**
@@ -32,7 +32,7 @@ const faultFreeSessionMs = 6_000;
  * increase.
  */
 const watchedPathCount = 3;
-/** Maximum number of ephemeral entries per incarnation. */
+/** Maximum number of ephemeral entries that a node creates between two restarts. */
 const maxOwnedEntries = 4;
 
 type Watch = { readonly path: string; readonly version: number };
@@ -47,14 +47,17 @@ type IncarnationState = {
   /** The log index of the last watch event. */
   lastFired: number;
   readonly owned: Set<string>;
-  /** Whether the session owns an entry created after the faults ended, and so must not expire. */
+  /**
+   * Whether this node's session must not expire. True once it has created an ephemeral entry after all faults
+   * ended.
+   */
   mustKeepSession: boolean;
 };
 
 /**
- * Simulates users of watches and ephemeral entries, and checks their guarantees. Each watch fires once, in
- * order, and before any result that shows the change. An ephemeral entry exists until its owner is notified
- * that the session expired, and is deleted soon afterwards.
+ * Simulates clients that use ZooKeeper-style watches and ephemeral entries, and checks the guarantees of
+ * both. A watch must fire once, before the client can read the change. An ephemeral entry must exist until
+ * its session expires, and be deleted soon afterwards.
  */
 export class WatchAndEphemeralClients {
   readonly #world: SimulatedCluster;
@@ -65,8 +68,8 @@ export class WatchAndEphemeralClients {
   #isFaultFree = false;
 
   /**
-   * Creates the simulated users. `expectsExpiry` is true if leaders last long enough for the sessions of
-   * crashed nodes to expire.
+   * Creates the simulated users. If `expectsExpiry` is set, the ephemeral entries of crashed nodes must
+   * eventually be deleted.
    */
   constructor(world: SimulatedCluster, random: RandomState, expectsExpiry: boolean) {
     this.#world = world;
@@ -98,8 +101,8 @@ export class WatchAndEphemeralClients {
   }
 
   /**
-   * Returns whether every ephemeral entry in `paths` was created by a node that has been running ever since,
-   * which means that the sessions of crashed nodes have expired.
+   * Returns whether the ephemeral entries of crashed nodes have all been deleted. `paths` lists the entries
+   * that still exist.
    */
   isSettled(paths: readonly string[]): boolean {
     if (!this.#expectsExpiry) return true;

@@ -4,13 +4,13 @@ import { findProtocol } from '../registry.js';
 import { faultKinds } from './fault-kinds.js';
 import { runSeedSimulation, type SeedSimulationOptions, type SeedSimulationReport } from './run-seed.js';
 import { shrinkFailingFaults } from './shrink.js';
-import { withModifiedProcess } from './testing/index.js';
+import { withPatchedProtocolRole } from './testing/index.js';
 
 /** Returns a Raft whose server does not reload its term and vote on start. */
 function forgetful(): AnyProtocol {
   const raft = findProtocol('raft');
   if (raft === null) throw new Error('there is no raft');
-  return withModifiedProcess(raft, 'server', (server) => ({
+  return withPatchedProtocolRole(raft, 'server', (server) => ({
     step: (state, event) =>
       server.step(state, event.type === 'start' ? { ...event, disk: { ...event.disk, values: {} } } : event),
   }));
@@ -72,10 +72,10 @@ describe('minimising the faults of a failing simulation', () => {
   });
 });
 
-test('minimising a failing simulation keeps the hostile client if the violation needs it, although it is not a scheduled fault', () => {
+test('shrinking the faults of a failing simulation keeps a malicious client that the failure depends on', () => {
   const raft = findProtocol('raft');
   if (raft === null) throw new Error('there is no raft');
-  const protocol = withModifiedProcess(raft, 'server', (server) => ({
+  const protocol = withPatchedProtocolRole(raft, 'server', (server) => ({
     step: (state, event) => {
       if (event.type === 'deliver' && event.from === 'guest')
         throw new Error('received a message from the guest');

@@ -63,8 +63,9 @@ class Shrinker {
   }
 
   /**
-   * Limits the faulty phase by time instead of steps, ending just after the violation. With fewer faults,
-   * nodes take more steps and would reach a step limit before the violation.
+   * Makes later trial runs stop injecting faults just after the time of the violation, instead of after a
+   * number of steps. A step limit could end a trial too early, because nodes take more steps when there are
+   * fewer faults.
    */
   boundByTime(): void {
     const { violation, faultyMs } = this.#report;
@@ -119,7 +120,7 @@ class Shrinker {
   }
 }
 
-/** Returns the fault kind, which is the prefix of an action's id. */
+/** Returns a scheduled fault's kind, which is the prefix of its id: `crashes` for `crashes-3`. */
 function kindOf({ id }: ScheduledFault): string {
   return id.slice(0, id.lastIndexOf('-'));
 }

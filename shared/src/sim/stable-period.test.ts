@@ -6,7 +6,7 @@ import { LogWorkload } from './log-workload.js';
 import { perfectNetwork } from './network.js';
 import { BroadcastOrProposeWorkload } from './payload-workload.js';
 import { StablePeriod } from './stable-period.js';
-import { encodeTestMessageFrame, toyProtocol, withModifiedProcess } from './testing/index.js';
+import { encodeTestMessageFrame, toyProtocol, withPatchedProtocolRole } from './testing/index.js';
 import type { Workload } from './workload-types.js';
 import { createSimulatedNodeIds, SimulatedCluster, simulatedRunId } from './world.js';
 
@@ -83,7 +83,7 @@ describe('a stable period, in which a quorum runs without faults to check livene
   });
 
   test.each(listProtocolNames('log'))(
-    '%s: ends once the requests at every node of the quorum are answered, and restores the links that it cut',
+    '%s: ends once every node of the quorum has answered its test requests',
     (name) => {
       const { world, run } = begin(known(name), 3, ['node4'], true);
       expect(run()).toBe(true);
@@ -94,7 +94,7 @@ describe('a stable period, in which a quorum runs without faults to check livene
   );
 
   test('reports a progress violation if the quorum never answers', () => {
-    const mute = withModifiedProcess(known('raft'), 'server', (server) => ({
+    const mute = withPatchedProtocolRole(known('raft'), 'server', (server) => ({
       step: (state, event) => server.step(state, event).filter(({ type }) => type !== 'commit'),
     }));
     const { world, run, isOver } = begin(mute, 1);
@@ -105,7 +105,7 @@ describe('a stable period, in which a quorum runs without faults to check livene
   });
 
   test('reports a validity violation if a node accepts broadcasts but never sends them', () => {
-    const selfish = withModifiedProcess(known('best-effort'), 'server', (server) => ({
+    const selfish = withPatchedProtocolRole(known('best-effort'), 'server', (server) => ({
       step: (state, event) => server.step(state, event).filter(({ type }) => type !== 'send'),
     }));
     const payloads = (world: SimulatedCluster): Workload =>

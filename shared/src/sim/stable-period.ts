@@ -22,8 +22,8 @@ import type { SimulatedCluster } from './world.js';
  */
 const answerWithinMs = 30_000;
 /**
- * The longer deadline for answering test requests that applies while the cluster is working through a
- * backlog, which means applying more than one entry per second.
+ * The extended deadline for answering test requests while the cluster is still working through a backlog. A
+ * cluster that applies more than one entry per second is assumed to have one.
  */
 const backlogWithinMs = 150_000;
 /**
@@ -41,12 +41,12 @@ const settledMs = 3_000;
 const countingWindowMs = 300;
 const quietWithinMs = 10_000;
 /**
- * Number of messages that an idle cluster may send on one link in one counting window, to cover votes and
- * retries. Four more are allowed for each heartbeat.
+ * Maximum number of messages, such as votes and retries, that an idle cluster may send on one link per
+ * `countingWindowMs`. Heartbeats have a separate allowance.
  */
 const maxIdleMessages = 60;
 
-/** The link assumptions used for a protocol that declares none. */
+/** The assumptions about network links that apply if a protocol declares none. */
 const defaultLinkBound: LinkAssumptions = {
   roundTripMs: 4 * perfectNetwork.delayMaxMs,
   heartbeatMs: 10,
@@ -58,7 +58,7 @@ export type StablePeriodOptions = {
   readonly workload: Workload;
   readonly protocol: AnyProtocol;
   readonly protocolOptions: unknown;
-  /** The voters, unless a node reports a different configuration. */
+  /** The initial voters. They are used for any node that does not report a newer configuration. */
   readonly voters: readonly NodeId[];
   readonly diskLatencyMaxMs: number;
   readonly seed: number;
@@ -71,9 +71,9 @@ export type StablePeriodOptions = {
 };
 
 /**
- * A period in which liveness is checked. A quorum of correct nodes is up and fully connected, while other
- * links may be cut, even one way, and crashed nodes stay down. Every member must answer a write and a read
- * (invariant `progress`). In the last period, idle nodes must also become quiescent (invariant `quiescence`).
+ * A part of a simulation in which liveness is checked. One quorum of correct nodes is up and fully connected,
+ * while other links may be cut. Each node of that quorum must answer a write and a read. In a run's last such
+ * period, idle traffic must also die down.
  */
 export class StablePeriod {
   readonly #options: StablePeriodOptions;
@@ -127,8 +127,8 @@ export class StablePeriod {
   }
 
   /**
-   * A measure of the cluster's progress: the highest value of applied index minus epoch on any node. The
-   * epoch is subtracted so that the entries added by constant leader changes do not count.
+   * A number that grows while the cluster does useful work: the highest applied index minus the epoch.
+   * Subtracting the epoch discounts the entry that each new leader adds.
    */
   get #progress(): number {
     const { world } = this.#options;
@@ -272,8 +272,8 @@ function hasQuorums(
 }
 
 /**
- * Randomly selects the nodes that stay fully connected: a quorum of correct nodes, and sometimes more.
- * Broadcast protocols usually get more, because their quorum is a single node.
+ * Randomly selects the correct nodes that stay fully connected during a liveness check. They always include a
+ * quorum. Returns null if too few correct nodes remain.
  */
 function sampleMembers(options: StablePeriodOptions, random: RandomState): ReadonlySet<NodeId> | null {
   const { remaining, correctNodes: correct } = options.world;
@@ -287,8 +287,8 @@ function sampleMembers(options: StablePeriodOptions, random: RandomState): Reado
 }
 
 /**
- * Randomly selects directed links to cut, never between two nodes of the connected quorum. Sometimes only the
- * links of one of those nodes are candidates.
+ * Randomly selects the links to cut during a liveness check. Links within the quorum under test are never
+ * cut.
  */
 function sampleCuts(
   random: RandomState,

@@ -11,7 +11,7 @@ import {
 import { WireError } from '../wire/index.js';
 import type { VirtualNode } from './node.js';
 import { sampleExponential } from './sampling.js';
-import type { SwarmTestPlan } from './swarm.js';
+import type { FaultAndLoadPlan } from './swarm.js';
 import { type SimulatedCluster, simulatedRunId } from './world.js';
 
 /**
@@ -20,17 +20,20 @@ import { type SimulatedCluster, simulatedRunId } from './world.js';
  */
 const operationsPerKey = 50;
 /**
- * Probability that an operation uses the paths reserved for testing `list`. They are separate and change
- * often, because a `list` forces the linearizability checker to check all keys below it together.
+ * Probability that an operation uses the paths reserved for testing `list`. These paths are kept apart,
+ * because a `list` makes the linearizability check of all keys below it expensive.
  */
 const listedChance = 0.1;
 const operationsPerList = 80;
-/** Probability of a `sync`, in runs where reads may be stale. */
+/**
+ * Probability that a client submits a `sync` command, which makes its later reads up to date. Used only in
+ * runs where reads may be stale.
+ */
 const syncChance = 0.1;
 /** Number of most recently written paths that are read back at the end. */
 const maxReadBackPaths = 40;
 
-export type ClientLoad = Omit<SwarmTestPlan, 'network' | 'diskLatencyMaxMs'>;
+export type ClientLoad = Omit<FaultAndLoadPlan, 'network' | 'diskLatencyMaxMs'>;
 
 /**
  * Simulates store clients that submit one command at a time, at their own or a random node, and record the
@@ -77,9 +80,8 @@ export class StoreClients {
   }
 
   /**
-   * Reads back the most recently written paths, so that a lost acknowledged write shows in the history. The
-   * paths are divided among `nodes`, and each reads sequentially because a leader may accept only one request
-   * at a time. Calls `done` when all reads are answered.
+   * Reads the most recently written paths through `nodes`, so that the linearizability check notices any lost
+   * write. Calls `done` when all reads are answered.
    */
   readBack(nodes: readonly VirtualNode[], done: () => void): void {
     const paths = [...this.#changed];

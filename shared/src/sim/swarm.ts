@@ -1,13 +1,13 @@
 import { nextBoolean, nextFloat, nextInt, type RandomState, seedRandom } from '../core/index.js';
-import type { BackgroundFaultKind, FaultKind } from './fault-kinds.js';
+import type { FaultKind, ProbabilisticFaultKind } from './fault-kinds.js';
 import { type NetworkConditions, perfectNetwork } from './network.js';
 import { sampleFaultIntensity, sampleUniform } from './sampling.js';
 
 /**
- * A seed's background faults and client load. Each fault kind is randomly on or off and has a random strength
- * (swarm testing), so that seeds vary more than runs of one fixed mixture would.
+ * The probabilistic faults and the client load of one simulation. Each fault kind is randomly enabled and
+ * given a random intensity, so that runs differ widely (swarm testing).
  */
-export type SwarmTestPlan = {
+export type FaultAndLoadPlan = {
   readonly network: NetworkConditions;
   readonly diskLatencyMaxMs: number;
   readonly clients: number;
@@ -20,8 +20,8 @@ export type SwarmTestPlan = {
    */
   readonly usesHomeNode: boolean;
   /**
-   * Number of read-only clients. They read from nodes that consider themselves leader, lowest epoch first, so
-   * that a deposed leader's stale answers are observed. The other clients then write at other nodes.
+   * Number of read-only clients. They prefer a deposed leader that still considers itself leader, because it
+   * is the most likely to serve stale reads.
    */
   readonly readers: number;
   readonly readerThinkMs: number;
@@ -31,11 +31,11 @@ export type SwarmTestPlan = {
  * Randomly selects a seed's probabilistic faults and client load from the allowed fault kinds. Where
  * possible, the parameter ranges are those of TigerBeetle's simulator (VOPR).
  */
-export function sampleSwarmTestPlan(seed: number, allowed: ReadonlySet<FaultKind>): SwarmTestPlan {
+export function sampleFaultAndLoadPlan(seed: number, allowed: ReadonlySet<FaultKind>): FaultAndLoadPlan {
   const intensity = sampleFaultIntensity(seed);
   // Each kind has its own generator, so that disabling one does not change the others.
   const strength = (
-    kind: BackgroundFaultKind,
+    kind: ProbabilisticFaultKind,
     chance: number,
     sample: (random: RandomState) => number,
     none: number,
@@ -61,7 +61,7 @@ export function sampleSwarmTestPlan(seed: number, allowed: ReadonlySet<FaultKind
  * Randomly selects the client load. In half of the runs, some clients only read, the others mostly write, and
  * all share a few keys.
  */
-function sampleLoad(random: RandomState): Omit<SwarmTestPlan, 'network' | 'diskLatencyMaxMs'> {
+function sampleLoad(random: RandomState): Omit<FaultAndLoadPlan, 'network' | 'diskLatencyMaxMs'> {
   const hasReaders = nextBoolean(random, 0.5);
   return {
     clients: nextInt(random, 1, 4),

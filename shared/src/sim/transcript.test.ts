@@ -86,7 +86,7 @@ describe('simulator transcripts', () => {
     expect(describeTraceEventBody(body)).toBe(text);
   });
 
-  test("shows a reply's answer in brackets after the message kind, and no brackets for a message without details", () => {
+  test("shows a message's details in brackets after its kind, if it has any", () => {
     expect(
       formatTranscriptMessage({
         kind: 'RequestVoteResponse',

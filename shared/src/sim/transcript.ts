@@ -53,8 +53,8 @@ export function describeTraceEventBody(event: TraceEventBody): string | null {
 }
 
 /**
- * Formats a message for a transcript: its kind, followed in brackets by its epoch, entry count, answer and
- * summary.
+ * Formats a message for a transcript as its kind followed by its details, for example
+ * `RequestVoteResponse(epoch=2 no)`.
  */
 export function formatTranscriptMessage({
   kind,

@@ -43,7 +43,7 @@ export interface Workload {
   /** Stops submitting requests. */
   stop(): void;
   /**
-   * Runs the healed simulation until its liveness properties hold or time out, and returns the outcome.
+   * Checks liveness after all faults have ended, by running the simulation until it succeeds or times out.
    * `done` lists the faults that were injected.
    */
   check(budget: FaultBudget, done: readonly ScheduledFault[]): SeedOutcome;

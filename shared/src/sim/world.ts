@@ -52,10 +52,7 @@ export type SimulatedClusterOptions = {
    * False if clock faults may exceed the drift that the protocol assumes, in which case reads may be stale.
    */
   readonly respectsClockBound?: boolean;
-  /**
-   * If set, the run continues after other violations until one of these invariants is violated. Otherwise it
-   * stops at the first.
-   */
+  /** If set, only a violation of one of these invariants ends the run. By default, any violation ends it. */
   readonly stopOnInvariants?: ReadonlySet<string> | null;
 };
 
@@ -97,14 +94,14 @@ export class SimulatedCluster {
   readonly transcript: TranscriptLog | null;
   /** Checks clients' results in runs where reads may be stale. Null if reads are linearizable. */
   readonly consistencyChecker: SequentialConsistencyChecker | null;
-  /** Called with the notifications that clients emit for their users. */
+  /** Called when a node's store client emits a notification, such as a watch event. */
   onNotice: ((node: VirtualNode, notice: ClientNotification) => void) | null = null;
   /** Called with every frame that a node sends, except for frames from client-only nodes. */
   onSend: ((to: NodeId, frame: Uint8Array) => void) | null = null;
   readonly #options: SimulatedClusterOptions;
   readonly #links: VirtualLinks;
   readonly #byId: Map<NodeId, VirtualNode>;
-  /** Nodes that have links and a client but no server. */
+  /** The client-only nodes, which submit requests but run no server. */
   readonly #guests: VirtualNode[] = [];
   readonly #diskRandom: RandomState;
   readonly #checker: InvariantChecker<unknown, unknown>;

@@ -66,7 +66,7 @@ describe('size accounting', () => {
     expect([other.size, other.bytes]).toEqual([tree.size, tree.bytes]);
   });
 
-  it('never underestimates the snapshot size when the store holds the maximum number of sessions, each with tiny cached answers', () => {
+  it('never underestimates the snapshot size of a store with the maximum number of sessions', () => {
     const sessions = new SessionTable();
     for (let at = 0; at < maxSessions; at++) answer(sessions, Number.MAX_SAFE_INTEGER - at, 4, 9);
     expect(sessions.bytes).toBe(maxSessions * 4 * (9 + cachedAnswerOverheadBytes));

@@ -9,8 +9,8 @@ import { storeLimits } from './command.js';
 /** Maximum number of sessions. Beyond it, the session least recently used in the log is evicted. */
 export const maxSessions = 1_024;
 /**
- * Maximum number of sessions per client, which opens a new one after each restart. Opening more evicts one of
- * the client's own sessions, so that it cannot evict those of others.
+ * Maximum number of sessions per client. A client that opens more loses one of its own, so it cannot crowd
+ * out other clients.
  */
 export const maxSessionsPerClient = 4;
 /** Maximum number of answers cached per session for deduplication. More than a client may have in flight. */
@@ -18,8 +18,8 @@ export const maxCachedAnswersPerSession = 2_048;
 /** Snapshot overhead per cached answer: a list header, the sequence number and the length. */
 export const cachedAnswerOverheadBytes = 15;
 /**
- * Maximum snapshot size of one session's cached answers. It is twice the space needed if 256 in-flight
- * commands each get an answer that contains a value of the maximum size.
+ * Maximum total size of the answers cached for one session. It is twice what 256 answers of the maximum size
+ * need.
  */
 export const maxCachedAnswerBytesPerSession = 8 * 1024 * 1024;
 /** Maximum snapshot size of all cached answers. Beyond it, the session with the most bytes is evicted. */
@@ -32,18 +32,22 @@ export const watchOverheadBytes = 40;
 /** Maximum number of ephemeral entries per session. Bounded because they are all deleted in one step. */
 export const maxEphemeralEntries = 1_024;
 /**
- * Maximum number of servers recorded as stating that a session has timed out, before the session expires. It
- * equals the largest number of Byzantine nodes that any cluster tolerates.
+ * Maximum number of timeout reports stored for a session that has not expired yet. A session expires once f +
+ * 1 servers report it, so this is the largest f that any cluster tolerates.
  */
 export const maxSessionExpiryClaims = 8;
 
 /**
- * Snapshot size of a session without its answers: some numbers and two names at three bytes per character.
+ * Bytes that a session takes in a snapshot, excluding its cached answers. It allows for a few numbers, the
+ * client id and the nonce.
  */
 const sessionOverheadBytes = 32 + 2 * 3 * maxNodeIdLength;
 /** Maximum snapshot size of one session's watches, watch events and expiry state. */
 const maxResourceBytes = maxWatchBytesPerSession + 64 + (1 + maxSessionExpiryClaims) * 3 * maxNodeIdLength;
-/** Maximum snapshot size apart from entries and answers: headers, sessions and their resources. */
+/**
+ * Maximum snapshot size of everything except key-value entries and cached answers: headers, sessions and
+ * their watches.
+ */
 const maxOverheadBytes = 1_024 + (sessionOverheadBytes + maxResourceBytes) * maxSessions;
 /** Upper bound on the size of a store snapshot. Disks and peers must accept snapshots of this size. */
 export const maxStoreSnapshotBytes = storeLimits.maxBytes + maxTotalCachedAnswerBytes + maxOverheadBytes;

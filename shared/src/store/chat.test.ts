@@ -55,7 +55,7 @@ describe('extracting chat messages from applied log entries', () => {
     expect(extractChatMessageFromEntry(9, encodeOpenSession('n1', '/chat/n1'), new Uint8Array())).toBeNull();
   });
 
-  it('returns null for an unparsable entry, and for a duplicate command that got a cached answer', () => {
+  it('returns null for an unparsable entry or a duplicate command', () => {
     const store = createStore();
     const applyEntry = (entry: Uint8Array) => {
       const index = store.appliedIndex + 1;
@@ -80,7 +80,7 @@ describe('extracting chat messages from applied log entries', () => {
     expect(extractChatMessageFromEntry(2, command, noResult)).toBeNull();
   });
 
-  it('returns null for a session renewal whose encoded sequence number happens to contain the bytes of "/chat/"', () => {
+  it('does not mistake a session renewal for a chat message because its bytes contain "/chat/"', () => {
     expect(setUp()(2, 0x2f636861742f, sessionRenewalOperation)).toBeNull();
   });
 });

@@ -26,8 +26,8 @@ const needle = Uint8Array.from(chatPrefix, (letter) => letter.charCodeAt(0));
 export type ChatValueCounts = readonly (readonly [value: string, count: number])[];
 
 /**
- * A message broadcast through the log. `from` is authenticated, because the store lets only that client write
- * to its path.
+ * A chat message sent through the replicated log. `from` cannot be forged, because each client may write only
+ * to its own chat path.
  */
 export type ChatMessage = { readonly from: NodeId; readonly payload: Uint8Array };
 
@@ -60,7 +60,7 @@ export function extractChatMessageFromEntry(
   return found === null ? null : { from: found.from, payload: encodeValue(found.value) };
 }
 
-/** Returns the sender and value of a broadcast command, or null for any other command. */
+/** Returns the sender and value of a command that posts a chat message, or null for any other command. */
 export function extractChatMessageFromCommand(
   command: Command,
 ): { readonly from: NodeId; readonly value: Json } | null {

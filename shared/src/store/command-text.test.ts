@@ -35,14 +35,11 @@ test.each<[Command, string, boolean]>([
   [{ op: 'create', path: '/a', value: 1, sequential: true }, 'create sequential /a 1', true],
   [{ op: 'create', path: '/a', value: 1, ephemeral: true }, 'create ephemeral /a 1', false],
   [{ op: 'watch', path: '/a', of: 'children' }, 'watch children /a', false],
-])(
-  'formats the command %j, and reports an author unless it is a watch or creates an ephemeral entry',
-  (command, text, isLasting) => {
-    const entry = entryOf(encodeOperation(command));
-    expect([formatCommandText(command), formatLogEntryText(entry)]).toEqual([text, text]);
-    expect(describeEntry(entry)).toEqual(isLasting ? { author: 'ada', text, request: '3/7' } : null);
-  },
-);
+])('formats the command %j as a user would type it', (command, text, isLasting) => {
+  const entry = entryOf(encodeOperation(command));
+  expect([formatCommandText(command), formatLogEntryText(entry)]).toEqual([text, text]);
+  expect(describeEntry(entry)).toEqual(isLasting ? { author: 'ada', text, request: '3/7' } : null);
+});
 
 test.each([
   ['the opening of a session', encodeOpenSession('ada', 'nonce')],

@@ -45,8 +45,8 @@ export function parseValueText(text: string): Json {
 export type EntryDescription = { readonly author: NodeId; readonly text: string; readonly request: string };
 
 /**
- * Returns an entry's author and text. Returns null for watches, ephemeral creates and entries that hold no
- * user command.
+ * Returns a log entry's author and display text. Returns null if the entry holds no user command, sets a
+ * watch or creates an ephemeral entry.
  */
 export function describeEntry(entry: Uint8Array): EntryDescription | null {
   const command = decodeLogCommand(entry);
@@ -60,8 +60,8 @@ export function describeEntry(entry: Uint8Array): EntryDescription | null {
 }
 
 /**
- * Formats a log entry as a user would type it, or only the value for a broadcast. Returns null if it holds no
- * user command.
+ * Formats a log entry's command as a user would type it. A chat message is shown as just its value. Returns
+ * null if the entry holds no user command.
  */
 export function formatLogEntryText(entry: Uint8Array): string | null {
   const command = decodeLogCommand(entry);

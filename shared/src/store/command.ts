@@ -133,8 +133,8 @@ export const storeLimits = {
   /** Maximum number of paths with a value. More than a classroom needs, and manageable on a phone. */
   maxEntries: 100_000,
   /**
-   * Maximum snapshot size of all entries. Together with the cached answers it stays within what disks and
-   * peers accept.
+   * Maximum total size of all key-value entries, as measured in a snapshot. It keeps snapshots small enough
+   * to store and to send.
    */
   maxBytes: 24 * 1024 * 1024,
   /**
@@ -144,8 +144,8 @@ export const storeLimits = {
   maxListPaths: 1_024,
   maxListBytes: 64 * 1024,
   /**
-   * The default, minimum and maximum session timeout, in ms. The minimum is about the time that one commit
-   * takes in slow motion.
+   * The default, minimum and maximum session timeout, in ms. The minimum leaves enough time to commit one
+   * renewal.
    */
   sessionMs: { defaultValue: 10_000, min: 250, max: 3_600_000 },
 } as const;
@@ -160,8 +160,8 @@ const parts = /^(\/[^/]+){1,16}$/;
 const pathRule = `looks like /class/a: up to 16 parts, ${storeLimits.maxPathBytes} bytes in all, no control characters`;
 
 /**
- * Returns whether a replica accepts the path. The check uses no Unicode tables, which differ between browsers
- * and would make stores diverge. The submitting tab applies the stricter check in `submitted.ts`.
+ * Returns whether a path is valid for the replicated store. The check avoids Unicode tables, because they
+ * differ between browsers and replicas must agree. User input gets a stricter check in `submitted.ts`.
  */
 export function isValidStorePath(path: string): boolean {
   return (
@@ -309,12 +309,12 @@ export function tryDecodeOperation(bytes: Uint8Array): Command | null {
   }
 }
 
-/** The bytes with which `encodeOperation` starts a watch, after the map header. */
+/** The bytes at the start of every encoded `watch` command, after its one-byte MessagePack map header. */
 const watchPrefix = encodeValue({ op: 'watch' }).subarray(1);
 
 /**
- * Returns whether an operation encoded by this tab sets a watch. Checks only a prefix, because decoding every
- * command would be too costly.
+ * Returns whether an encoded command is a `watch`. It checks only the first bytes, so it is reliable only for
+ * commands that this tab encoded.
  */
 export function isEncodedWatchCommand(operation: Uint8Array): boolean {
   return watchPrefix.every((byte, at) => operation[at + 1] === byte);

@@ -9,7 +9,7 @@ const run = (contents: StoreContents, command: Command): CommandResult =>
   decodeResult(contents.execute(command, origin));
 const full = { ok: false, reason: 'full' };
 
-it('rejects a write when the store is full, without firing watches or recording an ephemeral owner', () => {
+it('rejects a write to a full store without any side effects', () => {
   class FullTree extends KeyValueTree {
     override put(): null {
       return null;
@@ -28,7 +28,7 @@ it('rejects an ephemeral entry when its session already owns the maximum number'
   expect(run(contents, { op: 'create', path: '/a', value: 0, ephemeral: true })).toMatchObject(full);
 });
 
-it('rejects a watch on the children of a path that has too many to list, but allows a watch on its value', () => {
+it("rejects a watch on a path's children if there are too many to list", () => {
   const contents = new StoreContents();
   for (let i = 0; i <= storeLimits.maxListPaths; i++) contents.tree.put(`/a/${i}`, 0);
   expect(() => run(contents, { op: 'watch', path: '/a', of: 'children' })).toThrow('list a deeper path');

@@ -64,8 +64,8 @@ export class StoreContents {
   }
 
   /**
-   * Deletes the client's existing entry in a built-in queue (attendance or lock). A client that joins again,
-   * for example after a reload, thus gives up its earlier place.
+   * Removes the client's earlier entry from the attendance list or the lock queue. A client that joins again,
+   * for example after a reload, thus loses its earlier place.
    */
   #leaveQueue(path: string, { client, index }: CommandOrigin): void {
     const queue = findReservedQueue(path);

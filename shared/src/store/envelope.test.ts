@@ -49,7 +49,7 @@ test.each<[string, unknown]>([
   expect(decodeLogCommand(encodeValue(fields))).toBeNull();
 });
 
-test('lets a client submit only its own commands, or bytes that are not a command', () => {
+test("does not let a client submit a command in another client's name", () => {
   const entries = [encodeEnvelope(envelope), encodeOpenSession(name, ''), operation, Uint8Array.of(0xc1)];
   expect(entries.map((entry) => mayClientSubmitCommand(name, entry, true))).toEqual([true, true, true, true]);
   expect(entries.map((entry) => mayClientSubmitCommand('other', entry, true))).toEqual([

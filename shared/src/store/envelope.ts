@@ -1,13 +1,13 @@
 import { maxNodeIdLength, type NodeId } from '../core/index.js';
 import { decodeValue, encodeValue, WireError } from '../wire/index.js';
 import { isEncodableText } from './command.js';
-import { isExpiryClaim, tryDecodeValue } from './session-operations.js';
+import { isSessionExpiryClaim, tryDecodeValue } from './session-operations.js';
 import type { SessionUpdate } from './session-resources.js';
 
 /**
- * A command within a session. `firstUnanswered` is the lowest sequence number for which the client still
- * awaits an answer. The server that appends the command must check with `mayClientSubmitCommand` that it came
- * from `client`, because only a session's opener may use it.
+ * A command together with the client and session that submitted it. `firstUnanswered` is the lowest sequence
+ * number for which the client still awaits an answer. Servers must verify `client` with
+ * `mayClientSubmitCommand`.
  */
 export type CommandEnvelope = {
   readonly client: NodeId;
@@ -63,8 +63,8 @@ export function encodeEnvelope(envelope: CommandEnvelope): Uint8Array {
 }
 
 /**
- * Encodes the command that opens a session, whose id will be the index of that entry. Repeating a `nonce`
- * returns the existing session. `client` and `nonce` have at most 64 characters.
+ * Encodes the command that opens a session. The session's id is the log index of that command. Repeating a
+ * `nonce` returns the existing session. `client` and `nonce` have at most 64 characters.
  */
 export function encodeOpenSession(client: NodeId, nonce: string): Uint8Array {
   return encodeValue([openTag, client, nonce]);
@@ -84,29 +84,28 @@ export function decodeLogCommand(bytes: Uint8Array): LogCommand | null {
 }
 
 /**
- * Returns whether a value is valid as a client id or nonce. These are compared throughout a session's
- * lifetime, so they must survive a snapshot unchanged.
+ * Returns whether a value is a valid client id or nonce. It must be a string that survives encoding
+ * unchanged, so that it still matches after a snapshot is restored.
  */
 const isName = (value: unknown): value is string =>
   typeof value === 'string' && value.length <= maxNodeIdLength && isEncodableText(value);
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && Number(value) >= 1;
 
 /**
- * Returns whether `client` may submit this command. The command must not name another client, and may ask to
- * expire a session only if `mayClaim` is set. Bytes that are not a command are allowed, because they name no
- * client.
+ * Returns whether `client` may submit this command. A command in another client's name is refused. So is a
+ * request to expire a session, unless `mayClaim` is set. Unparsable bytes are allowed.
  */
 export function mayClientSubmitCommand(client: NodeId, bytes: Uint8Array, mayClaim: boolean): boolean {
   const command = decodeLogCommand(bytes);
-  if (!mayClaim && command?.kind === 'command' && isExpiryClaim(command.operation)) return false;
+  if (!mayClaim && command?.kind === 'command' && isSessionExpiryClaim(command.operation)) return false;
   return command === null || command.client === client;
 }
 
 /**
- * Returns whether the bytes encode a MessagePack array. This distinguishes session envelopes and store
- * answers (arrays) from bare operations and their results (objects).
+ * Returns whether the bytes encode a MessagePack array. Commands and results are arrays when wrapped with
+ * session information, and objects otherwise.
  */
-export function isEncodedList(bytes: Uint8Array): boolean {
+export function isMessagePackArray(bytes: Uint8Array): boolean {
   return ((bytes[0] ?? 0) & 0xf0) === 0x90;
 }
 

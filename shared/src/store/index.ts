@@ -37,7 +37,7 @@ export {
   encodeAnswer,
   encodeEnvelope,
   encodeOpenSession,
-  isEncodedList,
+  isMessagePackArray,
   isResultDiscarded,
   type LogCommand,
   mayClientSubmitCommand,
@@ -46,8 +46,8 @@ export {
 } from './envelope.js';
 export { getQueueEntryPrefix, reservedQueuePaths } from './reserved-paths.js';
 export {
-  encodeExpiryClaim,
-  isExpiryClaim,
+  encodeSessionExpiryClaim,
+  isSessionExpiryClaim,
   type SessionExpiryClaim,
   sessionRenewalOperation,
 } from './session-operations.js';

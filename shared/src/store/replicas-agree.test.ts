@@ -4,8 +4,8 @@ import { encodeValue } from '../wire/index.js';
 import { createStore, decodeAnswer, encodeEnvelope, encodeOpenSession, storeLimits } from './index.js';
 
 /**
- * The folders whose code determines replicated state. `submitted.ts` is exempt because only the submitting
- * tab runs it.
+ * The source folders whose code must behave identically on every replica. `submitted.ts` is exempt, because
+ * it only validates user input before submission.
  */
 const folders = ['store', 'consensus', 'core', 'wire'];
 const exempt = ['store/submitted.ts', 'wire/signaling.ts'];
@@ -45,7 +45,7 @@ describe('replicas in different browsers', () => {
     expect(found).toEqual([]);
   });
 
-  it('do not run Unicode-dependent validation, which is in submitted.ts and runs only in the submitting tab', () => {
+  it('leave Unicode-dependent validation to submitted.ts, which runs before a command is submitted', () => {
     const submitted = readFileSync(new URL('submitted.ts', import.meta.url), 'utf8');
     expect(localeDependent.filter((pattern) => pattern.test(submitted))).toHaveLength(2);
   });
@@ -77,7 +77,7 @@ describe('replicas in different browsers', () => {
     expect(put(path)).toBe('bad-command');
   });
 
-  it('give the same answer before and after a snapshot to a request that opens a session with a malformed nonce', () => {
+  it('handle a malformed session nonce identically, whether or not they were restored from a snapshot', () => {
     // Enough lone surrogates that the codec replaces them when re-encoding.
     const half = Array.from({ length: 60 }, () => [0xed, 0xa0, 0x80]).flat();
     const opening = Uint8Array.of(0x93, 1, 0xa1, 0x61, 0xd9, half.length, ...half);

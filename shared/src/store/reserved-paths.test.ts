@@ -5,8 +5,8 @@ import { createStore } from './store.js';
 import { encodeOperation } from './submitted.js';
 
 /**
- * Returns a store, and a function that applies a command in a new session of a client and returns the kind of
- * answer.
+ * Creates a store and a function that runs a command on it as a given client. The function returns the kind
+ * of the store's answer.
  */
 function setUp() {
   const store = createStore();
@@ -74,7 +74,7 @@ describe.each(['/here', '/mutex'])('in the queue %s', (queue) => {
     expect(list(queue)).toEqual([first]);
   });
 
-  test('a client that joins again gives up its earlier place, and can leave', () => {
+  test('a client that joins a second time loses its earlier place', () => {
     const { submit, list } = setUp();
     for (const client of ['ada', 'jun', 'ada']) submit(client, join);
     const [jun, ada] = [`${queue}/n-0000000004`, `${queue}/n-0000000006`];

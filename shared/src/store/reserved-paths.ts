@@ -8,8 +8,8 @@ import type { Command } from './command.js';
  */
 
 /**
- * The paths of the attendance list and the lock queue. A client has at most one entry in each, created with
- * `getQueueEntryPrefix`.
+ * The store paths of two built-in queues: the list of clients that are present, and the clients waiting for a
+ * lock. A client has at most one entry in each.
  */
 export const reservedQueuePaths = { attendance: '/here', lock: '/mutex' } as const;
 

@@ -14,26 +14,27 @@ export function isSessionRenewal(operation: Uint8Array): boolean {
 }
 
 /**
- * A server's claim that a session has been idle for its whole timeout since the command at index `lastUse`.
+ * A server's report that a client session has timed out. `lastUse` is the log index of the session's last
+ * command.
  */
 export type SessionExpiryClaim = { readonly session: number; readonly lastUse: Index };
 
-export function encodeExpiryClaim({ session, lastUse }: SessionExpiryClaim): Uint8Array {
+export function encodeSessionExpiryClaim({ session, lastUse }: SessionExpiryClaim): Uint8Array {
   return encodeValue(['expire', session, lastUse]);
 }
 
-const [claimPrefix] = encodeExpiryClaim({ session: 1, lastUse: 1 });
+const [claimPrefix] = encodeSessionExpiryClaim({ session: 1, lastUse: 1 });
 
 /**
  * Returns whether an operation is an expiry claim: a statement that a session has timed out. Only servers may
  * append these to the log.
  */
-export function isExpiryClaim(operation: Uint8Array): boolean {
+export function isSessionExpiryClaim(operation: Uint8Array): boolean {
   return operation[0] === claimPrefix;
 }
 
 /** Decodes a server's statement that a session has timed out, or returns null for any other bytes. */
-export function decodeExpiryClaim(operation: Uint8Array): SessionExpiryClaim | null {
+export function decodeSessionExpiryClaim(operation: Uint8Array): SessionExpiryClaim | null {
   const fields = tryDecodeValue(operation);
   if (!Array.isArray(fields)) return null;
   const [tag, session, lastUse] = fields as readonly unknown[];

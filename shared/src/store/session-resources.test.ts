@@ -9,9 +9,9 @@ import {
   decodeAnswer,
   decodeResult,
   encodeEnvelope,
-  encodeExpiryClaim,
   encodeOpenSession,
   encodeOperation,
+  encodeSessionExpiryClaim,
   isEncodedWatchCommand,
   mayClientSubmitCommand,
   type Store,
@@ -94,7 +94,7 @@ const indexOf = (result: CommandResult): number => ('index' in result ? result.i
 /** Submits a server's claim that a session has been idle since its last command. */
 function claim({ session }: Client, server = bob): void {
   const expirable = store.expirableSessions().find((each) => each.session === session);
-  server.do(encodeExpiryClaim({ session, lastUse: expirable?.lastUse ?? 1 }));
+  server.do(encodeSessionExpiryClaim({ session, lastUse: expirable?.lastUse ?? 1 }));
 }
 
 describe('the `create` command', () => {
@@ -189,7 +189,7 @@ describe('a watch', () => {
     expect(ann.events).toEqual([]);
   });
 
-  it("delivers its event, in firing order, with the client's next answer to a command or read", () => {
+  it('delivers its event along with the next answer that the client receives', () => {
     const [first, second] = [ann.run(watch('/a')), ann.run(watch('/b'))];
     bob.run(put('/b'));
     const answer = ann.read(encodeOperation({ op: 'get', path: '/b' }));
@@ -200,7 +200,7 @@ describe('a watch', () => {
     expect(ann.do(sessionRenewalOperation)).toEqual({ kind: 'result', result: new Uint8Array() });
   });
 
-  it('needs a separate notification only if no answer has already carried its event to the client', () => {
+  it('triggers a separate notification if no answer has delivered its event', () => {
     ann.run(watch('/a'));
     bob.run(watch('/a'));
     bob.run(put('/a'));
@@ -234,7 +234,7 @@ describe('a session', () => {
     });
     ann.run(put('/a'));
     expect(store.expirableSessions()).toEqual([]);
-    bob.do(encodeExpiryClaim({ session, lastUse: 4 }));
+    bob.do(encodeSessionExpiryClaim({ session, lastUse: 4 }));
     expect(ann.do(sessionRenewalOperation)).toMatchObject({ kind: 'result' });
   });
 
@@ -255,7 +255,7 @@ describe('a session', () => {
     ann.run(create('/a', { ephemeral: true }));
     const [{ lastUse = 0 } = {}] = store.expirableSessions();
     ann.do(sessionRenewalOperation);
-    bob.do(encodeExpiryClaim({ session: ann.session, lastUse }));
+    bob.do(encodeSessionExpiryClaim({ session: ann.session, lastUse }));
     expect(list('/')).toMatchObject({ paths: ['/a'] });
   });
 
@@ -297,7 +297,7 @@ describe('a store with session resources', () => {
       .map(([path, of]) => encodeOperation(watch(path, of))),
     fc
       .tuple(fc.nat({ max: 3 }), fc.nat({ max: 40 }))
-      .map(([session, lastUse]) => encodeExpiryClaim({ session, lastUse })),
+      .map(([session, lastUse]) => encodeSessionExpiryClaim({ session, lastUse })),
   );
   const steps = fc.array(fc.tuple(fc.boolean(), operations), { maxLength: 30 });
 
@@ -461,9 +461,9 @@ describe("a server's claim that a session has timed out", () => {
     expect(store.expirableSessions()).toMatchObject([{ session: 1, lastUse: 3 }]);
   });
 
-  it("is ignored if it names an index after the session's last command", () => {
+  it("is ignored if it gives the wrong log index for the session's last command", () => {
     ann.run(watch('/a'));
-    bob.do(encodeExpiryClaim({ session: ann.session, lastUse: 99 }));
+    bob.do(encodeSessionExpiryClaim({ session: ann.session, lastUse: 99 }));
     expect(store.expirableSessions()).toHaveLength(1);
   });
 
@@ -489,20 +489,20 @@ describe("a server's claim that a session has timed out", () => {
         operation: sessionRenewalOperation,
       }),
     );
-    bob.do(encodeExpiryClaim({ session, lastUse: 3 }));
+    bob.do(encodeSessionExpiryClaim({ session, lastUse: 3 }));
     expect(store.expirableSessions()).toMatchObject([{ lastUse: 4 }]);
   });
 
   it('ends no session if its bytes are truncated', () => {
     ann.run(watch('/a'));
-    bob.do(encodeExpiryClaim({ session: 1, lastUse: 3 }).subarray(0, -1));
+    bob.do(encodeSessionExpiryClaim({ session: 1, lastUse: 3 }).subarray(0, -1));
     expect(store.expirableSessions()).toHaveLength(1);
   });
 
   it('is accepted only from a sender that is authorised to expire sessions', () => {
     const entry = (operation: Uint8Array) =>
       encodeEnvelope({ client: 'ann', session: 1, sequence: 1, firstUnanswered: 1, operation });
-    const claimed = entry(encodeExpiryClaim({ session: 2, lastUse: 3 }));
+    const claimed = entry(encodeSessionExpiryClaim({ session: 2, lastUse: 3 }));
     expect([true, false].map((mayClaim) => mayClientSubmitCommand('ann', claimed, mayClaim))).toEqual([
       true,
       false,

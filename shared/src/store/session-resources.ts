@@ -12,8 +12,8 @@ import type { SessionExpiryClaim } from './session-operations.js';
 export type CommandOrigin = { readonly client: NodeId; readonly session: number; readonly index: Index };
 
 /**
- * A fired watch: the event's sequence number in its session, the index of the entry that set the watch, and
- * the index of the entry that fired it.
+ * The notification that a watched path has changed. It holds the event's sequence number within its session,
+ * the watch's id, and the log index of the change.
  */
 export type WatchEvent = readonly [number: number, watch: Index, index: Index];
 
@@ -162,8 +162,8 @@ export class SessionResources {
   }
 
   /**
-   * Returns the session's timeout and watch events, to attach to the answer to a command. Marks the session
-   * as needing no separate notification, because that answer reaches the client.
+   * Returns the session's timeout and pending watch events, to be sent along with a command's answer. The
+   * client then needs no separate notification of those events.
    */
   takeUpdate(session: number): SessionUpdate | null {
     this.#sessionsToNotify.delete(session);
@@ -187,8 +187,8 @@ export class SessionResources {
   }
 
   /**
-   * Records a server's claim that a session has timed out. Returns true if the session has not been used
-   * since and enough servers have made the same claim.
+   * Records a server's report that a session has timed out. Returns true once `claimsNeeded` servers have
+   * reported it since the session's last command.
    */
   claim({ session, lastUse }: SessionExpiryClaim, server: NodeId, claimsNeeded: number): boolean {
     const owned = this.#owned.get(session);

@@ -65,7 +65,7 @@ describe('a session', () => {
     expect(version()).toBe(0);
   });
 
-  it('executes in-flight commands once in any order and answers duplicates with the original answer', () => {
+  it('executes each command once, even if commands arrive duplicated and out of order', () => {
     const session = open();
     const answers = new Map([5, 3, 1, 4, 2].map((sequence) => [sequence, apply(entry(session, sequence))]));
     expect(version()).toBe(5);
@@ -80,7 +80,7 @@ describe('a session', () => {
     expect(version()).toBe(2);
   });
 
-  it('discards acknowledged answers and still executes nothing twice', () => {
+  it('does not execute a command again after its cached answer was discarded', () => {
     const session = open();
     for (const sequence of [1, 2, 3]) apply(entry(session, sequence));
     expect(apply(entry(session, 4, 3))).toMatchObject({ kind: 'result' });
@@ -119,7 +119,7 @@ describe('a session', () => {
     expect(apply(entry(quiet, 3))).toMatchObject({ kind: 'result' });
   });
 
-  it('is evicted when it has too many unacknowledged answers, so that no duplicate runs later', () => {
+  it('is evicted when it has too many unacknowledged answers', () => {
     const session = open();
     for (let sequence = 1; sequence <= maxCachedAnswersPerSession; sequence++)
       apply(entry(session, sequence));

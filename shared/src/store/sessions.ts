@@ -60,9 +60,9 @@ export class SessionTable {
   }
 
   /**
-   * Looks up a command and discards the answers below `firstUnanswered`. A client with too many
-   * unacknowledged answers loses its session. Rejecting only the command would be unsafe, because a duplicate
-   * could be executed once there is space again.
+   * Returns whether a command is new or a duplicate, and discards the cached answers that the client has
+   * acknowledged. A client with too many unacknowledged answers loses its session. Merely rejecting its
+   * command would be unsafe, because a duplicate could still execute later.
    */
   lookUp({
     client,

@@ -48,7 +48,7 @@ describe('a store snapshot', () => {
     expect([read.length, read.at(-1)]).toEqual([entries.length, entries.at(-1)]);
   });
 
-  it('contains no entry groups when the store is empty, and decodes to data that shares no memory with the snapshot', () => {
+  it("of an empty store decodes to data that does not share the snapshot's buffer", () => {
     const bytes = encodeSnapshot({ appliedIndex: 9, digest, entries: [], sessions: [], resources: [] });
     expect(decodeValue(bytes)).toEqual([3, 9, digest, [], [], []]);
     expect(decodeSnapshot(bytes).digest.buffer.byteLength).toBe(storeDigestLengthBytes);
@@ -60,7 +60,7 @@ describe('a store snapshot', () => {
     );
   });
 
-  it('preserves short text with a byte-order mark, which existing disks contain', () => {
+  it('preserves a short string that starts with a byte-order mark', () => {
     const marked = ['/a', { value: { '\ufeffx': '\ufeffx' }, version: 1 }];
     expect(decodeSnapshot(encodeValue([3, 9, digest, [[marked]], [], []])).entries).toEqual([marked]);
   });

@@ -13,7 +13,7 @@ import { isWatchKey, type SessionResourcesState } from './session-resources.js';
 import type { SessionState } from './sessions.js';
 import type { KeyValueEntry } from './tree.js';
 
-/** The snapshot format version. Version 3 added session resources. */
+/** The snapshot format version. Version 3 added watches and ephemeral entries. */
 const format = 3;
 /** Entries are stored in groups of this size, because the codec limits the length of a list. */
 const maxGroupSize = 10_000;

@@ -137,7 +137,7 @@ describe('a path', () => {
     });
   });
 
-  it('without a value matches an expected value of `null` in a compare-and-set', () => {
+  it('that has no value is treated as `null` by a compare-and-set', () => {
     expect(run({ op: 'cas', path: '/a', from: null, to: 1 })).toMatchObject({ ok: true, version: 1 });
   });
 });
@@ -259,7 +259,7 @@ describe('the `list` command', () => {
     expect(tree.list('/')).toEqual(['/class']);
   });
 
-  it('fails with a helpful message if the result is too large, both as a query and through the log', () => {
+  it('fails with a helpful message if the result is too large', () => {
     const parent = '/class';
     const name = (i: number): string => `${'한'.repeat(58)}${i}`;
     const path = (i: number): string => `${parent}/${name(i)}`;

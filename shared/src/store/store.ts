@@ -15,13 +15,13 @@ import {
   type CommandEnvelope,
   decodeLogCommand,
   encodeAnswer,
-  isEncodedList,
+  isMessagePackArray,
   resultDiscardedAnswer,
   type StoreAnswer,
 } from './envelope.js';
 import {
-  decodeExpiryClaim,
-  isExpiryClaim,
+  decodeSessionExpiryClaim,
+  isSessionExpiryClaim,
   isSessionRenewal,
   type SessionExpiryClaim,
 } from './session-operations.js';
@@ -47,9 +47,9 @@ export interface Store {
    */
   takeClientsToNotify(): readonly NodeId[];
   /**
-   * Runs a read-only command and returns its encoded result or rejection (see `decodeResult`). If the command
-   * is wrapped with a session id, returns a full answer that also carries the session's pending watch events
-   * (see `decodeAnswer`).
+   * Runs a read-only command without going through the log, and returns its encoded result (see
+   * `decodeResult`). If the command names a session, the reply also carries the session's pending watch
+   * events (see `decodeAnswer`).
    */
   query(operation: Uint8Array): Uint8Array;
   /** Returns the sessions that expire when idle, each with the index of its last command. */
@@ -73,8 +73,8 @@ export interface Store {
 }
 
 /**
- * Creates an empty store. `claimsToExpire` is the number of servers that must claim that a session has timed
- * out. One suffices without Byzantine faults.
+ * Creates an empty store. A client session expires once `claimsToExpire` servers have reported that it timed
+ * out. One report suffices if no server is Byzantine.
  */
 export function createStore(claimsToExpire = 1): Store {
   return new TreeStore(claimsToExpire);
@@ -115,7 +115,7 @@ class TreeStore implements Store {
   }
 
   query(operation: Uint8Array): Uint8Array {
-    const envelope = isEncodedList(operation) ? decodeLogCommand(operation) : null;
+    const envelope = isMessagePackArray(operation) ? decodeLogCommand(operation) : null;
     return envelope?.kind === 'command' ? this.#lookUpFor(envelope) : this.#lookUp(operation);
   }
 
@@ -205,8 +205,8 @@ class TreeStore implements Store {
 
   #resultOf(operation: Uint8Array, origin: CommandOrigin): Uint8Array {
     if (isSessionRenewal(operation)) return noAnswer;
-    if (!isExpiryClaim(operation)) return this.#contents.execute(decodeOperation(operation), origin);
-    const claim = decodeExpiryClaim(operation);
+    if (!isSessionExpiryClaim(operation)) return this.#contents.execute(decodeOperation(operation), origin);
+    const claim = decodeSessionExpiryClaim(operation);
     const { resources } = this.#contents;
     if (claim !== null && resources.claim(claim, origin.client, this.#claimsToExpire))
       this.#sessions.end(claim.session);
@@ -240,8 +240,8 @@ function withUpdate(result: Uint8Array, update: SessionUpdate | null): StoreAnsw
 }
 
 /**
- * Converts a validation error into a message. Clients validate their commands, but any other entry still
- * needs the same answer on every node.
+ * Converts a validation error into the message with which the store rejects a command. The message must be
+ * the same on every node.
  */
 function rejectionMessage(error: unknown): string {
   if (error instanceof CommandError || error instanceof WireError) return error.message;

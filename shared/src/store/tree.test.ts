@@ -41,7 +41,7 @@ describe('KeyValueTree', () => {
 });
 
 describe('a full tree', () => {
-  it('at the byte limit, accepts only writes that do not grow it until space is freed', () => {
+  it('at the byte limit, rejects writes that would make it larger', () => {
     const tree = new KeyValueTree();
     const count = 24;
     tree.put('/10', 'x'.repeat(100_000));

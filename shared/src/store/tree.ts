@@ -17,7 +17,7 @@ function segmentsOf(path: string): string[] {
   return path === '/' ? [] : path.slice(1).split('/');
 }
 
-/** Returns the entry's size in a snapshot, assuming the largest possible version. */
+/** Returns an upper bound on the bytes that an entry takes in a snapshot. */
 function bytesOf(path: string, { value, owner }: Omit<KeyValueEntry, 'version'>): number {
   return computeEncodedLength([path, { value, version: Number.MAX_SAFE_INTEGER, owner }]);
 }

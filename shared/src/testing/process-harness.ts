@@ -13,8 +13,8 @@ type Body<Message> =
   ProcessEvent<Message> extends infer E ? (E extends { now: number } ? Omit<E, 'now'> : never) : never;
 
 /**
- * Runs a single Process for unit tests. Disk writes complete only on `flush`, so that tests can assert the
- * effects of each step.
+ * Runs one protocol state machine (`Process`) in a unit test. Disk writes complete only when the test calls
+ * `flush`.
  */
 export class ProcessHarness<State, Message> {
   readonly #process: Process<State, Message, unknown>;
@@ -39,14 +39,20 @@ export class ProcessHarness<State, Message> {
     this.state = process.create(this.#init);
   }
 
-  /** Starts the Process from its disk, completes its initial writes and connects the given peers. */
+  /**
+   * Starts the protocol state machine from its disk, completes its initial writes and connects the given
+   * peers.
+   */
   start(...peers: readonly string[]): Effect<Message>[] {
     const effects = [...this.step({ type: 'start', disk: this.#disk }), ...this.flush()];
     for (const peer of peers) effects.push(...this.step({ type: 'peerUp', peer }));
     return effects;
   }
 
-  /** Crashes the Process, losing its memory and pending writes, and starts it again from its disk. */
+  /**
+   * Crashes the protocol state machine, which loses its memory and pending writes, and starts it again from
+   * its disk.
+   */
   restart(...peers: readonly string[]): Effect<Message>[] {
     this.#pending = [];
     this.state = this.#process.create(this.#init);

@@ -30,10 +30,10 @@ export type MessageId = string;
 /** The kind of injected network fault that affected a message. */
 export type MessageFaultKind = 'cut' | 'drop' | 'delay' | 'duplicate';
 
-/** The times at which a running timer was set and is due, in ms of the node's cluster time. */
+/** The times at which a running timer was set and will fire, in ms on the node's protocol clock. */
 export type RunningTimer = { readonly setAtMs: number; readonly dueAtMs: number };
 
-/** Maximum number of commit batches merged into one `applied` event. */
+/** Maximum number of consecutive batches of committed entries that one `applied` trace event may cover. */
 export const maxMergedCommitBatches = 64;
 
 /** Maximum number of characters in the preview of a delivered payload. */
@@ -43,8 +43,8 @@ export const maxPayloadPreviewLength = 64;
 export const maxRecentCommands = 3;
 export const maxCommandTextLength = 48;
 /**
- * Maximum number of distinct chat values, the most frequent ones, whose counts a node includes in the summary
- * of its state.
+ * Maximum number of distinct chat messages whose counts a node reports in its state summary. The most
+ * frequent ones are kept.
  */
 export const maxChatValueCounts = 6;
 
@@ -59,8 +59,8 @@ export const maxEvidenceBytes = 2_048;
 export const maxEvidenceSignatureBytes = 128;
 
 /**
- * Maximum number of claims in one trace event. A claim is an unsigned statement from one sender, recorded so
- * that what different receivers got can be compared.
+ * Maximum number of unsigned statements in one trace event. Nodes record such statements from their peers so
+ * that a sender that contradicts itself can be noticed.
  */
 export const maxUnsignedClaimsPerEvent = 32;
 
@@ -75,7 +75,10 @@ export type SignedBytes = { readonly bytes: string; readonly signature: string; 
  * discriminated by `type`.
  */
 export type TraceEventBody =
-  /** A keyframe: a node's complete visible state. A reader that has missed events resynchronises from it. */
+  /**
+   * A keyframe: a node's complete visible state. A consumer of the trace that has missed events can catch up
+   * from it.
+   */
   | {
       readonly type: 'keyframe';
       readonly observation: Observation | null;
@@ -95,7 +98,8 @@ export type TraceEventBody =
       readonly bytes: number;
     }
   /**
-   * The message is in the receiver's inbox and will be delivered at `dueAtMs` of the receiver's cluster time.
+   * The message has reached the receiver's inbox. It will be delivered at `dueAtMs` on the receiver's
+   * protocol clock.
    */
   | {
       readonly type: 'arrived';
@@ -128,9 +132,10 @@ export type TraceEventBody =
   /**
    * A process's visible state changed, or one of its timers was set or cancelled.
    *
-   * The optional fields appear only in state summaries, which are sent to readers that do not receive the
-   * full trace. `applied` is the last applied index with the store's digest after it, `decided` lists the
-   * latest committed commands (newest last), and `tally` counts how many clients sent each chat value.
+   * The optional fields are for viewers that do not receive the full trace:
+   * - `applied`: the last applied index, and the store's digest at that index.
+   * - `decided`: the latest committed commands, newest last.
+   * - `tally`: how many clients sent each chat value.
    */
   | {
       readonly type: 'state';
@@ -141,9 +146,8 @@ export type TraceEventBody =
       readonly tally?: readonly (readonly [value: string, count: number])[];
     }
   /**
-   * The store applied the entries `first` to `last`, and `digest` is its digest afterwards. If the event
-   * merges several consecutive commit batches, `earlier` holds the last index and digest of each earlier
-   * batch.
+   * The store applied the log entries `first` to `last`. `digest` is the store's hash afterwards. If several
+   * such events were merged into this one, `earlier` keeps their indices and hashes.
    */
   | {
       readonly type: 'applied';
@@ -153,19 +157,18 @@ export type TraceEventBody =
       readonly earlier?: readonly (readonly [Index, string])[];
     }
   /**
-   * New log entries as readable text, each with its epoch and author. The leader reports each entry once. In
-   * protocols that do not trust the leader, every node reports the entries it has executed. Entries without a
-   * text, such as opening a session, are omitted. A retried command has the same `request` and is executed
-   * only once.
+   * The readable text of new log entries, for display. Normally only the leader emits it. In Byzantine
+   * protocols every node does, for the entries that it has executed. A retried command has the same `request`
+   * as the original.
    */
   | {
       readonly type: 'entryText';
       readonly entries: readonly (readonly [Index, Epoch, author: NodeId, text: string, request: string])[];
     }
   /**
-   * The commands that this node accepted for a sequence number, as readable text. Emitted by protocols that
-   * do not trust the leader, which may have sent other commands to other nodes. Large batches are cut to
-   * their first commands. `digest` has the same form as in the observation.
+   * The readable text of the commands that the leader proposed to this node for one sequence number. Emitted
+   * only in Byzantine protocols, where other nodes may have received different commands. Only the first
+   * commands of a large batch are included.
    */
   | {
       readonly type: 'proposed';
@@ -175,8 +178,8 @@ export type TraceEventBody =
       readonly entries: readonly (readonly [author: NodeId, text: string, request: string])[];
     }
   /**
-   * This node delivered a broadcast message. The order of these events is the delivery order. `isRecovered`
-   * means that an earlier incarnation delivered the message and it was read back from the log.
+   * This node delivered a broadcast message. `isRecovered` means that it was delivered before a restart and
+   * has now been read back from the log.
    */
   | {
       readonly type: 'delivery';
@@ -220,9 +223,9 @@ export type TraceEventBody =
       readonly isReport?: true;
     }
   /**
-   * Proof of equivocation: `signer` signed both statements, although a correct node signs only one per slot.
-   * `publicKey` (hexadecimal) is the key from which the signer's id is derived, or empty with idealised
-   * signatures. Readers must verify the signatures instead of trusting the reporting node.
+   * Proof that `signer` equivocated: two conflicting statements that it signed. Consumers must verify the
+   * signatures, because the reporting node may be Byzantine too. `publicKey` is the signer's key in
+   * hexadecimal, or empty in simulations.
    */
   | {
       readonly type: 'evidence';
@@ -232,8 +235,8 @@ export type TraceEventBody =
       readonly statements: readonly [SignedBytes, SignedBytes];
     }
   /**
-   * Unsigned statements that this node received from `from`, and that a correct sender makes identically to
-   * every receiver. Comparing them across nodes suggests equivocation but cannot prove it.
+   * Unsigned statements that this node received from `from`. A correct sender tells every node the same, so a
+   * difference between nodes suggests equivocation. Without signatures it is not proof.
    */
   | {
       readonly type: 'claims';
@@ -241,9 +244,8 @@ export type TraceEventBody =
       readonly claims: readonly (readonly [slot: string, value: string])[];
     }
   /**
-   * Records that the rate limit dropped `missing` events of this run since the previous `gap` event.
-   * `reports` is how many of them were needed to check invariants. If it is above 0, the invariant checks of
-   * this run are incomplete.
+   * Records that the rate limit dropped `missing` trace events since the previous `gap` event. `reports` is
+   * how many of those were needed to check invariants.
    */
   | { readonly type: 'gap'; readonly missing: number; readonly reports: number };
 

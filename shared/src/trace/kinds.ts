@@ -1,12 +1,11 @@
 import type { TraceEventBody } from './events.js';
 
 /**
- * The priority class of a trace event.
+ * The priority of a trace event, which decides whether it may be dropped.
  *
- * - `report`: can prove an invariant violation when compared with other nodes' reports. Reports have their
- *   own limit and numbering, are stored, and are resent to readers that lack them.
+ * - `report`: needed to check invariants. It is stored, and resent if it is lost.
+ * - `display`: needed to draw the screen. It is never dropped.
  * - `noise`: may be dropped by the rate limit.
- * - `display`: needed to draw the screen and never dropped. Each batch holds a bounded number.
  */
 export type TraceEventPriority = 'report' | 'display' | 'noise';
 
@@ -57,9 +56,9 @@ export function getTraceEventPriority(body: TraceEventBody): TraceEventPriority 
 }
 
 /**
- * Returns whether an event increases its run's event counter, from which readers detect missing events.
- * `keyframe` events only repeat known state and `gap` events only describe dropped events, so neither does.
+ * Returns whether an event is included in the event count that consumers use to detect missing events.
+ * `keyframe` and `gap` events are not, because they only describe earlier events.
  */
-export function countsTowardsEventTotal(body: TraceEventBody): boolean {
+export function isCountedTraceEvent(body: TraceEventBody): boolean {
   return body.type !== 'keyframe' && body.type !== 'gap';
 }

@@ -1,7 +1,6 @@
 /**
- * Rate limits for a node's droppable trace events: a sustained rate per second and a burst size, both in
- * events and in bytes. `maxMergedBatches` is the number of consecutive commit batches that may be merged into
- * one `applied` event, which is cheaper for readers than one event per batch.
+ * Rate limits for a node's low-priority trace events. There is a rate per second and a burst size, both in
+ * events and in bytes. `maxMergedBatches` is how many consecutive `applied` events may be merged into one.
  */
 export type TraceLimits = {
   readonly eventsPerSecond: number;
@@ -12,7 +11,8 @@ export type TraceLimits = {
 };
 
 /**
- * Trace limits that never drop an event. For readers in the same process, where bandwidth does not matter.
+ * Trace limits that never drop an event. Used when the trace is consumed locally, so that bandwidth does not
+ * matter.
  */
 export const unlimitedTraceLimits: TraceLimits = {
   eventsPerSecond: Number.POSITIVE_INFINITY,

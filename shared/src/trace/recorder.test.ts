@@ -50,7 +50,7 @@ describe('TraceRecorder', () => {
     expect(recorder.flush(3)).toEqual([]);
   });
 
-  it('does not merge two `applied` events if a `keyframe` event lies between them', () => {
+  it('does not merge two log-applied events if a full-state (`keyframe`) event lies between them', () => {
     const recorder = makeRecorder({ limits: { ...unlimitedTraceLimits, maxMergedBatches: 64 } });
     recorder.record('r', 'server', 0, { type: 'applied', first: 1, last: 1, digest: 'd1' });
     const keyframe: TraceEventBody = {
@@ -71,7 +71,7 @@ describe('TraceRecorder', () => {
     ]);
   });
 
-  it('rate-limits `note` events separately from other droppable events', () => {
+  it("gives a protocol's own annotations (`note` events) a separate rate limit", () => {
     const recorder = makeRecorder({ limits: atMost(2) });
     const fired: TraceEventBody = { type: 'timerFired', timer: 'heartbeat' };
     for (let i = 0; i < 5; i++) recorder.record('r', 'detector', i, fired);
@@ -124,7 +124,7 @@ describe('TraceRecorder', () => {
     expect(clockOf(receiver)).toBeGreaterThan(clockOf(sender));
   });
 
-  it('drops low-priority events over the rate limit, and ends the batch with one `gap` event per affected run', () => {
+  it('replaces the low-priority events that exceed the rate limit with one `gap` event per run', () => {
     const recorder = makeRecorder({ limits: atMost(3) });
     recorder.openRun('s');
     for (let i = 0; i < 5; i++) recorder.record('r', 'server', i, note);
@@ -170,7 +170,7 @@ describe('TraceRecorder', () => {
     expect(recorder.flush(9).filter(({ type }) => type === 'note')).toHaveLength(2);
   });
 
-  it('emits every event needed for invariant checks, numbered and in order, amid 100,000 low-priority events in one second', () => {
+  it('drops no event needed for invariant checks, even amid a flood of low-priority events', () => {
     const recorder = makeRecorder({
       limits: { ...unlimitedTraceLimits, eventsPerSecond: 240, eventsBurst: 240 },
     });
@@ -208,7 +208,7 @@ describe('TraceRecorder', () => {
     expect(recorder.flush(9)).toEqual([]);
   });
 
-  it('merges consecutive `applied` events into one that keeps every store digest', () => {
+  it('merges consecutive `applied` events without losing any of their store hashes', () => {
     const applied = (first: number, last: number): TraceEventBody => ({
       type: 'applied',
       first,
@@ -267,7 +267,7 @@ describe('TraceRecorder', () => {
     ]);
   });
 
-  it('counts the events of each run separately, and keeps the count when a run is reopened', () => {
+  it('keeps a separate event count for each protocol run', () => {
     const recorder = makeRecorder();
     recorder.record('r', 'server', 0, role);
     recorder.openRun('s');
@@ -281,7 +281,7 @@ describe('TraceRecorder', () => {
     ]);
   });
 
-  it('emits a pending `gap` event before a `keyframe` event, and includes neither in the event count', () => {
+  it('reports dropped events (`gap`) before it emits a full-state (`keyframe`) event', () => {
     const recorder = makeRecorder({ limits: atMost(0) });
     recorder.record('r', 'server', 0, note);
     const nothing = { observation: null, digest: null, timers: {}, timeScale: 1, paused: false } as const;

@@ -7,12 +7,12 @@ import {
   type RunId,
 } from '../core/index.js';
 import { maxMergedCommitBatches, type TraceEvent, type TraceEventBody } from './events.js';
-import { countsTowardsEventTotal, getTraceEventPriority } from './kinds.js';
+import { getTraceEventPriority, isCountedTraceEvent } from './kinds.js';
 import { estimateEventBytes, type TraceLimits, TraceRateLimiter } from './rate-limiter.js';
 
 /**
- * Maximum number of reports (events needed to check invariants) in one batch. Further reports wait for later
- * batches. At normal speed this allows 5,000 per second, more than an otherwise idle browser commits.
+ * Maximum number of events needed for invariant checks that one flush emits. The rest wait for the next
+ * flush. This allows about 5,000 per second, which is more than a browser can commit.
  */
 const maxReportsPerFlush = 1_024;
 /**
@@ -32,14 +32,16 @@ export type TraceRecorderOptions = {
   /** The node's incarnation number, which increases each time its runtime starts. */
   readonly incarnation: number;
   readonly wallMs: () => number;
-  /** Returns real time, which the rate limiter uses because it keeps running while cluster time is paused. */
+  /** Returns the real time in ms. The rate limiter uses it because the protocol's clock can be paused. */
   readonly nowMs: () => number;
   readonly limits: TraceLimits;
   readonly maxReportsPerFlush?: number;
   readonly maxPendingReports?: number;
 };
 
-/** Event counters for one run in the current incarnation. */
+/**
+ * Counts of the trace events that a node has recorded or dropped for one protocol run since it last started.
+ */
 export type RunEventCounters = { count: number; reports: number; missing: number; reportsMissing: number };
 
 /**
@@ -48,16 +50,16 @@ export type RunEventCounters = { count: number; reports: number; missing: number
  */
 export class TraceRecorder {
   /**
-   * The last event sequence number, the Lamport clock and the last message number. Once the buffer is
-   * flushed, a checkpoint needs to save only these and `countersByRun`.
+   * The latest event number, Lamport clock value and message number. Saved in checkpoints so that numbering
+   * continues after a restore.
    */
   readonly counters = { seq: 0, clock: 0, messages: 0 };
   readonly countersByRun = new Map<RunId, RunEventCounters>();
   readonly #options: TraceRecorderOptions;
   readonly #rateLimiter: TraceRateLimiter;
   /**
-   * A separate rate limiter for the protocol's `note` events, so that message events, especially heartbeats,
-   * cannot crowd them out.
+   * A separate rate limiter for the protocol's own annotations (`note` events), so that frequent message
+   * events cannot crowd them out.
    */
   readonly #noteRateLimiter: TraceRateLimiter;
   readonly #unknownRunCounters = emptyCounters();
@@ -79,8 +81,8 @@ export class TraceRecorder {
   }
 
   /**
-   * Returns the next message number. All runs of an incarnation share the sequence, so message ids in the
-   * trace are unique.
+   * Returns the number for the next outgoing message. All protocol runs on the node share one sequence, so
+   * that message ids are unique.
    */
   nextMessageNumber(): number {
     this.counters.messages += 1;
@@ -127,7 +129,7 @@ export class TraceRecorder {
   record(run: RunId, instance: InstanceName, atMs: number, body: TraceEventBody): void {
     if (body.type === 'applied' && this.#tryMergeApplied(run, instance, body)) return;
     const counters = this.#countersFor(run);
-    if (countsTowardsEventTotal(body)) counters.count += 1;
+    if (isCountedTraceEvent(body)) counters.count += 1;
     switch (getTraceEventPriority(body)) {
       case 'noise':
         if (this.#tryConsume(body)) break;
@@ -177,8 +179,8 @@ export class TraceRecorder {
   }
 
   /**
-   * Merges an `applied` event into the last buffered invariant-relevant event, if that is an `applied` event
-   * for the immediately preceding log entries. Returns whether it did.
+   * Tries to merge an `applied` event into the buffered one that covers the immediately preceding log
+   * entries. Returns whether it succeeded.
    */
   #tryMergeApplied(
     run: RunId,

@@ -1,5 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { type MessageDisplayInfo, maxCounter, type Observation, type ObservedSlots } from '../core/index.js';
+import {
+  type MessageDisplayInfo,
+  maxCounter,
+  type Observation,
+  type SequenceWindowProgress,
+} from '../core/index.js';
 import { parseTraceEvent, type TraceEvent, type TraceEventBody } from './index.js';
 
 const envelope = {
@@ -21,7 +26,7 @@ const info: MessageDisplayInfo = {
   answer: 'yes',
   summary: { term: 1 },
 };
-const slots: ObservedSlots = {
+const slots: SequenceWindowProgress = {
   low: 0,
   high: 256,
   executed: 1,
@@ -124,7 +129,7 @@ describe('parseTraceEvent', () => {
     expect(parseTraceEvent({ ...event, more: 'x' })).toEqual({ kind: 'event', event });
   });
 
-  it('accepts an epoch that a Byzantine node has raised above the maximum allowed for other counters', () => {
+  it('accepts a huge epoch number, which a Byzantine node can cause', () => {
     const event = { type: 'role', role: 'follower', epoch: maxCounter + 1, leader: 'n4', ...envelope };
     expect(parseTraceEvent(event)).toEqual({ kind: 'event', event });
   });

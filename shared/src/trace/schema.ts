@@ -3,9 +3,9 @@ import {
   CounterSchema,
   maxClaimLength,
   maxCounter,
-  maxDetailLength,
-  maxObservedSlots,
-  slotPhases,
+  maxObservationDetailLength,
+  maxShownSequenceNumbers,
+  sequenceNumberPhases,
 } from '../core/index.js';
 import {
   maxChatValueCounts,
@@ -24,14 +24,17 @@ import {
 
 /** Maximum length of ids, names, codes and digests. */
 const maxNameLength = 128;
-/** Maximum length of human-readable text, and of notes that list indices or nodes. */
-const maxTextLength = maxDetailLength;
+/** Maximum length of a free-text field in a trace event. */
+const maxTextLength = maxObservationDetailLength;
 /**
- * Maximum number of fields in a protocol's `note` event or in a message summary, and of timers or nodes in
- * any event.
+ * Maximum number of items in a trace event's small collections, such as its timers, its nodes or the fields
+ * of a message summary.
  */
 const maxFields = 256;
-/** Maximum number of epoch changes in one log. Snapshots keep the log short. */
+/**
+ * Maximum number of epoch changes in the log that a trace event describes. Real logs have far fewer, because
+ * they are compacted.
+ */
 const maxLogEpochs = 4_096;
 /**
  * Maximum quorum size in a trace event: the largest number of voters that any protocol allows. Bounded
@@ -45,15 +48,14 @@ const text = v.pipe(v.string(), v.maxLength(maxTextLength));
 /** The text of a user's command. */
 const commandText = v.pipe(v.string(), v.maxLength(maxCommandTextLength));
 /**
- * A time in ms on any clock. Bounded because, with huge values, the step of a diagram's time axis rounds to
- * zero and drawing never terminates.
+ * Schema for a time in ms. It is bounded because a huge value would send the code that draws time axes into
+ * an endless loop.
  */
 const ms = v.pipe(v.number(), v.minValue(-maxCounter), v.maxValue(maxCounter));
 const timeScale = v.pipe(v.number(), v.gtValue(0), v.maxValue(1));
 /**
- * Schema for an epoch, which unlike other counters has no upper bound. In a protocol without Byzantine fault
- * tolerance, one faulty node can raise every node's epoch arbitrarily, and the correct nodes' events must
- * still parse. Epochs are never summed, so they cannot overflow.
+ * Schema for an epoch number. It accepts any non-negative safe integer, because one Byzantine node can raise
+ * the epochs of correct nodes arbitrarily.
  */
 const epoch = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const names = v.pipe(v.array(name), v.maxLength(maxFields));
@@ -70,7 +72,7 @@ const timers = record(v.object({ setAtMs: ms, dueAtMs: ms }));
 
 const slot = v.object({
   sequence: CounterSchema,
-  phase: v.picklist(slotPhases),
+  phase: v.picklist(sequenceNumberPhases),
   epoch,
   prepares: CounterSchema,
   commits: CounterSchema,
@@ -84,7 +86,7 @@ const slots = v.object({
   executed: CounterSchema,
   last: CounterSchema,
   quorum: v.pipe(CounterSchema, v.maxValue(maxQuorum)),
-  shown: v.pipe(v.array(slot), v.maxLength(maxObservedSlots)),
+  shown: v.pipe(v.array(slot), v.maxLength(maxShownSequenceNumbers)),
 });
 
 const observation = v.object({
@@ -103,7 +105,9 @@ const observation = v.object({
   incoming: v.exactOptional(names),
   learners: v.exactOptional(names),
   slots: v.exactOptional(slots),
-  accepted: v.exactOptional(v.pipe(v.array(v.tuple([CounterSchema, epoch])), v.maxLength(maxObservedSlots))),
+  accepted: v.exactOptional(
+    v.pipe(v.array(v.tuple([CounterSchema, epoch])), v.maxLength(maxShownSequenceNumbers)),
+  ),
   lease: v.exactOptional(v.object({ heldUntilMs: v.nullable(ms), grantedUntilMs: v.nullable(ms) })),
   detail: plain,
 });

@@ -42,7 +42,8 @@ export function deflate(bytes: Uint8Array, dictionary = emptyDictionary): Uint8A
 }
 
 /**
- * Wraps bytes in the format that `inflate` reads, without compressing them. For readers in the same process.
+ * Wraps bytes in the format that `inflate` reads, without compressing them. Used for data that does not cross
+ * the network.
  */
 export function wrapUncompressed(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
   const marked = new Uint8Array(1 + bytes.length);

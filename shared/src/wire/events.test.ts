@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { TraceEvent } from '../trace/index.js';
 import { deflate } from './deflate.js';
-import { decodeEvents, encodeEvents } from './events.js';
+import { decodeTraceEvents, encodeTraceEvents } from './events.js';
 import { encodeValue } from './value.js';
 
 const events: readonly TraceEvent[] = Array.from({ length: 20 }, (_, i) => ({
@@ -21,16 +21,16 @@ const events: readonly TraceEvent[] = Array.from({ length: 20 }, (_, i) => ({
 }));
 
 test('round-trips trace events, and compresses them better with the preset dictionary than without', () => {
-  const encoded = encodeEvents(events);
-  expect(decodeEvents(encoded, 1_000_000)).toEqual(events);
+  const encoded = encodeTraceEvents(events);
+  expect(decodeTraceEvents(encoded, 1_000_000)).toEqual(events);
   expect(encoded.length).toBeLessThan(0.85 * deflate(encodeValue(events)).length);
-  expect(decodeEvents(encodeEvents([]), 10)).toEqual([]);
+  expect(decodeTraceEvents(encodeTraceEvents([]), 10)).toEqual([]);
 });
 
 test('rejects data that is not a list or exceeds the size limit', () => {
   const malformed = expect.objectContaining({ code: 'malformed' });
-  expect(() => decodeEvents(deflate(encodeValue({ a: 1 })), 1_000)).toThrow(malformed);
-  expect(() => decodeEvents(deflate(encodeValue(events)), 10)).toThrow(
+  expect(() => decodeTraceEvents(deflate(encodeValue({ a: 1 })), 1_000)).toThrow(malformed);
+  expect(() => decodeTraceEvents(deflate(encodeValue(events)), 10)).toThrow(
     expect.objectContaining({ code: 'oversized' }),
   );
 });

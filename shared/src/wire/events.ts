@@ -57,15 +57,15 @@ export const traceCompressionDictionary = encodeValue(
 );
 
 /** Encodes and compresses a node's trace events. */
-export function encodeEvents(events: readonly TraceEvent[]): Uint8Array<ArrayBuffer> {
+export function encodeTraceEvents(events: readonly TraceEvent[]): Uint8Array<ArrayBuffer> {
   return deflate(encodeValue(events), traceCompressionDictionary);
 }
 
 /**
- * Encodes trace events without compression. Meant for readers in the same process, for which compressing
- * would cost more than it saves.
+ * Encodes trace events without compression. Used when they do not cross the network, so that compressing
+ * would waste time.
  */
-export function encodeEventsUncompressed(events: readonly TraceEvent[]): Uint8Array<ArrayBuffer> {
+export function encodeTraceEventsUncompressed(events: readonly TraceEvent[]): Uint8Array<ArrayBuffer> {
   return wrapUncompressed(encodeValue(events));
 }
 
@@ -73,7 +73,7 @@ export function encodeEventsUncompressed(events: readonly TraceEvent[]): Uint8Ar
  * Decodes a list of trace events without validating the events. Throws a `WireError` if the data is not a
  * list or exceeds `maxBytes`.
  */
-export function decodeEvents(bytes: Uint8Array, maxBytes: number): readonly unknown[] {
+export function decodeTraceEvents(bytes: Uint8Array, maxBytes: number): readonly unknown[] {
   const events = decodeValue(inflate(bytes, maxBytes, traceCompressionDictionary));
   if (Array.isArray(events)) return events;
   throw new WireError('malformed', 'the trace events are not a list');

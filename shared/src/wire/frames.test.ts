@@ -92,7 +92,7 @@ describe('frame encoding', () => {
     );
   });
 
-  it('recognises the frames that the runtime handles itself, instead of the protocol, without decoding them', () => {
+  it("distinguishes the runtime's internal frames from protocol frames without decoding them", () => {
     fc.assert(
       fc.property(frames, (frame) => {
         const isForRuntime = frame.kind === 'statementRequest' || frame.kind === 'statements';

@@ -3,7 +3,7 @@ import { decodeValue, encodeValueWithPrefix } from './value.js';
 import { WireError } from './wire-error.js';
 
 /**
- * The version of data-plane frames, sent as their first byte. Nodes that would apply an entry differently
+ * The version of protocol frames, sent as their first byte. Nodes that would apply an entry differently
  * must not share a run, so such changes increase it:
  *
  * - 2: replicas validate paths by their bytes alone.
@@ -15,11 +15,11 @@ import { WireError } from './wire-error.js';
  */
 export const frameVersion = 7;
 /**
- * Maximum frame size: above the largest protocol message (1 MiB of entries) and below the frame limit of a
- * link.
+ * Maximum size of a frame. It fits the largest protocol message (1 MiB of entries) and is within what a link
+ * between tabs accepts.
  */
 export const maxFrameBytes = 2 * 1024 * 1024;
-/** Maximum length of run ids and instance names. */
+/** Maximum length of a run id, or of a process name such as `server` or `client`. */
 const maxNameLength = 64;
 
 /**
@@ -32,7 +32,7 @@ export type Frame =
       readonly run: RunId;
       readonly from: InstanceName;
       readonly to: InstanceName;
-      /** The sender's message sequence number in its current incarnation. */
+      /** The message's sequence number, counted since the sender last started. */
       readonly message: number;
       readonly incarnation: number;
       /** The sender's Lamport clock. */
@@ -62,8 +62,8 @@ export type Frame =
       readonly ok: boolean;
     }
   /**
-   * Asks another node for the signed statements that it holds from these signers for these slots, in order to
-   * detect equivocation. The runtime handles it without involving the protocol.
+   * Asks another node for its copies of certain signed statements, so that they can be compared to detect
+   * equivocation. The runtime handles this frame without involving the protocol.
    */
   | {
       readonly kind: 'statementRequest';
@@ -80,8 +80,8 @@ export type Frame =
 const kinds = { message: 0, snapshotChunk: 1, snapshotAck: 2, statementRequest: 3, statements: 4 } as const;
 
 /**
- * Returns whether an encoded frame is handled by the runtime itself and never reaches a `Process`. Does not
- * decode the frame: its kind is the third byte, after the version and the one-byte array header.
+ * Returns whether an encoded frame is internal to the runtime and never reaches the protocol. It reads only
+ * the byte that gives the frame's kind.
  */
 export function isRuntimeFrame(frame: Uint8Array): boolean {
   return (frame[2] ?? 0) >= kinds.statementRequest;

@@ -1,8 +1,8 @@
 export { deflate, inflate } from './deflate.js';
 export {
-  decodeEvents,
-  encodeEvents,
-  encodeEventsUncompressed,
+  decodeTraceEvents,
+  encodeTraceEvents,
+  encodeTraceEventsUncompressed,
   traceCompressionDictionary,
 } from './events.js';
 export {

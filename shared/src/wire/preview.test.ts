@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { formatPayloadPreview } from './preview.js';
 import { encodeValue } from './value.js';
 
-test('previews a payload in full, or truncated with an ellipsis', () => {
+test('truncates a payload preview with an ellipsis only if it is too long', () => {
   expect(formatPayloadPreview(encodeValue('pizza'), 5)).toBe('pizza');
   expect(formatPayloadPreview(encodeValue('pizzas'), 5)).toBe('pizz…');
   expect(formatPayloadPreview(encodeValue({ a: 1 }), 64)).toBe('{"a":1}');

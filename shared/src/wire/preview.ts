@@ -19,7 +19,8 @@ export function truncateText(text: string, maxLength: number): string {
 }
 
 /**
- * JSON replacer that shows binary data as its length. Written out, it would be about twelve times its size.
+ * JSON replacer that shows binary data as its length, such as "9 bytes". Serialising the bytes themselves
+ * would make the text far too long.
  */
 function summariseBinary(_key: string, field: unknown): unknown {
   return field instanceof Uint8Array ? `${field.length} bytes` : field;

@@ -1,10 +1,6 @@
 import { WireError } from './wire-error.js';
 
-/**
- * Size limits for one encoded value, which no correct sender exceeds. A reader's allocations are bounded by
- * the input size anyway, because `validateMessagePackStructure` verifies that every declared item is present
- * before decoding.
- */
+/** Size limits for one MessagePack value. A correct sender never exceeds them. */
 export const encodedValueLimits = {
   /**
    * Maximum size of one string. It is several times the largest value in a store command, and far more than
@@ -13,9 +9,7 @@ export const encodedValueLimits = {
   maxStringBytes: 256 * 1024,
   /** Maximum size of one byte array. It fits a batch of log entries or one part of a snapshot. */
   maxBinaryBytes: 4 * 1024 * 1024,
-  /**
-   * Maximum number of items in an array or map. More than any message, or any group in a snapshot, contains.
-   */
+  /** Maximum number of items in an array or map. No valid message or snapshot needs more. */
   maxItems: 65_536,
   /**
    * Maximum nesting depth. It fits a user's value (depth 32) inside a command, entry, message and frame, and
@@ -28,8 +22,8 @@ export const encodedValueLimits = {
 export type SizeLimits = { readonly [Limit in 'maxStringBytes' | 'maxBinaryBytes' | 'maxItems']: number };
 
 /**
- * For each open nesting level: the number of items still expected, and whether it is a map, where every other
- * item is a key.
+ * For each array or map that is being scanned, the number of items that remain, indexed by nesting depth. The
+ * array `isMap` marks which levels are maps.
  */
 const remainingItems = new Int32Array(encodedValueLimits.maxDepth + 1);
 const isMap = new Uint8Array(encodedValueLimits.maxDepth + 1);
@@ -166,10 +160,7 @@ class Scanner {
     return this.#text(length);
   }
 
-  /**
-   * Skips a string and checks that its last character is complete. Lone surrogates are allowed, because
-   * encoders write them.
-   */
+  /** Skips a string and checks that it does not end in the middle of a UTF-8 character. */
   #text(length: number): number {
     let at = this.#at;
     this.#skip(length);

@@ -22,8 +22,8 @@ export const signalingLimits = {
   /** Maximum size of a socket.io packet. The server drops a connection that exceeds it. */
   maxPacketBytes: 64 * 1024,
   /**
-   * Maximum size of a signal's serialised `data`, leaving space for the envelope. A session description is
-   * about 3 KiB.
+   * Maximum size of the serialised `data` in a signaling message. A WebRTC session description needs about 3
+   * KiB.
    */
   maxSignalBytes: 48 * 1024,
   /**
@@ -167,14 +167,13 @@ export const RefusalSchema = v.object({
 const refused = v.object({ ok: v.literal(false), error: RefusalSchema });
 
 /**
- * Proves that a connection holds the node's private key. A member that joined with a proof can only be
- * replaced by a connection that also has one. This matters because node ids are public, and joining under an
- * id closes its previous connection.
+ * Schema for a signature which proves that a connection owns a node id. Node ids are public, so without it
+ * anyone could join under a member's id and displace that member.
  */
 export const MembershipProofSchema = fields({
   /** The Ed25519 public key in hexadecimal, from which the node id is derived. */
   publicKey: v.pipe(text(), v.regex(/^[0-9a-f]{64}$/, 'must be 32 bytes in hexadecimal')),
-  /** The signature over `encodeMembershipStatement`. */
+  /** The signature over `encodeMembershipChallenge`. */
   signature: v.pipe(text(), v.regex(/^[0-9a-f]{128}$/, 'must be 64 bytes in hexadecimal')),
 });
 export type MembershipProof = v.InferOutput<typeof MembershipProofSchema>;
@@ -183,7 +182,7 @@ export type MembershipProof = v.InferOutput<typeof MembershipProofSchema>;
  * Returns the bytes that a membership proof signs. `connection` is the unique id that the server assigned to
  * the connection.
  */
-export function encodeMembershipStatement(connection: string): Uint8Array {
+export function encodeMembershipChallenge(connection: string): Uint8Array {
   return utf8ToBytes(`quorate seat ${connection}`);
 }
 
@@ -195,9 +194,8 @@ export const OpenRequestSchema = fields({
 });
 
 /**
- * The `join` request, which makes the sender a member of a room. `watch` marks a spectator that runs no node.
- * `known` means that the sender was already a member and has the room document on disk, in which case a
- * server that has lost the room recreates it under the same code.
+ * The `join` request, which makes the sender a member of a room. `watch` marks a spectator. `known` marks a
+ * returning member, for whom the server recreates the room if it no longer exists.
  */
 export const JoinRequestSchema = fields({
   code: RoomCodeSchema,
@@ -258,7 +256,10 @@ export const SignalEventSchema = fields({ from: NodeIdSchema, generation, data: 
 /** Sent by the server when a member joins, or reconnects under the same node id. */
 export const MemberJoinedSchema = MemberSchema;
 
-/** Sent by the server when a member leaves or loses its server connection. Its mesh links may still be up. */
+/**
+ * Sent by the server when a member leaves or loses its server connection. The member's direct links to other
+ * tabs may still be up.
+ */
 export const MemberLeftSchema = fields({
   nodeId: NodeIdSchema,
   reason: v.picklist(['left', 'disconnected']),

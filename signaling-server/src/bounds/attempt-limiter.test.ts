@@ -1,6 +1,6 @@
 import type { IncomingMessage } from 'node:http';
 import { describe, expect, it } from 'vitest';
-import { createCallerResolver } from '../proxy.js';
+import { createRequestSourceResolver } from '../proxy.js';
 import {
   openRoom,
   openTab,
@@ -16,7 +16,7 @@ const delayed = 'quorate_attempts_delayed_total';
 const forwardedFor = (address: string) => ({ extraHeaders: { 'x-forwarded-for': address } });
 
 describe('guessing room codes', () => {
-  it('refuses even a correct code on a connection over its limit, but admits other connections', async () => {
+  it('refuses even a correct code from a connection that has made too many wrong guesses', async () => {
     const server = await startServer({ limits: { maxAttemptsPerConnection: 3 } });
     const { code } = await openRoom(server, 'ann');
     const eve = await openTab(server, 'eve');
@@ -87,6 +87,8 @@ describe('behind a proxy', () => {
     ['2001:db8::5', '2001:db8:0:0'],
   ])('rate-limits X-Forwarded-For: %s under the key %s', (header, address) => {
     const request = { socket: { remoteAddress: '10.0.0.1' }, headers: { 'x-forwarded-for': header } };
-    expect(createCallerResolver(['10.0.0.0/8'])(request as unknown as IncomingMessage).address).toBe(address);
+    expect(createRequestSourceResolver(['10.0.0.0/8'])(request as unknown as IncomingMessage).address).toBe(
+      address,
+    );
   });
 });

@@ -17,7 +17,7 @@ const largest = Buffer.alloc(signalingLimits.maxRelayPacketBytes, 7);
 const unbounded = { maxRelayRatePerTab: 1e12, maxRelayRatePerRoom: 1e12, maxRelayRate: 1e12 };
 
 describe('packet relay', () => {
-  it('forwards packets in order to their recipient only, without counting them towards the signaling message rate limit', async () => {
+  it('forwards packets in order, and only to their recipient', async () => {
     const server = await startServer({ limits: { maxMessagePoints: 20 } });
     const [ann, ben, eve] = (await openRoom(server, 'ann', 'ben', 'eve')).tabs;
     const packets = [largest, ...Array.from({ length: 200 }, (_, i) => Buffer.from([i]))];
@@ -31,7 +31,7 @@ describe('packet relay', () => {
     expect(await readMetric(server, 'quorate_relay_bytes_total')).toBe(largest.length + 200);
   });
 
-  it('silently drops and counts packets sent to another room, to the sender itself or from outside a room', async () => {
+  it("silently drops a packet that is not addressed to another member of the sender's room", async () => {
     const server = await startServer();
     const [ann] = (await openRoom(server, 'ann')).tabs;
     const [eve] = (await openRoom(server, 'eve')).tabs;
@@ -88,27 +88,24 @@ describe('a member that stops reading', () => {
   it.each([
     ['per connection', { maxQueuedBytes: 200_000 }],
     ['in total', { maxTotalQueuedBytes: 17 * 200_000 }],
-  ])(
-    'limits the bytes queued for a stalled member (%s), serves other members, and recovers afterwards',
-    async (_, bound) => {
-      const server = await startServer({ limits: { ...unbounded, ...bound } });
-      const [ann, ben, eve] = (await openRoom(server, 'ann', 'ben', 'eve')).tabs;
-      const resume = pauseReading(ben);
-      // The kernel's socket buffers fill up first.
-      while ((await readMetric(server, 'quorate_relay_dropped_total{reason="member-busy"}')) < 100) {
-        for (let i = 0; i < 50; i++) ann?.socket.emit('relay', testNodeId('ben'), largest);
-        await ann?.request('ping', {});
-      }
-      expect(await readMetric(server, 'quorate_queued_bytes')).toBeLessThan(200_000 + 2 * largest.length);
-      ann?.socket.emit('relay', testNodeId('eve'), largest);
-      await retryUntilPasses(() => expect(eve?.packets).toHaveLength(1));
-      resume();
-      await retryUntilPasses(async () => expect(await readMetric(server, 'quorate_queued_bytes')).toBe(0));
-      expect(await ann?.request('signal', { to: ben?.nodeId, generation: 1, data: 1 })).toEqual({ ok: true });
-    },
-  );
+  ])('limits the bytes queued for that member (%s)', async (_, bound) => {
+    const server = await startServer({ limits: { ...unbounded, ...bound } });
+    const [ann, ben, eve] = (await openRoom(server, 'ann', 'ben', 'eve')).tabs;
+    const resume = pauseReading(ben);
+    // The kernel's socket buffers fill up first.
+    while ((await readMetric(server, 'quorate_relay_dropped_total{reason="member-busy"}')) < 100) {
+      for (let i = 0; i < 50; i++) ann?.socket.emit('relay', testNodeId('ben'), largest);
+      await ann?.request('ping', {});
+    }
+    expect(await readMetric(server, 'quorate_queued_bytes')).toBeLessThan(200_000 + 2 * largest.length);
+    ann?.socket.emit('relay', testNodeId('eve'), largest);
+    await retryUntilPasses(() => expect(eve?.packets).toHaveLength(1));
+    resume();
+    await retryUntilPasses(async () => expect(await readMetric(server, 'quorate_queued_bytes')).toBe(0));
+    expect(await ann?.request('signal', { to: ben?.nodeId, generation: 1, data: 1 })).toEqual({ ok: true });
+  });
 
-  it('disconnects a stalled member that keeps sending requests, and releases its queued bytes', async () => {
+  it('is disconnected if it keeps sending requests', async () => {
     const server = await startServer({
       limits: { ...unbounded, maxQueuedBytes: 50_000, maxMessagePoints: 1e9 },
     });

@@ -41,11 +41,10 @@ export class RelayLimiter {
   ) {}
 
   /**
-   * Charges a packet to the rate meters and returns true, or returns false if it would exceed a limit.
+   * Returns whether a packet is within the rate limits, and counts it if so.
    *
-   * A room may use at most the server's unused capacity, and a tab at most its room's unused capacity (like
-   * dynamic thresholds in a shared-buffer switch). Heavy senders therefore throttle each other, while light
-   * senders are unaffected.
+   * A room may use no more bandwidth than the server has left unused, and a tab no more than its room has
+   * left unused. Heavy senders therefore throttle each other, while light senders are unaffected.
    */
   admit(tab: RateMeter, room: RateMeter, bytes: number, nowMs: number): boolean {
     const { maxRelayRatePerTab, maxRelayRatePerRoom, maxRelayRate } = this.limits;

@@ -51,9 +51,9 @@ function isSupported(data: unknown): boolean {
 }
 
 /**
- * Calls `onViolation` and closes an engine.io connection if it uses a feature that Quorate's client never
- * uses and that the libraries do not limit: other namespaces, multiple attachments or repeated upgrade
- * probes.
+ * Closes an engine.io connection and calls `onViolation` if the connection uses a feature that could exhaust
+ * the server's resources. These are extra namespaces, multiple attachments and repeated upgrade probes. The
+ * real client uses none of them.
  */
 export function rejectUnsupportedPackets(connection: Socket['conn'], onViolation: () => void): void {
   const reject = () => {

@@ -32,9 +32,8 @@ const extendedKeyUsage = oid('551d25');
 const serverAuth = oid('2b06010505070301');
 
 /**
- * Creates a self-signed certificate (RFC 5280, section 4.1). It names only `localhost`, because browsers show
- * a warning in any case and a laptop's address changes between networks. iOS requires SHA-2 and the
- * subjectAltName and extendedKeyUsage extensions.
+ * Creates a self-signed certificate for `localhost` (RFC 5280, section 4.1). Other names are omitted, because
+ * browsers show a warning in any case. It uses SHA-2 and has the extensions that iOS requires.
  */
 export function createSelfSignedCertificate(now = Date.now()): Certificate {
   const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });

@@ -66,7 +66,7 @@ it('advertises no STUN server with --stun off', async () => {
   expect(await stunUrls((await startServer({ host: '0.0.0.0', stunPort: stun })).url)).toEqual([]);
 });
 
-it('fails if an explicit STUN port is in use, and otherwise falls back to a free port and logs it', async () => {
+it('falls back to a free STUN port only if no port was configured explicitly', async () => {
   const taken = createSocket('udp4');
   taken.bind(0, '0.0.0.0');
   await once(taken, 'listening');

@@ -11,8 +11,8 @@ export type TurnConfig = { readonly urls: readonly string[]; readonly secret: st
 export const turnSecretEnvName = 'QUORATE_TURN_SECRET';
 
 /**
- * Minimum length of the secret. Every member receives a username and its HMAC, which allows an offline
- * brute-force attack.
+ * Minimum length of the TURN secret. A short one could be brute-forced offline from the credentials that
+ * every member receives.
  */
 const minSecretLength = 32;
 

@@ -1,5 +1,5 @@
 import { createPublicKey, verify } from 'node:crypto';
-import { deriveNodeId, encodeMembershipStatement, type MembershipProof } from '@quorate/shared/wire';
+import { deriveNodeId, encodeMembershipChallenge, type MembershipProof } from '@quorate/shared/wire';
 
 /**
  * Whether `proof` is a valid signature of this connection's id, made with the key from which `nodeId` is
@@ -15,5 +15,5 @@ export function verifyMembershipProof(
   if (deriveNodeId(publicKey) !== nodeId) return false;
   const jwk = { kty: 'OKP', crv: 'Ed25519', x: publicKey.toString('base64url') };
   const key = createPublicKey({ key: jwk, format: 'jwk' });
-  return verify(null, encodeMembershipStatement(connection), key, Buffer.from(proof.signature, 'hex'));
+  return verify(null, encodeMembershipChallenge(connection), key, Buffer.from(proof.signature, 'hex'));
 }

@@ -14,8 +14,8 @@ export type ReplicatedJoinRecord = {
    */
   readonly isProven: boolean;
   /**
-   * When this connection joined, as a hybrid timestamp: wall-clock time, but later than every join that its
-   * server had seen for the room.
+   * When this connection joined, as a hybrid logical timestamp. It is the wall-clock time, raised if
+   * necessary above that of every earlier join known for the room.
    */
   readonly takenAt: number;
   /**

@@ -10,8 +10,8 @@ export type InterServerEvents = {
   /** A batch of messages from one server, with its sequence number. An empty batch serves as a heartbeat. */
   batch: (server: string, sequence: number, messages: readonly ClusterMessage[]) => void;
   /**
-   * Asks the other servers to bring the sender up to date. Each one sends its pending messages before it
-   * replies. It also sends its full membership list, unless its id is in `synced`.
+   * Asks the other servers to bring the sender up to date. `synced` lists the servers whose member lists the
+   * sender already has. All others send their full member list before they reply.
    */
   syncRequest: (synced: readonly string[], answer: (isAlive: true) => void) => void;
 };

@@ -25,8 +25,8 @@ const clientOptions = {
 } as const;
 
 /**
- * Extracts a loggable code from an error. The messages of system errors contain addresses, so only `code` is
- * used. Redis errors start with their code.
+ * Returns an error's code for logging. The full message is not logged, because it may contain network
+ * addresses.
  */
 function errorCode(error: Error): string {
   return 'code' in error ? String(error.code) : (/^[A-Z]{3,}/.exec(error.message)?.[0] ?? 'no answer');
@@ -52,8 +52,8 @@ export async function connectRedis(io: Server, url: string, log: Logger): Promis
   let subscribed: Promise<unknown> | undefined;
 
   /**
-   * A Redis client that handles rejected commands. The adapter duplicates its client twice and leaves
-   * rejections unhandled, which would terminate the process.
+   * A Redis client that catches the errors of failed commands. The socket.io Redis adapter leaves them
+   * unhandled, which would terminate the process.
    */
   class Client extends Redis {
     override duplicate(): Redis {

@@ -32,7 +32,10 @@ export const referenceSolutions: { readonly [Name in ChallengeName]: readonly st
   pbftDivergence: ['restart', 'leaderEquivocates', 'otherEquivocates', 'submitTwo'],
 };
 
-/** Move sequences that do not solve each challenge, as `[verdict, explanation key, ...move names]`. */
+/**
+ * For each challenge, attempts that do not solve it. Each lists the expected result, the key of the expected
+ * explanation, and then the names of the moves.
+ */
 export const failingAttempts: {
   readonly [Name in ChallengeName]: readonly (readonly [string, string, ...string[]])[];
 } = {
@@ -96,10 +99,10 @@ export const failingAttempts: {
 };
 
 /**
- * Keys of the verdict explanations that describe a state, such as a node being down. Verdicts with these keys
- * point to no trace event.
+ * Reasons for a failed attempt that describe a lasting state, such as a node being down. No single trace
+ * event can be shown as their cause.
  */
-export const verdictReasonsWithoutTraceEvent: ReadonlySet<string> = new Set(['isDown', 'twoByzantine']);
+export const failureReasonsWithoutTraceEvent: ReadonlySet<string> = new Set(['isDown', 'twoByzantine']);
 
 /** Plays the named moves in a challenge, as randomised for one student, and returns the verdict. */
 export async function playChallenge(

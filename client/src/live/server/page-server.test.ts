@@ -46,7 +46,7 @@ afterEach(() => {
 
 const localhost = 'http://localhost:3000/';
 
-it('updates the invitation address when the server moves to another Wi-Fi network, and keeps the last address while the server is offline', async () => {
+it('updates the invitation address when the server moves to another Wi-Fi network', async () => {
   serve(localhost, wifi);
   const { pages } = await open(localhost);
   files.clear();
@@ -64,7 +64,7 @@ it('obtains a LAN address once a server that was offline responds', async () => 
   expect(pages.value).toEqual([wifi]);
 });
 
-it('shares the LAN address that the user chose with other tabs, and forgets it once the server no longer has that address', async () => {
+it("shares the user's choice of LAN address with the browser's other tabs", async () => {
   serve(localhost, wifi, cable);
   const [lobby, projector] = [await open(localhost), await open(localhost)];
   lobby.choose(cable);
@@ -76,7 +76,7 @@ it('shares the LAN address that the user chose with other tabs, and forgets it o
   expect(projector.pages.value).toEqual([hotspot]);
 });
 
-it('uses the server’s preferred LAN address again, even as it changes, once the user has selected that address', async () => {
+it('goes back to selecting the LAN address automatically when the user chooses the server’s default address', async () => {
   serve(localhost, wifi, cable);
   const lobby = await open(localhost);
   lobby.choose(cable);

@@ -63,8 +63,8 @@ export class ServerLocator {
   }
 
   /**
-   * Retries until `config.json` loads. Until then the page assumes that its own origin is the server, which
-   * is wrong for a statically hosted client.
+   * Retries until `config.json`, which names the signaling server, has loaded. Meanwhile the page assumes
+   * that the server is at its own origin.
    */
   async #retry(signaling: Pick<SignalingClient, 'setUrl'>): Promise<void> {
     for (;;) {

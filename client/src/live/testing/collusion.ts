@@ -16,16 +16,13 @@ export type CollusionScenario = {
   /** Index of the colluding backup among the three backups. */
   readonly backup: number;
   readonly first: 'primary' | 'backup';
-  /**
-   * What the test does before the first replica starts colluding, such as a commit or a view change.
-   * `between` applies before the second replica starts, and `after` once both collude.
-   */
+  /** A step that the test performs before any replica colludes, such as a commit or a view change. */
   readonly before: Interlude;
   readonly between: Interlude;
   readonly after: Interlude;
   /**
-   * Which colluding replica is made Byzantine from the host's tab. The other colluders enable the behaviour
-   * from their own tabs.
+   * Which of the two colluding replicas the room's host makes Byzantine. A replica that is not named here
+   * makes itself Byzantine.
    */
   readonly byHost: 'neither' | 'primary' | 'backup';
   /**
@@ -60,8 +57,8 @@ export function isAgreementViolated({ quorate }: VirtualTab): boolean {
 }
 
 /**
- * Runs a collusion scenario. Asserts that the two correct replicas diverge, and that no tab knows of a
- * colluder unless it is that colluder or configured it.
+ * Runs a test in which two PBFT replicas collude, and asserts that the two correct replicas diverge. It also
+ * asserts that the collusion stays hidden from uninvolved tabs.
  */
 export async function runCollusionScenario(scenario: CollusionScenario): Promise<SimulatedRoom> {
   const { sim, replicas } = await startPbftRoom(scenario.seed);

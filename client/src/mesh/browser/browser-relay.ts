@@ -1,6 +1,6 @@
-import type { KeyShare, KeyShareFactory } from '../relay/ports.js';
+import type { EphemeralKeyPair, EphemeralKeyPairFactory } from '../relay/ports.js';
 import { createRelayMesh, type RelayMeshOptions } from '../relay/relay-mesh.js';
-import type { SinglePathMesh } from '../types.js';
+import type { SingleTransportMesh } from '../types.js';
 
 const SECRET_BITS = 256;
 
@@ -8,7 +8,7 @@ const SECRET_BITS = 256;
  * Creates a mesh whose links are relayed through the signaling server, using the browser's cryptography for
  * key agreement.
  */
-export function createBrowserRelayMesh(options: Omit<RelayMeshOptions, 'newKeyShare'>): SinglePathMesh {
+export function createBrowserRelayMesh(options: Omit<RelayMeshOptions, 'newKeyShare'>): SingleTransportMesh {
   return createRelayMesh({ ...options, newKeyShare: browserKeyShares() });
 }
 
@@ -16,11 +16,11 @@ export function createBrowserRelayMesh(options: Omit<RelayMeshOptions, 'newKeySh
  * Returns a factory for ephemeral X25519 keys. It uses WebCrypto if the curve is supported, and otherwise
  * starts loading the noble library.
  */
-function browserKeyShares(): KeyShareFactory {
+function browserKeyShares(): EphemeralKeyPairFactory {
   const maker = createWebCryptoKeyShare().then(
     () => createWebCryptoKeyShare,
     // WebCrypto is unavailable over plain HTTP, and older browsers lack X25519.
-    async () => (await import('./noble-key-share.js')).createNobleKeyShare,
+    async () => (await import('./noble-key-share.js')).createKeyPairWithoutWebCrypto,
   );
   maker.catch(warn);
   return (done) =>
@@ -30,7 +30,7 @@ function browserKeyShares(): KeyShareFactory {
     );
 }
 
-async function createWebCryptoKeyShare(): Promise<KeyShare> {
+async function createWebCryptoKeyShare(): Promise<EphemeralKeyPair> {
   const pair = await crypto.subtle.generateKey('X25519', false, ['deriveBits']);
   if (!('privateKey' in pair)) throw new TypeError('expected an X25519 key pair');
   const agree = async (otherKey: Uint8Array): Promise<Uint8Array> => {

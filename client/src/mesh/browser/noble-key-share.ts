@@ -1,8 +1,8 @@
 import { x25519 } from '@noble/curves/ed25519.js';
-import type { KeyShare } from '../relay/ports.js';
+import type { EphemeralKeyPair } from '../relay/ports.js';
 
 /** Generates an ephemeral X25519 key pair without WebCrypto. */
-export function createNobleKeyShare(): KeyShare {
+export function createKeyPairWithoutWebCrypto(): EphemeralKeyPair {
   const { secretKey, publicKey } = x25519.keygen();
   const agree = (otherKey: Uint8Array): Uint8Array | null => {
     try {

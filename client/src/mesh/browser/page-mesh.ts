@@ -5,10 +5,10 @@ import type { Mesh } from '../types.js';
 import type { SignalingClient } from './signaling.js';
 
 /**
- * Creates the mesh for a real page. It uses WebRTC if the browser supports it and falls back to the signaling
- * server's relay.
+ * Creates the object that manages this tab's connections to other tabs. It uses WebRTC where possible, and
+ * otherwise relays through the signaling server.
  */
-export function createPageMesh(
+export function createWebRtcMeshWithRelayFallback(
   signaling: SignalingClient,
   identity: MeshIdentityProvider,
   ports: MeshDependencies,

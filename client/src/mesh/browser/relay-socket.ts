@@ -4,16 +4,16 @@ import { Listeners } from '../listeners.js';
 import type { SignalingSocket } from './signaling-socket.js';
 
 /**
- * How long a tab that is sending packets may receive nothing before it pings the server. It then waits
- * `pingTimeoutMs` for the reply.
+ * If a tab is sending packets but receives nothing for this long, it pings the server to check the
+ * connection.
  */
 const pingAfterIdleMs = 2_000;
 const pingTimeoutMs = 4_000;
 
 /**
- * Sends and receives relay packets on the signaling socket. After a network change a dead socket looks open
- * for many seconds, which stalls relayed links. This class therefore pings a quiet server and reconnects if
- * there is no reply.
+ * Exchanges packets with other tabs through the signaling server's socket. It pings the server when nothing
+ * arrives, and reconnects if there is no reply. Otherwise a socket broken by a network change would look open
+ * for many seconds.
  */
 export class RelaySocket {
   readonly #listeners = new Listeners<[from: string, packet: Uint8Array]>();

@@ -74,7 +74,7 @@ it("delivers each signaling message together with its sender's id", async () => 
   await eventually(() => expect(ben?.signals).toEqual([{ from: idOf('ann'), generation: 3, data }]));
 });
 
-it("carries the mesh's signaling messages and hands back those that cannot be delivered", async () => {
+it('returns signaling messages that cannot be delivered to their sender', async () => {
   const { url } = await startServer();
   const { tabs } = await openRoom(url, 'ann', 'ben');
   const [ann, ben] = tabs;
@@ -238,7 +238,7 @@ it('rejects with a `version-mismatch` error when the server has another protocol
   await expect(signaling.open('ann', idOf('ann'))).rejects.toEqual(refusal('version-mismatch'));
 });
 
-it("rejects with a `bad-answer` error when the server's response is malformed, and ignores malformed signaling messages", async () => {
+it("rejects with a `bad-answer` error when the server's response is malformed", async () => {
   const io = new Server(0);
   onTestFinished(() => io.close());
   io.on('connection', (socket) => {

@@ -64,7 +64,7 @@ export type SignalingOptions = {
 const maxTimeoutMs = 64_000;
 
 /** Signs a connection id to prove to the server that this tab holds its node's private key. */
-export type MembershipProver = (connection: string) => Promise<MembershipProof>;
+export type NodeIdOwnershipProver = (connection: string) => Promise<MembershipProof>;
 
 /** A socket with a timeout set, used for requests that expect an acknowledgement. */
 type TimedSocket = ReturnType<SignalingSocket['timeout']>;
@@ -103,7 +103,7 @@ export class SignalingClient {
   #iceServers: readonly IceServer[] = [];
   /** Whether the server offers a relay. Assumed to be true until the server says otherwise. */
   hasRelay = true;
-  #prover: MembershipProver | null = null;
+  #prover: NodeIdOwnershipProver | null = null;
 
   readonly onState = this.#stateListeners.add;
   /**
@@ -157,10 +157,10 @@ export class SignalingClient {
   }
 
   /**
-   * Sets the prover that authenticates this tab to the server from now on, so that no other client can join
-   * under its node id.
+   * Sets the function that proves to the server that this tab owns its node id. The proof stops other clients
+   * from joining under that id.
    */
-  setProver(prover: MembershipProver): void {
+  setProver(prover: NodeIdOwnershipProver): void {
     this.#prover = prover;
   }
 
@@ -178,9 +178,9 @@ export class SignalingClient {
   }
 
   /**
-   * Joins the room with this code. Set `known` if this tab has the room document on disk. The server then
-   * recreates the room if necessary, and after a transient failure the client retries in the background and
-   * reports success through `onMembers`.
+   * Joins the room with this code. Set `known` if this tab has been in the room before. The server then
+   * recreates the room if it has forgotten it. Transient failures are then retried in the background, and
+   * `onMembers` fires on success.
    *
    * @throws SignalingError `unreachable`, `unknown-room`, `room-full`, `bad-name`, `bad-code`,
    * `rate-limited`, ...
@@ -221,9 +221,9 @@ export class SignalingClient {
   }
 
   /**
-   * Adapts this connection to the mesh's `SignalingTransport`. If the server is unreachable or does not know
-   * the peer, the signal is returned through `onUndelivered`. Other failures go to `onError`, and the mesh
-   * retries.
+   * Returns this connection as a `SignalingTransport`, through which tabs exchange WebRTC offers and answers.
+   * Messages that cannot reach the server or the peer are handed back through `onUndelivered`. Other failures
+   * go to `onError`.
    */
   port(self: string): SignalingTransport {
     const returned = new Listeners<[to: string, generation: number, data: unknown]>();

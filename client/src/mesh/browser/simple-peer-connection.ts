@@ -41,10 +41,7 @@ class SimplePeerConnection implements Connection {
   #connected = false;
   #ready = false;
   #hasRemoteDescription = false;
-  /**
-   * Whether the connection has ended. From then on it emits no event except `onEnd`, and not even that once
-   * it is destroyed.
-   */
+  /** Whether the connection has ended. Once it has, `onEnd` is the only event that may still be emitted. */
   #ended = false;
   #destroyed = false;
 

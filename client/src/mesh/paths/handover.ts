@@ -1,14 +1,14 @@
-import { type FrameLane, MAX_FRAME_BYTES, MeshViolation } from '../../framing/index.js';
+import { type FrameLane, MAX_FRAME_BYTES, PeerProtocolViolation } from '../../framing/index.js';
 import type { LinkDownReason, Scheduler, SendOutcome } from '../types.js';
 import {
-  decodePathControlMessage,
-  encodePathControlMessage,
-  isPathControlFrame,
-  type PathControlMessage,
+  decodeTransportSwitchMessage,
+  encodeTransportSwitchMessage,
+  isTransportSwitchFrame,
+  type TransportSwitchMessage,
 } from './markers.js';
 import { ResendBuffer } from './resend-buffer.js';
 
-/** The available paths, in order of preference. */
+/** The transports that a link can use, in order of preference. */
 const pathNames = ['webrtc', 'relay'] as const;
 export type TransportPathName = (typeof pathNames)[number];
 
@@ -19,10 +19,10 @@ const LANES: readonly FrameLane[] = ['control', 'protocol', 'bulk'];
  */
 const ACKNOWLEDGE_AFTER = { frames: 128, bytes: 32 * 1024 } as const;
 /**
- * How long a link may go without receiving anything, after losing all its transports (WebRTC and the relay),
- * before it goes down. This lets a laptop switch Wi-Fi networks without appearing to crash.
+ * How long a link stays up without receiving anything after both WebRTC and the server relay have failed.
+ * This lets a laptop switch Wi-Fi networks without appearing to crash.
  */
-export const PATH_LOSS_GRACE_MS = 10_000;
+export const TRANSPORT_LOSS_GRACE_MS = 10_000;
 
 export type MultipathLinkDependencies = {
   readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
@@ -42,13 +42,13 @@ export type MultipathLinkDependencies = {
   onDown(reason: LinkDownReason): void;
   onPath(path: TransportPathName): void;
   onFrame(lane: FrameLane, frame: Uint8Array<ArrayBuffer>): void;
-  onViolation(violation: MeshViolation): void;
+  onViolation(violation: PeerProtocolViolation): void;
 };
 
 type Counts = Record<FrameLane, number>;
 /**
- * The state of a transport (WebRTC or the relay) that is connected. `next` is the sequence number of the next
- * frame expected on each priority lane.
+ * The state of a connected transport (WebRTC or the server relay). `next` is the sequence number of the next
+ * frame expected in each priority class.
  */
 type OpenPath = { peerEpoch: string | null; readonly next: Counts };
 
@@ -79,9 +79,9 @@ class Exchange {
 }
 
 /**
- * A link to one peer that can switch between two paths, WebRTC and the server relay. It stays up while either
- * is up and sends on the best one. Unacknowledged frames are resent after a switch and duplicates are
- * dropped, so each priority lane's frames arrive exactly once and in order.
+ * A link to one peer that switches between WebRTC and the server relay without losing data. It stays up while
+ * either transport is up. Frames of the same priority arrive exactly once and in order, because
+ * unacknowledged frames are resent after a switch.
  */
 export class MultipathLink {
   readonly #context: MultipathLinkDependencies;
@@ -132,7 +132,7 @@ export class MultipathLink {
     if (pathNames.some((other) => this.#isUsable(other))) return this.choosePath();
     const { scheduler, mayBeReplaced } = this.#context;
     exchange.silentSinceMs ??= scheduler.now();
-    const waitMs = exchange.silentSinceMs + PATH_LOSS_GRACE_MS - scheduler.now();
+    const waitMs = exchange.silentSinceMs + TRANSPORT_LOSS_GRACE_MS - scheduler.now();
     if (reason === 'released' || waitMs <= 0 || !mayBeReplaced(path)) return this.end(reason);
     exchange.cancelWait = scheduler.after(waitMs, () => this.end('lost'));
   }
@@ -165,11 +165,12 @@ export class MultipathLink {
   receive(path: TransportPathName, lane: FrameLane, frame: Uint8Array<ArrayBuffer>): void {
     const open = this.#open.get(path);
     if (open === undefined) return;
-    if (isPathControlFrame(frame)) return this.#onMarker(path, open, lane, decodePathControlMessage(frame));
+    if (isTransportSwitchFrame(frame))
+      return this.#onMarker(path, open, lane, decodeTransportSwitchMessage(frame));
     const exchange = this.#exchange;
     if (exchange === null || !this.#isUsable(path))
       return this.#context.onViolation(
-        new MeshViolation('out-of-sequence', 'received a frame before the first marker'),
+        new PeerProtocolViolation('out-of-sequence', 'received a frame before the first marker'),
       );
     const number = open.next[lane];
     open.next[lane] += 1;
@@ -189,12 +190,12 @@ export class MultipathLink {
     path: TransportPathName,
     open: OpenPath,
     lane: FrameLane,
-    mark: PathControlMessage | MeshViolation,
+    mark: TransportSwitchMessage | PeerProtocolViolation,
   ): void {
-    if (mark instanceof MeshViolation) return this.#context.onViolation(mark);
+    if (mark instanceof PeerProtocolViolation) return this.#context.onViolation(mark);
     if (open.peerEpoch !== null && open.peerEpoch !== mark.epoch)
       return this.#context.onViolation(
-        new MeshViolation('out-of-sequence', 'received a second epoch on one path'),
+        new PeerProtocolViolation('out-of-sequence', 'received a second epoch on one path'),
       );
     if (mark.kind === 'next') open.next[lane] = mark.number;
     else if (mark.yours === this.#epoch && mark.epoch === this.#exchange?.peerEpoch)
@@ -203,9 +204,8 @@ export class MultipathLink {
   }
 
   /**
-   * Handles the peer's first control message on a newly connected path. `peerEpoch` changes whenever the
-   * peer's end of the link restarts, so it shows whether the peer is continuing this link or starting a new
-   * one.
+   * Handles the peer's first message on a newly connected transport (WebRTC or the relay). If `peerEpoch` has
+   * changed, the peer has restarted its end, and the old link cannot be continued.
    */
   #onFirstMarker(path: TransportPathName, open: OpenPath, peerEpoch: string): void {
     if (this.#exchange !== null && this.#exchange.peerEpoch !== peerEpoch) {
@@ -238,7 +238,7 @@ export class MultipathLink {
 
   #acknowledge(path: TransportPathName): SendOutcome {
     const { peerEpoch = null, received = zeros() } = this.#exchange ?? {};
-    const mark = encodePathControlMessage({
+    const mark = encodeTransportSwitchMessage({
       kind: 'received',
       epoch: this.#epoch,
       yours: peerEpoch,
@@ -251,7 +251,7 @@ export class MultipathLink {
   #resend({ sent }: Exchange, path: TransportPathName): boolean {
     return LANES.every((lane) => {
       const { firstSequence, frames } = sent[lane];
-      const mark = encodePathControlMessage({ kind: 'next', epoch: this.#epoch, number: firstSequence });
+      const mark = encodeTransportSwitchMessage({ kind: 'next', epoch: this.#epoch, number: firstSequence });
       return [mark, ...frames].every((frame) => this.#context.send(path, lane, frame) !== 'overflow');
     });
   }

@@ -1,7 +1,7 @@
 import { CounterSchema } from '@quorate/shared/core';
 import { decodeValue, encodeValue } from '@quorate/shared/wire';
 import * as v from 'valibot';
-import { MeshViolation } from '../../framing/index.js';
+import { PeerProtocolViolation } from '../../framing/index.js';
 import { MESH_FRAME_TAG } from '../forwarding-messages.js';
 
 /*
@@ -14,9 +14,9 @@ const epoch = v.pipe(v.string(), v.maxLength(32));
 
 const schema = v.variant('kind', [
   /**
-   * An acknowledgement of how many frames have arrived on each priority lane. `epoch` and `yours` identify
-   * the sender's and the receiver's ends of the link, and change when the link restarts. It is sent first on
-   * each new path (WebRTC or the relay), and then periodically.
+   * Acknowledges how many frames of each priority have arrived. It is sent first on each new transport
+   * (WebRTC or the relay), and then periodically. `epoch` is an id for the sender's end of the link and
+   * `yours` for the receiver's; an id changes when that end restarts.
    */
   v.object({
     kind: v.literal('received'),
@@ -25,32 +25,34 @@ const schema = v.variant('kind', [
     counts: v.object({ control: CounterSchema, protocol: CounterSchema, bulk: CounterSchema }),
   }),
   /**
-   * Announces the sequence number of the next frame. It is sent on each priority lane when the sender
-   * switches between WebRTC and the relay.
+   * Announces the sequence number of the next frame, so that the receiver can drop duplicates. It is sent for
+   * each priority class when the sender switches between WebRTC and the relay.
    */
   v.object({ kind: v.literal('next'), epoch, number: CounterSchema }),
 ]);
 
-export type PathControlMessage = v.InferOutput<typeof schema>;
+export type TransportSwitchMessage = v.InferOutput<typeof schema>;
 
-export function isPathControlFrame(frame: Uint8Array): boolean {
+export function isTransportSwitchFrame(frame: Uint8Array): boolean {
   return frame[0] === MESH_FRAME_TAG && frame[1] === MESH_FRAME_TAG;
 }
 
-export function encodePathControlMessage(mark: PathControlMessage): Uint8Array {
+export function encodeTransportSwitchMessage(mark: TransportSwitchMessage): Uint8Array {
   return Uint8Array.of(MESH_FRAME_TAG, MESH_FRAME_TAG, ...encodeValue(mark));
 }
 
 /**
  * Decodes and validates a control message for switching between WebRTC and the relay. The caller must first
- * check the frame with `isPathControlFrame`.
+ * check the frame with `isTransportSwitchFrame`.
  */
-export function decodePathControlMessage(frame: Uint8Array): PathControlMessage | MeshViolation {
+export function decodeTransportSwitchMessage(
+  frame: Uint8Array,
+): TransportSwitchMessage | PeerProtocolViolation {
   if (frame.length > MAX_MARKER_BYTES)
-    return new MeshViolation('oversized', `a marker of ${frame.length} bytes is too large`);
+    return new PeerProtocolViolation('oversized', `a marker of ${frame.length} bytes is too large`);
   try {
     return v.parse(schema, decodeValue(frame.subarray(2)));
   } catch (error) {
-    return new MeshViolation('malformed', `cannot decode marker: ${String(error)}`);
+    return new PeerProtocolViolation('malformed', `cannot decode marker: ${String(error)}`);
   }
 }

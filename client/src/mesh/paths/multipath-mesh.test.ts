@@ -1,21 +1,21 @@
 import { nextInt, pickRandom, seedRandom } from '@quorate/shared/core';
 import { describe, expect, it } from 'vitest';
 import { type FrameLane, QUEUE_LIMITS } from '../../framing/index.js';
-import { PATH_LOSS_GRACE_MS } from './handover.js';
-import { RELAY_LINGER_MS } from './multipath-mesh.js';
-import { createMultipathHarness, createMultipathPair, range } from './virtual-paths.js';
+import { TRANSPORT_LOSS_GRACE_MS } from './handover.js';
+import { UNUSED_RELAY_CLOSE_DELAY_MS } from './multipath-mesh.js';
+import { createMultipathHarness, createMultipathPagePair, range } from './virtual-paths.js';
 
 const lanes: readonly FrameLane[] = ['control', 'protocol', 'bulk'];
 
-describe('path selection', () => {
+describe('choosing between WebRTC and the server relay', () => {
   it('uses WebRTC when it works, and sends nothing through the server relay', () => {
-    const { clock, packets, a, b } = createMultipathPair(false);
+    const { clock, packets, a, b } = createMultipathPagePair(false);
     clock.advance(60_000);
     expect([a.stateOf('b'), a.log, b.log, packets.sent]).toEqual(['direct', ['up b'], ['up a'], []]);
   });
 
   it('falls back to the server relay within a second when WebRTC fails, and keeps the link up while WebRTC retries', () => {
-    const { clock, a, b } = createMultipathPair(true);
+    const { clock, a, b } = createMultipathPagePair(true);
     expect([a.stateOf('b'), b.stateOf('a')]).toEqual(['relayed', 'relayed']);
     clock.advance(600_000);
     expect([a.stateOf('b'), a.log, b.log]).toEqual(['relayed', ['up b'], ['up a']]);
@@ -40,9 +40,9 @@ describe('path selection', () => {
   });
 
   it('switches to WebRTC once it is up and closes the relay', () => {
-    const { clock, network, packets, a, b } = createMultipathPair(true);
+    const { clock, network, packets, a, b } = createMultipathPagePair(true);
     network.stuck = false;
-    clock.advance(30_000 + RELAY_LINGER_MS);
+    clock.advance(30_000 + UNUSED_RELAY_CLOSE_DELAY_MS);
     expect([a.stateOf('b'), a.log, b.log]).toEqual(['direct', ['up b', 'webrtc b'], ['up a', 'webrtc a']]);
     const count = packets.sent.length;
     clock.advance(60_000);
@@ -50,7 +50,7 @@ describe('path selection', () => {
   });
 
   it('switches to the relay when WebRTC goes silent and delivers in-flight frames exactly once', () => {
-    const { clock, network, a, b } = createMultipathPair(false);
+    const { clock, network, a, b } = createMultipathPagePair(false);
     const send = (number: number): unknown => lanes.map((lane) => a.send('b', lane, number));
     send(0);
     clock.advance(10);
@@ -71,23 +71,23 @@ describe('path selection', () => {
 
 describe('a link that can use both WebRTC and the server relay', () => {
   it('stays up when WebRTC and the server both fail for a few seconds, as on a Wi-Fi change', () => {
-    const { clock, network, packets, a, b } = createMultipathPair(false);
+    const { clock, network, packets, a, b } = createMultipathPagePair(false);
     packets.forward = () => [];
     network.stuck = true;
     network.failAll('ice-failed');
-    clock.advance(PATH_LOSS_GRACE_MS - 500);
+    clock.advance(TRANSPORT_LOSS_GRACE_MS - 500);
     expect([a.stateOf('b'), a.send('b', 'protocol', 0)]).toEqual(['silent', 'queued']);
     packets.reconnectAll();
     clock.advance(60_000);
     expect([a.log, b.log, b.received.protocol]).toEqual([['up b', 'relay b'], ['up a', 'relay a'], [0]]);
   });
 
-  it('goes down if neither path recovers, without an extra grace period if the peer was already unresponsive', () => {
-    const failed = createMultipathPair(false);
+  it('goes down if neither WebRTC nor the relay recovers in time', () => {
+    const failed = createMultipathPagePair(false);
     failed.network.failAll('ice-failed');
     failed.b.mesh.close();
-    failed.clock.advance(PATH_LOSS_GRACE_MS);
-    const killed = createMultipathPair(false);
+    failed.clock.advance(TRANSPORT_LOSS_GRACE_MS);
+    const killed = createMultipathPagePair(false);
     killed.network.connections[1]?.vanish();
     killed.b.mesh.close();
     killed.clock.advance(16_000);
@@ -97,10 +97,10 @@ describe('a link that can use both WebRTC and the server relay', () => {
   it.each([true, false])(
     'goes down immediately when the peer closes or leaves (relayed: %s)',
     (isRelayed) => {
-      const closed = createMultipathPair(isRelayed);
+      const closed = createMultipathPagePair(isRelayed);
       closed.b.events.dispatchEvent(new Event('pagehide'));
       closed.clock.advance(10);
-      const left = createMultipathPair(isRelayed);
+      const left = createMultipathPagePair(isRelayed);
       left.b.mesh.goodbye('leave');
       left.b.mesh.close();
       left.clock.advance(10);
@@ -111,8 +111,8 @@ describe('a link that can use both WebRTC and the server relay', () => {
     },
   );
 
-  it.each([true, false])('closes when both sides release it (relayed: %s)', (isRelayed) => {
-    const { clock, a, b } = createMultipathPair(isRelayed);
+  it.each([true, false])('closes when neither side needs it any more (relayed: %s)', (isRelayed) => {
+    const { clock, a, b } = createMultipathPagePair(isRelayed);
     a.mesh.release('b', 'test');
     clock.advance(100);
     expect(a.log).toEqual(['up b']);
@@ -125,8 +125,8 @@ describe('a link that can use both WebRTC and the server relay', () => {
     ]);
   });
 
-  it("starts a new link when a killed peer's page is reopened, and does not resend frames meant for the old page", () => {
-    const { clock, network, signals, open, a, b } = createMultipathPair(false);
+  it("does not resend frames meant for a peer's old page after that page is killed and reopened", () => {
+    const { clock, network, signals, open, a, b } = createMultipathPagePair(false);
     a.send('b', 'control', 1);
     clock.advance(10);
     network.connections[1]?.vanish();
@@ -141,8 +141,8 @@ describe('a link that can use both WebRTC and the server relay', () => {
     expect([a.log, again.received.control]).toEqual([['up b', 'down b replaced', 'up b'], [2]]);
   });
 
-  it("buffers at most one send queue's worth of frames for an unresponsive peer, and accepts more after an acknowledgement", () => {
-    const { clock, packets, a, b } = createMultipathPair(true);
+  it('buffers a bounded number of frames for an unresponsive peer', () => {
+    const { clock, packets, a, b } = createMultipathPagePair(true);
     packets.forward = () => [];
     const outcomes = range(2 * QUEUE_LIMITS.control.maxFrames).map((number) =>
       a.send('b', 'control', number),
@@ -156,8 +156,8 @@ describe('a link that can use both WebRTC and the server relay', () => {
     expect(b.received.control).toEqual(range(taken + 1));
   });
 
-  it('reports a protocol violation for a malformed path control message', () => {
-    const { clock, a, b } = createMultipathPair(false);
+  it('reports a protocol violation for a malformed message about switching transports', () => {
+    const { clock, a, b } = createMultipathPagePair(false);
     a.mesh.send('b', 'protocol', Uint8Array.of(0xc1, 0xc1, 7));
     clock.advance(10);
     expect(b.log).toEqual(['up a', 'violation a malformed']);
@@ -167,7 +167,7 @@ describe('a link that can use both WebRTC and the server relay', () => {
     'delivers each frame exactly once and in order under random path failures (seed %i)',
     (seed) => {
       const random = seedRandom(seed, 'paths');
-      const { clock, network, packets, a, b } = createMultipathPair(seed % 2 === 0);
+      const { clock, network, packets, a, b } = createMultipathPagePair(seed % 2 === 0);
       network.latencyMs = () => nextInt(random, 0, 40);
       let lossPercent = 0;
       packets.forward = (packet) => (nextInt(random, 1, 100) <= lossPercent ? [] : [packet]);

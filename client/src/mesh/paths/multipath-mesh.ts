@@ -1,5 +1,5 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
-import type { FrameLane, MeshViolation } from '../../framing/index.js';
+import type { FrameLane, PeerProtocolViolation } from '../../framing/index.js';
 import type { MeshIdentityProvider } from '../identity.js';
 import { combineListeners } from '../mesh-listeners.js';
 import type {
@@ -9,7 +9,7 @@ import type {
   MeshListener,
   Scheduler,
   SendOutcome,
-  SinglePathMesh,
+  SingleTransportMesh,
 } from '../types.js';
 import { MultipathLink, type TransportPathName } from './handover.js';
 
@@ -22,14 +22,14 @@ export const WEBRTC_HEAD_START_MS = 400;
  * How long the relay connection stays open after WebRTC starts working. By then the peer has switched to
  * WebRTC too.
  */
-export const RELAY_LINGER_MS = 5_000;
+export const UNUSED_RELAY_CLOSE_DELAY_MS = 5_000;
 const EPOCH_BYTES = 8;
 const OWNER = 'paths';
 const NO_LINK: LinkInfo = { state: 'closed', generation: 0, roundTripMs: null, problem: null };
 
 export type MultipathMeshOptions = {
   /** The WebRTC mesh, or null if the browser does not support WebRTC. */
-  readonly webrtc: SinglePathMesh | null;
+  readonly webrtc: SingleTransportMesh | null;
   /** Returns whether the server offers a relay. */
   readonly hasRelay: () => boolean;
   readonly scheduler: Scheduler;
@@ -40,7 +40,9 @@ type Peer = {
   readonly handover: MultipathLink;
   readonly owners: Set<string>;
   wantsRelay: boolean;
-  /** Cancels the pending timer that will request or release the relay. Null if none is pending. */
+  /**
+   * Cancels the timer that will open or close the relay connection to this peer. Null if no timer is pending.
+   */
   cancelRelayTimer: (() => void) | null;
 };
 
@@ -50,7 +52,7 @@ type Peer = {
  */
 export class MultipathMesh implements Mesh {
   readonly #options: MultipathMeshOptions;
-  readonly #meshes = new Map<TransportPathName, SinglePathMesh>();
+  readonly #meshes = new Map<TransportPathName, SingleTransportMesh>();
   readonly #peers = new Map<string, Peer>();
   readonly #listeners = new Set<MeshListener>();
   readonly #events: Required<MeshListener>;
@@ -64,7 +66,7 @@ export class MultipathMesh implements Mesh {
   }
 
   /** Adds the relay mesh. It may be added late, because the page does not wait for its code to load. */
-  addRelay(relay: SinglePathMesh): void {
+  addRelay(relay: SingleTransportMesh): void {
     if (this.#isClosed) return relay.close();
     this.#add('relay', relay);
     for (const [id, { wantsRelay }] of this.#peers) if (wantsRelay) relay.want(id, OWNER);
@@ -128,7 +130,7 @@ export class MultipathMesh implements Mesh {
     this.#forgetPeers();
   }
 
-  #add(path: TransportPathName, mesh: SinglePathMesh): void {
+  #add(path: TransportPathName, mesh: SingleTransportMesh): void {
     this.#meshes.set(path, mesh);
     mesh.on({
       ...this.#events,
@@ -184,7 +186,7 @@ export class MultipathMesh implements Mesh {
     return peer;
   }
 
-  #handleViolation(id: string, violation: MeshViolation): void {
+  #handleViolation(id: string, violation: PeerProtocolViolation): void {
     for (const mesh of this.#meshes.values()) if (mesh.handleViolation(id, violation)) return;
   }
 
@@ -192,7 +194,10 @@ export class MultipathMesh implements Mesh {
     return works(this.#options.webrtc?.stateOf(id));
   }
 
-  /** Re-evaluates a peer after a change: selects the best path, and requests or releases the relay. */
+  /**
+   * Selects the best transport (WebRTC or the server relay) for a peer, and opens or closes the relay
+   * connection as needed.
+   */
   #updatePaths(id: string): void {
     const peer = this.#peers.get(id);
     if (peer === undefined || this.#isSayingGoodbye) return;
@@ -204,8 +209,9 @@ export class MultipathMesh implements Mesh {
     const isUrgent = !isOwned || (isNeeded && (webrtc === null || handover.isUp));
     if (isNeeded === peer.wantsRelay || isUrgent) this.#wantRelay(id, peer, isNeeded);
     else
-      peer.cancelRelayTimer ??= scheduler.after(isNeeded ? WEBRTC_HEAD_START_MS : RELAY_LINGER_MS, () =>
-        this.#wantRelay(id, peer, isNeeded),
+      peer.cancelRelayTimer ??= scheduler.after(
+        isNeeded ? WEBRTC_HEAD_START_MS : UNUSED_RELAY_CLOSE_DELAY_MS,
+        () => this.#wantRelay(id, peer, isNeeded),
       );
     if (!isOwned && handover.isIdle) this.#peers.delete(id);
   }
@@ -224,7 +230,10 @@ function works(state: LinkState | undefined): boolean {
   return state === 'direct' || state === 'turn';
 }
 
-/** Converts the `state` reported by a single-path mesh into the state of the combined link. */
+/**
+ * Returns the state to report for a link, given the transport that it uses (WebRTC or the relay) and that
+ * transport's own state.
+ */
 function stateOn(path: TransportPathName | null, state: LinkState): LinkState {
   if (path === null) return works(state) || state === 'silent' ? 'connecting' : state;
   return path === 'relay' && works(state) ? 'relayed' : state;

@@ -30,8 +30,8 @@ export class ResendBuffer {
   }
 
   /**
-   * Discards the frames that the peer has received. `count` is the total number that it has received on this
-   * lane.
+   * Discards the frames that the peer has received. `count` is cumulative: the total number of this buffer's
+   * frames that have arrived.
    */
   acknowledge(count: number): void {
     if (count <= this.firstSequence) return;

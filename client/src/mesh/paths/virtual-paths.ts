@@ -1,7 +1,7 @@
 import { x25519 } from '@noble/curves/ed25519.js';
 import type { FrameLane } from '../../framing/index.js';
 import { createMesh } from '../mesh.js';
-import type { KeyShare, KeyShareFactory, RelayPacketTransport } from '../relay/ports.js';
+import type { EphemeralKeyPair, EphemeralKeyPairFactory, RelayPacketTransport } from '../relay/ports.js';
 import { createRelayMesh } from '../relay/relay-mesh.js';
 import type { Mesh } from '../types.js';
 import { createFakeIdentityProvider } from '../virtual-identity.js';
@@ -52,7 +52,7 @@ export class VirtualRelayServer {
   }
 }
 
-export function createKeyShareFromSecret(secretKey: Uint8Array): KeyShare {
+export function createKeyPairFromSecretKey(secretKey: Uint8Array): EphemeralKeyPair {
   return {
     publicKey: x25519.getPublicKey(secretKey),
     agree: (otherKey, done) => done(x25519.getSharedSecret(secretKey, otherKey)),
@@ -63,7 +63,7 @@ export type VirtualMultipathPage = {
   readonly mesh: Mesh;
   readonly events: EventTarget;
   readonly log: string[];
-  /** The numbers of the frames received on each lane, from any peer. */
+  /** The numbers of the test frames that this page has received from any peer, by priority class. */
   readonly received: Record<FrameLane, number[]>;
   /** Sends a frame of the given size that starts with `number`. */
   send(peer: string, lane: FrameLane, number: number, bytes?: number): ReturnType<Mesh['send']>;
@@ -84,8 +84,8 @@ export function createMultipathHarness() {
       webrtc: hasWebRtc ? createMesh({ ...ports, signal: signals.join(id), connect: network.connect }) : null,
       hasRelay: () => hasRelay,
     });
-    const newKeyShare: KeyShareFactory = (done) =>
-      clock.soon(() => done(createKeyShareFromSecret(identity.randomBytes(32))));
+    const newKeyShare: EphemeralKeyPairFactory = (done) =>
+      clock.soon(() => done(createKeyPairFromSecretKey(identity.randomBytes(32))));
     clock.soon(() => mesh.addRelay(createRelayMesh({ ...ports, packets: packets.join(id), newKeyShare })));
     return watch(mesh, events);
   };
@@ -122,7 +122,7 @@ function watch(mesh: Mesh, events: EventTarget): VirtualMultipathPage {
  * Creates two pages that request a link to each other, then advances time by one second. If `isWebRtcBlocked`
  * is true, WebRTC connections never come up.
  */
-export function createMultipathPair(
+export function createMultipathPagePair(
   isWebRtcBlocked: boolean,
   prepare?: (world: ReturnType<typeof createMultipathHarness>) => void,
 ) {

@@ -24,7 +24,7 @@ const NUMBER_OFFSET = 13;
 const HEADER_BYTES = 17;
 const TAG_BYTES = 16;
 const NONCE_BYTES = 12;
-export const KEY_BYTES = 32;
+export const X25519_KEY_BYTES = 32;
 export const MAX_PACKET_NUMBER = 0xffff_ffff;
 
 /** One end of a relay connection: the tab's id and its public key for this connection. */
@@ -43,7 +43,7 @@ export class PacketCipher {
 
   constructor(secret: Uint8Array, from: RelayEndpoint, to: RelayEndpoint) {
     const route = utf8ToBytes(`quorate relay 1 ${from.id} ${to.id}`);
-    this.#key = hkdf(sha256, secret, concatBytes(from.key, to.key), route, KEY_BYTES);
+    this.#key = hkdf(sha256, secret, concatBytes(from.key, to.key), route, X25519_KEY_BYTES);
     this.#prefix = concatBytes(
       Uint8Array.of(ENCRYPTED_PACKET_TYPE),
       sha256(route).subarray(0, CONNECTION_OFFSET - ROUTE_OFFSET),

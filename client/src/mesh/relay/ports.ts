@@ -12,7 +12,7 @@ export type RelayPacketTransport = {
 };
 
 /** An ephemeral X25519 key pair (RFC 7748) for one connection. */
-export type KeyShare = {
+export type EphemeralKeyPair = {
   /** The public key, 32 bytes. */
   readonly publicKey: Uint8Array;
   /**
@@ -22,4 +22,4 @@ export type KeyShare = {
 };
 
 /** Generates a key pair asynchronously and calls `done` with it, or with null if the browser fails. */
-export type KeyShareFactory = (done: (share: KeyShare | null) => void) => void;
+export type EphemeralKeyPairFactory = (done: (share: EphemeralKeyPair | null) => void) => void;

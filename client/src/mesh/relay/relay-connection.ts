@@ -5,7 +5,7 @@ import type { CertificateFingerprints } from '../fingerprint.js';
 import type { ConnectionSignal } from '../signals.js';
 import type { Scheduler } from '../types.js';
 import { PacketCipher } from './packets.js';
-import type { KeyShare, KeyShareFactory, RelayPacketTransport } from './ports.js';
+import type { EphemeralKeyPair, EphemeralKeyPairFactory, RelayPacketTransport } from './ports.js';
 import { ReliableStream } from './stream.js';
 
 const KEY = /^[0-9a-f]{64}$/;
@@ -14,7 +14,7 @@ export type RelayConnectionOptions = {
   readonly peer: string;
   readonly initiator: boolean;
   readonly packets: Pick<RelayPacketTransport, 'self' | 'send'>;
-  readonly newKeyShare: KeyShareFactory;
+  readonly newKeyShare: EphemeralKeyPairFactory;
   readonly scheduler: Scheduler;
   readonly onDestroy: () => void;
 };
@@ -26,14 +26,13 @@ type SecureSession = {
 };
 
 /**
- * An end-to-end encrypted connection through the signaling server. The offer and answer are ephemeral X25519
- * keys, which take the place of certificate fingerprints in the link's identity proof. A server that
- * substitutes its own keys is therefore detected like a DTLS man in the middle.
+ * An end-to-end encrypted connection through the signaling server. The two sides exchange ephemeral X25519
+ * keys and later sign them in the link's handshake. This detects a server that substitutes its own keys.
  */
 export class RelayConnection implements Connection {
   readonly #options: RelayConnectionOptions;
   readonly #events: ConnectionEvents;
-  #share: KeyShare | null = null;
+  #share: EphemeralKeyPair | null = null;
   #peerKey: Uint8Array | null = null;
   #session: SecureSession | null = null;
   #isReady = false;

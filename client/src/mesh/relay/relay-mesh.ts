@@ -4,23 +4,23 @@ import { decodeValue, encodeValue, signalingLimits, WireError } from '@quorate/s
 import * as v from 'valibot';
 import type { ConnectionFactory } from '../connection.js';
 import { createMesh, type MeshOptions } from '../mesh.js';
-import type { SignalingTransport, SinglePathMesh } from '../types.js';
+import type { SignalingTransport, SingleTransportMesh } from '../types.js';
 import { SIGNALING_PACKET_TYPE } from './packets.js';
-import type { KeyShareFactory, RelayPacketTransport } from './ports.js';
+import type { EphemeralKeyPairFactory, RelayPacketTransport } from './ports.js';
 import { RelayConnection } from './relay-connection.js';
 
 const SignalSchema = v.strictTuple([v.number(), v.unknown()]);
 
 export type RelayMeshOptions = Omit<MeshOptions, 'signal' | 'connect'> & {
   readonly packets: RelayPacketTransport;
-  readonly newKeyShare: KeyShareFactory;
+  readonly newKeyShare: EphemeralKeyPairFactory;
 };
 
 /**
  * Creates a mesh in which both signaling and data travel as packets relayed by the server. It retries and
  * authenticates in the same way as the WebRTC mesh.
  */
-export function createRelayMesh(options: RelayMeshOptions): SinglePathMesh {
+export function createRelayMesh(options: RelayMeshOptions): SingleTransportMesh {
   const { packets } = options;
   /**
    * The newest connection to each peer. Incoming packets go only to it, because an older connection that is
@@ -36,8 +36,8 @@ export function createRelayMesh(options: RelayMeshOptions): SinglePathMesh {
     return connection;
   };
   /**
-   * For each peer that has not yet responded with an encrypted packet, the last signaling packet sent to it.
-   * It is resent when the server connection returns, because the next regular retry may be many seconds away.
+   * The last unanswered signaling packet sent to each peer. It is resent as soon as the server connection
+   * returns, because the next regular retry may be many seconds away.
    */
   const unanswered = new Map<string, Uint8Array<ArrayBuffer>>();
   packets.onReconnect(() => {

@@ -4,8 +4,8 @@ import { decodeValue, encodeValue, signalingLimits } from '@quorate/shared/wire'
 import { describe, expect, it } from 'vitest';
 import { encodeLinkMessage } from '../link-messages.js';
 import {
-  createKeyShareFromSecret,
-  createMultipathPair,
+  createKeyPairFromSecretKey,
+  createMultipathPagePair,
   type RelayedPacket,
   range,
 } from '../paths/virtual-paths.js';
@@ -22,7 +22,7 @@ const bytesIn = (packets: readonly RelayedPacket[]): number =>
  * packets.
  */
 function sendThroughServer(passOn: (packet: RelayedPacket, count: number) => readonly RelayedPacket[]) {
-  const pair = createMultipathPair(true);
+  const pair = createMultipathPagePair(true);
   const { clock, packets, a } = pair;
   let count = 0;
   packets.forward = (packet) => (packet.from === 'a' ? passOn(packet, ++count) : [packet]);
@@ -36,7 +36,7 @@ function sendThroughServer(passOn: (packet: RelayedPacket, count: number) => rea
 
 describe('an untrusted relay server', () => {
   it('sees no plaintext and receives no packet above its size limit', () => {
-    const { clock, packets, a, b } = createMultipathPair(true);
+    const { clock, packets, a, b } = createMultipathPagePair(true);
     a.send('b', 'protocol', 7, 1_000_000);
     clock.advance(1_000);
     expect(b.received.protocol).toEqual([7]);
@@ -52,8 +52,8 @@ describe('an untrusted relay server', () => {
     expect([b.received.protocol, events]).toEqual([range(100), ['up a']]);
   });
 
-  it('cannot end a direct WebRTC link by dropping the `goodbye` message that closes the unused relay connection', () => {
-    const { clock, network, packets, a, b } = createMultipathPair(true);
+  it('cannot break a direct WebRTC link by dropping the message that closes the relay connection', () => {
+    const { clock, network, packets, a, b } = createMultipathPagePair(true);
     network.stuck = false;
     while (a.stateOf('b') !== 'direct') clock.advance(100);
     // Recognise the goodbye by its length: 46 bytes of packet overhead plus 4 bytes of framing.
@@ -104,7 +104,7 @@ describe('an untrusted relay server', () => {
   });
 
   it("is detected when it changes a packet's recipient or sender, or reflects it", () => {
-    const { clock, packets, open, a, b } = createMultipathPair(true);
+    const { clock, packets, open, a, b } = createMultipathPagePair(true);
     const c = open('c');
     for (const peer of ['a', 'b']) c.mesh.want(peer, 'test');
     clock.advance(1_000);
@@ -139,7 +139,7 @@ describe('an untrusted relay server', () => {
   });
 
   it('is detected by both tabs when it substitutes its own keys', () => {
-    const { a, b } = createMultipathPair(true, ({ clock, packets }) => {
+    const { a, b } = createMultipathPagePair(true, ({ clock, packets }) => {
       const ends = new Map<string, RelayConnection>();
       const keys = { a: new Uint8Array(32).fill(1), b: new Uint8Array(32).fill(2) };
       /**
@@ -149,8 +149,8 @@ describe('an untrusted relay server', () => {
       const endTo = (peer: 'a' | 'b', other: 'a' | 'b'): RelayConnection => {
         const ignore = (): void => undefined;
         const send = (to: string, bytes: Uint8Array): void => packets.deliver({ from: other, to, bytes });
-        const newKeyShare = (done: (share: ReturnType<typeof createKeyShareFromSecret>) => void): void =>
-          clock.soon(() => done(createKeyShareFromSecret(keys[peer])));
+        const newKeyShare = (done: (share: ReturnType<typeof createKeyPairFromSecretKey>) => void): void =>
+          clock.soon(() => done(createKeyPairFromSecretKey(keys[peer])));
         return new RelayConnection(
           {
             peer,
@@ -178,7 +178,7 @@ describe('an untrusted relay server', () => {
         const [generation, signal] = decodeValue(packet.bytes.subarray(1)) as [number, { sdp?: string }];
         if (signal.sdp === undefined) return [packet];
         end?.signal({ type: 'offer', sdp: signal.sdp });
-        const sdp = bytesToHex(createKeyShareFromSecret(keys[packet.to === 'a' ? 'a' : 'b']).publicKey);
+        const sdp = bytesToHex(createKeyPairFromSecretKey(keys[packet.to === 'a' ? 'a' : 'b']).publicKey);
         return [{ ...packet, bytes: Uint8Array.of(0, ...encodeValue([generation, { ...signal, sdp }])) }];
       };
     });
@@ -191,7 +191,7 @@ describe('an untrusted relay server', () => {
 
 describe('a relayed link', () => {
   it('survives a server outage of a few seconds without losing frames', () => {
-    const { clock, packets, a, b } = createMultipathPair(true);
+    const { clock, packets, a, b } = createMultipathPagePair(true);
     packets.forward = () => [];
     for (const number of range(100)) {
       a.send('b', 'protocol', number);
@@ -203,7 +203,7 @@ describe('a relayed link', () => {
   });
 
   it('goes down during a long server outage and recovers when the server returns', () => {
-    const { clock, packets, a } = createMultipathPair(true);
+    const { clock, packets, a } = createMultipathPagePair(true);
     packets.forward = () => [];
     clock.advance((MAX_UNANSWERED_PROBES + 4) * ACK_PROBE_INTERVAL_MS);
     expect(a.log).toEqual(['up b', 'down b lost']);
@@ -213,7 +213,7 @@ describe('a relayed link', () => {
   });
 
   it('keeps no more bytes in flight than the send window allows', () => {
-    const { clock, packets, a } = createMultipathPair(true);
+    const { clock, packets, a } = createMultipathPagePair(true);
     packets.forward = () => [];
     packets.sent.length = 0;
     a.send('b', 'protocol', 1, 2_000_000);
@@ -222,7 +222,7 @@ describe('a relayed link', () => {
   });
 
   it('limits retransmissions when the server is congested', () => {
-    const { clock, packets, a, b } = createMultipathPair(true);
+    const { clock, packets, a, b } = createMultipathPagePair(true);
     const [bytesPerMs, startMs] = [200, clock.now()];
     let passed = 0;
     packets.sent.length = 0;
@@ -237,8 +237,8 @@ describe('a relayed link', () => {
     expect(bytesIn(packets.sent)).toBeLessThan(3_000_000);
   });
 
-  it('delivers a protocol frame ahead of queued telemetry', () => {
-    const { clock, packets, a, b } = createMultipathPair(true);
+  it('delivers a consensus message ahead of queued telemetry', () => {
+    const { clock, packets, a, b } = createMultipathPagePair(true);
     for (const number of range(100)) a.send('b', 'bulk', number, 10_000);
     clock.advance(10);
     const before = b.received.bulk.length;

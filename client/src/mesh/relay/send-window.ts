@@ -16,9 +16,8 @@ export type OutgoingMessage = {
 };
 
 /**
- * Tracks unacknowledged messages and retransmits them using go-back-N. The server preserves packet order, so
- * a message is lost once a later packet has arrived without it. As in TCP, each loss halves the window, which
- * reduces the load on a congested server.
+ * Tracks unacknowledged messages and retransmits them using go-back-N. The relay server never reorders
+ * packets, so a gap means a loss. As in TCP, each loss halves the window.
  */
 export class SendWindow {
   readonly #messages: OutgoingMessage[] = [];

@@ -24,8 +24,8 @@ const EMPTY = new Uint8Array(0);
 const ACKNOWLEDGE_WITHIN_MS = 100;
 const ACKNOWLEDGE_AFTER = { bytes: 16 * 1024, messages: 8 } as const;
 /**
- * The interval between probes for unacknowledged messages. It exceeds a hidden tab's timer interval, which
- * delays that tab's acknowledgements.
+ * How often the sender asks for an acknowledgement that is overdue. It is longer than one second, because
+ * browsers delay the timers of a hidden tab by that much.
  */
 export const ACK_PROBE_INTERVAL_MS = 1_500;
 /**
@@ -66,8 +66,8 @@ export class ReliableStream {
   }
 
   /**
-   * Returns the number of bytes buffered on a channel. While the send window is full, it reports a full
-   * buffer, so that frames wait in the `Link`, which batches and prioritises them.
+   * Returns the number of bytes buffered on a channel. While the send window is full, it reports the buffer
+   * as full. The caller then keeps frames in its own queue, where they can be prioritised.
    */
   bufferedBytes(channel: ChannelName): number {
     return this.#window.isBlocked ? Number.POSITIVE_INFINITY : this.#window.bytes[channel];

@@ -21,8 +21,8 @@ const noByzantineNodes: KnownByzantineNodes = {
 };
 
 /**
- * Builds a narration in which Ada is primary, the nodes in `up` are running, and all nodes have executed the
- * given number of commands.
+ * Builds the summary of a run in which node Ada is primary and the nodes in `up` are running. Every node has
+ * executed `commandCount` commands.
  */
 function narrationWith(commandCount: number, up: readonly string[] = nodes): Narration {
   const member = (node: string) => {
@@ -63,7 +63,7 @@ function ask(topic: PollTopic, byzantine: KnownByzantineNodes) {
       };
 }
 
-test('the poll on whether agreement survives two colluders among four nodes resolves to `no` if logs diverge, `yes` if commands commit, and `neither` if nothing happens', () => {
+test('the correct answer to the poll "does agreement hold?" depends on whether the logs diverge', () => {
   const colluders = new Map([['ada', ['colluding']]]);
   expect(ask('agreement-holds', { ...noByzantineNodes, secret: colluders })).toBeUndefined();
   const byzantine = { ...noByzantineNodes, secret: new Map([...colluders, ['jun', ['colluding']]]) };
@@ -75,7 +75,7 @@ test('the poll on whether agreement survives two colluders among four nodes reso
   expect(answer?.(narrationWith(1), 90_000)).toBe('neither');
 });
 
-test('computes how many colluding nodes are needed to form a quorum with each half of the correct nodes', () => {
+test('computes how many colluding nodes are needed to create two conflicting quorums', () => {
   const sizes = [4, 5, 6, 7].map((size) => {
     const voters = Array.from({ length: size }, (_, i) => `${i}`);
     const tolerated = Math.floor((size - 1) / 3);
@@ -84,7 +84,7 @@ test('computes how many colluding nodes are needed to form a quorum with each ha
   expect(sizes).toEqual([2, 3, 2, 3]);
 });
 
-test('the poll on whether a command commits despite a silent Byzantine node resolves to `yes`, or to `no` if another node has crashed too', () => {
+test('the correct answer to the poll "will the next command commit?" is yes despite one silent Byzantine node', () => {
   expect(ask('next-commits', noByzantineNodes)).toBeUndefined();
   const answer = ask('next-commits', { ...noByzantineNodes, secret: new Map([['jun', ['silent']]]) });
   expect(answer?.(narrationWith(1), 20_000)).toBeNull();
@@ -93,7 +93,7 @@ test('the poll on whether a command commits despite a silent Byzantine node reso
   expect(answer?.(narrationWith(1, ['ada', 'jun', 'lea']), 20_000)).toBe('no');
 });
 
-test('the poll on which node is Byzantine does not name an accused node without signed proof', () => {
+test('the poll "which node is Byzantine?" accepts a node as the answer only with signed proof', () => {
   const unsignedClaims = [['ada', 'jun', 'lea']] as const;
   const answer = ask('who-is-byzantine', { ...noByzantineNodes, unsignedClaims });
   expect(answer?.(narrationWith(1), 1_000)).toBe('cannot-know');

@@ -12,15 +12,16 @@ import {
 } from './poll-template.js';
 
 /**
- * Returns the number of colluding Byzantine nodes that suffices to form a quorum with each half of the
- * correct nodes.
+ * Returns how many colluding Byzantine nodes are needed to create two conflicting quorums. This is the
+ * minimum overlap of two quorums.
  */
 export function countColludersNeededToBreakSafety({ voters, needed }: QuorumConfig): number {
   return 2 * needed - voters.length;
 }
 
 /**
- * Poll templates about Byzantine behaviour. They never name a Byzantine node that only the host knows about.
+ * Templates for classroom polls about Byzantine behaviour. Their questions never reveal a node that the host
+ * has secretly made Byzantine.
  */
 export const byzantinePollTemplates = {
   /**

@@ -1,6 +1,6 @@
 import { findLeaders } from '../headline.js';
 import { isActingAsLeader } from '../narration.js';
-import { countRunningVoters, filterMembers, findLastCommandMissingFromNode } from './lookups.js';
+import { countRunningVoters, filterNodesByState, findLastCommandMissingFromNode } from './lookups.js';
 import { findChoiceIndex, type PollTemplates, pollNoProgressTimeoutMs } from './poll-template.js';
 
 /** Poll templates about the next leader. */
@@ -11,20 +11,20 @@ export const electionPollTemplates = {
    */
   'split-vote-winner': {
     offer: ({ narration }) => {
-      const asking = filterMembers(narration, ({ isUp, role }) => isUp && role === 'candidate');
+      const asking = filterNodesByState(narration, ({ isUp, role }) => isUp && role === 'candidate');
       const epoch = Math.max(...asking.map(([, member]) => member.epoch));
       const rivals = asking.filter(([, member]) => member.epoch === epoch).map(([node]) => node);
       if (rivals.length < 2 || findLeaders(narration).length > 0) return null;
       return { about: [String(epoch)], choices: [...rivals, 'nobody'] };
     },
     answer: ({ about: [epoch], choices }, { narration }) => {
-      const [leader] = filterMembers(
+      const [leader] = filterNodesByState(
         narration,
         (member) => isActingAsLeader(member) && member.epoch === Number(epoch),
       );
       if (leader !== undefined) return findChoiceIndex(choices, leader[0]);
       const isOver =
-        filterMembers(narration, (member) => member.isUp && member.epoch > Number(epoch)).length > 0;
+        filterNodesByState(narration, (member) => member.isUp && member.epoch > Number(epoch)).length > 0;
       return isOver ? findChoiceIndex(choices, 'nobody') : null;
     },
   },

@@ -42,8 +42,8 @@ const templates: { readonly [topic in PollTopic]: PollTemplate } = {
 export type SuggestedPoll = Required<PollInput> & { readonly topic: PollTopic };
 
 /**
- * Topics of the polls that concern one specific log entry. These polls do not show which other entries a node
- * is missing.
+ * Topics of the classroom polls that ask about one specific log entry. The node states shown with these polls
+ * leave out which other commands each node lacks.
  */
 const singleEntryTopics: ReadonlySet<PollTopic> = new Set([
   'which-entry-commits',
@@ -62,7 +62,7 @@ export function suggestPolls(scene: PollSuggestionInput): readonly SuggestedPoll
 }
 
 /**
- * Returns the index of the choice that the run has shown to be correct since the poll closed. Returns
+ * Returns the index of a poll's correct choice, judged by what the cluster did after the poll closed. Returns
  * `'none'` if no choice matches the outcome, and null if there is no outcome yet.
  */
 export function findCorrectPollChoice(

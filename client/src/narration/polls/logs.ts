@@ -3,7 +3,7 @@ import { findLeaders } from '../headline.js';
 import { isEntryRetried } from '../narration.js';
 import {
   countRunningVoters,
-  filterMembers,
+  filterNodesByState,
   findCommittedRequest,
   findLastCommandMissingFromNode,
   findNewestUncommittedEntry,
@@ -70,7 +70,7 @@ export const logPollTemplates = {
     offer: ({ narration }) => {
       for (const entry of narration.uncommitted.values()) {
         if (!isEntrySuperseded(narration, entry) || isRequestCommitted(narration, entry)) continue;
-        const [holder] = filterMembers(
+        const [holder] = filterNodesByState(
           narration,
           ({ isUp, observation }) => isUp && observation !== null && hasLogEntry(observation, entry) === true,
         );

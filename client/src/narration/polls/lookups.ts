@@ -1,7 +1,7 @@
 import type { NodeId } from '@quorate/shared/core';
 import { type CommandLogEntry, hasLogEntry, isSameRequest } from '../command-entry.js';
 import type { QuorumConfig } from '../headline.js';
-import type { NarratedNodeState, Narration } from '../narration.js';
+import type { Narration, NodeStateForNarration } from '../narration.js';
 
 /**
  * Returns the text of the latest command that another voter stores and this node lacks, or null if there is
@@ -27,8 +27,8 @@ export function findLastCommandMissingFromNode(
 }
 
 /**
- * Returns the newest uncommitted entry that one node (`node`) stores and another (the `without` parameter)
- * lacks.
+ * Returns the newest uncommitted entry that `node` stores. If `without` names a node, entries that it also
+ * stores are skipped.
  */
 export function findNewestUncommittedEntry(
   { members, uncommitted, committed }: Narration,
@@ -83,10 +83,10 @@ export function countRunningVoters({ members }: Narration, { voters }: QuorumCon
   return voters.filter((node) => members.get(node)?.isUp).length;
 }
 
-export function filterMembers(
+export function filterNodesByState(
   { members }: Narration,
-  predicate: (member: NarratedNodeState) => boolean,
-): readonly [NodeId, NarratedNodeState][] {
+  predicate: (member: NodeStateForNarration) => boolean,
+): readonly [NodeId, NodeStateForNarration][] {
   return [...members].filter(([, member]) => predicate(member));
 }
 

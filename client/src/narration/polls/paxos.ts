@@ -5,9 +5,9 @@ import { findChoiceIndex, type PollTemplates, pollNoProgressTimeoutMs } from './
 /** Poll templates for single-decree Paxos. */
 export const paxosPollTemplates = {
   /**
-   * Asks the class which of two values Paxos will choose. Offered when a value's proposer has crashed,
-   * exactly a quorum of acceptors is running, one of them has accepted the value, and another node wants to
-   * propose a different value.
+   * Asks the class which of two competing values Paxos will choose. It is offered when one value was accepted
+   * by an acceptor before its proposer crashed, and another node wants to propose the other. Exactly a quorum
+   * must be running, so the new proposer is certain to learn of the first value.
    */
   'which-value': {
     offer: ({ narration, quorum }) => {

@@ -5,22 +5,22 @@ import type { Narration } from '../narration.js';
 
 /** This tab's knowledge of the Byzantine nodes in a run, beyond what their traces show. */
 export type KnownByzantineNodes = {
-  /**
-   * The strategies of each Byzantine node that has not been made public. Only that node's tab and this tab
-   * know them.
-   */
+  /** The attack strategies of each Byzantine node that is still secret from the rest of the room. */
   readonly secret: ReadonlyMap<NodeId, readonly string[]>;
   /** The Byzantine nodes that have been revealed to the whole room. */
   readonly revealed: ReadonlySet<NodeId>;
   /** The nodes that their own signed messages prove to be Byzantine. */
   readonly proved: ReadonlySet<NodeId>;
-  /** Unsigned accusations of equivocation, each listing the accused node and its two accusers. */
+  /**
+   * Accusations that a node sent conflicting unsigned messages. Each lists the accused node and the two nodes
+   * that received the messages.
+   */
   readonly unsignedClaims: readonly (readonly [NodeId, NodeId, NodeId])[];
   /** Two nodes have committed different commands at the same position. */
   readonly hasDiverged: boolean;
 };
 
-/** The state of a run from which polls are suggested. */
+/** The state of a running cluster, used to decide which multiple-choice polls to suggest to the teacher. */
 export type PollSuggestionInput = {
   readonly narration: Narration;
   /** The name of the running protocol. */
@@ -34,11 +34,14 @@ export type PollSuggestionInput = {
   readonly slow?: ReadonlySet<NodeId>;
   /** True if the network is partitioned and no partition has a quorum. */
   readonly isStuck?: boolean;
-  /** Absent if the run cannot have Byzantine nodes. */
+  /** What this tab knows about the run's Byzantine nodes. Absent if the run cannot have any. */
   readonly byzantine?: KnownByzantineNodes;
 };
 
-/** The state of a run after a poll has closed. `watchedMs` is how long the class has watched since then. */
+/**
+ * The state of a run that is used to determine a poll's correct answer. `watchedMs` is how long the class has
+ * watched the run since the poll closed.
+ */
 export type PollResolutionInput = Pick<
   PollSuggestionInput,
   'narration' | 'protocol' | 'quorum' | 'byzantine'
@@ -58,13 +61,16 @@ export const pollCommitTimeoutMs = 6 * pollNoProgressTimeoutMs;
  */
 export type PollOutcome = number | 'none' | null;
 
-/** The content of a poll. `about` holds its parameters: node ids, command texts, numbers and request keys. */
+/**
+ * The content of a poll: its choices and, in `about`, the values to insert into the question, such as node
+ * ids and command texts.
+ */
 type PollContent = Required<Pick<PollInput, 'about' | 'choices'>>;
 
 export type PollTemplate = {
   /**
-   * Returns the poll for this state, or null if the run cannot produce an answer or the answer is already
-   * visible.
+   * Returns the poll to suggest for the run's current state. Returns null if the run would never reveal the
+   * correct answer, or if the screen already shows it.
    */
   readonly offer: (scene: PollSuggestionInput) => PollContent | null;
   readonly answer: (question: PollContent, since: PollResolutionInput) => PollOutcome;

@@ -3,11 +3,14 @@ import { faultKinds, findSimulatedProtocol, runSeedSimulation, simulatedRunId } 
 import { expect, test } from 'vitest';
 import { emptyNarration } from '../empty-narration.js';
 import { findLeaders } from '../headline.js';
-import { applyNodeDown, applyTraceEvent, type Narration } from '../narration.js';
+import { applyTraceEvent, markNodeCrashed, type Narration } from '../narration.js';
 import { findCorrectPollChoice, type PollTopic, type SuggestedPoll, suggestPolls } from './index.js';
 
 const isFull = process.env['QUORATE_FULL'] === '1';
-/** A poll asked within this many ms of cluster time before the end of a run may remain unresolved. */
+/**
+ * A poll asked this close to the end of a simulation, in simulated ms, is allowed to have no correct answer
+ * yet.
+ */
 const soonMs = 5_000;
 /**
  * Fault types that the test does not inject, because an affected node cannot report its state promptly and
@@ -16,7 +19,7 @@ const soonMs = 5_000;
 const excludedFaults = new Set(['throttling', 'freezing', 'sleeping', 'pauses', 'byzantine']);
 const faults = new Set(faultKinds.filter((kind) => !excludedFaults.has(kind)));
 
-/** The factor by which a class slows the run down. */
+/** How many times slower than real time the simulated lesson runs. */
 const slower = 20;
 
 type Asked = { readonly question: SuggestedPoll; readonly atMs: number };
@@ -52,7 +55,7 @@ test.each([
           const before = narration;
           for (const event of events) narration = applyTraceEvent(narration, event, { atMs, seenMs: atMs });
           for (const { id, up } of world.nodes)
-            if (!up) narration = applyNodeDown(narration, id, { atMs, seenMs: atMs });
+            if (!up) narration = markNodeCrashed(narration, id, { atMs, seenMs: atMs });
           if (narration === before) return;
           const electionTimeouts = new Map(name === 'pbft' ? [] : voters.map((node) => [node, 1] as const));
           for (const [topic, { question, atMs: askedAtMs }] of open) {
@@ -143,7 +146,7 @@ test('a poll about one client request is not resolved by a different request wit
   expect(answer(committedEntry(1, 'minji', '2'), committedEntry(2, 'ada', '2'))).toBe(0);
 });
 
-test('the poll on a stale read resolves to `no-answer` if the read times out, and has no correct choice if the reading node has crashed', () => {
+test('the correct answer to the stale-read poll follows from whether the read returns, times out or its node crashes', () => {
   const question = {
     topic: 'stale-read',
     about: ['ada', 'lunch', 'tea', '5'],

@@ -5,8 +5,8 @@ import { findChoiceIndex, type PollTemplates, pollNoProgressTimeoutMs } from './
 /** Poll templates about the result of a read. */
 export const staleReadPollTemplates = {
   /**
-   * Asks the class what a read at the old leader will return. Offered when a deposed leader with a slow clock
-   * still considers its lease valid, and the value that it would read has since changed.
+   * Asks the class what a read at a deposed leader will return. It is offered when that leader's slow clock
+   * keeps its lease valid, although the value has since been overwritten.
    */
   'stale-read': {
     offer: ({ narration, slow }) => {

@@ -9,7 +9,7 @@ import {
 import type { MessageId, TraceEvent } from '@quorate/shared/trace';
 import { emptyNarration } from '../empty-narration.js';
 import type { QuorumConfig } from '../headline.js';
-import { applyNodeDown, applyTraceEvent, type Narration } from '../narration.js';
+import { applyTraceEvent, markNodeCrashed, type Narration } from '../narration.js';
 import type { EventTime } from '../timeline-events.js';
 
 /** The actual state of every simulated node at one time. A node that was down maps to null. */
@@ -19,8 +19,8 @@ export type ActualNodeStates = {
 };
 
 /**
- * What a test receives at one step of a simulation: the run's summary as the UI would show it (the
- * narration), and in `recent` the actual node states now and shortly before.
+ * The data that a test checks at one simulation step. `narration` is what the UI would report about the run.
+ * `recent` holds the nodes' actual states, now and shortly before.
  */
 export type NarrationSample = {
   readonly seed: number;
@@ -39,14 +39,11 @@ type World = Parameters<NonNullable<SeedSimulationOptions['onTrace']>>[1];
  * in between.
  */
 const lagMs = 1;
-/**
- * The slow-motion factor used in class, twenty times slower than real time. It produces more on-screen
- * headlines per simulated second.
- */
+/** The simulation's speed relative to real time. It matches the slow motion used in lessons. */
 const timeScale = 1 / 20;
 /**
- * Trace events about the network. They do not change the narration, because nodes report state changes
- * separately.
+ * The types of trace event that concern the network. They are irrelevant to the UI's account of a run, which
+ * is built from the nodes' state changes.
  */
 const networkEventTypes: ReadonlySet<TraceEvent['type']> = new Set([
   'sent',
@@ -68,8 +65,8 @@ const excludedFaults = new Set(['throttling', 'freezing', 'sleeping', 'pauses', 
 const faults = new Set(faultKinds.filter((kind) => !excludedFaults.has(kind)));
 
 /**
- * Simulates seeds 1 to `seeds` with faults, and after each step calls `check` with the narration and the
- * actual node states.
+ * Tests the UI's account of a run (the narration) against simulations with faults, using seeds 1 to `seeds`.
+ * After each step, it calls `check` with the narration and the actual node states.
  */
 export function checkNarrationInSimulations(
   name: string,
@@ -93,7 +90,7 @@ export function checkNarrationInSimulations(
       const when = { atMs, seenMs: atMs / timeScale };
       const nodes = statesOf(world);
       for (const event of events) narration = applyTraceEvent(narration, event, when);
-      for (const [id, state] of nodes) if (state === null) narration = applyNodeDown(narration, id, when);
+      for (const [id, state] of nodes) if (state === null) narration = markNodeCrashed(narration, id, when);
       recent = [...recent.filter((truth) => truth.atMs >= atMs - lagMs), { atMs, nodes }];
       for (const [message, sentMs] of sentAtMs) {
         if (atMs - sentMs <= maxFlightMs) break;

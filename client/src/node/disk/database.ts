@@ -9,8 +9,8 @@ export type DiskOwnerRecord = {
   /** A fencing token: it increases when another tab takes over this node's identity, and never decreases. */
   readonly generation: number;
   /**
-   * Incremented each time the disk is opened, so that a worker presumed dead cannot write alongside its
-   * successor.
+   * A counter that increases each time the disk is opened. Only the latest opener may write, which fences off
+   * an old worker that is still running.
    */
   readonly session: number;
 };
@@ -21,10 +21,7 @@ export interface DiskSchema extends DBSchema {
 }
 
 const prefix = 'quorate-disk-';
-/**
- * The database version. Increment it when the record encoding changes, like the version in the OPFS log
- * header.
- */
+/** The IndexedDB database version. Increment it when the encoding of records changes. */
 const version = 2;
 
 /** Returns whether this node has an IndexedDB disk that has been opened at least once. */
@@ -46,8 +43,8 @@ export async function hasIndexedDbDisk(nodeId: string): Promise<boolean> {
 const closingMs = 1_000;
 
 /**
- * Deletes a node's IndexedDB disk. A worker that has it open gets a `DiskError` with the code `lost`. Throws
- * a `DiskError` with the code `held` if that worker does not close it.
+ * Deletes a node's IndexedDB disk. If a worker has the disk open, that worker gets a `DiskError` with code
+ * `lost`. If it does not close the disk, this call throws a `DiskError` with code `held`.
  */
 export function removeIndexedDbDisk(nodeId: string): Promise<void> {
   return new Promise((resolve, reject) => {

@@ -8,10 +8,10 @@ port2.onmessage = () => {
 };
 
 /**
- * Runs a callback in a later task, after already queued messages and without the 4 ms delay of nested timers.
- * The writes caused by those messages then share one flush, while a single write is not delayed.
+ * Runs a callback in a later event loop task, after the messages that are already queued. The disk uses it to
+ * flush the writes from all those messages together. Unlike nested `setTimeout` calls, it adds no 4 ms delay.
  */
-export function defer(callback: () => void): void {
+export function deferToNextTask(callback: () => void): void {
   if (waiting.length === 0) port1.postMessage(null);
   waiting.push(callback);
 }

@@ -11,7 +11,7 @@ import { encodeValue } from '@quorate/shared/wire';
 import { type IDBPDatabase, unwrap } from 'idb';
 import { decodeDiskBatches } from './batch-codec.js';
 import { type DiskOwnerRecord, type DiskSchema, openDatabase } from './database.js';
-import { defer } from './defer.js';
+import { deferToNextTask } from './defer.js';
 import type { OpenDiskOptions, OpenedDisk } from './opened-disk.js';
 import { shouldCompactWal } from './wal.js';
 
@@ -21,9 +21,11 @@ import { shouldCompactWal } from './wal.js';
  * may write.
  */
 /**
- * Opens a node's log in IndexedDB; works on any thread. Throws a `DiskError` with the code `superseded` if
- * the disk was already opened with a higher fencing token, or with `lost`, `corrupt` or `io`. If the disk is
- * opened again later, this instance's writes fail with `superseded`.
+ * Opens a node's disk in IndexedDB, on any thread. Only the latest opener may write: writes through an
+ * earlier handle fail with `superseded`.
+ *
+ * Throws a `DiskError` with code `superseded` if the disk has seen a higher fencing token. The other codes
+ * are `lost`, `corrupt` and `io`.
  */
 export async function openIndexedDbDisk(nodeId: string, options: OpenDiskOptions = {}): Promise<OpenedDisk> {
   const database = await openDatabase(nodeId);
@@ -38,7 +40,7 @@ export async function openIndexedDbDisk(nodeId: string, options: OpenDiskOptions
     }
     const device = new IndexedDbDevice(database, holder, (keys.at(-1) ?? 0) + 1, bytes);
     return {
-      disk: new GroupCommitDisk({ device, areas, defer, defersCommit: true }),
+      disk: new GroupCommitDisk({ device, areas, defer: deferToNextTask, defersCommit: true }),
       kind: 'indexeddb',
       created,
     };
@@ -69,8 +71,8 @@ async function takeOver(database: IDBPDatabase<DiskSchema>, owner: string, optio
 }
 
 /**
- * Writes groups of batched disk writes to IndexedDB. It uses the raw IndexedDB API, because a promise per
- * step would cost an event loop turn each.
+ * Stores a node's disk writes in IndexedDB. It uses IndexedDB's callbacks directly, because wrapping each
+ * request in a promise would add latency.
  */
 class IndexedDbDevice implements DiskDevice {
   readonly #holder: DiskOwnerRecord;

@@ -39,7 +39,7 @@ async function settle(promise: Promise<unknown>): Promise<unknown> {
 }
 
 test.each(['UnknownError', 'SecurityError'])(
-  'while OPFS rejects with %s, creates new disks in IndexedDB but does not replace a disk that may exist in OPFS',
+  'when OPFS fails with %s, falls back to IndexedDB only for a node that cannot already have a disk',
   async (name) => {
     stubOpfs(() => Promise.reject(new DOMException('no', name)));
     expect(await settle(openDisk('new'))).toEqual({ kind: 'indexeddb' });
@@ -52,7 +52,7 @@ test.each(['UnknownError', 'SecurityError'])(
   },
 );
 
-test('when a node restarts, opening its disk waits for slow OPFS calls and for the previous worker to release the files', async () => {
+test('a restarted node waits for its previous worker to release the disk files, even if OPFS is slow', async () => {
   const start = Date.now();
   const reached = new DiskError('corrupt', 'the files were opened');
   const directory = directoryOf(new Uint8Array(), async () => {

@@ -6,9 +6,10 @@ import { hasOpfsApi, isOpfsAvailable, openOpfsDisk } from './opfs.js';
 import { hasOpfsDisk } from './opfs-folder.js';
 
 /**
- * Opens or creates a node's disk, using OPFS if this worker can and IndexedDB otherwise. An existing disk is
- * opened where it is and never duplicated. Waits for a previous worker that is exiting. Throws a `DiskError`:
- * `held`, `lost` (only with `mustExist`), `superseded`, `corrupt` or `io`.
+ * Opens a node's disk wherever it is stored, or creates it. A new disk goes in the origin private file system
+ * (OPFS) if possible, and otherwise in IndexedDB. Waits if an exiting worker still has the disk open.
+ *
+ * Throws a `DiskError` with code `held`, `lost` (only with `mustExist`), `superseded`, `corrupt` or `io`.
  */
 export async function openDisk(nodeId: string, options: OpenDiskOptions = {}): Promise<OpenedDisk> {
   // A node that once fell back to IndexedDB stays there, whether or not OPFS works now.

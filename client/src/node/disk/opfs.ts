@@ -1,6 +1,6 @@
 import { DiskError, GroupCommitDisk } from '@quorate/shared/runtime';
 import { retryOnce, withTimeout } from '../../browser/index.js';
-import { defer } from './defer.js';
+import { deferToNextTask } from './defer.js';
 import type { OpenDiskOptions, OpenedDisk } from './opened-disk.js';
 import { domExceptionName, logFileNames, nullIfNotFound, opfsRootName } from './opfs-folder.js';
 import { openWal, type WalFile, type WalFiles } from './wal.js';
@@ -64,7 +64,7 @@ export async function openOpfsDisk(nodeId: string, options: OpenDiskOptions = {}
         },
       },
       areas,
-      defer,
+      defer: deferToNextTask,
       defersCommit: true,
     });
     return { disk, kind: 'opfs', created };

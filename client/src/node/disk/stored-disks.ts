@@ -2,8 +2,8 @@ import { hasIndexedDbDisk, removeIndexedDbDisk } from './database.js';
 import { hasOpfsDisk, removeOpfsDisk } from './opfs-folder.js';
 
 /**
- * Returns whether this browser has a disk of this node, and rejects if that cannot be determined. IndexedDB
- * is checked first, so that a node that fell back to it does not depend on OPFS.
+ * Returns whether this browser stores a disk for the node. Rejects if that cannot be determined. IndexedDB is
+ * checked first, so a disk stored there is found even if the origin private file system (OPFS) is broken.
  */
 export async function hasStoredDisk(nodeId: string): Promise<boolean> {
   return (await hasIndexedDbDisk(nodeId)) || (await hasOpfsDisk(nodeId));

@@ -1,5 +1,5 @@
 import { bytesToHex, randomBytes } from '@noble/hashes/utils.js';
-import type { StoredContents } from '@quorate/shared/runtime';
+import type { DiskAreaContents } from '@quorate/shared/runtime';
 import { openDisk } from './open.js';
 import { removeStoredDisk } from './stored-disks.js';
 
@@ -16,7 +16,7 @@ const area = 'check';
 async function readAndWrite(nodeId: string, value: Uint8Array | null): Promise<Uint8Array | undefined> {
   const { disk } = await openDisk(nodeId, { mustExist: value === null });
   try {
-    const contents = await new Promise<StoredContents>((resolve, reject) =>
+    const contents = await new Promise<DiskAreaContents>((resolve, reject) =>
       disk.open(area, (error, opened) => (error === null ? resolve(opened) : reject(error))),
     );
     if (value !== null)

@@ -215,7 +215,7 @@ describe('the write-ahead log', () => {
     }
   });
 
-  it('treats a flipped bit as corruption, unless it is in the last frame, which is then discarded as a torn write', () => {
+  it('reports a flipped bit as corruption in any frame but the last', () => {
     const { contents, boundaries } = writeFiveFrames();
     const lastAt = boundaries[4] ?? 0;
     for (let bit = 0; bit < contents[0].length * 8; bit += 1) {
@@ -254,8 +254,8 @@ describe('the write-ahead log', () => {
 });
 
 /**
- * Opens the log, writes three frames, then compacts twice with one more frame after each. Calls `note` after
- * each completed batch.
+ * Runs a fixed sequence of writes and compactions on the write-ahead log. Calls `note` after each completed
+ * batch of writes.
  */
 function runWorkload(machine: Machine, note: (last: number) => void): void {
   const { wal, areas } = open(machine);
@@ -275,7 +275,7 @@ function runWorkload(machine: Machine, note: (last: number) => void): void {
 
 describe('the write-ahead log after a power failure', () => {
   it.each(['everything', 'flushed', 'newest'] as const)(
-    'recovers every completed commit and no partial one, whichever file operation the power fails in (surviving writes: %s)',
+    'recovers exactly the completed commits, wherever the power fails (surviving writes: %s)',
     (surviving) => {
       for (let calls = 0; ; calls += 1) {
         const machine = new Machine();

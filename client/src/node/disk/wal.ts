@@ -150,8 +150,8 @@ export class Wal {
   }
 
   /**
-   * Compacts the log. The log alternates between two files: this writes all of `state`, including the batches
-   * being committed, to the inactive file and makes that file current.
+   * Compacts the write-ahead log, which alternates between two files. Writes all of `state` to the inactive
+   * file and then switches to that file. `state` must include the batches being committed.
    */
   rewrite(state: FullDiskContents): number {
     const old = this.#files[this.#current];

@@ -54,13 +54,13 @@ export type ClaimIdentityOptions = {
   readonly room: string;
   readonly name: string;
   /**
-   * A newly created identity to use instead of the one stored for this room and name. It is given when the
-   * room has already been created with this identity as its host.
+   * A new identity to use instead of the stored one. The host passes it, because its identity had to exist
+   * before the room could be created.
    */
   readonly fresh?: UnclaimedIdentity;
   /**
-   * Called while waiting for an unresponsive tab that holds the identity, until that tab's Web Lock is
-   * released or, where Web Locks are unavailable, its lease expires.
+   * Called while this tab waits for an unresponsive tab to give up the identity. `remainingMs` is the time
+   * left to wait.
    */
   readonly onWaiting?: (waiting: { readonly name: string; readonly remainingMs: number }) => void;
   /**
@@ -95,10 +95,11 @@ async function newKeys(): Promise<StoredKeys> {
 }
 
 /**
- * Takes exclusive use of the identity that this browser stores for the room and name. Creates a new identity
- * if none is stored or its disk is gone. If another tab is using the name, a number is appended ("tiger 2").
- * Takes up to 6 s if the tab that holds the identity does not respond. Throws `TooManyTabsError` or
- * `BrowserError`.
+ * Gives this tab exclusive use of the node identity stored for a room and display name. Creates a new
+ * identity if none is stored or its disk is gone.
+ *
+ * If another tab is using the name, a number is appended ("tiger 2"). If that tab does not respond, the call
+ * takes up to 6 s. Throws `TooManyTabsError` or `BrowserError`.
  */
 export async function claimIdentity(options: ClaimIdentityOptions): Promise<IdentityClaim> {
   let name = options.name;

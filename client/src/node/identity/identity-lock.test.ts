@@ -1,10 +1,10 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import { acquireIdentityLock } from './identity-lock.js';
 
-vi.mock('./lease.js', () => ({ nextGeneration: async () => 2 }));
+vi.mock('./lease.js', () => ({ incrementLeaseGeneration: async () => 2 }));
 vi.mock('./holder-ping.js', () => ({
   respondToPings: () => () => undefined,
-  pingHolder: () => () => undefined,
+  pingLockHolder: () => () => undefined,
 }));
 
 beforeEach(() => {
@@ -26,7 +26,7 @@ function stubLocks(delayMs: number, { isFree }: { readonly isFree: boolean }): v
   vi.stubGlobal('navigator', { locks: { request, query: delay } });
 }
 
-test('a reloaded tab keeps its name when a slow browser takes long to grant the free lock', async () => {
+test('a reloaded tab keeps its display name even if the browser is slow to grant the Web Lock for it', async () => {
   stubLocks(20_000, { isFree: true });
   const hold = acquireIdentityLock({ room: 'room', name: 'kim' });
   await vi.advanceTimersByTimeAsync(60_000);

@@ -2,7 +2,10 @@ import { retryOnce, withTimeout } from '../../browser/index.js';
 import { pingLockHolder, respondToPings } from './holder-ping.js';
 import { incrementLeaseGeneration, LeaseLock } from './lease.js';
 
-/** An exclusive lock that makes this the only tab in the browser acting as the node for a room and name. */
+/**
+ * A lock on a node identity (a room and display name). It prevents two tabs of one browser from running the
+ * same node.
+ */
 export type IdentityLock = {
   /** The fencing token: a number higher than that of every tab that held this lock before. */
   readonly generation: number;

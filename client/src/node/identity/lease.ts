@@ -121,8 +121,8 @@ export class LeaseLock implements IdentityLock {
   }
 
   /**
-   * Handles the page's `freeze` event by no longer replying to other tabs' pings. Chromium still delivers
-   * messages to a frozen page, which must not appear alive while its timers and workers are stopped.
+   * Stops replying to other tabs' pings when the browser freezes this page. Chromium still delivers messages
+   * to a frozen page, so the page would otherwise appear to be alive.
    */
   readonly #onFreeze = (): void => {
     clearInterval(this.#timer);

@@ -26,7 +26,7 @@ function signed(extra = Point.ZERO, extraKey = Point.ZERO, r = 12_345n, a = 6_78
   return { key, signature: etc.concatBytes(point, bytesOf(s)), s, point };
 }
 
-test('the eight small-order Ed25519 points and non-canonical encodings are flagged as unsafe, and other points are not', () => {
+test('only small-order Ed25519 points and non-canonical encodings are flagged as unsafe', () => {
   const multiples = Array.from({ length: 8 }, (_, i) => torsion.multiply(BigInt(i + 1), false));
   expect(new Set(multiples.map((point) => point.toHex())).size).toBe(8);
   expect(multiples.every((point) => point.isSmallOrder() && isUnsafeCurvePoint(point.toBytes()))).toBe(true);
@@ -44,7 +44,7 @@ test('the noble library and WebCrypto agree on signatures that were crafted to m
     withNoR: signed(Point.ZERO, Point.ZERO, 0n),
     withALargerS: { key: valid.key, signature: etc.concatBytes(valid.point, bytesOf(valid.s + order)) },
   };
-  // noble's own verification accepts this signature, which is why verifyStrictly exists.
+  // noble's own verification accepts this signature, which is why verifySignatureStrictly exists.
   expect(ed25519.verify(offByTorsion.signature, message, offByTorsion.key, { zip215: false })).toBe(true);
   const verdicts: { [name: string]: readonly boolean[] } = {};
   for (const [name, { key, signature }] of Object.entries(cases))

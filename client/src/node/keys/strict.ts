@@ -28,9 +28,9 @@ export function isUnsafeCurvePoint(point: Uint8Array): boolean {
 }
 
 /**
- * Verifies a signature with the cofactorless equation of RFC 8032, as WebCrypto does: R must equal [S]B -
- * [k]A exactly. noble's own `verify` also accepts an R that differs by a small-order point. A Byzantine node
- * could exploit that to make a signature that only some tabs accept, which would stall the cluster.
+ * Verifies an Ed25519 signature exactly as WebCrypto does, with the cofactorless equation of RFC 8032. The
+ * noble library's own `verify` is more lenient. A Byzantine node could use that difference to craft a
+ * signature that only some tabs accept, which would stall the cluster.
  */
 export function verifySignatureStrictly(
   publicKey: Uint8Array,

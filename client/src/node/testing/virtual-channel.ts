@@ -2,7 +2,8 @@ import type { Scheduler } from '../../mesh/index.js';
 import type { DataChannelLike } from '../worker/worker-channels.js';
 
 /**
- * One end of a data channel in virtual time. Messages that arrive before it is open are lost, as in browsers.
+ * One end of a simulated WebRTC data channel. Messages that arrive before it is open are lost, as in
+ * browsers.
  */
 export class VirtualChannel extends EventTarget implements DataChannelLike {
   binaryType = '';

@@ -4,7 +4,7 @@ import { VirtualClock } from '../../mesh/virtual-network.js';
 import { createFakeKeyPair, createFakeSignatureScheme, createVirtualWorkerClock } from '../virtual-ports.js';
 import { NodeCrypto } from './crypto.js';
 
-test("a signature verifies only while the public key from which the signer's node id is derived is registered", () => {
+test("a signature verifies only while the signer's genuine public key is registered", () => {
   const time = new VirtualClock();
   const ports = { clock: createVirtualWorkerClock(time), signatures: createFakeSignatureScheme(time) };
   const [theirs, ours] = [createFakeKeyPair('theirs'), createFakeKeyPair('ours')];

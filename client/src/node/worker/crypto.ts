@@ -21,8 +21,8 @@ export class NodeCrypto implements Crypto {
   }
 
   /**
-   * Stores a node's public key. The source need not be trusted, because the key is ignored unless the node's
-   * id is derived from it. The page limits the number of keys, since it knows which are needed.
+   * Stores a node's public key. Node ids are hashes of public keys, so a key that does not match the id is
+   * ignored. The caller must limit the number of keys.
    */
   addKey(node: NodeId, publicKey: Uint8Array): void {
     if (deriveNodeId(publicKey) === node) this.#publicKeys.set(node, publicKey);

@@ -2,8 +2,8 @@ import { evictOldest, type RunId } from '@quorate/shared/core';
 import type { Disk } from '@quorate/shared/runtime';
 
 /**
- * The name of the disk area (a storage namespace) that holds the list of ended runs. It cannot collide with a
- * run's areas, whose names contain a slash.
+ * The storage namespace that holds the list of ended runs. It cannot collide with the namespaces of runs,
+ * whose names contain a slash.
  */
 const area = 'ended';
 const key = 'runs';
@@ -11,9 +11,8 @@ const key = 'runs';
 const maxEndedRuns = 1_024;
 
 /**
- * The persistent set of runs that have ended and whose data this node has deleted. The node never rejoins
- * one, whatever the room document says. It could otherwise sign statements that conflict with its earlier
- * ones, which would be evidence of equivocation.
+ * Stores the ids of the ended runs whose data this node has deleted. The node must never rejoin them: having
+ * forgotten what it signed, it could sign a conflicting message and appear Byzantine.
  */
 export class EndedRuns {
   readonly #disk: Disk;

@@ -1,4 +1,4 @@
-import { encodeEvents } from '@quorate/shared/wire';
+import { encodeTraceEvents } from '@quorate/shared/wire';
 import { openDisk } from '../disk/index.js';
 import { signWithKeys, verifySignature } from '../keys/index.js';
 import type { ToWorkerMessage } from './messages.js';
@@ -37,7 +37,7 @@ const worker = new NodeWorker({
     soon: (run) => queueMicrotask(run),
   },
   wallMs: () => performance.timeOrigin + performance.now(),
-  encodeEvents,
+  encodeEvents: encodeTraceEvents,
   signatures: {
     sign: (keys, bytes, done) => toCallback(signWithKeys(keys, bytes), done),
     verify: (publicKey, bytes, signature, done) =>

@@ -53,7 +53,7 @@ export type ToWorkerMessage =
     }
   | { readonly type: 'run'; readonly run: RunConfig }
   | { readonly type: 'stop' | 'end'; readonly run: RunId }
-  /** Adds protocol instances to this node's part in a run. */
+  /** Starts additional protocol processes, such as a server, in a run that this node has already joined. */
   | { readonly type: 'extend'; readonly run: RunId; readonly instances: readonly InstanceName[] }
   | { readonly type: 'faults'; readonly run: RunId; readonly faults: readonly FaultWithId[] }
   /**
@@ -63,8 +63,8 @@ export type ToWorkerMessage =
   | { readonly type: 'setByzantine'; readonly run: RunId; readonly spec: ByzantineSpec | null }
   | { readonly type: 'pace'; readonly pace: number; readonly paused: boolean }
   /**
-   * Sets the nodes that may request a membership change or leadership transfer; null allows all. Until this
-   * arrives, none may.
+   * Sets which nodes may request a membership change or leadership transfer. Null allows all nodes. No node
+   * is allowed until the worker has received this message.
    */
   | { readonly type: 'administrators'; readonly nodes: readonly NodeId[] | null }
   /**
@@ -81,8 +81,8 @@ export type ToWorkerMessage =
   | { readonly type: 'publicKey'; readonly node: NodeId; readonly publicKey: Uint8Array }
   | { readonly type: 'forgetKey'; readonly node: NodeId }
   /**
-   * Hands over a data channel for frames to that peer's worker. Null switches back to sending through the
-   * page.
+   * Gives the worker a data channel to the peer's worker. If `channel` is null, the worker sends through its
+   * page instead.
    */
   | { readonly type: 'channel'; readonly peer: NodeId; readonly channel: DataChannelLike | null }
   | { readonly type: 'frame'; readonly from: NodeId; readonly frame: Uint8Array; readonly isBulk: boolean }
@@ -138,8 +138,8 @@ export type FromWorkerMessage =
     }
   | { readonly type: 'answers'; readonly answers: readonly WorkerResponse[] }
   /**
-   * Notifies the page that a watch on the store has fired or that the client's session has changed. It is
-   * sent before any reply that reflects the same change.
+   * Notifies the page that a watched store entry or the client's session has changed. It is sent before any
+   * reply that reflects the same change.
    */
   | { readonly type: 'notice'; readonly run: RunId; readonly notice: ClientNotification }
   /** The result of a `step`. `error` is null on success. */
@@ -147,8 +147,8 @@ export type FromWorkerMessage =
   /** Reports that the node has paused itself at the protocol event that a `pauseAt` message requested. */
   | { readonly type: 'reached'; readonly run: RunId }
   /**
-   * The reply to an `inputs` message, with a protocol instance's recorded input events. `recording` is null
-   * if the instance does not run on this node.
+   * The reply to an `inputs` message: the events that a protocol process has received. `recording` is null if
+   * this node does not run that process.
    */
   | { readonly type: 'inputs'; readonly id: number; readonly recording: InputRecording | null }
   | {

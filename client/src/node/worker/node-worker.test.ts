@@ -1,6 +1,6 @@
-import { getInstanceNamesForNode } from '@quorate/shared/core';
+import { getProcessNamesForNode } from '@quorate/shared/core';
 import { DiskError } from '@quorate/shared/runtime';
-import { deriveNodeId, encodeEvents, encodeValue } from '@quorate/shared/wire';
+import { deriveNodeId, encodeTraceEvents, encodeValue } from '@quorate/shared/wire';
 import { expect, test } from 'vitest';
 import { VirtualClock } from '../../mesh/virtual-network.js';
 import { createChannelPair } from '../testing/virtual-channel.js';
@@ -39,7 +39,7 @@ function startPair({ hasChannel }: { readonly hasChannel: boolean }) {
       encodeEvents: (events) => {
         for (const event of events)
           if (event.type === 'delivery' && event.origin !== self) delivered.push(event.preview);
-        return encodeEvents(events);
+        return encodeTraceEvents(events);
       },
     });
     workers.set(self, worker);
@@ -63,7 +63,7 @@ function startPair({ hasChannel }: { readonly hasChannel: boolean }) {
     if (hasChannel) worker.receive({ type: 'channel', peer, channel });
     channel.open();
     const run = { run: 'run1', protocol: protocol.name, voters: [slow.self, fast.self], options: {} };
-    const instances = getInstanceNamesForNode(protocol, true);
+    const instances = getProcessNamesForNode(protocol, true);
     worker.receive({ type: 'run', run: { ...run, instances, faults: [], recoverFrom: null } });
   }
   return { clock, slow, fast };
@@ -80,7 +80,7 @@ test('a worker switches to a direct data channel even while it is still loading 
 });
 
 test.each([true, false])(
-  'messages that arrive while a worker is loading the protocol code are delivered in order afterwards (direct data channel: %s)',
+  'messages that arrive while a worker is still loading are later delivered in order (direct data channel: %s)',
   (hasChannel) => {
     const { clock, slow, fast } = startPair({ hasChannel });
     for (const text of ['pizza', 'bulgogi']) {

@@ -19,7 +19,10 @@ import type { NodeWorkerEnvironment } from './ports.js';
 import { TraceReporter } from './trace-reporter.js';
 import { WorkerChannels } from './worker-channels.js';
 
-/** The trace flush interval in slow motion: about one batch per frame at 30 Hz, which looks smooth. */
+/**
+ * How often trace events are sent to the page in slow motion, in ms. About 30 batches per second make the
+ * animation smooth.
+ */
 const slowTraceEveryMs = 33;
 /**
  * Limits on trace recording while the cluster runs in slow motion. They are high enough to record every
@@ -34,8 +37,8 @@ const slowTraceLimits = {
 };
 
 /**
- * Limits on each instance's recorded inputs. At full speed they cover the last few seconds of a busy cluster,
- * or a few minutes of a quiet one.
+ * Limits on the input events recorded for each protocol process. They cover the last few seconds of a busy
+ * cluster, or a few minutes of a quiet one.
  */
 const recordInputs = { maxEvents: 8_192, maxBytes: 8 * 1024 * 1024 } as const;
 
@@ -105,10 +108,9 @@ export class NodeWorker {
   }
 
   /**
-   * Handles a network frame that the page has forwarded. Frames are never queued, so that a busy cluster
-   * cannot fill the memory of a slow node. The runtime drops those of a run that has not started, and
-   * protocols retransmit them. Every frame still passes through `WorkerChannels`, because it may signal the
-   * peer's switch to a direct data channel.
+   * Handles a network frame that the page has forwarded. Unlike commands, frames are never queued, so a busy
+   * cluster cannot fill a slow node's memory. Frames for a run that has not started are dropped, and the
+   * protocol retransmits them.
    */
   #receiveFrame({ from, frame, isBulk }: Frame): void {
     if (isBulk) this.#node?.runtime.receive(from, frame);

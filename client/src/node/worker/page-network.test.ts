@@ -25,7 +25,7 @@ function pageNetwork() {
 }
 
 describe("the worker's link requests", () => {
-  test('posts each link request and release to the page, naming the protocol instance that made it', () => {
+  test('notifies the page when a protocol process requests or releases a connection to a peer', () => {
     const { network, posted, connect } = pageNetwork();
     connect('p', 'run1/server');
     network.disconnect('p', 'run1/server');
@@ -56,7 +56,7 @@ describe("the worker's link requests", () => {
     expect(answers).toEqual(['run1/server p up']);
   });
 
-  test('yields to the event loop even if each link result makes the protocol request the link again', () => {
+  test('does not block the event loop when a protocol requests a link again after every result', () => {
     const { time, network } = pageNetwork();
     network.peer('p', true);
     let asked = 0;

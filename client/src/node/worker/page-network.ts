@@ -4,10 +4,7 @@ import type { OutgoingFrame } from './messages.js';
 import type { NodeWorkerEnvironment } from './ports.js';
 import type { WorkerChannels } from './worker-channels.js';
 
-/**
- * Maximum number of frames queued for the page in one event loop turn. The page has its own queues after this
- * one.
- */
+/** Maximum number of outgoing frames that the worker queues for its page in one event loop turn. */
 const maxOutboxFrames = 8_192;
 
 /**

@@ -37,7 +37,10 @@ export type NodeWorkerEnvironment = {
   /** Calls `done` with the protocol registry, loading it first if necessary. */
   readonly loadRegistry: (done: (registry: ProtocolRegistry) => void) => void;
   readonly clock: WorkerClock;
-  /** Returns ms since the Unix epoch from a clock that cannot be adjusted. Used only for the trace. */
+  /**
+   * Returns ms since the Unix epoch, unaffected by changes to the system clock. Used only to timestamp trace
+   * data.
+   */
   readonly wallMs: () => number;
   readonly signatures: AsyncSignatureScheme;
   /** Encodes trace events in the format that is sent to other tabs. */

@@ -1,6 +1,6 @@
 /**
- * The protocols and the code that runs them. This module is loaded separately, so that a tab can join its
- * room before it arrives.
+ * The protocols and the code that runs them. This module is loaded lazily, so that downloading it does not
+ * delay joining a room.
  */
 
 export { findProtocol } from '@quorate/shared/registry';

@@ -1,5 +1,5 @@
 import type { TraceEvent, TraceEventBody } from '@quorate/shared/trace';
-import { decodeEvents, encodeEvents } from '@quorate/shared/wire';
+import { decodeTraceEvents, encodeTraceEvents } from '@quorate/shared/wire';
 import { expect, test } from 'vitest';
 import { VirtualClock } from '../../mesh/virtual-network.js';
 import { TraceReporter } from './trace-reporter.js';
@@ -55,12 +55,12 @@ function createReporter() {
       soon: (run) => time.soon(run),
     },
     wallMs: () => time.now(),
-    encodeEvents,
+    encodeEvents: encodeTraceEvents,
     faultCounts: () => faultCounts,
     decidedSummary: (run) => ({ decided: decided[run] ?? [] }),
     post: (message) => {
       if (message.type === 'trace' && message.chunk.detail !== null)
-        chunks.push(decodeEvents(message.chunk.detail, 1_000_000).length);
+        chunks.push(decodeTraceEvents(message.chunk.detail, 1_000_000).length);
       if (message.type !== 'summary') return;
       const events = message.events.flatMap((summary) =>
         summary.type === 'state'
@@ -91,7 +91,7 @@ test('a node sends a summary of its state only when the state changes, and at mo
   expect(headlines.slice(2)).toEqual([[4, { f: 1 }]]);
 });
 
-test('a node sends a new state summary when its list of decided commands changes but no log index does', () => {
+test('a node sends a new state summary when only its list of decided commands has changed', () => {
   const { reporter, time, headlines, decided } = createReporter();
   reporter.addEvents([state(0)]);
   time.advance(200);
@@ -116,7 +116,7 @@ test('sends evidence of equivocation immediately', () => {
   ]);
 });
 
-test('trace events are flushed once a second while no tab displays them, and immediately once one does', () => {
+test('trace events are flushed only once a second until a tab displays them', () => {
   const { reporter, time, chunks } = createReporter();
   for (let i = 1; i <= 8; i += 1) {
     reporter.addEvents([state(i)]);

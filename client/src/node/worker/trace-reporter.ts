@@ -33,10 +33,7 @@ export class TraceReporter {
   readonly #writer: TraceWriter;
   readonly #summaryUpdates: Throttle;
   #events: TraceEvent[] = [];
-  /**
-   * The latest `state` trace event from the protocol's server on this node. A node takes part in only one run
-   * at a time.
-   */
+  /** The latest state reported by the protocol replica that this node runs. */
   #state: State | null = null;
   #applied: { readonly run: RunId; readonly entry: readonly [Index, string] } | null = null;
   #lastSummaryKey = JSON.stringify([null, {}]);
@@ -67,8 +64,8 @@ export class TraceReporter {
   }
 
   /**
-   * Sends the node's state summary again if it has changed without a trace event. For example, removing a tab
-   * from the room changes the counts of broadcast values.
+   * Sends this node's state summary again if it has changed. Call it after a change that produces no trace
+   * event, such as the removal of a tab from the room.
    */
   refreshSummary(): void {
     this.#summaryUpdates.request();
@@ -106,8 +103,8 @@ export class TraceReporter {
   }
 
   /**
-   * Builds the summary of this node's state that is sent to all tabs. It is the latest `state` event without
-   * timers and per-peer or per-slot details, plus the last applied entry and the recently decided commands.
+   * Builds the compact summary of this node's state that is sent to all tabs. It omits timers and other
+   * details, and adds the last applied entry and the recently decided commands.
    */
   #summary(): State | null {
     if (this.#state === null) return null;

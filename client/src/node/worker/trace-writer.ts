@@ -2,9 +2,8 @@ import { serverInstanceName } from '@quorate/shared/core';
 import { getTraceEventPriority, type TraceEvent } from '@quorate/shared/trace';
 
 /**
- * A batch of a node's trace events. It is encoded once, and pages store and forward it unchanged. `essential`
- * holds the events that are kept for the whole run. `detail` holds the rest, mainly messages and states; it
- * is set to null in old chunks to save memory.
+ * An encoded batch of a node's trace events, in two parts. `essential` holds the events that are kept for the
+ * whole run. `detail` holds the rest, and is set to null in old chunks to save memory.
  */
 export type TraceChunk = {
   /** The node's incarnation number, which increases each time its worker starts. */
@@ -23,11 +22,11 @@ export class TraceWriter {
   readonly #encode: (events: readonly TraceEvent[]) => Uint8Array;
   #number = 0;
   /**
-   * The last log index in the latest `entryText` event. Reset to 0 once a `state` event shows that index as
-   * committed.
+   * The index of the newest log entry whose text was written to the trace, or 0 once that entry is known to
+   * be committed.
    */
   #lastWrittenIndex = 0;
-  /** True if the server has changed role and has not emitted a state event since. */
+  /** True if the node has changed role, for example to leader, and has not reported its state since. */
   #hasNewRole = false;
 
   constructor(incarnation: number, encode: (events: readonly TraceEvent[]) => Uint8Array) {
@@ -53,9 +52,9 @@ export class TraceWriter {
   }
 
   /**
-   * Returns true for an `entryText` event, which describes new log entries, and for the first `state` event
-   * that shows those entries as committed. Both are retained, so that a tab that joins later can display the
-   * commands.
+   * Returns true if the event is needed to display the log's commands in a tab that joins later. Those are
+   * the `entryText` events, which describe new entries, and the first `state` event that shows them as
+   * committed.
    */
   #isCommandEvent(event: TraceEvent): boolean {
     if (event.type === 'entryText') {
@@ -85,8 +84,8 @@ export class TraceWriter {
 }
 
 /**
- * Returns true for trace events that are kept for the whole run: the inputs of the invariant checks, speed
- * changes and network partitions. Later events do not repeat this information.
+ * Returns true for trace events that must be kept for the whole run, because later events do not repeat them.
+ * These are speed changes, network partitions and the events that invariant checks read.
  */
 function isEssential(event: TraceEvent): boolean {
   // Proposals name the commands of a violation, which a page that loads later must still be able to show.

@@ -57,7 +57,7 @@ function linked() {
   return { ...made, atA, atB };
 }
 
-test("frames sent in one event loop turn are batched, and wait while the data channel's buffer is full", () => {
+test("outgoing frames are batched and held back while the data channel's buffer is full", () => {
   const { clock, received, a, atA } = linked();
   const before = atA.sent;
   for (let i = 0; i < 5; i += 1) a.send('b', new Uint8Array(100));

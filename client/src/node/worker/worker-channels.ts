@@ -1,5 +1,5 @@
 import type { NodeId } from '@quorate/shared/core';
-import { FrameReader, type MeshViolation, MessageWriter, SendQueue } from '../../framing/index.js';
+import { FrameReader, MessageWriter, type PeerProtocolViolation, SendQueue } from '../../framing/index.js';
 
 /**
  * No more messages are passed to a channel while it has this many bytes buffered, so that urgent frames do
@@ -10,18 +10,18 @@ const lowWaterBytes = 128 * 1024;
 /** The first message that each side sends on a channel. No other message has this length. */
 const hello = Uint8Array.of(0);
 /**
- * The last frame that a worker sends through its page before switching to the channel. No protocol frame is
- * this short.
+ * The frame that announces a worker's switch from sending through its page to a direct data channel. It is
+ * too short to be mistaken for a protocol frame.
  */
 const handoverMarker = Uint8Array.of(0);
 /**
- * Maximum number of messages from a new data channel that are buffered until the peer's last frame through
- * the page (`handoverMarker`) arrives. At this limit they are delivered anyway.
+ * Maximum number of messages from a new data channel that are held back until older frames, sent through the
+ * page, have arrived. At this limit they are delivered anyway.
  */
 const maxHeldMessages = 64;
 /**
- * The interval at which a worker asks its peer to resend `handoverMarker`, by repeating `hello`. The marker
- * is lost if the link's send queue is full.
+ * How often a worker asks its peer to repeat the announcement that it has switched to the direct data
+ * channel, in ms. The announcement can be lost if a send queue is full.
  */
 const markerRetryMs = 500;
 
@@ -41,7 +41,7 @@ export type WorkerChannelsDependencies = {
   readonly schedule: (afterMs: number, run: () => void) => void;
   readonly sendViaPage: (to: NodeId, frame: Uint8Array) => void;
   readonly onFrame: (from: NodeId, frame: Uint8Array) => void;
-  readonly onViolation: (from: NodeId, violation: MeshViolation) => void;
+  readonly onViolation: (from: NodeId, violation: PeerProtocolViolation) => void;
 };
 
 /** A data channel to another node's worker, with its queue of outgoing frames. */
@@ -144,8 +144,8 @@ export class WorkerChannels {
   }
 
   /**
-   * Handles a frame that arrived through the page. The runtime receives each peer's frames in order,
-   * whichever route was faster.
+   * Handles a peer's frame that came through the page instead of a direct data channel. The peer's frames are
+   * delivered in order across both routes.
    */
   receiveViaPage(from: NodeId, frame: Uint8Array): void {
     const channel = this.#channels.get(from);

@@ -4,7 +4,7 @@ import { QuizCluster, studentNodeId } from '../quiz-cluster.js';
 
 /** Timeouts long enough that no proposer retries during a scenario. */
 const options = { retryMs: 5_000, backoffMs: 1_000, askMs: 2_000 };
-/** Time for a proposal to pass through the client and both Paxos phases. */
+/** How long a proposal takes to complete both Paxos phases after it is submitted, in simulated ms. */
 const proposedWithinMs = 20;
 
 /**

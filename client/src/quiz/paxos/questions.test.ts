@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { generatePaxosQuiz, type PaxosAcceptorQuestion } from './questions.js';
-import { rejectingScenarios } from './scenarios.js';
+import { paxosRejectScenarios } from './scenarios.js';
 
 const seeds = process.env['QUORATE_FULL'] === '1' ? 100 : 8;
 
@@ -9,7 +9,7 @@ function expectedAnswer({ known, asked }: PaxosAcceptorQuestion): PaxosAcceptorQ
   return asked.number < known.promised ? 'no' : 'yes';
 }
 
-it('a Paxos quiz has eight distinct questions whose answers follow the protocolâ€™s rules, and the answer to four is to reject', {
+it('a Paxos quiz has eight distinct questions whose answers follow the rules of Paxos', {
   timeout: 600_000,
 }, async () => {
   for (let seed = 1; seed <= seeds; seed++) {
@@ -29,7 +29,7 @@ it('a Paxos quiz has eight distinct questions whose answers follow the protocolâ
       expect([seed, scenario, answer]).toEqual([
         seed,
         scenario,
-        scenario in rejectingScenarios ? 'no' : 'yes',
+        scenario in paxosRejectScenarios ? 'no' : 'yes',
       ]);
       expect([seed, scenario, expectedAnswer(question)]).toEqual([seed, scenario, answer]);
       // The explanations of these scenarios refer to the accepted value.

@@ -1,13 +1,13 @@
 import type { PaxosState, PaxosValue } from '@quorate/shared/consensus/paxos';
 import { assert, seedRandom, shuffled } from '@quorate/shared/core';
 import { decodePayloadForDisplay } from '@quorate/shared/wire';
-import { createValueGenerator, sampleScenarios } from '../sampling.js';
+import { createExampleValueGenerator, pickQuizScenarios } from '../sampling.js';
 import { type CapturedProposal, PaxosQuizCluster } from './paxos-cluster.js';
 import {
-  acceptingScenarios,
+  paxosAcceptScenarios,
+  paxosRejectScenarios,
   paxosRuleByScenario,
   paxosScenarios,
-  rejectingScenarios,
   runProposerValueScenario,
 } from './scenarios.js';
 
@@ -48,17 +48,20 @@ export type PaxosProposerQuestion = {
   readonly answer: string;
 };
 
-/** Generates a Paxos quiz by running each sampled scenario in a fresh cluster. */
+/**
+ * Generates the questions of a Paxos quiz. Each comes from running a randomly chosen scenario in a new
+ * simulated cluster.
+ */
 export async function generatePaxosQuiz(
   seed: number,
 ): Promise<readonly (PaxosAcceptorQuestion | PaxosProposerQuestion)[]> {
   const random = seedRandom(seed, 'be-node');
-  const nextValue = createValueGenerator(random);
+  const nextValue = createExampleValueGenerator(random);
   const questions: (PaxosAcceptorQuestion | PaxosProposerQuestion)[] = [];
-  const sampled = sampleScenarios<(PaxosAcceptorQuestion | PaxosProposerQuestion)['scenario']>(
+  const sampled = pickQuizScenarios<(PaxosAcceptorQuestion | PaxosProposerQuestion)['scenario']>(
     random,
-    acceptingScenarios,
-    rejectingScenarios,
+    paxosAcceptScenarios,
+    paxosRejectScenarios,
     ['highestValue'],
   );
   for (const scenario of sampled) {

@@ -7,9 +7,8 @@ import type { CapturedProposal, PaxosQuizCluster } from './paxos-cluster.js';
 export type PaxosQuizPeerIds = readonly [a: NodeId, b: NodeId, c: NodeId, d: NodeId];
 
 /**
- * Sets up one quiz question: drives a fresh cluster until the relevant message reaches the node that the
- * student plays, and returns that message. No value is ever chosen, because no proposal reaches a quorum of
- * three acceptors.
+ * A script that sets up one quiz question. It drives a new cluster until the question's message reaches the
+ * student's node, and returns that message. No proposal reaches a quorum, so no value is chosen.
  */
 type Scenario = <Seen>(
   cluster: PaxosQuizCluster<Seen>,
@@ -18,10 +17,10 @@ type Scenario = <Seen>(
 ) => Promise<CapturedMessage<PaxosMessage, Seen>>;
 
 /**
- * Quiz scenarios in which the correct answer is to promise or accept. Each key is also the key of the
- * answer's explanation in the UI strings.
+ * Quiz scenarios in which the correct answer is to promise or accept. The UI looks up each answer's
+ * explanation by the scenario's key.
  */
-export const acceptingScenarios = {
+export const paxosAcceptScenarios = {
   higherBallot: async (cluster, [a, b, c, d], [first, second]) => {
     await cluster.control('hold', 'Accept', a, studentNodeId, b, c, d);
     await cluster.propose(a, first);
@@ -53,7 +52,7 @@ export const acceptingScenarios = {
 } as const satisfies { readonly [name: string]: Scenario };
 
 /** Quiz scenarios in which the correct answer is to reject the request. */
-export const rejectingScenarios = {
+export const paxosRejectScenarios = {
   lowerBallot: async (cluster, [a, b, c, d], [first, second]) => {
     await cluster.control('hold', 'Prepare', a, studentNodeId);
     await cluster.control('hold', 'Accept', a, studentNodeId, b, c, d);
@@ -110,7 +109,7 @@ export async function runProposerValueScenario<Seen>(
   return cluster.proposeAtLearnerNode(third);
 }
 
-export const paxosScenarios = { ...acceptingScenarios, ...rejectingScenarios };
+export const paxosScenarios = { ...paxosAcceptScenarios, ...paxosRejectScenarios };
 
 /** The Paxos rule that determines the answer in each scenario. */
 export const paxosRuleByScenario = {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { generateRaftQuiz, type RaftQuestion } from './questions.js';
-import { acceptingScenarios, rejectingScenarios } from './scenarios.js';
+import { raftAcceptScenarios, raftRejectScenarios } from './scenarios.js';
 
 const seeds = process.env['QUORATE_FULL'] === '1' ? 100 : 8;
 
@@ -22,7 +22,7 @@ function expectedAnswer({ known, asked }: RaftQuestion): RaftQuestion['answer'] 
 }
 
 describe('generateRaftQuiz', () => {
-  it('generates eight distinct questions whose answers follow Figure 2 of the Raft paper, four of them with a request to reject', {
+  it('generates eight distinct questions whose answers follow Figure 2 of the Raft paper', {
     timeout: 600_000,
   }, async () => {
     const met = new Set<string>();
@@ -36,7 +36,7 @@ describe('generateRaftQuiz', () => {
         expect([seed, question.scenario, question.answer]).toEqual([
           seed,
           question.scenario,
-          question.scenario in rejectingScenarios ? 'no' : 'yes',
+          question.scenario in raftRejectScenarios ? 'no' : 'yes',
         ]);
         // Only the first entry of a term may lack a value, because the UI labels it as a leader's no-op.
         const { log } = question.known;
@@ -50,7 +50,7 @@ describe('generateRaftQuiz', () => {
         ]);
       }
     }
-    expect(met).toEqual(new Set(Object.keys({ ...acceptingScenarios, ...rejectingScenarios })));
+    expect(met).toEqual(new Set(Object.keys({ ...raftAcceptScenarios, ...raftRejectScenarios })));
   });
 
   it('generates the same questions for the same seed', async () => {

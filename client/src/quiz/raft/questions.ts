@@ -2,16 +2,15 @@ import type { RaftMessage, RaftState } from '@quorate/shared/consensus/raft';
 import { assert, type NodeId, seedRandom, shuffled } from '@quorate/shared/core';
 import { formatLogEntryText } from '@quorate/shared/store';
 import type { CapturedMessage } from '../quiz-cluster.js';
-import { createValueGenerator, sampleScenarios } from '../sampling.js';
+import { createExampleValueGenerator, pickQuizScenarios } from '../sampling.js';
 import { RaftQuizCluster } from './raft-cluster.js';
-import { acceptingScenarios, raftRuleByScenario, raftScenarios, rejectingScenarios } from './scenarios.js';
+import { raftAcceptScenarios, raftRejectScenarios, raftRuleByScenario, raftScenarios } from './scenarios.js';
 
 /** A log entry as the quiz shows it. Its value is null for the no-op entry of a new leader. */
 type Entry = { readonly index: number; readonly term: number; readonly value: string | null };
 
 /**
- * The Raft state shown in a question: that of the node that the student plays, just before the message
- * arrives.
+ * The Raft state that a quiz question shows: the state of the student's node just before the message arrives.
  */
 type VisibleState = {
   readonly term: number;
@@ -53,17 +52,17 @@ const maxShownEntries = 8;
  */
 export async function generateRaftQuiz(seed: number): Promise<readonly RaftQuestion[]> {
   const random = seedRandom(seed, 'be-node');
-  const nextValue = createValueGenerator(random);
+  const nextValue = createExampleValueGenerator(random);
   const cluster = new RaftQuizCluster(visibleState);
   await cluster.begin(seed);
   await cluster.stabilise();
   // Open a session for every node, so that it can later append commands while partitioned.
   for (const node of [...cluster.others, ...cluster.others]) await cluster.submit(node, nextValue());
   const questions: RaftQuestion[] = [];
-  for (const scenario of sampleScenarios<RaftQuestion['scenario']>(
+  for (const scenario of pickQuizScenarios<RaftQuestion['scenario']>(
     random,
-    acceptingScenarios,
-    rejectingScenarios,
+    raftAcceptScenarios,
+    raftRejectScenarios,
   )) {
     const leader = await cluster.stabilise();
     const [a, b, c] = shuffled(

@@ -45,8 +45,8 @@ export class RaftQuizCluster<Seen> extends QuizCluster<RaftState, RaftMessage, S
   }
 
   /**
-   * Heals the network and runs until all logs match and the leader is not the node that the student plays.
-   * Returns that leader.
+   * Heals the network and runs the cluster until all logs match and a node other than the student's is
+   * leader. Returns that leader.
    */
   async stabilise(): Promise<NodeId> {
     await this.cut();

@@ -10,8 +10,8 @@ import type { RaftQuizCluster } from './raft-cluster.js';
 export type RaftQuizPeerIds = readonly [leader: NodeId, a: NodeId, b: NodeId, c: NodeId];
 
 /**
- * Sets up one quiz question: drives a stable cluster until the relevant message reaches the node that the
- * student plays, and returns that message. `values` are commands that the scenario may submit.
+ * A script that sets up one quiz question. It drives the cluster until the question's message reaches the
+ * student's node, and returns that message. `values` are commands that the script may submit.
  */
 type Scenario = <Seen>(
   cluster: RaftQuizCluster<Seen>,
@@ -26,10 +26,10 @@ const isolate = (node: NodeId, others: readonly NodeId[]) =>
   others.flatMap((other) => [[node, other] as const, [other, node] as const]);
 
 /**
- * Quiz scenarios in which the correct answer is to grant the vote or accept the entries. Each key is also the
- * key of the answer's explanation in the UI strings.
+ * Quiz scenarios in which the correct answer is to grant the vote or accept the entries. The UI looks up each
+ * answer's explanation by the scenario's key.
  */
-export const acceptingScenarios = {
+export const raftAcceptScenarios = {
   newTerm: (cluster, [, a]) => cluster.capture('requestVote', a, () => cluster.startElection(a)),
 
   duplicateRequest: async (cluster, [leader, a, b, c]) => {
@@ -83,7 +83,7 @@ export const acceptingScenarios = {
 } as const satisfies { readonly [name: string]: Scenario };
 
 /** Quiz scenarios in which the correct answer is to reject the request. */
-export const rejectingScenarios = {
+export const raftRejectScenarios = {
   lateRequest: async (cluster, [leader, a, b, c]) => {
     const [fromA, fromB] = [to([leader, b, c], a), to([leader, a, c], b)];
     await cluster.control('hold', 'RequestVote', a, studentNodeId);
@@ -153,7 +153,7 @@ export const rejectingScenarios = {
   },
 } as const satisfies { readonly [name: string]: Scenario };
 
-export const raftScenarios = { ...acceptingScenarios, ...rejectingScenarios };
+export const raftScenarios = { ...raftAcceptScenarios, ...raftRejectScenarios };
 
 /** The rule from the Raft paper that determines the answer in each scenario. */
 export const raftRuleByScenario = {

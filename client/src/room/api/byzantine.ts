@@ -1,6 +1,6 @@
 import type { ByzantineStrategy } from '@quorate/shared/faults';
 import type { ByzantineApi, ByzantineOptions } from '../../api/types.js';
-import { checkByzantineFault } from './checks.js';
+import { parseByzantineFaultOrThrow } from './checks.js';
 import type { RoomApiPreconditions } from './room-access.js';
 import { promisify } from './when-done.js';
 
@@ -17,7 +17,7 @@ export class RoomByzantineApi implements ByzantineApi {
     strategy: ByzantineStrategy,
     { plan, run: runId }: ByzantineOptions = {},
   ): Promise<void> {
-    const fault = checkByzantineFault({ kind: 'byzantine', node, strategy, plan });
+    const fault = parseByzantineFaultOrThrow({ kind: 'byzantine', node, strategy, plan });
     const { room, run } = this.#access.requireRun(runId);
     this.#access.requireTab(fault.node);
     await promisify((done) => room.byzantine.add(run, fault.node, fault.strategy, fault.plan, done));

@@ -6,9 +6,9 @@ import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
 import type {
   CommandResult,
-  PresetSubmissionValues,
   QuorateErrorCode,
   StartOptions,
+  SuggestedCommandValues,
   TabInfo,
 } from '../../api/types.js';
 import { maxVoters } from '../document/document.js';
@@ -28,11 +28,11 @@ function mapError<Result>(
   }
 }
 
-export function checkFault(fault: unknown): ReturnType<typeof parseFault> {
+export function parseFaultOrThrow(fault: unknown): ReturnType<typeof parseFault> {
   return mapError('bad-fault', FaultError, () => parseFault(fault));
 }
 
-export function checkByzantineFault(fault: unknown): ByzantineFault {
+export function parseByzantineFaultOrThrow(fault: unknown): ByzantineFault {
   return mapError('bad-fault', FaultError, () => parseByzantineFault(fault));
 }
 
@@ -63,7 +63,8 @@ export function readCommandResult(bytes: Uint8Array): CommandResult | QuorateErr
 }
 
 /**
- * Returns the id of a broadcast that was sent through the log, using its log index as the sequence number.
+ * Returns the message id for a broadcast that was submitted as a command to the replicated log. The command's
+ * log index becomes the sequence number. Throws if the command failed.
  */
 export function getBroadcastIdFromResult(origin: NodeId, result: CommandResult | QuorateError): BroadcastId {
   if (result instanceof QuorateError) throw result;
@@ -72,10 +73,10 @@ export function getBroadcastIdFromResult(origin: NodeId, result: CommandResult |
 }
 
 /**
- * Validates user input against `schema`: either the values offered as one-click buttons, or a word to hide on
- * screen. Throws a `bad-options` error if it is invalid.
+ * Validates input against `schema`, and throws a `bad-options` error if it is invalid. It is used for the
+ * values on the one-click submit buttons, and for words to redact on screen.
  */
-export function checkPresetInput<Given extends PresetSubmissionValues | string>(
+export function validatePresetsOrHiddenWord<Given extends SuggestedCommandValues | string>(
   schema: v.GenericSchema<unknown, Given>,
   given: unknown,
 ): Given {
@@ -88,8 +89,8 @@ export function checkPresetInput<Given extends PresetSubmissionValues | string>(
 }
 
 /**
- * Validates and returns the given voters, or the present tabs if none are given. Throws a `QuorateError` if
- * they are not a valid voter set.
+ * Validates the list of voters for a run and returns it. The default is the tabs that are present. Throws a
+ * `QuorateError` if the list is invalid.
  */
 export function checkVoters(room: Room, given: StartOptions['voters'], min: number, limit: number): NodeId[] {
   const max = Math.min(limit, maxVoters);

@@ -3,7 +3,7 @@ import type { DocumentChange } from '../document/changes.js';
 import { createRoomDocument } from '../document/document.js';
 import type { Room } from '../room.js';
 import { createRunEntry } from '../testing/run-entry.js';
-import { createVirtualPage } from '../testing/virtual-page.js';
+import { createFakePageEnvironment } from '../testing/virtual-page.js';
 import type { DoneCallback } from '../tools/done.js';
 import { RoomByzantineApi } from './byzantine.js';
 import { RoomFaultsApi } from './faults.js';
@@ -21,7 +21,7 @@ beforeEach(() => {
   changes = [];
   byzantine = [];
   const room = {
-    page: createVirtualPage(),
+    page: createFakePageEnvironment(),
     canControl: true,
     document: { ...createRoomDocument('maple-otter-42', a, 1), runs: [run] },
     runInView: run,

@@ -8,13 +8,13 @@ import { QuorateError } from '../../api/error.js';
 import type { ByzantineApi, Fault as FaultInput, FaultsApi } from '../../api/types.js';
 import { listActiveRuns, maxFaults } from '../document/document.js';
 import type { Room } from '../room.js';
-import { checkFault } from './checks.js';
+import { parseFaultOrThrow } from './checks.js';
 import type { RoomApiPreconditions } from './room-access.js';
 import { changeRoomDocument } from './when-done.js';
 
 /**
- * Implements `quorate.faults`. Faults are stored in the room document, except Byzantine faults, which go to
- * `quorate.byzantine` and are sent only to the affected node.
+ * Implements `window.quorate.faults`, the scripting API for injecting faults. Most faults are published to
+ * the whole room. Byzantine faults are secret, so they are sent only to the affected node.
  */
 export class RoomFaultsApi implements FaultsApi {
   readonly #access: RoomApiPreconditions;
@@ -30,7 +30,7 @@ export class RoomFaultsApi implements FaultsApi {
     // Scripts can pass a value of any type.
     if (!Array.isArray(faults)) throw new QuorateError('bad-fault', 'Pass a list of faults.');
     const given: readonly FaultInput[] = faults;
-    const links = given.filter((fault) => !isByzantineFault(fault)).map((fault) => checkFault(fault));
+    const links = given.filter((fault) => !isByzantineFault(fault)).map((fault) => parseFaultOrThrow(fault));
     const byzantine = given.filter(isByzantineFault);
     const ids = links.length > 0 || byzantine.length === 0 ? await this.#replace(links, runId) : [];
     for (const byzantineFault of byzantine) await this.add(byzantineFault, runId);
@@ -43,7 +43,7 @@ export class RoomFaultsApi implements FaultsApi {
       await this.#byzantine.add(node, strategy, { plan, run: runId });
       return node;
     }
-    const fault = checkFault(given);
+    const fault = parseFaultOrThrow(given);
     const { room, run } = this.#access.requireRunControl(runId);
     const add = this.#entries(room, [fault]);
     await changeRoomDocument(room, { kind: 'faults', run: run.id, end: [], add });
@@ -69,8 +69,8 @@ export class RoomFaultsApi implements FaultsApi {
   }
 
   /**
-   * Validates faults and assigns their ids. Ids must be unique across the host's page loads, because fault
-   * counts are keyed by them.
+   * Validates faults and gives each an id. An id is not reused even after a page reload, because nodes keep
+   * statistics by fault id.
    */
   #entries(room: Room, faults: readonly Fault[]): FaultWithId[] {
     if (faults.length > maxFaults)

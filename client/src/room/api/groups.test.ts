@@ -10,7 +10,7 @@ import {
 } from '../document/document.js';
 import type { Room } from '../room.js';
 import { createRunEntry } from '../testing/run-entry.js';
-import { createVirtualPage } from '../testing/virtual-page.js';
+import { createFakePageEnvironment } from '../testing/virtual-page.js';
 import { ObservedRuns } from '../trace/observed-runs.js';
 import { RoomGroupsApi } from './groups.js';
 import { RoomApiPreconditions } from './room-access.js';
@@ -52,7 +52,7 @@ function room(count: number, ...runs: RunEntry[]): void {
     readonly links: Pick<Room['links'], 'inOrderOfJoining'>;
   } = {
     self: node(0),
-    page: createVirtualPage(),
+    page: createFakePageEnvironment(),
     get canControl() {
       return canControl;
     },
@@ -91,7 +91,7 @@ const startedGroups = (): number[][] =>
   );
 
 describe('splitting a room', () => {
-  test('divides the tabs into equal-sized clusters in one document change, leaving any remainder as observers', async () => {
+  test('divides the tabs into equal-sized clusters and leaves the remaining tabs as observers', async () => {
     room(8);
     expect(await groups.split(3)).toHaveLength(2);
     expect(requested).toHaveLength(1);
@@ -146,7 +146,7 @@ describe('splitting a room', () => {
 });
 
 describe('running groups', () => {
-  test('lists groups in numerical order, flagging the group that this tab belongs to and the one that it displays', () => {
+  test("the list of groups marks this tab's own group and the one that it displays", () => {
     room(6, group(2, 3, 4, 5), group(1, 0, 1, 2));
     const shown = (): unknown[] => groups.list().map(({ name, own, shown }) => [name, own, shown]);
     expect(shown()).toEqual([

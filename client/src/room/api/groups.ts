@@ -1,5 +1,5 @@
 import { QuorateError } from '../../api/error.js';
-import { maxGroups, planGroups } from '../../api/plan-groups.js';
+import { divideTabsIntoGroups, maxGroups } from '../../api/plan-groups.js';
 import type { GroupInfo, GroupOptions, GroupsApi, TabInfo } from '../../api/types.js';
 import { findActiveRun, listActiveRuns, type RoomDocument } from '../document/document.js';
 import type { Room } from '../room.js';
@@ -115,7 +115,7 @@ function resolveGroups(
     );
   }
   const free = freeTabs(room, document);
-  const { groups } = planGroups(free, how);
+  const { groups } = divideTabsIntoGroups(free, how);
   if (groups.length > 0) return groups;
   throw new QuorateError(
     'bad-voters',

@@ -43,7 +43,7 @@ describe('OperationHistory', () => {
     expect(history.lines()).toEqual([]);
   });
 
-  test('omits a command that was never executed, and records one that a full store rejected as having an unknown outcome', () => {
+  test('omits a command only if it is known never to have been executed', () => {
     const history = new OperationHistory('node1', 'run', () => 0);
     const stored = history.invoke({ op: 'put', path: '/a', value: 1 });
     history.invoke({ op: 'put', path: '/a', value: 2 })('not-taken');

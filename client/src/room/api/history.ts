@@ -1,5 +1,5 @@
 import type { BasicStoreCommand } from '@quorate/shared/store';
-import type { Command, CommandResult, Json, OperationHistoryLine } from '../../api/types.js';
+import type { Command, CommandResult, Json, OperationHistoryEvent } from '../../api/types.js';
 
 /**
  * Maximum number of operations that a tab keeps in one run's history. The oldest is evicted first, with both
@@ -16,7 +16,7 @@ export class OperationHistory {
   readonly #process: string;
   readonly #wallMs: () => number;
   readonly #maxOperations: number;
-  #lines: OperationHistoryLine[] = [];
+  #lines: OperationHistoryEvent[] = [];
   #nextOp = 1;
   /** The number of the last operation that was evicted from the history. All earlier ones are evicted too. */
   #lastEvictedOp = 0;
@@ -29,7 +29,7 @@ export class OperationHistory {
     this.#maxOperations = maxOperations;
   }
 
-  lines(): readonly OperationHistoryLine[] {
+  lines(): readonly OperationHistoryEvent[] {
     return [...this.#lines];
   }
 
@@ -55,7 +55,7 @@ export class OperationHistory {
     if (at >= 0) this.#lines.splice(at, 1);
   }
 
-  #add(op: number, command: BasicStoreCommand, type: OperationHistoryLine['type'], value: Json): void {
+  #add(op: number, command: BasicStoreCommand, type: OperationHistoryEvent['type'], value: Json): void {
     // A checker cannot use a completion whose invocation has been evicted.
     if (op <= this.#lastEvictedOp) return;
     const ifVersion = 'ifVersion' in command ? command.ifVersion : undefined;
@@ -77,9 +77,8 @@ export class OperationHistory {
 }
 
 /**
- * Converts a store command to the form that the linearizability checker reads. Returns null for a command
- * that the checker cannot model: one that creates an ephemeral entry, which disappears with its session, or a
- * sequential entry, whose path the store chooses.
+ * Converts a store command to the linearizability checker's format. Returns null if it creates an ephemeral
+ * or sequentially named entry (as in ZooKeeper), because the checker cannot model those.
  */
 export function toCheckableCommand(command: Command): BasicStoreCommand | null {
   if (command.op === 'watch') return null;

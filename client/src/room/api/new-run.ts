@@ -7,7 +7,8 @@ import { checkProtocolOptions } from './checks.js';
 type FoundManifest = NonNullable<ReturnType<typeof findManifest>>;
 
 /**
- * Returns the manifest of the named protocol. Throws an `unknown-protocol` `QuorateError` if there is none.
+ * Looks up a protocol's description (its manifest) by name. Throws a `QuorateError` with code
+ * `unknown-protocol` if there is none.
  */
 export function requireProtocol(name: string | undefined): FoundManifest {
   const found = findManifest(name ?? '');
@@ -22,7 +23,8 @@ export function generateRunId({ document, page }: Room, protocol: string): strin
 }
 
 /**
- * Creates the document entry for a new run, either for the whole room or for the group with the given number.
+ * Creates the record that describes a new run in the shared room document. The run covers the whole room, or
+ * one group of tabs if `group` is set.
  */
 export function buildNewRunEntry(
   room: Room,

@@ -12,7 +12,7 @@ import {
 } from '../document/document.js';
 import type { Room } from '../room.js';
 import { createRunEntry } from '../testing/run-entry.js';
-import { createVirtualPage } from '../testing/virtual-page.js';
+import { createFakePageEnvironment } from '../testing/virtual-page.js';
 import type { DoneCallback } from '../tools/done.js';
 import { TraceEventBuffer } from '../trace/telemetry.js';
 import { Quorate } from './quorate.js';
@@ -49,7 +49,7 @@ const tab = (n: number): TabInfo => ({
 let changes: DocumentChange[];
 let orders: [node: string, action: NodeAction][];
 let requested: unknown[];
-/** The cluster's reply to a request from this tab's node. */
+/** The reply that the fake cluster gives to this tab's requests. */
 let answer: RequestOutcome;
 let refusal: QuorateError | null;
 let telemetry: TraceEventBuffer;
@@ -66,7 +66,8 @@ beforeEach(() => {
 });
 
 /**
- * Returns the API of node `self`, with control permission, in a room of eight tabs with two running groups.
+ * Creates the scripting API for tab number `self`, which may control the cluster. Its room has eight tabs and
+ * two running groups.
  */
 function enter(self: number, picked: string | null = null, runs: RunEntry[] = [one, two]): Quorate {
   const document = { ...createRoomDocument('maple-otter-42', node(0), 1), runs };
@@ -97,7 +98,7 @@ function enter(self: number, picked: string | null = null, runs: RunEntry[] = [o
       followForScript: () => undefined,
     },
     onChange: () => () => undefined,
-    page: createVirtualPage(),
+    page: createFakePageEnvironment(),
     change: (change: DocumentChange, done: DoneCallback) => {
       changes.push(change);
       done(null);
@@ -111,8 +112,8 @@ function enter(self: number, picked: string | null = null, runs: RunEntry[] = [o
   return quorate;
 }
 
-describe('cluster controls with groups', () => {
-  test('applies a control to the group that this tab displays, unless another run id is passed', async () => {
+describe('controlling a room that is split into several clusters (groups)', () => {
+  test("a command acts on the displayed group unless another group's run id is passed", async () => {
     const quorate = enter(0);
     await quorate.resume();
     await enter(0, 'run2').resume();
@@ -144,7 +145,7 @@ describe('cluster controls with groups', () => {
     expect(changes).toEqual([{ kind: 'pause', run: 'run1', paused: false, until: null }]);
   });
 
-  test('restarts crashed voters before starting a run, and does not start the run if a restart fails', async () => {
+  test('a run starts only after its crashed voters have been restarted successfully', async () => {
     const quorate = enter(0, null, []);
     await quorate.start({ protocol: 'raft', voters: [0, 1, 2].map(node) });
     await quorate.groups.split([[1, 2, 3].map(node)]);
@@ -168,7 +169,7 @@ test('excludes a Byzantine node from the safety check of its own group only', ()
 });
 
 describe('membership changes in a group', () => {
-  test('registers new voters as servers before changing the membership, and retires the removed voters afterwards', async () => {
+  test("updates the room's list of servers when a membership change adds and removes voters", async () => {
     const voters = [0, 1, 6].map(node);
     await enter(0).reconfigure(voters);
     expect(requested).toEqual([['run1', { kind: 'reconfigure', voters }]]);
@@ -194,7 +195,7 @@ describe('membership changes in a group', () => {
     expect(requested).toEqual([]);
   });
 
-  test('retires the newly added servers if the membership change fails, but not if it only times out', async () => {
+  test("takes new voters off the room's list of servers if the change fails, but not if it times out", async () => {
     const voters = [0, 1, 6].map(node);
     const left = { kind: 'retireServers', run: 'run1', nodes: [node(6)] };
     answer = { ok: false, error: 'not-caught-up' };

@@ -26,12 +26,12 @@ import type {
   ManualStepRequest,
   MembersApi,
   PauseReason,
-  PresetSubmissionValues,
   QuorateApi,
   RoomInfo,
   SafetyReport,
   StartOptions,
   StudentPermissions,
+  SuggestedCommandValues,
   UnsafeRecoveryResult,
   WatchEvent,
   WatchOptions,
@@ -42,7 +42,7 @@ import type { DocumentChange } from '../document/changes.js';
 import {
   isRunMember,
   listActiveRuns,
-  minPace,
+  minRunSpeed,
   nodeRunsServer,
   pauseReasons,
   type RunEntry,
@@ -59,11 +59,11 @@ import { RoomByzantineApi } from './byzantine.js';
 import {
   assertNameIsFree,
   checkDisplayName,
-  checkPresetInput,
   checkVoters,
   encodeCommandOrThrow,
   getBroadcastIdFromResult,
   readCommandResult,
+  validatePresetsOrHiddenWord,
 } from './checks.js';
 import { RoomFaultsApi } from './faults.js';
 import { formatEnglishGroupName, RoomGroupsApi } from './groups.js';
@@ -347,7 +347,7 @@ export class Quorate implements QuorateApi {
     return { value: decodePayloadForDisplay(payload, maxPayloadPreviewLength) as Json, by };
   }
 
-  /** Returns the room, run and node for a request. Throws unless the protocol is of one of `kinds`. */
+  /** Returns the room, run and node for a request. Throws if the protocol's kind is not in `kinds`. */
   #target(...kinds: readonly ProtocolKind[]): RequestTarget {
     const room = this.#access.requireRoom();
     const { run, nodeHandle: handle } = room;
@@ -411,16 +411,19 @@ export class Quorate implements QuorateApi {
     await this.#change({ kind: 'setStudentPermissions', permissions });
   }
 
-  async setPresets(given: PresetSubmissionValues): Promise<void> {
-    await this.#change({ kind: 'setPresets', presets: checkPresetInput(PresetValuesSchema, given) });
+  async setPresets(given: SuggestedCommandValues): Promise<void> {
+    await this.#change({
+      kind: 'setPresets',
+      presets: validatePresetsOrHiddenWord(PresetValuesSchema, given),
+    });
   }
 
   async hideWord(word: string): Promise<void> {
-    await this.#change({ kind: 'hideWord', word: checkPresetInput(HiddenWordSchema, word) });
+    await this.#change({ kind: 'hideWord', word: validatePresetsOrHiddenWord(HiddenWordSchema, word) });
   }
 
   async showWord(word: string): Promise<void> {
-    await this.#change({ kind: 'showWord', word: checkPresetInput(HiddenWordSchema, word) });
+    await this.#change({ kind: 'showWord', word: validatePresetsOrHiddenWord(HiddenWordSchema, word) });
   }
 
   async endRoom(): Promise<void> {
@@ -500,7 +503,7 @@ export class Quorate implements QuorateApi {
     return changeRoomDocument(this.#access.requireRoom(), change);
   }
 
-  /** Requests a membership or leader change via this tab's node if it is in the run, else the leader. */
+  /** Requests a membership or leader change. A tab outside the run forwards it to the run's leader. */
   async #control(room: Room, run: RunEntry, action: AdminAction): Promise<void> {
     if (room.nodeHandle === null)
       throw new QuorateError('watching', 'This page is an observer and has no node to send from.');
@@ -518,7 +521,7 @@ export class Quorate implements QuorateApi {
 
   async #setPace(given: number, runId?: string): Promise<void> {
     const pace = given > 1 ? 1 / given : given;
-    if (typeof given !== 'number' || !(pace >= minPace)) {
+    if (typeof given !== 'number' || !(pace >= minRunSpeed)) {
       throw new QuorateError(
         'bad-pace',
         'Use a speed from 1 (real time) down to 1/1000; 1/40 is forty times slower.',

@@ -92,8 +92,8 @@ const emptyRoom: RoomInfo = {
 };
 
 /**
- * Creates the `TabInfo` for a node in a recording. It is always marked as present; only the trace shows which
- * nodes had left by the end.
+ * Creates the `TabInfo` for a node in a recording. Every node is marked as present, even one that left before
+ * the recording ended.
  */
 function tabOf([id, name]: readonly [string, string]): TabInfo {
   return {

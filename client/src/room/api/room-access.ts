@@ -1,6 +1,6 @@
 import { QuorateError } from '../../api/error.js';
 import { findActiveRun, type RoomDocument, type RunEntry } from '../document/document.js';
-import { createNotHostError } from '../document/permissions.js';
+import { createPermissionDeniedError } from '../document/permissions.js';
 import type { Room } from '../room.js';
 
 export type RoomWithDocument = { readonly room: Room; readonly document: RoomDocument };
@@ -23,7 +23,7 @@ export class RoomApiPreconditions {
   /** Returns the room and its document. Throws `not-host` if this tab may not control the cluster. */
   requireControl(): RoomWithDocument {
     const room = this.requireRoom();
-    if (!room.canControl || room.document === null) throw createNotHostError();
+    if (!room.canControl || room.document === null) throw createPermissionDeniedError();
     return { room, document: room.document };
   }
 

@@ -14,9 +14,9 @@ const unchangedCodes: ReadonlySet<QuorateErrorCode> = new Set([
 ] as const);
 
 /**
- * Runs the membership change `changeVoters` and updates the room document's list of nodes that may act as
- * servers. New voters are added to the list beforehand, and former voters are retired from it once the change
- * has committed. If the outcome is unknown, both stay.
+ * Runs a membership change (`changeVoters`) and keeps the room's list of permitted servers in step with it.
+ * New voters are added to the list first. Former voters are removed from it after the change commits. If the
+ * outcome is unknown, nobody is removed.
  */
 export async function changeVotersAndUpdateServers(
   room: Room,

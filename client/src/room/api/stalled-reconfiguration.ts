@@ -5,8 +5,8 @@ import type { Room } from '../room.js';
 const reloadGraceMs = 10_000;
 
 /**
- * Calls `onStalled` when a change to these voters cannot complete, because a new voter or a majority has
- * gone. The protocol would also time out, but in cluster time, which takes too long in slow motion. Returns a
+ * Calls `onStalled` if a membership change cannot complete, because a new voter or a majority of voters has
+ * left. The protocol's own timeout would take too long when the cluster runs in slow motion. Returns a
  * function that stops watching.
  */
 export function onReconfigurationStalled(

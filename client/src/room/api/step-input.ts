@@ -1,5 +1,5 @@
 import { serverInstanceName } from '@quorate/shared/core';
-import { type ManualStep, type PauseMilestone, pauseMilestones } from '@quorate/shared/runtime';
+import { type ManualStep, type PauseTrigger, pauseTriggers } from '@quorate/shared/runtime';
 import { QuorateError } from '../../api/error.js';
 import type { ManualStepRequest } from '../../api/types.js';
 
@@ -9,14 +9,14 @@ import type { ManualStepRequest } from '../../api/types.js';
  */
 export type ValidatedStepInput =
   | { readonly node: string; readonly step: ManualStep }
-  | { readonly until: PauseMilestone };
+  | { readonly until: PauseTrigger };
 
 /** Validates the argument of `step`. Throws a `bad-step` `QuorateError` if it is invalid. */
 export function validateStepInput(given: ManualStepRequest): ValidatedStepInput {
   // Scripts can pass a value of any type.
   const requested: { readonly [key: string]: unknown } = { ...given };
   const { node, deliver, lose, fire, instance = serverInstanceName, until } = requested;
-  const milestone = pauseMilestones.find((each) => each === until);
+  const milestone = pauseTriggers.find((each) => each === until);
   if (milestone !== undefined) return { until: milestone };
   if (until === undefined && typeof node === 'string') {
     if (typeof deliver === 'string') return { node, step: { kind: 'deliver', message: deliver } };
@@ -26,6 +26,6 @@ export function validateStepInput(given: ManualStepRequest): ValidatedStepInput 
   }
   throw new QuorateError(
     'bad-step',
-    `Pass {node, deliver: message id}, {node, lose: message id}, {node, fire: timer}, or {until: '${pauseMilestones.join("' | '")}'}.`,
+    `Pass {node, deliver: message id}, {node, lose: message id}, {node, fire: timer}, or {until: '${pauseTriggers.join("' | '")}'}.`,
   );
 }

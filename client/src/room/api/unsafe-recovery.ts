@@ -8,9 +8,10 @@ import type { ObservedRun } from '../trace/observed-run.js';
 import { generateRunId } from './new-run.js';
 
 /**
- * Plans the run that replaces one whose majority is gone. The surviving node with the most advanced log is the
- * only voter of `next`, and the other `survivors` are to be added afterwards. Throws `majority-present` if no
- * recovery is needed, and `unreachable` if no surviving log is known.
+ * Plans the recovery of a cluster that has permanently lost its majority. The new run (`next`) starts with
+ * one voter: the survivor with the most up-to-date log. The other `survivors` are to be added afterwards.
+ *
+ * Throws `majority-present` if no recovery is needed, and `unreachable` if no surviving log is known.
  */
 export function planUnsafeRecovery(
   room: Room,

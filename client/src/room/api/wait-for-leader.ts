@@ -4,13 +4,15 @@ import type { RunEntry } from '../document/document.js';
 import { requestErrorMessages } from '../remote-commands/failures.js';
 import type { Room } from '../room.js';
 
-/** How long to wait for a group to elect a leader, in real ms. It equals the request timeout. */
+/**
+ * How long to wait for a cluster to elect a leader, in real ms. It is the same as the timeout of a client
+ * request.
+ */
 const leaderTimeoutMs = 60_000;
 
 /**
- * Resolves to a group's leader, waiting for an election if necessary. A tab outside the group sends
- * membership changes and leadership transfers through that node. The leader would reject them from any other
- * member, which may belong to a student.
+ * Resolves to the leader of a cluster, waiting for an election if necessary. A tab outside the cluster uses
+ * it to find where to send a membership change or leadership transfer.
  */
 export function waitForLeader(room: Room, run: RunEntry, leader: () => NodeId | null): Promise<NodeId> {
   return new Promise((resolve, reject) => {

@@ -1,6 +1,10 @@
 import type { NodeId } from '@quorate/shared/core';
 import { beforeAll, expect, test } from 'vitest';
-import { compareVersions, decodeDocumentVersion, type RoomDocumentVersion } from '../document/signed.js';
+import {
+  compareDocumentVersions,
+  decodeDocumentVersion,
+  type RoomDocumentVersion,
+} from '../document/signed.js';
 import { Roster, type TabRecord } from '../tabs/roster.js';
 import { createSigner, openTestRoom, signChange, testRoomCode } from '../testing/fixtures.js';
 import { AntiEntropy } from './anti-entropy.js';
@@ -53,7 +57,8 @@ function pair(versions: readonly (RoomDocumentVersion | null)[], tabs: readonly 
       for (const record of message.tabs) roster.merge(record);
       if (message.document !== null) {
         const version = decodeDocumentVersion(message.document, testRoomCode);
-        if (state.version === null || compareVersions(version, state.version) > 0) state.version = version;
+        if (state.version === null || compareDocumentVersions(version, state.version) > 0)
+          state.version = version;
       }
       if (message.wantsReply) entropy.sendState(from, false);
     };

@@ -13,8 +13,8 @@ export type AntiEntropyDependencies = {
 };
 
 /**
- * Periodically compares this tab's document and tab records with a neighbour's and repairs any differences. A
- * broadcast sent while a link was down may have reached only one of the two.
+ * Repairs missed broadcasts. It periodically compares this tab's copy of the shared room state with a
+ * neighbour's, and exchanges the state if the copies differ.
  */
 export class AntiEntropy {
   readonly #context: AntiEntropyDependencies;
@@ -45,7 +45,7 @@ export class AntiEntropy {
     send(to, { type: 'sync', document: version()?.signed ?? null, tabs: [...tabs()], wantsReply });
   }
 
-  /** Sends a neighbour this tab's copy of that neighbour's own presence record. */
+  /** Sends a neighbour the status record that this tab has stored about that neighbour. */
   sendRecord(tab: TabRecord): void {
     this.#context.send(tab.id, { type: 'sync', document: null, tabs: [tab], wantsReply: false });
   }

@@ -74,7 +74,7 @@ function plane(self = own, peer = other, isPartial = true) {
   };
 }
 
-/** Creates two control planes whose overlays are neighbours, with no frames in flight. */
+/** Creates the control planes of two tabs that are gossip neighbours, with no messages in flight. */
 function neighbours() {
   const [a, b] = [plane(), plane(other, own)];
   const carry = (): void => {
@@ -157,7 +157,7 @@ test('rate-limits a neighbour that forwards too many broadcasts', async () => {
   expect(b.received.at(-1)).toMatchObject({ serial: 9_999 });
 });
 
-test('a tab rejects malformed gossip messages, and `repair` messages that it did not request', () => {
+test('a tab rejects gossip messages that are malformed or unsolicited', () => {
   const { b } = neighbours();
   const payload = deflate(encodeControlMessage(summary(0)));
   const message = { origin: own, originIncarnation: 1, sequence: 1, payload };
@@ -244,7 +244,7 @@ describe('receiving a notice that a peer rejected a message', () => {
       'with very long fields',
       encodeValue(['refused', 'x'.repeat(9_000), 'y'.repeat(9_000), 'z'.repeat(9_000)]),
     ],
-  ])('accepts a rejection notice %s, limits its length and does not reply', (_, frame) => {
+  ])('accepts a rejection notice %s without replying to it', (_, frame) => {
     const { receive, sent, bad, refused } = plane();
     receive('control', frame);
     expect([sent, bad]).toEqual([[], []]);

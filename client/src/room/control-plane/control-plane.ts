@@ -13,9 +13,12 @@ import {
   readRejectionNotice,
 } from './messages.js';
 import { RoomBroadcaster } from './room-broadcaster.js';
-import type { OverlayRoomDependencies, RoomGossipOverlay } from './room-overlay.js';
+import type { GossipOverlayRoomServices, RoomGossipOverlay } from './room-overlay.js';
 
-/** The first byte of a bulk frame, which distinguishes traces from snapshots on the shared lane. */
+/**
+ * The first byte of a frame that carries trace events. It distinguishes them from snapshots, which use the
+ * same low-priority channel.
+ */
 const traceFrameTag = 0;
 const dataFrameTag = 1;
 
@@ -34,7 +37,7 @@ export type ControlPlaneListener = {
   onRefused(by: NodeId, refusal: RejectionNotice): void;
 };
 
-export type ControlPlaneOptions = OverlayRoomDependencies & {
+export type ControlPlaneOptions = GossipOverlayRoomServices & {
   /** Returns whether a tab was removed from the room. Removed tabs are excluded from the overlay. */
   readonly isRemoved: (node: NodeId) => boolean;
   /** Returns true if some present tab has no link to this one. */
@@ -48,7 +51,10 @@ function withTag(plane: number, frame: Uint8Array): Uint8Array<ArrayBuffer> {
   return bytes;
 }
 
-/** Carries the room's control messages, and the nodes' data frames, over the mesh's links. */
+/**
+ * Sends and receives a tab's messages over its links to other tabs. It carries both the room's control
+ * messages and the nodes' protocol messages.
+ */
 export class ControlPlane {
   /** The tabs to which this tab has an open link. */
   readonly peers = new Set<NodeId>();
@@ -172,8 +178,8 @@ type ReadFrame =
   | { readonly error: unknown };
 
 /**
- * Decodes a frame and catches only decoding errors. An error in handling a valid message is not its sender's
- * fault.
+ * Decodes a frame and returns a decoding error instead of throwing it. Decoding is kept separate from
+ * handling, so that a local bug is not blamed on the sender.
  */
 function readFrame(encoded: Uint8Array): ReadFrame {
   try {

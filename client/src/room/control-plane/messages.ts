@@ -12,8 +12,8 @@ import { RemoteCommandSchema } from './remote-command.js';
 export const controlPlaneVersion = 14;
 
 /**
- * The error in a reply to a remote command. An unknown code from a newer version becomes `internal`, and the
- * message explains it.
+ * The error in a reply to another tab's command. An error code that this version does not know is read as
+ * `internal`.
  */
 const CommandErrorSchema = v.object({
   code: v.fallback(v.picklist(quorateErrorCodes), 'internal'),
@@ -22,7 +22,7 @@ const CommandErrorSchema = v.object({
 /** The id that matches a remote command to its reply. Each page numbers its own commands. */
 const commandId = v.pipe(CounterSchema, v.minValue(1));
 
-/** Maximum number of pieces of evidence sent to a newly linked tab. The newest are sent. */
+/** Maximum number of proofs of equivocation sent to a newly connected tab. The newest are sent. */
 export const maxEvidencePerMessage = 32;
 
 const tabs = v.pipe(v.array(TabRecordSchema), v.maxLength(maxTabs));
@@ -43,16 +43,13 @@ const ControlMessageSchema = v.variant('type', [
     document: v.nullable(SignedDocumentSchema),
     tabs,
   }),
-  /** A broadcast, sent by its origin directly to a linked tab. */
+  /** A room-wide broadcast that its author sends directly to a connected tab, rather than by gossip. */
   v.object({ type: v.literal('broadcast'), payload: v.pipe(v.instance(Uint8Array), v.maxLength(64 * 1024)) }),
   /** A message of the room's gossip protocol, which has its own schema. */
   v.object({ type: v.literal('overlay'), message: v.unknown() }),
   v.object({
     type: v.literal('digest'),
-    /**
-     * A hash of the sender's room document, followed by a hash of its tab records. Two tabs compare them to
-     * detect that their state differs.
-     */
+    /** A hash of the sender's room document. Tabs compare hashes to detect that their copies differ. */
     document: CounterSchema,
     tabs: CounterSchema,
   }),
@@ -122,8 +119,8 @@ export class ControlMessageError extends Error {
 export type RejectionNotice = { readonly plane: string; readonly code: string; readonly message: string };
 
 /**
- * The tag that starts a rejection notice, in the position where other control messages have their version
- * number. This lets tabs of different versions (2 onwards) read each other's notices.
+ * The tag that starts a notice that a message was rejected. Such notices carry no version number, so that
+ * tabs running different versions can still read them.
  */
 const refusedTag = 'refused';
 const maxRefusalLengths = { plane: 16, code: 32, message: 300 } as const;

@@ -1,6 +1,9 @@
 import type { Scheduler } from '../../mesh/index.js';
 
-/** The number of distinct incarnations for page loads of one tab that start in the same millisecond. */
+/**
+ * The range of the random number that is combined with a page's start time to form its incarnation number. It
+ * distinguishes page loads that start in the same millisecond.
+ */
 const incarnationsPerMs = 64;
 
 /** What the gossip overlay needs from its page: a scheduler, a random seed and an incarnation number. */

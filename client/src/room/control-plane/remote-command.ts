@@ -15,7 +15,7 @@ const NodeStepSchema = v.variant('kind', [
   v.object({ kind: v.literal('fire'), instance: StepNameSchema, timer: StepNameSchema }),
 ]);
 
-/** An encoded store command. No tab may submit a larger one. */
+/** An encoded command for the replicated store, limited to 64 KiB. */
 const OperationSchema = v.pipe(v.instance(Uint8Array), v.maxLength(64 * 1024));
 /**
  * Asks a node to submit a request to its cluster on behalf of the sending tab. It is used when the sender is
@@ -34,9 +34,8 @@ const ClusterRequestSchema = v.object({
 const { plan, colluders: members } = byzantineSpecSchema.entries;
 
 /**
- * Commands that set, clear or publicly announce (`reveal`) a node's Byzantine behaviour in a run. A command
- * with `amends` set modifies the sender's previous one, and is accepted only if no other tab has sent one
- * since.
+ * Commands that set, clear or publicly announce (`reveal`) a node's Byzantine behaviour. If `amends` is set,
+ * the node rejects the command unless its current behaviour was set by the same sender.
  */
 const ByzantineCommandSchema = v.variant('kind', [
   v.object({
@@ -47,8 +46,8 @@ const ByzantineCommandSchema = v.variant('kind', [
   }),
   v.object({ kind: v.literal('reveal'), run: RunIdSchema }),
   /**
-   * Registers a Byzantine server with the host's `CollusionRegistry`. Servers with the same `plan` number
-   * collude, and null withdraws. `members` lists the colluders that the sender already knows.
+   * Tells the host that a Byzantine server wants to collude with the servers that have the same `plan`
+   * number. A null `plan` ends its collusion. `members` lists the colluders that the sender already knows.
    */
   v.object({ kind: v.literal('collude'), run: RunIdSchema, plan: v.nullable(plan), members }),
   /**
@@ -60,8 +59,8 @@ const ByzantineCommandSchema = v.variant('kind', [
 export type ByzantineCommand = v.InferOutput<typeof ByzantineCommandSchema>;
 
 /**
- * A request from one tab to another: an action on the receiver's node, a document change that the sender
- * cannot sign, or an answer to the receiver's poll.
+ * A request from one tab to another. It asks the receiver to act on its node, to sign a change to the room
+ * document, or to record a poll answer.
  */
 export const RemoteCommandSchema = v.variant('type', [
   v.object({
@@ -86,7 +85,10 @@ export function isByzantineCommand(action: NodeAction): action is ByzantineComma
   );
 }
 
-/** Returns true if a command executes in cluster time, so that it can take arbitrarily long at low speed. */
+/**
+ * Returns true if a command's duration depends on the cluster's speed, so that it can take arbitrarily long
+ * in slow motion.
+ */
 export function runsInClusterTime(command: RemoteCommand): boolean {
   return command.type === 'node' && typeof command.action === 'object' && command.action.kind === 'control';
 }

@@ -13,13 +13,13 @@ import {
   isRoomBroadcast,
   type RoomBroadcast,
 } from './messages.js';
-import { maxBroadcastBytes, type OverlayRoomDependencies, RoomGossipOverlay } from './room-overlay.js';
+import { type GossipOverlayRoomServices, maxBroadcastBytes, RoomGossipOverlay } from './room-overlay.js';
 
 const maxInflatedBytes = 1024 * 1024;
 
 /**
- * Rate limits on what one neighbour may forward. Forty tabs that join at once send a few hundred records per
- * second.
+ * Rate limits on the broadcasts that one neighbour may forward. They allow for the burst of a few hundred per
+ * second when forty tabs join at once.
  */
 const budgetLimits = {
   maxMessages: 2_000,
@@ -28,9 +28,9 @@ const budgetLimits = {
   bytesPerSecond: 1024 * 1024,
 } as const;
 
-export type RoomBroadcasterDependencies = OverlayRoomDependencies & {
+export type RoomBroadcasterDependencies = GossipOverlayRoomServices & {
   readonly send: (to: NodeId, message: GossipMessage) => void;
-  /** Sends one of this tab's payloads over all its links. */
+  /** Sends an encoded broadcast to every directly connected tab. */
   readonly sendToPeers: (payload: Uint8Array<ArrayBuffer>, type: RoomBroadcast['type']) => void;
   /** The tabs to which this tab has an open link. */
   readonly peers: ReadonlySet<NodeId>;
@@ -42,10 +42,11 @@ export type RoomBroadcasterDependencies = OverlayRoomDependencies & {
 };
 
 /**
- * Broadcasts to every tab in the room: directly to linked tabs, and by gossip to the others.
- * Gossip is not signed, so its origin can be forged. A gossiped message is therefore delivered only if its
- * origin has no direct link to this tab. Payloads are validated before they are forwarded, so an invalid one
- * is attributed to the neighbour that sent it.
+ * Broadcasts messages to every tab in the room: directly to connected tabs, and by gossip to the others.
+ *
+ * The author of a gossiped message can be forged, so gossip is ignored if its author is directly connected.
+ * Every tab validates a message before forwarding it, so an invalid one is blamed on the neighbour that sent
+ * it.
  */
 export class RoomBroadcaster {
   readonly overlay: RoomGossipOverlay;

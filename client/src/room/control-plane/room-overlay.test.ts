@@ -20,8 +20,8 @@ type Tab = {
 const maxPresenceChecks = 10_000;
 
 /**
- * Creates a room of tabs on virtual links. Each tab learns the others' links instantly instead of from their
- * records.
+ * Creates a room of tabs with simulated connections. For simplicity, every tab knows immediately which tabs
+ * the others are connected to.
  */
 function createRoom(fullMax = maxFullMeshSize) {
   const world = createMeshHarness();
@@ -159,7 +159,7 @@ describe('a room of forty tabs', () => {
     expectNoFault(left);
   });
 
-  test('sends a broadcast over little more than a spanning tree once the tree has formed', () => {
+  test('sends few duplicate messages once the gossip spanning tree has formed', () => {
     const room = createRoom();
     for (let i = 0; i < 40; i += 1) room.open(idOf(i));
     room.list();

@@ -20,17 +20,18 @@ export const maxBroadcastBytes = 64 * 1024;
 /** Maximum number of broadcasts queued while there is no neighbour. The oldest is dropped first. */
 const maxQueuedBroadcasts = 64;
 /**
- * Only the duplicates of one broadcast in this many may prune a link from the Plumtree spanning tree. If
- * every duplicate did so, as in the paper, forty tabs that broadcast at once would repeatedly prune every
- * link to some tabs.
+ * Only one broadcast in this many may prune links from the Plumtree spanning tree. In the paper, every
+ * duplicate message prunes a link. With forty tabs broadcasting at once, that would repeatedly cut some tabs
+ * off from the tree.
  */
 const pruneSampleRate = 32;
 
 /**
- * The options for the room's gossip, with the view sizes and walk lengths from the HyParView paper.
- * Timeouts are long, because link setup can take seconds and hidden tabs' timers are throttled. Plumtree's
- * tree optimisation is off, because all senders share one tree and it would never converge. Its anti-entropy
- * is off, because the room has its own (`anti-entropy.ts`).
+ * The options for the room's gossip protocol. View sizes and walk lengths come from the HyParView paper.
+ *
+ * - Timeouts are long, because connecting can take seconds and hidden tabs' timers are throttled.
+ * - Plumtree's tree optimisation is off, because it never converges when all senders share one tree.
+ * - Anti-entropy is off, because the room has its own (`anti-entropy.ts`).
  */
 const options = parseGossipOptions({
   shuffleMs: 10_000,
@@ -48,7 +49,7 @@ const options = parseGossipOptions({
 });
 
 /** What the gossip overlay needs from its room. */
-export type OverlayRoomDependencies = GossipOverlayEnvironment & {
+export type GossipOverlayRoomServices = GossipOverlayEnvironment & {
   readonly self: NodeId;
   /** Returns whether a tab is present, as far as this tab knows. */
   readonly isPresent: (peer: NodeId) => boolean;
@@ -56,7 +57,7 @@ export type OverlayRoomDependencies = GossipOverlayEnvironment & {
   readonly onLinkRequestsChanged: () => void;
 };
 
-export type RoomOverlayDependencies = OverlayRoomDependencies & {
+export type RoomGossipOverlayDependencies = GossipOverlayRoomServices & {
   readonly send: (to: NodeId, message: GossipMessage) => void;
   /** Called once for each broadcast from another tab. */
   readonly onDelivery: (delivery: DeliveredBroadcast) => void;
@@ -69,7 +70,7 @@ export type RoomOverlayDependencies = OverlayRoomDependencies & {
 export class RoomGossipOverlay {
   /** The peers to which HyParView requests links: its active view, and those that it is inviting into it. */
   readonly requestedPeers = new Set<NodeId>();
-  readonly #context: RoomOverlayDependencies;
+  readonly #context: RoomGossipOverlayDependencies;
   readonly #process = gossipServer;
   readonly #state;
   readonly #timers = new Map<string, () => void>();
@@ -79,7 +80,7 @@ export class RoomGossipOverlay {
   #isStepping = false;
   #isStopped = false;
 
-  constructor(context: RoomOverlayDependencies) {
+  constructor(context: RoomGossipOverlayDependencies) {
     const { self, seed, incarnation, scheduler } = context;
     this.#context = context;
     this.#state = this.#process.create({ self, run: 'room', voters: [], options, seed });
@@ -147,8 +148,8 @@ export class RoomGossipOverlay {
   }
 
   /**
-   * Processes events one at a time. An event caused by an effect waits until all effects of the current step
-   * have been executed.
+   * Passes an event to the gossip protocol. If another event is still being handled, this one is queued until
+   * that has finished.
    */
   #dispatch(event: ProcessEvent<GossipMessage>): void {
     if (this.#isStopped) return;

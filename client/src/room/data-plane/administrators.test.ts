@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { createSimulatedRoom } from '../../simulated-room/simulated-room.js';
 
-test("a server ignores a membership change sent directly by a student's node until students are given full permissions", async () => {
+test("a server accepts a student's membership change only if students have full permissions", async () => {
   const lesson = createSimulatedRoom(3, 1);
   const { host, tabs } = lesson;
   const student = lesson.tab(1);

@@ -1,7 +1,7 @@
-import { getInstanceNamesForNode, type NodeId } from '@quorate/shared/core';
+import { getProcessNamesForNode, type NodeId } from '@quorate/shared/core';
 import type { NodeHandle } from '../../node/index.js';
 import { findActiveRunForNode, nodeRunsServer, type RoomDocument } from '../document/document.js';
-import { findSupportedManifest } from './run-protocol.js';
+import { findSupportedProtocolManifest } from './run-protocol.js';
 
 /** Configures the node `self` to match the room document: its run, membership, speed and faults. */
 export function applyDocumentToNode(nodeHandle: NodeHandle, document: RoomDocument, self: NodeId): void {
@@ -14,7 +14,7 @@ export function applyDocumentToNode(nodeHandle: NodeHandle, document: RoomDocume
   for (const { id, running } of document.runs)
     if (!running && !recoverySources.has(id)) nodeHandle.endRun(id);
   nodeHandle.leaveRunsExcept(run?.id ?? null);
-  const protocol = run === null ? null : findSupportedManifest(run);
+  const protocol = run === null ? null : findSupportedProtocolManifest(run);
   if (run === null || protocol === null) return;
   nodeHandle.setMembership(run.id, {
     servers: run.servers,
@@ -30,7 +30,7 @@ export function applyDocumentToNode(nodeHandle: NodeHandle, document: RoomDocume
     protocol: run.protocol,
     voters: run.voters,
     options: run.options,
-    instances: getInstanceNamesForNode(protocol, nodeRunsServer(run, self)),
+    instances: getProcessNamesForNode(protocol, nodeRunsServer(run, self)),
     faults: run.faults,
     recoverFrom: run.recoveredFrom?.node === self ? run.recoveredFrom.run : null,
   });

@@ -37,7 +37,7 @@ function pages() {
   return { ...made, ends, sentIds, dropped, setPeerUp, carry, refuse };
 }
 
-test("two pages open a data channel with the same id, whichever first learns that the other's node is running", () => {
+test('two pages agree on a data channel id, whichever page is ready first', () => {
   const first = pages();
   first.setPeerUp('a', true);
   first.carry();
@@ -65,7 +65,7 @@ test('two pages open a data channel with a new id after a node restarts', () => 
   expect(ends).toEqual({ a: [65, 66], b: [65, 66] });
 });
 
-test('a page sends no channel id if it cannot transfer the channel to its worker, and ignores invalid ids that it receives', () => {
+test('a page announces a channel id only for a usable channel, and ignores invalid ids', () => {
   const { a, b, refuse, setPeerUp, sentIds, ends } = pages();
   refuse();
   setPeerUp('a', true);
@@ -106,7 +106,7 @@ test('exactly one new data channel opens when a link is direct again, whether on
   }
 });
 
-test('a restarted node with the larger id requests a new channel, in case its peer missed the crash', () => {
+test('a restarted node requests a new data channel even if its peer is the one that opens channels', () => {
   const { a, b, ends, sentIds, setPeerUp, carry } = pages();
   setPeerUp('a', true);
   setPeerUp('b', true);

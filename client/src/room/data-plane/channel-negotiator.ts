@@ -3,8 +3,8 @@ import type { Mesh } from '../../mesh/index.js';
 import type { NodeHandle } from '../../node/index.js';
 
 /**
- * The lowest WebRTC data channel id used for channels between node workers. Lower ids are reserved for the
- * pages' own channels. Ids are reused, long after their channels have closed.
+ * The lowest WebRTC data channel id used for channels between node workers. Lower ids are reserved for
+ * channels between pages.
  */
 const firstChannelId = 65;
 const channelIdCount = 100;
@@ -21,9 +21,9 @@ export type ChannelNegotiatorDependencies = {
 };
 
 /**
- * Negotiates direct data channels between node workers. Each page opens its end and transfers it to its
- * worker. The tab with the smaller id initiates, because both ends need the same channel id and each worker
- * restart needs a new one.
+ * Sets up direct data channels between the Web Workers that run two tabs' nodes. Both ends must use the same
+ * channel id, so the tab with the smaller node id chooses it. Each page then opens its end and transfers it
+ * to its worker.
  */
 export class DataChannelNegotiator {
   readonly #context: ChannelNegotiatorDependencies;
@@ -56,8 +56,8 @@ export class DataChannelNegotiator {
   }
 
   /**
-   * Replaces the channel that ended with this tab's previous worker. The peer may have missed the crash and
-   * still be using it.
+   * Sets up a new data channel to the peer after this tab's worker has restarted. The peer may not have
+   * noticed that the old channel is gone.
    */
   restarted(peer: NodeId): void {
     const id = this.#channelIds.get(peer);
@@ -90,8 +90,8 @@ export class DataChannelNegotiator {
   }
 
   /**
-   * Handles a data channel id from the peer. If the peer is the initiator (it has the smaller node id), it
-   * has opened its end of that channel. Otherwise it has stopped using that channel and needs a new one.
+   * Handles a data channel id sent by a peer. From the peer that chooses ids (the one with the smaller node
+   * id), it means "open this channel". From the other peer, it means "replace this channel".
    */
   receive(from: NodeId, id: number): void {
     const isUp = this.#context.isUp(from);

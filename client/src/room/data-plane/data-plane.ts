@@ -18,7 +18,7 @@ import type { TraceExchange } from '../trace/trace-exchange.js';
 import { applyDocumentToNode } from './apply-document.js';
 import { NodePeerTracker } from './node-peers.js';
 
-/** Reasons for stopping a node deliberately. They are not logged as failures. */
+/** The reason recorded when a user crashes a node deliberately. Such a crash is not logged as a failure. */
 export const manualCrashReason = 'crashed by button';
 export const leftRoomCrashReason = 'left the room';
 
@@ -42,7 +42,7 @@ export class DataPlane {
   readonly nodeHandle: NodeHandle | null;
   readonly peers: NodePeerTracker;
   readonly #context: DataPlaneDependencies;
-  /** Identifies the "run until an event" request that last made this tab's node pause itself. */
+  /** The request to "run until an event, then pause" that this tab's node most recently completed. */
   #pausedAt: { readonly run: RunId; readonly serial: number } | null = null;
 
   constructor(context: DataPlaneDependencies) {
@@ -92,9 +92,8 @@ export class DataPlane {
   }
 
   /**
-   * Handles a report that node `by` has reached the event at which the run was asked to pause, such as a
-   * commit. Every tab pauses its node, and the host (or a co-host if the host is away) records the pause in
-   * the room document.
+   * Pauses this tab's node because node `by` has reached the event at which the run should pause, such as a
+   * commit. The host, or a co-host in its absence, also records the pause in the room document.
    */
   onMilestoneReached(by: NodeId, id: RunId, serial: number): void {
     const { self, document, links } = this.#context;

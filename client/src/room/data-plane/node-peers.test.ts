@@ -68,7 +68,7 @@ test("a node's request for a link to a node in another group (cluster) fails", (
   expect(takeEvents()).toEqual(['b failed']);
 });
 
-/** Like `make`, with a third peer whose link is not up yet. */
+/** Creates a node with two connected peers and a third that is not connected yet. */
 function makeWithUnlinkedPeer() {
   const made = make();
   made.group('a', 'b', 'p');

@@ -3,10 +3,10 @@ import { findManifest } from '@quorate/shared/manifest';
 import type { RunEntry } from '../document/document.js';
 
 /**
- * Returns the manifest of a run's protocol. Returns null if this page does not know the protocol or cannot
- * parse its options, which can happen with a newer host.
+ * Returns the description (manifest) of a run's protocol. Returns null if this page does not support the
+ * protocol or its options, for example because the host runs a newer version.
  */
-export function findSupportedManifest(run: RunEntry): AnyProtocolManifest | null {
+export function findSupportedProtocolManifest(run: RunEntry): AnyProtocolManifest | null {
   try {
     const protocol = findManifest(run.protocol);
     protocol?.parseOptions(run.options);

@@ -5,9 +5,9 @@ import { createRunEntry } from '../testing/run-entry.js';
 import { applyDocumentChange, type DocumentChange } from './changes.js';
 import {
   findActiveRunForNode,
+  maxDocumentSigners,
   maxRemovedTabs,
   maxRenamedTabs,
-  maxTrackedSigners,
   type RoomDocument,
   type RunEntry,
 } from './document.js';
@@ -45,7 +45,7 @@ const codeOf = (base: RoomDocumentVersion, change: DocumentChange): string | nul
 };
 
 describe('applyDocumentChange', () => {
-  test("increments the document version and the signer's change count, and never decreases the timestamp", () => {
+  test("each change advances the document's version number and counters", () => {
     const { document } = applyDocumentChange(version, { kind: 'pace', pace: 0.5 }, host.node, 5);
     expect(document).toMatchObject({
       version: 2,
@@ -152,12 +152,12 @@ describe('applyDocumentChange', () => {
     expect(codeOf(ended, { kind: 'pace', pace: 0.5 })).toBe('ended');
   });
 
-  test("drops a former co-host's change counter, never a current signer's, when the list of counters is full", async () => {
-    const others = Array.from({ length: maxTrackedSigners - 1 }, (_, n) => ({ by: node(n), count: 1 }));
+  test("evicts a former co-host's change counter when the list of counters is full", async () => {
+    const others = Array.from({ length: maxDocumentSigners - 1 }, (_, n) => ({ by: node(n), count: 1 }));
     const document = { ...version.document, changes: [...version.document.changes, ...others] };
     const full = { ...version, document, charter: { ...version.charter, coHosts: [node(0)] } };
     const next = applyDocumentChange(full, { kind: 'pace', pace: 0.5 }, node(99), 1).document.changes;
-    expect(next).toHaveLength(maxTrackedSigners);
+    expect(next).toHaveLength(maxDocumentSigners);
     for (const by of [host.node, node(0), node(99)]) expect(next.map((entry) => entry.by)).toContain(by);
     expect(next.map((entry) => entry.by)).not.toContain(node(1));
   });
@@ -177,7 +177,7 @@ describe('groups', () => {
   const entry = (base: RoomDocumentVersion, id: string): RunEntry | undefined =>
     base.document.runs.find((each) => each.id === id);
 
-  test('starts all groups in one document version, and refuses to while the whole room is running one cluster', async () => {
+  test('starts several groups at once, unless the whole room is already running as one cluster', async () => {
     const begun = await after([split]);
     expect(begun.document.version).toBe(version.document.version + 1);
     expect(activeIn(begun)).toEqual([
@@ -190,7 +190,7 @@ describe('groups', () => {
     expect(codeOf(whole, split)).toBe('already-running');
   });
 
-  test('refuses to put a node in two groups, whether by `start`, `addServers` or `unsafeRecovery`', async () => {
+  test('refuses every kind of change that would put a node in two groups', async () => {
     const begun = await after([split]);
     const over = { kind: 'split', runs: [group('three', 3, 7, 6)] } as const satisfies DocumentChange;
     expect(codeOf(begun, over)).toBe('in-another-group');
@@ -247,12 +247,12 @@ describe('groups', () => {
     expect(last.document.pace).toBe(1);
   });
 
-  test("keeps each group's speed when the room's speed changes", async () => {
+  test("changing the room's default speed does not affect running groups", async () => {
     const slower = await after([split, { kind: 'pace', pace: 0.5 }]);
     expect(slower.document).toMatchObject({ pace: 0.5, runs: [{ pace: 1 }, { pace: 1 }] });
   });
 
-  test("lets a node that was retired from a group join another, but refuses to retire all of a group's nodes", async () => {
+  test('a node that was removed from one group can join another', async () => {
     const begun = await after([split, { kind: 'retireServers', run: 'one', nodes: [node(1)] }]);
     expect(codeOf(begun, { kind: 'addServers', run: 'two', servers: [node(1)] })).toBeNull();
     expect(codeOf(begun, { kind: 'retireServers', run: 'one', nodes: [node(2), node(3)] })).toBe(
@@ -272,7 +272,7 @@ describe('groups', () => {
     expect(codeOf(stopped, { ...stop, runs: [...stop.runs] })).toBe('not-running');
   });
 
-  test("keeps a group's number when an `unsafeRecovery` change replaces its run", async () => {
+  test('a group keeps its number when it is restarted after losing its quorum (`unsafeRecovery`)', async () => {
     const recovered = await after([
       split,
       { kind: 'unsafeRecovery', run: 'two', next: { ...group('next', 9, 4), group: null } },
@@ -283,7 +283,7 @@ describe('groups', () => {
     ]);
   });
 
-  test('records the Byzantine strategies most recently made public for a node, while its run is active', async () => {
+  test('records which Byzantine strategies of a node have been made public', async () => {
     const reveal = (strategies: ('silent' | 'random' | 'replay')[], n = 1): DocumentChange => ({
       kind: 'reveal',
       run: 'a',

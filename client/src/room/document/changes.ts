@@ -1,6 +1,6 @@
 import { CounterSchema, type NodeId, nextCounterValue, type RunId } from '@quorate/shared/core';
 import { byzantineSpecSchema } from '@quorate/shared/faults';
-import { pauseMilestones } from '@quorate/shared/runtime';
+import { pauseTriggers } from '@quorate/shared/runtime';
 import { DisplayNameSchema, NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
@@ -10,15 +10,15 @@ import {
   FaultEntrySchema,
   findActiveRun,
   listActiveRuns,
+  maxDocumentSigners,
   maxFaults,
   maxRemovedTabs,
   maxRenamedTabs,
-  maxTrackedSigners,
-  PaceSchema,
   pauseReasons,
   type RoomDocument,
   type RunEntry,
   RunEntrySchema,
+  RunSpeedSchema,
   ServerIdListSchema,
   studentPermissionLevels,
   updateRun,
@@ -46,8 +46,8 @@ const byzantineFields = {
 const FaultIdSchema = v.pipe(v.string(), v.maxLength(64));
 
 /**
- * The changes that can be made to the room document. Changes are plain data, so a tab that cannot sign can
- * send one to a tab that can, and a change that loses to a concurrent one can be reapplied.
+ * The changes that can be made to the shared room document. They are plain data, so that they can be sent to
+ * the host for signing and reapplied after a conflict.
  */
 export const DocumentChangeSchema = v.variant('kind', [
   /** Starts a run for the whole room. */
@@ -58,15 +58,18 @@ export const DocumentChangeSchema = v.variant('kind', [
     runs: v.pipe(v.array(RunEntrySchema), v.minLength(1), v.maxLength(maxGroups)),
   }),
   v.object({ kind: v.literal('stop'), run: RunIdSchema }),
-  /** Stops the groups that were running when the request was made. Groups started since then continue. */
+  /**
+   * Stops the listed groups (clusters formed from part of the room). Groups started after the request was
+   * made keep running.
+   */
   v.object({
     kind: v.literal('stopGroups'),
     runs: v.pipe(v.array(RunIdSchema), v.minLength(1), v.maxLength(maxGroups)),
   }),
   v.object({ kind: v.literal('addServers'), run: RunIdSchema, servers: ServerIdListSchema }),
   /**
-   * Marks nodes that are not voters as no longer being servers of the run. If the run is a group, they also
-   * leave it and are free to join another.
+   * Removes non-voting nodes from a run's active servers. If the run covers only a group of tabs, the nodes
+   * are then free to join another group.
    */
   v.object({ kind: v.literal('retireServers'), run: RunIdSchema, nodes: ServerIdListSchema }),
   /**
@@ -82,7 +85,7 @@ export const DocumentChangeSchema = v.variant('kind', [
     kind: v.literal('pause'),
     run: RunIdSchema,
     paused: v.boolean(),
-    until: v.nullable(v.picklist(pauseMilestones)),
+    until: v.nullable(v.picklist(pauseTriggers)),
     /** The highest index that any node is known to have committed. */
     committed: v.optional(CounterSchema),
     /** Why the run is being paused. */
@@ -94,8 +97,8 @@ export const DocumentChangeSchema = v.variant('kind', [
    */
   v.object({ kind: v.literal('reached'), run: RunIdSchema, serial: CounterSchema }),
   /** Sets the speed of the room-wide run, if there is one, and of future runs. */
-  v.object({ kind: v.literal('pace'), pace: PaceSchema }),
-  v.object({ kind: v.literal('groupPace'), run: RunIdSchema, pace: PaceSchema }),
+  v.object({ kind: v.literal('pace'), pace: RunSpeedSchema }),
+  v.object({ kind: v.literal('groupPace'), run: RunIdSchema, pace: RunSpeedSchema }),
   v.object({
     kind: v.literal('faults'),
     run: RunIdSchema,
@@ -174,8 +177,8 @@ export function applyDocumentChange(
 }
 
 /**
- * Throws if a stopped run would become active again. Its nodes have deleted their state and could contradict
- * what they signed.
+ * Throws if a change would restart a run that has been stopped. That is unsafe, because the run's nodes have
+ * deleted their state and could contradict their earlier messages.
  */
 function assertNoRevivedRun({ runs }: RoomDocument, after: Runs): void {
   const isOver = (id: RunId): boolean => runs.some((run) => run.id === id && !run.running);
@@ -387,13 +390,13 @@ function coHostsAfter(
 }
 
 /**
- * Increments the document's count of changes made by `signer`. If the list of counts is full, those of former
- * co-hosts are evicted.
+ * Returns the document's per-signer change counters with `signer`'s incremented. If there are too many
+ * counters, those of former co-hosts are dropped.
  */
 function countChange({ document, charter }: RoomDocumentVersion, signer: NodeId): RoomDocument['changes'] {
   const count = nextCounterValue(countChangesBySigner(document, signer));
   const changes = [...document.changes.filter(({ by }) => by !== signer), { by: signer, count }];
-  while (changes.length > maxTrackedSigners) {
+  while (changes.length > maxDocumentSigners) {
     const former = changes.findIndex(({ by }) => by !== document.host && !charter.coHosts.includes(by));
     changes.splice(former, 1);
   }

@@ -25,16 +25,16 @@ function group(number: number, servers: string[], running = true): RunEntry {
   return { ...run(`group${number}`, running), group: number, voters: servers, servers };
 }
 
-describe('a room-wide run', () => {
+describe('a run that covers the whole room', () => {
   const runs = [run('one', false), run('two', true), run('three', false)];
 
-  test("is returned as every node's run if it is the newest active one", () => {
+  test('every node takes part in the newest active run', () => {
     for (const node of [host, ada]) expect(findActiveRunForNode({ ...fresh, runs }, node)?.id).toBe('two');
     expect(findActiveRunForNode({ ...fresh, runs: [run('one', false)] }, host)).toBeNull();
     expect(findActiveRunForNode(null, host)).toBeNull();
   });
 
-  test('is the displayed run, whichever run id the tab has selected', () => {
+  test('is displayed even if the tab has selected another run id', () => {
     for (const picked of [null, 'two', 'three', 'none'])
       expect(findDisplayedRun({ ...fresh, runs }, ada, picked)?.id).toBe('two');
   });

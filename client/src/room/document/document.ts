@@ -1,21 +1,24 @@
 import { CounterSchema, minClusterSpeed, type NodeId, protocolNames, type RunId } from '@quorate/shared/core';
 import { byzantineStrategies, faultSchema } from '@quorate/shared/faults';
-import { pauseMilestones } from '@quorate/shared/runtime';
+import { pauseTriggers } from '@quorate/shared/runtime';
 import { DisplayNameSchema, NodeIdSchema, RoomCodeSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
-import type { PresetSubmissionValues, RoomInfo } from '../../api/types.js';
+import type { RoomInfo, SuggestedCommandValues } from '../../api/types.js';
 import { PollSchema } from './poll.js';
 import { HiddenWordSchema, maxHiddenWords, PresetValuesSchema } from './presets.js';
 import { RunIdSchema } from './run-id.js';
 
-/** The slowest speed, at which one millisecond of cluster time takes a second. */
-export const minPace = minClusterSpeed;
+/** The slowest speed at which a cluster can run: one simulated millisecond per real second. */
+export const minRunSpeed = minClusterSpeed;
 /**
  * Maximum number of active faults in a run: enough for both directions between every pair of nine voters,
  * with some to spare.
  */
 export const maxFaults = 128;
-/** Maximum number of voters in a run. In a broadcast protocol, additional tabs take part without a vote. */
+/**
+ * Maximum number of voters (nodes that count towards a quorum) in a run. It does not limit the number of
+ * other nodes.
+ */
 export const maxVoters = 9;
 /**
  * Maximum number of nodes that can ever have been servers in one run, including former voters and nodes that
@@ -23,8 +26,8 @@ export const maxVoters = 9;
  */
 const maxServers = 64;
 /**
- * Maximum number of runs in the document; it exceeds the number of concurrent groups. The oldest stopped run
- * is evicted first.
+ * Maximum number of runs, active or stopped, that the room document lists. The oldest stopped run is evicted
+ * first.
  */
 export const maxRunsInDocument = 16;
 
@@ -34,14 +37,14 @@ export const maxRunsInDocument = 16;
  */
 export const pauseReasons = ['poll', 'commands'] as const;
 
-export const PaceSchema = v.pipe(v.number(), v.minValue(minPace), v.maxValue(1));
+export const RunSpeedSchema = v.pipe(v.number(), v.minValue(minRunSpeed), v.maxValue(1));
 export const FaultEntrySchema = v.object({ id: v.pipe(v.string(), v.maxLength(64)), fault: faultSchema });
 
 const indexSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
-/** The list of nodes that have a server in a run. */
+/** The ids of the nodes that act as servers in a run, as opposed to being only clients. */
 export const ServerIdListSchema = v.pipe(v.array(NodeIdSchema), v.minLength(1), v.maxLength(maxServers));
 /** One publicly revealed Byzantine strategy of a node. `ended` is true if the node has stopped using it. */
-export const RevealedByzantineSchema = v.object({
+export const RevealedByzantineStrategySchema = v.object({
   node: NodeIdSchema,
   strategy: v.picklist(byzantineStrategies),
   ended: v.optional(v.boolean(), false),
@@ -49,9 +52,12 @@ export const RevealedByzantineSchema = v.object({
 export const RunEntrySchema = v.object({
   id: RunIdSchema,
   protocol: v.picklist(protocolNames),
-  /** The group number, or null for a run of the whole room. Only a group's servers take part in it. */
+  /**
+   * The number of the group (a subset of the room's tabs) that this run belongs to. Null if the run covers
+   * the whole room.
+   */
   group: v.optional(v.nullable(v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(999))), null),
-  /** The run's initial voters. Only the protocol knows the current ones. */
+  /** The voters at the start of the run. This list is not updated by membership changes. */
   voters: v.pipe(v.array(NodeIdSchema), v.minLength(1), v.maxLength(maxVoters)),
   /**
    * The nodes that run the protocol's server in this run: the initial voters, and every node added later to
@@ -68,9 +74,9 @@ export const RunEntrySchema = v.object({
    */
   observers: v.optional(v.boolean(), false),
   /**
-   * Set if this run was created by an unsafe recovery after `run` lost its majority. It starts from `node`'s
-   * log up to `lastIndex`, which is known to be committed up to `committedIndex`. Null if the run started
-   * empty.
+   * Where this run's initial log came from, or null if it started empty. It is set when the run replaces an
+   * earlier `run` that lost its majority. The log is `node`'s, up to `lastIndex`, and is known to be
+   * committed up to `committedIndex`.
    */
   recoveredFrom: v.nullable(
     v.object({ run: RunIdSchema, node: NodeIdSchema, lastIndex: indexSchema, committedIndex: indexSchema }),
@@ -78,7 +84,7 @@ export const RunEntrySchema = v.object({
   /** The protocol's options, as returned by its `parseOptions` on the host. */
   options: v.unknown(),
   running: v.boolean(),
-  pace: PaceSchema,
+  pace: RunSpeedSchema,
   paused: v.boolean(),
   /**
    * The protocol event, such as a commit, at which the run will pause (see `PauseCondition`), or null for
@@ -87,7 +93,7 @@ export const RunEntrySchema = v.object({
   until: v.optional(
     v.nullable(
       v.object({
-        milestone: v.picklist(pauseMilestones),
+        milestone: v.picklist(pauseTriggers),
         committed: v.optional(CounterSchema, 0),
         serial: CounterSchema,
       }),
@@ -98,13 +104,13 @@ export const RunEntrySchema = v.object({
    * Why the run is paused: the protocol event that it reached, or the reason given by a scripted scenario.
    * Null if it is running or was paused manually.
    */
-  stoppedAt: v.optional(v.nullable(v.picklist([...pauseMilestones, ...pauseReasons])), null),
+  stoppedAt: v.optional(v.nullable(v.picklist([...pauseTriggers, ...pauseReasons])), null),
   faults: v.pipe(v.array(FaultEntrySchema), v.maxLength(maxFaults)),
   /**
    * The Byzantine strategies that have been revealed in this run. Secret ones never appear in the document.
    */
   revealed: v.optional(
-    v.pipe(v.array(RevealedByzantineSchema), v.maxLength(maxServers * byzantineStrategies.length)),
+    v.pipe(v.array(RevealedByzantineStrategySchema), v.maxLength(maxServers * byzantineStrategies.length)),
     [],
   ),
 });
@@ -120,7 +126,7 @@ export const maxRenamedTabs = 128;
 /** Maximum number of tabs that can be removed from a room. */
 export const maxRemovedTabs = 128;
 /** Maximum number of signers whose changes are counted: the host, the co-hosts and some former co-hosts. */
-export const maxTrackedSigners = 16;
+export const maxDocumentSigners = 16;
 
 /**
  * The room document: a versioned value that the whole room agrees on. The host and co-hosts sign it, and
@@ -131,16 +137,17 @@ export const RoomDocumentSchema = v.object({
   host: NodeIdSchema,
   version: v.pipe(CounterSchema, v.minValue(1)),
   /**
-   * When the signer created this version of the document. It breaks the tie between two versions with the
-   * same number, which a signer can produce after losing its newest one.
+   * When this version of the document was signed. It breaks ties, because a signer that has lost its latest
+   * version can reuse a version number.
    */
   changedAtMs: CounterSchema,
   /**
-   * How many changes from each signer this version includes. A signer uses its count to detect lost changes.
+   * The number of changes by each signer (the host or a co-host) that this version includes. A signer
+   * compares it with its own count to detect that a change was overwritten.
    */
   changes: v.pipe(
     v.array(v.object({ by: NodeIdSchema, count: CounterSchema })),
-    v.maxLength(maxTrackedSigners),
+    v.maxLength(maxDocumentSigners),
   ),
   studentPermissions: v.picklist(studentPermissionLevels),
   names: v.pipe(
@@ -151,7 +158,7 @@ export const RoomDocumentSchema = v.object({
   /** True if the host has ended the room permanently. */
   ended: v.boolean(),
   /** The speed at which future runs start. */
-  pace: PaceSchema,
+  pace: RunSpeedSchema,
   runs: v.pipe(v.array(RunEntrySchema), v.maxLength(maxRunsInDocument)),
   /** False if all tabs must run without the signaling server. Documents from older versions omit it. */
   signalingEnabled: v.optional(v.boolean(), true),
@@ -174,7 +181,7 @@ export function createRoomDocument(
   code: string,
   host: NodeId,
   changedAtMs: number,
-  presets: PresetSubmissionValues | null = null,
+  presets: SuggestedCommandValues | null = null,
 ): RoomDocument {
   return {
     code,
@@ -229,8 +236,8 @@ export function findActiveRun(document: RoomDocument | null, id: RunId | null): 
 }
 
 /**
- * Returns the active run that `node` takes part in: the newest run of the whole room or, if the room is split
- * into groups, the run of the node's group. Returns null if there is none.
+ * Returns the active run that `node` takes part in, or null if there is none. If the room is split into
+ * groups, that is the run of the node's group.
  */
 export function findActiveRunForNode(document: RoomDocument | null, node: NodeId): RunEntry | null {
   return document?.runs.findLast((run) => run.running && isRunMember(run, node)) ?? null;

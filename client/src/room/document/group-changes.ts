@@ -24,8 +24,7 @@ export function startGroups(document: RoomDocument, groups: readonly RunEntry[])
 }
 
 /**
- * Returns the runs after stopping those of the given groups that are still active. Throws a `QuorateError` if
- * none is.
+ * Returns the list of runs with the given groups stopped. Throws a `QuorateError` if none of them was active.
  */
 export function stopGroups({ runs }: RoomDocument, ids: readonly RunId[]): Runs {
   const isSelected = ({ id, running, group }: RunEntry): boolean =>

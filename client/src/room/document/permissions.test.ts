@@ -2,9 +2,9 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { createSigner, openTestRoom, signChange } from '../testing/fixtures.js';
 import { type DocumentChange, type DocumentChangeKind, DocumentChangeSchema } from './changes.js';
 import {
-  checkChangePermission,
-  checkCommandPermission,
   checkControlPermission,
+  checkCrashOrRestartPermission,
+  checkDocumentChangePermission,
   getRoomRole,
 } from './permissions.js';
 import type { RoomDocumentVersion, Signer } from './signed.js';
@@ -55,10 +55,10 @@ describe('permissions', () => {
     expect(getRoomRole(null, host.node)).toBe('student');
   });
 
-  test('lets the host make every change, and a co-host every change except appointing or dismissing co-hosts and ending the room', () => {
+  test('only the host may appoint or dismiss co-hosts and end the room', () => {
     for (const kind of kinds) {
-      expect(checkChangePermission(version, host.node, { kind }), kind).toBeNull();
-      expect(checkChangePermission(version, ada.node, { kind }), kind).toBe(
+      expect(checkDocumentChangePermission(version, host.node, { kind }), kind).toBeNull();
+      expect(checkDocumentChangePermission(version, ada.node, { kind }), kind).toBe(
         hostOnly.includes(kind) ? 'not-host' : null,
       );
     }
@@ -69,34 +69,40 @@ describe('permissions', () => {
     async (studentPermissions) => {
       const permitted = await permit(studentPermissions);
       for (const kind of kinds)
-        expect(checkChangePermission(permitted, eve.node, { kind }), kind).toBe('not-host');
+        expect(checkDocumentChangePermission(permitted, eve.node, { kind }), kind).toBe('not-host');
       expect(checkControlPermission(permitted, eve.node)).toBe('not-host');
-      expect(checkCommandPermission(permitted, eve.node, ada.node)).toBe('not-host');
-      expect(checkCommandPermission(permitted, eve.node, eve.node)).toBe(
+      expect(checkCrashOrRestartPermission(permitted, eve.node, ada.node)).toBe('not-host');
+      expect(checkCrashOrRestartPermission(permitted, eve.node, eve.node)).toBe(
         studentPermissions === 'nothing' ? 'not-allowed' : null,
       );
-      expect(checkCommandPermission(permitted, ada.node, ada.node)).toBeNull();
-      expect(checkCommandPermission(permitted, ada.node, eve.node)).toBeNull();
+      expect(checkCrashOrRestartPermission(permitted, ada.node, ada.node)).toBeNull();
+      expect(checkCrashOrRestartPermission(permitted, ada.node, eve.node)).toBeNull();
     },
   );
 
   test('lets students with full permissions control the cluster but not administer the room', async () => {
     const permitted = await permit('everything');
     for (const kind of kinds)
-      expect(checkChangePermission(permitted, eve.node, { kind }), kind).toBe(
+      expect(checkDocumentChangePermission(permitted, eve.node, { kind }), kind).toBe(
         notStudents.includes(kind) ? 'not-host' : null,
       );
-    expect(checkCommandPermission(permitted, eve.node, ada.node)).toBeNull();
+    expect(checkCrashOrRestartPermission(permitted, eve.node, ada.node)).toBeNull();
   });
 
   test('lets a student publicly announce the Byzantine behaviour of their own node only', async () => {
     const permitted = await permit('nothing');
-    expect(checkChangePermission(permitted, eve.node, { kind: 'reveal', node: eve.node })).toBeNull();
-    expect(checkChangePermission(permitted, eve.node, { kind: 'reveal', node: ada.node })).toBe('not-host');
-    expect(checkChangePermission(permitted, ada.node, { kind: 'reveal', node: eve.node })).toBeNull();
+    expect(checkDocumentChangePermission(permitted, eve.node, { kind: 'reveal', node: eve.node })).toBeNull();
+    expect(checkDocumentChangePermission(permitted, eve.node, { kind: 'reveal', node: ada.node })).toBe(
+      'not-host',
+    );
+    expect(checkDocumentChangePermission(permitted, ada.node, { kind: 'reveal', node: eve.node })).toBeNull();
     const removed = await signChange(permitted, host, { kind: 'remove', node: eve.node });
-    expect(checkChangePermission(removed, eve.node, { kind: 'reveal', node: eve.node })).toBe('not-host');
-    expect(checkChangePermission(null, eve.node, { kind: 'reveal', node: eve.node })).toBe('not-host');
+    expect(checkDocumentChangePermission(removed, eve.node, { kind: 'reveal', node: eve.node })).toBe(
+      'not-host',
+    );
+    expect(checkDocumentChangePermission(null, eve.node, { kind: 'reveal', node: eve.node })).toBe(
+      'not-host',
+    );
   });
 
   test('denies control to a removed tab even when students have full permissions', async () => {
@@ -105,8 +111,8 @@ describe('permissions', () => {
   });
 
   test('lets a tab control only its own node until it has received the room document', () => {
-    expect(checkCommandPermission(null, eve.node, eve.node)).toBeNull();
-    expect(checkCommandPermission(null, host.node, eve.node)).toBe('not-host');
-    expect(checkChangePermission(null, host.node, { kind: 'end' })).toBe('not-host');
+    expect(checkCrashOrRestartPermission(null, eve.node, eve.node)).toBeNull();
+    expect(checkCrashOrRestartPermission(null, host.node, eve.node)).toBe('not-host');
+    expect(checkDocumentChangePermission(null, host.node, { kind: 'end' })).toBe('not-host');
   });
 });

@@ -8,8 +8,8 @@ import type { RoomDocumentVersion } from './signed.js';
 export type RoomRole = 'host' | 'co-host' | 'student';
 
 /**
- * The permission that each kind of change requires. `control` changes are open to students only if they have
- * full permissions. `owner` changes concern one node and are open to that node's tab, the host and co-hosts.
+ * Who may make each kind of document change. `control` means the host, co-hosts and students with full
+ * permissions. `owner` means the host, co-hosts and the tab whose node the change concerns.
  */
 const requiredRole: { readonly [Kind in DocumentChangeKind]: 'host' | 'co-host' | 'control' | 'owner' } = {
   start: 'control',
@@ -71,7 +71,7 @@ export function listNodesWithControlPermission({
 }
 
 /** Checks whether `node` may make this document change. Returns an error code, or null if it may. */
-export function checkChangePermission(
+export function checkDocumentChangePermission(
   version: RoomDocumentVersion | null,
   node: NodeId,
   change: { readonly kind: DocumentChangeKind; readonly node?: NodeId },
@@ -89,7 +89,7 @@ export function checkChangePermission(
 }
 
 /** Checks whether `node` may crash or restart `target`. Returns an error code, or null if it may. */
-export function checkCommandPermission(
+export function checkCrashOrRestartPermission(
   version: RoomDocumentVersion | null,
   node: NodeId,
   target: NodeId,
@@ -111,17 +111,20 @@ export function checkByzantinePermission(
   node: NodeId,
   target: NodeId,
 ): PermissionDenial {
-  if (node === target) return checkCommandPermission(version, node, target);
+  if (node === target) return checkCrashOrRestartPermission(version, node, target);
   return getRoomRole(version, node) === 'student' || isRemovedFromRoom(version, node) ? 'not-host' : null;
 }
 
-/** Returns true if `node` is a student and must wait until the current poll's outcome is revealed. */
+/**
+ * Returns true if `node` is a student who may not act yet, because the current poll's answer has not been
+ * revealed.
+ */
 function isBlockedByPoll(version: RoomDocumentVersion, node: NodeId): boolean {
   const { poll } = version.document;
   return poll !== null && poll.phase !== 'revealed' && getRoomRole(version, node) === 'student';
 }
 
-export function createNotHostError(code: QuorateErrorCode = 'not-host'): QuorateError {
+export function createPermissionDeniedError(code: QuorateErrorCode = 'not-host'): QuorateError {
   return new QuorateError(code, 'Only the host and co-hosts of the room can do that.');
 }
 

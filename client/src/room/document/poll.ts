@@ -15,7 +15,7 @@ const ChoiceSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxVal
 /** The number of answers for each choice. */
 const CountsSchema = v.pipe(v.array(CounterSchema), v.maxLength(maxChoices));
 
-/** The content of a poll. The UI turns `topic` into the wording of the question. */
+/** The content of a poll. `topic` identifies the question, and the UI supplies its wording. */
 const pollContent = {
   /** The run that is paused while answers are collected, or null if the poll is not about a run. */
   run: v.nullable(RunIdSchema),

@@ -19,12 +19,12 @@ export const PresetValuesSchema = v.object({
   allowFreeText: v.boolean('must be true or false'),
 });
 
-/** Maximum number of redacted words. It is more than a class will type before the host disables free text. */
+/** Maximum number of user-submitted words that the host can redact on screen. */
 export const maxHiddenWords = 32;
 
 /**
- * A user-submitted word that the host has redacted on every screen. It is truncated to the same length as
- * command text in traces, so that the two match.
+ * A user-submitted word that the host has redacted on every screen. Long commands are truncated for display,
+ * so the word is truncated equally in order to match them.
  */
 export const HiddenWordSchema = v.pipe(
   v.string('must be a string'),

@@ -7,13 +7,18 @@ import {
   runSigningSynchronously,
   signChange,
   testRoomCode,
-  verify,
+  verifyFakeSignature,
 } from '../testing/fixtures.js';
 import { createRunEntry } from '../testing/run-entry.js';
 import type { DocumentChange } from './changes.js';
-import { deriveHostKey } from './host-key.js';
+import { getHostFingerprint } from './host-key.js';
 import { RoomDocumentReplica } from './shared-document.js';
-import { compareVersions, type RoomDocumentVersion, type Signer, signFirstVersion } from './signed.js';
+import {
+  compareDocumentVersions,
+  type RoomDocumentVersion,
+  type Signer,
+  signFirstDocumentVersion,
+} from './signed.js';
 
 let host: Signer;
 let ada: Signer;
@@ -54,7 +59,7 @@ function tab(signer: Signer | null, stored: RoomDocumentVersion | null, hostKey:
     code: testRoomCode,
     self,
     signer,
-    verify,
+    verify: verifyFakeSignature,
     hostKey,
     stored,
     onVersion: (version, mustBroadcast) => {
@@ -90,7 +95,7 @@ describe('receiving document versions', () => {
     expect(student.refused).toEqual([]);
   });
 
-  test('rebroadcasts the first version that a tab receives, even if that version arrived by broadcast', async () => {
+  test('a tab rebroadcasts only the first document version that it receives by broadcast', async () => {
     const student = tab(eve, null);
     student.plane.offer('p', first.signed, false);
     await new Promise<void>((done) => student.plane.whenSettled(done));
@@ -118,7 +123,7 @@ describe('receiving document versions', () => {
     ]);
   });
 
-  test('rejects an old version that a peer replays, but not one from a peer that was offline', async () => {
+  test('rejects an old version as a replay only if that peer already sent it or a newer one', async () => {
     const student = tab(eve, first);
     await deliver(student, 'p', base);
     await deliver(student, 'away', first);
@@ -177,10 +182,10 @@ describe('receiving document versions', () => {
     expect(student.plane.version?.document.version).toBe(11);
   });
 
-  test('rejects versions from a host other than the one in the invite link, and reports a mismatch until a correct one arrives', async () => {
-    const student = tab(jun, null, deriveHostKey(host.node));
+  test('rejects versions from a host other than the one named in the invite link', async () => {
+    const student = tab(jun, null, getHostFingerprint(host.node));
     const otherHosts = runSigningSynchronously((done) =>
-      signFirstVersion(eve, { ...first.document, host: eve.node }, done),
+      signFirstDocumentVersion(eve, { ...first.document, host: eve.node }, done),
     );
     await deliver(student, 'p', otherHosts);
     expect(student.plane.version).toBeNull();
@@ -193,14 +198,14 @@ describe('receiving document versions', () => {
     expect(student.plane.version?.digest).toBe(base.digest);
   });
 
-  test('trusts the first host that it sees, and rejects any other, when the user joined by typing the room code', async () => {
+  test('without an invite link, trusts only the first host that it sees', async () => {
     const student = tab(jun, null);
     await deliver(student, 'p', first);
     await deliver(
       student,
       'q',
       runSigningSynchronously((done) =>
-        signFirstVersion(eve, { ...first.document, host: eve.node, version: 99 }, done),
+        signFirstDocumentVersion(eve, { ...first.document, host: eve.node, version: 99 }, done),
       ),
     );
     expect(student.plane.version?.digest).toBe(first.digest);
@@ -236,7 +241,7 @@ describe('arbitrary delivery order', () => {
       await signChange(two, jun, { kind: 'pace', pace: 0.125 }),
     ];
     const other = runSigningSynchronously((done) =>
-      signFirstVersion(eve, { ...first.document, host: eve.node, version: 1_000 }, done),
+      signFirstDocumentVersion(eve, { ...first.document, host: eve.node, version: 1_000 }, done),
     );
     const bad = [
       ...good.map(({ signed }) => ({ ...signed, signature: signed.signature.map((byte) => byte ^ 1) })),
@@ -254,7 +259,7 @@ describe('arbitrary delivery order', () => {
     await fc.assert(
       fc.asyncProperty(offers, async (sequence) => {
         nowMs = 10_000;
-        const student = tab(eve, null, deriveHostKey(host.node));
+        const student = tab(eve, null, getHostFingerprint(host.node));
         let newest: RoomDocumentVersion | null = null;
         for (const { from, at } of sequence) {
           const before = student.plane.version;
@@ -265,10 +270,11 @@ describe('arbitrary delivery order', () => {
           student.plane.offer(from, signed);
           await new Promise<void>((done) => student.plane.whenSettled(done));
           const valid: RoomDocumentVersion | undefined = good.find((version) => version.signed === signed);
-          if (valid !== undefined && (newest === null || compareVersions(valid, newest) > 0)) newest = valid;
+          if (valid !== undefined && (newest === null || compareDocumentVersions(valid, newest) > 0))
+            newest = valid;
           const after = student.plane.version;
           if (before !== null && after !== null)
-            expect(compareVersions(after, before)).toBeGreaterThanOrEqual(0);
+            expect(compareDocumentVersions(after, before)).toBeGreaterThanOrEqual(0);
           expect(after?.digest).toBe(newest?.digest);
         }
       }),
@@ -348,7 +354,7 @@ describe('making a document change', () => {
     expect(byHost.plane.version?.digest).toBe(byAda.plane.version?.digest);
   });
 
-  test('merges two concurrent changes that start groups, or records a conflict if the groups share a node', async () => {
+  test('merges concurrent changes that start groups, unless the groups share a node', async () => {
     const split = (id: string, ...members: Signer[]): DocumentChange => {
       const voters = members.map(({ node }) => node);
       return { kind: 'split', runs: [createRunEntry(id, voters, { group: 1 })] };
@@ -423,7 +429,7 @@ describe('making a document change', () => {
       .toMatchObject([{ kind: 'conflict', from: host.node }]);
   });
 
-  test('records a change as lost if it was made before a reload and a newer version lacks it', async () => {
+  test('reports a change as lost if it is overwritten after the tab has reloaded', async () => {
     const stored = await signChange(base, ada, slower);
     const byAda = tab(ada, stored);
     await deliver(

@@ -8,17 +8,17 @@ import { FairTaskQueue } from '../tools/fair-task-queue.js';
 import { rejectionNoticeRateLimits } from '../tools/refusals.js';
 import { applyDocumentChange, type DocumentChange } from './changes.js';
 import { countChangesBySigner } from './document.js';
-import { checkChangePermission, createNotHostError, getRoomRole } from './permissions.js';
+import { checkDocumentChangePermission, createPermissionDeniedError, getRoomRole } from './permissions.js';
 import {
-  compareVersions,
+  compareDocumentVersions,
   decodeDocumentVersion,
-  InvalidVersionError,
+  InvalidDocumentVersionError,
   type RoomDocumentVersion,
   type SignatureVerifier,
   type SignedDocument,
   type Signer,
-  signNextVersion,
-  verifyVersionSignatures,
+  signNextDocumentVersion,
+  verifyDocumentSignatures,
 } from './signed.js';
 
 /**
@@ -31,18 +31,16 @@ const maxRejections = 32;
 /** Maximum number of queued changes per requesting tab. */
 const maxQueuedChanges = 64;
 /**
- * The rate limit on document changes that students request for their own nodes. It is low because each change
- * is broadcast, and can overwrite a co-host's concurrent change.
+ * The rate limit on the document changes that a student may request for their own node. It is low because
+ * every change is broadcast to the whole room.
  */
 const ownNodeChangeLimits = { maxMessages: 32, messagesPerSecond: 1 } as const;
 /**
- * Maximum number of attempts for a change. If another version arrives during signing, the change is reapplied
- * on top of it.
+ * Maximum number of attempts to make a document change. A change is retried if another version arrives while
+ * it is being signed.
  */
 const maxAttempts = 16;
-/**
- * After this many real ms, no copy of an older version can still be in flight, however many links it crosses.
- */
+/** The longest time that a document version is assumed to take to reach every tab, in real ms. */
 const propagationMs = 5_000;
 /**
  * Maximum number of peers whose newest version is tracked. The least recently active peer is evicted first.
@@ -90,9 +88,9 @@ type Incoming = {
 type OwnChange = { readonly number: number; readonly change: DocumentChange };
 
 /**
- * This tab's replica of the room document. It adopts newer signed versions, signs new ones if this tab is
- * permitted to, and reapplies or reports any of its own changes that are lost. Signing and verification are
- * asynchronous and block nothing else.
+ * This tab's replica of the room document, which holds the room's shared settings. It adopts newer signed
+ * versions from other tabs and, if permitted, signs new ones. If a concurrent version overwrites one of this
+ * tab's changes, it reapplies the change or reports it as lost.
  */
 export class RoomDocumentReplica {
   readonly #options: RoomDocumentReplicaOptions;
@@ -114,8 +112,8 @@ export class RoomDocumentReplica {
   readonly #changing = new FairTaskQueue(maxQueuedChanges);
   readonly #ownNodeChanges = new PeerRateLimiter(ownNodeChangeLimits);
   /**
-   * True if another host's version arrived while this tab had none, so the server or the invite link led to
-   * the wrong room.
+   * True if this tab appears to have reached the wrong room: it has no document yet, and has received one
+   * from an unexpected host.
    */
   #hasHostMismatch = false;
 
@@ -209,9 +207,10 @@ export class RoomDocumentReplica {
   #make(change: DocumentChange, by: NodeId, triesLeft: number, done: DoneCallback): void {
     const { signer, self, dateMs } = this.#options;
     const base = this.#version;
-    if (base === null || signer === null) return done(createNotHostError());
-    const refusal = checkChangePermission(base, by, change) ?? checkChangePermission(base, self, change);
-    if (refusal !== null) return done(createNotHostError(refusal));
+    if (base === null || signer === null) return done(createPermissionDeniedError());
+    const refusal =
+      checkDocumentChangePermission(base, by, change) ?? checkDocumentChangePermission(base, self, change);
+    if (refusal !== null) return done(createPermissionDeniedError(refusal));
     // This tab was dismissed while the change was queued. Even students with full permissions cannot sign.
     if (getRoomRole(base, self) === 'student')
       return done(new QuorateError('busy', 'This tab is no longer a co-host. Try again.'));
@@ -220,11 +219,11 @@ export class RoomDocumentReplica {
     const next = catchQuorateError(() => applyDocumentChange(base, change, self, dateMs()));
     if (next instanceof QuorateError) return done(next);
     const { document, coHosts } = next;
-    signNextVersion(signer, base, document, coHosts, (version) => {
+    signNextDocumentVersion(signer, base, document, coHosts, (version) => {
       if (version === null)
         return done(new QuorateError('internal', 'The browser could not sign. Reload this tab.'));
       if (this.#version !== base) return this.#make(change, by, triesLeft - 1, done);
-      if (compareVersions(version, base) <= 0)
+      if (compareDocumentVersions(version, base) <= 0)
         return done(
           new QuorateError(
             'not-allowed',
@@ -258,16 +257,16 @@ export class RoomDocumentReplica {
       incoming.newestReceived = current;
       return checked();
     }
-    if (current !== null && compareVersions(version, current) <= 0) {
+    if (current !== null && compareDocumentVersions(version, current) <= 0) {
       this.#handleOlder(from, incoming, version, current);
       return checked();
     }
-    verifyVersionSignatures(version, this.#options.verify, (isValid) => {
+    verifyDocumentSignatures(version, this.#options.verify, (isValid) => {
       if (isValid) {
         incoming.newestReceived = version;
         // Another version may have been adopted meanwhile. Always broadcast the first one, because this tab's
         // hello messages did not include it.
-        if (this.#version === null || compareVersions(version, this.#version) > 0)
+        if (this.#version === null || compareDocumentVersions(version, this.#version) > 0)
           this.#adopt(version, mustBroadcast || this.#version === null, false);
       } else this.#refuse(from, 'forged', 'a room document with an invalid signature');
       checked();
@@ -283,7 +282,7 @@ export class RoomDocumentReplica {
     try {
       version = decodeDocumentVersion(signed, this.#options.code);
     } catch (error) {
-      if (!(error instanceof InvalidVersionError)) throw error;
+      if (!(error instanceof InvalidDocumentVersionError)) throw error;
       this.#refuse(from, 'forged', `an invalid room document: ${error.message}`);
       return null;
     }
@@ -299,9 +298,9 @@ export class RoomDocumentReplica {
   }
 
   /**
-   * Handles a document version that is older than the current one. That is usually harmless: the peer was
-   * offline, or the message took a longer route. It is rejected as a replay only if it is no newer than one
-   * that the same peer already sent, and `propagationMs` has passed, so that it cannot be a delayed copy.
+   * Handles a document version that is older than the current one. That is usually harmless, because the peer
+   * was offline or the message was delayed. It counts as a replay attack only if the peer has already sent a
+   * version at least as new and `propagationMs` has passed.
    */
   #handleOlder(
     from: NodeId,
@@ -310,7 +309,7 @@ export class RoomDocumentReplica {
     current: RoomDocumentVersion,
   ): void {
     const { newestReceived } = incoming;
-    if (newestReceived === null || compareVersions(version, newestReceived) > 0) {
+    if (newestReceived === null || compareDocumentVersions(version, newestReceived) > 0) {
       incoming.newestReceived = version;
     } else if (this.#options.dateMs() - this.#inForceSinceMs >= propagationMs) {
       const numbers = `version ${version.document.version}, but the current version is ${current.document.version}`;

@@ -9,19 +9,19 @@ import {
   runSigningSynchronously,
   signChange,
   testRoomCode,
-  verify,
+  verifyFakeSignature,
 } from '../testing/fixtures.js';
 import type { RoomDocument } from './document.js';
 import {
-  compareVersions,
+  compareDocumentVersions,
   decodeDocumentVersion,
-  InvalidVersionError,
+  InvalidDocumentVersionError,
   type RoomDocumentVersion,
   type SignedDocument,
   type Signer,
-  signFirstVersion,
-  signNextVersion,
-  verifyVersionSignatures,
+  signFirstDocumentVersion,
+  signNextDocumentVersion,
+  verifyDocumentSignatures,
 } from './signed.js';
 
 let host: Signer;
@@ -43,9 +43,9 @@ beforeAll(async () => {
 async function isAccepted(signed: SignedDocument): Promise<boolean> {
   try {
     const version = decodeDocumentVersion(signed, testRoomCode);
-    return await new Promise((done) => verifyVersionSignatures(version, verify, done));
+    return await new Promise((done) => verifyDocumentSignatures(version, verifyFakeSignature, done));
   } catch (error) {
-    if (error instanceof InvalidVersionError) return false;
+    if (error instanceof InvalidDocumentVersionError) return false;
     throw error;
   }
 }
@@ -91,7 +91,7 @@ describe('version verification', () => {
     );
   });
 
-  test('rejects a version assembled from the fields of several valid versions, unless it is identical to one of them', async () => {
+  test('rejects a new version that is assembled from parts of valid versions', async () => {
     const others = [
       first,
       appointed,
@@ -112,7 +112,7 @@ describe('version verification', () => {
         if (!(await isAccepted(mixed))) return;
         const version = decodeDocumentVersion(mixed, testRoomCode);
         expect(whole).toContain(`${version.digest} ${version.signer}`);
-        expect(others.some((other) => compareVersions(other, version) === 0)).toBe(true);
+        expect(others.some((other) => compareDocumentVersions(other, version) === 0)).toBe(true);
       }),
       { numRuns: 500 },
     );
@@ -125,16 +125,16 @@ describe('version verification', () => {
     expect(await isAccepted(await forge(first, ada, {}))).toBe(false);
   });
 
-  test("treats a version whose co-host list (charter) an outsider signed as belonging to that outsider's room", async () => {
+  test('an outsider can sign a co-host list only for a document that names that outsider as host', async () => {
     const own = runSigningSynchronously((done) =>
-      signFirstVersion(eve, { ...first.document, host: eve.node }, done),
+      signFirstDocumentVersion(eve, { ...first.document, host: eve.node }, done),
     );
     expect(await isAccepted(own.signed)).toBe(true);
     expect(own.document.host).not.toBe(host.node);
     // The same charter is rejected if its document names the real host.
-    expect(() => runSigningSynchronously((done) => signFirstVersion(eve, first.document, done))).toThrow(
-      InvalidVersionError,
-    );
+    expect(() =>
+      runSigningSynchronously((done) => signFirstDocumentVersion(eve, first.document, done)),
+    ).toThrow(InvalidDocumentVersionError);
   });
 
   test('accepts a version that ends the room only if the host signed it', async () => {
@@ -148,7 +148,7 @@ describe('version verification', () => {
   });
 });
 
-describe('compareVersions', () => {
+describe('compareDocumentVersions', () => {
   test('defines a total order, including concurrent versions', async () => {
     const dismissed = await signChange(byAda, host, { kind: 'dismiss', node: ada.node });
     const versions = [
@@ -165,36 +165,36 @@ describe('compareVersions', () => {
     const one = fc.constantFrom(...versions);
     await fc.assert(
       fc.asyncProperty(one, one, one, async (a, b, c) => {
-        expect(Math.sign(compareVersions(a, b))).toBe(0 - Math.sign(compareVersions(b, a)));
-        expect(compareVersions(a, b) === 0).toBe(a === b);
-        if (compareVersions(a, b) > 0 && compareVersions(b, c) > 0)
-          expect(compareVersions(a, c)).toBeGreaterThan(0);
+        expect(Math.sign(compareDocumentVersions(a, b))).toBe(0 - Math.sign(compareDocumentVersions(b, a)));
+        expect(compareDocumentVersions(a, b) === 0).toBe(a === b);
+        if (compareDocumentVersions(a, b) > 0 && compareDocumentVersions(b, c) > 0)
+          expect(compareDocumentVersions(a, c)).toBeGreaterThan(0);
       }),
     );
   });
 
   test('ranks a version above its predecessor', () => {
-    expect(compareVersions(appointed, first)).toBeGreaterThan(0);
-    expect(compareVersions(byAda, appointed)).toBeGreaterThan(0);
+    expect(compareDocumentVersions(appointed, first)).toBeGreaterThan(0);
+    expect(compareDocumentVersions(byAda, appointed)).toBeGreaterThan(0);
   });
 
   test("ranks the host's version above a co-host's concurrent one", async () => {
     const byHost = await signChange(appointed, host, { kind: 'pace', pace: 0.1 });
-    expect(compareVersions(byHost, byAda)).toBeGreaterThan(0);
+    expect(compareDocumentVersions(byHost, byAda)).toBeGreaterThan(0);
   });
 
-  test('ranks the version that dismisses a co-host above any version that this co-host signs, whatever its number', async () => {
+  test('a co-host cannot override their own dismissal by signing a higher version number', async () => {
     const high = decodeDocumentVersion(await forge(byAda, ada, { version: maxCounter }), testRoomCode);
     const dismissed = await signChange(byAda, host, { kind: 'dismiss', node: ada.node });
-    expect(compareVersions(dismissed, high)).toBeGreaterThan(0);
+    expect(compareDocumentVersions(dismissed, high)).toBeGreaterThan(0);
     const next = await signChange(dismissed, host, { kind: 'pace', pace: 0.1 });
-    expect(compareVersions(next, dismissed)).toBeGreaterThan(0);
+    expect(compareDocumentVersions(next, dismissed)).toBeGreaterThan(0);
   });
 
   test('lets the host continue after a co-host has exhausted the version numbers', async () => {
     const last = decodeDocumentVersion(await forge(byAda, ada, { version: maxCounter - 5 }), testRoomCode);
     const byHost = await signChange(last, host, { kind: 'pace', pace: 0.1 });
-    expect(compareVersions(byHost, last)).toBeGreaterThan(0);
+    expect(compareDocumentVersions(byHost, last)).toBeGreaterThan(0);
     expect(byHost.document.version).toBe(1);
   });
 
@@ -203,14 +203,14 @@ describe('compareVersions', () => {
     let other = byAda;
     for (let i = 0; i < 5; i += 1) other = await signChange(other, ada, { kind: 'pace', pace: 0.5 });
     other = await signChange(other, host, { kind: 'appoint', node: eve.node });
-    expect(compareVersions(ended, other)).toBeGreaterThan(0);
+    expect(compareDocumentVersions(ended, other)).toBeGreaterThan(0);
   });
 });
 
 test('rejects a co-host list (charter) that is not signed by the host', async () => {
   const next = { ...appointed.document, version: 3 };
   const bad = runSigningSynchronously((done) =>
-    signNextVersion(ada, appointed, next, [ada.node, eve.node], done),
+    signNextDocumentVersion(ada, appointed, next, [ada.node, eve.node], done),
   );
   expect(await isAccepted(bad.signed)).toBe(false);
 });

@@ -24,10 +24,12 @@ const bytesUpTo = (maxBytes: number) =>
 const bytesOf = (bytes: number) => v.pipe(bytesUpTo(bytes), v.minLength(bytes));
 
 /**
- * A version of the room document as tabs exchange it. It contains two signed statements. The **charter**,
- * signed by the host, names the host and the co-hosts. The **document**, signed by one of them, is bound to
- * that exact charter. The signatures cover the transmitted bytes, so verification does not depend on how a
- * tab decodes them.
+ * A signed version of the room document, as tabs exchange it. It has two parts:
+ *
+ * - The charter lists the host and co-hosts, and is signed by the host.
+ * - The document refers to that charter, and is signed by the host or a co-host.
+ *
+ * The signatures cover the transmitted bytes, so verification does not depend on how a tab decodes them.
  */
 export const SignedDocumentSchema = v.object({
   charter: bytesUpTo(4_096),
@@ -49,7 +51,7 @@ const CharterSchema = v.object({
   key: bytesOf(32),
   coHosts: v.pipe(v.array(NodeIdSchema), v.maxLength(maxCoHosts)),
 });
-export type HostSignedCharter = v.InferOutput<typeof CharterSchema>;
+export type HostSignedCoHostList = v.InferOutput<typeof CharterSchema>;
 
 const BodySchema = v.object({
   /**
@@ -62,7 +64,7 @@ const BodySchema = v.object({
 
 export type RoomDocumentVersion = {
   readonly signed: SignedDocument;
-  readonly charter: HostSignedCharter;
+  readonly charter: HostSignedCoHostList;
   readonly document: RoomDocument;
   readonly signer: NodeId;
   /** The digest of the document's bytes, as a string. */
@@ -92,8 +94,8 @@ type OnSigned = (version: RoomDocumentVersion | null) => void;
  * Thrown when a document version fails validation. The message is sent back to the peer that sent the
  * version.
  */
-export class InvalidVersionError extends Error {
-  override readonly name = 'InvalidVersionError';
+export class InvalidDocumentVersionError extends Error {
+  override readonly name = 'InvalidDocumentVersionError';
 }
 
 /**
@@ -104,7 +106,7 @@ const documentTag = new TextEncoder().encode('quorate room document 1\n');
 
 /**
  * Decodes a version and checks its format, its room and that its signer is authorised. Throws
- * `InvalidVersionError`. It does not verify the signatures; call `verifyVersionSignatures` for that.
+ * `InvalidDocumentVersionError`. It does not verify the signatures; call `verifyDocumentSignatures` for that.
  */
 export function decodeDocumentVersion(signed: SignedDocument, code: string): RoomDocumentVersion {
   const charter = parsed(CharterSchema, signed.charter, 'charter');
@@ -113,14 +115,15 @@ export function decodeDocumentVersion(signed: SignedDocument, code: string): Roo
   const signer = deriveNodeId(signed.key);
   const host = deriveNodeId(charter.key);
   if (document.code !== code || charter.code !== code)
-    throw new InvalidVersionError('it belongs to another room');
-  if (document.host !== host) throw new InvalidVersionError('its charter belongs to another host');
+    throw new InvalidDocumentVersionError('it belongs to another room');
+  if (document.host !== host) throw new InvalidDocumentVersionError('its charter belongs to another host');
   if (!equalBytes(body.charter, computeSha256(signed.charter)))
-    throw new InvalidVersionError('it is bound to another charter');
+    throw new InvalidDocumentVersionError('it is bound to another charter');
   if (signer !== host && !charter.coHosts.includes(signer))
-    throw new InvalidVersionError('its signer is neither the host nor a co-host');
-  if (document.ended && signer !== host) throw new InvalidVersionError('only the host can end a room');
-  if (document.removed.includes(host)) throw new InvalidVersionError('it removes the host');
+    throw new InvalidDocumentVersionError('its signer is neither the host nor a co-host');
+  if (document.ended && signer !== host)
+    throw new InvalidDocumentVersionError('only the host can end a room');
+  if (document.removed.includes(host)) throw new InvalidDocumentVersionError('it removes the host');
   return { signed, charter, document, signer, digest: computeSha256(signed.body).join() };
 }
 
@@ -128,7 +131,7 @@ export function decodeDocumentVersion(signed: SignedDocument, code: string): Roo
  * Verifies a document version's two signatures: the host's on the list of co-hosts (the charter), and the
  * signer's on the document.
  */
-export function verifyVersionSignatures(
+export function verifyDocumentSignatures(
   { signed, charter }: RoomDocumentVersion,
   verify: SignatureVerifier,
   done: (isValid: boolean) => void,
@@ -140,7 +143,7 @@ export function verifyVersionSignatures(
 }
 
 /** Signs a room's first version as its host. Calls `done` with null if signing fails. */
-export function signFirstVersion(signer: Signer, document: RoomDocument, done: OnSigned): void {
+export function signFirstDocumentVersion(signer: Signer, document: RoomDocument, done: OnSigned): void {
   const charter = { code: document.code, version: 1, key: signer.publicKey, coHosts: [] };
   signAll(signer, charter, document, done);
 }
@@ -149,7 +152,7 @@ export function signFirstVersion(signer: Signer, document: RoomDocument, done: O
  * Signs the document version that follows `base`, and calls `done` with null if signing fails. Only the host
  * can change `coHosts`, because that list carries the host's signature.
  */
-export function signNextVersion(
+export function signNextDocumentVersion(
   signer: Signer,
   base: RoomDocumentVersion,
   document: RoomDocument,
@@ -169,11 +172,13 @@ export function signNextVersion(
 }
 
 /**
- * Compares two versions of a room's document. Returns a positive number if `a` takes precedence over `b`, and
- * 0 only if they are identical. A version that ends the room wins, then the one with the newer co-host list
- * (charter), then the higher version number. Ties go to the host's version, then to the higher signer id.
+ * Orders two versions of a room's document. Returns a positive number if `a` takes precedence, and 0 only if
+ * they are identical.
+ *
+ * The criteria, in order: ending the room, a newer co-host list, a higher version number, being signed by the
+ * host, and a higher signer id.
  */
-export function compareVersions(a: RoomDocumentVersion, b: RoomDocumentVersion): number {
+export function compareDocumentVersions(a: RoomDocumentVersion, b: RoomDocumentVersion): number {
   return (
     Number(a.document.ended) - Number(b.document.ended) ||
     a.charter.version - b.charter.version ||
@@ -192,7 +197,12 @@ export function computeSha256(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
 
 type SignedCharter = Pick<SignedDocument, 'charter' | 'charterSignature'>;
 
-function signAll(signer: Signer, charter: HostSignedCharter, document: RoomDocument, done: OnSigned): void {
+function signAll(
+  signer: Signer,
+  charter: HostSignedCoHostList,
+  document: RoomDocument,
+  done: OnSigned,
+): void {
   const bytes = encodeValue(charter);
   signer.sign(tagged(charterTag, bytes), (signature) => {
     if (signature === null) return done(null);
@@ -222,7 +232,9 @@ function parsed<Schema extends v.GenericSchema>(
   const result = v.safeParse(schema, decoded(bytes, what));
   if (result.success) return result.output;
   const [issue] = result.issues;
-  throw new InvalidVersionError(`its ${what} is malformed: ${v.getDotPath(issue) ?? ''}: ${issue.message}`);
+  throw new InvalidDocumentVersionError(
+    `its ${what} is malformed: ${v.getDotPath(issue) ?? ''}: ${issue.message}`,
+  );
 }
 
 function decoded(bytes: Uint8Array, what: string): unknown {
@@ -230,7 +242,7 @@ function decoded(bytes: Uint8Array, what: string): unknown {
     return decodeValue(bytes);
   } catch (error) {
     if (error instanceof WireError)
-      throw new InvalidVersionError(`its ${what} cannot be decoded: ${error.message}`);
+      throw new InvalidDocumentVersionError(`its ${what} cannot be decoded: ${error.message}`);
     throw error;
   }
 }

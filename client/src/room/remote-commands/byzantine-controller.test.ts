@@ -152,7 +152,7 @@ describe('secret Byzantine behaviour', () => {
     expect(seenBy(mia)).toEqual(['eve equivocating, revealed']);
   });
 
-  test('can be ended by the host, even if a student set it, once it has been made public', () => {
+  test('can be ended by the host once it has been made public, even if a student set it', () => {
     makeByzantine(eve, eve, 'silent');
     makeByzantine(eve, eve, 'replay');
     expect(end(host, eve, 'silent')).toBe('bad-fault');
@@ -171,7 +171,7 @@ describe('secret Byzantine behaviour', () => {
     expect(applied).toEqual(['eve pbft correct', 'mia pbft correct']);
   });
 
-  test('can be made public by a co-host or by the node itself, unless the node is not Byzantine', () => {
+  test('can be made public by a co-host or by the Byzantine node itself', () => {
     makeByzantine(host, eve, 'silent');
     makeByzantine(host, mia, 'random');
     reveal(ada, eve);
@@ -184,7 +184,7 @@ describe('secret Byzantine behaviour', () => {
     ]);
   });
 
-  test("is made public as the node describes it, or from the requester's own record if the node's tab is closed", () => {
+  test("is made public using the node's own report, or the last known behaviour if its tab is closed", () => {
     makeByzantine(host, eve, 'silent');
     makeByzantine(host, mia, 'replay');
     end(ada, eve);
@@ -196,7 +196,7 @@ describe('secret Byzantine behaviour', () => {
     expect(seenBy(eve)).toEqual(['eve equivocating, revealed', 'mia replay, revealed']);
   });
 
-  test("includes a strategy that is added after the node's other strategies were made public", () => {
+  test("a strategy added later stays secret even if the node's other strategies are public", () => {
     makeByzantine(host, eve, 'silent');
     reveal(host, eve);
     makeByzantine(host, eve, 'random');
@@ -231,7 +231,7 @@ describe('Byzantine commands', () => {
   const colludersOf = ({ node }: Signer): readonly string[] =>
     (stored.get(node)?.find((each) => each.node === node)?.spec?.colluders ?? []).map(nameOf).sort();
 
-  test('activates the `colluding` strategy once more than f nodes have the same plan number, whichever tabs set it', () => {
+  test('nodes start colluding once more than f of them have been assigned the same attack plan', () => {
     makeByzantine(ada, eve, 'colluding');
     makeByzantine(host, ada, 'colluding', 2);
     expect(applied).toEqual([]);
@@ -250,7 +250,7 @@ describe('Byzantine commands', () => {
     expect([host, ada].map(seenBy)).toEqual([[], []]);
   });
 
-  test('registers a colluding node with a co-host while the host is away, or later if neither is present', () => {
+  test('a co-host introduces colluding nodes to each other while the host is away', () => {
     tabs.delete(host.node);
     makeByzantine(eve, eve, 'colluding');
     tabs.delete(ada.node);
@@ -261,7 +261,7 @@ describe('Byzantine commands', () => {
     expect(colludersOf(eve)).toEqual(['eve', 'mia']);
   });
 
-  test('keeps nodes colluding after the host reloads, except for one that stopped in the meantime', () => {
+  test('nodes that are still colluding continue to do so after the host reloads', () => {
     for (const who of [eve, mia]) makeByzantine(who, who, 'colluding');
     applied = [];
     openTab(host);
@@ -274,13 +274,13 @@ describe('Byzantine commands', () => {
     expect(colludersOf(eve)).toEqual(['eve']);
   });
 
-  describe('when one of two colluding nodes stops, the other', () => {
+  describe('two colluding Byzantine nodes', () => {
     beforeEach(() => {
       for (const who of [eve, mia]) makeByzantine(who, who, 'colluding');
       applied = [];
     });
 
-    test('stops colluding once its partner has resent a lost withdrawal message, which is then not sent again', () => {
+    test('when one stops colluding, the other stops too, even if the first notification is lost', () => {
       lost.add(host.node);
       end(mia, mia);
       controllerOf(mia).refreshCollusion();
@@ -292,7 +292,7 @@ describe('Byzantine commands', () => {
       expect(recipients).toEqual([]);
     });
 
-    test("stops colluding when the host returns, if only a co-host had received its partner's withdrawal", () => {
+    test('when one stops colluding while the host is away, the other stops once the host returns', () => {
       const hostTab = controllerOf(host);
       tabs.delete(host.node);
       end(mia, mia);
@@ -301,7 +301,7 @@ describe('Byzantine commands', () => {
       expect(applied).toEqual(['mia pbft correct', 'eve pbft correct']);
     });
 
-    test('stops colluding even if its partner reloads before the withdrawal message is delivered', () => {
+    test('when one stops colluding and reloads before notifying the host, the other still stops', () => {
       lost.add(host.node);
       end(mia, mia);
       lost.clear();
@@ -310,7 +310,7 @@ describe('Byzantine commands', () => {
       expect(applied).toEqual(['mia pbft correct', 'eve pbft correct']);
     });
 
-    test('stops colluding when its partner is removed from the room, and resumes when the partner is readmitted', () => {
+    test('when one is removed from the room, the other stops colluding until it is readmitted', () => {
       version = signChange(version, host, { kind: 'remove', node: mia.node });
       lost.add(mia.node);
       controllerOf(host).follow(version.document);
@@ -321,7 +321,7 @@ describe('Byzantine commands', () => {
       expect(colludersOf(eve)).toEqual(['eve', 'mia']);
     });
 
-    test('stops colluding even if the host reloads after its partner was removed from the room', () => {
+    test('when one is removed from the room, the other stops colluding even if the host reloads', () => {
       version = signChange(version, host, { kind: 'remove', node: mia.node });
       tabs.delete(mia.node);
       openTab(host);
@@ -330,7 +330,7 @@ describe('Byzantine commands', () => {
     });
   });
 
-  test("rejects a `collude` command that comes from a node that is not a server, or that is sent to a student's tab", () => {
+  test('only a server may register as a colluder, and only with the host or a co-host', () => {
     const command = { kind: 'collude', run: 'pbft', plan: 1, members: [] } as const;
     expect(outcomeOf((done) => controllerOf(host).execute(createSigner().node, command, done))).toBe(
       'unknown-node',
@@ -358,7 +358,7 @@ describe('Byzantine commands', () => {
     expect(seenBy(host)).toEqual(['eve colluding']);
   });
 
-  test('lets a student end Byzantine behaviour only on their own node, and only if they set it', () => {
+  test('a student can end only the Byzantine behaviour that they set on their own node', () => {
     makeByzantine(host, eve, 'silent');
     expect([end(eve, eve), makeByzantine(eve, eve, 'replay')]).toEqual(['not-allowed', 'not-allowed']);
     expect(controllerOf(eve).listByzantineNodes(activeRun())).toMatchObject([{ canEnd: false }]);
@@ -405,7 +405,7 @@ describe('conflicting commands from two tabs', () => {
     expect(stored.get(host.node)).toEqual(emptyByzantineRecords);
   });
 
-  test('does not restore an ended strategy when a tab with a stale record adds a new one', () => {
+  test('adding a strategy from an out-of-date tab does not restore one that another tab has ended', () => {
     makeByzantine(host, eve, 'silent');
     endAll(ada);
     expect(makeByzantine(host, eve, 'replay')).toBe('ok');

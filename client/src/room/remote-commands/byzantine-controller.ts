@@ -12,12 +12,12 @@ import type { DoneCallback } from '../tools/done.js';
 import { FairTaskQueue } from '../tools/fair-task-queue.js';
 import { type ByzantineRecord, type ByzantineRecords, maxByzantineRecords } from './byzantine-records.js';
 import {
+  addByzantineStrategy,
   checkByzantineStrategy,
   getCollusionPlanNumber,
   getEffectiveByzantineSpec,
   isSameByzantineSpec,
-  withoutStrategy,
-  withStrategy,
+  removeByzantineStrategy,
 } from './byzantine-specs.js';
 import { type CollusionRegistration, CollusionRegistry } from './collusion-registry.js';
 
@@ -39,9 +39,9 @@ export type ByzantineControllerDependencies = {
 };
 
 /**
- * Manages the secret Byzantine behaviour that this tab knows about: its own node's, and that of the nodes it
- * has configured. Each node is the authority on its own behaviour, and the last command that it received
- * wins.
+ * Makes nodes Byzantine, and tracks the secret Byzantine behaviour that this tab knows about. A tab knows
+ * about its own node and the nodes that it has configured. If several tabs configure one node, the last
+ * command that the node receives wins.
  */
 export class ByzantineController {
   readonly #context: ByzantineControllerDependencies;
@@ -54,8 +54,8 @@ export class ByzantineController {
   /** The most recently saved records, as JSON. */
   #saved: string;
   /**
-   * Runs in which this node has stopped colluding but the host has not acknowledged that yet. The symbol
-   * identifies the latest such notice.
+   * The runs in which this node has stopped colluding and is waiting for the host to acknowledge that. Each
+   * value is a token for the latest notification sent.
    */
   readonly #withdrawals = new Map<RunId, symbol>();
   readonly #registry = new CollusionRegistry((node, command, done) => this.#send(node, command, done));
@@ -90,10 +90,7 @@ export class ByzantineController {
     return this.#recordOf(run, this.#context.self)?.spec?.strategies ?? [];
   }
 
-  /**
-   * Returns the Byzantine behaviour that this tab has set in a run, by node. It includes this tab's node only
-   * if this tab set its behaviour.
-   */
+  /** Returns the Byzantine behaviour that this tab has assigned to nodes in a run, by node. */
   #configuredByThisTab(run: RunId): Map<NodeId, ByzantineSpec> {
     return new Map(
       this.#records.flatMap(({ by, node, spec, ...record }) =>
@@ -269,7 +266,10 @@ export class ByzantineController {
     else this.#context.sendCommand(node, command, done);
   }
 
-  /** Marks this node's publicly announced Byzantine strategies as ended in the document, once they end. */
+  /**
+   * Updates the room document when this node stops using a Byzantine strategy that the document lists
+   * publicly.
+   */
   #announceOwnEnded(): void {
     if (this.#isAnnouncingEnd) return;
     const { self } = this.#context;
@@ -319,7 +319,7 @@ export class ByzantineController {
       );
     const add = (ended: DoneCallback): void => {
       const [before, amends] = [this.#specOf(run, node), this.#hasSet(run.id, node)];
-      this.#set(run.id, node, withStrategy(before, strategy, plan), amends, (error) => {
+      this.#set(run.id, node, addByzantineStrategy(before, strategy, plan), amends, (error) => {
         if (error === null) return this.#save(ended);
         // The node no longer has what this tab set earlier, so retry with only the new strategy.
         if (amends && error.code === 'bad-fault') return add(ended);
@@ -341,7 +341,7 @@ export class ByzantineController {
       const [spec, hasSet] = [this.#specOf(run, node), this.#hasSet(run.id, node)];
       if (strategy !== null && spec?.strategies.includes(strategy) !== true)
         return ended(new QuorateError('bad-fault', `As far as this tab knows, ${node} is not ${strategy}.`));
-      const left = spec === null || strategy === null ? null : withoutStrategy(spec, strategy);
+      const left = spec === null || strategy === null ? null : removeByzantineStrategy(spec, strategy);
       this.#set(run.id, node, left, hasSet && strategy !== null, (error) => {
         const isAway = error?.code === 'unreachable';
         // Do not resend later: the node would reject an amendment from this tab.
@@ -352,8 +352,8 @@ export class ByzantineController {
   }
 
   /**
-   * Ends all Byzantine behaviour in a run that this tab may end, including any that it does not know about.
-   * For absent nodes, it ends only what this tab has set.
+   * Makes every node in a run correct again, as far as this tab is permitted to. It contacts even nodes that
+   * it does not know to be Byzantine. An absent node is included only if this tab made it Byzantine.
    */
   endAll(run: RunEntry, done: DoneCallback): void {
     const { self } = this.#context;
@@ -388,8 +388,8 @@ export class ByzantineController {
   }
 
   /**
-   * Handles a new link to `node`. Retries pending document updates, since `node` may be able to sign them,
-   * and resends this tab's Byzantine commands for `node`, which may have missed them.
+   * Handles a new connection to `node`. Resends the Byzantine commands that `node` may have missed. Also
+   * retries pending changes to the room document, in case `node` can sign them.
    */
   linkUp(node: NodeId): void {
     this.#announceOwnEnded();
@@ -405,8 +405,8 @@ export class ByzantineController {
   }
 
   /**
-   * Resends commands to absent nodes that have returned. This covers nodes without a direct link, for which
-   * `linkUp` is not called.
+   * Resends Byzantine commands to nodes that missed them while absent and have now returned. Unlike `linkUp`,
+   * it also covers nodes that are not directly connected to this tab.
    */
   resendToReturned(): void {
     for (const node of [...this.#unreachable])
@@ -452,8 +452,8 @@ export class ByzantineController {
   }
 
   /**
-   * Returns a node's Byzantine behaviour as far as this tab knows it. If another tab set it, the host and
-   * co-hosts fall back on the strategies that are public in the room document.
+   * Returns a node's Byzantine behaviour as far as this tab knows it, or null. A host or co-host that has no
+   * record of its own uses the strategies that have been made public.
    */
   #specOf({ id, revealed }: RunEntry, node: NodeId): ByzantineSpec | null {
     const known = this.#recordOf(id, node)?.spec ?? null;

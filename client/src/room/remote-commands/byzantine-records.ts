@@ -7,8 +7,8 @@ import { RunIdSchema } from '../document/run-id.js';
 export const maxByzantineRecords = 256;
 
 /**
- * One node's Byzantine behaviour in a run. A tab has a record for its own node, whichever tab set it, and for
- * each other node that it configured.
+ * A stored record of one node's Byzantine behaviour in a run. A tab keeps one for its own node and one for
+ * each node that it has made Byzantine.
  */
 const ByzantineRecordSchema = v.object({
   run: RunIdSchema,

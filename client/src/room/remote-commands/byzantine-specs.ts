@@ -21,10 +21,10 @@ export function checkByzantineStrategy(
 }
 
 /**
- * Returns a copy of a node's Byzantine behaviour with one more strategy appended. `plan` is the number that
- * colluding nodes share, and replaces the previous one.
+ * Returns a copy of a node's Byzantine behaviour with one more strategy and the given `plan` number. Nodes
+ * with the same `plan` number collude.
  */
-export function withStrategy(
+export function addByzantineStrategy(
   spec: ByzantineSpec | null,
   strategy: ByzantineStrategy,
   plan: number,
@@ -34,23 +34,26 @@ export function withStrategy(
 }
 
 /** Returns the spec without this strategy, or null if no strategy remains. */
-export function withoutStrategy(spec: ByzantineSpec, strategy: ByzantineStrategy): ByzantineSpec | null {
+export function removeByzantineStrategy(
+  spec: ByzantineSpec,
+  strategy: ByzantineStrategy,
+): ByzantineSpec | null {
   const strategies = spec.strategies.filter((each) => each !== strategy);
   return strategies.length === 0 ? null : { ...spec, strategies };
 }
 
 /**
- * Returns the plan number that a node shares with the nodes it colludes with, or null if it does not collude.
+ * Returns the number that identifies the set of nodes with which this node colludes, or null if it does not
+ * collude.
  */
 export function getCollusionPlanNumber(spec: ByzantineSpec | null): number | null {
   return spec?.strategies.includes('colluding') === true ? spec.plan : null;
 }
 
 /**
- * Returns the Byzantine behaviour that a node should apply now. The `colluding` strategy is left out until
- * there are more colluders than the protocol tolerates.
- * An earlier attack would fail, and the resulting view change or lagging replica would make a later one fail
- * too.
+ * Returns the Byzantine behaviour that a node should apply now. The `colluding` strategy is postponed until
+ * there are more colluders than the protocol tolerates. A premature attack would fail and also spoil later
+ * attempts, for example by causing a view change.
  */
 export function getEffectiveByzantineSpec(
   run: RunEntry | null,
@@ -60,7 +63,7 @@ export function getEffectiveByzantineSpec(
   const manifest = findManifest(run.protocol);
   const tolerated =
     manifest?.faultModel.maxByzantineNodes?.(run.voters.length, manifest.parseOptions({})) ?? 0;
-  return spec.colluders.length > tolerated ? spec : withoutStrategy(spec, 'colluding');
+  return spec.colluders.length > tolerated ? spec : removeByzantineStrategy(spec, 'colluding');
 }
 
 export function isSameByzantineSpec(a: ByzantineSpec | null, b: ByzantineSpec | null): boolean {

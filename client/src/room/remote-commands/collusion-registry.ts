@@ -6,10 +6,10 @@ import type { DoneCallback } from '../tools/done.js';
 export type CollusionRegistration = Extract<ByzantineCommand, { readonly kind: 'collude' }>;
 
 /**
- * Introduces colluding nodes to each other. It runs on the host's tab, or on a co-host's while the host is away, so that no other
- * student's tab receives a message about collusion. It is not shown on any screen.
+ * Introduces colluding Byzantine nodes to each other. It runs only on the host's or a co-host's tab, which
+ * keeps collusion secret from other students.
  *
- * The registry is soft state: colluders register periodically with the members that they know, which rebuilds it after a reload.
+ * It is not persisted. Colluders register periodically, which rebuilds it after a reload.
  */
 export class CollusionRegistry {
   readonly #send: (node: NodeId, command: ByzantineCommand, done: DoneCallback) => void;
@@ -24,8 +24,8 @@ export class CollusionRegistry {
   }
 
   /**
-   * Records that a server has started or stopped colluding. If that changes the registry, or the sender's
-   * list of colluders is out of date, sends every colluder the current list.
+   * Records that a server has started or stopped colluding. Sends the colluders the current list of their
+   * partners if anyone's copy is out of date.
    */
   register(
     run: RunEntry,
@@ -61,8 +61,8 @@ export class CollusionRegistry {
   }
 
   /**
-   * Checks that `node` still colludes, by resending the lists of colluders in every run in which it is
-   * registered. If it has stopped, it rejects the message and is dropped from the registry.
+   * Checks that `node` is still colluding by resending it the list of its partners. A node that has stopped
+   * rejects the list and is then removed from the registry.
    */
   verify(node: NodeId): void {
     for (const [run, plans] of this.#runs)

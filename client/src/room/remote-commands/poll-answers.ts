@@ -40,7 +40,9 @@ export class PollAnswers {
     this.#stored = context.stored;
   }
 
-  /** This tab's acknowledged choice, or null if it has not answered. */
+  /**
+   * This tab's answer to the poll, once the tab that opened the poll has acknowledged it. Null until then.
+   */
   get ownAnswer(): number | null {
     return this.#current()?.choices.find(({ node }) => node === this.#context.self)?.choice ?? null;
   }
@@ -81,9 +83,9 @@ export class PollAnswers {
   }
 
   /**
-   * Answers the poll. The answer is stored and retried until the poll's owner acknowledges it, even across a
-   * reload. `done` receives null once it is acknowledged or replaced by a newer choice, and `no-poll` if
-   * the poll closes first.
+   * Submits this tab's answer to the poll. It is resent, even after a reload, until the tab that opened the
+   * poll acknowledges it. `done` receives a `no-poll` error if the poll closes first, and null if the answer
+   * is acknowledged or replaced by a newer one.
    */
   answer(choice: number, done: DoneCallback): void {
     const poll = this.#context.poll();
@@ -159,7 +161,9 @@ export class PollAnswers {
     this.#save({ ...stored, beforeDiscussion: stored.choices }, done);
   }
 
-  /** Returns this tab's view of the poll, counting participants among the given tabs. */
+  /**
+   * Returns the poll's state for display. `people` lists the tabs from which the participants are counted.
+   */
   info(people: () => readonly TabRecord[]): PollInfo | null {
     const poll = this.#context.poll();
     if (poll === null) return null;
@@ -181,8 +185,8 @@ export class PollAnswers {
   }
 
   /**
-   * Records an answer without waiting for the disk. Otherwise one tab that answers continuously would block
-   * all others.
+   * Records a poll answer without waiting for the disk write. Waiting would let one tab that keeps changing
+   * its answer delay all the others.
    */
   #put(node: NodeId, choice: number): void {
     const stored = this.#current() ?? this.#empty();

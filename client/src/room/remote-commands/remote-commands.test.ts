@@ -8,7 +8,13 @@ import type { DocumentChange } from '../document/changes.js';
 import { RoomDocumentReplica } from '../document/shared-document.js';
 import type { RoomDocumentVersion, SignatureVerifier, Signer } from '../document/signed.js';
 import { Roster } from '../tabs/roster.js';
-import { createSigner, openTestRoom, signChange, testRoomCode, verify } from '../testing/fixtures.js';
+import {
+  createSigner,
+  openTestRoom,
+  signChange,
+  testRoomCode,
+  verifyFakeSignature,
+} from '../testing/fixtures.js';
 import type { DoneCallback } from '../tools/done.js';
 import { RemoteCommands } from './remote-commands.js';
 
@@ -25,7 +31,7 @@ type Tab = {
 };
 
 let tabs: Map<string, Tab>;
-/** The cluster's reply to a node's request. Null leaves the request pending. */
+/** The reply that the fake cluster gives to a request. Null leaves the request pending. */
 let clusterReply: RequestResult | 'crashed' | null;
 let reply: (answer: RequestResult | 'crashed') => void;
 beforeEach(() => {
@@ -34,7 +40,11 @@ beforeEach(() => {
 });
 
 /** Opens a tab that is linked to all others. Messages are delivered immediately. */
-function openTab(signer: Signer, version: RoomDocumentVersion, check: SignatureVerifier = verify): Tab {
+function openTab(
+  signer: Signer,
+  version: RoomDocumentVersion,
+  check: SignatureVerifier = verifyFakeSignature,
+): Tab {
   const self = signer.node;
   const [done, sent]: [string[], ControlMessage[]] = [[], []];
   const nodeHandle: Pick<NodeHandle, 'crash' | 'restart' | 'control' | 'request'> = {
@@ -155,7 +165,7 @@ describe('Byzantine commands', () => {
   const spec = { strategies: ['silent'], plan: 1, colluders: [] } as const;
   const byzantineCommand: ByzantineCommand = { kind: 'setByzantine', run: 'r', spec, amends: false };
 
-  test('lets only the host and co-hosts target another node, even if students have full permissions', () => {
+  test("only the host and co-hosts may make another tab's node Byzantine", () => {
     const version = permit('everything');
     const [target, first, second, student] = [eve, host, ada, mia].map((who) => openTab(who, version));
     if (!target || !first || !second || !student) throw new Error('expected four tabs');
@@ -176,7 +186,7 @@ describe('Byzantine commands', () => {
   });
 });
 
-describe('requests to a group from outside it', () => {
+describe('requests to a cluster (group) from a tab outside it', () => {
   const transfer = (to: string) =>
     ({ kind: 'control', run: 'r', action: { kind: 'transferLeadership', to } }) as const;
 
@@ -240,7 +250,7 @@ describe('the receiving tab', () => {
 
   test("waits until a newly received room document is verified before checking a command's permissions", () => {
     const checks: (() => void)[] = [];
-    const receiver = openTab(host, base, (...given) => checks.push(() => verify(...given)));
+    const receiver = openTab(host, base, (...given) => checks.push(() => verifyFakeSignature(...given)));
     receiver.document.offer(eve.node, permit('everything').signed);
     expect(answerTo(receiver, eve, crash)).toBe('no answer');
     expect(answerTo(receiver, eve, { type: 'change', change: { kind: 'pace', pace: 0.5 } })).toBe(
@@ -253,7 +263,7 @@ describe('the receiving tab', () => {
     ]);
   });
 
-  test("rejects a student's Byzantine commands, except for making their own node's behaviour public", () => {
+  test("a student may send a Byzantine command only to make their own node's behaviour public", () => {
     const receiver = openTab(host, base);
     const revealed = (node: string): RemoteCommand => ({
       type: 'change',

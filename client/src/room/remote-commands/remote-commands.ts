@@ -14,10 +14,10 @@ import { manualCrashReason } from '../data-plane/data-plane.js';
 import type { DocumentChange } from '../document/changes.js';
 import {
   checkByzantinePermission,
-  checkChangePermission,
-  checkCommandPermission,
   checkControlPermission,
-  createNotHostError,
+  checkCrashOrRestartPermission,
+  checkDocumentChangePermission,
+  createPermissionDeniedError,
   getRoomRole,
 } from '../document/permissions.js';
 import type { PollAnswer } from '../document/poll.js';
@@ -91,8 +91,8 @@ export class RemoteCommands {
   change(change: DocumentChange, done: DoneCallback): void {
     const { self, document, links, nodeHandle } = this.#context;
     const { version } = document;
-    const refusal = checkChangePermission(version, self, change);
-    if (refusal !== null || version === null) return done(createNotHostError(refusal ?? 'not-host'));
+    const refusal = checkDocumentChangePermission(version, self, change);
+    if (refusal !== null || version === null) return done(createPermissionDeniedError(refusal ?? 'not-host'));
     if (nodeHandle === null) return done(new QuorateError('watching', 'This page is only an observer.'));
     if (getRoomRole(version, self) !== 'student') return document.change(change, self, done);
     const signer = [version.document.host, ...version.charter.coHosts].find((id) => links.isPresent(id));
@@ -187,7 +187,7 @@ export class RemoteCommands {
       isByzantineCommand(action) || isStoreCommand(action)
         ? checkByzantinePermission(version, by, target)
         : typeof action === 'string'
-          ? checkCommandPermission(version, by, target)
+          ? checkCrashOrRestartPermission(version, by, target)
           : checkControlPermission(version, by);
     if (code === null) return null;
     const what = describeAction(action);

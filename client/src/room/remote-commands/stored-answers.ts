@@ -17,7 +17,10 @@ export const StoredPollAnswersSchema = v.object({
   choices: ChoicesSchema,
   /** The answers as they were before the discussion; null if there has been none. */
   beforeDiscussion: v.optional(v.nullable(ChoicesSchema), null),
-  /** This tab's choice until the poll's owner acknowledges it; null if there is none. */
+  /**
+   * This tab's answer while it waits to be acknowledged by the tab that opened the poll. Null if no answer is
+   * waiting.
+   */
   pending: v.optional(v.nullable(CounterSchema), null),
 });
 export type StoredPollAnswers = v.InferOutput<typeof StoredPollAnswersSchema>;

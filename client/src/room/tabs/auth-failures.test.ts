@@ -29,7 +29,7 @@ function createLog() {
 }
 
 describe('logAuthFailures', () => {
-  it('records each authentication failure with who relayed the signaling, and merges repeats into one counted entry at the end', () => {
+  it('merges repeated authentication failures into one log entry with a count', () => {
     const { log, reportFailure } = createLog();
     reportFailure('jun', 'fingerprint-swapped');
     reportFailure('jun', 'fingerprint-swapped', { by: 'tab', tab: 'eve' });

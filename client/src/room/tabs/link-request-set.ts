@@ -5,8 +5,8 @@ import type { Mesh } from '../../mesh/index.js';
 export const unusedLinkLingerMs = 10_000;
 
 /**
- * The set of links that one owner requests from the mesh. Links that are no longer wanted are released
- * gradually, once their replacements are up.
+ * The set of peer connections that one component has requested. A connection that is no longer wanted stays
+ * open for a while, until its replacements are up.
  */
 export class LinkRequestSet {
   readonly #mesh: Pick<Mesh, 'want' | 'release'>;

@@ -31,7 +31,7 @@ describe('RoomTopology', () => {
     expect(sizes).toEqual([3, 1, 1, 2]);
   });
 
-  test('links a tab without gossip neighbours to two bootstrap peers, which are spread evenly over the room', () => {
+  test('a tab without gossip neighbours connects to two bootstrap peers', () => {
     const tabs = tabsOf(40);
     const asked = new Map<NodeId, number>();
     for (const self of tabs) {
@@ -44,7 +44,7 @@ describe('RoomTopology', () => {
     expect([...asked.values()]).toEqual(Array.from({ length: 40 }, () => 2));
   });
 
-  test('asks the gossip overlay to search for a bootstrap peer only once each time that peer becomes unreachable', () => {
+  test('searches for an unreachable bootstrap peer only once per outage', () => {
     const { links, lookedFor } = linksOf(tabsOf(6).slice(1));
     const tabs = tabsOf(40);
     for (let i = 0; i < 3; i += 1) links.neighbours(tabs, new Set(tabsOf(6)));

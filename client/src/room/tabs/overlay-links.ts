@@ -4,13 +4,13 @@ import { hashText } from '../tools/hash.js';
 /** Rooms of up to this many tabs form a full mesh, unless a URL parameter overrides the limit. */
 export const maxFullMeshSize = 12;
 /**
- * A room that has outgrown the full mesh returns to it only at this fraction of the limit, so that links do
- * not flap.
+ * A room switches from gossip back to a full mesh only when it shrinks to this fraction of the maximum mesh
+ * size. This avoids switching repeatedly near the limit.
  */
 const fullMeshHysteresis = 3 / 4;
 
 /** The part of the HyParView overlay that determines which links a tab needs. */
-export type OverlayView = {
+export type GossipOverlayView = {
   /** The overlay's neighbours, and the peers that it is inviting to become neighbours. */
   readonly requestedPeers: ReadonlySet<NodeId>;
   /** True if the overlay has no neighbour and needs a contact through which to join. */
@@ -20,21 +20,20 @@ export type OverlayView = {
 };
 
 /**
- * Chooses the links that keep the room connected so that broadcasts reach every tab. A small room is a full
- * mesh, and a larger one uses the links that the overlay requests. A tab with no neighbour links to two
- * contacts: its successor and predecessor in an order derived from the room code, which spreads newcomers
- * across tabs.
+ * Chooses which tabs this tab connects to, so that broadcasts reach the whole room. A small room is a full
+ * mesh, and a larger one follows the gossip overlay. A tab without gossip neighbours connects to two
+ * bootstrap peers: the tabs next to it in a ring of all tabs.
  */
 export class RoomTopology {
   readonly #self: NodeId;
   readonly #seed: string;
-  readonly #overlay: OverlayView;
+  readonly #overlay: GossipOverlayView;
   readonly #maxFullSize: number;
   #isFull = true;
   /** The unreachable bootstrap peers that the gossip overlay has already been asked to search for. */
   #searchedContacts: ReadonlySet<NodeId> = new Set();
 
-  constructor(self: NodeId, seed: string, overlay: OverlayView, maxFullSize = maxFullMeshSize) {
+  constructor(self: NodeId, seed: string, overlay: GossipOverlayView, maxFullSize = maxFullMeshSize) {
     this.#maxFullSize = maxFullSize;
     this.#self = self;
     this.#seed = seed;
@@ -57,8 +56,8 @@ export class RoomTopology {
   }
 
   /**
-   * Asks the gossip overlay to search for this tab's unreachable bootstrap peers. This rejoins an overlay
-   * that has split in two, because some tab's bootstrap peer is then in the other part.
+   * Asks the gossip overlay to search for bootstrap peers that this tab cannot reach. If the overlay has
+   * split in two, this reconnects the parts.
    */
   #lookFor(unreachable: readonly NodeId[]): void {
     const before = this.#searchedContacts;

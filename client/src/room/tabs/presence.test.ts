@@ -32,7 +32,7 @@ function presence(tabCount = 2) {
   return { made, published, clock };
 }
 
-test('a tab republishes its status record only if it receives a copy with a higher version from before a reload', () => {
+test('a tab republishes its status when a peer holds a higher-numbered copy from before a reload', () => {
   const { made, published, clock } = presence();
   made.write({});
   clock.advance(10_000);
@@ -48,7 +48,7 @@ test('a tab republishes its status record only if it receives a copy with a high
   expect(published[1]?.stamp).toBeGreaterThan(own.stamp + 60_000);
 });
 
-test("projector settings in a tab's status record are accepted only directly from that tab", () => {
+test("a tab's instructions for the projector screen are ignored if another tab forwards them", () => {
   const { made } = presence();
   made.write({});
   const [own] = made.sharedRecords();

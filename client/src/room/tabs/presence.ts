@@ -10,8 +10,8 @@ import { assignUniqueNames } from './unique-names.js';
 /** Changes to this tab's status record within this many real ms are broadcast together. */
 const recordBatchMs = 150;
 /**
- * In a large room, changes to this tab's status record are batched for this many real ms per tab in the room.
- * While many tabs connect, their links change constantly, and every change is broadcast to all of them.
+ * How long changes to this tab's status are batched before being broadcast, in real ms per tab in the room.
+ * Larger rooms wait longer, because every change is sent to every tab.
  */
 const recordBatchMsPerTab = 25;
 
@@ -29,8 +29,8 @@ export type PresenceDependencies = {
   readonly links: () => ReadonlyMap<NodeId, LinkInfo>;
   readonly version: () => RoomDocumentVersion | null;
   /**
-   * Returns whether this tab can be chosen for a run. It cannot if it only observes or has reached another
-   * host's room.
+   * Returns whether this tab can take part in a run. It cannot if it is only an observer or has joined the
+   * wrong room.
    */
   readonly canTakePart: () => boolean;
   /** Returns the number of present tabs, including this one. */
@@ -40,7 +40,7 @@ export type PresenceDependencies = {
   /** Returns whether a link or the server confirms that a tab is present. */
   readonly isConfirmed: (node: NodeId) => boolean;
   readonly onForget: (node: NodeId) => void;
-  /** Sends a linked tab this tab's copy of that tab's own status record. */
+  /** Sends a connected tab the status record that this tab has stored about it. */
   readonly sendToOwner: (tab: TabRecord) => void;
   readonly onWrite: () => void;
   /** Called to broadcast this tab's record to the room. */
@@ -123,9 +123,9 @@ export class TabPresenceTracker {
   }
 
   /**
-   * Handles the list of tabs removed from the room. After a new removal, forgets absent tabs that are known
-   * only from other tabs' records, since the removed tab may have forged them. Anti-entropy later restores
-   * the real ones.
+   * Handles an update of the list of tabs removed from the room. A removed tab may have invented other tabs,
+   * so a new removal discards the records of absent, unverified tabs. Anti-entropy later restores the real
+   * ones.
    */
   followRemovals(removed: readonly NodeId[]): void {
     const hasNew = removed.some((node) => !this.#removedBefore.includes(node));
@@ -136,9 +136,9 @@ export class TabPresenceTracker {
   }
 
   /**
-   * Filters the tab records received from a neighbour, whose room document is `document`. If that differs
-   * from this tab's version, records of absent tabs are dropped: the neighbour may have missed a removal and
-   * still hold records that the removed tab forged.
+   * Returns the tab records from a neighbour that are safe to accept. If the neighbour's room `document`
+   * differs from this tab's, only records of present tabs are kept. That neighbour may still hold records
+   * forged by a tab that has since been removed.
    */
   filterAcceptable(tabs: readonly TabRecord[], document: SignedDocument | null): readonly TabRecord[] {
     const { isPresent, isConfirmed } = this.#context;
@@ -163,8 +163,8 @@ export class TabPresenceTracker {
   }
 
   /**
-   * Stores another tab's status record if it is newer. If the roster is full, a tab that is known to exist
-   * replaces one that may be forged.
+   * Stores another tab's status record if it is newer than the stored one. If the list is full, a verified
+   * tab replaces an unverified one.
    */
   #merge(tab: TabRecord): boolean {
     const { isConfirmed, isPresent } = this.#context;
@@ -181,9 +181,10 @@ export class TabPresenceTracker {
   }
 
   /**
-   * Merges a received status record, and returns true if it was a newer record of another tab. This tab's own
-   * record is never overwritten. If a copy of it from before a reload has a higher version (`stamp`), this
-   * tab republishes its record with a still higher one.
+   * Merges a received status record. Returns true if it updated another tab's record.
+   *
+   * A record about this tab is never stored. If it has a higher version, left from before a reload, this tab
+   * republishes its own record to supersede it.
    */
   receiveRecord(tab: TabRecord, from: NodeId): boolean {
     const { self, peers } = this.#context;
@@ -268,7 +269,7 @@ export class TabPresenceTracker {
     if (own !== undefined) this.#context.onPublish(own);
   }
 
-  /** Immediately asks every projector view to show a replay. Null returns them to the live run. */
+  /** Makes the classroom's projector screens show a replay. Null returns them to the live run. */
   setProjectorReplay(projectorReplay: ProjectorReplay | null): void {
     const { self, scheduler } = this.#context;
     if (projectorReplay === null && this.roster.get(self)?.projectorReplay === null) return;
@@ -276,14 +277,17 @@ export class TabPresenceTracker {
     this.publishOwnRecord();
   }
 
-  /** Immediately asks every projector view to show an overlay. Null removes it. */
+  /**
+   * Makes the classroom's projector screens show a panel, such as the room code, over the cluster. Null
+   * removes it.
+   */
   setProjectorOverlay(projectorOverlay: ProjectorOverlay | null): void {
     if ((this.roster.get(this.#context.self)?.projectorOverlay ?? null) === projectorOverlay) return;
     this.write({ projectorOverlay });
     this.publishOwnRecord();
   }
 
-  /** Returns the replay requested by the first present host or co-host that has one. */
+  /** Returns the replay that the host or a co-host has requested for the projector screens, if any. */
   #projectorReplay(): RoomInfo['projectorReplay'] {
     const by = this.#hosts().find(({ projectorReplay }) => projectorReplay !== null);
     return by?.projectorReplay ? { ...by.projectorReplay, by: by.id } : null;

@@ -77,7 +77,7 @@ describe('presence', () => {
   });
 });
 
-test('ignores the links that other tabs report while the signaling server confirms a full mesh, unless most tabs are disconnected from it', () => {
+test("a tab known only from a peer's report is ignored when the signaling server confirms a full mesh", () => {
   const { links, linked, reportedLinks, self } = roomLinks();
   for (const node of others(3)) linked.add(node);
   reportedLinks.set(id(0), [id(9)]);
@@ -92,7 +92,7 @@ test('ignores the links that other tabs report while the signaling server confir
 });
 
 describe('link requests', () => {
-  test("switches from a full mesh to the overlay's links above twelve tabs, releasing old links once new ones are up", () => {
+  test('switches from a full mesh to gossip neighbours when the room exceeds twelve tabs', () => {
     const { links, linked, clock, of } = roomLinks();
     links.setMembers(others(11).map(member));
     expect(of('room')).toHaveLength(11);
@@ -135,7 +135,7 @@ describe('link requests', () => {
     expect(of('node/servers')).toEqual([]);
   });
 
-  test("links a run's servers to each other, and a client to them while it sends requests", () => {
+  test('connects servers to each other, and a client to the servers only while it sends requests', () => {
     const { links, clock, of } = roomLinks();
     links.setMembers(others(30).map(member));
     const servers = others(5);

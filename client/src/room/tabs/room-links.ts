@@ -36,9 +36,10 @@ export type RoomLinksDependencies = {
 };
 
 /**
- * Tracks which tabs are present and requests this tab's links. It links to overlay neighbours for broadcasts,
- * to spare peers if it has few links, to the other servers of its run, and to the run's servers while it
- * sends them requests.
+ * Tracks which tabs are present and decides which of them this tab connects to:
+ *
+ * - its gossip neighbours, plus extra peers if it has too few;
+ * - the servers of its run, if it is a server itself or is sending them requests.
  */
 export class RoomLinks {
   readonly #context: RoomLinksDependencies;
@@ -47,7 +48,10 @@ export class RoomLinks {
   readonly #spareLinks = new SpareLinkSelector();
   readonly #servers: LinkRequestSet;
   readonly #clientLinks: LinkRequestSet;
-  /** The room's tabs in join order according to the server. The tabs' own clocks may be off by hours. */
+  /**
+   * The room's tabs in the order in which they joined. The order comes from the signaling server, because the
+   * tabs' clocks may be wrong.
+   */
   #joinOrder: readonly NodeId[] = [];
   /** The tabs that the server currently lists. Empty while there is no connection to it. */
   #members: readonly Member[] = [];
@@ -83,8 +87,8 @@ export class RoomLinks {
   }
 
   /**
-   * Sets the servers of this tab's run, or an empty list if there is no run. `hasOne` is true if this tab
-   * also runs a server, voting or not.
+   * Sets the nodes that are servers in this tab's run, or an empty list if there is no run. `hasOne` is true
+   * if this tab runs a server too.
    */
   setRunServers(servers: readonly NodeId[], hasOne = servers.includes(this.#context.self)): void {
     this.#runServers = servers;
@@ -213,9 +217,9 @@ export class RoomLinks {
   }
 
   /**
-   * Returns true if this tab is linked to every tab that the signaling server lists. The links that other
-   * tabs report, which can be forged, are then ignored. The server's list is trusted only if it contains at
-   * least half of the linked tabs, since tabs may be disconnected from the server.
+   * Returns true if this tab is connected to every tab that the signaling server lists. Returns false if that
+   * list is less than half as long as this tab's list of connections, because the list is then too incomplete
+   * to trust.
    */
   #isFullMesh(): boolean {
     const { self, linked, isRemoved } = this.#context;

@@ -43,7 +43,7 @@ describe('Roster', () => {
     expect(roster.list().map((record) => record.name)).toEqual(['name 1', 'name 2', 'name 9', 'name 3']);
   });
 
-  test('when full, evicts tabs that have left, then the tab absent for longest, but never a linked tab', () => {
+  test('a full roster evicts departed or long-absent tabs, never a connected one', () => {
     const records = Array.from({ length: maxTabs }, (_, i) => tab(i, { left: i === 7, stamp: 100 + i }));
     const forgotten: string[] = [];
     const roster = new Roster(records, (id) => forgotten.push(id));

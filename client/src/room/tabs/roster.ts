@@ -33,13 +33,19 @@ export const TabRecordSchema = v.object({
   nodeState: v.picklist(['idle', 'running', 'crashed']),
   browser: v.pipe(v.string(), v.maxLength(80)),
   /**
-   * The serial number of the last poll that the tab answered. The answer itself goes only to the poll's
-   * owner.
+   * The serial number of the last poll that the tab answered. It shows that the tab has answered without
+   * revealing its choice.
    */
   answered: v.optional(CounterSchema, 0),
-  /** The replay that the tab wants every projector view to show. Honoured only for the host and co-hosts. */
+  /**
+   * The replay that the tab asks the classroom's projector screens to show. It is ignored unless the tab is
+   * the host or a co-host.
+   */
   projectorReplay: v.optional(v.nullable(ProjectorReplaySchema), null),
-  /** The overlay that the tab wants every projector view to show. Honoured only for the host and co-hosts. */
+  /**
+   * The panel that the tab asks the classroom's projector screens to show over the cluster. It is ignored
+   * unless the tab is the host or a co-host.
+   */
   projectorOverlay: v.optional(v.nullable(v.picklist(['code', 'evidence'])), null),
   /** The ids of the tabs to which it has an open link. */
   links: v.pipe(v.array(NodeIdSchema), v.maxLength(maxTabs)),

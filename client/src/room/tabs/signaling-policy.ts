@@ -5,15 +5,15 @@ import type { RoomDocument } from '../document/document.js';
 import type { RoomLinks } from './room-links.js';
 
 /**
- * While the host has turned signaling off, a tab that cannot reach the host for this many real ms reconnects
- * to the signaling server anyway, so that the host can find it again.
+ * How long a tab may be cut off from the host before it reconnects to the signaling server, in real ms. It
+ * applies while the host has turned signaling off.
  */
 export const signalingReconnectDelayMs = 15_000;
 
 /**
- * Decides whether this tab stays connected to the signaling server. While the host has stopped signaling, the
- * tab disconnects. It reconnects if it loses the host or all its links, because only the server can then
- * bring the tabs back together.
+ * Decides whether this tab stays connected to the signaling server. The tab disconnects when the host turns
+ * signaling off. It reconnects if it loses contact with the host or with all peers, because it needs the
+ * server to find them again.
  */
 export class SignalingPolicy {
   readonly #connect: (wanted: boolean) => void;
@@ -27,8 +27,9 @@ export class SignalingPolicy {
   }
 
   /**
-   * Re-evaluates the connection. Call it on changes and periodically. `isStopped` means that the room
-   * document has stopped signaling. `isWithHost` means that this tab has links and the host is present.
+   * Connects to or disconnects from the signaling server as needed. Call it on changes and periodically.
+   * `isStopped` means that the host has turned signaling off, and `isWithHost` that this tab can reach the
+   * host.
    */
   updateConnection(isStopped: boolean, isWithHost: boolean): void {
     const nowMs = this.#nowMs();
@@ -40,7 +41,10 @@ export class SignalingPolicy {
   }
 }
 
-/** Computes the arguments of `updateConnection` from the room document and this tab's links. */
+/**
+ * Returns the two facts that decide whether this tab needs the signaling server: whether signaling is turned
+ * off, and whether the host is reachable.
+ */
 export function computeSignalingConditions(
   document: Pick<RoomDocument, 'host' | 'signalingEnabled' | 'ended'> | null,
   links: ReadonlyMap<NodeId, Pick<LinkInfo, 'state'>>,

@@ -1,20 +1,20 @@
 import type { NodeId } from '@quorate/shared/core';
 
 /**
- * The minimum number of links that a tab should have. With fewer it could lose them all at once and, without
- * the server, be unable to reconnect.
+ * The minimum number of peer connections that a tab should have. With fewer, it could easily lose them all
+ * and be cut off if the signaling server is unavailable.
  */
 export const minLinksPerTab = 4;
-/** The size of a full active view in the overlay. */
+/** The number of neighbours in a full HyParView active view. */
 const fullViewSize = 5;
 /**
- * How long the overlay gets to fill its view, or a link to come up, before spare links are chosen. In real
- * ms.
+ * How long a tab may have too few connections before it opens extra ones, in real ms. An extra connection
+ * gets the same time to open.
  */
 const graceMs = 10_000;
 const graceMsPerTab = 1_000;
 
-export type LinkSnapshot = {
+export type TabConnectivitySnapshot = {
   /** All present tabs except this one. */
   readonly present: ReadonlySet<NodeId>;
   /** The tabs to which this tab has an open link. */
@@ -33,7 +33,7 @@ export class SpareLinkSelector {
   #shortSinceMs: number | null = null;
 
   /** Returns the tabs to link to in addition to the overlay's neighbours. */
-  choose(seen: LinkSnapshot): ReadonlySet<NodeId> {
+  choose(seen: TabConnectivitySnapshot): ReadonlySet<NodeId> {
     const { present, linked, countOf, nowMs } = seen;
     const waitMs = Math.max(graceMs, graceMsPerTab * present.size);
     const isEnough = linked.size >= Math.min(minLinksPerTab, present.size);
@@ -54,7 +54,7 @@ export class SpareLinkSelector {
   /**
    * Keeps the spare links that are up and replaces the rest, preferring tabs that have few links themselves.
    */
-  #refill({ present, linked, countOf }: LinkSnapshot): ReadonlySet<NodeId> {
+  #refill({ present, linked, countOf }: TabConnectivitySnapshot): ReadonlySet<NodeId> {
     const stored = [...this.#held].filter((node) => linked.has(node));
     const candidates = [...present]
       .filter((node) => !linked.has(node) && !this.#held.has(node))

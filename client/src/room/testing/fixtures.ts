@@ -6,8 +6,8 @@ import {
   type RoomDocumentVersion,
   type SignatureVerifier,
   type Signer,
-  signFirstVersion,
-  signNextVersion,
+  signFirstDocumentVersion,
+  signNextDocumentVersion,
 } from '../document/signed.js';
 
 /*
@@ -34,14 +34,14 @@ export function fakeSignature(publicKey: Uint8Array, bytes: Uint8Array): Uint8Ar
   return sha512(new Uint8Array([...publicKey, ...bytes])).slice();
 }
 
-export const verify: SignatureVerifier = (publicKey, bytes, signature, done) => {
+export const verifyFakeSignature: SignatureVerifier = (publicKey, bytes, signature, done) => {
   const expected = fakeSignature(publicKey, bytes);
   done(signature.length === expected.length && expected.every((byte, i) => byte === signature[i]));
 };
 
 export function openTestRoom(host: Signer): RoomDocumentVersion {
   return runSigningSynchronously((done) =>
-    signFirstVersion(host, createRoomDocument(testRoomCode, host.node, 1_000), done),
+    signFirstDocumentVersion(host, createRoomDocument(testRoomCode, host.node, 1_000), done),
   );
 }
 
@@ -53,7 +53,7 @@ export function signChange(
   atMs = 2_000,
 ): RoomDocumentVersion {
   const { document, coHosts } = applyDocumentChange(base, change, signer.node, atMs);
-  return runSigningSynchronously((done) => signNextVersion(signer, base, document, coHosts, done));
+  return runSigningSynchronously((done) => signNextDocumentVersion(signer, base, document, coHosts, done));
 }
 
 /** Runs a signing operation that completes synchronously and returns the signed version. */

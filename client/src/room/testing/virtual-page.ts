@@ -1,9 +1,12 @@
 import { VirtualClock } from '../../mesh/virtual-network.js';
 import type { PageEnvironment } from '../room-options.js';
-import { verify } from './fixtures.js';
+import { verifyFakeSignature } from './fixtures.js';
 
-/** Creates a visible page in virtual time, for tests. */
-export function createVirtualPage(
+/**
+ * Creates a fake browser page environment for tests. It has a simulated clock and never reports the tab as
+ * hidden.
+ */
+export function createFakePageEnvironment(
   scheduler = new VirtualClock(),
 ): PageEnvironment & { readonly scheduler: VirtualClock } {
   return {
@@ -12,6 +15,6 @@ export function createVirtualPage(
     random: () => 0.5,
     isHidden: () => false,
     onVisibility: () => undefined,
-    verify,
+    verify: verifyFakeSignature,
   };
 }

@@ -1,8 +1,8 @@
 type Task = (ended: () => void) => void;
 
 /**
- * Runs tasks one at a time, each until it calls `ended`. Each sender has its own bounded FIFO queue and
- * senders are served round-robin, so one sender cannot crowd out another.
+ * Runs asynchronous tasks one at a time, fairly among their senders. Each sender has its own bounded FIFO
+ * queue, and the queues are served round-robin. A task signals its completion by calling `ended`.
  */
 export class FairTaskQueue {
   readonly #maxTasksPerSender: number;

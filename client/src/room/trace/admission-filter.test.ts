@@ -27,24 +27,24 @@ function admitted(run: RunMembership, ...events: TraceEvent[]): readonly TraceEv
   return admission.admit(events);
 }
 
-describe('admitting trace events', () => {
+describe('filtering of the trace events that nodes report', () => {
   test('admits server events only from servers, and client events from any node', () => {
     const [voter, client] = [event('a'), event('d', 1, 'client')];
     expect(admitted(raft, voter, event('e'), client)).toEqual([voter, client]);
   });
 
-  test('admits server events from non-voters in a run with observers', () => {
+  test('accepts server events from non-voters when the run lets them act as observing servers', () => {
     const emitted = [event('a'), event('e')];
     expect(admitted({ ...raft, protocol: 'zab', observers: true }, ...emitted)).toEqual(emitted);
   });
 
-  test('admits server events from every node in a run of the gossip protocol, but not from nodes in other groups', () => {
+  test('in a gossip run, accepts server events from every participating node and from no other', () => {
     const emitted = [event('a'), event('d')];
     expect(admitted({ ...raft, protocol: 'gossip' }, ...emitted)).toEqual(emitted);
     expect(admitted({ ...raft, protocol: 'gossip', group: 1 }, ...emitted)).toEqual([event('a')]);
   });
 
-  test('buffers events in order until the document lists their run and node', () => {
+  test('holds events back until the room document lists their run and node', () => {
     const admission = new TraceAdmissionFilter();
     const emitted = [event('d', 1), event('d', 2, 'client'), event('d', 3)];
     expect(admission.admit([...emitted, event('a')])).toEqual([]);
@@ -80,7 +80,7 @@ describe('admitting trace events', () => {
     ]);
   });
 
-  test("admits a non-server's `lost` event for a message addressed to its server, unless the event has a `report` number", () => {
+  test('lets a node that runs no server report that a message for its server was lost', () => {
     const lost: TraceEvent = {
       ...event('d'),
       type: 'lost',
@@ -93,7 +93,7 @@ describe('admitting trace events', () => {
     expect(admitted(raft, { ...lost, report: 1 })).toEqual([]);
   });
 
-  test('admits an event that names no protocol instance only if the runtime emits that type, such as `gap`', () => {
+  test('accepts an event that belongs to no protocol process only if it is a runtime event', () => {
     const gap: TraceEvent = { ...event('d', 1, ''), type: 'gap', missing: 1, reports: 0 };
     const vote: TraceEvent = {
       ...event('d', 2, ''),

@@ -1,21 +1,24 @@
-import { getInstanceNamesForNode, type NodeId, type RunId } from '@quorate/shared/core';
+import { getProcessNamesForNode, type NodeId, type RunId } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { isRunMember, nodeRunsServer, type RunEntry } from '../document/document.js';
 
-/** Maximum number of buffered events: a few seconds of a run that has just started. */
+/**
+ * Maximum number of trace events held back until the room document lists their run and node. It covers a few
+ * seconds of activity.
+ */
 const maxBufferedEvents = 4_096;
 
-/** The event types that a node's runtime emits itself, rather than for a protocol instance. */
+/** The types of trace event that come from a node's runtime itself rather than from a protocol. */
 const runtimeEventTypes: ReadonlySet<TraceEvent['type']> = new Set(['gap', 'pace', 'crashed']);
 
-/** The fields of a run's document entry that determine which nodes have a server in it. */
+/** The fields of a run that determine which nodes act as its servers. */
 export type RunMembership = Pick<RunEntry, 'id' | 'protocol' | 'group' | 'voters' | 'servers' | 'observers'>;
 
 /**
- * Filters trace events so that a node cannot pose as a server: an event passes only if the room document says
- * that its node runs that protocol instance. Other events are buffered, because the document that allows them
- * may still be on its way. Later events from the same node and run are buffered too, to preserve their order.
+ * Filters trace events so that a node cannot pose as a server. An event passes only if the room document
+ * gives its node that role. Other events are held back, in order, because a newer document may still allow
+ * them.
  */
 export class TraceAdmissionFilter {
   #runs: ReadonlyMap<RunId, RunMembership> = new Map();
@@ -66,15 +69,14 @@ export class TraceAdmissionFilter {
     if (instance === '') return runtimeEventTypes.has(type);
     if (type === 'lost' && report === undefined) return true;
     return (
-      isRunMember(run, node) &&
-      getInstanceNamesForNode(protocol, nodeRunsServer(run, node)).includes(instance)
+      isRunMember(run, node) && getProcessNamesForNode(protocol, nodeRunsServer(run, node)).includes(instance)
     );
   }
 }
 
 /**
- * Keeps at most `maxBufferedEvents` events. Drops the oldest events of the nodes that have the most, so a
- * flood evicts only its sender's.
+ * Trims the buffer to `maxBufferedEvents`. It drops the oldest events of the nodes that have the most, so
+ * that a flooding node cannot displace other nodes' events.
  */
 function trimFairly(events: readonly TraceEvent[]): readonly TraceEvent[] {
   if (events.length <= maxBufferedEvents) return events;

@@ -76,7 +76,10 @@ function makeLog(isKnown = () => true, protocol: AnyProtocolManifest = pbft) {
 /** A protocol in which some messages are signed and others are not. */
 const halfSigned: AnyProtocolManifest = { ...pbft, invariants: { ...pbft.invariants, claims: () => [] } };
 
-/** Returns reports from two receivers that `from` sent them conflicting messages in each of `slots` slots. */
+/**
+ * Fabricates reports from two nodes that `from` sent them conflicting messages. `slots` is the number of
+ * conflicts.
+ */
 function madeUp(from: string, slots: number): TraceEvent[] {
   return Array.from({ length: slots }, (_, i) => i + 1).flatMap((sequence) =>
     ['c', 'd'].map((node): TraceEvent => {
@@ -86,7 +89,7 @@ function madeUp(from: string, slots: number): TraceEvent[] {
 }
 
 describe('signed evidence', () => {
-  it('lists evidence with both decoded statements once its signatures are verified', async () => {
+  it('lists evidence of equivocation, with both conflicting messages, once their signatures are verified', async () => {
     const log = makeLog();
     log.addEvents([event(await statement('0'), await statement('1'))]);
     await vi.waitFor(() => expect(log.entries).toHaveLength(1));
@@ -133,7 +136,7 @@ describe('signed evidence', () => {
     expect(log.entries).toMatchObject([{ foundBy: 'd' }]);
   });
 
-  it("accepts genuine evidence even after fabricated evidence was sent in the same reporting node's name", async () => {
+  it("fabricated evidence sent in a node's name does not block genuine evidence from that node", async () => {
     const log = makeLog();
     const [first, second] = [await statement('0'), await statement('1')];
     log.addEvents(Array.from({ length: 20 }, () => event(first, first)));
@@ -199,7 +202,7 @@ describe("nodes' reports of unsigned messages that they received", () => {
     expect(log.entries).toEqual([]);
   });
 
-  it('are listed as unsigned evidence, naming each reporting node, when two of them conflict', () => {
+  it('two conflicting reports are listed as unsigned evidence of equivocation', () => {
     const log = makeLog(undefined, raft);
     const reported = (node: string, what: string): TraceEvent => {
       const { statements, signer, publicKey, slot, ...envelope } = event(

@@ -33,10 +33,7 @@ const maxEntriesPerSender = 8;
 const maxEntries = 128;
 /** Maximum number of runs whose proven Byzantine nodes are remembered. The newest are kept. */
 const maxRuns = 64;
-/**
- * Maximum number of pieces of evidence from one tab that may wait for verification, or for the room document
- * to list their run.
- */
+/** Maximum number of unverified pieces of evidence that are queued from one tab. */
 const maxPendingClaims = 32;
 
 export type EvidenceLogDependencies = {
@@ -107,8 +104,8 @@ export class EvidenceLog {
   }
 
   /**
-   * Returns true for a server's report of an unsigned message, in a protocol whose unsigned messages can be
-   * checked for equivocation.
+   * Returns true if the event is a server's report of an unsigned message that it received. Such reports
+   * count only in protocols that compare them to detect equivocation.
    */
   #isUnsignedClaim({ type, run, instance }: TraceEvent): boolean {
     if (type !== 'claims' || instance !== serverInstanceName) return false;
@@ -144,8 +141,8 @@ export class EvidenceLog {
   }
 
   /**
-   * Returns true if this evidence of equivocation would add nothing to the signed evidence already stored.
-   * Unsigned evidence is not considered, so that it cannot block a real proof.
+   * Returns true if the stored signed evidence already makes this evidence of equivocation redundant. Stored
+   * unsigned evidence is ignored, so that it cannot block a real proof.
    */
   #isKnown({ run, signer, slot }: EvidenceEvent): boolean {
     const same = this.#entries.filter(
@@ -206,8 +203,8 @@ function newestOfEach(claims: readonly PendingEvidence[]): readonly PendingEvide
 const noNodes: ReadonlySet<NodeId> = new Set();
 
 /**
- * Verifies evidence of equivocation. Calls `done` with it if the public key matches the accused node's id and
- * signed both conflicting messages, and with null otherwise.
+ * Verifies that the accused node really signed both conflicting messages. Calls `done` with the evidence if
+ * so, and with null otherwise.
  */
 function verifyClaim(
   claimed: UnverifiedEvidence | null,

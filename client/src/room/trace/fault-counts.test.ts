@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { FaultCounts } from './fault-counts.js';
+import { FaultedMessageCounter } from './fault-counts.js';
 
 test("the number of messages that a fault has affected is the sum of every node's latest count", () => {
-  const counts = new FaultCounts();
+  const counts = new FaultedMessageCounter();
   counts.setCounts('n1', { f: 3 });
   counts.setCounts('n2', { f: 4, g: 1 });
   counts.setCounts('n1', { f: 5 });

@@ -1,13 +1,13 @@
 import type { NodeId } from '@quorate/shared/core';
 
 /** The number of messages that each fault has affected at one node, by fault id. */
-export type NodeFaultCounts = { readonly [fault: string]: number };
+export type FaultedMessageCountsByFault = { readonly [fault: string]: number };
 
 /** Aggregates the nodes' reports of how many messages each fault has affected. */
-export class FaultCounts {
-  readonly #countsByNode = new Map<NodeId, NodeFaultCounts>();
+export class FaultedMessageCounter {
+  readonly #countsByNode = new Map<NodeId, FaultedMessageCountsByFault>();
 
-  setCounts(node: NodeId, counts: NodeFaultCounts): void {
+  setCounts(node: NodeId, counts: FaultedMessageCountsByFault): void {
     this.#countsByNode.set(node, counts);
   }
 

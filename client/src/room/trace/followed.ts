@@ -3,12 +3,15 @@ import type { TraceScope } from '../../api/types.js';
 import { listActiveRuns, type RoomDocument, type RunEntry } from '../document/document.js';
 
 /**
- * In rooms with more tabs than this, pages do not subscribe to the traces of client-only nodes, because each
- * trace would be sent to every tab.
+ * In rooms with more tabs than this, pages do not subscribe to the trace events of nodes that are only
+ * clients. Sending those events to every tab would cost too much.
  */
 const maxRoomSizeForClientTraces = 12;
 
-/** Which traces a page needs: those that it shows, or `all` when a script has asked for every run. */
+/**
+ * Which nodes' trace events a page subscribes to: those of the nodes that it displays, or `all` for every
+ * run.
+ */
 export type TraceSubscriptionScope = TraceScope | 'all';
 
 export type TraceSubscriptionInputs = {
@@ -16,15 +19,17 @@ export type TraceSubscriptionInputs = {
   readonly self: NodeId;
   readonly shown: TraceSubscriptionScope;
   readonly inView: RunEntry | null;
-  /** Returns whether this tab is the one that serves a node's trace after that node's tab has gone. */
+  /**
+   * Returns whether this tab keeps a backup of the node's trace, to serve to others if the node's tab closes.
+   */
   readonly isBackedUpHere: (node: NodeId) => boolean;
   /** All tabs that have been in the room. */
   readonly tabs: readonly NodeId[];
 };
 
 /**
- * Returns the nodes whose traces a page subscribes to: those that it displays, plus the voters whose traces
- * it keeps in case their tabs close. It subscribes to those voters even while it is hidden.
+ * Returns the nodes whose trace events this page subscribes to. These are the nodes that it displays, and the
+ * servers whose traces it backs up in case their tabs close.
  */
 export function selectNodesToSubscribeTo(inputs: TraceSubscriptionInputs): ReadonlySet<NodeId> {
   const { document, self, shown, inView, isBackedUpHere, tabs } = inputs;

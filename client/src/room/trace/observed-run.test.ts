@@ -35,7 +35,7 @@ const isUp = (node: string): boolean => !gone.has(node);
 beforeEach(() => gone.clear());
 
 describe('ObservedRun', () => {
-  test("reports the state of this tab's server, including the store's hash after the last applied entry", () => {
+  test("reports the local server's state, including the hash of its store", () => {
     const seen = new ObservedRun('r', 'me', isUp);
     seen.addEvent(event('me', { ...state('follower', 2, 'other', 3), applied: [3, 'abc'] }));
     seen.addEvent(event('me', state('leader', 9, 'me', 9), 'another run'));

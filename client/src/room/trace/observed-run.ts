@@ -8,7 +8,7 @@ import {
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { ClusterStatus, NodeSummary } from '../../api/types.js';
 
-/** The fields of `status()` that describe one node, or a cluster as seen by a non-voter. */
+/** The part of the `quorate.status()` result that is derived from the states that nodes report. */
 export type ObservedStatus = Pick<
   ClusterStatus,
   'role' | 'epoch' | 'leader' | 'lastIndex' | 'commitIndex' | 'appliedIndex' | 'digest'
@@ -30,8 +30,8 @@ export const emptyObservedStatus: ObservedStatus = {
  */
 export type ObservedMembership = Pick<ClusterStatus, 'voters' | 'incoming' | 'learners'>;
 
-/** The extent of a node's log, as that node last reported it. */
-export type ReportedLogExtent = {
+/** How far a node's log reaches, according to that node's latest report. */
+export type ReportedLogPosition = {
   readonly node: string;
   readonly lastIndex: number;
   readonly committedIndex: number;
@@ -90,8 +90,8 @@ export class ObservedRun {
   }
 
   /**
-   * Returns the latest status of this node's own server. The leader is null if it is down, even while the
-   * server still follows it.
+   * Returns the latest status of the server that this tab runs. The `leader` field is null if the leader is
+   * down, even if the server has not noticed yet.
    */
   ownStatus(): ObservedStatus {
     if (this.#ownStatus === null) return emptyObservedStatus;
@@ -109,8 +109,8 @@ export class ObservedRun {
   }
 
   /**
-   * Returns the cluster's status for a non-voter, as reported by the current leader or, if there is none, by
-   * the last one.
+   * Returns the cluster's status as the current leader reports it, or the previous leader if there is none
+   * now. It is shown in tabs that are not voters.
    */
   clusterStatus(role: string | null): ObservedStatus {
     const leader = findLeader(
@@ -123,8 +123,8 @@ export class ObservedRun {
   }
 
   /**
-   * Returns the most recently decided commands, from the node that has decided the most. That includes nodes
-   * that have since gone.
+   * Returns the most recently decided commands, taken from the node that has decided the most, even if that
+   * node has since left.
    */
   decided(): readonly string[] {
     const reported = [...this.#newest.values()].filter(({ decided }) => decided.length > 0);
@@ -160,8 +160,8 @@ export class ObservedRun {
    * Returns the node with the most up-to-date log (Raft §5.4.1), or null if none of these nodes has reported
    * its log.
    */
-  mostAdvanced(nodes: readonly string[]): ReportedLogExtent | null {
-    let best: { readonly epoch: number; readonly survivor: ReportedLogExtent } | null = null;
+  mostAdvanced(nodes: readonly string[]): ReportedLogPosition | null {
+    let best: { readonly epoch: number; readonly survivor: ReportedLogPosition } | null = null;
     for (const node of nodes) {
       const reported = this.#newest.get(node)?.observation;
       if (reported === undefined) continue;

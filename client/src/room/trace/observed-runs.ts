@@ -32,8 +32,8 @@ export class ObservedRuns {
   }
 
   /**
-   * Discards the state of this tab's own node after a crash, since it says nothing about the next
-   * incarnation.
+   * Discards the state that this tab's own node has reported. Call it after a crash, which makes that state
+   * obsolete.
    */
   forgetOwn(): void {
     for (const observed of this.#runs.values()) observed.forgetOwn();

@@ -5,7 +5,7 @@ import { SafetyMonitor } from './safety-monitor.js';
 const voters = ['a', 'b', 'c', 'd'];
 
 /**
- * Returns the number of Byzantine nodes that the verdict reports as tolerated for a run with these options.
+ * Returns how many Byzantine nodes the safety monitor says that this protocol tolerates with these options.
  */
 function toleratedBy(protocol: string, options: unknown): number | undefined {
   const run = { id: 'run', protocol, voters, options, recoveredFrom: null };
@@ -25,7 +25,7 @@ describe('the number of tolerated Byzantine nodes', () => {
   });
 });
 
-describe('different states reported by PBFT replicas c and d', () => {
+describe('conflicting states at PBFT replicas c and d', () => {
   function agreement(byzantineNodes: readonly string[], removed: readonly string[]): string | undefined {
     const run = { id: 'run', protocol: 'pbft', voters, options: {}, recoveredFrom: null };
     const at = {
@@ -55,7 +55,7 @@ describe('different states reported by PBFT replicas c and d', () => {
     { byzantineNodes: [], removed: ['c'] },
     { byzantineNodes: ['a'], removed: ['b', 'c'] },
   ])(
-    'are not a violation if c was removed, or became Byzantine before more than f others did: %j',
+    'are not a violation if c was removed, or was among the first f + 1 Byzantine replicas: %j',
     ({ byzantineNodes, removed }) => {
       expect(agreement([], [])).toBe('violated');
       expect(agreement(byzantineNodes, removed)).toBe('unchecked');
@@ -67,7 +67,7 @@ describe('different states reported by PBFT replicas c and d', () => {
     { byzantineNodes: ['a', 'b', 'c', 'd'], removed: [] },
     { byzantineNodes: ['a', 'b'], removed: ['c'] },
   ])(
-    'remain a violation if more than f other replicas were already Byzantine: %j',
+    'are a violation if more than f other replicas became Byzantine first: %j',
     ({ byzantineNodes, removed }) => {
       expect(agreement(byzantineNodes, removed)).toBe('violated');
     },

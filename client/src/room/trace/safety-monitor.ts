@@ -50,10 +50,10 @@ export class SafetyMonitor {
   }
 
   /**
-   * Returns the result of checking a run's invariants, or null if it was not checked. Trace events from
-   * `byzantineNodes` and `removed` nodes are ignored, except as `keepViolations` describes. `byzantineNodes`
-   * lists nodes caught by signed evidence first, then publicly announced ones, each in the order in which
-   * they became known.
+   * Returns whether each invariant of a run holds, or null if the run was not checked.
+   *
+   * Reports from `byzantineNodes` and `removed` nodes are ignored. List `byzantineNodes` in the order of
+   * discovery, starting with those proven by signed evidence, because `keepViolations` depends on the order.
    */
   verdict(
     run: MonitoredRun,
@@ -93,11 +93,10 @@ export class SafetyMonitor {
 }
 
 /**
- * Returns `result` with any agreement violation restored that occurred while the conflicting replicas were
- * still correct.
- * More than `tolerated` Byzantine nodes can make correct replicas diverge, and that violation must not
- * disappear when one of those replicas later becomes Byzantine or is removed. The check is therefore repeated
- * for each prefix of `byzantineNodes` longer than `tolerated`, ignoring only the nodes in that prefix.
+ * Adds to `result` the agreement violations between replicas that were still correct at the time.
+ *
+ * Such a violation is possible once more than `tolerated` nodes are Byzantine. It would otherwise disappear
+ * when one of the replicas later becomes Byzantine or is removed, because its reports are then ignored.
  */
 function keepViolations(
   checker: TraceInvariantChecker,

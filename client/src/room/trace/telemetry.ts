@@ -17,8 +17,8 @@ export class TraceEventBuffer {
   }
 
   /**
-   * Sets the runs listed in the room document. They determine which nodes are servers, and so whose server
-   * events are accepted.
+   * Sets the room's current runs. Their membership determines which nodes may report events as protocol
+   * servers rather than only as clients.
    */
   followRuns(runs: readonly RunMembership[]): void {
     this.#append(this.#admission.followRuns(runs));

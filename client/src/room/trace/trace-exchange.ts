@@ -9,7 +9,7 @@ import type { ControlMessage } from '../control-plane/messages.js';
 import { findActiveRun, type RunEntry } from '../document/document.js';
 import type { RoomDocumentVersion } from '../document/signed.js';
 import { EvidenceLog, type EvidenceLogDependencies } from './evidence-log.js';
-import { FaultCounts } from './fault-counts.js';
+import { FaultedMessageCounter } from './fault-counts.js';
 import { selectNodesToSubscribeTo, type TraceSubscriptionScope } from './followed.js';
 import { findNextHop } from './next-hop.js';
 import { TraceEventBuffer } from './telemetry.js';
@@ -24,7 +24,8 @@ const maxEvents = 20_000;
  */
 const maxSummaries = 128;
 /**
- * A batch of trace chunks that spans more time than this is treated as a backlog rather than as live events.
+ * If a received batch of trace events covers more time than this, it is treated as old history rather than as
+ * live events.
  */
 const backlogThresholdMs = 2_000;
 /**
@@ -41,14 +42,11 @@ const backgroundPollDelayMs = 1_000;
 const pollDelayFromTabs = 12;
 const pollDelayMsPerTab = 8;
 /**
- * A node emits its full state (a keyframe) after this many bytes of non-essential trace events, because older
- * ones are soon dropped.
+ * A node adds its full state (a keyframe) to its trace after every this many bytes of detailed events. Old
+ * detailed events are soon dropped, so a late reader needs a recent starting point.
  */
 const keyframeEveryBytes = 16 * 1024;
-/**
- * How long a page stays subscribed to traces after a script asks for them, in real ms. The script is expected
- * to ask again within that time.
- */
+/** How long a page keeps fetching trace events after a script last asked for them, in real ms. */
 const scriptInterestMs = 60_000;
 
 type Summary = Extract<ControlMessage, { type: 'summary' }>;
@@ -82,9 +80,12 @@ export type TraceExchangeDependencies = Pick<EvidenceLogDependencies, 'room' | '
 export class TraceExchange {
   /** The trace events of the nodes that this page shows. */
   readonly telemetry = new TraceEventBuffer(maxEvents);
-  /** The latest state events of all nodes, and all evidence. */
+  /**
+   * The events that every tab receives without subscribing: each node's latest state, and evidence of
+   * equivocation.
+   */
   readonly summaries = new TraceEventBuffer(maxSummaries);
-  readonly faultCounts = new FaultCounts();
+  readonly faultCounts = new FaultedMessageCounter();
   readonly evidence: EvidenceLog;
   readonly #context: TraceExchangeDependencies;
   readonly #traces = new TraceStore();
@@ -95,7 +96,7 @@ export class TraceExchange {
   readonly #summaryBroadcast: Throttle;
   #bytesSinceKeyframe = 0;
   #scope: TraceScope = 'nothing';
-  /** The scheduler time until which this page stays subscribed to traces because a script asked for them. */
+  /** The time at which this page stops fetching the trace events that a script asked for. */
   #scriptInterestUntilMs = Number.NEGATIVE_INFINITY;
 
   constructor(context: TraceExchangeDependencies) {
@@ -170,8 +171,8 @@ export class TraceExchange {
   }
 
   /**
-   * Subscribes to a run's traces for a while, because a script has asked for its events. Null means the run
-   * that this tab displays.
+   * Fetches a run's trace events for a limited time, on behalf of a script. `run` defaults to the displayed
+   * run.
    */
   followForScript(run: RunId | null = null): void {
     const { isHidden, runInView } = this.#context;
@@ -189,7 +190,8 @@ export class TraceExchange {
   }
 
   /**
-   * Requests any traces that this page lacks. Call it when the view or the links change, and periodically.
+   * Requests the trace events that this page is missing. Call it periodically, and whenever the displayed
+   * nodes or the peer connections change.
    */
   follow(): void {
     for (const node of this.#context.version()?.document.removed ?? []) this.faultCounts.forget(node);
@@ -266,7 +268,7 @@ export class TraceExchange {
     this.#follower.linkLost(peer);
   }
 
-  /** Discards the data of a tab that the room has forgotten. */
+  /** Discards the trace data of a tab that is no longer listed in the room. */
   forget(node: NodeId): void {
     this.#traces.forget(node);
     this.#reader.forget(node);
@@ -274,8 +276,8 @@ export class TraceExchange {
   }
 
   /**
-   * Notifies this tab's node of whether any tab is displaying its trace, which determines how often it is
-   * flushed.
+   * Reports to this tab's node whether any tab is displaying its trace. If so, the node flushes its trace
+   * more often.
    */
   #updateTraceLive(): void {
     const pollDelayMs = this.#follower.pollDelayMsFor(this.#context.self) ?? backgroundPollDelayMs;

@@ -141,7 +141,7 @@ test('a reloaded tab fetches its own earlier trace back, so that later subscribe
   expect(has(3, 2)).toBe(4);
 });
 
-test("a subscriber receives a reloaded tab's earlier trace even if it subscribed before the tab had fetched it back", () => {
+test("a tab that subscribes just after another tab reloads still receives that tab's trace from before the reload", () => {
   const { clock, tab, follow, has, reload } = room([
     [1, 2],
     [2, 3],
@@ -158,7 +158,7 @@ test("a subscriber receives a reloaded tab's earlier trace even if it subscribed
   expect(has(3, 2)).toBe(4);
 });
 
-test('a reloaded tab fetches all of its long earlier trace, even with a delay between requests', () => {
+test('a reloaded tab that polls slowly still recovers its whole trace from before the reload', () => {
   const { clock, tab, follow, has, reload } = room([[1, 2]], 1_000);
   follow(1, 2);
   for (let i = 0; i < 6; i += 1) {
@@ -171,7 +171,7 @@ test('a reloaded tab fetches all of its long earlier trace, even with a delay be
   expect(has(2, 2)).toBe(7);
 });
 
-test("trace chunks are resent when a link's send queue was full, and a lost request is repeated", () => {
+test('trace chunks still arrive after a full send queue or a lost request', () => {
   const { clock, tab, follow, has, fill } = room([[1, 2]]);
   follow(2, 1);
   clock.advance(10);

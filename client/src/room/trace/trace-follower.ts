@@ -11,14 +11,14 @@ import {
 import { initialTraceCursor, isAfterCursor, type TraceCursor, type TraceStore } from './trace-store.js';
 
 /**
- * A request is repeated after this many real ms, because it may have been lost and the peer expires it after
- * `subscriptionTtlMs`.
+ * The interval at which a trace request is repeated, in real ms. Repeating it covers a lost request and
+ * renews the subscription before it expires.
  */
 const requestRetryMs = 5_000;
 const subscriptionTtlMs = 15_000;
 /**
- * The delay before a new page's first request, so that it recovers its own history before others ask for it.
- * In real ms.
+ * The maximum delay of a page's first trace request, in real ms. It is short so that a reloaded page recovers
+ * its own trace before other tabs ask for it.
  */
 const initialPollDelayMs = 100;
 /** The rate limit on responses to one neighbour: about ten megabytes per second. */
@@ -57,10 +57,10 @@ type OutgoingRequest = {
 };
 
 /**
- * Fetches other nodes' traces for this tab and its neighbours, using credit-based flow control. A request
- * names a cursor and allows a limited number of responses, so nothing is sent unrequested, nothing is
- * skipped, and a slow reader gets larger batches. Requests for unlinked nodes are forwarded, so each trace
- * crosses each link once.
+ * Fetches other nodes' traces from neighbouring tabs, and forwards them to the neighbours that ask.
+ *
+ * Each request gives the position to continue from and allows a limited number of responses (credit-based
+ * flow control). A slow reader therefore gets larger batches and misses nothing.
  */
 export class TraceFetcher {
   readonly #context: TraceFetcherDependencies;
@@ -68,12 +68,15 @@ export class TraceFetcher {
   readonly #subscriptions = new Map<NodeId, Subscription>();
   readonly #budget = new PeerRateLimiter(responseLimits);
   /**
-   * True once this tab has fetched its own trace from before a reload, so that late readers find the whole
-   * trace in one place.
+   * True once this tab has fetched back, from another tab, the trace that its node wrote before the page was
+   * reloaded.
    */
   #hasOwnHistory = false;
   #historyCursor: TraceCursor = initialTraceCursor;
-  /** This node's first incarnation on this page, or null until it has emitted a chunk. */
+  /**
+   * The incarnation number in the first trace chunk that this node wrote since the page loaded, or null
+   * before that chunk.
+   */
   #firstIncarnation: number | null = null;
   #hasAsked = false;
   readonly #asking: Throttle;
@@ -100,7 +103,10 @@ export class TraceFetcher {
     this.#requestAll();
   }
 
-  /** Returns the shortest poll delay among the subscribers to a node's trace, or null if there are none. */
+  /**
+   * Returns how long the fastest subscriber to a node's trace waits between requests, or null if there is no
+   * subscriber.
+   */
   pollDelayMsFor(node: NodeId): number | null {
     const rests = [...this.#subscriptions.values()]
       .filter(({ after }) => after.has(node))
@@ -119,7 +125,10 @@ export class TraceFetcher {
     for (const [peer, { after }] of this.#subscriptions) if (after.has(node)) this.#respond(peer);
   }
 
-  /** Returns this tab's poll delay. A tab that forwards traces polls as often as its fastest subscriber. */
+  /**
+   * Returns how long this tab waits between trace requests. A tab that forwards traces waits no longer than
+   * its fastest subscriber.
+   */
   #pollDelayMs(): number {
     const { pollDelayMs, self } = this.#context;
     const others = [...this.#subscriptions.values()].filter(({ after }) =>
@@ -194,7 +203,10 @@ export class TraceFetcher {
     this.follow();
   }
 
-  /** Rewinds subscribers' cursors for a chunk that arrived late, since they have already moved past it. */
+  /**
+   * Moves subscribers' read positions back to before a trace chunk that arrived out of order, so that they
+   * still receive it.
+   */
   #rewindSubscribers({ node, chunk }: NodeTraceChunk): void {
     const before: TraceCursor = [chunk.incarnation, chunk.number - 1];
     for (const subscription of this.#subscriptions.values()) {
@@ -218,8 +230,8 @@ export class TraceFetcher {
   }
 
   /**
-   * Returns the nodes whose traces are needed, each with the neighbours that requested it, or null if this
-   * page needs it itself.
+   * Returns the nodes whose traces this tab must fetch. Each maps to the neighbours that asked for the trace,
+   * or to null if this page needs it itself.
    */
   #wanted(): ReadonlyMap<NodeId, Set<NodeId> | null> {
     const { self, followed, scheduler } = this.#context;

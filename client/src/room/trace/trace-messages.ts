@@ -32,8 +32,8 @@ const ChunkSchema = v.tuple([
 
 const TraceMessageSchema = v.variant('type', [
   /**
-   * Requests these nodes' traces after the given cursors. `pollDelayMs` is how long the sender waits after a
-   * response before asking again; 0 requests live updates.
+   * A request for the trace events that follow the given position in each node's trace. `pollDelayMs` is how
+   * long the sender waits between requests, or 0 for live updates.
    */
   v.object({
     type: v.literal('follow'),
@@ -61,8 +61,8 @@ export function encodeTraceRequest(after: TraceCursors, pollDelayMs: number): Ui
 export type TraceChunkResponse = { readonly frame: Uint8Array; readonly upTo: TraceCursors };
 
 /**
- * Encodes a response with the first chunks after these cursors, and returns it with the advanced cursors.
- * Returns null if there are none.
+ * Encodes a response with the next trace chunks after the reader's positions, and returns it with the new
+ * positions. Returns null if there are no new chunks.
  */
 export function encodeChunksAfter(traces: TraceStore, after: TraceCursors): TraceChunkResponse | null {
   const chunks: unknown[] = [];

@@ -1,10 +1,10 @@
-import { encodeEvents } from '@quorate/shared/wire';
+import { encodeTraceEvents } from '@quorate/shared/wire';
 import { expect, test } from 'vitest';
 import { VirtualClock } from '../../mesh/virtual-network.js';
 import { TraceReader } from './trace-reader.js';
 import { TraceStore } from './trace-store.js';
 
-test("a trace chunk that arrives out of order is read exactly once, whether or not the node's trace was read before", () => {
+test('a trace chunk that arrives out of order is read exactly once', () => {
   const traces = new TraceStore();
   let read = 0;
   const reader = new TraceReader({
@@ -17,7 +17,13 @@ test("a trace chunk that arrives out of order is read exactly once, whether or n
     onInvalid: (_, reason) => expect.fail(reason),
   });
   const take = (incarnation: number): void => {
-    const chunk = { incarnation, number: 1, wallMs: incarnation, essential: encodeEvents([]), detail: null };
+    const chunk = {
+      incarnation,
+      number: 1,
+      wallMs: incarnation,
+      essential: encodeTraceEvents([]),
+      detail: null,
+    };
     traces.add('n', chunk);
     reader.readLate([{ node: 'n', chunk }]);
     reader.readNew();

@@ -1,5 +1,5 @@
 import type { NodeId } from '@quorate/shared/core';
-import { decodeEvents, WireError } from '@quorate/shared/wire';
+import { decodeTraceEvents, WireError } from '@quorate/shared/wire';
 import type { Scheduler } from '../../mesh/index.js';
 import type { NodeTraceChunk } from './trace-messages.js';
 import { initialTraceCursor, isAfterCursor, type TraceCursor, type TraceStore } from './trace-store.js';
@@ -11,8 +11,8 @@ const maxInflatedBytes = 4 * 1024 * 1024;
  */
 const chunksPerTurn = 64;
 /**
- * While older trace chunks are still arriving, decoding is postponed by this many real ms at a time, up to
- * `maxWaitMs`, so that they can be decoded in order.
+ * How long to wait for older trace chunks that are still arriving, in real ms, so that chunks are decoded in
+ * order.
  */
 const pauseMs = 100;
 const maxWaitMs = 2_000;
@@ -45,8 +45,8 @@ export class TraceReader {
   }
 
   /**
-   * Decodes newly stored trace chunks. `isBacklog` means that they are old and that more from the same period
-   * may follow, in which case decoding is briefly postponed.
+   * Decodes newly stored trace chunks. Set `isBacklog` for old chunks: decoding then waits briefly, because
+   * more old chunks may be on their way.
    */
   readNew(isBacklog = false): void {
     const now = this.#context.scheduler.now();
@@ -70,7 +70,7 @@ export class TraceReader {
     for (const each of chunks.filter(isLate)) this.#readChunk(each);
   }
 
-  /** Discards the cursor of a tab that the room has forgotten. */
+  /** Discards the read position in the trace of a tab that is no longer listed in the room. */
   forget(node: NodeId): void {
     this.#read.delete(node);
   }
@@ -117,10 +117,10 @@ export class TraceReader {
   }
 }
 
-/** Decodes one part of a chunk into events that are not yet validated. */
+/** Decodes serialized trace events, without validating them. */
 function eventsIn(part: Uint8Array): readonly unknown[] | Error {
   try {
-    return decodeEvents(part, maxInflatedBytes);
+    return decodeTraceEvents(part, maxInflatedBytes);
   } catch (error) {
     if (error instanceof WireError) return error;
     throw error;

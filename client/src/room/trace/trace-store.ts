@@ -2,8 +2,8 @@ import { evictOldest, type NodeId } from '@quorate/shared/core';
 import type { TraceChunk } from '../../node/index.js';
 
 /**
- * The total size limit, in bytes, for the trace events that are kept for a whole run. It is divided equally
- * among the nodes.
+ * The size limit, in bytes, for the essential trace events of all nodes, which are kept for the whole run.
+ * Each node gets an equal share.
  */
 const maxEssentialBytes = 64 * 1024 * 1024;
 /**
@@ -18,7 +18,10 @@ const maxNodes = 256;
  */
 const maxDetailBytes = 64 * 1024;
 
-/** A position in a node's trace: just after the chunk with this incarnation and number. */
+/**
+ * A read position in a node's trace. It identifies the last chunk read, by the node's incarnation and the
+ * chunk's sequence number.
+ */
 export type TraceCursor = readonly [incarnation: number, number: number];
 
 export const initialTraceCursor: TraceCursor = [0, 0];
@@ -59,8 +62,8 @@ class NodeTrace {
   }
 
   /**
-   * Returns the number of chunks at or before this position. That is nearly always all of them, so the search
-   * starts from the end.
+   * Returns the index of the first trace chunk after the given position. It searches from the end, where the
+   * position usually is.
    */
   #indexAfter({ incarnation, number }: Pick<TraceChunk, 'incarnation' | 'number'>): number {
     return this.#chunks.findLastIndex((chunk) => !isAfterCursor(chunk, { incarnation, number })) + 1;
@@ -118,7 +121,7 @@ export class TraceStore {
     return this.#traces.get(node)?.after(cursor) ?? [];
   }
 
-  /** Discards the trace of a tab that the room has forgotten. */
+  /** Discards the trace of a tab that is no longer listed in the room. */
   forget(node: NodeId): void {
     this.#traces.delete(node);
   }

@@ -17,13 +17,13 @@ export type PerformedAction = UserAction & {
   readonly atMs: number;
   /** The run in which the acting tab took part, or null if there was none. */
   readonly run: string | null;
-  /** Every room document version that any tab used between the start of the action and its result. */
+  /** Every version of the room's settings that was in use while the action was pending. */
   readonly versions: Set<RoomDocumentVersion | null>;
   outcome: ActionOutcome;
   answeredAtMs: number | null;
   /**
-   * For an action that renames a tab, the last time that the host or a co-host adopted a document with the
-   * new name. This can happen twice, because a rename that a concurrent change overwrites is applied again.
+   * For a rename, the last time at which the host or a co-host applied the new name. A rename is applied
+   * again if a concurrent change overwrites it.
    */
   namedAtMs: number | null;
   /** The value or error that the caller received. */
@@ -31,8 +31,7 @@ export type PerformedAction = UserAction & {
 };
 
 /**
- * Time after which a remote command that bypassed the API is assumed to have been delivered. Only one
- * addressed to a frozen tab takes longer.
+ * How long a command that was sent directly to another tab, bypassing the API, is assumed to be in flight.
  */
 const deliveredWithinMs = 60_000;
 
@@ -131,8 +130,8 @@ export class ActionHistory {
   }
 
   /**
-   * Returns true if, since `sinceMs`, a tab with the required permission has sent a command of this kind
-   * directly, bypassing the API.
+   * Returns true if an authorised tab has sent a command of the kind `what` since `sinceMs`. Only commands
+   * that bypassed the API count.
    */
   hasAuthorisedCommand(what: RawCommand['what'], needs: RequiredPermission, sinceMs = 0): boolean {
     return this.#raw.some(
@@ -161,7 +160,7 @@ export class ActionHistory {
       if (performed.tab === tab && isUnderWay(performed)) performed.outcome = 'closed';
   }
 
-  /** Whether any page of this tab was notified that some of its changes were lost. */
+  /** Returns whether this tab was ever notified that some of its changes to the room's settings were lost. */
   wasNotifiedOfLoss(tab: VirtualTab): boolean {
     return this.#notifiedOfLoss.has(tab.id) || isNotifiedOfLoss(tab);
   }

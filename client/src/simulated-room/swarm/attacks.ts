@@ -7,29 +7,32 @@ import type { VirtualTab } from '../virtual-tab.js';
 /** The tab name that a forged room document assigns. If any tab shows it, the forgery was accepted. */
 export const forgedDocumentTabName = 'forged';
 /** The tab name assigned by a rename command that bypasses the API's permission check. */
-export const rawCommandTabName = 'commandReply';
+export const uncheckedRenameTabName = 'commandReply';
 /**
  * The value of the `browser` field in a forged tab record, by which the invariant checks recognise the
  * forgery.
  */
 const forgedBrowser = 'forged';
-/** Used instead of `forgedBrowser` when every open tab knows that the sender was removed. */
-export const removedSenderBrowserValue = 'outlawed';
+/**
+ * Marks a forged tab record whose sender every open tab knows to be removed from the room. It is stored in
+ * the record's `browser` field.
+ */
+export const removedSenderForgeryMarker = 'outlawed';
 /** A timestamp later than any that a real clock produces. */
 const futureStamp = 2 ** 47;
 
 type RemoteCommand = Extract<ControlMessage, { type: 'command' }>['command'];
 
 /**
- * Sends every linked peer a message that an unmodified page would not send: a remote command without a
- * permission check, or a forged room document. Returns the kind of attack.
+ * Attacks every connected peer with either an unchecked command or a forged copy of the room's settings.
+ * Returns which attack it chose.
  */
 export function sendUnauthorisedMessage(
   tab: VirtualTab,
   tabs: readonly VirtualTab[],
   random: RandomState,
 ): 'crash' | 'rename' | 'forge' {
-  const name = { node: pickRandom(random, tabs).id, name: rawCommandTabName };
+  const name = { node: pickRandom(random, tabs).id, name: uncheckedRenameTabName };
   const commands: readonly RemoteCommand[] = [
     { type: 'node', action: 'crash' },
     { type: 'change', change: { kind: 'rename', ...name } },
@@ -65,7 +68,7 @@ export function sendForgedTabRecord(tab: VirtualTab, tabs: readonly VirtualTab[]
     hidden: true,
     left: true,
     nodeState: 'idle',
-    browser: isRemoved ? removedSenderBrowserValue : forgedBrowser,
+    browser: isRemoved ? removedSenderForgeryMarker : forgedBrowser,
     answered: 0,
     projectorReplay: null,
     projectorOverlay: null,

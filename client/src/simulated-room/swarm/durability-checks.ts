@@ -2,7 +2,7 @@ import { findManifest } from '@quorate/shared/manifest';
 import type { RoomDocument } from '../../room/index.js';
 import type { VirtualTab } from '../virtual-tab.js';
 import type { ActionHistory, ActionOutcome, PerformedAction } from './action-history.js';
-import { rawCommandTabName } from './attacks.js';
+import { uncheckedRenameTabName } from './attacks.js';
 import type { RoomViolation } from './invariants.js';
 import { reconfigureActionLabel } from './user-actions.js';
 
@@ -39,7 +39,7 @@ export function findLostRename(
     if (
       isReplaced ||
       names.some(
-        ({ node, name }) => node === given.node && (name === given.name || name === rawCommandTabName),
+        ({ node, name }) => node === given.node && (name === given.name || name === uncheckedRenameTabName),
       )
     )
       continue;
@@ -53,8 +53,8 @@ export function findLostRename(
 }
 
 /**
- * Returns the most recent acknowledged puts that must still be readable: those of active runs that have a
- * live quorum and never had a Byzantine node.
+ * Returns the latest acknowledged writes that must still be readable. A write qualifies if its run is active,
+ * has a live quorum and never had a Byzantine node.
  */
 export function findVerifiablePuts(
   actionHistory: ActionHistory,

@@ -3,7 +3,7 @@ import type { RoomDocumentVersion } from '../../room/index.js';
 import type { SimulatedRoom } from '../simulated-room.js';
 import type { VirtualTab } from '../virtual-tab.js';
 import type { ActionHistory } from './action-history.js';
-import { forgedDocumentTabName, rawCommandTabName, removedSenderBrowserValue } from './attacks.js';
+import { forgedDocumentTabName, removedSenderForgeryMarker, uncheckedRenameTabName } from './attacks.js';
 
 /** Maximum time between a crash command and the crash that it causes. */
 const crashWithinMs = 60_000;
@@ -48,7 +48,8 @@ export class RoomInvariantChecker {
       };
     const names = version.document.names.map(({ name }) => name);
     const isOrdered =
-      names.includes(rawCommandTabName) && !this.#actionHistory.hasAuthorisedCommand('rename', 'co-host');
+      names.includes(uncheckedRenameTabName) &&
+      !this.#actionHistory.hasAuthorisedCommand('rename', 'co-host');
     if (isOrdered || names.includes(forgedDocumentTabName))
       this.#violation ??= {
         invariant: 'rights',
@@ -80,7 +81,7 @@ export class RoomInvariantChecker {
     if (tab.hasDuplicateNode)
       return { invariant: 'unique-nodes', reason: `a superseded page of ${name} is still running its node` };
     const { tabs } = room.info();
-    if (tabs.some(({ browser }) => browser === removedSenderBrowserValue))
+    if (tabs.some(({ browser }) => browser === removedSenderForgeryMarker))
       return { invariant: 'rights', reason: `${name} accepted a tab record from a removed tab` };
     const ids = tabs.map((each) => each.id);
     if (new Set(ids).size < ids.length)
@@ -122,8 +123,10 @@ export class RoomInvariantChecker {
 }
 
 /**
- * Returns true if a room document version is older than `before`. A version that ends the room is newest.
- * Otherwise the version number of the co-host list (charter) decides, then that of the document.
+ * Returns true if the first version of the room's settings is older than `before`.
+ *
+ * A version that ends the room is always the newest. Other versions are ordered by the version number of
+ * their co-host list, and then by their own.
  */
 function isOlder({ document, charter }: RoomDocumentVersion, before: RoomDocumentVersion): boolean {
   if (document.ended !== before.document.ended) return before.document.ended;

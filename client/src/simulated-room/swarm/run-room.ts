@@ -26,7 +26,10 @@ const microtasksPerSlice = 8;
 /** Maximum time for the room to converge after the last fault is repaired. */
 const settledWithinMs = 150_000;
 const readWithinMs = 60_000;
-/** In rooms with more tabs than this, all tabs always join at the start. */
+/**
+ * In a room with more tabs than this, the fuzzer opens all tabs at the start instead of letting some join
+ * later.
+ */
 const maxSmallRoomTabs = 6;
 
 export type RoomFuzzReport = {
@@ -177,8 +180,8 @@ export class RoomFuzzer {
   }
 
   /**
-   * Makes the host start a run if there is none, or transfer leadership in a group to which it does not
-   * belong. Returns whether the host acted.
+   * Gives the host something to do while its own node is in no run: it starts a run, or transfers leadership
+   * in the run that it is watching. Returns whether the host acted.
    */
   #driveRun(host: VirtualTab): boolean {
     const { tabs, openTabs } = this.sim;
@@ -239,8 +242,10 @@ export class RoomFuzzer {
   }
 
   /**
-   * Repairs all faults and checks that the room converges and has lost no acknowledged write. If all tabs are
-   * still connected despite the blocked links, convergence is first checked with those links still blocked.
+   * Repairs all faults, and checks that the room converges and has lost no acknowledged write.
+   *
+   * If the blocked links leave the tabs connected indirectly, the room must also converge before they are
+   * unblocked.
    */
   async #settle(): Promise<RoomViolation | null> {
     this.#nemesis.end();
@@ -310,8 +315,8 @@ export class RoomFuzzer {
   }
 
   /**
-   * Makes an authorised tab resume signaling and every run, at normal speed and without faults. Returns true
-   * if nothing was left to resume.
+   * Restores normal operation: turns signaling on, clears the faults, and resumes every run at normal speed.
+   * Returns true if there was nothing left to restore.
    */
   #resume(): boolean {
     const open = this.sim.openTabs.filter(({ endReason }) => endReason === null);

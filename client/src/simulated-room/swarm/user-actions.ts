@@ -24,8 +24,8 @@ export type UserAction = {
   /** The node that the action crashes. */
   readonly crashes?: string;
   /**
-   * Set if the action is a single remote command that the target tab handles immediately, so it must settle
-   * quickly.
+   * Set if the action must complete quickly, because it is a single command that the target tab handles
+   * immediately.
    */
   readonly isPrompt?: true;
   /** Set if the action adds or removes a Byzantine behaviour. */

@@ -1,11 +1,11 @@
 import { expect } from 'vitest';
-import { reduceRunViews, type ViewStatesByRun } from '../../views/model/reduce-runs.js';
+import { applyEventsToRunViews, type ViewStatesByRun } from '../../views/model/reduce-runs.js';
 import type { ViewState } from '../../views/model/state.js';
 import type { VirtualTab } from '../virtual-tab.js';
 
 /**
- * Reduces a tab's trace events one by one as they arrive, as the cluster view does. Returns a function that
- * reads the current view state.
+ * Builds the cluster view's state from a tab's trace events as they arrive. Returns a function that reads the
+ * current state.
  */
 export function observeViewState(tab: VirtualTab): () => ViewState {
   let views: ViewStatesByRun = new Map();
@@ -15,7 +15,7 @@ export function observeViewState(tab: VirtualTab): () => ViewState {
     const nowMs = tab.room.page.wallMs();
     const { run } = tab.quorate.status();
     for (const event of events)
-      views = reduceRunViews(views, {
+      views = applyEventsToRunViews(views, {
         activeRuns: run === null ? [] : [run],
         events: [event],
         nowMs,

@@ -17,10 +17,7 @@ export function getTabByIndex(tabs: readonly VirtualTab[], index: number): Virtu
   return tab;
 }
 
-/**
- * Advances time until all `tabs` agree on a leader among them that is in the leader role, and returns that
- * tab.
- */
+/** Advances time until one of `tabs` is the leader and all of them recognise it. Returns the leader's tab. */
 export function waitForLeader(sim: SimulatedRoom, tabs: readonly VirtualTab[]): VirtualTab {
   const find = (): VirtualTab | undefined => {
     const statuses = tabs.map(({ quorate }) => quorate.status());

@@ -4,8 +4,7 @@ import type { VirtualTab } from '../virtual-tab.js';
 let messages = 1_000_000;
 
 /**
- * Sends a protocol message over the tab's own authenticated link, as a modified page could. The frame claims
- * to come from a server.
+ * Sends a protocol message in which a tab poses as one of the protocol's servers, as a modified page could.
  */
 export function sendForgedMessage(
   from: VirtualTab,

@@ -4,14 +4,14 @@ import { Button } from '../parts/Button.js';
 import { useScreen } from '../screen.js';
 import { describeAction } from './describe-action.js';
 
-/**
- * Number of recent user actions that are offered for removal when the simulation is replayed in a new branch.
- */
+/** Number of recent user actions that the menu lists. Choosing one replays the simulation without it. */
 const maxListedActions = 12;
 
 /**
- * The buttons that create a playground branch: undo, omit an action, or continue from the displayed time.
- * They are disabled rather than hidden, so that a double click cannot hit a button that has moved.
+ * The buttons that create a branch (an alternative history) of the simulation, for example by undoing an
+ * action.
+ *
+ * Unavailable buttons are disabled rather than hidden, so that the others do not move between two clicks.
  */
 export function BranchButtons({ playground }: { readonly playground: FreePlaygroundControls }) {
   const screen = useScreen();

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { markName, runStrings } from '../../strings/index.js';
+import { markUpNodeName, runStrings } from '../../strings/index.js';
 import type { DrawnMessage } from '../draw/message-markers.js';
-import { isNextOnLink } from '../model/reduce.js';
+import { isNextMessageOnLink } from '../model/reduce.js';
 import { Button } from '../parts/Button.js';
 import { useProtocolTerms } from '../parts/protocol-terms.js';
 import type { Size } from '../parts/useSize.js';
@@ -62,9 +62,9 @@ function MessageChoice({ message, height, close }: Props) {
   const text = runStrings.value.branches.message;
   const { flight, at } = message;
   const kind = useProtocolTerms().kinds?.[flight.info.kind] ?? flight.info.kind;
-  const name = (node: string): string => markName(screen.nameOf(node));
+  const name = (node: string): string => markUpNodeName(screen.nameOf(node));
   const description = text.between(kind, name(flight.from), name(flight.to));
-  const disabledReason = isNextOnLink(screen.store.panels.value, flight)
+  const disabledReason = isNextMessageOnLink(screen.store.panels.value, flight)
     ? null
     : runStrings.value.errors['not-first'];
   const choose = (how: 'lose' | 'deliver') => (): void => {

@@ -1,5 +1,5 @@
 import type { Narration, TimelineEvent } from '../../narration/index.js';
-import { markName, runStrings } from '../../strings/index.js';
+import { markUpNodeName, runStrings } from '../../strings/index.js';
 import type { PlaygroundBranchApp } from '../app.js';
 import { getTimelineEventLabel } from '../cluster/Timeline.js';
 import { getProtocolStrings } from '../parts/protocol-terms.js';
@@ -20,7 +20,10 @@ import {
  */
 export type BranchComparison = { readonly description: string; readonly position: number | null };
 
-/** Compares the displayed branch with its parent. Returns null if the branch has no changes yet. */
+/**
+ * Compares the displayed branch of the simulation with the branch that it was copied from. Returns null if
+ * the user has changed nothing yet.
+ */
 export function compareWithParentBranch(screen: Screen): BranchComparison | null {
   const { playground } = screen.app;
   const branches = playground?.challenge === null ? playground.branches.value : [];
@@ -28,7 +31,7 @@ export function compareWithParentBranch(screen: Screen): BranchComparison | null
   const parent = branches.find(({ id }) => id === shown?.from);
   if (shown?.app == null || shown.change === null || parent === undefined) return null;
   const text = runStrings.value.branches.comparison;
-  const name = markName(getBranchLabel(screen, parent));
+  const name = markUpNodeName(getBranchLabel(screen, parent));
   if (parent.app === null) return { description: text.notPlayed(name), position: null };
   const [here, there] = [shown.app.status.value, parent.app.status.value];
   if (here.run !== there.run || here.protocol !== there.protocol)
@@ -45,7 +48,7 @@ export function compareWithParentBranch(screen: Screen): BranchComparison | null
 
 function describeDifference(difference: BranchDifference): string {
   const text = runStrings.value.branches.comparison;
-  const quoteEvent = (step: BranchEvent): string => markName(step.description ?? text.anotherCommand);
+  const quoteEvent = (step: BranchEvent): string => markUpNodeName(step.description ?? text.anotherCommand);
   switch (difference.kind) {
     case 'other':
       return text.other(quoteEvent(difference.here), quoteEvent(difference.there));

@@ -23,7 +23,7 @@ test('finds the first position at which two branches have different events', () 
   ).toBeNull();
 });
 
-test('reports an event that only the other branch has, but not before this branch’s clock has passed the event’s time', () => {
+test('reports an event as missing from a branch only after that branch has passed the event’s time', () => {
   const there = history(900, 'a leads', 'a crashed');
   expect(findFirstBranchDifference(history(99, 'a leads'), there)).toBeNull();
   expect(findFirstBranchDifference(history(400, 'a leads'), there)).toMatchObject({

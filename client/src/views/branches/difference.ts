@@ -17,8 +17,8 @@ export type BranchHistory = { readonly steps: readonly BranchEvent[]; readonly n
 export type BranchDifference = { readonly position: number } & (
   | { readonly kind: 'other'; readonly here: BranchEvent; readonly there: BranchEvent }
   /**
-   * An event that only the branch `here` has. The kind is `beyond` if the other branch has not run this far,
-   * so that the event might still happen there.
+   * An event that occurs only in the displayed branch (`here`). The kind is `beyond` if the other branch has
+   * not yet run as far as the event's time.
    */
   | { readonly kind: 'only-here' | 'beyond'; readonly here: BranchEvent }
   | { readonly kind: 'only-there'; readonly there: BranchEvent }

@@ -11,7 +11,7 @@ function drawn(x: number, sentMs: number): DrawnMessage {
   };
 }
 
-test('picks the drawn message nearest to a click within the hit radius, which is smaller over a node', () => {
+test('picks the nearest message within the hit radius of a click', () => {
   const all = [drawn(0, 2), drawn(0, 1), drawn(30, 3)];
   const pressed = (x: number, isOnNode: boolean) =>
     findMessageAtPoint(all, { x, y: 0 }, isOnNode)?.flight.sentMs;

@@ -1,9 +1,9 @@
 import type { TraceEvent } from '@quorate/shared/trace';
 import { useEffect, useRef } from 'preact/hooks';
-import { markName, runStrings } from '../../strings/index.js';
+import { markUpNodeName, runStrings } from '../../strings/index.js';
 import type { ChallengeControls, ChallengeState } from '../app.js';
 import { ClusterPanel } from '../cluster/ClusterPanel.js';
-import { LeasesPanel } from '../cluster/Leases.js';
+import { LeasesPanel } from '../cluster/LeasesPanel.js';
 import { ProtocolResults } from '../cluster/ResultsPane.js';
 import { localToClusterTime } from '../model/clock.js';
 import { Button } from '../parts/Button.js';
@@ -11,8 +11,8 @@ import { Sentence } from '../parts/Sentence.js';
 import { Tabs } from '../parts/Tabs.js';
 import { PreferenceButtons } from '../parts/TopBar.js';
 import { useScreen } from '../screen.js';
+import { ChallengeHint } from './ChallengeHint.js';
 import { DeliveredCommands } from './DeliveredCommands.js';
-import { ChallengeHint } from './Hint.js';
 import { StudentNameForm } from './StudentNameForm.js';
 import { SubmissionsTable } from './SubmissionsTable.js';
 import { SubmitSolution } from './SubmitSolution.js';
@@ -40,7 +40,7 @@ function ChallengeLayout({ playground, challenge }: Props) {
   const screen = useScreen();
   const text = runStrings.value.challenges;
   const texts = text.all[challenge.name];
-  const actors = challenge.actors.map((id) => markName(screen.nameOf(id)));
+  const actors = challenge.actors.map((id) => markUpNodeName(screen.nameOf(id)));
   useEffect(() => {
     if (challenge.isPlaying) screen.goToNow();
   }, [challenge.isPlaying]);
@@ -148,7 +148,7 @@ function Outcome({ playground, challenge, actors }: Props & { readonly actors: r
   const text = runStrings.value.challenges;
   const texts = text.all[challenge.name];
   const { state, reason, decisiveEvent } = challenge.verdict;
-  const others = decisiveEvent?.nodes.map((id) => markName(screen.nameOf(id))) ?? [];
+  const others = decisiveEvent?.nodes.map((id) => markUpNodeName(screen.nameOf(id))) ?? [];
   const why = reason === null ? '' : (texts?.reasons[reason]?.(actors, others) ?? '');
   const next = challenge.all[challenge.all.indexOf(challenge.name) + 1];
   const failures = challenge.attempts - (state === 'lost' ? 0 : 1);
@@ -191,7 +191,10 @@ const stateReportDelayMs = 50;
 const replaySpanMs = 100;
 const replayDurationMs = 5_000;
 
-/** A button that replays the lead-up to the event that decided the challenge, or returns to the live view. */
+/**
+ * A button that replays the moments before the challenge was solved or lost. During the replay, it returns to
+ * the live view instead.
+ */
 function ReplayDecisiveEventButton({ event }: { readonly event: TraceEvent }) {
   const screen = useScreen();
   const { past, panels } = screen.store;

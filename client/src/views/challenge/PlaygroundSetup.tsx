@@ -6,8 +6,8 @@ import { useScreen } from '../screen.js';
 const maxTabs = 40;
 
 /**
- * The playground's replacement for the lobby's invitation panel. It sets the number of simulated tabs and
- * links to the challenges and the quiz.
+ * The setup panel of the simulated cluster. It sets the number of simulated tabs, and has links to the
+ * challenges and the quiz.
  */
 export function PlaygroundSetup() {
   const screen = useScreen();

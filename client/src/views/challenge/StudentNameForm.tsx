@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { markName, runStrings, strings } from '../../strings/index.js';
+import { markUpNodeName, runStrings, strings } from '../../strings/index.js';
 import type { ChallengeSubmissions } from '../app.js';
 import { Button } from '../parts/Button.js';
 import { Sentence } from '../parts/Sentence.js';
@@ -17,7 +17,7 @@ export function StudentNameForm({ submissions }: { readonly submissions: Challen
     return (
       <p class="student-name">
         <span>
-          <Sentence text={text.clusterOf(markName(submissions.name))} />
+          <Sentence text={text.clusterOf(markUpNodeName(submissions.name))} />
         </span>
         <Button kind="quiet" onClick={() => screen.act(() => submissions.playAs(''))}>
           {text.otherName}

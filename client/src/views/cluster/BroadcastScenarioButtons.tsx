@@ -7,7 +7,10 @@ import { useScreen } from '../screen.js';
 import { crashMidBroadcast } from './mid-send-crashes.js';
 import { PauseConditionSelect } from './PauseConditionSelect.js';
 
-/** The buttons that start scenarios and polls for broadcast protocols. */
+/**
+ * The buttons with which the host starts a scripted scenario or a class poll while a broadcast protocol is
+ * running.
+ */
 export function BroadcastScenarioButtons(props: { readonly members: readonly ClusterMember[] }) {
   const screen = useScreen();
   const text = runStrings.value.cluster;

@@ -15,7 +15,7 @@ import { getCurrentPalette } from '../theme.js';
 import { ClusterTable } from './ClusterTable.js';
 import { Legend } from './Legend.js';
 import { LoneViewChangeNote } from './LoneViewChangeNote.js';
-import { UnsafeRecoveryWarning } from './Membership.js';
+import { UnsafeRecoveryWarning } from './MembershipPanel.js';
 import { PlaybackIndicator } from './PlaybackIndicator.js';
 import { RejoinedVotersNotice } from './RejoinedVotersNotice.js';
 import { RingDiagram } from './RingDiagram.js';

@@ -1,14 +1,14 @@
 import { runStrings } from '../../strings/index.js';
 import { GroupBar } from '../groups/GroupBar.js';
-import { GroupOverview } from '../groups/Overview.js';
+import { GroupOverview } from '../groups/GroupOverview.js';
 import { Tabs } from '../parts/Tabs.js';
 import { clusterViewPanes, useScreen } from '../screen.js';
 import { ClusterPanel } from './ClusterPanel.js';
 import { HeadlineBar } from './HeadlineBar.js';
-import { SidePanelButtons } from './PanelButtons.js';
 import { ResultsPane } from './ResultsPane.js';
 import { ScenarioButtons } from './ScenarioButtons.js';
 import { SidePanel } from './SidePanel.js';
+import { SidePanelButtons } from './SidePanelButtons.js';
 
 /** The main screen, which shows either one run in detail or the overview of all groups. */
 export function ClusterView() {

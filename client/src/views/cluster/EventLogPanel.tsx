@@ -1,11 +1,11 @@
-import { formatNumber, markName, noteSentences, runStrings } from '../../strings/index.js';
+import { formatNumber, markUpNodeName, noteSentences, runStrings } from '../../strings/index.js';
 import type { EventLogItem } from '../model/state.js';
 import { Sentence } from '../parts/Sentence.js';
 import { redact } from '../redaction/redact.js';
 import { type TraceJump, useScreen } from '../screen.js';
 import { JumpBanner } from './JumpBanner.js';
 import { MissingEventsNote } from './MissingEventsNote.js';
-import { SaveRunButtons } from './SaveRun.js';
+import { SaveRunButtons } from './SaveRunButtons.js';
 
 const shown = 14;
 
@@ -42,7 +42,7 @@ export function EventLogPanel() {
   );
 }
 
-/** Returns whether a log item covers the event that the user jumped to. */
+/** Returns whether this line of the event log includes the event that the user has navigated to. */
 function isAt({ node, atMs, lastMs }: EventLogItem, jump: TraceJump | null): boolean {
   return node === jump?.node && jump.atMs > atMs - 1 && jump.atMs < lastMs + 1;
 }
@@ -53,7 +53,7 @@ function isAt({ node, atMs, lastMs }: EventLogItem, jump: TraceJump | null): boo
  */
 export function describeEventLogItem(item: EventLogItem, nameOf: (id: string) => string): string {
   const { sentences: description, unknown } = runStrings.value.events;
-  const name = (id: string): string => markName(nameOf(id));
+  const name = (id: string): string => markUpNodeName(nameOf(id));
   const me = name(item.node);
   const code = item.code.startsWith('note:') ? item.code.slice('note:'.length) : null;
   const sentence = code === null ? description[item.code] : noteSentences.value[code];
@@ -75,8 +75,8 @@ function nameIfNode(value: string | boolean | null, nameOf: (id: string) => stri
 }
 
 /**
- * Returns whether to show how often an event log item occurred. The count is hidden if the item already shows
- * a range of entries or lists one node per occurrence.
+ * Returns whether a line of the event log needs a repeat count. It does not if a range of entries or a list
+ * of nodes in the line already accounts for the repeats.
  */
 function isRepeated(item: EventLogItem): boolean {
   if (item.data['first'] !== undefined) return false;

@@ -9,8 +9,8 @@ import {
   headlineDisplayDurationMs,
   isEntryRetried,
 } from '../../narration/index.js';
-import { markName, runStrings, splitSentence } from '../../strings/index.js';
-import { BranchControls } from '../branches/Branches.js';
+import { markUpNodeName, parseSentenceMarkup, runStrings } from '../../strings/index.js';
+import { BranchControls } from '../branches/BranchControls.js';
 import { compareWithParentBranch } from '../branches/branch-comparison.js';
 import { useClusterMembers } from '../members.js';
 import { Button } from '../parts/Button.js';
@@ -164,7 +164,7 @@ function usePartitionHeadline(): HeadlineText | null {
     return null;
   return {
     text: text.leaderInMinority(
-      markName(screen.nameOf(leader)),
+      markUpNodeName(screen.nameOf(leader)),
       partition.up,
       getQuorumConfig(screen).voters.length,
     ),
@@ -173,8 +173,8 @@ function usePartitionHeadline(): HeadlineText | null {
 }
 
 /**
- * Returns the headline during a poll: first the question and its progress, and then the correct answer, its
- * explanation and how many students chose it.
+ * Returns the headline during a class poll. It shows the question while the poll is open, and the correct
+ * answer with an explanation afterwards.
  */
 function describePoll(screen: Screen, question: PollInfo, alarm: HeadlineText | null): HeadlineText | null {
   const text = runStrings.value.polls;
@@ -202,14 +202,14 @@ function describePoll(screen: Screen, question: PollInfo, alarm: HeadlineText | 
     first === null ? '' : text.correctBeforeDiscussion(first[correctChoice] ?? 0),
   ];
   return {
-    text: `${ask} ${markName(choices[correctChoice]?.text ?? '')}.`,
+    text: `${ask} ${markUpNodeName(choices[correctChoice]?.text ?? '')}.`,
     why: parts.filter((each) => each !== '').join(' '),
   };
 }
 
 /**
- * For a poll that asked whether a log entry will be overwritten, returns whether the entry's command has been
- * retried and is in the log again.
+ * Returns whether an overwritten command is back in the log because its client retried it. Applies only to a
+ * poll that asks whether an entry will be overwritten.
  */
 function isRetryShown(screen: Screen, { topic, about: [, , index, epoch] }: PollInfo): boolean {
   const { narration } = screen.store.panels.value;
@@ -219,7 +219,7 @@ function isRetryShown(screen: Screen, { topic, about: [, , index, epoch] }: Poll
 
 /** Strips the markup from a sentence, for the tooltip that shows it in full on a narrow screen. */
 function plain(sentence: string): string {
-  return splitSentence(sentence)
+  return parseSentenceMarkup(sentence)
     .map(({ text }) => text)
     .join('');
 }
@@ -253,13 +253,16 @@ function describeLogProtocol(screen: Screen): HeadlineText | null {
   const steppedDown = findRecentlySteppedDownLeader(narration, nowMs);
   // Without this explanation, a leader in a minority would seem to become a follower for no reason.
   return steppedDown !== null && ['elected', 'leaderless', 'succession'].includes(headline.kind)
-    ? { ...description, why: runStrings.value.narration.steppedDown(markName(screen.nameOf(steppedDown))) }
+    ? {
+        ...description,
+        why: runStrings.value.narration.steppedDown(markUpNodeName(screen.nameOf(steppedDown))),
+      }
     : description;
 }
 
 function describeTwoLeaders(screen: Screen, node: string, stale: string): HeadlineText {
   const text = getProtocolStrings(screen.profile).narration;
-  const [newer, older] = [markName(screen.nameOf(node)), markName(screen.nameOf(stale))];
+  const [newer, older] = [markUpNodeName(screen.nameOf(node)), markUpNodeName(screen.nameOf(stale))];
   // A stale leader with a silent link is probably a locked phone. It is inactive and will soon be reported as
   // down.
   if (screen.tabs.find(({ id }) => id === stale)?.link === 'silent')
@@ -278,7 +281,7 @@ function describeLeaderless(screen: Screen, crashed: string | null): HeadlineTex
   const why = text.noLeaderWhy[screen.profile.terminology] ?? '';
   if (crashed === null) return { text: text.noLeader, why };
   const describe = areTabsAbsent(screen, [crashed]) ? offline.leader : text.leaderCrashed;
-  return { text: describe(markName(screen.nameOf(crashed))), why };
+  return { text: describe(markUpNodeName(screen.nameOf(crashed))), why };
 }
 
 function describeHeadline(screen: Screen, headline: Headline): HeadlineText {
@@ -286,7 +289,7 @@ function describeHeadline(screen: Screen, headline: Headline): HeadlineText {
   const quorum = getQuorumConfig(screen);
   const { needed } = quorum;
   const of = quorum.voters.length;
-  const name = (node: string): string => markName(screen.nameOf(node));
+  const name = (node: string): string => markUpNodeName(screen.nameOf(node));
   const authorAndText = ({ author, text: words }: CommandLogEntry): [string, string] => [
     name(author),
     quoteUserText(words),

@@ -7,8 +7,8 @@ import { useScreen } from '../screen.js';
 import { crashMidProposal } from './mid-send-crashes.js';
 
 /**
- * A button that sets up a Paxos scenario in which one node has accepted a value and only a bare quorum is
- * still running.
+ * A button that starts a Paxos scenario in which the proposer crashes after only one other node has accepted
+ * its value.
  */
 export function InterruptedProposalButton() {
   const screen = useScreen();

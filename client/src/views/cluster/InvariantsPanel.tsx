@@ -1,15 +1,15 @@
 import type { InvariantVerdict, TraceViolation } from '@quorate/shared/check';
 import type { ComponentChildren } from 'preact';
 import type { SafetyReport } from '../../api/types.js';
-import { markName, runStrings } from '../../strings/index.js';
+import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { eventToLocalTime, localToClusterTime } from '../model/clock.js';
 import { Button } from '../parts/Button.js';
 import { protocolName } from '../parts/protocol-names.js';
 import { getProtocolTerms } from '../parts/protocol-terms.js';
 import { Sentence } from '../parts/Sentence.js';
 import { type Screen, useScreen } from '../screen.js';
-import { getDisplayedSafetyReport, getSimulationLagMs } from './displayed-safety.js';
-import { EvidenceBanner, getAccusedNodesAtDisplayedTime } from './Evidence.js';
+import { getDisplayedSafetyReport, getSimulationLagBehindPageMs } from './displayed-safety.js';
+import { EvidenceBanner, getAccusedNodesAtDisplayedTime } from './EvidenceBanner.js';
 
 const glyphs = { holds: '✓', violated: '✗', unchecked: '…' } as const;
 
@@ -155,7 +155,7 @@ function LikelyCause({ invariant, safety, screen }: InvariantProps) {
   const toleranceWarning = describeExceededTolerance(safety, screen);
   if (toleranceWarning !== null) return <>: {toleranceWarning}</>;
   if (invariant.kind === 'fresh-reads') return <>: {text.clocks}</>;
-  const suspects = invariant.unless.map((id) => markName(screen.nameOf(id)));
+  const suspects = invariant.unless.map((id) => markUpNodeName(screen.nameOf(id)));
   // If the protocol tolerates no Byzantine node, the nodes whose reports conflict may be victims and not the
   // cause.
   const { byzantineTolerated: tolerated } = safety;
@@ -207,7 +207,7 @@ export function describeFirstConflict(invariant: InvariantVerdict, screen: Scree
 /** Describes one violation of an invariant, with the node names and numbers involved. */
 function reasonOf({ kind }: InvariantVerdict, { subject, sides }: TraceViolation, screen: Screen): string {
   const { reasons } = runStrings.value.safety;
-  const name = (id: string): string => markName(screen.nameOf(id));
+  const name = (id: string): string => markUpNodeName(screen.nameOf(id));
   const [one, other] = sides;
   if (one === undefined || other === undefined) return '';
   const last = subject.split(' ').at(-1) ?? '';
@@ -251,7 +251,7 @@ function jump(screen: Screen, event: TraceViolation['sides'][number]['event'], d
   if (run === null) return;
   const atMs = localToClusterTime(
     clock,
-    eventToLocalTime(clock, event.node, event.wallMs + getSimulationLagMs(screen)),
+    eventToLocalTime(clock, event.node, event.wallMs + getSimulationLagBehindPageMs(screen)),
   );
   screen.jumpedTo.value = { run, node: event.node, atMs, description };
   screen.chosenNode.value = event.node;

@@ -1,7 +1,7 @@
-import { markName, runStrings } from '../../strings/index.js';
+import { markUpNodeName, runStrings } from '../../strings/index.js';
 import type { ClusterMember } from '../members.js';
 import { findPrimaryDuringLoneViewChange } from '../model/lone-view-change.js';
-import { isUp } from '../model/node-appearance.js';
+import { isNodeShownAsRunning } from '../model/node-appearance.js';
 import { Sentence } from '../parts/Sentence.js';
 import { useScreen } from '../screen.js';
 
@@ -13,13 +13,16 @@ export function LoneViewChangeNote(props: { readonly members: readonly ClusterMe
   const screen = useScreen();
   const { voters, nodes } = screen.app.status.value;
   const away = props.members.filter(
-    ({ id, look }) => isUp(look) && findPrimaryDuringLoneViewChange(voters, nodes, id) !== null,
+    ({ id, look }) =>
+      isNodeShownAsRunning(look) && findPrimaryDuringLoneViewChange(voters, nodes, id) !== null,
   );
   // The summaries describe the present, so hide the note while an earlier time is shown.
   if (away.length === 0 || screen.isProjector || screen.store.past.shown.value !== null) return null;
   return (
     <p class="hint cluster-note" role="status">
-      <Sentence text={runStrings.value.divergence.loneViewChange(away.map(({ name }) => markName(name)))} />
+      <Sentence
+        text={runStrings.value.divergence.loneViewChange(away.map(({ name }) => markUpNodeName(name)))}
+      />
     </p>
   );
 }

@@ -18,7 +18,10 @@ import { PrepareProgressList } from './PrepareProgressList.js';
 
 /** The number of recent log segments to display. */
 const maxSegments = 16;
-/** Maximum number of thin bars drawn for consecutive log entries that hold no user command. */
+/**
+ * Maximum number of thin bars that represent a stretch of internal log entries (those without a user
+ * command).
+ */
 const maxSlices = 3;
 
 /** Draws all nodes' logs as a single log that forks where they diverge. */

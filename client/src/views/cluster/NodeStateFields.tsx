@@ -5,7 +5,7 @@ import { redact } from '../redaction/redact.js';
 import { useScreen } from '../screen.js';
 
 const indexNames = ['lastIndex', 'commitIndex', 'appliedIndex'] as const;
-/** The state field that is left out of the list, because the node's epoch already shows the same number. */
+/** The state field to omit from the list, because the term is already displayed separately. */
 const redundantField = 'currentTerm';
 
 /** Lists every field of the state that a node's protocol reports. */

@@ -1,16 +1,13 @@
 import type { ProtocolKind } from '@quorate/shared/core';
-import { type PauseMilestone, pauseMilestones } from '@quorate/shared/runtime';
+import { type PauseTrigger, pauseTriggers } from '@quorate/shared/runtime';
 import { runStrings } from '../../strings/index.js';
 import { getProtocolStrings, getProtocolTerms } from '../parts/protocol-terms.js';
 import { type Screen, useScreen } from '../screen.js';
 
 const violationOption = 'break';
-/**
- * The events, such as a vote or a commit, at which each kind of protocol can be paused. Single-decree Paxos
- * has no leader, and broadcast has no votes either.
- */
-const milestonesOf: { readonly [Kind in ProtocolKind]: readonly PauseMilestone[] } = {
-  log: pauseMilestones,
+/** The events, such as a vote or a commit, at which the user can pause each kind of protocol. */
+const milestonesOf: { readonly [Kind in ProtocolKind]: readonly PauseTrigger[] } = {
+  log: pauseTriggers,
   decision: ['vote', 'commit'],
   broadcast: [],
 };
@@ -36,7 +33,7 @@ export function PauseConditionSelect() {
       aria-label={text.pauseWhen}
       onChange={({ currentTarget }) => {
         playground?.setPauseOnViolation(currentTarget.value === violationOption);
-        const chosen = pauseMilestones.find((each) => each === currentTarget.value);
+        const chosen = pauseTriggers.find((each) => each === currentTarget.value);
         screen.act(() =>
           chosen === undefined ? quorate.resume(screen.run) : quorate.step({ until: chosen }, screen.run),
         );
@@ -46,8 +43,8 @@ export function PauseConditionSelect() {
       {shown.map((milestone) => (
         <option key={milestone} value={milestone}>
           {until === milestone
-            ? text.stops(describeMilestone(screen, milestone))
-            : describeMilestone(screen, milestone)}
+            ? text.stops(describePauseCondition(screen, milestone))
+            : describePauseCondition(screen, milestone)}
         </option>
       ))}
       {playground !== null && (
@@ -59,8 +56,11 @@ export function PauseConditionSelect() {
   );
 }
 
-/** Describes a milestone in the protocol's own terms, such as `a candidate gets a vote`. */
-export function describeMilestone(screen: Screen, milestone: PauseMilestone): string {
+/**
+ * Describes an event at which the run can pause, in the protocol's own terms, such as `a candidate gets a
+ * vote`.
+ */
+export function describePauseCondition(screen: Screen, milestone: PauseTrigger): string {
   const text = getProtocolStrings(screen.profile).step;
   if (milestone === 'vote') return getProtocolTerms(screen.profile).voteBreakpoint;
   return milestone === 'commit' && screen.kind === 'decision'

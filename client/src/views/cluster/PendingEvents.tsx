@@ -2,7 +2,7 @@ import type { MessageDisplayInfo } from '@quorate/shared/core';
 import type { ComponentChildren } from 'preact';
 import type { ManualStepRequest } from '../../api/types.js';
 import { formatNumber, runStrings } from '../../strings/index.js';
-import { getInboxMessages, isNextOnLink } from '../model/reduce.js';
+import { getInboxMessages, isNextMessageOnLink } from '../model/reduce.js';
 import type { TrackedMessage } from '../model/state.js';
 import { Button } from '../parts/Button.js';
 import { MessageMarker } from '../parts/MessageMarker.js';
@@ -18,8 +18,8 @@ const digitsShown = 4;
  */
 const messagesShown = 3;
 /**
- * The number of queued messages to list while the run is paused, when the list scrolls and each message can
- * be chosen.
+ * The number of queued messages to list while the run is paused. The list is then scrollable, so that the
+ * user can pick a message to deliver.
  */
 const messagesShownPaused = 40;
 
@@ -51,7 +51,7 @@ export function PendingEventsList(props: { readonly node: string }) {
     <ul class={`pending-list ${paused ? 'paused' : ''}`}>
       <Timers node={props.node} />
       {shown.map((flight) => (
-        <QueuedMessage key={flight.id} flight={flight} isFirst={isNextOnLink(view, flight)} />
+        <QueuedMessage key={flight.id} flight={flight} isFirst={isNextMessageOnLink(view, flight)} />
       ))}
       {isEmpty && <li class="hint">{runStrings.value.inspector.nothingPending}</li>}
     </ul>

@@ -3,11 +3,11 @@ import { runStrings, strings } from '../../strings/index.js';
 import { PauseIcon } from '../parts/icons.js';
 import { formatSpeed } from '../parts/SpeedSlider.js';
 import { type Screen, useScreen } from '../screen.js';
-import { describeMilestone } from './PauseConditionSelect.js';
+import { describePauseCondition } from './PauseConditionSelect.js';
 
 /**
- * Indicates that the run is paused or that an earlier time is displayed. The projector view has no speed
- * slider, so there it also shows the speed.
+ * Indicates that the run is paused or that an earlier time is displayed. On a projector it also shows the
+ * simulation speed.
  */
 export function PlaybackIndicator({ hint = '' }: { readonly hint?: string }) {
   const screen = useScreen();
@@ -49,6 +49,6 @@ export function describePauseReason(screen: Screen, stoppedAt: ClusterStatus['st
     case 'commands':
       return text.reasons.commands;
     default:
-      return text.stopped(describeMilestone(screen, stoppedAt));
+      return text.stopped(describePauseCondition(screen, stoppedAt));
   }
 }

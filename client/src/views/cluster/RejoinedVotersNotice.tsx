@@ -1,5 +1,5 @@
 import { findVoterSetWithoutMajority } from '../../api/majorities.js';
-import { markName, runStrings } from '../../strings/index.js';
+import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { findRejoinedVoters, restoreRejoinedVoters } from '../model/rejoined-voters.js';
 import { Button } from '../parts/Button.js';
 import { Sentence } from '../parts/Sentence.js';
@@ -20,7 +20,7 @@ export function RejoinedVotersNotice() {
   return (
     <div class="cluster-note" role="status">
       <p class="hint">
-        <Sentence text={text.voters([...rejoined.values()].map(({ name }) => markName(name)))} />{' '}
+        <Sentence text={text.voters([...rejoined.values()].map(({ name }) => markUpNodeName(name)))} />{' '}
         {screen.canControlCluster && !screen.supportsReconfiguration && text.stopFirst}
       </p>
       {screen.canControlCluster && screen.supportsReconfiguration && (

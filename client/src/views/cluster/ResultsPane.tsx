@@ -6,10 +6,10 @@ import { ClusterPhaseIndicator } from '../parts/PhaseIndicator.js';
 import { ProtocolInput } from '../parts/ProtocolInput.js';
 import { Tabs } from '../parts/Tabs.js';
 import { type ResultsView, resultsViews, useScreen } from '../screen.js';
-import { BallotsPanel } from './Ballots.js';
+import { BallotsPanel } from './BallotsPanel.js';
 import { CommittedCommands } from './CommittedCommands.js';
-import { DeliveriesPanel } from './Deliveries.js';
-import { LogsPanel } from './Logs.js';
+import { DeliveriesPanel } from './DeliveriesPanel.js';
+import { LogsPanel } from './LogsPanel.js';
 import { MergedLogView } from './MergedLogView.js';
 import { PbftSequencesPanel } from './Sequences.js';
 import { findAgreementViolation } from './violation.js';
@@ -50,7 +50,10 @@ function CommandInput(props: { readonly title: string }) {
   return kind === 'log' || !canTypeFreely ? <MessageInput {...props} /> : <ProtocolInput {...props} />;
 }
 
-/** An input for a preset or custom message, with a collapsed input for other store commands. */
+/**
+ * An input for submitting a preset or typed message. Key-value commands such as `put` have a second input,
+ * which is collapsed by default.
+ */
 function MessageInput(props: { readonly title: string }) {
   const screen = useScreen();
   return (

@@ -17,8 +17,8 @@ import {
 } from '../model/geometry.js';
 import type { LinkFaultKind } from '../model/node-faults.js';
 import { getOverlayLinks, linkKey, type OverlayLink } from '../model/overlay.js';
-import { isMemberDown, NodeCircleSymbols } from '../parts/DiscFace.js';
 import { fitTextLines, fitTextParts } from '../parts/fit-text.js';
+import { isMemberDown, NodeCircleSymbols } from '../parts/NodeCircleSymbols.js';
 import { getProtocolTerms } from '../parts/protocol-terms.js';
 import { useScreen } from '../screen.js';
 import { getEpochColourCssVar } from '../theme.js';
@@ -102,8 +102,8 @@ function Link(props: {
   readonly disc: number;
   readonly marks: readonly LinkFaultKind[];
   /**
-   * In a gossip overlay, whether the link carries payloads, announcements or nothing. Empty for other
-   * protocols.
+   * How to draw this link under a gossip protocol: `eager` if it carries full messages, `lazy` if it only
+   * announces them, `none` if it is unused. Empty for other protocols.
    */
   readonly look: OverlayLink | 'none' | '';
   /** True if only the direction from `from` to `to` is cut. */
@@ -223,8 +223,8 @@ function Disc(props: DiscProps) {
 }
 
 /**
- * Returns whether the node is still collecting votes for its epoch, or has yet to deliver the latest
- * broadcast.
+ * Returns whether a node is drawn as waiting: it is a candidate that is collecting votes, or it has not yet
+ * delivered the latest broadcast.
  */
 function isPending(member: ClusterMember): boolean {
   if (member.hasDelivered !== null) return !member.hasDelivered && !isMemberDown(member);
@@ -271,16 +271,10 @@ type LabelProps = {
   readonly state: string;
 };
 
-/**
- * The font sizes of a node's name and state, in em. The projector view uses nothing smaller than the base
- * size.
- */
+/** The font sizes of a node's name and state, in em, on a personal screen (`near`) and on a projector. */
 const textEm = { near: { name: 0.95, state: 0.87 }, projector: { name: 1.08, state: 1 } };
 
-/**
- * Draws as much of a node's name and state as fits. A label beside the node's circle can have one more line
- * than a label below it.
- */
+/** Draws a node's label, with as much of its name and state as fits. */
 function Label(props: LabelProps) {
   const { member, ring, at, state } = props;
   const { disc, isCrowded, fontPx } = ring;

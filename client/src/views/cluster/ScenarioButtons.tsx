@@ -1,7 +1,7 @@
 import { createPartitionFaults } from '../../narration/index.js';
 import { runStrings } from '../../strings/index.js';
 import { type ClusterMember, useClusterMembers } from '../members.js';
-import { findCurrentLeader, isUp } from '../model/node-appearance.js';
+import { findCurrentLeader, isNodeShownAsRunning } from '../model/node-appearance.js';
 import { Button } from '../parts/Button.js';
 import { Menu } from '../parts/Menu.js';
 import { getProtocolStrings, useProtocolTerms } from '../parts/protocol-terms.js';
@@ -59,7 +59,7 @@ function LeaderScenarioButtons(props: { readonly members: readonly ClusterMember
       await quorate.pause(run, 'commands');
     });
   };
-  const areAllDown = props.members.every(({ look }) => !isUp(look));
+  const areAllDown = props.members.every(({ look }) => !isNodeShownAsRunning(look));
   const others = voters.filter((id) => id !== leader);
   const leases = runStrings.value.leases;
   const hasLeases = props.members.some(({ node }) => node?.observation?.lease !== undefined);

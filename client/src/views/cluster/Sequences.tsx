@@ -1,13 +1,13 @@
-import type { Observation, ObservedSlots } from '@quorate/shared/core';
-import { markName, runStrings } from '../../strings/index.js';
+import type { Observation, SequenceWindowProgress } from '@quorate/shared/core';
+import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { type ClusterMember, useClusterMembers } from '../members.js';
 import { computeLogColumns, type LogColumn } from '../model/log-strip.js';
 import { findCurrentLeader } from '../model/node-appearance.js';
 import {
-  computeDisplayedSlotRange,
-  findMissingSequence,
-  getSlotCell,
-  type SlotCell,
+  findSkippedSequenceNumber,
+  getDisplayedSequenceNumberRange,
+  getPbftSequenceTableCell,
+  type PbftSequenceTableCell,
 } from '../model/slots.js';
 import { rootFontPx } from '../parts/font.js';
 import { useProtocolTerms } from '../parts/protocol-terms.js';
@@ -17,7 +17,11 @@ import { useSize } from '../parts/useSize.js';
 import { epochColourIndex, type ProtocolDisplayProfile } from '../protocol-profiles.js';
 import { useScreen } from '../screen.js';
 import { getEpochColourCssVar } from '../theme.js';
-import { type DivergenceByColumn, DivergenceSummary, findDivergentBatchesBySequence } from './Divergence.js';
+import {
+  type DivergenceByColumn,
+  DivergenceSummary,
+  findDivergentBatchesBySequence,
+} from './DivergenceSummary.js';
 import { NodeRowHeader } from './NodeRowHeader.js';
 
 /** The width of one sequence number's column, in em. */
@@ -86,11 +90,11 @@ export function PbftSequencesPanel() {
 }
 
 /** Shows one replica's sequence numbers, for the phone screen. */
-export function OwnPbftSequences(props: { readonly slots: ObservedSlots }) {
+export function OwnPbftSequences(props: { readonly slots: SequenceWindowProgress }) {
   const { profile } = useScreen();
   const { ref, size } = useSize<HTMLDivElement>();
   const columns = useColumns(size.width, [props.slots], 0);
-  const lacked = findMissingSequence(props.slots);
+  const lacked = findSkippedSequenceNumber(props.slots);
   return (
     <div class="strips own" ref={ref}>
       <table class="sequences">
@@ -108,13 +112,17 @@ export function OwnPbftSequences(props: { readonly slots: ObservedSlots }) {
   );
 }
 
-function slotsOf(observation: Observation | null): readonly ObservedSlots[] {
+function slotsOf(observation: Observation | null): readonly SequenceWindowProgress[] {
   return observation?.slots === undefined ? [] : [observation.slots];
 }
 
-function useColumns(width: number, slots: readonly ObservedSlots[], names: number): readonly LogColumn[] {
+function useColumns(
+  width: number,
+  slots: readonly SequenceWindowProgress[],
+  names: number,
+): readonly LogColumn[] {
   const room = Math.max(3, Math.floor(width / rootFontPx() / columnEm - names / columnEm));
-  const { first, last } = computeDisplayedSlotRange(slots, room);
+  const { first, last } = getDisplayedSequenceNumberRange(slots, room);
   return computeLogColumns(last, room, first);
 }
 
@@ -141,8 +149,8 @@ function SequenceLegend(props: { readonly quorum: number; readonly isTentative: 
 }
 
 /**
- * Names the first replica that is blocked by a missing sequence number, or else reports where the batches
- * first diverge.
+ * A line of text that names the first PBFT replica that is stuck at an uncommitted sequence number. If none
+ * is stuck, it reports where the replicas' batches first differ.
  */
 function BlockedReplicaLine(props: {
   readonly members: readonly ClusterMember[];
@@ -153,7 +161,7 @@ function BlockedReplicaLine(props: {
     if (missingSequence === null) continue;
     return (
       <p class="entry-line" role="status">
-        <Sentence text={runStrings.value.divergence.lacks(markName(name), missingSequence)} />
+        <Sentence text={runStrings.value.divergence.lacks(markUpNodeName(name), missingSequence)} />
       </p>
     );
   }
@@ -161,7 +169,7 @@ function BlockedReplicaLine(props: {
 }
 
 /** Shows the newest stable checkpoint among the replicas and its high watermark. */
-function Watermarks(props: { readonly slots: readonly ObservedSlots[] }) {
+function Watermarks(props: { readonly slots: readonly SequenceWindowProgress[] }) {
   const newest = props.slots.toSorted((a, b) => b.low - a.low)[0];
   return (
     <p class="hint entry-line" role="status">
@@ -231,7 +239,7 @@ function Row(props: {
 
 function CellView(props: {
   readonly column: LogColumn;
-  readonly slots: ObservedSlots;
+  readonly slots: SequenceWindowProgress;
   readonly profile: ProtocolDisplayProfile;
   /** True if the majority of replicas have a different batch at this sequence number. */
   readonly isDivergent?: boolean;
@@ -246,7 +254,7 @@ function CellView(props: {
     );
   }
   const { index } = column;
-  const cell = getSlotCell(slots, index);
+  const cell = getPbftSequenceTableCell(slots, index);
   // Draw the low watermark after its checkpoint, and the high watermark after the last acceptable sequence
   // number.
   const mark =
@@ -269,7 +277,7 @@ function CellView(props: {
 }
 
 function Slot(props: {
-  readonly cell: SlotCell;
+  readonly cell: PbftSequenceTableCell;
   readonly quorum: number;
   readonly profile: ProtocolDisplayProfile;
   readonly isDivergent: boolean;

@@ -2,14 +2,14 @@ import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { strings } from '../../strings/index.js';
 import { type SidePanelName, useScreen } from '../screen.js';
-import { CostsPanel } from './Costs.js';
+import { CostsPanel } from './CostsPanel.js';
 import { EventLogPanel } from './EventLogPanel.js';
-import { NodeInspector } from './Inspector.js';
 import { InvariantsPanel } from './InvariantsPanel.js';
-import { LeasesPanel } from './Leases.js';
-import { MembershipPanel } from './Membership.js';
-import { useAvailablePanels } from './PanelButtons.js';
-import { SpaceTimePanel } from './SpaceTime.js';
+import { LeasesPanel } from './LeasesPanel.js';
+import { MembershipPanel } from './MembershipPanel.js';
+import { NodeInspector } from './NodeInspector.js';
+import { useAvailablePanels } from './SidePanelButtons.js';
+import { SpaceTimePanel } from './SpaceTimePanel.js';
 
 const contents: { readonly [P in SidePanelName]: () => JSX.Element | null } = {
   messages: SpaceTimePanel,

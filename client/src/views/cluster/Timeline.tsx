@@ -18,9 +18,8 @@ const maxLabels = { wide: 6, narrow: 2 } as const;
 const narrowPx = 720;
 
 /**
- * A timeline of the run's events at equal spacing, on which the user can go back to any time. In the
- * playground, `differsAt` marks where the displayed branch first differs from the one that it was copied
- * from.
+ * A timeline of the run's events, on which the user can go back to any time. `differsAt` marks where a
+ * simulated branch first differs from the run that it was copied from.
  */
 export function Timeline({ differsAt }: { readonly differsAt: number | null }) {
   const screen = useScreen();
@@ -129,8 +128,8 @@ export function getTimelineEventLabel(screen: Screen, timelineEvent: TimelineEve
 }
 
 /**
- * Returns CSS gradients that colour the timeline's two stripes by who was leader. The stripes differ only
- * while two nodes act as leader.
+ * Returns the CSS gradients for the timeline's two stripes, which show the newest and the oldest leader at
+ * each time. They look the same unless two nodes act as leader at once.
  */
 function lanesOf(
   screen: Screen,

@@ -11,9 +11,10 @@ export const byzantineScenarios = ['equivocation', 'silent', 'collusion'] as con
 export type ByzantineScenario = (typeof byzantineScenarios)[number];
 
 /**
- * Makes nodes Byzantine for a scenario without telling the room, after making the previous scenario's nodes
- * correct again. Equivocation uses the leader, because only it orders requests. Other nodes are chosen at
- * random and never include this tab's own.
+ * Starts a scenario that secretly makes some nodes Byzantine, and ends the previous scenario.
+ *
+ * The equivocation scenario uses the leader, because only the leader orders requests. Any other node is
+ * chosen at random among the other tabs.
  */
 export async function startByzantineScenario(
   screen: Screen,
@@ -54,8 +55,8 @@ export async function startByzantineScenario(
 }
 
 /**
- * Returns the Byzantine scenario started from this tab, or null unless its nodes are still Byzantine and
- * their identity is secret. Reads signals, so a calling component renders again on changes.
+ * Returns the running scenario with secret Byzantine nodes that this tab started. Returns null once those
+ * nodes are revealed or are correct again.
  */
 export function getActiveSecretScenario(screen: Screen): 'silent' | 'collusion' | null {
   const scenario = screen.scenarioName.value;

@@ -1,5 +1,5 @@
 import { computeBroadcastHeadline } from '../../narration/index.js';
-import { markName, runStrings } from '../../strings/index.js';
+import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { quoteUserText } from '../redaction/redact.js';
 import type { Screen } from '../screen.js';
 
@@ -17,7 +17,7 @@ export function describeBroadcast(screen: Screen): { readonly text: string; read
   const view = store.panels.value;
   const context = { protocol, inFlight: view.flights };
   const headline = computeBroadcastHeadline(view.narration, context, store.localNowMs());
-  const name = (node: string): string => markName(screen.nameOf(node));
+  const name = (node: string): string => markUpNodeName(screen.nameOf(node));
   switch (headline.kind) {
     case 'idle':
       return { text: text.nothing, why: text.nothingWhy };

@@ -1,5 +1,5 @@
 import type { ReceivedProposal } from '../../narration/index.js';
-import { markName, runStrings } from '../../strings/index.js';
+import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { quoteUserText } from '../redaction/redact.js';
 import type { Screen } from '../screen.js';
 
@@ -16,7 +16,7 @@ export function describeEquivocation(
 ): { readonly text: string; readonly why: string } {
   const text = runStrings.value.narration;
   const [first, second] = proposals;
-  const name = (id: string): string => markName(screen.nameOf(id));
+  const name = (id: string): string => markUpNodeName(screen.nameOf(id));
   const quoteCommand = ({ command }: ReceivedProposal): string | null =>
     command === null ? null : quoteUserText(command.text);
   const byzantineName = isPubliclyKnown(screen, node) ? name(node) : null;

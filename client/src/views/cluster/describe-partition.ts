@@ -1,5 +1,5 @@
 import { type CutLinks, classifyPartition } from '../../narration/index.js';
-import { markName, runStrings } from '../../strings/index.js';
+import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { getQuorumConfig } from '../quorum.js';
 import type { Screen } from '../screen.js';
 
@@ -13,7 +13,7 @@ export function describePartition(
 ): { readonly text: string; readonly why: string } | null {
   const text = runStrings.value.narration.cut;
   const { voters } = getQuorumConfig(screen);
-  const name = (node: string): string => markName(screen.nameOf(node));
+  const name = (node: string): string => markUpNodeName(screen.nameOf(node));
   const shape = classifyPartition(links, voters);
   switch (shape.kind) {
     case 'none':

@@ -1,5 +1,5 @@
 import { computePaxosHeadline } from '../../narration/index.js';
-import { markName, runStrings } from '../../strings/index.js';
+import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { getQuorumConfig } from '../quorum.js';
 import { quoteUserText } from '../redaction/redact.js';
 import type { Screen } from '../screen.js';
@@ -14,7 +14,7 @@ export function describePaxos(screen: Screen): { readonly text: string; readonly
     store.localNowMs(),
   );
   const { of, needed } = headline;
-  const name = (node: string): string => markName(screen.nameOf(node));
+  const name = (node: string): string => markUpNodeName(screen.nameOf(node));
   switch (headline.kind) {
     case 'idle':
       return { text: text.nothing, why: text.nothingWhy };

@@ -1,5 +1,5 @@
 import type { TimelineEvent } from '../../narration/index.js';
-import { markName } from '../../strings/index.js';
+import { markUpNodeName } from '../../strings/index.js';
 import { getProtocolStrings } from '../parts/protocol-terms.js';
 import { quoteUserText } from '../redaction/redact.js';
 import type { Screen } from '../screen.js';
@@ -9,7 +9,7 @@ import { describePartition } from './describe-partition.js';
 /** Describes a timeline event in one sentence, in the same words as its headline. */
 export function describeTimelineEvent(screen: Screen, timelineEvent: TimelineEvent): string {
   const { narration: text, paxosNarration, broadcastNarration } = getProtocolStrings(screen.profile);
-  const name = (node: string): string => markName(screen.nameOf(node));
+  const name = (node: string): string => markUpNodeName(screen.nameOf(node));
   switch (timelineEvent.kind) {
     case 'elected':
       return text.elected(name(timelineEvent.node));

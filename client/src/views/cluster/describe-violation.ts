@@ -1,6 +1,6 @@
 import type { TraceViolation } from '@quorate/shared/check';
 import { getProposalCommands } from '../../narration/index.js';
-import { markName, runStrings } from '../../strings/index.js';
+import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { quoteUserText } from '../redaction/redact.js';
 import type { Screen } from '../screen.js';
 import { describeFirstConflict } from './InvariantsPanel.js';
@@ -49,5 +49,5 @@ function namesOf(screen: Screen, nodes: readonly string[]): readonly string[] {
   return nodes
     .map((node) => screen.nameOf(node))
     .sort()
-    .map(markName);
+    .map(markUpNodeName);
 }

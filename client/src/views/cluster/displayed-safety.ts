@@ -7,13 +7,13 @@ export function getDisplayedSafetyReport(screen: Screen): SafetyReport | null {
   const safety = screen.safety.value;
   const past = screen.store.past.shown.value;
   if (safety === null || past === null) return safety;
-  return getSafetyReportAtTime(safety, past.view.clock, past.localMs - getSimulationLagMs(screen));
+  return getSafetyReportAtTime(safety, past.view.clock, past.localMs - getSimulationLagBehindPageMs(screen));
 }
 
 /**
  * Returns how many ms the playground's simulated clock is behind the page's clock. Returns 0 outside the
  * playground.
  */
-export function getSimulationLagMs({ app: { playground } }: Screen): number {
+export function getSimulationLagBehindPageMs({ app: { playground } }: Screen): number {
   return playground?.challenge === null ? playground.behindMs() : 0;
 }

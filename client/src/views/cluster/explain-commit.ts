@@ -3,9 +3,8 @@ import { getQuorumConfig } from '../quorum.js';
 import type { Screen } from '../screen.js';
 
 /**
- * Explains what a commit guarantees. `holders` is the number of voters known to have the entry. For a
- * Byzantine-tolerant protocol the text gives the quorum size instead, because replicas can hold different
- * commands at one index.
+ * Returns a sentence that explains why a committed entry is safe. It cites `holders`, the number of voters
+ * known to store the entry, or the quorum size if the protocol tolerates Byzantine nodes.
  */
 export function explainCommit(screen: Screen, holders: number): string {
   const text = getProtocolStrings(screen.profile).narration;

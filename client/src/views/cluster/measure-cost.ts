@@ -14,8 +14,8 @@ const traceDelayMs = 1_500;
 export type MeasurementFailure = 'incomplete' | 'disturbed';
 
 /**
- * Submits several commands one after another and computes the cost of one from the nodes' traces.
- * `isViaFollower` means that another node is the leader.
+ * Measures the cost of one command by submitting several in sequence and analysing the nodes' traces. Set
+ * `isViaFollower` if this tab's node is not the leader.
  */
 export async function measureCommandCostInRoom(
   quorate: QuorateApi,

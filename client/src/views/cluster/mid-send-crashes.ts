@@ -7,8 +7,10 @@ const pollIntervalMs = 100;
 const maxPolls = 600;
 
 /**
- * Broadcasts `message` from this tab's node with the links to half of the other nodes cut, and crashes the
- * node once another has delivered it. Rejects if an API call fails. The cuts are always removed afterwards.
+ * Broadcasts `message` from this tab's node, and crashes the node when the broadcast has reached only part of
+ * the cluster.
+ *
+ * To achieve that, it temporarily cuts the links to half of the other nodes. Rejects if an API call fails.
  */
 export async function crashMidBroadcast(
   quorate: QuorateApi,
@@ -39,8 +41,10 @@ const slowTimeScale = 1 / 20;
 
 /**
  * Proposes `value` in Paxos from this tab's node, and crashes the node once exactly one other voter has
- * accepted it. The other nodes that promised crash too, which leaves a bare quorum. Requires an odd number of
- * voters, at least five.
+ * accepted it.
+ *
+ * It also crashes the remaining nodes that promised, so that exactly a quorum is left running. Requires an
+ * odd number of voters, at least five.
  */
 export async function crashMidProposal(
   quorate: QuorateApi,
@@ -72,8 +76,8 @@ export async function crashMidProposal(
 }
 
 /**
- * Cuts the links from this tab to the given nodes in one step, so that it is a single timeline event.
- * Replaces all other faults.
+ * Replaces all active faults with cuts of the links from this tab to the given nodes. The cuts are made
+ * together, so that the timeline shows one event.
  */
 async function cutFrom(quorate: QuorateApi, others: readonly string[]): Promise<void> {
   const from = quorate.nodeId();

@@ -11,8 +11,9 @@ import type { Screen } from '../screen.js';
 const maxAttempts = 5;
 
 /**
- * Causes a split vote. It crashes the leader and advances the clock of the follower with the second-shortest
- * election timeout, so that two followers time out together. It also delays the link between them, so that
+ * Causes a split vote by crashing the leader and making two followers time out together.
+ *
+ * It advances one follower's clock to align the two timeouts, and delays the link between them so that
  * neither votes for the other.
  */
 export async function startSplitVoteScenario(screen: Screen): Promise<void> {

@@ -2,13 +2,10 @@ import { useRef } from 'preact/hooks';
 import { runStrings } from '../../strings/index.js';
 import { useScreen } from '../screen.js';
 import { describeEquivocation } from './describe-equivocation.js';
-import { describeAccusedNodes, getAccusedNodesAtDisplayedTime } from './Evidence.js';
+import { describeAccusedNodes, getAccusedNodesAtDisplayedTime } from './EvidenceBanner.js';
 import { explainViolation } from './InvariantsPanel.js';
 
-/**
- * How long a new invariant violation or new evidence of equivocation replaces the normal headline, in ms. The
- * invariants button keeps showing it afterwards.
- */
+/** How long the headline reports a new invariant violation or new evidence of equivocation, in ms. */
 const alarmMs = 20_000;
 
 /**

@@ -1,7 +1,7 @@
 import { useMemo, useRef, useState } from 'preact/hooks';
 import { findPartitions, type NetworkPartition } from '../../narration/index.js';
 import type { ClusterMember } from '../members.js';
-import { isUp } from '../model/node-appearance.js';
+import { isNodeShownAsRunning } from '../model/node-appearance.js';
 import { getQuorumConfig } from '../quorum.js';
 import { useScreen } from '../screen.js';
 
@@ -12,7 +12,7 @@ export function usePartitions(members: readonly ClusterMember[]): readonly Netwo
   const { clients } = screen;
   const quorum = getQuorumConfig(screen);
   const nodes = members.map(({ id }) => id);
-  const up = new Set(members.filter(({ look }) => isUp(look)).map(({ id }) => id));
+  const up = new Set(members.filter(({ look }) => isNodeShownAsRunning(look)).map(({ id }) => id));
   return useMemo(() => {
     const topology = {
       nodes,

@@ -1,4 +1,4 @@
-import { type Box, boxesOverlap, isClearOfNodes, type Point, type RingLayout } from '../model/geometry.js';
+import { type Box, boxesOverlap, isBoxClearOfNodes, type Point, type RingLayout } from '../model/geometry.js';
 import { fontFamily } from '../parts/font.js';
 import type { Palette } from '../theme.js';
 
@@ -49,5 +49,5 @@ export function paintDropLabel(
 
 function isFree(tag: Box, { ring, tags }: Drawing): boolean {
   if (tag.left < 0 || tag.right > ring.width) return false;
-  return tags.every((other) => !boxesOverlap(tag, other)) && isClearOfNodes(ring, tag);
+  return tags.every((other) => !boxesOverlap(tag, other)) && isBoxClearOfNodes(ring, tag);
 }

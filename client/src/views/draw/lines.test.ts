@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { TrackedMessage } from '../model/state.js';
 import { getProtocolProfile } from '../protocol-profiles.js';
-import { CompletedLinesCache, computeLineThinning, isMessageSampled } from './lines.js';
+import { computeMessageLineSampling, isMessageSampled, MessageLineCache } from './lines.js';
 import type { SpaceTimeAxes, SpaceTimeScene } from './space-time-diagram.js';
 
 /** The number of calls to each canvas method, across all contexts. */
@@ -45,8 +45,8 @@ function axesAt(toMs: number): SpaceTimeAxes {
   return { top: 0, bottom: 100, x, y: (clusterMs) => (clusterMs - fromMs) / 10, fromMs, toMs };
 }
 
-test('draws a completed message’s line only once while the diagram scrolls, and again when the layout changes', () => {
-  const lines = new CompletedLinesCache();
+test('does not redraw a completed message’s line while the diagram only scrolls', () => {
+  const lines = new MessageLineCache();
   const context = countingContext();
   const colours = { epochs: [], faint: '' };
   const scene = {
@@ -58,7 +58,7 @@ test('draws a completed message’s line only once while the diagram scrolls, an
   let completed = [flight(1, 900), flight(2, 950)];
   const paint = (toMs: number, look = scene): number => {
     const before = calls['stroke'] ?? 0;
-    lines.paint(context, completed, axesAt(toMs), look, computeLineThinning(completed.length));
+    lines.paint(context, completed, axesAt(toMs), look, computeMessageLineSampling(completed.length));
     return (calls['stroke'] ?? 0) - before;
   };
   expect([1_000, 1_016, 1_033].map((toMs) => paint(toMs))).toEqual([2, 0, 0]);
@@ -72,9 +72,12 @@ test('draws a completed message’s line only once while the diagram scrolls, an
 });
 
 test('draws only a fixed subset of the message lines when there are too many', () => {
-  expect(computeLineThinning(400).step).toBe(1);
-  const { step } = computeLineThinning(1_900);
-  expect(computeLineThinning(1_800)).toEqual({ step, opacity: computeLineThinning(1_900).opacity });
+  expect(computeMessageLineSampling(400).step).toBe(1);
+  const { step } = computeMessageLineSampling(1_900);
+  expect(computeMessageLineSampling(1_800)).toEqual({
+    step,
+    opacity: computeMessageLineSampling(1_900).opacity,
+  });
   const drawn = Array.from({ length: 1_900 }, (_, id) => flight(id, 0)).filter((each) =>
     isMessageSampled(each, step),
   );

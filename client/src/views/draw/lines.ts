@@ -12,16 +12,13 @@ const maxLines = 480;
 const hitRadiusPx = 9;
 /** How far an arrowhead extends beyond the end of its line, in px. */
 const headPx = 8;
-/** The height of the off-screen canvas, in diagram heights. It is cleared and reused when full. */
+/** The height of the off-screen canvas that caches message lines, as a multiple of the diagram's height. */
 const diagramsOnStrip = 3;
 
-/**
- * How to thin out the message lines in a crowded diagram: draw one in `step`, with this opacity. Both change
- * in discrete steps, so that cached lines usually stay valid.
- */
-export type LineThinning = { readonly step: number; readonly opacity: number };
+/** How to simplify a crowded diagram: draw only one message line in every `step`, with the given opacity. */
+export type MessageLineSampling = { readonly step: number; readonly opacity: number };
 
-export function computeLineThinning(lines: number): LineThinning {
+export function computeMessageLineSampling(lines: number): MessageLineSampling {
   const many = maxOpaqueLines * 2 ** Math.max(0, Math.ceil(Math.log2(lines / maxOpaqueLines)));
   return {
     step: Math.max(1, many / maxLines),
@@ -43,7 +40,7 @@ export function isMessageSampled({ id }: TrackedMessage, step: number): boolean 
  * Caches the lines of completed messages in the space-time diagram. These lines only scroll upwards, so each
  * is drawn once on an off-screen canvas that every frame copies from.
  */
-export class CompletedLinesCache {
+export class MessageLineCache {
   readonly #strip = document.createElement('canvas');
   #drawnFor: readonly unknown[] = [];
   /** The cluster time at the top edge of the off-screen canvas. */
@@ -55,7 +52,7 @@ export class CompletedLinesCache {
     completed: readonly TrackedMessage[],
     axes: SpaceTimeAxes,
     scene: SpaceTimeScene,
-    thinning: LineThinning,
+    thinning: MessageLineSampling,
   ): void {
     const strip = this.#strip.getContext('2d');
     const height = axes.bottom - axes.top;

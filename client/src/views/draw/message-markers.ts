@@ -1,7 +1,7 @@
-import { isAuxiliaryInstance } from '../model/auxiliary.js';
+import { isBackgroundProcess } from '../model/auxiliary.js';
 import type { RingLayout } from '../model/geometry.js';
 import { type Box, type Point, pointAlongLink } from '../model/geometry.js';
-import { contributedToEvent } from '../model/message-relevance.js';
+import { didMessageContributeToEvent } from '../model/message-relevance.js';
 import { findNextTimer } from '../model/node-appearance.js';
 import type { TrackedMessage, ViewState } from '../model/state.js';
 import {
@@ -25,7 +25,7 @@ const maxAuxiliaryMarkers = 60;
 const auxiliaryOpacity = 0.4;
 /** The opacity, while an event is replayed, of the messages that did not contribute to that event. */
 const unrelatedOpacity = 0.2;
-/** A message whose next trace event is overdue is no longer drawn after this many ms. */
+/** A message is no longer drawn if no update about it has arrived this many ms after it was first seen. */
 const staleAfterMs = 2000;
 /**
  * Above this many messages per second, the ring draws only a sample of the messages and shows the rate as a
@@ -65,7 +65,7 @@ export function paintRingAnimations(
   const drawn: DrawnMessage[] = [];
   const left = { own: maxMarkers, aside: maxAuxiliaryMarkers };
   for (const flight of recent(frame)) {
-    const whose = isAuxiliaryInstance(flight.instance) ? 'aside' : 'own';
+    const whose = isBackgroundProcess(flight.instance) ? 'aside' : 'own';
     if (left[whose] === 0) continue;
     const share = progressOf(flight, frame);
     if (share === null) continue;
@@ -87,9 +87,9 @@ export function paintRingAnimations(
 }
 
 function opacityOf(flight: TrackedMessage, { view, outcome }: RenderFrame, { profile }: RingScene): number {
-  if (outcome !== null && !contributedToEvent(outcome, flight, view.completed, profile))
+  if (outcome !== null && !didMessageContributeToEvent(outcome, flight, view.completed, profile))
     return unrelatedOpacity;
-  return isAuxiliaryInstance(flight.instance) ? auxiliaryOpacity : 1;
+  return isBackgroundProcess(flight.instance) ? auxiliaryOpacity : 1;
 }
 
 /** Yields the messages that may be visible in this frame, newest first. */

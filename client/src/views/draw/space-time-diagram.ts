@@ -5,18 +5,18 @@ import { epochColourIndex, messageColourIndex, type ProtocolDisplayProfile } fro
 import type { RenderFrame } from '../store.js';
 import { epochColour, type Palette } from '../theme.js';
 import {
-  type CompletedLinesCache,
-  computeLineThinning,
+  computeMessageLineSampling,
   findNearestMessage,
   isMessageSampled,
+  type MessageLineCache,
   paintCross,
   paintMessageLine,
   strokeLine,
 } from './lines.js';
 
 /**
- * How long a message stays in the diagram, in real-time ms. At high speeds `maxWindowMs` shortens this, to
- * keep the lines legible.
+ * How long a message stays visible in the scrolling diagram, in real-time ms. The time is shorter when the
+ * simulation runs fast, to keep the lines legible.
  */
 const windowRealMs = 9000;
 /**
@@ -31,7 +31,7 @@ export type SpaceTimeScene = {
   readonly height: number;
   readonly nodes: readonly string[];
   /** The cache of lines for completed messages. */
-  readonly completedLines: CompletedLinesCache;
+  readonly completedLines: MessageLineCache;
   readonly nameOf: (node: string) => string;
   readonly colours: Palette;
   readonly fontPx: number;
@@ -75,7 +75,7 @@ export function paintSpaceTimeDiagram(
   paintPhases(context, phasesIn(frame.view, scene.profile, axes), axes, scene);
   paintColumns(context, frame.view, axes, scene);
   const flights = inWindow(frame.view, axes);
-  const thinning = computeLineThinning(flights.length);
+  const thinning = computeMessageLineSampling(flights.length);
   context.save();
   context.beginPath();
   context.rect(0, axes.top - 4, scene.width, axes.bottom - axes.top + 8);

@@ -9,9 +9,9 @@ import {
   pointTowards,
   type RingLayout,
 } from '../model/geometry.js';
-import { NodeCircleSymbols } from '../parts/DiscFace.js';
 import { fitTextParts } from '../parts/fit-text.js';
 import { rootFontPx } from '../parts/font.js';
+import { NodeCircleSymbols } from '../parts/NodeCircleSymbols.js';
 import { useSize } from '../parts/useSize.js';
 import { getEpochColourCssVar } from '../theme.js';
 

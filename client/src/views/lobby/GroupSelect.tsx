@@ -1,4 +1,4 @@
-import { type GroupPlan, maxGroups } from '../../api/plan-groups.js';
+import { maxGroups, type TabGroupAssignment } from '../../api/plan-groups.js';
 import type { TabInfo } from '../../api/types.js';
 import { strings } from '../../strings/index.js';
 import { groupChoice } from './group-choice.js';
@@ -6,7 +6,7 @@ import { groupChoice } from './group-choice.js';
 const watches = 'watches';
 
 /** A drop-down with which the host assigns a tab to a group before a run starts. */
-export function GroupSelect(props: { readonly tab: TabInfo; readonly plan: GroupPlan }) {
+export function GroupSelect(props: { readonly tab: TabInfo; readonly plan: TabGroupAssignment }) {
   const text = strings.value.groups;
   const { tab, plan } = props;
   const at = plan.groups.findIndex((members) => members.includes(tab.id));

@@ -1,6 +1,6 @@
 import { RunScreen } from '../RunScreen.js';
 import { useScreen } from '../screen.js';
-import { InvitePanel } from './Invite.js';
+import { InvitePanel } from './InvitePanel.js';
 import { PermissionsPanel } from './PermissionsPanel.js';
 import { TabList } from './TabList.js';
 import { chooseVoters, getVoterChoice } from './voter-choice.js';

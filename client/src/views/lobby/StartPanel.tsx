@@ -1,12 +1,12 @@
 import { signal } from '@preact/signals';
 import { findManifest } from '@quorate/shared/manifest';
-import type { GroupPlan } from '../../api/plan-groups.js';
+import type { TabGroupAssignment } from '../../api/plan-groups.js';
 import { strings } from '../../strings/index.js';
 import {
   computeFaultTolerance,
   findVoterSelectionProblem,
   getMinVoterCount,
-  withOwnTabLast,
+  moveOwnTabToEnd,
 } from '../model/voters.js';
 import { Button } from '../parts/Button.js';
 import { protocolDescription, protocolName } from '../parts/protocol-names.js';
@@ -22,8 +22,8 @@ import { LeaveButton } from './WaitingPanel.js';
 /** The duration of a typical election in cluster ms: one timeout and one round of votes. */
 const electionMs = 250;
 /**
- * The speed for the next run. By default an election takes several seconds, and the host's choice carries
- * over between runs.
+ * The simulation speed for the next run, where 1 is real time. The default is slow enough to watch an
+ * election.
  */
 const chosenTimeScale = signal(1 / 20);
 
@@ -146,7 +146,11 @@ function Choices(props: VoterChoice & { readonly protocol: string }) {
  * Describes how many crashed and Byzantine nodes the cluster tolerates. With groups, it describes the
  * smallest group.
  */
-function faultToleranceText(voters: readonly string[], plan: GroupPlan | null, protocol: string): string {
+function faultToleranceText(
+  voters: readonly string[],
+  plan: TabGroupAssignment | null,
+  protocol: string,
+): string {
   const text = strings.value;
   if (voters.length === 0) return text.lobby.crashTolerance(null);
   const least = plan === null ? voters.length : Math.min(...plan.groups.map((members) => members.length));
@@ -206,7 +210,7 @@ function RunningButtons() {
 }
 
 type StartProps = {
-  readonly plan: GroupPlan | null;
+  readonly plan: TabGroupAssignment | null;
   readonly voters: readonly string[];
   readonly protocol: string;
   readonly disabledReason: string | null;
@@ -219,7 +223,7 @@ function StartButton({ plan, voters, protocol, disabledReason }: StartProps) {
   const name = protocolName(protocol);
   const begin = (): Promise<unknown> =>
     plan === null
-      ? quorate.start({ protocol, voters: withOwnTabLast(voters, screen.self?.id) })
+      ? quorate.start({ protocol, voters: moveOwnTabToEnd(voters, screen.self?.id) })
       : quorate.groups.split(plan.groups, { protocol });
   return (
     <Button kind="main" disabledReason={disabledReason} onClick={() => start(screen, begin)}>
@@ -263,7 +267,7 @@ function startDisabledReason(screen: Screen, voters: readonly string[], protocol
 }
 
 /** Returns why the planned groups cannot start, or null if they can. */
-function splitDisabledReason(plan: GroupPlan, protocol: string): string | null {
+function splitDisabledReason(plan: TabGroupAssignment, protocol: string): string | null {
   const text = strings.value.groups;
   const problem = findGroupPlanProblem(plan, protocol);
   if (problem === null) return null;

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
 import { isTabReachable } from '../../api/link-path.js';
-import type { GroupPlan } from '../../api/plan-groups.js';
+import type { TabGroupAssignment } from '../../api/plan-groups.js';
 import type { TabInfo } from '../../api/types.js';
 import { strings } from '../../strings/index.js';
 import { countTabs, getTabRole } from '../model/tab-counts.js';
@@ -19,7 +19,7 @@ type Props = {
    * The planned division of the tabs into groups, or null if none is planned or the groups are already
    * running.
    */
-  readonly plan: GroupPlan | null;
+  readonly plan: TabGroupAssignment | null;
   readonly choose: (id: string) => void;
 };
 

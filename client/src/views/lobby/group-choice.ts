@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals';
-import { type GroupPlan, moveToGroup, planGroups } from '../../api/plan-groups.js';
+import { divideTabsIntoGroups, moveTabToGroup, type TabGroupAssignment } from '../../api/plan-groups.js';
 import type { TabInfo } from '../../api/types.js';
 import { findVoterSelectionProblem, getEligibleVoterTabs } from '../model/voters.js';
 
@@ -10,7 +10,7 @@ export type GroupSize = (typeof groupSizes)[number];
 /** The chosen group size, or null for a single cluster of the whole room. */
 const size = signal<GroupSize | null>(null);
 /** The groups that the host has edited manually, or null to use the suggested ones. */
-const manualPlan = signal<GroupPlan | null>(null);
+const manualPlan = signal<TabGroupAssignment | null>(null);
 
 /** The host's choice of groups in the lobby. It lasts until the page is reloaded. */
 export const groupChoice = {
@@ -21,10 +21,10 @@ export const groupChoice = {
     return manualPlan.value !== null;
   },
   /** Returns the planned groups for the given tabs, or null for a single cluster. */
-  plan(tabs: readonly TabInfo[]): GroupPlan | null {
+  plan(tabs: readonly TabInfo[]): TabGroupAssignment | null {
     if (size.value === null) return null;
     return manualPlan.value === null
-      ? planGroups(tabs, size.value)
+      ? divideTabsIntoGroups(tabs, size.value)
       : restrictToPresentTabs(manualPlan.value, tabs);
   },
   choose(next: GroupSize | null): void {
@@ -35,8 +35,8 @@ export const groupChoice = {
    * Moves a tab to the group with this index, which may be a new one, or to the spectators if `group` is
    * null.
    */
-  move(plan: GroupPlan, node: string, group: number | null): void {
-    const { groups, observers } = moveToGroup(plan, node, group);
+  move(plan: TabGroupAssignment, node: string, group: number | null): void {
+    const { groups, observers } = moveTabToGroup(plan, node, group);
     manualPlan.value = { groups: groups.filter((members) => members.length > 0), observers };
   },
   suggest(): void {
@@ -45,7 +45,7 @@ export const groupChoice = {
 };
 
 /** Updates a manual plan for the current tabs: absent tabs are removed and new tabs become spectators. */
-function restrictToPresentTabs({ groups }: GroupPlan, tabs: readonly TabInfo[]): GroupPlan {
+function restrictToPresentTabs({ groups }: TabGroupAssignment, tabs: readonly TabInfo[]): TabGroupAssignment {
   const here = getEligibleVoterTabs(tabs).map((tab) => tab.id);
   const present = groups.map((members) => members.filter((id) => here.includes(id)));
   const taken = new Set(present.flat());
@@ -60,7 +60,7 @@ function restrictToPresentTabs({ groups }: GroupPlan, tabs: readonly TabInfo[]):
  * are no groups.
  */
 export function findGroupPlanProblem(
-  { groups }: GroupPlan,
+  { groups }: TabGroupAssignment,
   protocol: string,
 ): { readonly why: 'none' | 'few' | 'many'; readonly group: number } | null {
   if (groups.length === 0) return { why: 'none', group: 0 };

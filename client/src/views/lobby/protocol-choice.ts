@@ -11,8 +11,8 @@ export function getChosenProtocol({ app }: Screen): string {
 }
 
 /**
- * Returns the lobby's text for the running or chosen protocol. For a broadcast protocol, the text says "core
- * nodes" instead of "voters".
+ * Returns the lobby's UI text, adapted to the running or chosen protocol. For example, broadcast protocols
+ * have no voters, so their text avoids that word.
  */
 export function getLobbyText(screen: Screen): typeof strings.value.lobby {
   const { lobby, broadcastLobby } = strings.value;

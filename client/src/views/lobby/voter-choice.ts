@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals';
-import type { GroupPlan } from '../../api/plan-groups.js';
+import type { TabGroupAssignment } from '../../api/plan-groups.js';
 import { getEligibleVoterTabs, rotateVoters, suggestVoters } from '../model/voters.js';
 import type { Screen } from '../screen.js';
 import { groupChoice } from './group-choice.js';
@@ -11,11 +11,11 @@ const chosen = signal<readonly string[] | null>(null);
 export type VoterChoice = {
   readonly voters: readonly string[];
   /** The planned division of the tabs into groups, or null for a single cluster or during a run. */
-  readonly plan: GroupPlan | null;
+  readonly plan: TabGroupAssignment | null;
   readonly isSuggested: boolean;
   /**
-   * The tabs whose turn it is to be voters in the next run, as many as now. Null if every tab is already a
-   * voter.
+   * The voters to use in the next run so that other tabs get a turn. It has the same size as the current set.
+   * Null if every tab is already a voter.
    */
   readonly next: readonly string[] | null;
 };

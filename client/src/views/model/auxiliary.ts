@@ -1,9 +1,9 @@
 import { clientInstanceName, type InstanceName, serverInstanceName } from '@quorate/shared/core';
 
 /**
- * Returns whether a process instance is an auxiliary layer, such as a failure detector, instead of the
- * protocol's server or client. Its constant all-to-all heartbeats are drawn less prominently.
+ * Returns whether the name belongs to one of a node's background processes, such as its failure detector,
+ * rather than to the protocol's server or client.
  */
-export function isAuxiliaryInstance(instance: InstanceName): boolean {
+export function isBackgroundProcess(instance: InstanceName): boolean {
   return instance !== serverInstanceName && instance !== clientInstanceName;
 }

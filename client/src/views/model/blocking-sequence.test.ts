@@ -1,6 +1,6 @@
-import type { Observation, ObservedSlot } from '@quorate/shared/core';
+import type { Observation, SequenceNumberProgress } from '@quorate/shared/core';
 import { expect, test } from 'vitest';
-import { findBlockingSequence } from './blocking-sequence.js';
+import { findBlockingSequenceNumber } from './blocking-sequence.js';
 import { newNodeView } from './reduce.js';
 import { emptyViewState, type ViewState } from './state.js';
 
@@ -9,7 +9,7 @@ import { emptyViewState, type ViewState } from './state.js';
  * number 7.
  */
 function view(replicas: Readonly<Record<string, readonly [executed: number, batch: string]>>): ViewState {
-  const shown: readonly ObservedSlot[] = [];
+  const shown: readonly SequenceNumberProgress[] = [];
   const slots = (executed: number) => ({ low: 0, high: 256, executed, last: 9, quorum: 3, shown });
   const all = Object.entries(replicas);
   const node = (id: string, executed: number) =>
@@ -27,12 +27,12 @@ const nodes = ['a', 'b', 'c', 'd'];
 
 test('reports a replica with a conflicting batch as blocked once the others have executed that sequence number', () => {
   const before = view({ a: [6, 'x'], b: [6, 'x'], c: [6, 'y'], d: [6, 'x'] });
-  expect(findBlockingSequence(before, nodes, 'c')).toBeNull();
+  expect(findBlockingSequenceNumber(before, nodes, 'c')).toBeNull();
   const after = view({ a: [9, 'x'], b: [9, 'x'], c: [6, 'y'], d: [9, 'x'] });
-  expect(nodes.map((id) => findBlockingSequence(after, nodes, id))).toEqual([null, null, 7, null]);
+  expect(nodes.map((id) => findBlockingSequenceNumber(after, nodes, id))).toEqual([null, null, 7, null]);
 });
 
 test('does not report a lagging replica as blocked if it has the same batch as the others', () => {
   const late = view({ a: [9, 'x'], b: [9, 'x'], c: [6, 'x'], d: [9, 'x'] });
-  expect(findBlockingSequence(late, nodes, 'c')).toBeNull();
+  expect(findBlockingSequenceNumber(late, nodes, 'c')).toBeNull();
 });

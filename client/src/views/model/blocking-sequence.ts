@@ -1,20 +1,24 @@
 import type { NodeId } from '@quorate/shared/core';
 import { findDivergentNodes } from './digests.js';
-import { findMissingSequence } from './slots.js';
+import { findSkippedSequenceNumber } from './slots.js';
 import type { ViewState } from './state.js';
 
 /**
  * Returns the sequence number at which a PBFT replica is stuck, or null. The replica is stuck if it has
  * committed a later number but not this one, or if other replicas executed a different batch at this number.
  */
-export function findBlockingSequence(view: ViewState, nodes: readonly NodeId[], id: NodeId): number | null {
+export function findBlockingSequenceNumber(
+  view: ViewState,
+  nodes: readonly NodeId[],
+  id: NodeId,
+): number | null {
   const node = view.nodes.get(id);
   const slots = node?.nodeState === 'running' ? node.observation?.slots : undefined;
   if (slots === undefined) return null;
   const next = slots.executed + 1;
   const isDone = nodes.some((other) => (view.nodes.get(other)?.observation?.slots?.executed ?? 0) >= next);
   return (
-    findMissingSequence(slots) ??
+    findSkippedSequenceNumber(slots) ??
     (isDone && findDivergentNodes(view.batches, nodes, next).has(id) ? next : null)
   );
 }

@@ -1,13 +1,19 @@
 import { expect, test } from 'vitest';
-import { clusterToLocalTime, localToClusterTime, newViewClock, startClock, withTimeScale } from './clock.js';
+import {
+  clusterToLocalTime,
+  createDisplayClock,
+  localToClusterTime,
+  recordSpeedChange,
+  startClock,
+} from './clock.js';
 
 test('converts a time early in the run to cluster time correctly after hundreds of later pauses', () => {
-  let clock = withTimeScale(startClock(newViewClock(), 0), 0, 1 / 20, false);
+  let clock = recordSpeedChange(startClock(createDisplayClock(), 0), 0, 1 / 20, false);
   const early = localToClusterTime(clock, 60_000);
   let nowMs = 120_000;
   for (let pauses = 0; pauses < 400; pauses += 1) {
-    clock = withTimeScale(clock, nowMs, 1 / 20, true);
-    clock = withTimeScale(clock, nowMs + 5_000, 1 / 20, false);
+    clock = recordSpeedChange(clock, nowMs, 1 / 20, true);
+    clock = recordSpeedChange(clock, nowMs + 5_000, 1 / 20, false);
     nowMs += 10_000;
   }
   expect(clusterToLocalTime(clock, early)).toBeCloseTo(60_000);

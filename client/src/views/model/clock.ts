@@ -2,17 +2,18 @@ import type { NodeId } from '@quorate/shared/core';
 import type { MessageId, TraceEvent } from '@quorate/shared/trace';
 
 /**
- * A period of constant speed: from `localMs` on this tab's clock onwards, cluster time advances from
- * `clusterMs` at `rate` times real time (0 while paused).
+ * A period in which the simulation runs at a constant speed. It starts at `localMs` on this tab's clock,
+ * which is `clusterMs` in cluster time. `rate` is the speed, 0 while paused.
  */
 type Segment = { readonly localMs: number; readonly clusterMs: number; readonly rate: number };
 
 /**
- * The clock that all panels share. Trace events carry the wall-clock time of their own machine. `offsets`
- * converts that to this tab's clock, and `segments` (one per change of speed) converts this tab's clock to
- * cluster time.
+ * The data that places events from different machines on one time axis.
+ *
+ * `offsets` converts each machine's wall clock to this tab's clock. `segments` converts this tab's clock to
+ * cluster time, which can be slowed and paused.
  */
-export type ViewClock = {
+export type DisplayClock = {
   readonly segments: readonly Segment[];
   readonly offsets: ReadonlyMap<NodeId, number>;
   readonly timeScale: number;
@@ -27,19 +28,19 @@ export type ViewClock = {
  */
 const maxSegments = 4_096;
 /**
- * The smallest error in a machine's clock offset, in ms, that is corrected from message send and receive
- * times. Below it, the estimate from the arrival of trace events is more accurate.
+ * A machine's estimated clock offset is corrected only if message timings show that it is wrong by more than
+ * this many ms.
  */
 const offsetToleranceMs = 300;
 /** If a machine's offset grows by more than this many ms, its clock is assumed to have been set back. */
 const offsetResetMs = 5000;
 
-export function newViewClock(): ViewClock {
+export function createDisplayClock(): DisplayClock {
   return { segments: [], offsets: new Map(), timeScale: 1, paused: false, isGuessed: true };
 }
 
 /** Converts a time on this tab's clock to cluster time. Times before the first event are extrapolated. */
-export function localToClusterTime(clock: ViewClock, localMs: number): number {
+export function localToClusterTime(clock: DisplayClock, localMs: number): number {
   const { segments } = clock;
   for (let i = segments.length - 1; i >= 0; i--) {
     const segment = segments[i];
@@ -54,7 +55,7 @@ export function localToClusterTime(clock: ViewClock, localMs: number): number {
  * Returns the earliest time on this tab's clock at which the given cluster time was reached. Times before the
  * first event are extrapolated.
  */
-export function clusterToLocalTime({ segments }: ViewClock, clusterMs: number): number {
+export function clusterToLocalTime({ segments }: DisplayClock, clusterMs: number): number {
   const at = Math.max(
     0,
     segments.findLastIndex((segment) => segment.clusterMs < clusterMs),
@@ -65,7 +66,7 @@ export function clusterToLocalTime({ segments }: ViewClock, clusterMs: number): 
 }
 
 /** Converts the wall-clock time of an event from `node` to this tab's clock. */
-export function eventToLocalTime(clock: ViewClock, node: NodeId, wallMs: number): number {
+export function eventToLocalTime(clock: DisplayClock, node: NodeId, wallMs: number): number {
   return wallMs + (clock.offsets.get(node) ?? 0);
 }
 
@@ -74,10 +75,10 @@ export function eventToLocalTime(clock: ViewClock, node: NodeId, wallMs: number)
  * no delay.
  */
 export function estimateClockOffsets(
-  clock: ViewClock,
+  clock: DisplayClock,
   events: readonly { readonly node: NodeId; readonly wallMs: number }[],
   nowMs: number,
-): ViewClock {
+): DisplayClock {
   const best = new Map<NodeId, number>();
   for (const event of events) {
     const offset = nowMs - event.wallMs;
@@ -93,11 +94,8 @@ export function estimateClockOffsets(
   return offsets === null ? clock : { ...clock, offsets };
 }
 
-/**
- * Corrects the clock offsets so that no message arrives before it was sent. This places the events of a
- * machine that reported them late at their true time instead of their arrival time.
- */
-export function refineOffsetsFromMessages(clock: ViewClock, events: Iterable<TraceEvent>): ViewClock {
+/** Corrects the machines' estimated clock offsets so that no message appears to arrive before it was sent. */
+export function refineOffsetsFromMessages(clock: DisplayClock, events: Iterable<TraceEvent>): DisplayClock {
   const sent = new Map<MessageId, TraceEvent>();
   const arrived: (readonly [MessageId, TraceEvent])[] = [];
   for (const event of events) {
@@ -130,17 +128,17 @@ export function refineOffsetsFromMessages(clock: ViewClock, events: Iterable<Tra
  * Starts cluster time at `localMs` unless it has already started. It runs at real time until a node reports
  * the speed.
  */
-export function startClock(clock: ViewClock, localMs: number): ViewClock {
+export function startClock(clock: DisplayClock, localMs: number): DisplayClock {
   return clock.segments.length > 0 ? clock : { ...clock, segments: [{ localMs, clusterMs: 0, rate: 1 }] };
 }
 
 /** Records a change of speed at `localMs`. A change that is older than the latest one is ignored. */
-export function withTimeScale(
-  clock: ViewClock,
+export function recordSpeedChange(
+  clock: DisplayClock,
   localMs: number,
   timeScale: number,
   paused: boolean,
-): ViewClock {
+): DisplayClock {
   const last = clock.segments.at(-1);
   if (!clock.isGuessed && clock.timeScale === timeScale && clock.paused === paused) return clock;
   if (!clock.isGuessed && last !== undefined && localMs < last.localMs) return clock;

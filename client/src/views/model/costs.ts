@@ -23,7 +23,8 @@ type Command = {
   answeredAfter: number | null;
 };
 /**
- * The current processing step of a process instance: its start time and the command that caused it, if any.
+ * One step in which a protocol process handles an input: its start time, and the client command that caused
+ * it, if any.
  */
 type Step = { readonly atMs: number; readonly command: Command | null; readonly depth: number };
 
@@ -31,9 +32,11 @@ type Step = { readonly atMs: number; readonly command: Command | null; readonly 
 const stepMs = 0.5;
 
 /**
- * Computes the median cost (messages, disk writes and message delays) of one of the `asked` commands that
- * were submitted to `node` one after another. `isViaFollower` means that another node is the leader.
- * Heartbeats do not count. Returns null if the trace has gaps or the commands cannot be separated.
+ * Computes the median cost of a command from a trace: its messages, disk writes and message delays, excluding
+ * heartbeats.
+ *
+ * The trace must cover `asked` commands that were submitted to `node` in sequence. Set `isViaFollower` if
+ * `node` is not the leader. Returns null if the trace has gaps or the commands cannot be told apart.
  */
 export function measureCommandCost(
   events: readonly TraceEvent[],
@@ -47,8 +50,8 @@ export function measureCommandCost(
   const messages = new Map<string, Step>();
   const steps = new Map<string, Step>();
   /**
-   * For each protocol process, its latest processing step that a command caused. The process's disk writes
-   * are attributed to that command.
+   * The latest step that each protocol process took for a client command. Later disk writes by the process
+   * are charged to that command.
    */
   const busy = new Map<string, Step>();
   const begin = (at: string, step: Step): void => {

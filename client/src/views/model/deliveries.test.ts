@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
-  chooseReferenceOrder,
+  addDeliveredMessage,
+  chooseReferenceDeliveryOrder,
   compareDeliveryOrders,
   type DeliveredMessage,
   maxDeliveries,
-  withDelivery,
 } from './deliveries.js';
 
 const column = (...ids: readonly (string | number)[]): DeliveredMessage[] =>
@@ -37,12 +37,12 @@ describe('compareDeliveryOrders', () => {
 
   it('ignores messages that a node delivers again after a restart', () => {
     const [restarted, other] = [column(1, 2, 1, 2, 3), column(1, 2, 3)];
-    const reference = chooseReferenceOrder([restarted, other]);
+    const reference = chooseReferenceDeliveryOrder([restarted, other]);
     for (const own of [restarted, other])
       expect(compareDeliveryOrders(own, reference)).toEqual({ moved: new Set(), missing: [] });
   });
 
-  it('marks as reordered only the fewest messages that would have to move for the orders to match', () => {
+  it('marks the smallest possible set of messages as reordered', () => {
     const { moved } = compareDeliveryOrders(column(1, 2, 9, 3, 4), column(1, 2, 3, 4, 9));
     expect([...moved]).toEqual(['9']);
   });
@@ -67,27 +67,27 @@ describe('compareDeliveryOrders', () => {
   });
 
   it('uses the delivery order that most nodes share as the reference for the comparison', () => {
-    expect(chooseReferenceOrder([column(2, 1), column(1, 2), column(1, 2)])).toEqual(column(1, 2));
+    expect(chooseReferenceDeliveryOrder([column(2, 1), column(1, 2), column(1, 2)])).toEqual(column(1, 2));
   });
 
   it('uses the longest list of deliveries as the reference for the comparison', () => {
-    expect(chooseReferenceOrder([column(1), column(2, 3), column(4, 5)])).toEqual(column(2, 3));
-    expect(chooseReferenceOrder([])).toEqual([]);
+    expect(chooseReferenceDeliveryOrder([column(1), column(2, 3), column(4, 5)])).toEqual(column(2, 3));
+    expect(chooseReferenceDeliveryOrder([])).toEqual([]);
   });
 });
 
-describe('withDelivery', () => {
+describe('recording a node’s deliveries', () => {
   it('keeps deliveries in order and ignores those that a restarted node reports again', () => {
-    let all = withDelivery(new Map(), delivery(1));
-    all = withDelivery(all, delivery(2));
-    all = withDelivery(all, delivery(1, true));
-    all = withDelivery(all, delivery(3, true));
+    let all = addDeliveredMessage(new Map(), delivery(1));
+    all = addDeliveredMessage(all, delivery(2));
+    all = addDeliveredMessage(all, delivery(1, true));
+    all = addDeliveredMessage(all, delivery(3, true));
     expect(all.get('n')?.shown.map(({ id }) => id)).toEqual(['a/1/1', 'a/1/2', 'a/1/3']);
   });
 
   it('evicts the oldest deliveries above the limit and counts them', () => {
-    let all = withDelivery(new Map(), delivery(1));
-    for (let i = 2; i <= maxDeliveries + 5; i++) all = withDelivery(all, delivery(i));
+    let all = addDeliveredMessage(new Map(), delivery(1));
+    for (let i = 2; i <= maxDeliveries + 5; i++) all = addDeliveredMessage(all, delivery(i));
     expect(all.get('n')?.before).toBe(5);
     expect(all.get('n')?.shown).toHaveLength(maxDeliveries);
     expect(all.get('n')?.shown.at(-1)?.id).toBe(`a/1/${maxDeliveries + 5}`);

@@ -20,10 +20,10 @@ export type DeliveriesByNode = ReadonlyMap<
 export const maxDeliveries = 200;
 
 /**
- * Adds a delivery. A restarted node reports its recovered deliveries again, and these are ignored as
- * duplicates. A late report from an earlier incarnation is inserted before the newer deliveries.
+ * Adds a delivered message to a node's list, in delivery order. Deliveries that the node reports again after
+ * a restart are ignored.
  */
-export function withDelivery(
+export function addDeliveredMessage(
   all: DeliveriesByNode,
   event: TraceEvent & { readonly type: 'delivery' },
 ): DeliveriesByNode {
@@ -97,7 +97,7 @@ function longestIncreasingSubsequence(numbers: readonly number[]): ReadonlySet<n
  * Chooses the delivery order that all nodes are compared with: the longest one or, among equally long ones,
  * the one that most nodes share.
  */
-export function chooseReferenceOrder(
+export function chooseReferenceDeliveryOrder(
   columns: readonly (readonly DeliveredMessage[])[],
 ): readonly DeliveredMessage[] {
   const orders = columns.map(dropRepeatedDeliveries);

@@ -10,7 +10,7 @@ export type NodeDigests = ReadonlyMap<NodeId, ReadonlyMap<number, string>>;
 export const maxDigestsPerNode = 128;
 
 /** Adds the digests that a node has reported. Returns the same object if none is new. */
-export function withDigests(
+export function addNodeDigests(
   all: NodeDigests,
   node: NodeId,
   reported: readonly (readonly [position: number, digest: string])[],
@@ -30,7 +30,7 @@ export function withDigests(
 /**
  * Removes a node's digests at the positions that match `isGone`. Returns the same object if there are none.
  */
-export function withoutDigests(
+export function removeNodeDigests(
   all: NodeDigests,
   node: NodeId,
   isGone: (position: number) => boolean,
@@ -70,8 +70,8 @@ export function findDivergentNodes(
 }
 
 /**
- * Returns the nodes whose store differs from the majority's at a log index. Nodes do not report a digest for
- * every index, so it uses the latest index, up to this one, at which digests can be compared.
+ * Returns the nodes whose store differs from the majority's at a log index. If too few nodes reported a hash
+ * for that index, the nearest earlier index with enough hashes is used.
  */
 export function findNodesWithDivergentStore(
   digests: NodeDigests,

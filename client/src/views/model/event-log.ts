@@ -1,6 +1,6 @@
 import { clientInstanceName, serverInstanceName } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
-import type { SlotProgress } from './slot-progress.js';
+import type { PbftPhaseChange } from './slot-progress.js';
 import { type EventLogItem, maxEventLogItems, type ViewState } from './state.js';
 
 /**
@@ -13,17 +13,18 @@ type EventLogInput = Omit<EventLogItem, 'key' | 'count' | 'lastMs'>;
 /** Number of recent event log items that are searched for one to merge a repeated event into. */
 const mergeLookback = 6;
 const mergeWindowMs = 1500;
-/** The largest amount by which a revised clock offset can move a node's events backwards, in cluster ms. */
+/**
+ * How far a node's event times can move backwards when the estimate of its clock offset is revised, in ms of
+ * cluster time.
+ */
 const clockErrorMs = 2_000;
 
-/**
- * The roles in which a node waits for a leader. The protocol emits a separate trace event that explains why.
- */
+/** The roles in which a node waits for a leader. */
 const waitingRoles: ReadonlySet<string> = new Set(['follower', 'view-change']);
 
 /**
- * Roles that the event log does not announce. A broadcast node's role never changes, and Paxos and ZAB emit
- * more informative events of their own.
+ * The roles for which the event log shows no "role changed" line, because the role is permanent or another
+ * event describes the change better.
  */
 const unloggedRoles: ReadonlySet<string> = new Set([
   'member',
@@ -50,8 +51,8 @@ const voteNoteCodes: ReadonlySet<string> = new Set([
   'pre-vote-refused',
 ]);
 /**
- * For each event code that several nodes report, the data fields that identify what the event is about.
- * Events that match in these fields and are close in time are merged into one event log item.
+ * The fields that must be equal for reports from several nodes to be merged into one line of the event log,
+ * keyed by event code.
  */
 const mergeKeysByCode: { readonly [code: string]: readonly string[] } = {
   'note:node-suspected': ['node', 'isReported'],
@@ -123,7 +124,7 @@ export function toEventLogItem(event: TraceEvent, atMs: number): EventLogInput |
 export function createPbftPhaseLogItem(
   node: string,
   atMs: number,
-  { phase, slot, quorum }: SlotProgress,
+  { phase, slot, quorum }: PbftPhaseChange,
 ): EventLogInput {
   const { sequence, digest, epoch, isNull } = slot;
   // Abbreviate the digest in the same way as the log's cells do.

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { SignedEvidence } from '../../api/types.js';
-import { buildEvidenceRows, getAccusedNodes, parseEvidenceSlot } from './evidence.js';
+import { buildEvidenceRows, getAccusedNodes, parseEquivocationPosition } from './evidence.js';
 
 const statement = (body: SignedEvidence['statements'][0]['decoded']['body']) => ({
   bytes: '',
@@ -9,7 +9,7 @@ const statement = (body: SignedEvidence['statements'][0]['decoded']['body']) => 
   decoded: { instance: 'server', statement: 'pre-prepare', body },
 });
 
-test('compares two signed statements field by field and marks the differences', () => {
+test('compares two conflicting signed messages field by field and marks the differences', () => {
   const both = {
     kind: 'signed',
     run: 'r',
@@ -43,7 +43,7 @@ test('shows unsigned evidence of equivocation as one row with the value that eac
   expect(rows).toEqual([{ name: '', values: ['x', 'y'], differs: true }]);
 });
 
-test('lists each node accused of equivocation once, and ignores unsigned evidence when there is signed evidence', () => {
+test('lists each accused node once, preferring signed evidence to unsigned claims', () => {
   const claim = { kind: 'unsigned', run: 'r', slot: 'vote 3', atMs: 0 } as const;
   const claims = [
     { reportedBy: 'b', value: 'x' },
@@ -66,7 +66,7 @@ test('lists each node accused of equivocation once, and ignores unsigned evidenc
   expect(getAccusedNodes([against('a'), signed, signed])).toEqual({ kind: 'signed', nodes: ['e'] });
 });
 
-test('parses the label of an equivocation’s position, of the form `kind a/b`, into its kind and two numbers', () => {
-  expect(parseEvidenceSlot('pre-prepare 2/17')).toEqual({ kind: 'pre-prepare', a: 2, b: 17 });
-  expect(parseEvidenceSlot('vote 3')).toEqual({ kind: 'vote', a: 3, b: 0 });
+test('parses a label such as `prepare 0/6` into a message kind and two numbers', () => {
+  expect(parseEquivocationPosition('pre-prepare 2/17')).toEqual({ kind: 'pre-prepare', a: 2, b: 17 });
+  expect(parseEquivocationPosition('vote 3')).toEqual({ kind: 'vote', a: 3, b: 0 });
 });

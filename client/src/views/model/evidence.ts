@@ -38,10 +38,10 @@ export function buildEvidenceRows(evidence: EquivocationEvidence): readonly Evid
 }
 
 /**
- * Parses the label that says where in the protocol a node equivocated, of the form `kind a/b`, into its kind
- * and two numbers. A missing number is 0.
+ * Parses a label that says where a node equivocated, such as `prepare 0/6` (view 0, sequence number 6), into
+ * its kind and two numbers. A missing number is 0.
  */
-export function parseEvidenceSlot(slot: string): {
+export function parseEquivocationPosition(slot: string): {
   readonly kind: string;
   readonly a: number;
   readonly b: number;

@@ -11,7 +11,7 @@ const shown = (...faults: readonly FaultInput[]): readonly string[] =>
         : `clock ${line.fault.node}`,
   );
 
-test('displays a partition’s cut links as one list item for the voters and one for each side’s clients', () => {
+test('summarises the many cut links of a network partition in a few list items', () => {
   expect(shown(...createPartitionFaults(['a', 'b'], ['c', 'd', 'e'], ['v', 'w', 'x', 'y', 'z']))).toEqual([
     'cut ab ↔ cde 12',
     'cut vwy → ab 6',

@@ -9,8 +9,8 @@ import { maxCompletedMessages, maxInFlightMessages, type TrackedMessage, type Vi
 const forgottenAfterMs = 8000;
 
 /**
- * Maximum real time between a message's sending and its receiver's report, in ms. The physical transfer takes
- * under a second even in slow motion, so a longer wait means that the message or its event was lost.
+ * How long a sent message is shown as in transit without a report of its arrival, in real ms. After that, the
+ * message or the report is assumed to be lost.
  */
 const maxTransitMs = 2500;
 
@@ -19,10 +19,7 @@ const maxFaultMarks = 16;
 
 type Of<T extends TraceEvent['type']> = TraceEvent & { readonly type: T };
 
-/**
- * Tracks the messages that are sent, queued, delivered or lost during one batch of trace events. It copies
- * the state's collections once per batch.
- */
+/** Updates the status of messages (sent, queued, delivered or lost) from one batch of trace events. */
 export class InFlightMessageTracker {
   readonly #flights: Map<MessageId, TrackedMessage>;
   readonly #completed: TrackedMessage[] = [];
@@ -54,7 +51,7 @@ export class InFlightMessageTracker {
     this.#flights.set(id, { ...base, instance, end: 'waiting', endMs: dueMs });
   }
 
-  /** Records a delivery. At real-time speed, the receiver's report can arrive before the sender's. */
+  /** Records that a message was delivered. The report of its sending may not have arrived yet. */
   delivered(event: Of<'delivered'>, atMs: number, nowMs: number): void {
     if (this.#hasEnded(event.message)) return;
     this.arrived(event, atMs, atMs, nowMs);

@@ -30,8 +30,8 @@ const minDiscPx = 8;
  * The outer radius of a node's timer arc and selection ring, as a multiple of the radius of the node's
  * circle.
  */
-export const outerRadiusRatio = 1.34;
-export const crownHeightRatio = 1.85;
+export const nodeOuterRadiusRatio = 1.34;
+export const leaderIconHeightRatio = 1.85;
 /**
  * Minimum distance between the centres of neighbouring nodes, in node radii. It leaves room for message
  * markers.
@@ -48,8 +48,8 @@ export type Box = {
 };
 
 /**
- * The `text-anchor` attribute for each label side. A CSS class would not work: Chromium can keep the
- * alignment of a removed class, which draws the name across its disc.
+ * The SVG `text-anchor` for a label on each side of a node. It is set as an attribute because Chromium can
+ * keep the alignment of a CSS class after the class is removed.
  */
 export const labelAnchors = { left: 'end', right: 'start', above: 'middle', below: 'middle' } as const;
 
@@ -57,8 +57,7 @@ const noNodes: ReadonlySet<number> = new Set();
 
 /**
  * Lays out `count` node circles on an ellipse, as large as their labels allow. Lengths are in CSS pixels.
- * Every node gets space for the crown icon that marks a leader, but only the nodes in `crowned` limit the
- * width of neighbouring labels.
+ * `crowned` lists the nodes that display the leader's crown icon, which nearby labels must avoid.
  */
 export function layOutRing(
   count: number,
@@ -88,12 +87,11 @@ export function layOutRing(
 
 type Area = { readonly width: number; readonly height: number; readonly fontPx: number };
 /**
- * The placement of labels:
- * - `below`: below each disc, except the top one, whose links would cross its label.
- * - `beside`: beside each disc.
- * - `each-below`: below every disc.
- * - `turned`: below every disc, with the ring rotated by half a step so that two nodes form a row and four a
- *   square.
+ * Where the labels go, relative to the nodes' circles:
+ * - `below`: below, except at the top node, whose links would cross the label.
+ * - `beside`: to the side.
+ * - `each-below`: below, without exception.
+ * - `turned`: below, with the ring rotated so that two nodes form a row and four a square.
  */
 type Labels = 'below' | 'beside' | 'each-below' | 'turned';
 type Layout = Area & { readonly labels: Labels };
@@ -102,13 +100,13 @@ const ringLabels = ['below', 'beside'] as const;
 /** Places the nodes on the largest ellipse that keeps their discs and labels inside the area. */
 function placeOnEllipse(count: number, disc: number, layout: Layout): readonly NodePlacement[] {
   const { width, height, fontPx, labels } = layout;
-  const outer = disc * outerRadiusRatio + gapPx;
+  const outer = disc * nodeOuterRadiusRatio + gapPx;
   const label = labelWidthEm * fontPx;
   const angles = anglesOf(count, labels === 'turned' ? Math.PI / count : 0);
   const [lowest, highest] = [Math.max(...angles.map(Math.sin)), -Math.min(...angles.map(Math.sin))];
   const across = Math.max(0.01, lowest + highest);
   const widest = Math.max(0.01, ...angles.map((angle) => Math.abs(Math.cos(angle))));
-  const above = disc * crownHeightRatio + 2;
+  const above = disc * leaderIconHeightRatio + 2;
   const below = labels === 'beside' ? outer : outer + labelHeightEm * fontPx;
   const side = labels === 'beside' ? outer + label : Math.max(outer, label / 2 + 2);
   const mostX = Math.max(0, (width / 2 - side) / widest);
@@ -142,7 +140,10 @@ function fits(places: readonly NodePlacement[], disc: number, area: Area, apart:
   return places.every((place) => isClear(place, places, disc, area));
 }
 
-/** Returns whether the label of `place` is inside the area and overlaps no other disc, crown or label. */
+/**
+ * Returns whether a node's label is inside the area and overlaps no other node's circle, leader icon or
+ * label.
+ */
 function isClear(
   place: NodePlacement,
   places: readonly NodePlacement[],
@@ -157,10 +158,10 @@ function isClear(
     const crown = {
       left: other.x - disc * 0.35,
       right: other.x + disc * 0.35,
-      top: other.y - disc * crownHeightRatio,
+      top: other.y - disc * leaderIconHeightRatio,
       bottom: other.y - disc,
     };
-    const isFar = distanceTo(box, other) > disc * outerRadiusRatio + 2;
+    const isFar = distanceTo(box, other) > disc * nodeOuterRadiusRatio + 2;
     const isUncrowned = crowned !== null && !crowned.has(i);
     return (
       isFar &&
@@ -172,7 +173,7 @@ function isClear(
 
 /** Returns the bounding box of a node's two-line label. */
 export function computeLabelBox(place: NodePlacement, disc: number, fontPx: number): Box {
-  const outer = disc * outerRadiusRatio + gapPx;
+  const outer = disc * nodeOuterRadiusRatio + gapPx;
   const tall = labelHeightEm * fontPx;
   if (place.label === 'below' || place.label === 'above') {
     const top = place.label === 'below' ? place.y + outer : place.y - outer - tall;
@@ -187,8 +188,8 @@ export function computeLabelBox(place: NodePlacement, disc: number, fontPx: numb
   return { left, right: left + place.labelWidth, top: place.y - tall / 2, bottom: place.y + tall / 2 };
 }
 
-/** Returns whether a box overlaps no disc and no label. */
-export function isClearOfNodes(ring: RingLayout, box: Box): boolean {
+/** Returns whether a box overlaps no node's circle or label. */
+export function isBoxClearOfNodes(ring: RingLayout, box: Box): boolean {
   const least = labelWidthEm * ring.fontPx;
   return ring.places.every((place) => {
     const label = computeLabelBox(
@@ -196,13 +197,16 @@ export function isClearOfNodes(ring: RingLayout, box: Box): boolean {
       ring.disc,
       ring.fontPx,
     );
-    return distanceTo(box, place) > ring.disc * outerRadiusRatio && !boxesOverlap(box, label);
+    return distanceTo(box, place) > ring.disc * nodeOuterRadiusRatio && !boxesOverlap(box, label);
   });
 }
 
-/** Returns the distance from a disc's centre to the start of its label. */
+/**
+ * Returns the distance from the centre of a node's circle to the start of its label. `disc` is the circle's
+ * radius.
+ */
 export function computeLabelOffset(disc: number): number {
-  return disc * outerRadiusRatio + gapPx;
+  return disc * nodeOuterRadiusRatio + gapPx;
 }
 
 /** Widens each label as far as its surroundings allow. */

@@ -8,13 +8,13 @@ export type GossipStats = {
   readonly copies: number;
   readonly hops: number;
   /**
-   * True if `copies` may be too low, because a message that does not identify the broadcasts in it, such as a
-   * repair, has arrived since the first copy.
+   * True if the count of received copies may be too low. This happens after a message that does not say which
+   * broadcasts it carries, such as an anti-entropy repair.
    */
   readonly isUnsure: boolean;
   /**
-   * The number of trace events that had not reached this tab when the broadcast's first copy arrived. If that
-   * number grows, copies may be uncounted.
+   * How many trace events this tab was missing when the broadcast began. If more are missing later, some
+   * copies of the broadcast may be uncounted.
    */
   readonly missedBefore: number;
 };
@@ -24,11 +24,11 @@ export type GossipStatsByMessage = ReadonlyMap<string, GossipStats>;
 const maxTrackedBroadcasts = 100;
 
 /**
- * Adds a received gossip message to the copy and hop counts of its broadcast. A message that does not
- * identify its broadcast marks all counts as uncertain. `missed` returns the number of trace events that this
+ * Updates a broadcast's statistics for one received gossip message. If the message does not say which
+ * broadcast it carries, all statistics are marked as uncertain. `missed` returns how many trace events this
  * tab is missing.
  */
-export function countReceivedCopy(
+export function recordGossipReceipt(
   all: GossipStatsByMessage,
   { info }: TraceEvent & { readonly type: 'delivered' },
   missed: () => number,

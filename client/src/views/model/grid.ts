@@ -1,10 +1,10 @@
 import {
-  crownHeightRatio,
   gapPx,
   labelWidthEm,
+  leaderIconHeightRatio,
   maxNodeRadiusEm,
   type NodePlacement,
-  outerRadiusRatio,
+  nodeOuterRadiusRatio,
   type RingLayout,
 } from './geometry.js';
 
@@ -18,8 +18,8 @@ const nameEm = 1.5;
 export function layOutGrid(count: number, width: number, height: number, fontPx: number): RingLayout {
   const discIn = (columns: number): number => {
     const rows = Math.ceil(count / columns);
-    const tall = (height / rows - nameEm * fontPx - gapPx) / (outerRadiusRatio + crownHeightRatio);
-    return Math.min(maxNodeRadiusEm * fontPx, width / columns / 2 / outerRadiusRatio, tall);
+    const tall = (height / rows - nameEm * fontPx - gapPx) / (nodeOuterRadiusRatio + leaderIconHeightRatio);
+    return Math.min(maxNodeRadiusEm * fontPx, width / columns / 2 / nodeOuterRadiusRatio, tall);
   };
   const most = Math.max(1, Math.min(count, Math.floor(width / (labelWidthEm * fontPx))));
   const [columns = 1] = Array.from({ length: most }, (_, i) => i + 1).sort((a, b) => discIn(b) - discIn(a));
@@ -32,7 +32,7 @@ export function layOutGrid(count: number, width: number, height: number, fontPx:
     const left = (width - inRow * labelWidth) / 2;
     return {
       x: left + ((i % columns) + 0.5) * labelWidth,
-      y: (row * height) / rows + disc * crownHeightRatio,
+      y: (row * height) / rows + disc * leaderIconHeightRatio,
       label: 'below',
       labelWidth,
     };

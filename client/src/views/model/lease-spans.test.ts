@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import { endLeases, findLeaseOverlaps, noLeases, withLease } from './lease-spans.js';
+import { endLeases, findLeaseOverlaps, noLeases, updateLeaseSpans } from './lease-spans.js';
 
 const held = (heldUntilMs: number | null) => ({ heldUntilMs, grantedUntilMs: null });
 
-test('extends a lease’s interval when the lease is renewed in time, and starts a new interval after it has expired', () => {
-  let spans = withLease(noLeases, 100, held(200), 0);
-  spans = withLease(spans, 150, held(250), 0);
+test('extends a lease’s interval only if the lease is renewed before it expires', () => {
+  let spans = updateLeaseSpans(noLeases, 100, held(200), 0);
+  spans = updateLeaseSpans(spans, 150, held(250), 0);
   expect(spans.held).toEqual([{ fromMs: 100, untilMs: 250 }]);
-  spans = withLease(spans, 300, held(400), 0);
+  spans = updateLeaseSpans(spans, 300, held(400), 0);
   expect(spans.held).toEqual([
     { fromMs: 100, untilMs: 250 },
     { fromMs: 300, untilMs: 400 },
@@ -15,9 +15,9 @@ test('extends a lease’s interval when the lease is renewed in time, and starts
 });
 
 test('ends a lease span when the node gives up the lease or crashes', () => {
-  const spans = withLease(noLeases, 100, held(1_200), -1_000);
+  const spans = updateLeaseSpans(noLeases, 100, held(1_200), -1_000);
   expect(spans.held).toEqual([{ fromMs: 100, untilMs: 200 }]);
-  expect(withLease(spans, 150, held(null), 0).held).toEqual([{ fromMs: 100, untilMs: 150 }]);
+  expect(updateLeaseSpans(spans, 150, held(null), 0).held).toEqual([{ fromMs: 100, untilMs: 150 }]);
   expect(endLeases(spans, 120).held).toEqual([{ fromMs: 100, untilMs: 120 }]);
   expect(endLeases(spans, 500).held).toEqual(spans.held);
 });

@@ -11,10 +11,10 @@ export const noLeases: LeaseSpans = { held: [], granted: [] };
 const maxSpans = 40;
 
 /**
- * Updates the spans with the lease state that a node reported at `atMs`. `shiftMs` converts the node's times
- * to the view's clock.
+ * Updates a node's lease intervals from the state that it reported at `atMs`. `shiftMs` is the offset from
+ * the node's clock to the display's clock.
  */
-export function withLease(
+export function updateLeaseSpans(
   spans: LeaseSpans,
   atMs: number,
   lease: LeaseStatus | undefined,
@@ -30,7 +30,7 @@ export function withLease(
 
 /** Ends all of a node's leases at `atMs`, when it goes down. */
 export function endLeases(spans: LeaseSpans, atMs: number): LeaseSpans {
-  return withLease(spans, atMs, { heldUntilMs: null, grantedUntilMs: null }, 0);
+  return updateLeaseSpans(spans, atMs, { heldUntilMs: null, grantedUntilMs: null }, 0);
 }
 
 /**

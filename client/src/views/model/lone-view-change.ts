@@ -2,9 +2,11 @@ import type { NodeId } from '@quorate/shared/core';
 import type { ClusterStatus } from '../../api/types.js';
 
 /**
- * PBFT: if this replica has started a view change while a quorum still follows the old primary, returns that
- * primary. Otherwise returns null. The replica cannot return to the old view (section 4.4), because the next
- * view could miss what it accepted afterwards. It takes part again once the others change view too.
+ * Returns the primary that a quorum still follows if this PBFT replica has started a view change alone, or
+ * null otherwise.
+ *
+ * Such a replica must not return to the old view (PBFT paper, section 4.4). It waits until the others change
+ * view too.
  */
 export function findPrimaryDuringLoneViewChange(
   voters: readonly NodeId[],

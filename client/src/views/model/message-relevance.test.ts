@@ -2,8 +2,8 @@ import { findSimulatedProtocol, runSeedSimulation } from '@quorate/shared/sim';
 import { expect, test } from 'vitest';
 import type { TimelineEvent } from '../../narration/index.js';
 import { getProtocolProfile } from '../protocol-profiles.js';
-import { contributedToEvent } from './message-relevance.js';
-import { reduceView } from './reduce.js';
+import { didMessageContributeToEvent } from './message-relevance.js';
+import { applyEventsToViewState } from './reduce.js';
 import { emptyViewState, type TrackedMessage } from './state.js';
 
 /**
@@ -22,12 +22,12 @@ function contributingKinds(
     ...{ protocol, nodes: 5, seed: 1, steps: 100, faults: new Set() },
     onTrace: (events, { scheduler }) => {
       if (found.size === kinds.length) return;
-      view = reduceView(view, { run: null, events, nowMs: scheduler.nowMs });
+      view = applyEventsToViewState(view, { run: null, events, nowMs: scheduler.nowMs });
       const { completed, flights, narration } = view;
       for (const timelineEvent of narration.events) {
         if (!kinds.includes(timelineEvent.kind) || found.has(timelineEvent.kind)) continue;
         const led = [...completed, ...flights.values()].filter((flight) =>
-          contributedToEvent(timelineEvent, flight, completed, getProtocolProfile(name)),
+          didMessageContributeToEvent(timelineEvent, flight, completed, getProtocolProfile(name)),
         );
         found.set(timelineEvent.kind, [...new Set(led.map(({ info }) => info.kind))].sort());
       }
@@ -87,16 +87,16 @@ test('counts a response to new entries as contributing to a commit, but not a re
   const completed = [flight('AppendEntries', 'ab', 0), flight('AppendEntries', 'ab', 20, { entries: 1 })];
   const answers = [5, 25].map((sentMs) => flight('AppendEntriesResponse', 'ba', sentMs, { answer: 'yes' }));
   expect(
-    answers.map((each) => contributedToEvent(committed, each, completed, getProtocolProfile('raft'))),
+    answers.map((each) =>
+      didMessageContributeToEvent(committed, each, completed, getProtocolProfile('raft')),
+    ),
   ).toEqual([false, true]);
 });
 
 test('counts only the ViewChange messages sent to the new PBFT primary as contributing to its election', () => {
   const leads: TimelineEvent = { ...when, kind: 'elected', node: 'b', epoch: 1, untilMs: null };
   const messages = [flight('ViewChange', 'cb', 0), flight('ViewChange', 'cd', 0), flight('Status', 'cb', 0)];
-  expect(messages.map((each) => contributedToEvent(leads, each, [], getProtocolProfile('pbft')))).toEqual([
-    true,
-    false,
-    false,
-  ]);
+  expect(
+    messages.map((each) => didMessageContributeToEvent(leads, each, [], getProtocolProfile('pbft'))),
+  ).toEqual([true, false, false]);
 });

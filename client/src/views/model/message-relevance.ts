@@ -3,11 +3,12 @@ import { getMessageShape, type ProtocolDisplayProfile } from '../protocol-profil
 import type { TrackedMessage } from './state.js';
 
 /**
- * Returns whether a message helped to cause a timeline event. For an election or a ballot, the election
- * messages to and from the event's node count. For other events, messages that carry or acknowledge commands
- * count. `completed` lists the earlier messages.
+ * Returns whether a message helped to cause an event on the timeline.
+ *
+ * An election or a ballot is caused by its candidate's or proposer's election messages. Any other event is
+ * caused by messages that carry or acknowledge commands. `completed` lists the earlier messages.
  */
-export function contributedToEvent(
+export function didMessageContributeToEvent(
   timelineEvent: TimelineEvent,
   flight: TrackedMessage,
   completed: readonly TrackedMessage[],
@@ -31,8 +32,8 @@ export function contributedToEvent(
 }
 
 /**
- * Returns the request that a response answers: the last request that the responding node received from the
- * response's addressee.
+ * Returns the request that a response answers. It is taken to be the last request delivered in the opposite
+ * direction between the same two nodes.
  */
 function findRequest(
   { from, to, instance, sentMs }: TrackedMessage,

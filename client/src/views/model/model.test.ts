@@ -4,15 +4,15 @@ import { fakeTabInfo } from '../../api/testing/tab.js';
 import { parseRoomCode } from '../home/invitation.js';
 import { computeLabelBox, layOutRing } from './geometry.js';
 import { computeLogColumns, getLogCell } from './log-strip.js';
-import { getNodeAppearance, isIsolated } from './node-appearance.js';
+import { getNodeAppearance, isNodeIsolated } from './node-appearance.js';
 import { newNodeView } from './reduce.js';
 import { sliderPositionToSpeed, slowdownFactor, speedSteps, speedToSliderPosition } from './speed.js';
 import {
   computeFaultTolerance,
   findVoterSelectionProblem,
+  moveOwnTabToEnd,
   rotateVoters,
   suggestVoters,
-  withOwnTabLast,
 } from './voters.js';
 
 const observation: Observation = {
@@ -30,7 +30,7 @@ const observation: Observation = {
   detail: {},
 };
 
-describe('log strip layout', () => {
+describe('layout of a node’s log', () => {
   it('shows a short log in full and collapses the middle of a long one', () => {
     expect(computeLogColumns(4, 12).map((column) => column.kind)).toEqual([
       'index',
@@ -93,16 +93,16 @@ describe('node appearance', () => {
       fault: { kind: 'cut' as const, from, to },
       touched: 0,
     });
-    expect(isIsolated('a', ['a', 'b', 'c'], [cut('a', 'b')])).toBe(false);
-    expect(isIsolated('a', ['a', 'b', 'c'], [cut('a', 'b'), cut('c', 'a')])).toBe(true);
-    expect(isIsolated('a', ['a', 'b', 'c'], [cut('*', 'a')])).toBe(true);
+    expect(isNodeIsolated('a', ['a', 'b', 'c'], [cut('a', 'b')])).toBe(false);
+    expect(isNodeIsolated('a', ['a', 'b', 'c'], [cut('a', 'b'), cut('c', 'a')])).toBe(true);
+    expect(isNodeIsolated('a', ['a', 'b', 'c'], [cut('*', 'a')])).toBe(true);
   });
 });
 
 describe('voter selection', () => {
-  it('moves the tab that starts the run to the end of the voters, so that it is the last to become leader', () => {
-    expect(withOwnTabLast(['a', 'b', 'c'], 'a')).toEqual(['b', 'c', 'a']);
-    expect(withOwnTabLast(['a', 'b'], undefined)).toEqual(['a', 'b']);
+  it('puts the tab that starts the run last among the voters, so that it is not the first leader', () => {
+    expect(moveOwnTabToEnd(['a', 'b', 'c'], 'a')).toEqual(['b', 'c', 'a']);
+    expect(moveOwnTabToEnd(['a', 'b'], undefined)).toEqual(['a', 'b']);
   });
 
   it('suggests an odd number of voters, preferring well-connected tabs that joined first', () => {
@@ -143,7 +143,7 @@ describe('voter selection', () => {
     expect(rotateVoters(tabs.slice(0, 3), ['t0', 't1', 't2'])).toBeNull();
   });
 
-  it('never suggests a spectator or an absent tab as a voter, and suggests one voter if only two tabs remain', () => {
+  it('never suggests a spectator or an absent tab as a voter', () => {
     const gone = [
       fakeTabInfo('w', { watching: true }),
       fakeTabInfo('x', { presence: 'left' }),
@@ -193,7 +193,7 @@ describe('speed slider', () => {
 });
 
 describe('ring layout', () => {
-  it('keeps discs separate and inside the area for any number of nodes and screen size', () => {
+  it('keeps node circles apart and inside the area for any node count and screen size', () => {
     for (const count of [1, 2, 3, 5, 9, 30]) {
       for (const [width, height] of [
         [340, 300],
@@ -216,7 +216,7 @@ describe('ring layout', () => {
 });
 
 describe('ring labels', () => {
-  it('keeps labels clear of discs and edges on both phones and projectors', () => {
+  it('keeps labels clear of node circles and screen edges on phones and projectors', () => {
     for (const count of [1, 2, 3, 4, 5, 6, 7, 9]) {
       for (const [width, height, fontPx] of [
         [350, 364, 14],

@@ -48,7 +48,7 @@ export function getNodeAppearance(known: NodeAppearanceInput): NodeAppearance {
 }
 
 /** Returns whether a node in this display state is running. */
-export function isUp(look: NodeAppearance): boolean {
+export function isNodeShownAsRunning(look: NodeAppearance): boolean {
   return look !== 'crashed' && look !== 'left' && look !== 'stopped';
 }
 
@@ -62,7 +62,11 @@ export function findCurrentLeader({ nodes }: ViewState): NodeId | null {
 }
 
 /** Returns whether the link between `id` and every other node in `nodes` is cut in at least one direction. */
-export function isIsolated(id: NodeId, nodes: readonly NodeId[], faults: readonly ActiveFault[]): boolean {
+export function isNodeIsolated(
+  id: NodeId,
+  nodes: readonly NodeId[],
+  faults: readonly ActiveFault[],
+): boolean {
   const cuts = faults.map((active) => active.fault).filter((fault) => fault.kind === 'cut');
   const others = nodes.filter((node) => node !== id);
   if (cuts.length === 0 || others.length === 0) return false;

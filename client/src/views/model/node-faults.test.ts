@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { createLeaseBreakingClockFault } from './node-faults.js';
 import { speedSteps } from './speed.js';
 
-test('the lease-breaking clock fault makes a partitioned leader’s nearly expired lease last a minute of real time', () => {
+test('slowing a leader’s clock stretches the rest of its lease to at least a minute of real time', () => {
   // These are the default options. Lease rounds start one heartbeat apart, and the responses to the last
   // round may be lost.
   const heartbeatMs = 50;

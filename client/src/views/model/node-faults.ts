@@ -13,8 +13,8 @@ type ClockInput = Extract<Fault, { readonly kind: 'clock' }>;
 export type ClockFaultPreset = 'slow' | 'fast' | 'ahead' | 'back';
 const clockRates = { slow: 0.5, fast: 2 } as const;
 /**
- * The size of an injected clock jump, in real-time ms. It is longer than an election in slow motion, so that
- * a new leader can be elected while the old leader's clock is behind.
+ * The size of an injected clock jump, in real-time ms. It is long enough for the other nodes to elect a new
+ * leader while the old leader's clock is behind.
  */
 const clockJumpMs = 8_000;
 

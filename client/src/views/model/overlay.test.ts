@@ -1,7 +1,7 @@
 import type { TraceEvent } from '@quorate/shared/trace';
 import { describe, expect, it } from 'vitest';
 import type { ClusterMember } from '../members.js';
-import { countReceivedCopy, type GossipStatsByMessage, relativeMessageRedundancy } from './gossip-stats.js';
+import { type GossipStatsByMessage, recordGossipReceipt, relativeMessageRedundancy } from './gossip-stats.js';
 import { getOverlayLinks, getPassiveView, linkKey } from './overlay.js';
 
 const none = (): number => 0;
@@ -15,7 +15,7 @@ function member(
 }
 
 describe('gossip overlay', () => {
-  it('draws a link that either end reports, as eager if either end says so, and ignores crashed nodes', () => {
+  it('draws a link as eager (carrying full messages) if either end reports it as eager', () => {
     const links = getOverlayLinks([
       member('a', { eager: 'b', lazy: 'c' }),
       member('b', { eager: '', lazy: 'a' }),
@@ -36,7 +36,7 @@ describe('gossip overlay', () => {
     expect([...getPassiveView(member('a', { pending: '1' }))]).toEqual([]);
   });
 
-  it('returns no overlay if no node reports eager and lazy peers', () => {
+  it('draws no overlay for a protocol whose nodes report no gossip peers', () => {
     expect(getOverlayLinks([member('a', { pending: '1' })])).toBeNull();
     expect(getOverlayLinks([])).toBeNull();
   });
@@ -52,12 +52,12 @@ describe('gossip statistics', () => {
   it('counts the received copies and the hops of a broadcast, ignoring messages that only announce it', () => {
     let all: GossipStatsByMessage = new Map();
     for (const event of [copy('m', 0), copy('m', 2), copy('m', 1), copy('m', 9, 0), copy('n', 0)])
-      all = countReceivedCopy(all, event, none);
+      all = recordGossipReceipt(all, event, none);
     expect(all.get('m')).toEqual({ copies: 3, hops: 3, isUnsure: false, missedBefore: 0 });
     expect(all.get('n')?.hops).toBe(1);
   });
 
-  it('computes a broadcast’s message redundancy only if no copy can have gone uncounted', () => {
+  it('computes a broadcast’s message redundancy only if every copy was counted', () => {
     const spread = { copies: 3, hops: 3, isUnsure: false, missedBefore: 0 };
     expect(relativeMessageRedundancy(spread, 3, 0)).toBe(0.5);
     expect(relativeMessageRedundancy(spread, 4, 0)).toBe(0);
@@ -68,21 +68,21 @@ describe('gossip statistics', () => {
     expect(relativeMessageRedundancy({ ...spread, copies: 0 }, 1, 0)).toBeNull();
   });
 
-  it('gives no redundancy figure after a repair message that may have carried an uncounted copy of the broadcast', () => {
+  it('omits the redundancy figure after an anti-entropy repair, whose copies cannot be counted', () => {
     const repair = {
       type: 'delivered',
       info: { kind: 'Repair', epoch: 0, entries: 2, summary: { messages: 2, more: false } },
     } as unknown as TraceEvent & { type: 'delivered' };
-    const all = countReceivedCopy(countReceivedCopy(new Map(), copy('m', 1), none), repair, none);
+    const all = recordGossipReceipt(recordGossipReceipt(new Map(), copy('m', 1), none), repair, none);
     const spread = all.get('m');
     expect(spread).toMatchObject({ copies: 1 });
     expect(spread && relativeMessageRedundancy(spread, 2, 0)).toBeNull();
-    expect(countReceivedCopy(all, copy('n', 1), none).get('n')).toMatchObject({ isUnsure: false });
+    expect(recordGossipReceipt(all, copy('n', 1), none).get('n')).toMatchObject({ isUnsure: false });
   });
 
   it('keeps statistics for only the latest 100 broadcasts', () => {
     let all: GossipStatsByMessage = new Map();
-    for (let i = 0; i < 150; i++) all = countReceivedCopy(all, copy(`m${i}`, 1), none);
+    for (let i = 0; i < 150; i++) all = recordGossipReceipt(all, copy(`m${i}`, 1), none);
     expect(all.size).toBe(100);
     expect(all.has('m149')).toBe(true);
   });

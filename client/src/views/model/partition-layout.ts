@@ -27,8 +27,8 @@ export function hasTwoLineTitle({ left, right }: Box, fontPx: number): boolean {
 }
 
 /**
- * Lays out one box per partition, side by side or in rows, whichever gives larger discs. Each box's width
- * depends on its number of nodes. `partitions` holds node indexes, and lengths are in CSS pixels.
+ * Lays out one box per network partition, in the arrangement that lets the nodes be drawn largest.
+ * `partitions` holds node indexes, and lengths are in CSS pixels.
  */
 export function layOutPartitions(
   partitions: readonly (readonly number[])[],

@@ -32,7 +32,7 @@ describe('findPhasesInRange', () => {
     ]);
   });
 
-  it('omits phases that ended before the displayed time range, and returns none if there are too many to label', () => {
+  it('returns only the phases in the displayed time range, or none if they are too many to label', () => {
     expect(findPhasesInRange([flight('Prepare', 1, 2)], kinds, { fromMs: 5, toMs: 9 })).toEqual([]);
     const many = Array.from({ length: 25 }, (_, i) => flight('Prepare', i, i + 1, i));
     expect(findPhasesInRange(many, kinds, { fromMs: 0, toMs: 99 })).toEqual([]);

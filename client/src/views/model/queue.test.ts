@@ -68,7 +68,7 @@ test('keeps a single watch on the queue however many clients join', async () => 
   expect(queue.own.value?.number).toBe(1);
 });
 
-test('shows each new queue entry to a tab that only watches the queue, without adding an entry for that tab', async () => {
+test('lets a tab watch the queue without joining it', async () => {
   const { quorate, settle } = slowStore();
   const [screen, queue] = [new DistributedQueue(quorate, '/q'), new DistributedQueue(quorate, '/q')];
   const [followed, joined] = [screen.follow(), queue.join(ada)];

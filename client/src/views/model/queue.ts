@@ -11,10 +11,7 @@ export type QueueEntry = { readonly path: string; readonly number: number; reado
 /** The number of a queue entry whose session expired, and the run that it belonged to. */
 export type ExpiredQueueEntry = { readonly number: number; readonly run: string | null };
 
-/**
- * How long a closed tab keeps its queue entry, in real-time ms. The store measures sessions in cluster time,
- * so the converted value has the lower bound `minSessionMs`.
- */
+/** How long a closed tab keeps its queue entry before its session expires, in real-time ms. */
 const sessionTimeoutMs = 5_000;
 const minSessionMs = 250;
 
@@ -85,8 +82,8 @@ export class DistributedQueue {
   }
 
   /**
-   * Starts watching the queue, whether or not this tab has an entry in it. Every watching tab adds one entry
-   * to the replicated log each time the queue changes.
+   * Starts watching the queue without joining it. Each watching tab reads the queue again after every change,
+   * which adds an entry to the replicated log.
    */
   async follow(): Promise<void> {
     if (this.#isFollowing) return;
@@ -106,7 +103,10 @@ export class DistributedQueue {
     await this.#quorate.submit({ op: 'delete', path: own.path });
   }
 
-  /** Sends the store a new session timeout, because its length in cluster time depends on the speed. */
+  /**
+   * Updates the session timeout after the simulation's speed changes, so that the timeout stays the same in
+   * real time.
+   */
   async onSpeedChange(): Promise<void> {
     if (this.#isFollowing) await this.#read();
   }

@@ -4,7 +4,7 @@ import type { TraceEvent } from '@quorate/shared/trace';
 import { beforeAll, expect, test } from 'vitest';
 import { refineOffsetsFromMessages } from './clock.js';
 import { TraceRecording } from './recording.js';
-import { reduceView } from './reduce.js';
+import { applyEventsToViewState } from './reduce.js';
 import { emptyViewState, type ViewState } from './state.js';
 
 /** Extracts the parts of a view state that the panels display. */
@@ -44,7 +44,7 @@ function live(): readonly { readonly atMs: number; readonly view: ViewState }[] 
     for (; (events[taken]?.wallMs ?? Number.POSITIVE_INFINITY) <= atMs; taken++) {
       const event = events[taken];
       if (event !== undefined)
-        view = reduceView(view, { run: simulatedRunId, events: [event], nowMs: event.wallMs });
+        view = applyEventsToViewState(view, { run: simulatedRunId, events: [event], nowMs: event.wallMs });
     }
     shown.push({ atMs, view });
   }
@@ -78,7 +78,7 @@ test('shows a node as running before it went down and as crashed afterwards', ()
   expect(recording.viewAt(clock, endMs + 6).down.size).toBe(0);
 });
 
-test('timestamps a crash at the node’s last trace event, even if that event arrives after the news of the crash', () => {
+test('dates a crash at the node’s last trace event, even if that event arrives late', () => {
   const { clock } = live().at(-1)?.view ?? emptyViewState(null);
   const recording = new TraceRecording(simulatedRunId);
   const endMs = events.at(-1)?.wallMs ?? 0;
@@ -97,7 +97,7 @@ test('timestamps a crash at the node’s last trace event, even if that event ar
   expect(gone?.seenMs).toBeLessThanOrEqual(endMs / 2);
 });
 
-test('records only one crash when a node’s restart event arrives while the room still lists the node as down', () => {
+test('records only one crash when a node’s restart is reported while it is still listed as down', () => {
   const { clock } = live().at(-1)?.view ?? emptyViewState(null);
   const recording = new TraceRecording(simulatedRunId);
   recording.add(clock, events);
@@ -121,7 +121,7 @@ test('records only one crash when a node’s restart event arrives while the roo
   expect(timelineEvents.slice(-2).map(({ kind }) => kind)).toEqual(['crashed', 'restarted']);
 });
 
-test('timestamps the crash of a node with few trace events at the moment a peer lost its link to it', () => {
+test('dates the crash of a mostly idle node at the moment when a peer lost its connection', () => {
   const { clock } = live().at(-1)?.view ?? emptyViewState(null);
   const recording = new TraceRecording(simulatedRunId);
   recording.add(clock, events);

@@ -1,7 +1,7 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
-import { eventToLocalTime, refineOffsetsFromMessages, type ViewClock } from './clock.js';
-import { reduceView } from './reduce.js';
+import { type DisplayClock, eventToLocalTime, refineOffsetsFromMessages } from './clock.js';
+import { applyEventsToViewState } from './reduce.js';
 import { emptyViewState, maxRecordedItems, type ViewState } from './state.js';
 
 /**
@@ -38,7 +38,7 @@ export class TraceRecording {
   #checkpoints: ViewCheckpoint[];
   readonly #gone = new Map<NodeId, RecordedItem>();
   /** The clock offset of each machine that was used to timestamp the stored items. */
-  #offsets: ViewClock['offsets'] = new Map();
+  #offsets: DisplayClock['offsets'] = new Map();
 
   /** The stored items in chronological order, at most `maxRecordedItems`. */
   get items(): readonly RecordedItem[] {
@@ -52,10 +52,10 @@ export class TraceRecording {
   }
 
   /**
-   * Adds a batch of events. Returns a corrected clock if late events or changed clock offsets mean that the
-   * live view has processed events in the wrong order, and null otherwise.
+   * Adds a batch of trace events to the recording. If they show that the live view has applied events in the
+   * wrong order, returns a corrected clock for rebuilding that view. Otherwise returns null.
    */
-  add(currentClock: ViewClock, events: readonly TraceEvent[]): ViewClock | null {
+  add(currentClock: DisplayClock, events: readonly TraceEvent[]): DisplayClock | null {
     const isLate = this.#add(currentClock, events);
     const hasOffsetChanged = [...currentClock.offsets].some(
       ([node, ms]) => Math.abs(ms - (this.#offsets.get(node) ?? ms)) > lateMs,
@@ -70,7 +70,7 @@ export class TraceRecording {
     return clock;
   }
 
-  #retime(clock: ViewClock): void {
+  #retime(clock: DisplayClock): void {
     this.#offsets = clock.offsets;
     this.#checkpoints = this.#checkpoints.slice(0, 1);
     this.#items = this.#items
@@ -83,7 +83,7 @@ export class TraceRecording {
     for (const node of [...this.#gone.keys()]) this.#addGone(clock, node, 0);
   }
 
-  #add(clock: ViewClock, events: readonly TraceEvent[]): boolean {
+  #add(clock: DisplayClock, events: readonly TraceEvent[]): boolean {
     const added = events.map((event) => ({
       localMs: eventToLocalTime(clock, event.node, event.wallMs),
       what: { event },
@@ -99,10 +99,10 @@ export class TraceRecording {
   }
 
   /**
-   * Records which nodes the room currently knows to be down. Returns whether any of them turns out to have
-   * gone down well before now.
+   * Records which nodes are currently down. Returns true if one of them went down well before this tab
+   * learned of it.
    */
-  addDown(clock: ViewClock, localMs: number, down: ReadonlySet<NodeId>): boolean {
+  addDown(clock: DisplayClock, localMs: number, down: ReadonlySet<NodeId>): boolean {
     let isLate = false;
     for (const node of down) {
       if (this.#gone.has(node)) continue;
@@ -118,11 +118,12 @@ export class TraceRecording {
   }
 
   /**
-   * Records that a node went down, at the time when a peer lost its link to it or else at its last event. A
-   * later call can revise that time, because the node's last events may arrive after the news of its crash.
-   * Returns whether the recording changed.
+   * Records that a node went down, and returns whether the recording changed.
+   *
+   * The crash is dated at the moment when a peer lost its connection to the node, or else at the node's last
+   * event. Call it again to revise that time if more of the node's events arrive.
    */
-  #addGone(clock: ViewClock, node: NodeId, otherwiseMs: number): boolean {
+  #addGone(clock: DisplayClock, node: NodeId, otherwiseMs: number): boolean {
     const before = this.#gone.get(node);
     // Ignore events of later incarnations, because the room may learn of a restart late.
     const incarnation = before && this.#lastOf(node, this.#items.indexOf(before))?.incarnation;
@@ -141,8 +142,8 @@ export class TraceRecording {
   }
 
   /**
-   * Returns when the first peer lost its link to a node, unless a link was restored since. This is more
-   * accurate than the last event of a node that emits few events.
+   * Returns when a peer first lost its connection to a node, as an estimate of when the node crashed. Returns
+   * null if no connection was lost or one was restored since.
    */
   #missedMs(node: NodeId, sinceMs: number): number | null {
     let missedMs: number | null = null;
@@ -181,14 +182,20 @@ export class TraceRecording {
   /**
    * Rebuilds the view state at a time on this tab's clock, including events for that time that arrived later.
    */
-  viewAt(clock: ViewClock, localMs: number): ViewState {
+  viewAt(clock: DisplayClock, localMs: number): ViewState {
     // Treat the run as not paused at that time, even if it is paused now.
     const then = { ...clock, paused: false };
     const { view } = this.#checkpointAt(then, this.#countUpTo(localMs));
-    return reduceView(view, { run: view.run, events: [], nowMs: localMs, down: [...view.down], clock: then });
+    return applyEventsToViewState(view, {
+      run: view.run,
+      events: [],
+      nowMs: localMs,
+      down: [...view.down],
+      clock: then,
+    });
   }
 
-  #insert(clock: ViewClock, added: readonly RecordedItem[]): boolean {
+  #insert(clock: DisplayClock, added: readonly RecordedItem[]): boolean {
     const items = this.#items;
     let [earliest, latest, isLate] = [Number.POSITIVE_INFINITY, items.at(-1)?.localMs ?? 0, false];
     for (const { localMs } of added) {
@@ -211,7 +218,7 @@ export class TraceRecording {
    * Returns the view state after the first `end` items. It replays from the nearest checkpoint and stores new
    * checkpoints along the way.
    */
-  #checkpointAt(clock: ViewClock, end: number): ViewCheckpoint {
+  #checkpointAt(clock: DisplayClock, end: number): ViewCheckpoint {
     let checkpoint = this.#checkpoints.findLast(({ count }) => count <= end);
     if (checkpoint === undefined) throw new Error('The recording has no initial checkpoint.');
     while (checkpoint.count < end) {
@@ -244,15 +251,12 @@ export class TraceRecording {
   }
 }
 
-/**
- * Applies recorded items to a view state. Consecutive trace events are applied as one batch, up to the next
- * item that says a node went down or returned.
- */
-function replay(clock: ViewClock, before: ViewState, items: readonly RecordedItem[]): ViewState {
+/** Applies recorded trace events, and records of nodes going down or returning, to a view state. */
+function replay(clock: DisplayClock, before: ViewState, items: readonly RecordedItem[]): ViewState {
   let view = before;
   let events: TraceEvent[] = [];
   const flush = (nowMs: number, down: readonly NodeId[]): void => {
-    view = reduceView(view, { run: view.run, events, nowMs, down, clock });
+    view = applyEventsToViewState(view, { run: view.run, events, nowMs, down, clock });
     events = [];
   };
   for (const { what, localMs } of items) {

@@ -1,8 +1,8 @@
 import type { TraceEvent } from '@quorate/shared/trace';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { reduceView } from './reduce.js';
-import { maxUnlistedRuns, reduceRunViews, type ViewStatesByRun } from './reduce-runs.js';
+import { applyEventsToViewState } from './reduce.js';
+import { applyEventsToRunViews, maxUnannouncedRuns, type ViewStatesByRun } from './reduce-runs.js';
 import { emptyViewState } from './state.js';
 
 /** Builds a trace event for a node of `run`. `step` selects the type of event. */
@@ -44,7 +44,7 @@ const arbitrarySteps = fc.array(
 );
 const cut = fc.array(fc.nat({ max: 5 }), { maxLength: 20 });
 
-describe('reduceRunViews', () => {
+describe('applyEventsToRunViews', () => {
   it('gives each run the state that its own events produce, however the events are interleaved', () => {
     fc.assert(
       fc.property(arbitrarySteps, cut, (steps, sizes) => {
@@ -54,9 +54,9 @@ describe('reduceRunViews', () => {
         const alone = { one: emptyViewState('one'), two: emptyViewState('two') };
         for (const [i, batch] of batches.entries()) {
           const at = { nowMs: 2000 + i, down: [] };
-          views = reduceRunViews(views, { ...at, activeRuns: ['one', 'two'], events: batch });
+          views = applyEventsToRunViews(views, { ...at, activeRuns: ['one', 'two'], events: batch });
           for (const run of ['one', 'two'] as const)
-            alone[run] = reduceView(alone[run], {
+            alone[run] = applyEventsToViewState(alone[run], {
               ...at,
               run,
               events: batch.filter((each) => each.run === run),
@@ -70,24 +70,28 @@ describe('reduceRunViews', () => {
 
   it('reuses the state objects of runs that have not changed', () => {
     const input = { activeRuns: ['one', 'two'], nowMs: 2000, down: [] };
-    const before = reduceRunViews(new Map(), {
+    const before = applyEventsToRunViews(new Map(), {
       ...input,
       events: [event('one', 'a', 0, 1), event('two', 'b', 0, 1)],
     });
-    expect(reduceRunViews(before, { ...input, events: [] })).toBe(before);
-    const after = reduceRunViews(before, { ...input, events: [event('one', 'a', 2, 2)] });
+    expect(applyEventsToRunViews(before, { ...input, events: [] })).toBe(before);
+    const after = applyEventsToRunViews(before, { ...input, events: [event('one', 'a', 2, 2)] });
     expect(after.get('one')).not.toBe(before.get('one'));
     expect(after.get('two')).toBe(before.get('two'));
   });
 
-  it('keeps the events of a run that the room has not announced yet, but only for the few newest such runs', () => {
+  it('keeps the events of only the newest few runs that the room has not yet announced', () => {
     const input = { nowMs: 2000, down: [] };
-    const early = reduceRunViews(new Map(), { ...input, activeRuns: [], events: [event('one', 'a', 0, 1)] });
-    const known = reduceRunViews(early, { ...input, activeRuns: ['one'], events: [] });
+    const early = applyEventsToRunViews(new Map(), {
+      ...input,
+      activeRuns: [],
+      events: [event('one', 'a', 0, 1)],
+    });
+    const known = applyEventsToRunViews(early, { ...input, activeRuns: ['one'], events: [] });
     expect(known.get('one')?.nodes.get('a')).toMatchObject({ nodeState: 'running' });
     const strange = Array.from({ length: 50 }, (_, i) => event(`made up ${i}`, 'x', 0, i + 1));
-    const after = reduceRunViews(known, { ...input, activeRuns: ['one'], events: strange });
-    expect(after.size).toBe(1 + maxUnlistedRuns);
+    const after = applyEventsToRunViews(known, { ...input, activeRuns: ['one'], events: strange });
+    expect(after.size).toBe(1 + maxUnannouncedRuns);
     expect(after.get('one')).toBe(known.get('one'));
     expect(after.has('made up 49')).toBe(true);
   });

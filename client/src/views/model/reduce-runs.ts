@@ -1,13 +1,13 @@
 import type { RunId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
-import { type ReduceInput, reduceView } from './reduce.js';
+import { applyEventsToViewState, type ViewStateEventBatch } from './reduce.js';
 import { emptyViewState, type ViewState } from './state.js';
 
 /**
  * Maximum number of view states kept for runs that the room does not list. A node's events can arrive before
  * the room announces the run.
  */
-export const maxUnlistedRuns = 4;
+export const maxUnannouncedRuns = 4;
 
 /** The view state of each run, keyed by run id. */
 export type ViewStatesByRun = ReadonlyMap<RunId, ViewState>;
@@ -15,16 +15,16 @@ export type ViewStatesByRun = ReadonlyMap<RunId, ViewState>;
 /**
  * A batch of trace events from any number of runs. `activeRuns` lists the runs that the room has announced.
  */
-export type ReduceRunsInput = Required<Pick<ReduceInput, 'events' | 'nowMs' | 'down'>> &
-  Pick<ReduceInput, 'hasSharedClock'> & { readonly activeRuns: readonly RunId[] };
+export type MultiRunEventBatch = Required<Pick<ViewStateEventBatch, 'events' | 'nowMs' | 'down'>> &
+  Pick<ViewStateEventBatch, 'hasSharedClock'> & { readonly activeRuns: readonly RunId[] };
 
 /**
  * Applies each run's events to that run's view state. It is pure and returns the same map if nothing has
  * changed.
  */
-export function reduceRunViews(
+export function applyEventsToRunViews(
   before: ViewStatesByRun,
-  { activeRuns, events, ...input }: ReduceRunsInput,
+  { activeRuns, events, ...input }: MultiRunEventBatch,
 ): ViewStatesByRun {
   const eventsByRun = byRun(events);
   const ids = evictUnlistedRuns(
@@ -34,7 +34,7 @@ export function reduceRunViews(
   const after = new Map<RunId, ViewState>();
   for (const run of ids) {
     const view = before.get(run) ?? emptyViewState(run);
-    after.set(run, reduceView(view, { ...input, run, events: eventsByRun.get(run) ?? [] }));
+    after.set(run, applyEventsToViewState(view, { ...input, run, events: eventsByRun.get(run) ?? [] }));
   }
   const isSame = after.size === before.size && ids.every((run) => after.get(run) === before.get(run));
   return isSame ? before : after;
@@ -51,11 +51,11 @@ function byRun(events: readonly TraceEvent[]): ReadonlyMap<RunId, readonly Trace
 }
 
 /**
- * Returns `ids` without the oldest runs that are not in `activeRuns`, keeping at most `maxUnlistedRuns` of
- * those.
+ * Returns `ids` with the oldest inactive runs removed, so that at most `maxUnannouncedRuns` inactive runs
+ * remain.
  */
 function evictUnlistedRuns(ids: readonly RunId[], activeRuns: readonly RunId[]): readonly RunId[] {
   const others = ids.filter((run) => !activeRuns.includes(run));
-  const forgotten = new Set(others.slice(0, Math.max(0, others.length - maxUnlistedRuns)));
+  const forgotten = new Set(others.slice(0, Math.max(0, others.length - maxUnannouncedRuns)));
   return ids.filter((run) => !forgotten.has(run));
 }

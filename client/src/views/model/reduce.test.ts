@@ -1,9 +1,9 @@
-import type { Observation, ObservedSlot } from '@quorate/shared/core';
+import type { Observation, SequenceNumberProgress } from '@quorate/shared/core';
 import type { TraceEvent, TraceEventBody } from '@quorate/shared/trace';
 import { describe, expect, it, test } from 'vitest';
 import { localToClusterTime } from './clock.js';
 import { findFirstDivergence } from './digests.js';
-import { getInboxMessages, reduceView } from './reduce.js';
+import { applyEventsToViewState, getInboxMessages } from './reduce.js';
 import {
   emptyViewState,
   maxCompletedMessages,
@@ -44,7 +44,7 @@ function event(node: string, body: TraceEventBody, at: Partial<TraceEvent> = {})
 }
 
 function feed(state: ViewState, events: readonly TraceEvent[], nowMs = 1000): ViewState {
-  return reduceView(state, { run: 'r1', events, nowMs });
+  return applyEventsToViewState(state, { run: 'r1', events, nowMs });
 }
 
 const keyframe = (timeScale: number, paused = false): TraceEventBody => ({
@@ -56,7 +56,7 @@ const keyframe = (timeScale: number, paused = false): TraceEventBody => ({
   paused,
 });
 
-describe('reduceView', () => {
+describe('applyEventsToViewState', () => {
   it('returns equal states for equal inputs and does not modify the previous state', () => {
     const start = feed(emptyViewState('r1'), [event('a', keyframe(1))]);
     const frozen = structuredClone(start);
@@ -75,7 +75,7 @@ describe('reduceView', () => {
   it('ignores events of another run and resets the state when a new run starts', () => {
     const start = feed(emptyViewState('r1'), [event('a', keyframe(1))]);
     expect(feed(start, [event('c', keyframe(1), { run: 'r0' })]).nodes.has('c')).toBe(false);
-    expect(reduceView(start, { run: 'r2', events: [], nowMs: 1 }).nodes.size).toBe(0);
+    expect(applyEventsToViewState(start, { run: 'r2', events: [], nowMs: 1 }).nodes.size).toBe(0);
   });
 
   it('tracks a message as it is sent, queued at its receiver and delivered', () => {
@@ -128,32 +128,32 @@ describe('reduceView', () => {
     expect(after.nodes.get('a')?.nodeState).toBe('crashed');
   });
 
-  it('logs a crash once when both the room and the node’s trace report it', () => {
+  it('logs a crash once even if both the member list and the node’s trace report it', () => {
     const timers = { election: { setAtMs: 0, dueAtMs: 200 } };
     const start = feed(emptyViewState('r1'), [event('a', { ...keyframe(1), timers } as TraceEventBody)]);
-    const gone = reduceView(start, { run: 'r1', events: [], nowMs: 1500, down: ['a'] });
+    const gone = applyEventsToViewState(start, { run: 'r1', events: [], nowMs: 1500, down: ['a'] });
     expect(gone.nodes.get('a')).toMatchObject({ nodeState: 'crashed', timers: {}, sinceMs: 500 });
     const reported = event('a', { type: 'crashed', why: 'closed' }, { wallMs: 1600 });
-    const again = reduceView(gone, { run: 'r1', events: [reported], nowMs: 1600, down: ['a'] });
+    const again = applyEventsToViewState(gone, { run: 'r1', events: [reported], nowMs: 1600, down: ['a'] });
     expect(again.eventLog.filter((item) => item.code === 'crashed')).toHaveLength(1);
     const back = event('a', { type: 'started', recovered: true }, { incarnation: 2, wallMs: 1700 });
-    const up = reduceView(again, { run: 'r1', events: [back], nowMs: 1700, down: ['a'] });
+    const up = applyEventsToViewState(again, { run: 'r1', events: [back], nowMs: 1700, down: ['a'] });
     expect(up.nodes.get('a')?.nodeState).toBe('running');
   });
 
-  it('records one restart when both the room and the node’s own trace report that the node is back', () => {
+  it('records a restart once even if both the member list and the node’s trace report it', () => {
     const start = feed(emptyViewState('r1'), [event('a', keyframe(1))]);
     const reported = ({ narration }: ViewState) => narration.events.map(({ kind }) => kind);
-    const gone = reduceView(start, { run: 'r1', events: [], nowMs: 1500, down: ['a'] });
+    const gone = applyEventsToViewState(start, { run: 'r1', events: [], nowMs: 1500, down: ['a'] });
     expect(gone.narration.members.get('a')?.isUp).toBe(false);
-    const again = reduceView(gone, { run: 'r1', events: [], nowMs: 1600, down: [] });
+    const again = applyEventsToViewState(gone, { run: 'r1', events: [], nowMs: 1600, down: [] });
     expect(again.narration.members.get('a')?.isUp).toBe(true);
     expect(reported(again)).toEqual(['crashed', 'restarted']);
     const begun = event('a', { type: 'started', recovered: true }, { incarnation: 2, wallMs: 1700 });
     expect(reported(feed(again, [begun], 1700))).toEqual(['crashed', 'restarted']);
   });
 
-  it('takes a node’s displayed state only from its server process, not from its client process', () => {
+  it('displays the state of a node’s protocol server, not that of its client', () => {
     const client = event('a', keyframe(1), { instance: 'client' });
     expect(feed(emptyViewState('r1'), [client]).nodes.get('a')?.observation ?? null).toBeNull();
   });
@@ -186,7 +186,7 @@ describe('reduceView', () => {
     expect(after.nodes.get('a')?.sinceMs).toBe(after.nodes.get('b')?.sinceMs);
   });
 
-  it('logs all nodes that follow one leader as one item, and repeated events as one item with a count', () => {
+  it('merges equivalent events into one line of the event log', () => {
     const follows: TraceEventBody = { type: 'role', role: 'follower', epoch: 3, leader: 'c' };
     const note: TraceEventBody = { type: 'note', code: 'vote-refused', data: { to: 'c' } };
     const view = feed(emptyViewState('r1'), [
@@ -217,7 +217,7 @@ describe('reduceView', () => {
     expect(reported({ ...follows, atMs: 100, wallMs: 1_100 }, crashed)).toEqual(['role:follower', 'crashed']);
   });
 
-  it('merges the vote refusals of one election, and a candidate’s repeated attempts, into single log items', () => {
+  it('merges the repeated events of a failing election into single lines of the event log', () => {
     const refused = (reason: string): TraceEventBody => ({
       type: 'note',
       code: 'pre-vote-refused',
@@ -241,7 +241,7 @@ describe('reduceView', () => {
     ]);
   });
 
-  it('merges nearby suspicions of one node into one log item and logs later ones separately', () => {
+  it('merges failure detectors’ suspicions of one node into one line if they are close in time', () => {
     const suspects: TraceEventBody = {
       type: 'note',
       code: 'node-suspected',
@@ -311,7 +311,7 @@ describe('reduceView', () => {
     expect(view.eventLog.length).toBe(maxEventLogItems);
   });
 
-  it('expires an in-flight message whose end was never reported, even while paused, but keeps queued ones', () => {
+  it('discards a message whose arrival is never reported, even while the run is paused', () => {
     const arrived: TraceEventBody = { type: 'arrived', message: 'm2', from: 'a', info, dueAtMs: 50 };
     const view = feed(emptyViewState('r1'), [
       event('a', keyframe(1, true)),
@@ -322,7 +322,7 @@ describe('reduceView', () => {
     expect([...feed(view, [], 9000).flights.keys()]).toEqual(['m2']);
   });
 
-  it('counts the trace events missing from each node incarnation, and lowers the count when they arrive late', () => {
+  it('counts a node’s trace events as missing until they arrive', () => {
     const role: TraceEventBody = { type: 'role', role: 'leader', epoch: 1, leader: 'a' };
     const view = feed(emptyViewState('r1'), [
       // The keyframe's count shows a late joiner how many events it has missed.
@@ -340,7 +340,7 @@ describe('reduceView', () => {
     expect(countMissingEvents(later.tallies)).toEqual({ events: 50, reports: 0 });
   });
 
-  it('counts the trace events needed for invariant checks that were lost in transit or dropped by their node', () => {
+  it('counts how many of the missing trace events are needed to check invariants', () => {
     const applied: TraceEventBody = { type: 'applied', first: 1, last: 1, digest: 'd' };
     const view = feed(emptyViewState('r1'), [
       event('a', applied, { count: 1, report: 1 }),
@@ -350,7 +350,7 @@ describe('reduceView', () => {
     expect(countMissingEvents(view.tallies)).toEqual({ events: 5, reports: 5 });
   });
 
-  it('puts late delivery events from before a restart in order, without showing the restarted node as crashed', () => {
+  it('inserts deliveries from before a restart in order when they are reported late', () => {
     const delivery = { type: 'delivery', origin: 'b', originIncarnation: 1, bytes: 1, digest: 'd' } as const;
     const reported = (sequence: number, isRecovered: boolean): TraceEventBody => ({
       ...delivery,
@@ -372,8 +372,11 @@ describe('reduceView', () => {
 
   it('does not show a node as running when its start is reported after its tab has closed', () => {
     const down = { run: 'r1', nowMs: 1000, down: ['a'] };
-    const start = reduceView(emptyViewState('r1'), { ...down, events: [] });
-    const view = reduceView(start, { ...down, events: [event('a', { type: 'started', recovered: false })] });
+    const start = applyEventsToViewState(emptyViewState('r1'), { ...down, events: [] });
+    const view = applyEventsToViewState(start, {
+      ...down,
+      events: [event('a', { type: 'started', recovered: false })],
+    });
     expect(view.nodes.get('a')?.nodeState).toBe('crashed');
   });
 
@@ -389,7 +392,7 @@ describe('reduceView', () => {
     expect(new Set(view.eventLog.map(({ key }) => key)).size).toBe(4);
   });
 
-  it('merges consecutive commits into one event log item only if no other event lies between them in time', () => {
+  it('merges commits into one line of the event log only if no other event lies between them', () => {
     const committed = (first: number, last: number): TraceEventBody => ({
       type: 'note',
       code: 'committed',
@@ -425,7 +428,7 @@ const replica = (
   batches: Readonly<Record<number, string>>,
   commits = 3,
 ): TraceEventBody => {
-  const shown = Object.entries(batches).map(([position, digest]): ObservedSlot => {
+  const shown = Object.entries(batches).map(([position, digest]): SequenceNumberProgress => {
     const sequence = Number(position);
     const phase = sequence > executed ? 'pre-prepared' : 'executed';
     return { sequence, phase, epoch: 0, prepares: 3, commits, digest, isNull: false };
@@ -450,7 +453,7 @@ test('records each node’s store and batch digests by position for comparison w
   ]);
 });
 
-test('shows a replica with a conflicting batch as divergent until a state transfer skips that sequence number', () => {
+test('shows a replica with a conflicting batch as divergent until it installs a newer snapshot', () => {
   const nodes = ['a', 'b', 'd'];
   const divergence = { position: 7, nodes: ['d'] };
   const reported = feed(emptyViewState('r1'), [

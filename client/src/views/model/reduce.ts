@@ -1,28 +1,28 @@
 import {
   type NodeId,
   type Observation,
-  type ObservedSlot,
   type RunId,
+  type SequenceNumberProgress,
   serverInstanceName,
 } from '@quorate/shared/core';
 import type { RunningTimer, TraceEvent } from '@quorate/shared/trace';
-import { applyNodeDown, applyNodeReturn, applyTraceEvent } from '../../narration/index.js';
-import { isAuxiliaryInstance } from './auxiliary.js';
+import { applyTraceEvent, markNodeCrashed, markNodeReachableAgain } from '../../narration/index.js';
+import { isBackgroundProcess } from './auxiliary.js';
 import {
+  type DisplayClock,
   estimateClockOffsets,
   eventToLocalTime,
   localToClusterTime,
+  recordSpeedChange,
   startClock,
-  type ViewClock,
-  withTimeScale,
 } from './clock.js';
-import { withDelivery } from './deliveries.js';
-import { withDigests, withoutDigests } from './digests.js';
+import { addDeliveredMessage } from './deliveries.js';
+import { addNodeDigests, removeNodeDigests } from './digests.js';
 import { addEventLogItem, createPbftPhaseLogItem, toEventLogItem } from './event-log.js';
 import { hasExpiredInFlightMessages, InFlightMessageTracker } from './flights.js';
-import { countReceivedCopy } from './gossip-stats.js';
-import { endLeases, noLeases, withLease } from './lease-spans.js';
-import { detectSlotProgress } from './slot-progress.js';
+import { recordGossipReceipt } from './gossip-stats.js';
+import { endLeases, noLeases, updateLeaseSpans } from './lease-spans.js';
+import { detectPbftPhaseChange } from './slot-progress.js';
 import {
   type EpochSpan,
   emptyViewState,
@@ -39,7 +39,7 @@ import { countMissingEvents, countTraceEvent, type TraceCounts } from './trace-c
  * A batch of trace events that reached this tab at `nowMs` on its own clock. `run` is the room's current run,
  * if known.
  */
-export type ReduceInput = {
+export type ViewStateEventBatch = {
   readonly run: RunId | null;
   readonly events: readonly TraceEvent[];
   readonly nowMs: number;
@@ -48,14 +48,14 @@ export type ReduceInput = {
   /** True if all nodes run in this page and therefore share its clock. */
   readonly hasSharedClock?: boolean;
   /** The clock to use when replaying recorded events, instead of estimating offsets from this batch. */
-  readonly clock?: ViewClock;
+  readonly clock?: DisplayClock;
 };
 
 /**
  * Returns the view state after a batch of trace events. It is pure and reuses unchanged parts, so that views
  * can skip them. Events of other runs are ignored, and a new run starts from an empty state.
  */
-export function reduceView(before: ViewState, input: ReduceInput): ViewState {
+export function applyEventsToViewState(before: ViewState, input: ViewStateEventBatch): ViewState {
   const isNewRun = input.run !== null && input.run !== before.run;
   const start = isNewRun ? emptyViewState(input.run) : before;
   const run = start.run ?? input.events[0]?.run ?? null;
@@ -73,24 +73,21 @@ export function reduceView(before: ViewState, input: ReduceInput): ViewState {
   return draft.finish();
 }
 
-/**
- * Age in ms above which an arriving trace event counts as past history and is not animated, such as the setup
- * of a simulated challenge.
- */
+/** A trace event that is older than this many ms on arrival is applied without animation. */
 const historyAgeMs = 1_000;
 
 /**
  * Returns the time on this tab's clock before which messages count as past history and are not animated as
  * new.
  */
-function historyBeforeMs({ clock, hasSharedClock, nowMs }: ReduceInput): number {
+function historyBeforeMs({ clock, hasSharedClock, nowMs }: ViewStateEventBatch): number {
   if (clock !== undefined) return Number.POSITIVE_INFINITY;
   // Across machines an event may only seem old, because of clock skew or a slow link.
   return hasSharedClock ? nowMs - historyAgeMs : Number.NEGATIVE_INFINITY;
 }
 
 /** Sorts a batch by time, because it arrives grouped by node. Events with equal times keep their order. */
-function sortByTime(clock: ViewClock, events: readonly TraceEvent[]): readonly TraceEvent[] {
+function sortByTime(clock: DisplayClock, events: readonly TraceEvent[]): readonly TraceEvent[] {
   const timed = events.map((event) => ({ event, atMs: eventToLocalTime(clock, event.node, event.wallMs) }));
   return timed.sort((a, b) => a.atMs - b.atMs).map(({ event }) => event);
 }
@@ -132,8 +129,8 @@ class ViewStateDraft {
   }
 
   /**
-   * Marks the given nodes as crashed now unless their traces already reported it, and marks nodes that are no
-   * longer listed as returned.
+   * Updates which nodes are down. Nodes in `down` are marked as crashed, and nodes that are no longer in it
+   * are marked as back.
    */
   takeDown(down: readonly NodeId[]): void {
     const atMs = localToClusterTime(this.#state.clock, this.#nowMs);
@@ -142,12 +139,12 @@ class ViewStateDraft {
       if (this.#state.down.has(id) || node === undefined || node.nodeState !== 'running') continue;
       this.#goDown({ node: id, incarnation: node.incarnation }, 'crashed', atMs);
       const logItem = { atMs, node: id, epoch: 0, code: 'crashed', data: {} };
-      const narration = applyNodeDown(this.#state.narration, id, { atMs, seenMs: this.#nowMs });
+      const narration = markNodeCrashed(this.#state.narration, id, { atMs, seenMs: this.#nowMs });
       this.#state = { ...addEventLogItem(this.#state, logItem), narration };
     }
     for (const id of this.#state.down) {
       if (down.includes(id)) continue;
-      const narration = applyNodeReturn(this.#state.narration, id, { atMs, seenMs: this.#nowMs });
+      const narration = markNodeReachableAgain(this.#state.narration, id, { atMs, seenMs: this.#nowMs });
       this.#state = { ...this.#state, narration };
     }
     this.#state = { ...this.#state, down: new Set(down) };
@@ -167,7 +164,7 @@ class ViewStateDraft {
   #takeTimeScale(event: TraceEvent, localMs: number): void {
     const clock = startClock(this.#state.clock, localMs);
     const reportsSpeed = event.type === 'pace' || (event.type === 'keyframe' && clock.isGuessed);
-    const next = reportsSpeed ? withTimeScale(clock, localMs, event.timeScale, event.paused) : clock;
+    const next = reportsSpeed ? recordSpeedChange(clock, localMs, event.timeScale, event.paused) : clock;
     if (next !== this.#state.clock) this.#state = { ...this.#state, clock: next };
   }
 
@@ -175,7 +172,7 @@ class ViewStateDraft {
   #takeMessage(event: TraceEvent, atMs: number, seenMs: number): boolean {
     switch (event.type) {
       case 'sent':
-        if (!isAuxiliaryInstance(event.instance)) this.#sent += 1;
+        if (!isBackgroundProcess(event.instance)) this.#sent += 1;
         this.#flights.sent(event, atMs, seenMs);
         return true;
       case 'arrived':
@@ -197,7 +194,7 @@ class ViewStateDraft {
   }
 
   #takeCopy(event: TraceEvent & { readonly type: 'delivered' }): void {
-    const gossipStats = countReceivedCopy(
+    const gossipStats = recordGossipReceipt(
       this.#state.gossipStats,
       event,
       () => countMissingEvents(this.#tallies ?? this.#state.tallies).events,
@@ -235,7 +232,7 @@ class ViewStateDraft {
           this.#discardSkippedBatches(event.node);
         return;
       case 'delivery':
-        this.#state = { ...this.#state, deliveries: withDelivery(this.#state.deliveries, event) };
+        this.#state = { ...this.#state, deliveries: addDeliveredMessage(this.#state.deliveries, event) };
         return;
       case 'applied':
         this.#change(event, (node) => ({ ...node, digest: event.digest }));
@@ -270,13 +267,13 @@ class ViewStateDraft {
   #takeSlots(event: TraceEvent & { readonly type: 'state' }, atMs: number): void {
     const node = this.#node(event.node);
     const before = node?.incarnation === event.incarnation ? node.observation : null;
-    const progress = detectSlotProgress(before, event.observation);
+    const progress = detectPbftPhaseChange(before, event.observation);
     if (progress !== null)
       this.#state = addEventLogItem(this.#state, createPbftPhaseLogItem(event.node, atMs, progress));
   }
 
   #takeStore({ node, last, digest, earlier = [] }: TraceEvent & { readonly type: 'applied' }): void {
-    const stores = withDigests(this.#state.stores, node, [...earlier, [last, digest]]);
+    const stores = addNodeDigests(this.#state.stores, node, [...earlier, [last, digest]]);
     if (stores !== this.#state.stores) this.#state = { ...this.#state, stores };
   }
 
@@ -287,10 +284,10 @@ class ViewStateDraft {
   #takeBatches(node: NodeId, { slots }: Observation): void {
     if (slots === undefined) return;
     // A state transfer can skip batches that the node holds but that never got a quorum of commits.
-    const isOwn = ({ phase, commits }: ObservedSlot): boolean =>
+    const isOwn = ({ phase, commits }: SequenceNumberProgress): boolean =>
       phase !== 'executed' || commits >= slots.quorum;
     const reported = slots.shown.filter(isOwn).map(({ sequence, digest }) => [sequence, digest] as const);
-    const batches = withDigests(this.#state.batches, node, reported);
+    const batches = addNodeDigests(this.#state.batches, node, reported);
     if (batches !== this.#state.batches) this.#state = { ...this.#state, batches };
   }
 
@@ -300,7 +297,7 @@ class ViewStateDraft {
    */
   #discardSkippedBatches(node: NodeId): void {
     const executed = this.#node(node)?.observation?.slots?.executed ?? 0;
-    const batches = withoutDigests(this.#state.batches, node, (position) => position > executed);
+    const batches = removeNodeDigests(this.#state.batches, node, (position) => position > executed);
     if (batches !== this.#state.batches) this.#state = { ...this.#state, batches };
   }
 
@@ -339,7 +336,7 @@ class ViewStateDraft {
         incarnation: event.incarnation,
         sinceMs: node.nodeState === 'running' ? node.sinceMs : atMs,
         epochs: withSpan(node.epochs, atMs, epoch),
-        leases: withLease(node.leases, atMs, change.observation?.lease, atMs - event.atMs),
+        leases: updateLeaseSpans(node.leases, atMs, change.observation?.lease, atMs - event.atMs),
       };
     });
   }
@@ -407,10 +404,10 @@ export function getInboxMessages(state: ViewState, node: NodeId): readonly Track
 }
 
 /**
- * Returns whether a message is the next one from its sender to its receiving instance. Links deliver in
- * order.
+ * Returns whether a message is the next to be delivered from its sender to its receiving process. Messages
+ * between two processes are delivered in order.
  */
-export function isNextOnLink(state: ViewState, { id, from, to, instance }: TrackedMessage): boolean {
+export function isNextMessageOnLink(state: ViewState, { id, from, to, instance }: TrackedMessage): boolean {
   const first = getInboxMessages(state, to).find(
     (other) => other.from === from && other.instance === instance,
   );

@@ -2,8 +2,8 @@ import { findVoterSetWithoutMajority } from '../../api/majorities.js';
 import type { QuorateApi, TabInfo } from '../../api/types.js';
 
 /**
- * Finds non-voting tabs that have the name of an absent voter, keyed by that voter's id. A browser that has
- * lost its storage, such as a private window, rejoins as a new node.
+ * Finds the tabs that appear to be absent voters who have rejoined as new nodes, by matching names. This
+ * happens when a browser loses its storage. The result is keyed by the absent voter's id.
  */
 export function findRejoinedVoters(
   tabs: readonly TabInfo[],
@@ -22,8 +22,8 @@ export function findRejoinedVoters(
 }
 
 /**
- * Replaces absent voters with the new nodes under which they rejoined. If no majority remains, it first
- * performs an unsafe recovery.
+ * Replaces absent voters with the new nodes under which they rejoined. If a majority is absent, it first
+ * forces the cluster to continue without them, which can lose committed entries.
  */
 export async function restoreRejoinedVoters(quorate: QuorateApi, run: string | undefined): Promise<void> {
   const { tabs } = quorate.room();

@@ -40,7 +40,7 @@ it('lists voters whose tab is closed, but not those crashed with the Crash butto
 });
 
 describe('countTabs', () => {
-  it('includes absent voters in the voter count, and excludes departed tabs from the count of present tabs', () => {
+  it('counts an absent voter as a voter but not as present', () => {
     const tabs = [
       a,
       closed('b'),
@@ -53,7 +53,7 @@ describe('countTabs', () => {
 });
 
 describe('getCommandWaitReason', () => {
-  it('blames a waiting command on the missing majority when there is neither a majority nor a leader', () => {
+  it('reports the missing majority, not the missing leader, when both are missing', () => {
     expect(
       getCommandWaitReason({ ...status, leader: null }, [
         a,
@@ -67,7 +67,7 @@ describe('getCommandWaitReason', () => {
     expect(getCommandWaitReason({ ...status, paused: true }, [a, b, c])).toBe('paused');
   });
 
-  it('reports a missing majority during a membership change unless a majority of the new voters is running too', () => {
+  it('reports a missing majority during a membership change if most of the new voters are down', () => {
     const changing = { ...status, incoming: ['a', 'd', 'e'] };
     expect(getCommandWaitReason(changing, [a, b, c])).toBe('no-majority');
   });

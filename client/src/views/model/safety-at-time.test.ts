@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { SafetyReport } from '../../api/types.js';
-import { newViewClock } from './clock.js';
+import { createDisplayClock } from './clock.js';
 import { getSafetyReportAtTime } from './safety-at-time.js';
 
-test('shows an invariant as holding before the second of two conflicting trace events, and as violated afterwards', () => {
+test('shows an invariant as violated only from the time of the event that violates it', () => {
   const side = (node: string, wallMs: number) => ({
     value: node,
     nodes: [node],
@@ -18,7 +18,7 @@ test('shows an invariant as holding before the second of two conflicting trace e
     ...{ run: 'r', invariants: [invariant], missing: 0, reporters: 2, byzantineTolerated: 0, excluded: [] },
   };
   // The clock of b's machine is 500 ms behind.
-  const clock = { ...newViewClock(), offsets: new Map([['b', 500]]) };
+  const clock = { ...createDisplayClock(), offsets: new Map([['b', 500]]) };
   const at = (localMs: number) => getSafetyReportAtTime(safety, clock, localMs).invariants[0]?.verdict;
   expect([at(500), at(2_200), at(2_500)]).toEqual(['holds', 'holds', 'violated']);
 });

@@ -1,6 +1,6 @@
 import type { InvariantVerdict } from '@quorate/shared/check';
 import type { SafetyReport } from '../../api/types.js';
-import { eventToLocalTime, type ViewClock } from './clock.js';
+import { type DisplayClock, eventToLocalTime } from './clock.js';
 
 /** Tolerance for comparing event times, which are rounded to a fraction of a millisecond. */
 const toleranceMs = 1;
@@ -9,14 +9,22 @@ const toleranceMs = 1;
  * Returns the status of the invariants as of a time on this tab's clock. An invariant counts as violated from
  * the second of two conflicting trace events onwards.
  */
-export function getSafetyReportAtTime(safety: SafetyReport, clock: ViewClock, localMs: number): SafetyReport {
+export function getSafetyReportAtTime(
+  safety: SafetyReport,
+  clock: DisplayClock,
+  localMs: number,
+): SafetyReport {
   return {
     ...safety,
     invariants: safety.invariants.map((invariant) => invariantAtTime(invariant, clock, localMs)),
   };
 }
 
-function invariantAtTime(invariant: InvariantVerdict, clock: ViewClock, localMs: number): InvariantVerdict {
+function invariantAtTime(
+  invariant: InvariantVerdict,
+  clock: DisplayClock,
+  localMs: number,
+): InvariantVerdict {
   if (invariant.verdict !== 'violated') return invariant;
   const violations = invariant.violations.filter(({ sides }) => {
     const then = sides.filter(

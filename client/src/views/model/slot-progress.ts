@@ -1,14 +1,14 @@
-import type { Observation, ObservedSlot, SlotPhase } from '@quorate/shared/core';
+import type { Observation, SequenceNumberPhase, SequenceNumberProgress } from '@quorate/shared/core';
 
 /**
  * The PBFT phases that appear in the event log, in order. `committed` is omitted, because execution follows
  * it directly.
  */
-const loggedPhases: readonly SlotPhase[] = ['pre-prepared', 'prepared', 'executed'];
+const loggedPhases: readonly SequenceNumberPhase[] = ['pre-prepared', 'prepared', 'executed'];
 
-export type SlotProgress = {
-  readonly phase: SlotPhase;
-  readonly slot: ObservedSlot;
+export type PbftPhaseChange = {
+  readonly phase: SequenceNumberPhase;
+  readonly slot: SequenceNumberProgress;
   readonly quorum: number;
 };
 
@@ -16,7 +16,10 @@ export type SlotProgress = {
  * Compares two states of a PBFT replica and returns the sequence number that has reached a new phase. Returns
  * null if none has, or if several have, which would flood the event log.
  */
-export function detectSlotProgress(before: Observation | null, after: Observation): SlotProgress | null {
+export function detectPbftPhaseChange(
+  before: Observation | null,
+  after: Observation,
+): PbftPhaseChange | null {
   const { slots } = after;
   // A node's first observation has nothing to compare with.
   if (before?.slots === undefined || slots === undefined) return null;
@@ -34,7 +37,7 @@ export function detectSlotProgress(before: Observation | null, after: Observatio
 }
 
 /** Returns the index of the last logged phase that a slot has reached, or -1 if there is none. */
-function rank({ phase }: ObservedSlot): number {
+function rank({ phase }: SequenceNumberProgress): number {
   if (phase === 'committed' || phase === 'tentative') return loggedPhases.indexOf('prepared');
   return loggedPhases.indexOf(phase);
 }

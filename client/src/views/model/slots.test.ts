@@ -1,13 +1,17 @@
-import type { ObservedSlot, ObservedSlots } from '@quorate/shared/core';
+import type { SequenceNumberProgress, SequenceWindowProgress } from '@quorate/shared/core';
 import { describe, expect, it } from 'vitest';
-import { computeDisplayedSlotRange, findMissingSequence, getSlotCell } from './slots.js';
+import {
+  findSkippedSequenceNumber,
+  getDisplayedSequenceNumberRange,
+  getPbftSequenceTableCell,
+} from './slots.js';
 
 const slot = (
   sequence: number,
-  phase: ObservedSlot['phase'],
+  phase: SequenceNumberProgress['phase'],
   prepares: number,
   commits: number,
-): ObservedSlot => ({
+): SequenceNumberProgress => ({
   sequence,
   phase,
   epoch: 3,
@@ -17,7 +21,7 @@ const slot = (
   isNull: false,
 });
 
-const slots: ObservedSlots = {
+const slots: SequenceWindowProgress = {
   low: 8,
   high: 24,
   executed: 12,
@@ -26,15 +30,15 @@ const slots: ObservedSlots = {
   shown: [slot(12, 'executed', 4, 4), slot(13, 'committed', 4, 3), slot(14, 'prepared', 3, 2)],
 };
 
-describe('getSlotCell', () => {
+describe('getPbftSequenceTableCell', () => {
   it('caps the prepare and commit counts at the quorum size', () => {
-    expect(getSlotCell(slots, 13)).toMatchObject({ prepares: 3, commits: 3, isSolid: true });
-    expect(getSlotCell(slots, 14)).toMatchObject({ prepares: 3, commits: 2, isSolid: false });
+    expect(getPbftSequenceTableCell(slots, 13)).toMatchObject({ prepares: 3, commits: 3, isSolid: true });
+    expect(getPbftSequenceTableCell(slots, 14)).toMatchObject({ prepares: 3, commits: 2, isSolid: false });
   });
 
-  it('does not draw a tentatively executed sequence number in the solid style of a committed one', () => {
+  it('draws a tentatively executed request differently from a committed one', () => {
     const tentative = { ...slots, shown: [slot(13, 'tentative', 3, 1)] };
-    expect(getSlotCell(tentative, 13)).toMatchObject({ isSolid: false });
+    expect(getPbftSequenceTableCell(tentative, 13)).toMatchObject({ isSolid: false });
   });
 
   it.each([
@@ -48,12 +52,13 @@ describe('getSlotCell', () => {
     [24, 'free'],
     [25, 'outside'],
   ])('classifies sequence number %i as %s', (sequence, kind) => {
-    expect(getSlotCell(slots, sequence).kind).toBe(kind);
+    expect(getPbftSequenceTableCell(slots, sequence).kind).toBe(kind);
   });
 });
 
-describe('findMissingSequence', () => {
-  const after = (...shown: readonly ObservedSlot[]) => findMissingSequence({ ...slots, shown });
+describe('findSkippedSequenceNumber', () => {
+  const after = (...shown: readonly SequenceNumberProgress[]) =>
+    findSkippedSequenceNumber({ ...slots, shown });
 
   it('returns the next sequence number to execute if it is uncommitted while a later one is committed', () => {
     expect(after(slot(13, 'pre-prepared', 2, 0), slot(14, 'committed', 4, 4))).toBe(13);
@@ -61,25 +66,27 @@ describe('findMissingSequence', () => {
   });
 
   it('returns null while sequence numbers commit in order', () => {
-    expect(findMissingSequence(slots)).toBeNull();
+    expect(findSkippedSequenceNumber(slots)).toBeNull();
     expect(after(slot(13, 'prepared', 3, 1), slot(14, 'pre-prepared', 1, 0))).toBeNull();
     expect(after(slot(12, 'executed', 4, 4))).toBeNull();
   });
 });
 
-describe('computeDisplayedSlotRange', () => {
-  it('spans from the lowest checkpoint to just past the highest proposal, within the high watermark', () => {
-    expect(computeDisplayedSlotRange([slots, { ...slots, low: 4, last: 11 }], 12)).toEqual({
+describe('getDisplayedSequenceNumberRange', () => {
+  it('covers the sequence numbers from the oldest checkpoint to just past the latest proposal', () => {
+    expect(getDisplayedSequenceNumberRange([slots, { ...slots, low: 4, last: 11 }], 12)).toEqual({
       first: 3,
       last: 23,
     });
-    expect(computeDisplayedSlotRange([{ ...slots, last: 23 }], 12)).toEqual({ first: 7, last: 24 });
-    expect(computeDisplayedSlotRange([slots], 5)).toEqual({ first: 7, last: 21 });
+    expect(getDisplayedSequenceNumberRange([{ ...slots, last: 23 }], 12)).toEqual({ first: 7, last: 24 });
+    expect(getDisplayedSequenceNumberRange([slots], 5)).toEqual({ first: 7, last: 21 });
   });
 
   it('returns an empty range before the first proposal', () => {
-    expect(computeDisplayedSlotRange([], 12)).toEqual({ first: 1, last: 0 });
-    expect(computeDisplayedSlotRange([{ ...slots, low: 0, executed: 0, last: 0, shown: [] }], 12)).toEqual({
+    expect(getDisplayedSequenceNumberRange([], 12)).toEqual({ first: 1, last: 0 });
+    expect(
+      getDisplayedSequenceNumberRange([{ ...slots, low: 0, executed: 0, last: 0, shown: [] }], 12),
+    ).toEqual({
       first: 1,
       last: 0,
     });

@@ -1,7 +1,11 @@
-import type { ObservedSlot, ObservedSlots, SlotPhase } from '@quorate/shared/core';
+import type {
+  SequenceNumberPhase,
+  SequenceNumberProgress,
+  SequenceWindowProgress,
+} from '@quorate/shared/core';
 
 /** The display state of one PBFT sequence number at one replica. */
-export type SlotCell =
+export type PbftSequenceTableCell =
   /** The sequence number is at or below the low watermark, so the last stable checkpoint covers it. */
   | { readonly kind: 'stable' }
   /**
@@ -17,7 +21,7 @@ export type SlotCell =
   | { readonly kind: 'unreported' }
   | {
       readonly kind: 'slot';
-      readonly slot: ObservedSlot;
+      readonly slot: SequenceNumberProgress;
       /**
        * The number of PREPARE messages received, capped at the quorum size. It sets the length of the cell's
        * upper progress bar.
@@ -27,9 +31,12 @@ export type SlotCell =
       readonly isSolid: boolean;
     };
 
-const solid: ReadonlySet<SlotPhase> = new Set(['committed', 'executed']);
+const solid: ReadonlySet<SequenceNumberPhase> = new Set(['committed', 'executed']);
 
-export function getSlotCell(slots: ObservedSlots, sequence: number): SlotCell {
+export function getPbftSequenceTableCell(
+  slots: SequenceWindowProgress,
+  sequence: number,
+): PbftSequenceTableCell {
   if (sequence > slots.high) return { kind: 'outside' };
   if (sequence <= slots.low) return { kind: 'stable' };
   const slot = slots.shown.find((each) => each.sequence === sequence);
@@ -45,26 +52,25 @@ export function getSlotCell(slots: ObservedSlots, sequence: number): SlotCell {
 }
 
 /**
- * Returns the next sequence number to execute if it is not committed although a later one is, or null
- * otherwise. A replica that received a different batch from a Byzantine primary is blocked there until a
- * checkpoint or view change.
+ * Returns the uncommitted sequence number that stops a PBFT replica from executing later, committed ones.
+ * Returns null if there is no such gap.
  */
-export function findMissingSequence({ executed, shown }: ObservedSlots): number | null {
+export function findSkippedSequenceNumber({ executed, shown }: SequenceWindowProgress): number | null {
   const next = executed + 1;
   const isReady = (sequence: number): boolean =>
     shown.some((slot) => slot.sequence === sequence && solid.has(slot.phase));
   return !isReady(next) && shown.some(({ sequence }) => sequence > next && isReady(sequence)) ? next : null;
 }
 
-/** Limits the columns that show unused sequence numbers after the last proposal to one in this many. */
+/** At most one in this many table columns shows a sequence number that has no proposal yet. */
 const columnsPerFree = 4;
 
 /**
  * Returns the range of sequence numbers to display for a set of replicas: from just below the lowest
  * watermark to a few after the highest proposal. The range is empty before the first proposal.
  */
-export function computeDisplayedSlotRange(
-  all: readonly ObservedSlots[],
+export function getDisplayedSequenceNumberRange(
+  all: readonly SequenceWindowProgress[],
   maxColumns: number,
 ): { readonly first: number; readonly last: number } {
   const last = Math.max(0, ...all.map((slots) => Math.max(slots.last, slots.low)));

@@ -1,7 +1,7 @@
 import type { InstanceName, MessageDisplayInfo, NodeId, Observation, RunId } from '@quorate/shared/core';
 import type { MessageFaultKind, MessageId, MessageLossReason } from '@quorate/shared/trace';
 import { emptyNarration, type Narration } from '../../narration/index.js';
-import { newViewClock, type ViewClock } from './clock.js';
+import { createDisplayClock, type DisplayClock } from './clock.js';
 import type { DeliveriesByNode } from './deliveries.js';
 import type { NodeDigests } from './digests.js';
 import type { GossipStatsByMessage } from './gossip-stats.js';
@@ -32,8 +32,8 @@ export type NodeView = {
 };
 
 /**
- * One protocol message and its progress. It is `in-transit` from sending until its arrival is reported, and
- * then `waiting` in the receiver's inbox until `endMs`. `seenMs` is when this tab first learned of it, on the
+ * One protocol message, tracked from its sending to its delivery or loss. It is first `in-transit`, and then
+ * `waiting` in the receiver's inbox until `endMs`. `seenMs` is when this tab first learned of it, on the
  * tab's own clock.
  */
 export type TrackedMessage = {
@@ -41,8 +41,8 @@ export type TrackedMessage = {
   readonly from: NodeId;
   readonly to: NodeId;
   /**
-   * The sending process instance while the message is in transit, and the receiving one after it arrives.
-   * Each instance has its own inbox.
+   * Which of a node's processes, such as its server or its client, has the message: the sending one while it
+   * is in transit, and the receiving one afterwards.
    */
   readonly instance: InstanceName;
   readonly info: MessageDisplayInfo;
@@ -57,8 +57,8 @@ export type TrackedMessage = {
 type Scalars = { readonly [key: string]: string | number | boolean | null };
 
 /**
- * One line of the event log. `code` identifies the event, with the prefix `note:` if a protocol emitted it as
- * an explanatory note. `count` is the number of merged repetitions.
+ * One line of the event log. `code` identifies the kind of event, and starts with `note:` for a
+ * protocol-specific one. `count` is the number of repetitions merged into the line.
  */
 export type EventLogItem = {
   readonly key: number;
@@ -81,7 +81,7 @@ export type TrafficRate = { readonly sinceMs: number; readonly counted: number; 
 /** The state from which the cluster view is drawn, derived from the trace events of one run. */
 export type ViewState = {
   readonly run: RunId | null;
-  readonly clock: ViewClock;
+  readonly clock: DisplayClock;
   readonly nodes: ReadonlyMap<NodeId, NodeView>;
   /** The messages that are in transit or in an inbox, oldest first. */
   readonly flights: ReadonlyMap<MessageId, TrackedMessage>;
@@ -116,7 +116,7 @@ export const maxRecordedItems = 170_000;
 export function emptyViewState(run: RunId | null): ViewState {
   return {
     run,
-    clock: newViewClock(),
+    clock: createDisplayClock(),
     nodes: new Map(),
     flights: new Map(),
     completed: [],

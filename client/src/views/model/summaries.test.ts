@@ -21,7 +21,7 @@ function summary(observation: Partial<Observation>, tally: NodeSummary['tally'] 
 
 const voters = ['a', 'b', 'c', 'd', 'e'];
 
-test('counts a voter as having a log entry if it has committed that index or stores an entry of the same epoch there', () => {
+test('counts a voter as storing an entry if it has committed that index or has a matching entry there', () => {
   const of2: Observation['logEpochs'] = [
     [1, 1],
     [5, 2],
@@ -39,7 +39,7 @@ test('counts a voter as having a log entry if it has committed that index or sto
   expect(countVotersWithEntry(nodes, voters, 9)).toBe(0);
 });
 
-test('takes the per-message user counts from the node with the highest commit index, preferring a running node', () => {
+test('takes the tally of users’ messages from the most up-to-date node', () => {
   const old = summary({ commitIndex: 3 }, [['tea', 1]]);
   const newest = summary({ commitIndex: 7 }, [['bulgogi', 2]]);
   expect(getLatestMessageCounts({ a: old, b: newest })).toEqual({ reporter: 'b', tally: [['bulgogi', 2]] });

@@ -6,9 +6,10 @@ import { hasLogEntry } from '../../narration/index.js';
 type Summaries = { readonly [node: string]: NodeSummary };
 
 /**
- * Returns, for each message text, the number of users whose latest submission it is. The counts come from
- * `reporter`, the node with the highest commit index. On a tie a running node wins, because a stopped one may
- * still count a removed tab.
+ * Returns a tally of the latest message that each user has submitted.
+ *
+ * The tally comes from the node with the highest commit index, which is returned as `reporter`. Among equals,
+ * a running node is preferred, because a stopped one may still count a removed user.
  */
 export function getLatestMessageCounts(
   nodes: Summaries,

@@ -1,17 +1,14 @@
-import { countsTowardsEventTotal, type TraceEvent } from '@quorate/shared/trace';
+import { isCountedTraceEvent, type TraceEvent } from '@quorate/shared/trace';
 
 /** Counts of the trace events that one incarnation of a node emitted and that this tab received. */
 type TraceCount = {
   /** The number of events that the node emitted, including those that were dropped. */
   readonly emitted: number;
   readonly received: number;
-  /**
-   * The number of trace events needed for invariant checks that the node emitted, according to their serial
-   * numbers.
-   */
+  /** How many of the node's emitted trace events are needed to check invariants. */
   readonly reports: number;
   readonly reportsReceived: number;
-  /** The number of trace events needed for invariant checks that the node says it has dropped. */
+  /** How many trace events that are needed to check invariants were dropped by the node itself. */
   readonly reportsLost: number;
 };
 
@@ -31,7 +28,7 @@ export function countTraceEvent(tallies: Map<string, TraceCount>, event: TraceEv
   const known = tallies.get(key) ?? emptyCount;
   tallies.set(key, {
     emitted: Math.max(known.emitted, event.count),
-    received: known.received + (countsTowardsEventTotal(event) ? 1 : 0),
+    received: known.received + (isCountedTraceEvent(event) ? 1 : 0),
     reports: Math.max(known.reports, event.report ?? 0),
     reportsReceived: known.reportsReceived + (event.report === undefined ? 0 : 1),
     reportsLost: known.reportsLost + (event.type === 'gap' ? event.reports : 0),

@@ -1,12 +1,12 @@
-import { emptyLogObservation, type Observation, type SlotPhase } from '@quorate/shared/core';
+import { emptyLogObservation, type Observation, type SequenceNumberPhase } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { describe, expect, it } from 'vitest';
 import { epochColourIndex, getProtocolProfile, messageColourIndex } from '../protocol-profiles.js';
 import { findCurrentLeader, findNextTimer, getNodeAppearance } from './node-appearance.js';
-import { newNodeView, reduceView } from './reduce.js';
+import { applyEventsToViewState, newNodeView } from './reduce.js';
 import { emptyViewState } from './state.js';
 
-type Given = Partial<Observation> & { readonly phase?: SlotPhase };
+type Given = Partial<Observation> & { readonly phase?: SequenceNumberPhase };
 
 function seen({ phase, ...given }: Given): Observation {
   const slot = { sequence: 1, epoch: 0, prepares: 3, commits: 0, digest: 'a41f09c2', isNull: false };
@@ -33,7 +33,7 @@ function state(node: string, given: Given): TraceEvent {
 }
 
 function viewOf(...traceEvents: readonly TraceEvent[]) {
-  return reduceView(emptyViewState('run'), { run: 'run', events: traceEvents, nowMs: 2_000 });
+  return applyEventsToViewState(emptyViewState('run'), { run: 'run', events: traceEvents, nowMs: 2_000 });
 }
 
 describe('display of PBFT views', () => {
@@ -52,7 +52,7 @@ describe('display of PBFT views', () => {
     expect(getNodeAppearance({ ...known, node: view.nodes.get('b') })).toBe('candidate');
   });
 
-  it('gives view 0 the first colour and gives no colour to messages without a view', () => {
+  it('colours messages by their view number, starting with view 0', () => {
     const pbft = getProtocolProfile('pbft');
     const message = { epoch: 0, entries: 0, summary: {} };
     expect([
@@ -86,7 +86,7 @@ describe('event log for PBFT sequence numbers', () => {
 });
 
 describe('a batch of trace events from a simulated cluster’s past', () => {
-  it('does not animate its old lost messages as if they had just been lost', () => {
+  it('does not animate message losses that happened long ago', () => {
     const info = { kind: 'ping', epoch: 1, entries: 0, summary: {} };
     const sentAt = (wallMs: number): TraceEvent => {
       const envelope = {
@@ -101,7 +101,7 @@ describe('a batch of trace events from a simulated cluster’s past', () => {
       return { type: 'sent', message: `a:1:${wallMs}`, to: 'b', info, bytes: 1, ...envelope, ...when };
     };
     const events = [sentAt(8_000), sentAt(9_900)];
-    const { flights } = reduceView(emptyViewState('run'), {
+    const { flights } = applyEventsToViewState(emptyViewState('run'), {
       run: 'run',
       events,
       nowMs: 10_000,

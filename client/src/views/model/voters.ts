@@ -22,7 +22,9 @@ export function computeFaultTolerance(protocol: string, voters: number): FaultTo
   };
 }
 
-/** Returns the minimum number of voters for a protocol. A single-node run is allowed as an exception. */
+/**
+ * Returns the minimum number of voters for a protocol, not counting the special case of a single-node run.
+ */
 export function getMinVoterCount(protocol: string): number {
   return Math.max(minVoters, findManifest(protocol)?.voters.min ?? minVoters);
 }
@@ -35,9 +37,8 @@ export function getEligibleVoterTabs(tabs: readonly TabInfo[]): readonly TabInfo
 const hardToReach: ReadonlySet<TabInfo['link']> = new Set(['backoff', 'silent'] as const);
 
 /**
- * Suggests up to five voters, leaving out any that would not add fault tolerance. Tabs are taken in order of
- * joining, with poorly connected ones last, so that the suggestion is stable. Suggests a single voter if
- * there are too few tabs for the protocol.
+ * Suggests up to five voters, preferring well-connected tabs that joined early. It leaves out voters that
+ * would add no fault tolerance, and suggests only one if there are too few tabs for the protocol.
  */
 export function suggestVoters(tabs: readonly TabInfo[], protocol: string): readonly string[] {
   const all = getEligibleVoterTabs(tabs);
@@ -81,9 +82,9 @@ export function findVoterSelectionProblem(
 }
 
 /**
- * Moves this tab to the end of the voter list, so that it is not PBFT's first primary. Some scenarios
- * secretly make the leader Byzantine, and that should not be the host's own tab.
+ * Moves this tab to the end of the voter list, so that it is not PBFT's first primary. That keeps the host's
+ * own node correct in scenarios that make the primary Byzantine.
  */
-export function withOwnTabLast(voters: readonly string[], own: string | undefined): readonly string[] {
+export function moveOwnTabToEnd(voters: readonly string[], own: string | undefined): readonly string[] {
   return [...voters.filter((id) => id !== own), ...voters.filter((id) => id === own)];
 }

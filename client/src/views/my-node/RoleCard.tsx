@@ -1,5 +1,5 @@
 import { findLeader, majority, type Observation } from '@quorate/shared/core';
-import { markName, runStrings } from '../../strings/index.js';
+import { markUpNodeName, runStrings } from '../../strings/index.js';
 import type { ClusterMember } from '../members.js';
 import { findPrimaryDuringLoneViewChange } from '../model/lone-view-change.js';
 import { findNextTimer } from '../model/node-appearance.js';
@@ -10,7 +10,7 @@ import { getProtocolStrings, getProtocolTerms } from '../parts/protocol-terms.js
 import { Sentence } from '../parts/Sentence.js';
 import { usePeriodicRerender } from '../parts/useTick.js';
 import { type Screen, useScreen } from '../screen.js';
-import { OwnNodeCircle } from './MyDisc.js';
+import { OwnNodeCircle } from './OwnNodeCircle.js';
 
 /** Shows the role of the user's node, what that role does, and what happens when its next timer expires. */
 export function RoleCard(props: { readonly member: ClusterMember | undefined }) {
@@ -44,7 +44,7 @@ type RoleText = { readonly title: string; readonly of: string; readonly part: st
 function roleTextOf(screen: Screen, member: ClusterMember | undefined): RoleText {
   const { myNode: text, groups } = runStrings.value;
   const only = (title: string, part: string, of = ''): RoleText => ({ title, of, part, next: '' });
-  if (!screen.isRunActive) return only(text.nothing, '', text.nothingText(markName(screen.hostName)));
+  if (!screen.isRunActive) return only(text.nothing, '', text.nothingText(markUpNodeName(screen.hostName)));
   // A crashed node has no role, although the run continues without it.
   if (screen.self?.nodeState === 'crashed') return only(text.crashed, text.crashedText);
   if (screen.groups.length > 0 && screen.ownGroup === undefined)
@@ -62,7 +62,7 @@ function describeLeader(screen: Screen): string {
   const { leader, nodes, voters } = screen.app.status.value;
   const isUp = (id: string): boolean => screen.tabs.some((tab) => tab.id === id && isTabRunning(tab));
   const own = findOwnPartition(screen);
-  const name = (id: string): string => markName(screen.nameOf(id));
+  const name = (id: string): string => markUpNodeName(screen.nameOf(id));
   if (own === undefined) return leader === null ? submit.noLeader : narration.elected(name(leader));
   const there = own.nodes.filter(isUp);
   const led = findLeader(there.flatMap((id) => (nodes[id] ? [[id, nodes[id].observation]] : [])));
@@ -98,7 +98,10 @@ function nonVoterRoleText(screen: Screen): RoleText {
   };
 }
 
-/** Returns whether this tab appears to have been a voter before its browser lost the node's identity. */
+/**
+ * Returns whether this tab seems to be a former voter that rejoined as a new node after its browser lost its
+ * storage.
+ */
 function lostVote(screen: Screen): boolean {
   const back = findRejoinedVoters(screen.tabs, screen.app.status.value.voters);
   return [...back.values()].some((tab) => tab.self);
@@ -112,7 +115,7 @@ function serverRoleText(screen: Screen, member: ClusterMember, observation: Obse
   // Use a non-breaking space between the number and its unit.
   const left = timer === null ? null : common.ms(realMs(screen, timer.dueMs)).replace(' ', '\u00a0');
   const isLed = leader !== null && leader !== member.id;
-  const name = leader === null ? '' : markName(screen.nameOf(leader));
+  const name = leader === null ? '' : markUpNodeName(screen.nameOf(leader));
   const of = isLed ? terms.ofEpoch(name, epoch) : terms.epoch(epoch);
   const part = terms.roleDescriptions[role] ?? '';
   if (member.membershipRole === 'learner')
@@ -125,7 +128,7 @@ function serverRoleText(screen: Screen, member: ClusterMember, observation: Obse
     const alone =
       primary === null
         ? null
-        : runStrings.value.divergence.ownLoneViewChange(markName(screen.nameOf(primary)));
+        : runStrings.value.divergence.ownLoneViewChange(markUpNodeName(screen.nameOf(primary)));
     const next = [terms.votesSoFar(yes, needed), alone ?? then ?? []].flat().join(' ');
     return { title: terms.electionTitles[role] ?? role, of: terms.epoch(epoch), part: '', next };
   }
@@ -141,10 +144,7 @@ function serverRoleText(screen: Screen, member: ClusterMember, observation: Obse
   return { title, of, part, next: next ?? '' };
 }
 
-/**
- * Returns how many votes a node has and how many it needs. The node's own vote is added, unless its state
- * includes a `quorum` field, in which case that vote is already listed.
- */
+/** Returns how many votes a node has received, including its own, and how many it needs. */
 function voteTallyOf(
   { votes = {}, votesNeeded, detail }: Observation,
   self: string,

@@ -12,8 +12,8 @@ const units = [
 ] as const;
 
 /**
- * Formats a duration in its largest unit, such as `7 min`. A value just below a unit rounds up to it, because
- * the measured clock offset is a lower bound.
+ * Formats a duration in its largest unit, such as `7 min`. A value within 5% of the next unit rounds up to
+ * it, so 58 seconds becomes `1 min`.
  */
 function formatDuration(ms: number): string {
   const [unit, unitMs] = units.find(([, each]) => ms >= 0.95 * each) ?? ['second', 1_000];

@@ -6,9 +6,9 @@ import type { HostNetworkCheck, PhoneNetworkCheck } from '../../network-check/in
 import { language, networkCheckStrings, restoreLanguage } from '../../strings/index.js';
 import { LanguageAndThemeButtons } from '../parts/TopBar.js';
 import { applyTheme, theme } from '../theme.js';
-import { NetworkCheckStartPage } from './CheckStartPage.js';
-import { NetworkCheckHostPage } from './HostPage.js';
-import { NetworkCheckPhonePage } from './PhonePage.js';
+import { NetworkCheckHostPage } from './NetworkCheckHostPage.js';
+import { NetworkCheckPhonePage } from './NetworkCheckPhonePage.js';
+import { NetworkCheckStartPage } from './NetworkCheckStartPage.js';
 
 export type NetworkCheckPage =
   | { readonly page: 'start' }

@@ -1,13 +1,13 @@
 import { useSignal } from '@preact/signals';
 import type { AuthFailure } from '../../api/types.js';
-import { markName, runStrings, strings } from '../../strings/index.js';
+import { markUpNodeName, runStrings, strings } from '../../strings/index.js';
 import { useScreen } from '../screen.js';
 import { Button } from './Button.js';
 import { Sentence } from './Sentence.js';
 
 /**
- * Warns that a peer impersonated a tab, intercepted a link or tampered with relayed packets, and names the
- * tab and route. Each distinct incident can be dismissed.
+ * Shows a dismissible security warning when an attacker has impersonated another tab, intercepted a
+ * connection or tampered with relayed packets.
  */
 export function AuthenticationWarning() {
   const screen = useScreen();
@@ -16,8 +16,8 @@ export function AuthenticationWarning() {
   const entry = entries.findLast((each) => !closed.value.includes(caseOf(each)));
   if (entry === undefined) return null;
   const text = runStrings.value.authFailures;
-  const who = markName(screen.nameOf(entry.node));
-  const by = entry.via === null ? text.server : markName(screen.nameOf(entry.via));
+  const who = markUpNodeName(screen.nameOf(entry.node));
+  const by = entry.via === null ? text.server : markUpNodeName(screen.nameOf(entry.via));
   const { problem } = entry;
   const sentences =
     problem === 'changed' || problem === 'late' || problem === 'misdirected'

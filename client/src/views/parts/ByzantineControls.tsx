@@ -11,9 +11,8 @@ import { Button } from './Button.js';
 type Props = { readonly member: ClusterMember; readonly isOwn: boolean };
 
 /**
- * The controls that make a node Byzantine, for its owner, the host and co-hosts. They start collapsed and
- * look the same for every node, because they can expose a secret Byzantine node and the screen may be
- * projected.
+ * The controls that make a node Byzantine. The node's own user, the room's host and co-hosts can use them.
+ * They start collapsed, so that a projected screen does not reveal which nodes are secretly Byzantine.
  */
 export function ByzantineControls(props: Props) {
   const screen = useScreen();
@@ -95,8 +94,9 @@ function StrategyCheckbox(props: {
   const node = member.id;
   const { room } = screen.app;
   /**
-   * The state that the checkbox shows optimistically after a click, until the first room update after the
-   * request completes. `roomAtCompletion` is null while the request is in progress.
+   * The state that the checkbox shows optimistically after a click, until the room's state reflects the
+   * change.
+   * `roomAtCompletion` is the room's state when the request completed, or null while it is in progress.
    */
   const [pending, setPending] = useState<{
     readonly isOn: boolean;
@@ -191,8 +191,8 @@ function outcomeText(
 }
 
 /**
- * Describes the evidence that a node has equivocated. Returns null if there is none, if the node is this
- * tab's own, or if it is already publicly known to have been Byzantine.
+ * Describes the evidence that a node has equivocated, or returns null if there is none.
+ * Also returns null for this tab's own node, and for a node that everyone already knows was Byzantine.
  */
 function suspicion(screen: Screen, { id, isSelf, pastStrategies }: ClusterMember): string | null {
   const text = runStrings.value.byzantine;

@@ -11,8 +11,8 @@ type Queues = { readonly attendance: DistributedQueue; readonly lock: Distribute
 const queues = new WeakMap<Screen, Queues>();
 
 /**
- * Returns the replicated queues behind the attendance list and the lock. They are cached per `Screen`, so
- * that this tab's entries survive switching to another view.
+ * Returns the two replicated queues that implement this panel's attendance list and distributed lock.
+ * They are cached, so that this tab keeps its place in them when the user switches to another view.
  */
 function queuesOf(screen: Screen): Queues {
   const known = queues.get(screen);
@@ -55,8 +55,9 @@ export function CoordinationPanel() {
 }
 
 /**
- * Watches a queue for changes while the cluster view is shown, even if this tab has no entry in it. Watching
- * from every student's screen would add too many log entries.
+ * Keeps a replicated queue up to date even if this tab has no entry in it.
+ * Only the cluster view does this, because watches from every student's screen would add too many log
+ * entries.
  */
 function useFollowed(queue: DistributedQueue): void {
   const screen = useScreen();

@@ -2,7 +2,7 @@ import { useSignal } from '@preact/signals';
 import type { EquivocationEvidence as Piece } from '../../api/types.js';
 import { getProposalCommands } from '../../narration/index.js';
 import { runStrings } from '../../strings/index.js';
-import { buildEvidenceRows, type EvidenceRow, parseEvidenceSlot } from '../model/evidence.js';
+import { buildEvidenceRows, type EvidenceRow, parseEquivocationPosition } from '../model/evidence.js';
 import { redact } from '../redaction/redact.js';
 import { useScreen } from '../screen.js';
 import { Button } from './Button.js';
@@ -71,7 +71,7 @@ function Contradiction({ piece }: { readonly piece: Piece }) {
   const screen = useScreen();
   const text = runStrings.value.evidence;
   const sender = screen.nameOf(piece.sender);
-  const { kind, a, b } = parseEvidenceSlot(piece.slot);
+  const { kind, a, b } = parseEquivocationPosition(piece.slot);
   return (
     <>
       <p class="evidence-summary" role="status">
@@ -126,11 +126,14 @@ function Contradiction({ piece }: { readonly piece: Piece }) {
   );
 }
 
-/** Shows the commands behind two conflicting digests, if this tab has seen both proposals. */
+/**
+ * A table row with the two commands that an equivocating node proposed. The evidence holds only their
+ * digests, so the row appears only if this tab has seen both proposals.
+ */
 function RequestRow({ piece }: { readonly piece: Piece }) {
   const { proposals } = useScreen().store.panels.value.narration;
   const text = runStrings.value.evidence;
-  const { a: view, b: sequence } = parseEvidenceSlot(piece.slot);
+  const { a: view, b: sequence } = parseEquivocationPosition(piece.slot);
   const digests = buildEvidenceRows(piece).find(({ name }) => name === 'digest')?.values ?? [];
   const requests = digests.flatMap((digest) => {
     const commands = getProposalCommands(proposals, view, sequence, digest);

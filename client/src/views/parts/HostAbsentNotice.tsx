@@ -1,4 +1,4 @@
-import { markName, runStrings, strings } from '../../strings/index.js';
+import { markUpNodeName, runStrings, strings } from '../../strings/index.js';
 import { useScreen } from '../screen.js';
 import { Button } from './Button.js';
 import { Sentence } from './Sentence.js';
@@ -8,8 +8,9 @@ import { useSustainedCondition } from './useSustained.js';
 const reloadGraceMs = 10_000;
 
 /**
- * A notice that the room's host is absent. If this tab's user appears to be that host, whose browser has lost
- * its identity, it names the co-hosts or offers to open a new room.
+ * A notice that the room's host is absent.
+ * A user with the host's name is probably the host, in a browser that has lost its key. That user is directed
+ * to a co-host or offered a new room.
  */
 export function HostAbsentNotice() {
   const screen = useScreen();
@@ -30,8 +31,10 @@ export function HostAbsentNotice() {
   return (
     <section class="prompt" role="status">
       <p>
-        <Sentence text={wasHost ? text.youHosted : text.host(markName(host.name))} />{' '}
-        {coHosts.length > 0 && <Sentence text={text.coHosts(coHosts.map(({ name }) => markName(name)))} />}
+        <Sentence text={wasHost ? text.youHosted : text.host(markUpNodeName(host.name))} />{' '}
+        {coHosts.length > 0 && (
+          <Sentence text={text.coHosts(coHosts.map(({ name }) => markUpNodeName(name)))} />
+        )}
       </p>
       {wasHost && coHosts.length === 0 && (
         <Button kind="main" onClick={() => screen.act(() => screen.app.openNew())}>

@@ -1,7 +1,10 @@
 import { strings } from '../../strings/index.js';
 import { useScreen } from '../screen.js';
 
-/** Shows the host's key, so that users can compare it between screens, and how this tab came to trust it. */
+/**
+ * Shows the key that identifies the room's host, so that users can check that all screens show the same one.
+ * A hint explains why this tab trusts the key.
+ */
 export function HostKey() {
   const screen = useScreen();
   const text = strings.value.control;

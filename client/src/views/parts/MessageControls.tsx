@@ -1,7 +1,7 @@
 import { formatValueText } from '@quorate/shared/store';
 import { useEffect, useState } from 'preact/hooks';
 import type { ChosenValue } from '../../api/types.js';
-import { markName, runStrings } from '../../strings/index.js';
+import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { explainCommit } from '../cluster/explain-commit.js';
 import { countVotersWithEntry, getLatestMessageCounts } from '../model/summaries.js';
 import { getCommandWaitReason } from '../model/waiting.js';
@@ -48,8 +48,9 @@ export function PresetButtons() {
 }
 
 /**
- * Opens a client session before the first command. Inside a minority partition that would be impossible, so
- * this tab's commands could not even appear as uncommitted log entries.
+ * Opens this tab's client session in advance, instead of with its first command.
+ * Opening a session needs a quorum. Without one already open, a tab in a minority partition could not submit
+ * commands at all.
  */
 function useSession(screen: Screen): void {
   const run = screen.kind === 'log' && screen.sendDisabledReason() === null ? screen.run : undefined;
@@ -139,7 +140,7 @@ function emptyStatus(screen: Screen): MessageStatus {
 export function describeMessageStatus(screen: Screen, { text: sent, outcome }: SentMessage): MessageStatus {
   const { submit: text, propose } = getProtocolStrings(screen.profile);
   const status = screen.app.status.value;
-  const message = markName(redact(sent));
+  const message = markUpNodeName(redact(sent));
   switch (outcome.type) {
     case 'waiting':
       return screen.kind === 'log'
@@ -173,19 +174,16 @@ function waitsWhy(screen: Screen, sent: string): string {
   return waitReason === 'on-its-way' ? noReply(needed, voters.length) : pendingWhy[waitReason];
 }
 
-/** Describes the chosen value and its proposer to a user who proposed `own`. */
+/** Describes the value that Paxos chose and who proposed it. `own` is the value that this user proposed. */
 function choiceText(screen: Screen, own: string, choice: ChosenValue): string {
   const text = runStrings.value.propose;
   const value = formatValueText(choice.value);
   if (choice.by === screen.self?.id) return text.own(redact(value));
-  const by = markName(screen.nameOf(choice.by));
+  const by = markUpNodeName(screen.nameOf(choice.by));
   return value === own ? text.same(redact(value), by) : text.another(redact(own), redact(value), by);
 }
 
-/**
- * Lists the committed message texts. Beside each is the number of users for whom it is their most recent
- * message.
- */
+/** Shows a tally of the users' messages, in which each user's latest committed message counts once. */
 export function CommittedMessageCounts() {
   const screen = useScreen();
   const { submit } = runStrings.value;
@@ -206,7 +204,7 @@ export function CommittedMessageCounts() {
       <h2>{submit.latestChoices}</h2>
       {latest !== null && tally.length > 0 && (
         <p class="muted">
-          <Sentence text={submit.reportedBy(markName(screen.nameOf(latest.reporter)))} />
+          <Sentence text={submit.reportedBy(markUpNodeName(screen.nameOf(latest.reporter)))} />
         </p>
       )}
       {tally.length === 0 && <p class="muted">{submit.nothing}</p>}

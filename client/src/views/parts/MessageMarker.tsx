@@ -8,8 +8,8 @@ import { epochColour, getCurrentPalette, theme } from '../theme.js';
 const box = { width: 30, height: 20 };
 
 /**
- * Draws the symbol that represents a message in the cluster diagram as an inline icon, for lists. Legend
- * examples and messages without an epoch use the text colour.
+ * An inline icon for a protocol message, with the same shape and colour as in the cluster diagram.
+ * It has the text colour if it is a legend example or the message belongs to no epoch.
  */
 export function MessageMarker(props: { readonly info: MessageDisplayInfo; readonly isExample?: boolean }) {
   const { profile } = useScreen();

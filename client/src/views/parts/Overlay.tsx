@@ -6,7 +6,7 @@ import { ActionError } from './ActionError.js';
 import { Button } from './Button.js';
 import { HostKey } from './HostKey.js';
 import { formatRoomCode, useInvite } from './invite.js';
-import { QrCode } from './Qr.js';
+import { QrCode } from './QrCode.js';
 
 /**
  * The page's modal dialog. It shows the room code for late joiners, the keyboard shortcuts, or content that

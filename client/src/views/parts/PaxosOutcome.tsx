@@ -1,5 +1,5 @@
 import { computePaxosProgress, type PaxosNodeState } from '../../narration/index.js';
-import { markName, runStrings } from '../../strings/index.js';
+import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { redact } from '../redaction/redact.js';
 import { useScreen } from '../screen.js';
 import { Sentence } from './Sentence.js';
@@ -7,7 +7,7 @@ import { Sentence } from './Sentence.js';
 /** Describes in one sentence how close Paxos is to choosing a value, according to the nodes' reports. */
 export function PaxosOutcome(props: { readonly nodeStates: readonly PaxosNodeState[] }) {
   const screen = useScreen();
-  return <Sentence text={outcomeOf(props.nodeStates, (id) => markName(screen.nameOf(id)))} />;
+  return <Sentence text={outcomeOf(props.nodeStates, (id) => markUpNodeName(screen.nameOf(id)))} />;
 }
 
 function outcomeOf(nodeStates: readonly PaxosNodeState[], name: (id: string) => string): string {

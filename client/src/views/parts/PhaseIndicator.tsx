@@ -1,7 +1,7 @@
 import { getClusterPhase, getNodePhase, protocolPhases } from '../../narration/index.js';
 import { runStrings } from '../../strings/index.js';
 import { type ClusterMember, useClusterMembers } from '../members.js';
-import { isUp } from '../model/node-appearance.js';
+import { isNodeShownAsRunning } from '../model/node-appearance.js';
 import { isTabRunning } from '../model/waiting.js';
 import { useScreen } from '../screen.js';
 
@@ -9,7 +9,7 @@ import { useScreen } from '../screen.js';
 export function ClusterPhaseIndicator() {
   const protocol = useScreen().app.status.value.protocol ?? '';
   const running = useClusterMembers().flatMap(({ look, node }) =>
-    isUp(look) ? (node?.observation ?? []) : [],
+    isNodeShownAsRunning(look) ? (node?.observation ?? []) : [],
   );
   return <PhaseList protocol={protocol} current={getClusterPhase(protocol, running)} />;
 }

@@ -4,7 +4,7 @@ import { AuthenticationWarning } from './AuthenticationWarning.js';
 import { AutoTranslationWarning } from './AutoTranslationWarning.js';
 import { HostAbsentNotice } from './HostAbsentNotice.js';
 import { LateJoinRecap } from './LateJoinRecap.js';
-import { ServerOfflineNotice } from './ServerOffline.js';
+import { ServerOfflineNotice } from './ServerOfflineNotice.js';
 
 /** The notices above every screen of a room: warnings about the room, and the recap for late joiners. */
 export function RoomNotices() {

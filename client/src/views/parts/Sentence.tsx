@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { splitSentence } from '../../strings/index.js';
+import { parseSentenceMarkup } from '../../strings/index.js';
 
 type Props = {
   readonly text: string;
@@ -11,7 +11,7 @@ type Props = {
 export function Sentence({ text, quote = (quoted) => quoted }: Props) {
   return (
     <>
-      {splitSentence(text).map((piece, i) =>
+      {parseSentenceMarkup(text).map((piece, i) =>
         piece.kind === 'plain' ? (
           <span key={i}>{piece.text}</span>
         ) : (

@@ -3,8 +3,8 @@ import { useScreen } from '../screen.js';
 import { Button } from './Button.js';
 
 /**
- * A button with which the host stops or resumes signaling. While signaling is stopped, the server only serves
- * pages.
+ * A button with which the room's host stops or resumes WebRTC signaling on the server. The server keeps
+ * serving web pages either way.
  */
 export function SignalingButton() {
   const screen = useScreen();

@@ -8,7 +8,7 @@ import { PauseIcon, PlayIcon } from './icons.js';
 import { useInvite } from './invite.js';
 import { Menu } from './Menu.js';
 import { protocolName } from './protocol-names.js';
-import { RejectedUpdatesBadge } from './Refused.js';
+import { RejectedUpdatesBadge } from './RejectedUpdatesBadge.js';
 import { SpeedSlider } from './SpeedSlider.js';
 import { Tabs } from './Tabs.js';
 import { useTransientText } from './useTransientText.js';
@@ -101,7 +101,10 @@ function RunChip() {
   );
 }
 
-/** Returns whether the current view covers all groups instead of a single one. */
+/**
+ * Returns whether the screen shows all groups at once. A group is a subset of the room's tabs that runs its
+ * own cluster.
+ */
 function showsAllGroups(screen: Screen): boolean {
   const view = screen.view.value;
   return view === 'lobby' || (view === 'cluster' && screen.isOverview.value);

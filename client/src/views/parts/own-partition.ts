@@ -3,10 +3,7 @@ import { isTabRunning } from '../model/waiting.js';
 import { getQuorumConfig } from '../quorum.js';
 import type { Screen } from '../screen.js';
 
-/**
- * Returns the network partition that this tab belongs to as a voter or client, or undefined if it belongs to
- * none.
- */
+/** Returns the side of a network partition that this tab is on, or undefined if it is on none. */
 export function findOwnPartition(screen: Screen): NetworkPartition | undefined {
   const { voters } = screen.app.status.value;
   const isUp = (id: string): boolean => screen.tabs.some((tab) => tab.id === id && isTabRunning(tab));

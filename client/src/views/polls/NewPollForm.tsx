@@ -12,7 +12,7 @@ import { getChoiceLetter, getPollText } from './poll-text.js';
 const maxChoices = 6;
 
 /**
- * Creates a warm-up poll for before the first run. It checks that every phone works and that the back row can
+ * Creates a warm-up poll, which the teacher uses to check that every phone works and that the back row can
  * read the projector.
  */
 function warmUp(choices: readonly string[]): PollInput {

@@ -1,5 +1,5 @@
 import { suggestPolls } from '../../narration/index.js';
-import { runStrings, splitSentence } from '../../strings/index.js';
+import { parseSentenceMarkup, runStrings } from '../../strings/index.js';
 import { Button } from '../parts/Button.js';
 import { usePeriodicRerender } from '../parts/useTick.js';
 import { useScreen } from '../screen.js';
@@ -15,7 +15,7 @@ export function SuggestedPollButton() {
   // The playground has no class to poll.
   const [best] = screen.app.playground === null ? suggestPolls(getPollContext(screen)) : [];
   if (best === undefined) return <ResumeButton />;
-  const ask = splitSentence(getPollText(screen, best).ask)
+  const ask = parseSentenceMarkup(getPollText(screen, best).ask)
     .map((piece) => piece.text)
     .join('');
   return (

@@ -8,8 +8,8 @@ import { getPollText } from './poll-text.js';
 import { findUnresponsiveNodes } from './poll-validity.js';
 
 /**
- * The buttons with which the user who started a poll moves it to its next stage. Response counts are hidden
- * by default, because this screen may be projected.
+ * The buttons that advance a classroom poll to its next stage, shown to the user who started it.
+ * Response counts are hidden by default, because this screen may be projected.
  */
 export function PollControls(props: { readonly question: PollInfo }) {
   const { question } = props;
@@ -19,7 +19,7 @@ export function PollControls(props: { readonly question: PollInfo }) {
   const [isOpen, setIsOpen] = useState(false);
   const takesAnswers = question.phase === 'open' || question.phase === 'discuss';
   /**
-   * Closes the poll. For a built-in poll the run then continues and shows the correct answer, whereas a
+   * Closes the poll. A built-in poll then resumes the cluster, whose behaviour reveals the correct answer. A
    * custom poll only publishes the response counts.
    */
   const close = async (): Promise<void> => {

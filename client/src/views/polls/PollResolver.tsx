@@ -4,11 +4,12 @@ import { usePeriodicRerender } from '../parts/useTick.js';
 import { type Screen, useScreen } from '../screen.js';
 import { getPollContext } from './poll-context.js';
 import { isPollVoid } from './poll-validity.js';
-import { secretPollTopics } from './scenario-pauses.js';
+import { secretByzantinePollTopics } from './scenario-pauses.js';
 
 /**
- * After a poll that this tab started has closed, watches the run until the outcome is known and publishes it
- * as the correct answer. Renders nothing.
+ * Publishes the correct answer of a poll in which students predict what the cluster will do.
+ * Once the poll has closed, it watches the cluster until the outcome is known. It acts only in the tab that
+ * started the poll, and renders nothing.
  */
 export function PollResolver() {
   const screen = useScreen();
@@ -38,7 +39,7 @@ export function PollResolver() {
       try {
         const isNone = right === 'none' || isPollVoid(question, right, context.narration, screen.tabs);
         await screen.app.quorate.polls.reveal(isNone ? null : right);
-        if (secretPollTopics.has(question.topic)) screen.setScenario(null);
+        if (secretByzantinePollTopics.has(question.topic)) screen.setScenario(null);
         // Reveal the Byzantine node, so that it stays marked after the poll is dismissed.
         const byzantineNode =
           question.topic === 'who-is-byzantine' && right !== 'none' ? question.choices[right] : undefined;

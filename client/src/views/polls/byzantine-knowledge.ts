@@ -5,8 +5,9 @@ import { findFirstDivergence } from '../model/digests.js';
 import type { Screen } from '../screen.js';
 
 /**
- * The scenarios that start by secretly making nodes Byzantine. In any other situation, no button may hint
- * that a node is secretly Byzantine, because the screen may be projected.
+ * The scripted scenarios that secretly make some nodes Byzantine.
+ * Only during these may a button hint that such nodes exist, because students may see the screen on the
+ * projector.
  */
 const secretByzantineScenarios: ReadonlySet<string | null> = new Set(['silent', 'collusion']);
 

@@ -5,8 +5,8 @@ import type { Screen } from '../screen.js';
 import { submitPresetMessages } from './close-poll.js';
 
 /**
- * Submits two preset messages from the host's screen, in a cluster where the node Ada is Byzantine and Jun is
- * down. Returns each message with the node that submitted it.
+ * Calls `submitPresetMessages` for two messages in the host's tab, and returns which node submitted each.
+ * In the test cluster, Ada is Byzantine and Jun is down.
  */
 function submittedPresets(own: { readonly running: boolean }): readonly string[] {
   const submitted: string[] = [];
@@ -35,7 +35,7 @@ function submittedPresets(own: { readonly running: boolean }): readonly string[]
   return submitted;
 }
 
-test('submits preset messages from the host’s node, or from a running non-Byzantine node if the host’s node is down', () => {
+test('another correct node submits the preset messages only when the host’s own node is down', () => {
   expect(submittedPresets({ running: true })).toEqual(['host: kimbap', 'host: tea']);
   expect(submittedPresets({ running: false })).toEqual(['mia: kimbap', 'mia: tea']);
 });

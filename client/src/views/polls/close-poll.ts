@@ -32,8 +32,8 @@ export async function closePollAndResume(
 }
 
 /**
- * Submits `count` preset messages, starting after the first `skipped`. If this tab's node is down or not in
- * the run, a running correct node submits them instead.
+ * Submits `count` messages from the list of presets, starting at index `skipped`.
+ * If this tab's node is down or not in the cluster, another correct node submits them.
  */
 export function submitPresetMessages(screen: Screen, count: number, skipped = 0): void {
   const { quorate } = screen.app;

@@ -1,8 +1,8 @@
 import type { Screen } from '../screen.js';
 
 /**
- * Returns whether the run is paused for a poll. Explanations are withheld then, because they would give the
- * answer away.
+ * Returns whether the cluster is paused for a classroom poll. The UI then hides its explanations, because
+ * they would give the answer away.
  */
 export function isPollPending({ app }: Screen): boolean {
   const { paused, stoppedAt } = app.status.value;

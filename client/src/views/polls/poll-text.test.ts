@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import type { PollInfo } from '../../api/types.js';
-import { splitSentence } from '../../strings/index.js';
+import { parseSentenceMarkup } from '../../strings/index.js';
 import type { Screen } from '../screen.js';
 import { explainPollResult, getPollText } from './poll-text.js';
 
-test('shows a poll’s own text when its topic is not built in, even if the topic is an inherited key such as `constructor`', () => {
+test('shows a custom poll’s own text even if its topic is named `constructor`', () => {
   const screen = {
     profile: { terminology: 'raft' },
     tab: () => undefined,
@@ -39,7 +39,7 @@ test('explains the outcome of an election with a reason specific to each protoco
       { ...screen, profile: { terminology } } as unknown as Screen,
       poll as PollInfo,
     );
-    return splitSentence(description)
+    return parseSentenceMarkup(description)
       .map(({ text }) => text)
       .join('');
   };

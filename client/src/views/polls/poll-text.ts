@@ -1,5 +1,5 @@
 import type { PollInfo, PollInput } from '../../api/types.js';
-import { markName, type PollTopicText, runStrings } from '../../strings/index.js';
+import { markUpNodeName, type PollTopicText, runStrings } from '../../strings/index.js';
 import { redact } from '../redaction/redact.js';
 import type { Screen } from '../screen.js';
 
@@ -16,14 +16,14 @@ export type PollText = {
   }[];
 };
 
-/** Returns the localised text of a poll. Commands and names in it may carry markup for `Sentence`. */
+/** Returns the localised text of a poll. It may contain markup, which the `Sentence` component renders. */
 export function getPollText(
   screen: Screen,
   { topic, about, choices }: Pick<PollInput, 'topic' | 'about' | 'choices'>,
 ): PollText {
   const words = topicOf(screen, topic);
   const named = about.map((each) =>
-    markName(screen.tab(each) === undefined ? redact(each) : screen.nameOf(each)),
+    markUpNodeName(screen.tab(each) === undefined ? redact(each) : screen.nameOf(each)),
   );
   const textOf = (choice: string): string =>
     screen.tab(choice) !== undefined
@@ -48,24 +48,24 @@ export function explainPollResult(screen: Screen, poll: PollInfo): string {
   const { topic, choices, correctChoice } = poll;
   const choice = choices[correctChoice ?? -1];
   if (choice === undefined) return '';
-  const text = markName(screen.tab(choice) === undefined ? redact(choice) : screen.nameOf(choice));
+  const text = markUpNodeName(screen.tab(choice) === undefined ? redact(choice) : screen.nameOf(choice));
   const { terminology } = screen.profile;
   return (
     topicOf(screen, topic)?.why({
       choice,
       text,
       protocol: terminology,
-      lacking: lackingOf(screen, poll, choice),
+      lacking: findOutdatedElectionLoser(screen, poll, choice),
     }) ?? ''
   );
 }
 
 /**
- * Picks a running node whose log lacked a command that the election's winner had, to explain why it lost. It
- * prefers the node that this user answered in the poll, and otherwise the one with the shortest election
- * timeout.
+ * Finds a node that lost the election with an outdated log, as an example for the poll's explanation. Returns
+ * the node and the command that it lacked, or null.
+ * It prefers the node that this user predicted would win, and then the one closest to its election timeout.
  */
-function lackingOf(
+function findOutdatedElectionLoser(
   screen: Screen,
   { nodeStates, ownAnswer, choices }: PollInfo,
   correct: string,
@@ -75,7 +75,10 @@ function lackingOf(
   const chosen = byTimeout.filter(({ node }) => node === choices[ownAnswer ?? -1]);
   const found = [...chosen, ...byTimeout].find(({ isUp, missingCommand }) => isUp && missingCommand !== null);
   if (found === undefined) return null;
-  return { node: markName(screen.nameOf(found.node)), word: markName(redact(found.missingCommand ?? '')) };
+  return {
+    node: markUpNodeName(screen.nameOf(found.node)),
+    word: markUpNodeName(redact(found.missingCommand ?? '')),
+  };
 }
 
 /**

@@ -27,7 +27,7 @@ test('treats a node as unresponsive if it is a background tab on a phone or noth
   expect(asleep({ id: 'jun', hidden: true })).toEqual([]);
 });
 
-test('voids a poll if no student predicted the outcome and a node crashed or restarted after the poll started', () => {
+test('voids a poll that every student got wrong if a node crashed or restarted during it', () => {
   const member = { incarnation: 1, role: '', epoch: 1, observation: null };
   const after = (
     up: readonly string[],

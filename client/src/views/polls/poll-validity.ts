@@ -12,8 +12,9 @@ const livenessDependentTopics: ReadonlySet<string> = new Set<PollTopic>([
 ]);
 
 /**
- * Returns the nodes that were running when the poll started but may be suspended now, because their link is
- * silent or they are a hidden tab on a phone.
+ * Returns the nodes that have stopped responding since the poll started, without having crashed.
+ * A node counts if nothing arrives on its link, or if it is a background tab on a phone, which the browser
+ * may suspend.
  */
 export function findUnresponsiveNodes(
   { nodeStates }: Pick<PollInfo, 'nodeStates'>,

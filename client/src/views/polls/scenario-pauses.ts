@@ -19,10 +19,10 @@ const topicsByScenario = {
 const maxSeenPolls = 64;
 
 /**
- * The kinds of poll that ask about secretly Byzantine nodes. Each is asked once, and its answer ends the
- * scenario.
+ * The kinds of classroom poll that are asked while some nodes are secretly Byzantine. A scripted scenario
+ * asks such a poll once, and ends when the answer is revealed.
  */
-export const secretPollTopics: ReadonlySet<string> = new Set(['next-commits', 'agreement-holds']);
+export const secretByzantinePollTopics: ReadonlySet<string> = new Set(['next-commits', 'agreement-holds']);
 
 /** Returns whether a run is still in progress, whether or not it is displayed. */
 function isRunActive(screen: Screen, run: string | undefined): boolean {
@@ -30,8 +30,8 @@ function isRunActive(screen: Screen, run: string | undefined): boolean {
 }
 
 /**
- * Makes this the active scenario, and pauses the displayed run whenever one of the scenario's polls becomes
- * applicable.
+ * Activates a scripted scenario. From then on, the cluster pauses whenever it reaches a situation about which
+ * the scenario has a classroom poll.
  */
 export function pauseForScenarioPolls(screen: Screen, scenario: keyof typeof topicsByScenario): void {
   const { run } = screen;
@@ -59,7 +59,9 @@ export function pauseForScenarioPolls(screen: Screen, scenario: keyof typeof top
     // The playground has no class to poll.
     if (found === undefined || screen.app.playground !== null) return;
     // Key these polls by topic alone, because each new command would otherwise trigger them again.
-    const key = secretPollTopics.has(found.topic) ? found.topic : [found.topic, ...found.about].join(' ');
+    const key = secretByzantinePollTopics.has(found.topic)
+      ? found.topic
+      : [found.topic, ...found.about].join(' ');
     if (seen.includes(key)) return;
     seen = [...seen, key].slice(-maxSeenPolls);
     untracked(() => screen.act(() => screen.app.quorate.pause(run, 'poll')));

@@ -1,6 +1,6 @@
 import { runStrings, strings } from '../../strings/index.js';
 import { formatRoomCode, useInvite } from '../parts/invite.js';
-import { QrCode } from '../parts/Qr.js';
+import { QrCode } from '../parts/QrCode.js';
 import { tabName } from '../parts/tab-text.js';
 import { useScreen } from '../screen.js';
 

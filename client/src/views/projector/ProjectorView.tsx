@@ -4,7 +4,7 @@ import { HeadlineBar } from '../cluster/HeadlineBar.js';
 import { Legend } from '../cluster/Legend.js';
 import { PlaybackIndicator } from '../cluster/PlaybackIndicator.js';
 import { ProtocolResults } from '../cluster/ResultsPane.js';
-import { GroupOverview } from '../groups/Overview.js';
+import { GroupOverview } from '../groups/GroupOverview.js';
 import { formatRoomCode, useInvite } from '../parts/invite.js';
 import { ClusterPhaseIndicator } from '../parts/PhaseIndicator.js';
 import { protocolName } from '../parts/protocol-names.js';

@@ -1,9 +1,9 @@
 import { signal } from '@preact/signals';
 import { expect, test } from 'vitest';
 import type { Screen } from '../screen.js';
-import { mirrorHostReplays } from './ReplayFollower.js';
+import { mirrorHostReplays } from './ProjectorReplaySync.js';
 
-test('corrects the replayed time when an earlier timeline event reaches the projector view late', () => {
+test('the projector view still replays the event that the host selected after an earlier event arrives late', () => {
   const viewOf = (...times: number[]) => ({
     run: 'r',
     narration: { events: times.map((atMs) => ({ atMs })) },

@@ -2,7 +2,7 @@ import type { QuizQuestion } from '../../quiz/index.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../parts/Button.js';
 import { Sentence } from '../parts/Sentence.js';
-import { LogComparisonTable } from './LogTable.js';
+import { LogComparisonTable } from './LogComparisonTable.js';
 import {
   describeCorrectAnswer,
   describeIncomingMessage,

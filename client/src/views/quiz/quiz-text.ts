@@ -1,5 +1,5 @@
 import type { QuizQuestion } from '../../quiz/index.js';
-import { markName, runStrings } from '../../strings/index.js';
+import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { protocolName } from '../parts/protocol-names.js';
 
 /** The display names of the quiz's nodes, keyed by id. The node that the student plays has none. */
@@ -8,7 +8,7 @@ const names: { readonly [node: string]: string } = { n2: 'Ada', n3: 'Jun', n4: '
 /** Returns a node's name for use in a sentence. */
 export function quizNodeName(node: string): string {
   const name = names[node];
-  return name === undefined ? runStrings.value.quiz.yourself : markName(name);
+  return name === undefined ? runStrings.value.quiz.yourself : markUpNodeName(name);
 }
 
 /** Returns a sentence that describes the incoming message. */

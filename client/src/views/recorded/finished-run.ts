@@ -1,7 +1,7 @@
 import { isTraceEvent, type RecordedRun } from '../../recordings/index.js';
-import { localToClusterTime, newViewClock } from '../model/clock.js';
+import { createDisplayClock, localToClusterTime } from '../model/clock.js';
 import { TraceRecording } from '../model/recording.js';
-import { reduceView } from '../model/reduce.js';
+import { applyEventsToViewState } from '../model/reduce.js';
 import { emptyViewState } from '../model/state.js';
 import type { FinishedRun } from '../time-travel.js';
 
@@ -12,11 +12,11 @@ export function buildFinishedRun({ run, events }: RecordedRun): FinishedRun {
   const clockEvents = events
     .filter(isTraceEvent)
     .filter(({ type }, i) => i === 0 || type === 'pace' || type === 'keyframe');
-  const { clock } = reduceView(emptyViewState(run), {
+  const { clock } = applyEventsToViewState(emptyViewState(run), {
     run,
     events: clockEvents,
     nowMs: localMs,
-    clock: newViewClock(),
+    clock: createDisplayClock(),
   });
   const recording = new TraceRecording(
     run,

@@ -15,7 +15,10 @@ const minWidePx = 1_000;
 const replaySpanMs = 300;
 const replayDurationMs = 12_000;
 
-/** The UI state for viewing a recording, in which the end of the run takes the place of the present. */
+/**
+ * The UI state for viewing a recorded run. Where a live screen shows the current state, this one shows the
+ * end of the recording.
+ */
 export class RecordedScreen extends Screen {
   /** The cluster time of the failure, or null if there is no failure at a specific time. */
   readonly #failureMs: number | null;

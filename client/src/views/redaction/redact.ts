@@ -1,13 +1,13 @@
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { RoomInfo } from '../../api/types.js';
-import { markName, markQuote } from '../../strings/index.js';
+import { markUpNodeName, markUpUserText } from '../../strings/index.js';
 import { createRedactor, type Redactor } from './redactor.js';
 
 const asIs: Redactor = (text) => text;
 const room = signal<ReadonlySignal<RoomInfo | null> | null>(null);
 /**
- * The room's hidden words. The array keeps its identity until the room document changes, which avoids
- * needless rendering.
+ * The words that the room's host has hidden from all screens. The same array is returned until the room's
+ * settings change, which avoids needless rendering.
  */
 const hidden = computed(() => room.value?.value?.hiddenWords);
 const redactor = computed(() =>
@@ -20,9 +20,9 @@ export function enableRedaction(of: ReadonlySignal<RoomInfo | null>): void {
 }
 
 /**
- * Redacts hidden words from user-written text for display. Screens must pass all such text through this
- * function, `quoteUserText` or `UserText`; the protocols keep the original. It reads a signal, so callers
- * render again when the hidden words change.
+ * Replaces the words that the host has hidden with placeholders, for display only.
+ * Screens must pass all user-written text through this function, `quoteUserText` or `UserText`. A calling
+ * component renders again when the hidden words change.
  */
 export function redact(text: string): string {
   return redactor.value(text);
@@ -34,5 +34,5 @@ export function redact(text: string): string {
  */
 export function quoteUserText(text: string): string {
   const shown = redact(text);
-  return shown === text ? markQuote(text) : markName(shown);
+  return shown === text ? markUpUserText(text) : markUpNodeName(shown);
 }

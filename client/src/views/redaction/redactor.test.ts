@@ -15,13 +15,13 @@ test.each([
   expect(createRedactor(['pizza'])(text)).toBe(shown);
 });
 
-test('gives two hidden words different placeholders, and fully redacts the longer word when it contains the shorter', () => {
+test('gives two hidden words different placeholders, even when one contains the other', () => {
   const redact = createRedactor(['tea', 'green tea']);
   expect(redact('tea, green tea')).toBe('***, ***²');
 });
 
 test.each([maxPayloadPreviewLength, maxCommandTextLength])(
-  'redacts a whole long text when only its first %i characters were stored as the hidden word',
+  'redacts a long text completely when the word to hide is that text truncated to %i characters',
   (most) => {
     const long = 'what a long story '.repeat(5);
     const truncated = truncateText(long, most);
@@ -29,7 +29,7 @@ test.each([maxPayloadPreviewLength, maxCommandTextLength])(
   },
 );
 
-test('does not treat a hidden word that ends in typed dots as the truncated start of a longer text', () => {
+test('hiding “no...” does not redact other words that start with “no”', () => {
   for (const word of ['no...', 'no…'])
     expect(['Nobody leads.', 'no', 'No... '].map(createRedactor([word]))).toEqual([
       'Nobody leads.',

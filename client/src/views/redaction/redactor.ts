@@ -44,8 +44,9 @@ function normalise(text: string): string {
 }
 
 /**
- * Returns whether this word is a longer text that a node truncated for its trace. It may be one character
- * short of the limit, because truncation never splits a surrogate pair.
+ * Returns whether `word` is the start of a longer text that a node truncated for its trace.
+ * Such a word may be one character shorter than the truncation limit, because surrogate pairs are never
+ * split.
  */
 function isTruncated(word: string): boolean {
   return (

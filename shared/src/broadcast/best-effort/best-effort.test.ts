@@ -40,7 +40,7 @@ describe('broadcasting', () => {
     });
   });
 
-  test("delays a broadcast until the node's incarnation number is on disk, so that a restart cannot reuse a broadcast id", () => {
+  test("delays a broadcast until the node's restart counter (incarnation number) is on disk", () => {
     const a = solo();
     a.step({ type: 'start', disk: { values: {}, log: [], snapshot: null } });
     expect(a.propose(1, 'early')).toEqual([]);
@@ -78,7 +78,7 @@ describe('broadcasting', () => {
     expect(late[0]?.[1]).toMatchObject({ base: 2 });
   });
 
-  test('connects and sends to the peers that a voter lists in its acknowledgement, but ignores such lists from non-voters', () => {
+  test('sends to peers that it discovers through a core node, but ignores peer lists from other nodes', () => {
     const a = solo();
     a.start('b', 'n');
     a.propose(1, 'x');
@@ -93,7 +93,7 @@ describe('broadcasting', () => {
     ]);
   });
 
-  test('requests at most 64 links however many peers a voter lists, and releases a link when its peer is evicted', () => {
+  test('requests at most 64 links, however many peers it discovers', () => {
     const a = solo();
     a.start('b');
     a.propose(1, 'x');
@@ -149,7 +149,7 @@ describe('exactly-once delivery', () => {
     expect(extractDeliveredBroadcasts(a.deliver('b', message(2, 1, 2)))).toEqual(['b/2 2']);
   });
 
-  test('ignores messages numbered below `base`, the lowest sequence number that the sender may still send', () => {
+  test('ignores a message whose sequence number the sender has declared obsolete', () => {
     const a = solo();
     a.start('b');
     a.deliver('b', message(500, 500));
@@ -203,7 +203,7 @@ describe('links to peers', () => {
     expect(sequences(a.fire('retransmit', 100))).toEqual([1]);
   });
 
-  test('runs one retransmission timer, only while a connected peer has unacknowledged messages', () => {
+  test('runs the retransmission timer only while a connected peer has unacknowledged messages', () => {
     const a = solo({ retransmitMs: 100 });
     a.start('b');
     const timers = (effects: readonly { readonly type: string }[]): number =>
@@ -217,7 +217,7 @@ describe('links to peers', () => {
 });
 
 describe('without retransmission', () => {
-  test('neither acknowledges received messages nor advances the `base` sequence number of sent ones', () => {
+  test('does not acknowledge received messages', () => {
     const a = solo({ retransmitMs: 0 });
     a.start('b');
     a.propose(1, '1');
@@ -237,7 +237,7 @@ describe('without retransmission', () => {
 });
 
 describe('limits', () => {
-  test('accepts maximum-size payloads, and refuses a broadcast when 256 are waiting for the disk', () => {
+  test('refuses a broadcast when 256 others are already waiting for a disk write', () => {
     const a = solo({ payloadBytesMax: 256 });
     a.step({ type: 'start', disk: { values: {}, log: [], snapshot: null } });
     for (let i = 1; i <= 256; i++) expect(a.propose(i, 'x'.repeat(256))).toEqual([]);
@@ -245,7 +245,7 @@ describe('limits', () => {
     expect(extractDeliveredBroadcasts(a.flush())).toHaveLength(256);
   });
 
-  test("emits a `broadcast-dropped` note when a peer's queue of unacknowledged messages overflows", () => {
+  test("records a `broadcast-dropped` trace event when a peer's send queue overflows", () => {
     const a = solo({ pendingMax: 1 });
     a.start();
     a.propose(1, 'x');
@@ -256,7 +256,7 @@ describe('limits', () => {
     });
   });
 
-  test('accepts a sequence number that is ahead by up to the maximum window size, but none further ahead', () => {
+  test('accepts a sequence number only if it is at most the maximum window size ahead', () => {
     const a = solo();
     a.start('b');
     expect(extractDeliveredBroadcasts(a.deliver('b', message(1_025)))).toEqual([]);

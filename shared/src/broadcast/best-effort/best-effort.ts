@@ -26,21 +26,21 @@ import {
   onLinkFailed,
   releaseIdleLinks,
   releaseLinksTimerName,
-  requestLinks,
+  requestLinksToReceivers,
 } from './receivers.js';
 import {
   type BestEffortState,
   createPeer,
   createState,
-  type OriginReceiveState,
   type PeerState,
   type PendingMessage,
+  type ReceivedFromSender,
 } from './state.js';
 import type { BestEffortStepContext } from './step.js';
 
 /**
- * Maximum number of broadcasts that wait for the incarnation number to become durable. Further ones are
- * refused with `busy`.
+ * Maximum number of broadcasts queued at start-up, while the node writes its incarnation number (restart
+ * counter) to disk. Further ones are refused with `busy`.
  */
 const maxWaitingBroadcasts = 256;
 const retransmitTimer = 'retransmit';
@@ -135,7 +135,7 @@ function broadcast(step: BestEffortStepContext, request: RequestId, payload: Uin
     dropExcessPending(step, node, peer);
     sendPending(step, node);
   }
-  requestLinks(step);
+  requestLinksToReceivers(step);
   setTimer(step);
 }
 
@@ -236,7 +236,10 @@ function onBroadcast(step: BestEffortStepContext, from: NodeId, message: Broadca
  * unacknowledged messages in flight.
  */
 const windowLimit = 1_024;
-/** Without retransmission, a message is assumed never to arrive more than this many sequence numbers late. */
+/**
+ * Maximum reordering that a receiver allows for when retransmission is off. It ignores a message that arrives
+ * this many sequence numbers late.
+ */
 const reorderWindow = 256;
 
 /**
@@ -247,13 +250,13 @@ function getOrCreateOriginState(
   state: BestEffortState,
   node: NodeId,
   incarnation: number,
-): OriginReceiveState | null {
+): ReceivedFromSender | null {
   const { origins } = state;
   const known = Object.hasOwn(origins, node) ? origins[node] : undefined;
   if (known !== undefined && known.incarnation > incarnation) return null;
   if (known?.incarnation === incarnation) return known;
   if (known === undefined) evictOriginIfFull(state);
-  const origin: OriginReceiveState = {
+  const origin: ReceivedFromSender = {
     incarnation,
     received: createSequenceSet(),
     delivered: known?.delivered ?? 0,
@@ -274,10 +277,10 @@ function onAcknowledge(
   if (at < 0) return;
   if (reaches !== undefined && state.voters.includes(from)) {
     addDiscoveredPeers(step, reaches, peer.pending.slice(at));
-    requestLinks(step);
+    requestLinksToReceivers(step);
   }
   peer.pending.splice(at, 1);
-  if (peer.isLinkRequested && peer.pending.length === 0) requestLinks(step);
+  if (peer.isLinkRequested && peer.pending.length === 0) requestLinksToReceivers(step);
   sendPending(step, from);
 }
 

@@ -28,8 +28,8 @@ export class BestEffortChecker extends BroadcastChecker<BestEffortState, BestEff
   readonly #options: BestEffortOptions;
   readonly #givenUp = new Set<string>();
   /**
-   * For each broadcast, the nodes that should deliver it: those that its sender knew of at the time, each
-   * with its incarnation.
+   * For each broadcast, the nodes that should deliver it, which are those that its sender knew of when
+   * sending. Each node maps to its incarnation at that time.
    */
   readonly #receivers = new Map<string, ReadonlyMap<NodeId, number>>();
 

@@ -29,8 +29,8 @@ export type AcknowledgeMessage = {
   readonly originIncarnation: number;
   readonly sequence: number;
   /**
-   * The other peers that the acknowledging node is connected to. Only a voter includes this list, so that a
-   * non-voter can discover more receivers.
+   * The other peers that the acknowledging node is connected to, so that the sender can discover more
+   * receivers. Only the core nodes (`voters`), to which every node connects, send this list.
    */
   readonly reaches?: readonly NodeId[];
 };

@@ -37,8 +37,8 @@ function linkRequests(effects: readonly Effect<unknown>[]): string[] {
   });
 }
 
-describe('a voter', () => {
-  test('lists its other connected peers when it acknowledges a non-voter’s broadcast', () => {
+describe('peer lists in acknowledgements', () => {
+  test('a core node lists its other peers when it acknowledges a broadcast from a non-core node', () => {
     const a = started('b', 'guest', 'other', 'gone');
     a.step({ type: 'peerDown', peer: 'gone' });
     expect(extractSentMessages(a.deliver('guest', broadcast))).toEqual([
@@ -47,7 +47,7 @@ describe('a voter', () => {
     expect(extractSentMessages(a.deliver('b', broadcast))).toEqual([['b', acknowledge(1)]]);
   });
 
-  test('omits the peer list from its acknowledgement if it has no other peers, as a non-voter always does', () => {
+  test('the list is omitted by non-core nodes and by a core node with no other peers', () => {
     expect(extractSentMessages(started('guest').deliver('guest', broadcast))).toEqual([
       ['guest', acknowledge(1)],
     ]);
@@ -61,7 +61,7 @@ describe('a voter', () => {
 });
 
 describe('a sender', () => {
-  test("sends a node that it discovers in a voter's acknowledgement the acknowledged message and all later ones", () => {
+  test('sends a newly discovered peer all messages from the one whose acknowledgement named that peer', () => {
     const a = started('b');
     for (const text of ['1', '2', '3']) a.propose(1, text);
     const effects = a.deliver('b', acknowledge(2, ['a', 'b', 'c', 'new']));
@@ -74,7 +74,7 @@ describe('a sender', () => {
     ).toEqual([1, 2, 3]);
   });
 
-  test('requests at most 64 links at a time, and releases a link with no pending messages when another is needed', () => {
+  test('releases an idle link when it needs another and has reached the limit of 64', () => {
     const a = started('b');
     a.propose(1, 'x');
     const named = names(66);
@@ -91,7 +91,7 @@ describe('a sender', () => {
   });
 
   test.each(['connectFailed', 'peerDown'] as const)(
-    'releases the link request for an unreachable node so that a waiting node can get a link (%s)',
+    'gives up on an unreachable node to free a link for another node (%s)',
     (type) => {
       const a = started('b');
       a.propose(1, 'x');
@@ -105,7 +105,7 @@ describe('a sender', () => {
     },
   );
 
-  test('keeps the link to a node that is connected even though a connection attempt failed', () => {
+  test('keeps a working link to a node despite a report of a failed connection attempt', () => {
     const a = started('b');
     a.propose(1, 'x');
     a.deliver('b', acknowledge(1, names(64)));
@@ -154,7 +154,7 @@ describe('a sender', () => {
   });
 });
 
-test('evicts disconnected peers first when the peer table is full, non-voters before voters', () => {
+test('evicts disconnected peers first when the peer table is full, starting with non-core nodes', () => {
   const a = started('b');
   const guests = Array.from({ length: 254 }, (_, i) => `n${i}`);
   for (const peer of guests) a.step({ type: 'peerUp', peer });

@@ -10,18 +10,22 @@ import type { BestEffortStepContext } from './step.js';
  */
 
 export const releaseLinksTimerName = 'release-links';
-/** How long links to non-voters stay open after the last broadcast, in milliseconds of cluster time. */
+/**
+ * How long links that were opened on demand stay open after the last broadcast, in milliseconds of cluster
+ * time.
+ */
 const linkIdleTimeoutMs = 60_000;
 
 /**
- * Maximum number of links requested at a time. Each costs the tab a connection, and the node may already have
- * left.
+ * Maximum number of links that a node requests at a time. Each one takes a WebRTC connection, even if the
+ * peer has already left.
  */
 const maxRequestedLinks = 64;
 
 /**
- * Returns the `reaches` field of a voter's acknowledgement to a non-voter: the voter's other connected peers.
- * The field is omitted if there are none.
+ * Builds the list of connected peers that a core node (`voters`) adds to an acknowledgement, so that a
+ * non-core sender can discover more receivers.
+ * Returns it as the `reaches` field, which is omitted if the list is empty.
  */
 export function buildReachablePeersField(
   { state }: BestEffortStepContext,
@@ -34,8 +38,8 @@ export function buildReachablePeersField(
 }
 
 /**
- * Adds the peers that a voter listed in its acknowledgement. For each new peer, queues the acknowledged
- * message and all later ones.
+ * Adds the peers that another node listed when it acknowledged a message. Each new peer is sent that message
+ * and all later ones.
  */
 export function addDiscoveredPeers(
   step: BestEffortStepContext,
@@ -58,11 +62,11 @@ export function addDiscoveredPeers(
 }
 
 /**
- * Requests links to the peers that have pending messages, at most `maxRequestedLinks` at a time. At that
- * limit, it first releases the link of an unreachable peer, or else of one that has acknowledged everything.
- * Links to voters are requested at start-up instead.
+ * Requests links to the peers that have messages waiting, at most `maxRequestedLinks` at a time.
+ * At that limit, it frees a link whose peer is unreachable or has acknowledged everything. Core nodes
+ * (`voters`) are skipped, because they are linked at start-up.
  */
-export function requestLinks(step: BestEffortStepContext): void {
+export function requestLinksToReceivers(step: BestEffortStepContext): void {
   const { state, effects } = step;
   const holders = Object.entries(state.peers).filter(([, { isLinkRequested }]) => isLinkRequested);
   const done = holders.filter(([, { pending }]) => pending.length === 0);
@@ -91,7 +95,7 @@ export function requestLinks(step: BestEffortStepContext): void {
 export function onLinkFailed(step: BestEffortStepContext, node: NodeId): void {
   const peer = step.state.peers[node];
   if (peer?.isLinkRequested === true && !peer.isUp) peer.isUnreachable = true;
-  requestLinks(step);
+  requestLinksToReceivers(step);
 }
 
 /** Closes the requested links that have no pending messages. */
@@ -102,10 +106,13 @@ export function releaseIdleLinks(step: BestEffortStepContext): void {
     peer.isLinkRequested = false;
     effects.push({ type: 'disconnect', peer: node });
   }
-  requestLinks(step);
+  requestLinksToReceivers(step);
 }
 
-/** Evicts one peer if the peer table is full, preferring disconnected peers and then non-voters. */
+/**
+ * Evicts one peer if the peer table is full. It prefers disconnected peers, and then those that are not core
+ * nodes (`voters`).
+ */
 export function evictPeerIfFull(step: BestEffortStepContext): void {
   const { peers, voters } = step.state;
   const nodes = Object.keys(peers);

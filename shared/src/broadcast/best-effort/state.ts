@@ -15,7 +15,7 @@ export type PendingMessage = {
 /** The link state and send queue for one peer. */
 export type PeerState = {
   isUp: boolean;
-  /** True if the peer is a non-voter to which this node has requested a link in order to send messages. */
+  /** True if this node has requested an on-demand link to the peer in order to send it messages. */
   isLinkRequested: boolean;
   /** True if the requested link failed or ended, so the peer may have left permanently. */
   isUnreachable: boolean;
@@ -23,8 +23,8 @@ export type PeerState = {
   readonly pending: PendingMessage[];
 };
 
-/** The messages received from one origin in its latest known incarnation. */
-export type OriginReceiveState = { incarnation: number; received: SequenceNumberSet; delivered: number };
+/** The messages received from one sender since its latest known restart. */
+export type ReceivedFromSender = { incarnation: number; received: SequenceNumberSet; delivered: number };
 
 export type BestEffortState = {
   readonly self: NodeId;
@@ -42,15 +42,15 @@ export type BestEffortState = {
   /** Broadcasts requested before the incarnation number was durable, oldest first. */
   readonly waiting: { readonly request: RequestId; readonly payload: Uint8Array }[];
   readonly peers: { [node: NodeId]: PeerState };
-  readonly origins: { [node: NodeId]: OriginReceiveState };
+  readonly origins: { [node: NodeId]: ReceivedFromSender };
   /** Number of messages dropped because a peer's queue of unacknowledged messages was full. */
   givenUp: number;
   isTimerSet: boolean;
 };
 
 /**
- * Creates the initial state, in which only the voters are known. Other nodes are added when they connect or a
- * voter lists them.
+ * Creates the initial state, in which the only known peers are the configured core nodes (`voters`). Other
+ * peers are added when they connect or are discovered.
  */
 export function createState({ self, voters, options }: ProcessInit<BestEffortOptions>): BestEffortState {
   const peers: { [node: NodeId]: PeerState } = {};

@@ -100,7 +100,7 @@ describe('the no-duplication invariant', () => {
     expect(checkerAfterOneBroadcast().does('b', deliver(1, 'x'))?.invariant).toBe('no-duplication');
   });
 
-  test('is violated by a redelivery after a restart only if the protocol promises no duplicates across restarts', () => {
+  test('is violated by a redelivery after a restart, if the checker is configured to forbid that', () => {
     const logged = checkerAfterOneBroadcast();
     logged.afterCrash('b');
     expect(logged.does('b', deliver(1, 'x'))?.invariant).toBe('no-duplication');

@@ -124,8 +124,8 @@ export abstract class BroadcastChecker<State, Message> implements InvariantCheck
   }
 
   /**
-   * Records a delivery that a restarted node found in its log, as opposed to one that it has just passed to
-   * the application.
+   * Records a message that a restarted node found in its log as already delivered. This does not count as a
+   * duplicate delivery.
    */
   protected recordRecoveredDelivery(node: NodeId, delivery: DeliveredBroadcast): Violation | null {
     const { delivered, crashCount } = this.memberOf(node);

@@ -6,8 +6,8 @@ import type { BroadcastId, LazyClaim } from '../../core/index.js';
 const digestBytes = 8;
 
 /**
- * Returns the statement that a broadcast id has a certain payload, for equivocation detection. A correct
- * sender never reuses an id, so two payloads for one id show that it equivocated.
+ * Returns the claim "this broadcast id has this payload", which is used to detect equivocation. A correct
+ * sender never reuses an id, so two different payloads for one id prove that it is Byzantine.
  */
 export function createBroadcastClaim({
   originIncarnation,

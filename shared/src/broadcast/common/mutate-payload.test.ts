@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { type AnyProtocol, type MutationContext, type MutationKind, seedRandom } from '../../core/index.js';
 import { decodeValue, encodeValue } from '../../wire/index.js';
 import { bestEffortProtocol, gossipProtocol, reliableBroadcastProtocol } from '../index.js';
-import { mutateBroadcast } from './mutate-payload.js';
+import { corruptBroadcastMessage } from './mutate-payload.js';
 
 const context = (seed = 1): MutationContext => ({
   self: 'a',
@@ -68,11 +68,15 @@ describe('broadcast message mutators', () => {
   );
 
   it('mutates a payload in the same way regardless of the random seed', () => {
-    const applicable = [1, 2, 3].map((seed) => mutateBroadcast(message, 'reorder', seedRandom(seed)));
+    const applicable = [1, 2, 3].map((seed) => corruptBroadcastMessage(message, 'reorder', seedRandom(seed)));
     expect(applicable.map((mutated) => decodeValue(mutated?.payload ?? new Uint8Array()))).toEqual(
       Array(3).fill('meet at 4'),
     );
-    const nothing = mutateBroadcast({ ...message, payload: new Uint8Array() }, 'reorder', seedRandom(1));
+    const nothing = corruptBroadcastMessage(
+      { ...message, payload: new Uint8Array() },
+      'reorder',
+      seedRandom(1),
+    );
     expect(nothing?.payload).toHaveLength(1);
   });
 });

@@ -4,11 +4,15 @@ import { type MutationKind, nextInt, type RandomState } from '../../core/index.j
 type SequencedPayload = { readonly sequence: number; readonly payload: Uint8Array };
 
 /**
- * Corrupts a broadcast message. `reorder` alters the payload in the same way for all receivers,
- * `alter-digest` alters a random byte, and `alter-sequence` changes the sequence number. Returns null for
- * other mutations.
+ * Returns a corrupted copy of a broadcast message, for a Byzantine node to send. The `mutation` selects what
+ * changes:
+ * - `reorder`: the last byte of the payload
+ * - `alter-digest`: a random byte of the payload
+ * - `alter-sequence`: the sequence number
+ *
+ * Returns null for any other mutation.
  */
-export function mutateBroadcast<Message extends SequencedPayload>(
+export function corruptBroadcastMessage<Message extends SequencedPayload>(
   message: Message,
   mutation: MutationKind,
   random: RandomState,
@@ -20,20 +24,20 @@ export function mutateBroadcast<Message extends SequencedPayload>(
     case 'alter-digest':
       return { ...message, payload: flipBit(payload, nextInt(random, 0, Math.max(0, payload.length - 1))) };
     case 'alter-sequence':
-      return { ...message, sequence: increaseSequenceRandomly(sequence, random) };
+      return { ...message, sequence: addRandomSequenceOffset(sequence, random) };
     default:
       return null;
   }
 }
 
 /** Returns the sequence number increased by a random amount from 1 to 3. */
-export function increaseSequenceRandomly(sequence: number, random: RandomState): number {
+export function addRandomSequenceOffset(sequence: number, random: RandomState): number {
   return sequence + nextInt(random, 1, 3);
 }
 
 /**
- * Returns a copy with the lowest bit of one byte flipped, so that text remains text. An empty payload becomes
- * a single byte.
+ * Returns a copy of the payload with the lowest bit flipped in the byte at index `at`. Changing only that bit
+ * keeps text readable. An empty payload becomes a single byte.
  */
 function flipBit(payload: Uint8Array, at: number): Uint8Array {
   if (payload.length === 0) return Uint8Array.of(0);

@@ -1,6 +1,9 @@
 import type { NodeId } from '../../core/index.js';
 
-/** Maximum number of origins that the UI lists. Further origins only count towards the total. */
+/**
+ * Maximum number of senders whose delivery counts the UI lists individually. Other senders are included only
+ * in the total.
+ */
 const maxOriginsShown = 64;
 
 /** Returns the number of delivered broadcasts for display, in total and per origin. */

@@ -1,7 +1,10 @@
 import * as v from 'valibot';
 import { CounterSchema, ReceivedNodeIdSchema } from '../../core/index.js';
 
-/** The largest payload that any option allows, well below the frame size. */
+/**
+ * Upper bound on the configurable payload size, in bytes. It is well below the maximum size of a network
+ * message.
+ */
 export const payloadBytesLimit = 64 * 1024;
 /**
  * The largest send window, in messages, that the options allow. A correct sender never has more

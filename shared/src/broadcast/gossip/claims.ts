@@ -3,9 +3,8 @@ import { createBroadcastClaim } from '../common/claims.js';
 import type { GossipMessage } from './messages.js';
 
 /**
- * Returns what a message asserts, namely that a broadcast id has a certain payload, for equivocation
- * detection. Only broadcasts with hop count 0 are included, because only those come directly from their
- * origin.
+ * Returns the claims in a message ("this broadcast id has this payload"), which are used to detect
+ * equivocation. Relayed broadcasts are skipped, because a relay could have altered them.
  */
 export function extractEquivocationClaims(message: GossipMessage): readonly LazyClaim[] {
   switch (message.type) {

@@ -10,8 +10,8 @@ import {
   getDeliveries,
   getRecipients,
   getSentGossipMessages,
-  makeBroadcast,
   makeGossipMessage,
+  makeTestBroadcastMessage,
   textToBytes,
 } from './testing/node.js';
 
@@ -44,7 +44,7 @@ describe('broadcasting', () => {
     });
   });
 
-  it('refuses an oversized payload and every read request', () => {
+  it('refuses oversized payloads and does not support read requests', () => {
     const node = new GossipTestNode({ payloadBytesMax: 1_024 });
     expect(getDeliveries(node.propose('.'.repeat(1_024)))).toHaveLength(1);
     expect(node.propose('.'.repeat(1_025))).toEqual([{ type: 'refuse', request: 1, error: 'too-large' }]);
@@ -66,7 +66,7 @@ describe('fan-out gossip', () => {
   const fanOut = (options = {}, voters: readonly NodeId[] = ids): GossipTestNode<FanOutNodeState> =>
     new GossipTestNode<FanOutNodeState>({ variant: 'fan-out', ...options }, voters, 'n0');
 
-  it('sends each message to ln N + c distinct random peers', () => {
+  it('sends each message to ln N + c distinct random peers in a cluster of N nodes', () => {
     const node = fanOut({ fanOutAmong: 'voters', fanOutExtra: 2 });
     const chosen = getRecipients(node.propose('m'), 'gossip');
     expect(chosen).toHaveLength(Math.ceil(Math.log(100) + 2));
@@ -77,7 +77,7 @@ describe('fan-out gossip', () => {
 
   it('neither delivers nor forwards a duplicate', () => {
     const node = fanOut({ fanOutAmong: 'voters' });
-    const message = makeBroadcast('n5', 1);
+    const message = makeTestBroadcastMessage('n5', 1);
     // Fan-out nodes handle only gossip messages and ignore the rest.
     expect(node.deliver('n5', { type: 'ihave', announcements: [{ ...message, round: 1 }] })).toEqual([]);
     const effects = node.deliver('n5', makeGossipMessage(message));
@@ -109,7 +109,7 @@ describe('fan-out gossip', () => {
     expect(getRecipients(node.propose('m'), 'gossip').toSorted()).toEqual(['p', 'r']);
   });
 
-  it('skips disconnected voters when the `fanOutAmong` option is `voters`', () => {
+  it('skips disconnected peers when it is configured to pick among the voting nodes', () => {
     const node = fanOut({ fanOutAmong: 'voters' }, ['n0', 'n1', 'n2', 'n3']);
     node.peer('n2', false);
     expect(getRecipients(node.propose('m'), 'gossip').toSorted()).toEqual(['n1', 'n3']);

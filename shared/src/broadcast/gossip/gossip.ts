@@ -25,7 +25,7 @@ import {
   type OverlayStepContext,
 } from './step.js';
 
-/** The gossip broadcast process, which runs on every node of the run. */
+/** The state machine for gossip broadcast. Every node runs one instance. */
 export const gossipServer: Process<GossipState, GossipMessage, GossipOptions> = {
   create: createState,
   step,
@@ -105,8 +105,8 @@ function handleFanOut(step: FanOutStepContext, event: ProcessEvent<GossipMessage
 }
 
 /**
- * Handles the events that are the same for Plumtree, flooding and fan-out gossip: persisting the incarnation
- * number, user requests and FIFO timeouts. Returns this node's broadcasts that are now ready to send.
+ * Handles the events that all gossip variants treat alike: disk writes, user requests and timeouts for
+ * in-order delivery. Returns this node's own broadcasts that are now ready to send.
  */
 function handleCommonEvent(
   step: GossipStepContext<OverlayNodeState> | GossipStepContext<FanOutNodeState>,

@@ -18,8 +18,8 @@ const persist: Effect<GossipMessage> = {
 };
 
 /**
- * Wraps a checker that has seen `a`, `b` and `c` start. Each test feeds it a step that violates one
- * invariant.
+ * A test harness around an invariant checker for three started nodes, `a`, `b` and `c`. Tests feed it events
+ * that violate an invariant.
  */
 class CheckerHarness {
   readonly checker: GossipChecker;
@@ -116,7 +116,7 @@ describe('invariants checked after each step', () => {
     expect(harness.deliver('b', harness.message('a', 1))).toBe('integrity');
   });
 
-  it('reports a duplicate delivery within one incarnation, but not across a crash', () => {
+  it('reports a duplicate delivery unless the node crashed between the two deliveries', () => {
     harness.broadcast('a');
     harness.deliver('b', harness.message('a', 1));
     expect(harness.deliver('b', harness.message('a', 1))).toBe('no-duplication');
@@ -190,7 +190,7 @@ describe('invariants checked after each step', () => {
 
 describe('invariants checked at quiescence', () => {
   it.each([false, true])(
-    'reports a node that has not delivered a message that its neighbour stores, unless FIFO delivery gave up on it (fifo: %s)',
+    'reports a node that has not delivered a message that its neighbour has (fifo: %s)',
     (fifo) => {
       harness = new CheckerHarness({ fifo });
       harness.linkAll();
@@ -247,7 +247,7 @@ describe('invariants checked at quiescence', () => {
     expect(harness.checkAtQuiescence(['a', 'b'])).toBeNull();
   });
 
-  describe('the spanning-tree invariant, checked after a single broadcast in an idle network', () => {
+  describe("the check that Plumtree's eager links form a spanning tree", () => {
     const spread = (sequence: number): void => {
       harness.broadcast('a', sequence);
       for (const node of ['b', 'c']) harness.deliver(node, harness.message('a', sequence));
@@ -277,7 +277,7 @@ describe('invariants checked at quiescence', () => {
       expect(harness.checkAtQuiescence()).toBe('spanning-tree');
     });
 
-    it('is not checked after concurrent broadcasts, a tree optimisation, a GRAFT for an earlier message or a membership change', () => {
+    it('is skipped after events that disturb the tree, such as concurrent broadcasts', () => {
       spread(2);
       expect(harness.checkAtQuiescence()).toBeNull();
       spread(3);
@@ -302,7 +302,7 @@ describe('invariants checked at quiescence', () => {
     });
   });
 
-  it('is not checked for fan-out gossip, which builds no tree', () => {
+  it('is skipped for fan-out gossip, which builds no tree', () => {
     harness = new CheckerHarness();
     const checker = new GossipChecker(['a', 'b'], parseOptions({ variant: 'fan-out' }));
     expect(checker.atQuiescence(['a', 'b'])).toBeNull();

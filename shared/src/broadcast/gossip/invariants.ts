@@ -47,8 +47,8 @@ const descriptions = {
 type InvariantName = keyof typeof descriptions;
 
 /**
- * Maximum number of connection attempts by one node at one instant. A full passive view and some contacts may
- * all fail in a row.
+ * Maximum number of connection attempts that one node may make at the same instant. It is high because a
+ * correct node may try every peer that it knows if each attempt fails immediately.
  */
 const maxConnectAttempts = 512;
 
@@ -66,7 +66,10 @@ type IncarnationRecord = {
   readonly givenUp: Map<string, [number, number][]>;
   /** The keys of the messages that the node stores. */
   storedKeys: readonly string[];
-  /** The number of connection attempts that the node has made at local time `at`. */
+  /**
+   * The number of connection attempts (`count`) that the node has made at one instant (`at`, a time on its
+   * own clock).
+   */
   tries: { readonly at: number; count: number };
 };
 
@@ -184,9 +187,9 @@ export class GossipChecker extends BroadcastChecker<GossipState, GossipMessage> 
   }
 
   /**
-   * Checks agreement: each node has delivered every message that one of its neighbours stores, unless FIFO
-   * delivery gave up waiting for it. The check is skipped if anti-entropy is off, because missed messages may
-   * then never be recovered.
+   * Checks agreement: each node must have delivered every message that its neighbours store. Messages that
+   * FIFO delivery has skipped are exempt. The check needs anti-entropy, because missed messages may otherwise
+   * never be recovered.
    */
   #checkAgreement(remaining: readonly NodeId[]): Violation | null {
     if (this.#options.antiEntropyMs === 0) return null;

@@ -3,15 +3,14 @@ export const maxNodeIdLength = 64;
 /** Maximum number of announcements in one IHAVE message. Further ones go into the next message. */
 export const maxAnnouncementsPerIHave = 256;
 /**
- * Maximum number of streams (one per incarnation of a sender) in one anti-entropy digest. The next digest
- * continues where this one ended.
+ * Maximum number of senders that one anti-entropy digest lists, counting each incarnation of a sender
+ * separately. The remaining senders go into the next digest.
  */
 export const maxStreamsPerDigest = 256;
 export const maxRangesPerDigest = 4_096;
 /**
- * Maximum number of separate ranges of received sequence numbers kept for one incarnation of a sender. Beyond
- * this, the node gives up on the oldest missing messages. With the default store size, its neighbours have
- * evicted them by then anyway.
+ * Maximum number of separate ranges in the set of sequence numbers received from one sender. Each gap adds a
+ * range. Beyond this limit, the node stops waiting for the oldest missing messages.
  */
 export const maxRangesPerStream = 4_096;
 /** Maximum number of broadcasts in one anti-entropy repair message. */
@@ -21,11 +20,13 @@ export const maxBytesPerRepair = 128 * 1024;
 export const maxHops = 10_000;
 
 /**
- * Maximum number of incarnations tracked per origin. Messages from older ones are neither stored nor
- * delivered.
+ * Maximum number of incarnations (periods between restarts) tracked per sender. Messages from older
+ * incarnations are neither stored nor delivered.
  */
 export const maxIncarnationsPerOrigin = 64;
-/** Maximum number of known origins. Messages from further origins are ignored. */
+/**
+ * Maximum number of distinct broadcast senders that a node tracks. Messages from further senders are ignored.
+ */
 export const maxTrackedOrigins = 16_384;
 /** Maximum number of messages that have been announced or requested but not yet received. */
 export const maxMissingMessages = 2_048;
@@ -44,7 +45,10 @@ export const maxDigestRepliesPerWindow = 32;
  * Beyond this, the node stops waiting for the oldest missing messages.
  */
 export const maxOutOfOrderMessages = 4_096;
-/** Maximum number of local broadcasts that wait for the incarnation number to become durable. */
+/**
+ * Maximum number of broadcasts that a node queues at start-up, while it writes its new incarnation number
+ * (restart count) to disk.
+ */
 export const maxWaitingBroadcasts = 256;
 
 /** Maximum number of failed peers remembered in case they return. */
@@ -59,7 +63,7 @@ export const maxBackoffFactor = 16;
  * the active view.
  */
 export const maxNeighbourRefusals = 5;
-/** Maximum number of contacts that a node asks to JOIN before it waits for the next repair. */
+/** Maximum number of peers to which a node sends JOIN within one `repairMs` interval. */
 export const maxJoinAttempts = 32;
 /** Maximum number of outstanding JOIN and NEIGHBOR requests. */
 export const maxNeighbourRequests = 8;

@@ -7,12 +7,12 @@ import type { BroadcastId, NodeId } from '../../core/index.js';
 
 export type MessageId = BroadcastId;
 export type BroadcastMessage = MessageId & { readonly payload: Uint8Array };
-/** Identifies a stream: the broadcasts of one origin in one incarnation. */
+/** Identifies a stream, which is all the broadcasts that one node sends between two restarts. */
 export type SenderStreamId = Pick<MessageId, 'origin' | 'originIncarnation'>;
 
 /**
- * HyParView's JOIN, which asks a contact to add the sender to the overlay (Algorithm 1). The answer is a
- * `neighborReply`.
+ * HyParView's JOIN message, with which a new node asks a known peer to add it to the overlay. The peer
+ * answers with a `neighborReply`.
  */
 export type JoinMessage = { readonly type: 'join' };
 /** HyParView's FORWARDJOIN, which takes a random walk through the active views on behalf of a new node. */
@@ -22,8 +22,8 @@ export type ForwardJoinMessage = {
   readonly timeToLive: number;
 };
 /**
- * HyParView's NEIGHBOR, which asks to enter the receiver's active view. A `high` priority request is never
- * refused. It is used when the sender has no neighbours or the receiver is outside its views.
+ * HyParView's NEIGHBOR message, which asks the receiver to add the sender to its active view. A `high`
+ * priority request is never refused. A node uses that priority when, for example, it has no neighbours left.
  */
 export type NeighborMessage = { readonly type: 'neighbor'; readonly priority: NeighborPriority };
 export type NeighborPriority = 'high' | 'low';
@@ -58,8 +58,9 @@ export type ShuffleReplyMessage = {
 };
 
 /**
- * Plumtree's GOSSIP, which carries a broadcast that is `round` hops from its origin (Algorithm 1). `isRepair`
- * marks a message recovered by anti-entropy, which follows the tree but does not change it.
+ * Plumtree's GOSSIP message, which carries a broadcast. `round` is the number of hops from the original
+ * sender. `isRepair` is true if the broadcast was recovered by anti-entropy, in which case it does not change
+ * the tree.
  */
 export type PlumtreeGossipMessage = {
   readonly type: 'gossip';
@@ -70,8 +71,8 @@ export type PlumtreeGossipMessage = {
 export type IHaveAnnouncement = MessageId & { readonly round: number };
 export type IHaveMessage = { readonly type: 'ihave'; readonly announcements: readonly IHaveAnnouncement[] };
 /**
- * Plumtree's GRAFT, which makes the link eager and requests a message. `message` is null when the GRAFT only
- * optimises the tree (Algorithm 4).
+ * Plumtree's GRAFT message, which adds a link to the broadcast tree and requests a missing broadcast.
+ * `message` is null if only the link is wanted.
  */
 export type GraftMessage = {
   readonly type: 'graft';
@@ -90,10 +91,11 @@ export type StreamDigest = {
   readonly ranges: readonly (readonly [number, number])[];
 };
 /**
- * An anti-entropy message that lists the broadcasts that its sender has received. It covers the streams (one
- * per incarnation of an origin) whose keys are above `after` and at most `upTo`, where null means unbounded.
- * The receiver replies with the broadcasts that the sender lacks, and with its own digest if it lacks any
- * itself.
+ * An anti-entropy message that lists the broadcasts that a node has received. The receiver replies with the
+ * missing ones, and with its own digest if it lacks any itself.
+ *
+ * A digest may cover only some senders: those whose sort keys are above `after` and at most `upTo`. Null
+ * means unbounded.
  */
 export type AntiEntropyDigest = {
   readonly type: 'digest';
@@ -103,8 +105,8 @@ export type AntiEntropyDigest = {
   readonly isReply: boolean;
 };
 /**
- * The part of a node's sorted stream keys that one anti-entropy digest covers: above `after` and up to and
- * including `upTo`. A stream is the broadcasts of one origin in one incarnation.
+ * The range of senders that one anti-entropy digest covers, when they do not all fit. It includes the sort
+ * keys above `after`, up to and including `upTo`.
  */
 export type DigestKeyRange = Pick<AntiEntropyDigest, 'after' | 'upTo'>;
 export type MissedMessage = { readonly message: BroadcastMessage; readonly round: number };
@@ -133,7 +135,10 @@ export type PlumtreeMessage =
   | AntiEntropyRepairMessage;
 export type GossipMessage = MembershipMessage | PlumtreeMessage;
 
-/** Returns the key under which a stream (one incarnation of an origin) is stored and sorted. */
+/**
+ * Returns the string key that identifies one incarnation of a broadcast sender. It is used for lookup and
+ * sorting.
+ */
 export function getStreamKey({ origin, originIncarnation }: SenderStreamId): string {
   return `${origin} ${originIncarnation}`;
 }

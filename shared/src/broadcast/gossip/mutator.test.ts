@@ -7,8 +7,8 @@ import {
   GossipTestNode,
   getDeliveries,
   getRecipients,
-  makeBroadcast,
   makeGossipMessage,
+  makeTestBroadcastMessage,
 } from './testing/node.js';
 
 const context: MutationContext = {
@@ -19,14 +19,16 @@ const context: MutationContext = {
   savedMessages: new Map<string, never>(),
 };
 
-it('a node that delivers a broadcast with a forged origin then ignores the real broadcast with the same id', () => {
-  const own = makeGossipMessage(makeBroadcast('b', 1));
+it('a delivered forgery makes a node ignore the real broadcast with the same id', () => {
+  const own = makeGossipMessage(makeTestBroadcastMessage('b', 1));
   const forged = gossipMutator.impersonate(own, 'c', context);
   if (forged === null) throw new Error('impersonation failed');
   const node = GossipTestNode.withNeighbours(['b', 'c']);
   expect(getDeliveries(node.deliver('b', forged))).toHaveLength(1);
-  expect(getDeliveries(node.deliver('c', makeGossipMessage(makeBroadcast('c', 1))))).toEqual([]);
-  expect(gossipMutator.impersonate(makeGossipMessage(makeBroadcast('x', 1)), 'c', context)).toBeNull();
+  expect(getDeliveries(node.deliver('c', makeGossipMessage(makeTestBroadcastMessage('c', 1))))).toEqual([]);
+  expect(
+    gossipMutator.impersonate(makeGossipMessage(makeTestBroadcastMessage('x', 1)), 'c', context),
+  ).toBeNull();
 });
 
 it('a node sends GRAFT to a Byzantine neighbour that falsely announced a message with IHAVE', () => {
@@ -43,7 +45,7 @@ it('a node sends GRAFT to a Byzantine neighbour that falsely announced a message
 });
 
 it('only a broadcast received directly from its origin is used for equivocation detection', () => {
-  const own = makeGossipMessage(makeBroadcast('b', 1));
+  const own = makeGossipMessage(makeTestBroadcastMessage('b', 1));
   if (own.type !== 'gossip') throw new Error('expected a gossip message');
   expect(extractEquivocationClaims({ ...own, round: 0 }).map(({ slot }) => slot)).toEqual(['broadcast 1/1']);
   expect(extractEquivocationClaims({ ...own, round: 1 })).toEqual([]);

@@ -5,12 +5,12 @@ import type {
   MutationKind,
   NodeId,
 } from '../../core/index.js';
-import { increaseSequenceRandomly, mutateBroadcast } from '../common/mutate-payload.js';
+import { addRandomSequenceOffset, corruptBroadcastMessage } from '../common/mutate-payload.js';
 import type { GossipMessage, StreamDigest } from './messages.js';
 
 /**
- * The message mutator for gossip broadcast. It alters only Plumtree messages, so a Byzantine relay corrupts a
- * broadcast for its whole subtree. Membership messages are unchanged.
+ * Defines how a Byzantine node alters its outgoing gossip messages. It corrupts Plumtree's broadcast messages
+ * and leaves HyParView's membership messages unchanged.
  */
 export const gossipMutator: MessageMutator<GossipMessage> = {
   classify,
@@ -41,12 +41,12 @@ function mutate(
 ): GossipMessage | null {
   switch (message.type) {
     case 'gossip': {
-      const mutated = mutateBroadcast(message.message, mutation, random);
+      const mutated = corruptBroadcastMessage(message.message, mutation, random);
       return mutated === null ? null : { ...message, message: mutated };
     }
     case 'repair': {
       const messages = message.messages.flatMap((missed) => {
-        const mutated = mutateBroadcast(missed.message, mutation, random);
+        const mutated = corruptBroadcastMessage(missed.message, mutation, random);
         return mutated === null ? [] : [{ ...missed, message: mutated }];
       });
       return messages.length === 0 ? null : { ...message, messages };
@@ -55,7 +55,7 @@ function mutate(
       if (mutation !== 'alter-sequence') return null;
       const announcements = message.announcements.map((each) => ({
         ...each,
-        sequence: increaseSequenceRandomly(each.sequence, random),
+        sequence: addRandomSequenceOffset(each.sequence, random),
       }));
       return { ...message, announcements };
     }
@@ -64,7 +64,7 @@ function mutate(
       const streams = message.streams.map(
         (stream): StreamDigest => ({
           ...stream,
-          ranges: [[1, increaseSequenceRandomly(stream.ranges.at(-1)?.[1] ?? 0, random)]],
+          ranges: [[1, addRandomSequenceOffset(stream.ranges.at(-1)?.[1] ?? 0, random)]],
         }),
       );
       return { ...message, streams };
@@ -75,8 +75,8 @@ function mutate(
 }
 
 /**
- * Repeats another node's IHAVE to all nodes without having the message, so that their GRAFT requests go
- * unanswered.
+ * Returns a copy of another node's IHAVE for a Byzantine node to send. The node thereby announces broadcasts
+ * that it does not have and cannot supply.
  */
 function voteFor(message: GossipMessage): readonly GossipMessage[] {
   return message.type === 'ihave' ? [message] : [];

@@ -7,13 +7,16 @@ import { payloadBytesLimit } from '../common/schemas.js';
  */
 export const gossipVariants = ['plumtree', 'flooding', 'fan-out'] as const;
 export type GossipVariant = (typeof gossipVariants)[number];
-/** The sets from which fan-out gossip can pick peers: the connected peers, or all voters of the run. */
+/**
+ * The sets from which fan-out gossip can pick random peers: the currently connected peers (`links`), or the
+ * cluster's configured members (`voters`).
+ */
 export const fanOutPeerSources = ['links', 'voters'] as const;
 export type FanOutPeerSource = (typeof fanOutPeerSources)[number];
 
 /**
- * Options of gossip broadcast. Durations are in milliseconds of cluster time, and each field's name includes
- * its unit.
+ * Options of gossip broadcast. Durations are in milliseconds of cluster time, a clock that the user can slow
+ * down or pause.
  */
 export type GossipOptions = {
   readonly variant: GossipVariant;
@@ -38,8 +41,8 @@ export type GossipOptions = {
   readonly shuffleMs: number;
   readonly keepaliveMs: number;
   /**
-   * A neighbour is considered failed after it has been silent for more than this many keepalive intervals
-   * plus one.
+   * Number of keepalives that a neighbour may miss. It is considered failed after more than
+   * `keepaliveMissesMax + 1` intervals of silence.
    */
   readonly keepaliveMissesMax: number;
   /** How long to wait for the answer to a JOIN or NEIGHBOR request. */
@@ -52,13 +55,13 @@ export type GossipOptions = {
   readonly ihaveTimeoutMs: number;
   readonly graftTimeoutMs: number;
   /**
-   * Number of hops that a lazy link must save in order to replace the eager link. Zero disables this
+   * How many hops shorter another path must be before Plumtree moves a tree link to it. Zero disables this
    * optimisation.
    */
   readonly optimizationThreshold: number;
   /** Interval between digest exchanges with a random neighbour. Zero disables anti-entropy. */
   readonly antiEntropyMs: number;
-  /** Fan-out gossip sends each message to ln N peers plus this many. */
+  /** The constant c in fan-out gossip, which sends each message to ln N + c random peers among N nodes. */
   readonly fanOutExtra: number;
   readonly storedMessagesMax: number;
   readonly storedBytesMax: number;
@@ -74,8 +77,8 @@ export type GossipOptions = {
 export const minAntiEntropyIntervalMs = 100;
 
 /**
- * The defaults and ranges of the options. The overlay must form, heal and deliver everything across these
- * ranges, because the simulator samples all of them.
+ * The default and the valid range of each option. The simulator tests values from the whole of each range, so
+ * the protocol must work for all of them.
  */
 export const optionSpecs = {
   fifo: false,

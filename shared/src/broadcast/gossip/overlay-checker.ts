@@ -4,8 +4,8 @@ import type { OverlayNodeState } from './state.js';
 import { gossipTimerNames } from './step.js';
 
 /**
- * Number of keepalive rounds within which a node must notice that a neighbour has removed it from its active
- * view. By then it has been sent DISCONNECT twice.
+ * Number of keepalive rounds for which a neighbour relation may stay one-sided after a DISCONNECT. This
+ * leaves time for a lost DISCONNECT to be sent again.
  */
 const maxGraceTicks = 3;
 
@@ -15,8 +15,8 @@ export class OverlayChecker {
   /** For each node, the peers that have not yet answered its JOIN or NEIGHBOR request. */
   readonly #asked = new Map<NodeId, readonly NodeId[]>();
   /**
-   * For each DISCONNECT in flight, keyed by `from to`, the number of keepalive rounds that `to` has run
-   * since.
+   * For each DISCONNECT in flight, the number of keepalive rounds that its receiver has run since it was
+   * sent. The key is `<sender> <receiver>`.
    */
   readonly #leaving = new Map<string, number>();
 

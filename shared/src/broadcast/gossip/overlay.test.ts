@@ -9,9 +9,7 @@ import { parseOptions } from './options.js';
 
 const fullyConnected = { connected: 1, asymmetric: 0 };
 
-/**
- * Creates a network whose nodes all know each other, like the voters of a run, and start at the same time.
- */
+/** Creates a simulated network whose nodes all know each other and start at the same time. */
 function createNetwork(
   nodes: number,
   options: object = {},

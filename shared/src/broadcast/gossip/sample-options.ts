@@ -31,8 +31,8 @@ export function sampleOptions(random: RandomState): GossipOptions {
 }
 
 /**
- * Returns the default half of the time. Otherwise returns one end of the range or a log-uniform value within
- * it.
+ * Picks a random value for a numeric option. Half of the time it is the default. Otherwise it is the minimum,
+ * the maximum or a log-uniform value between them.
  */
 function sampleNumber(random: RandomState, { defaultValue, min, max }: IntegerOptionSpec): number {
   if (nextBoolean(random, 0.5)) return defaultValue;

@@ -28,10 +28,7 @@ const messageId = {
   sequence: positiveIntegerSchema,
 };
 const broadcast = v.strictObject({ ...messageId, payload: payloadSchema });
-/**
- * Maximum number of hops in a HyParView random walk that the options allow. A walk's path has one more entry,
- * for the node that started it.
- */
+/** Upper bound on the configurable length of a HyParView random walk, in hops. */
 const maxWalkLength = 16;
 const timeToLive = v.pipe(nonNegativeIntegerSchema, v.maxValue(maxWalkLength));
 const path = v.pipe(v.array(nodeId), v.minLength(1), v.maxLength(maxWalkLength + 1));
@@ -101,7 +98,7 @@ const parse = createMessageParser<GossipMessage>('gossip', {
 });
 
 /**
- * Validates a decoded message. Throws a `InvalidMessageError` with the reason if it is not a valid gossip
+ * Validates a decoded message. Throws an `InvalidMessageError` with the reason if it is not a valid gossip
  * message.
  */
 export function parseMessage(body: unknown, _to: InstanceName): GossipMessage {

@@ -15,8 +15,8 @@ import type {
 import type { GossipOptions } from './options.js';
 
 /**
- * Tracks which broadcasts have been received from one incarnation of one sender. Those broadcasts are called
- * a stream.
+ * Tracks which broadcasts have been received from one sender during one of its incarnations (periods between
+ * restarts).
  */
 export type StreamReceiveState = {
   readonly origin: NodeId;
@@ -38,7 +38,7 @@ export type StreamReceiveState = {
 
 /** Records which messages have been received, and stores recent ones for peers that request them. */
 export type MessageStore = {
-  readonly streams: { [streamKey: string]: StreamReceiveState };
+  readonly streams: { [getStreamKey: string]: StreamReceiveState };
   /**
    * The tracked incarnations of each known origin, ascending. Only the newest `maxIncarnationsPerOrigin` are
    * kept.
@@ -60,7 +60,10 @@ export type StoredMessage = { readonly message: BroadcastMessage; readonly round
 
 /** The state for this node's own broadcasts. */
 export type OwnBroadcastState = {
-  /** This node's incarnation number. It is 0, and nothing is broadcast, until the number is durable. */
+  /**
+   * This node's incarnation number, which increases on every restart. It stays 0 until the new number is on
+   * disk, and nothing is broadcast until then.
+   */
   incarnation: number;
   /** The incarnation number that is being written to disk. */
   claimed: number;
@@ -69,8 +72,8 @@ export type OwnBroadcastState = {
 };
 
 /**
- * A member of the active view. `silentRounds` counts this node's keepalive rounds since it last received a
- * message from that neighbour.
+ * A neighbour in HyParView's active view. `silentRounds` is the number of keepalive intervals since its last
+ * message arrived.
  */
 export type Neighbour = { readonly node: NodeId; silentRounds: number };
 
@@ -86,7 +89,7 @@ export type NeighbourRequest = {
 /** The state of the HyParView membership protocol. */
 export type HyParViewState = {
   readonly random: RandomState;
-  /** The run's initial nodes, which serve as contacts when this node has no neighbours. */
+  /** The cluster's initial nodes. This node sends JOIN to one of them when it has no neighbours. */
   readonly contacts: readonly NodeId[];
   /** The peers that this node is currently connected to. */
   readonly linked: NodeId[];
@@ -103,8 +106,8 @@ export type HyParViewState = {
   /** True once the node has had a neighbour. Until then it sends JOIN to a contact. */
   hasJoined: boolean;
   /**
-   * The peers that have refused since the last attempt to fill the active view. There are at most
-   * `maxNeighbourRefusals`.
+   * The peers that have refused to become neighbours since the last attempt to fill the active view. There
+   * are at most `maxNeighbourRefusals`.
    */
   readonly refused: NodeId[];
   /** The contacts that were sent JOIN since the last attempt to fill the active view. */
@@ -116,8 +119,8 @@ export type HyParViewState = {
   shuffle: { readonly id: number; readonly nodes: readonly NodeId[] } | null;
   nextShuffle: number;
   /**
-   * Number of repair intervals until the next attempt to fill the active view. `fillEvery` is the current
-   * backoff between attempts, and `probeIn` and `probeEvery` do the same for retrying failed peers.
+   * Countdown to the next attempt to fill the active view, in intervals of `repairMs`. The current backoff is
+   * `fillEvery`.
    */
   fillIn: number;
   fillEvery: number;
@@ -144,23 +147,20 @@ export type PlumtreeState = {
   missingCount: number;
   /** The time at which the timer for missing messages fires, or null if it is not set. */
   missingDueAt: number | null;
-  /**
-   * IHAVE announcements waiting to be sent in a batch. `owedTo` lists the recipients: the peers that were
-   * lazy when the message was forwarded.
-   */
+  /** The IHAVE announcements that wait to be sent in a batch, each with its recipients (`owedTo`). */
   readonly lazyQueue: { readonly announcement: IHaveAnnouncement; readonly owedTo: readonly NodeId[] }[];
   /**
    * For each neighbour, the number of GRAFT and digest messages answered in the current rate limit window.
    */
   readonly answers: { [node: NodeId]: { since: number; grafts: number; digests: number } };
   /**
-   * The range of stream keys that the last anti-entropy digest covered, so that the next digest can continue
-   * after it.
+   * The range of senders that the last anti-entropy digest covered. If not all senders fit in one digest, the
+   * next one continues after this range.
    */
   lastDigestRange: DigestKeyRange;
 };
 
-/** The state that overlay nodes and fan-out nodes have in common. */
+/** The node state that is common to all gossip variants: Plumtree, flooding and fan-out. */
 type CommonState = {
   readonly self: NodeId;
   readonly options: GossipOptions;

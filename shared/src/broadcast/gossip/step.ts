@@ -4,8 +4,8 @@ import type { FanOutNodeState, GossipState, OverlayNodeState } from './state.js'
 
 export type GossipStepContext<State extends GossipState = GossipState> = StepContext<State, GossipMessage> & {
   /**
-   * The neighbours added to or removed from the active view while handling the current event, in order.
-   * Plumtree's eager and lazy peers are updated from them afterwards (Algorithm 3).
+   * The neighbours that HyParView has added or removed while handling the current event, in order. Plumtree
+   * updates its broadcast tree from this list afterwards.
    */
   readonly changes: NeighbourChange[];
 };

@@ -9,13 +9,14 @@ import { type GossipMessage, getMessageKey } from './messages.js';
 import type { OverlayNodeState } from './state.js';
 
 /**
- * Checks that the eager links of all nodes form a spanning tree. Plumtree guarantees this only after an
- * undisturbed broadcast, so the check is skipped after any of these, which the next broadcast repairs:
+ * Checks that Plumtree's eager links, which carry full messages, form a spanning tree.
+ *
+ * Plumtree guarantees this only after an undisturbed broadcast. The check is therefore skipped after:
  * - concurrent broadcasts, which may each prune a link that the other needs
- * - a new neighbour, which stays eager until a duplicate arrives
- * - an anti-entropy repair, which creates no link
- * - a GRAFT for an earlier message, which creates a redundant link
- * - an optimisation, whose GRAFT may cross a PRUNE
+ * - a new neighbour, whose link stays eager until a duplicate arrives
+ * - an anti-entropy repair, which delivers a message without adding a link
+ * - a GRAFT for an earlier message, which adds a redundant link
+ * - a tree optimisation, whose GRAFT may cross a PRUNE
  */
 export class SpanningTreeChecker {
   readonly #eager = new Map<NodeId, readonly NodeId[]>();
@@ -103,7 +104,10 @@ function isRepair(event: ProcessEvent<GossipMessage>): boolean {
   return message.type === 'repair' || (message.type === 'gossip' && message.isRepair);
 }
 
-/** Returns the key of the node's own broadcast that these effects deliver, or an empty string. */
+/**
+ * Returns the key of the broadcast that `node` itself sent and that these effects deliver. Returns an empty
+ * string if there is none.
+ */
 function ownBroadcastKey(node: NodeId, effects: readonly Effect<GossipMessage>[]): string {
   for (const effect of effects)
     if (effect.type === 'indicate' && isDeliveredBroadcast(effect.output) && effect.output.origin === node)

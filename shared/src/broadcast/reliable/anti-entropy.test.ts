@@ -20,7 +20,7 @@ describe('anti-entropy', () => {
     asks: false,
   });
 
-  test('sends a digest to a reconnected peer and relays all the messages that the peer lacks, whoever broadcast them', () => {
+  test('relays to a reconnected peer all the messages that it lacks, whoever broadcast them', () => {
     const a = createStartedServer();
     a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1), makeBroadcastRecord('b', 2)));
     a.flush();
@@ -72,7 +72,7 @@ describe('anti-entropy', () => {
     expect(dropped).toEqual(['c', { type: 'dropped', holdings: [{ origin: 'a', upTo: 2, ahead: [] }] }]);
   });
 
-  test('tells a peer which evicted messages it lacks, listing those after a gap in the sequence numbers individually', () => {
+  test('tells a peer exactly which of the messages that it lacks have been evicted', () => {
     const a = createStartedServer({ storeMax: 4 });
     a.step({ type: 'peerDown', peer: 'c' });
     for (let sequence = 2; sequence <= 8; sequence++) {
@@ -91,7 +91,7 @@ describe('anti-entropy', () => {
     expect(extractDeliveredBroadcasts(a.flush())).toEqual([]);
   });
 
-  test('records on disk that messages evicted by their original sender are lost, and delivers the later ones', () => {
+  test('delivers later messages after the original sender reports that it has evicted earlier ones', () => {
     const a = createStartedServer({ fifo: true });
     a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 3)));
     a.deliver('b', { type: 'dropped', holdings: [{ origin: 'b', upTo: 2, ahead: [] }] });
@@ -106,7 +106,7 @@ describe('anti-entropy', () => {
     expect(reliableBroadcastServer.observe(a.state).detail).toMatchObject({ missed: 2, delivered: 1 });
   });
 
-  test('delivers a buffered message whose predecessor and successor are both declared lost', () => {
+  test('delivers buffered messages once the missing messages before them are declared lost', () => {
     const a = createStartedServer({ fifo: true });
     a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 2), makeBroadcastRecord('b', 4)));
     a.deliver('b', { type: 'dropped', holdings: [{ origin: 'b', upTo: 3, ahead: [] }] });
@@ -131,14 +131,14 @@ describe('anti-entropy', () => {
     expect(missed(a)).toBe(2);
   });
 
-  test("ignores a peer's `dropped` notice about this node's own broadcasts", () => {
+  test("ignores a peer's notice that it has evicted this node's own broadcasts", () => {
     const a = createStartedServer();
     a.deliver('b', { type: 'dropped', holdings: [{ origin: 'a', upTo: 5, ahead: [] }] });
     a.flush();
     expect(missed(a)).toBe(0);
   });
 
-  test('declares a message lost when a `dropped` notice lists only that message', () => {
+  test('declares a single message lost when an eviction notice lists only that message', () => {
     const a = createStartedServer();
     a.deliver('b', { type: 'dropped', holdings: [{ origin: 'b', upTo: 1, ahead: [] }] });
     a.flush();
@@ -158,7 +158,7 @@ describe('anti-entropy', () => {
     expect(missed(a)).toBe(2);
   });
 
-  test('declares messages lost without a majority once its links have been stable for a while, unless delivery is uniform', () => {
+  test('in non-uniform mode, declares messages lost without a majority once no link has changed for a while', () => {
     for (const uniform of [false, true]) {
       const a = createTestServer({ uniform, retransmitMs: 100 }, ['a', 'b', 'c', 'd', 'e']);
       a.start('c');
@@ -174,7 +174,7 @@ describe('anti-entropy', () => {
     }
   });
 
-  test('asks a peer that still stores a message for it after the original sender has evicted it', () => {
+  test('requests a message from another peer when the original sender has evicted it', () => {
     const a = createStartedServer();
     a.deliver('c', makeAcknowledgement('b', 2));
     const effects = a.deliver('b', dropped);
@@ -211,7 +211,7 @@ describe('anti-entropy', () => {
     );
   });
 
-  test('declares at most one receive window of messages lost while an earlier missing message may still arrive', () => {
+  test('does not declare messages lost beyond the receive window while an earlier message may still arrive', () => {
     const a = createStartedServer({ windowMax: 4 });
     a.deliver('c', makeAcknowledgement('b', 1));
     a.deliver('b', { type: 'dropped', holdings: [{ origin: 'b', upTo: 2_000, ahead: [] }] });
@@ -224,18 +224,15 @@ describe('anti-entropy', () => {
     expect(a.state.origins['b']?.have).toEqual({ upTo: 2_000, ahead: [] });
   });
 
-  test.each([true, false])(
-    'declares at most 4,096 messages lost for each `dropped` notice that it receives (fifo: %s)',
-    (fifo) => {
-      const a = createStartedServer({ fifo });
-      const all: ReliableMessage = { type: 'dropped', holdings: [{ origin: 'b', upTo: 2 ** 48, ahead: [] }] };
-      for (const given of [4_096, 8_192]) {
-        a.deliver('b', all);
-        a.flush();
-        expect(missed(a)).toBe(given);
-      }
-    },
-  );
+  test.each([true, false])('declares at most 4,096 messages lost per eviction notice (fifo: %s)', (fifo) => {
+    const a = createStartedServer({ fifo });
+    const all: ReliableMessage = { type: 'dropped', holdings: [{ origin: 'b', upTo: 2 ** 48, ahead: [] }] };
+    for (const given of [4_096, 8_192]) {
+      a.deliver('b', all);
+      a.flush();
+      expect(missed(a)).toBe(given);
+    }
+  });
 
   test('keeps waiting for a message that a relaying node has evicted, as long as the original sender is reachable', () => {
     const a = createStartedServer();

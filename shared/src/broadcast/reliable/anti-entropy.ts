@@ -9,16 +9,16 @@ import {
 import { acceptBufferedMessages, getNextSequenceToWrite } from './delivery.js';
 import {
   getLastRelayableIndex,
-  isResponsibleForSending,
   maxBackoffFactor,
   mergeSequenceNumbers,
+  mustSendBroadcastsOfOrigin,
   recordMessagesHeldByPeer,
-  resetPeerLogCursor,
   scheduleAcknowledgement,
+  scheduleLogRescanForPeer,
   sendMissingMessages,
   toOriginSequenceNumbers,
 } from './links.js';
-import type { DigestMessage, DroppedNoticeMessage } from './messages.js';
+import type { DigestMessage, EvictedMessagesNotice } from './messages.js';
 import {
   getOwnProperty,
   isSuspected,
@@ -26,7 +26,7 @@ import {
   type PeerState,
   type ReliableBroadcastState,
 } from './state.js';
-import { appendEntry, getOrCreateOrigin, type ReliableBroadcastStepContext, send } from './step.js';
+import { appendEntry, getOrCreateOriginState, type ReliableBroadcastStepContext, send } from './step.js';
 
 /*
  * Anti-entropy: a node that was down or partitioned recovers missed messages from any peer that has them, or
@@ -78,16 +78,20 @@ export function onDigest(
   const isFirst = !peer.isSynced;
   peer.isSynced = true;
   peer.serveUpTo = Math.max(peer.serveUpTo, isFirst ? state.durableIndex : getLastRelayableIndex(state));
-  resetPeerLogCursor(peer);
+  scheduleLogRescanForPeer(peer);
   sendMissingMessages(step, from, peer);
-  sendDroppedNotice(step, from, peer);
+  sendEvictedMessagesNotice(step, from, peer);
 }
 
 /**
- * Tells a peer which of the messages that it lacks this node cannot supply, because it has evicted them or
- * declared them lost.
+ * Sends a peer a `dropped` notice, which lists messages that the peer lacks and this node can no longer
+ * supply.
  */
-export function sendDroppedNotice(step: ReliableBroadcastStepContext, to: NodeId, peer: PeerState): void {
+export function sendEvictedMessagesNotice(
+  step: ReliableBroadcastStepContext,
+  to: NodeId,
+  peer: PeerState,
+): void {
   const holdings = Object.entries(step.state.origins).flatMap(([name, origin]) => {
     const lost = findUnavailable(peer, name, origin);
     return lost === null ? [] : [toOriginSequenceNumbers(name, lost)];
@@ -101,7 +105,8 @@ export function sendDroppedNotice(step: ReliableBroadcastStepContext, to: NodeId
  */
 export function peerLacksEvictedMessages(state: ReliableBroadcastState, peer: PeerState): boolean {
   return Object.entries(state.origins).some(
-    ([name, origin]) => isResponsibleForSending(state, name) && findUnavailable(peer, name, origin) !== null,
+    ([name, origin]) =>
+      mustSendBroadcastsOfOrigin(state, name) && findUnavailable(peer, name, origin) !== null,
   );
 }
 
@@ -130,10 +135,10 @@ function findUnavailable(
   return lost.upTo === 0 && lost.ahead.length === 0 ? null : lost;
 }
 
-export function onDroppedNotice(
+export function onEvictedMessagesNotice(
   step: ReliableBroadcastStepContext,
   peer: PeerState,
-  { holdings }: DroppedNoticeMessage,
+  { holdings }: EvictedMessagesNotice,
 ): void {
   for (const { origin, upTo, ahead } of holdings) {
     delete peer.dropped[origin];
@@ -146,7 +151,7 @@ export function onDroppedNotice(
 /** Records in the log which of an origin's broadcasts can no longer be recovered. */
 function abandonLostMessages(step: ReliableBroadcastStepContext, name: NodeId): void {
   const { state } = step;
-  const origin = getOrCreateOrigin(state, name);
+  const origin = getOrCreateOriginState(state, name);
   if (origin === null) return;
   // Limit each pass, because a peer can claim any number and numbers beyond a gap are stored individually.
   // The rest is abandoned when the peer reports it again.
@@ -165,8 +170,8 @@ function abandonLostMessages(step: ReliableBroadcastStepContext, name: NodeId): 
 }
 
 /**
- * Sends a digest to the peers that still have a message that another node dropped, so that they relay it.
- * Each peer is rate-limited, because it might answer every digest with another `dropped` message.
+ * Requests an evicted message from the peers that still have it, by sending them a digest. Requests to each
+ * peer are rate-limited, so that digests and `dropped` notices cannot trigger each other in a tight loop.
  */
 function requestFromHolders(
   step: ReliableBroadcastStepContext,
@@ -187,8 +192,8 @@ function requestFromHolders(
 }
 
 /**
- * Records one sender's lost messages in FIFO order, one consecutive range at a time, and accepts the buffered
- * messages that lie between those ranges.
+ * Records one sender's lost messages in sequence order. Buffered messages that lie between the lost ones are
+ * accepted along the way, which preserves FIFO order.
  */
 function abandonInOrder(
   step: ReliableBroadcastStepContext,
@@ -226,9 +231,10 @@ function isMissing({ writing, early }: OriginState, sequence: number): boolean {
 }
 
 /**
- * Returns whether a message is lost: no reachable peer has it, and either its origin has dropped it, or the
- * origin is suspected and another peer has dropped it. The decision is final even if a node that has the
- * message returns later.
+ * Returns whether a message is permanently lost. That requires that no reachable peer has it, and one of
+ * these:
+ * - Its original sender has evicted it.
+ * - Its original sender is suspected of having crashed, and another peer has evicted it.
  */
 function isMessageLost(step: ReliableBroadcastStepContext, name: NodeId, sequence: number): boolean {
   const { state } = step;
@@ -240,9 +246,9 @@ function isMessageLost(step: ReliableBroadcastStepContext, name: NodeId, sequenc
 }
 
 /**
- * Returns whether enough peers are reachable and have sent their digests to declare a message lost. This
- * normally takes a majority of the voters. Without uniform delivery, fewer suffice once the set of reachable
- * peers has been stable for a while. The wait is needed because links come up one by one after a restart.
+ * Returns whether this node has heard from enough peers to declare a message lost. Every reachable peer must
+ * have sent its digest, and normally a majority of the voters must be reachable. In non-uniform mode, a
+ * minority suffices once connectivity has not changed for a while.
  */
 function canDeclareLost(
   { state, now }: ReliableBroadcastStepContext,

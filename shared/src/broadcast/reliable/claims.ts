@@ -3,8 +3,8 @@ import { createBroadcastClaim } from '../common/claims.js';
 import type { ReliableMessage } from './messages.js';
 
 /**
- * Returns what a message asserts, namely that a broadcast id has a certain payload, for equivocation
- * detection. Relayed broadcasts are excluded, because they do not come directly from their origin.
+ * Returns the claims in a message ("this broadcast id has this payload"), which are used to detect
+ * equivocation. Relayed broadcasts are skipped, because a relay could have altered them.
  */
 export function extractEquivocationClaims(message: ReliableMessage): readonly LazyClaim[] {
   return message.type === 'broadcast' ? message.messages.map(createBroadcastClaim) : [];

@@ -23,7 +23,12 @@ import {
   type PeerState,
   type ReliableBroadcastState,
 } from './state.js';
-import { appendEntry, getLogEntry, getOrCreateOrigin, type ReliableBroadcastStepContext } from './step.js';
+import {
+  appendEntry,
+  getLogEntry,
+  getOrCreateOriginState,
+  type ReliableBroadcastStepContext,
+} from './step.js';
 import { applyEntryToSummary, compactLogIfFull, storeMessage } from './store.js';
 
 /*
@@ -38,7 +43,7 @@ export function startBroadcast(
   payload: Uint8Array,
 ): void {
   const { state } = step;
-  const origin = getOrCreateOrigin(state, state.self);
+  const origin = getOrCreateOriginState(state, state.self);
   assert(origin !== null, 'a node must have an origin record for itself');
   state.lastSequence += 1;
   const { self, incarnation: originIncarnation, lastSequence: sequence } = state;
@@ -53,7 +58,7 @@ export function receiveMessages(
   messages: readonly BroadcastRecord[],
 ): void {
   for (const message of messages) {
-    const origin = getOrCreateOrigin(step.state, message.origin);
+    const origin = getOrCreateOriginState(step.state, message.origin);
     markHeldBySender(from, message);
     // A message that is not accepted is not acknowledged, so it will be retransmitted.
     if (origin !== null && acceptMessage(step, origin, message))
@@ -91,9 +96,8 @@ function acceptMessage(
 }
 
 /**
- * Returns whether a sequence number is within the receive window. The window limits how many messages from
- * one sender are kept after a missing one, and how many are kept undelivered. A correct sender has at most
- * `pendingMax` undelivered messages.
+ * Returns whether a message is within the receive window, that is, not too far ahead of its sender's first
+ * missing or undelivered message. The window bounds the memory that one sender can use.
  */
 function isInWindow(
   { options }: ReliableBroadcastState,
@@ -104,7 +108,10 @@ function isInWindow(
   return sequence <= have.upTo + windowMax && sequence <= delivered.upTo + pendingMax + windowMax;
 }
 
-/** Writes the buffered out-of-order messages that are now next in FIFO order (algorithm 3.12). */
+/**
+ * Writes to disk the buffered messages whose predecessors have now all arrived, which preserves FIFO order
+ * (Cachin et al., algorithm 3.12).
+ */
 export function acceptBufferedMessages(step: ReliableBroadcastStepContext, origin: OriginState): void {
   for (;;) {
     const sequence = getNextSequenceToWrite(origin);
@@ -140,7 +147,7 @@ function onDurable(step: ReliableBroadcastStepContext, entry: LogEntry, index: n
     case 'message':
       return onMessageDurable(step, entry.message, index);
     case 'delivered': {
-      const origin = getOrCreateOrigin(step.state, entry.origin);
+      const origin = getOrCreateOriginState(step.state, entry.origin);
       const message = origin?.messages[entry.sequence];
       assert(origin !== null && message !== undefined, 'a delivered message must be stored');
       origin.marking = origin.marking.filter((sequence) => sequence !== entry.sequence);
@@ -154,7 +161,7 @@ function onDurable(step: ReliableBroadcastStepContext, entry: LogEntry, index: n
 function onMessageDurable(step: ReliableBroadcastStepContext, message: BroadcastRecord, index: number): void {
   const { state, effects } = step;
   const { origin: name, sequence } = message;
-  const origin = getOrCreateOrigin(state, name);
+  const origin = getOrCreateOriginState(state, name);
   assert(origin !== null, 'a stored message must have an origin record');
   origin.writing = origin.writing.filter((other) => other !== sequence);
   addSequenceNumber(origin.have, sequence);
@@ -168,7 +175,10 @@ function onMessageDurable(step: ReliableBroadcastStepContext, message: Broadcast
   for (const peer of Object.values(state.peers)) if (peer.isUp) scheduleAcknowledgement(peer, name);
 }
 
-/** Delivers a message. The log already records the delivery, so a crash cannot repeat it. */
+/**
+ * Delivers a message to the application. The delivery is already recorded on disk, so it is not repeated
+ * after a crash.
+ */
 function deliver(step: ReliableBroadcastStepContext, origin: OriginState, message: BroadcastRecord): void {
   addSequenceNumber(origin.delivered, message.sequence);
   step.effects.push({ type: 'indicate', output: { type: 'delivery', ...message } });
@@ -177,7 +187,7 @@ function deliver(step: ReliableBroadcastStepContext, origin: OriginState, messag
 function onMissed(step: ReliableBroadcastStepContext, entry: Extract<LogEntry, { kind: 'missed' }>): void {
   const { state } = step;
   const { origin: name, first, last } = entry;
-  const origin = getOrCreateOrigin(state, name);
+  const origin = getOrCreateOriginState(state, name);
   assert(origin !== null, 'a missed range must have an origin record');
   origin.writing = origin.writing.filter((sequence) => sequence < first || sequence > last);
   applyEntryToSummary(entry, state.options.uniform, origin);
@@ -186,8 +196,8 @@ function onMissed(step: ReliableBroadcastStepContext, entry: Extract<LogEntry, {
 }
 
 /**
- * Writes a `delivered` entry for each message that a majority has on disk. The message is delivered once that
- * entry is durable (algorithm 3.8).
+ * Implements uniform delivery: once a majority has a message on disk, it logs a `delivered` entry for it. The
+ * application gets the message when that entry is durable (Cachin et al., algorithm 3.8).
  */
 export function persistUniformDeliveries(step: ReliableBroadcastStepContext): void {
   const { state } = step;

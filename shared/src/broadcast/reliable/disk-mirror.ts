@@ -17,7 +17,10 @@ export function createNodeDiskModel(isUniform: boolean): NodeDiskModel {
   return { isUniform, origins: parsePersistedState(emptyDisk, isUniform).origins, pending: [] };
 }
 
-/** Applies the writes that this event reports as durable. Call it before checking the step's effects. */
+/**
+ * Updates the model of a node's disk with the writes that this event reports as complete. Call it before
+ * checking the node's reaction to the event.
+ */
 export function applyCompletedWrites(mirror: NodeDiskModel, event: ProcessEvent<unknown>): void {
   if (event.type === 'start') return restart(mirror, event.disk);
   if (event.type !== 'persisted') return;

@@ -65,7 +65,7 @@ class CheckerHarness {
   }
 }
 
-describe('the durable-before-send invariant', () => {
+describe('the invariant that data is on disk before it is sent', () => {
   test.each<[string, ReliableMessage]>([
     ['sends an unwritten message', { type: 'broadcast', messages: [x] }],
     ['relays an unwritten message', { type: 'relay', messages: [x] }],
@@ -93,7 +93,7 @@ test('reports a message that is delivered to the application before it is on dis
   expect(uniform.does('a', delivery(x))?.invariant).toBe('delivery-needs-disk');
 });
 
-test('reports a uniform delivery of a message that fewer than a majority have on disk', () => {
+test('in uniform mode, reports a message that is delivered before a majority has it on disk', () => {
   const marked: LogEntry = { kind: 'delivered', origin: 'a', sequence: 1 };
   const harness = new CheckerHarness({ uniform: true }).writes('a', { kind: 'message', message: x }, marked);
   expect(harness.does('a', delivery(x))?.invariant).toBe('delivery-needs-majority');
@@ -136,7 +136,7 @@ describe('checks at quiescence', () => {
     expect(harness.checker.atQuiescence(['b', 'c'])).toMatchObject({ invariant: 'uniform-agreement' });
   });
 
-  test('requires a surviving origin to deliver a broadcast that it accepted', () => {
+  test('requires a sender that has not crashed to deliver its own broadcast', () => {
     const harness = new CheckerHarness();
     harness.does('a', { type: 'reply', request: 0, result: encodeBroadcastReply(x) });
     expect(harness.checker.atQuiescence(['a', 'b'])).toMatchObject({ invariant: 'validity', node: 'a' });

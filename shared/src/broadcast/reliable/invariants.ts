@@ -43,8 +43,8 @@ const descriptions = {
 } as const;
 
 /**
- * Checks the properties of reliable and uniform reliable broadcast (modules 3.2 and 3.3) in their
- * crash-recovery form (3.6), and FIFO order (3.8) if it is enabled.
+ * Checks the properties of reliable broadcast for nodes that crash and recover. It also checks uniform
+ * agreement and FIFO order if they are enabled (Cachin et al., modules 3.2, 3.3, 3.6 and 3.8).
  */
 export class ReliableChecker extends BroadcastChecker<ReliableBroadcastState, ReliableMessage> {
   readonly invariants = defineInvariants(descriptions);
@@ -54,8 +54,8 @@ export class ReliableChecker extends BroadcastChecker<ReliableBroadcastState, Re
   /** The sequence numbers of the messages that any node has evicted from its store, by original sender. */
   readonly #dropped = new Map<NodeId, Set<number>>();
   /**
-   * For each node and sender, the sequence number up to which the node's evicted messages have already been
-   * recorded, so that they are not scanned again.
+   * For each node and sender, the highest sequence number that has been scanned for evicted messages. The
+   * next scan starts after it.
    */
   readonly #notedUpTo = new Map<string, number>();
   /** The messages that each node has declared permanently lost, as `origin/sequence`. */
@@ -185,8 +185,8 @@ export class ReliableChecker extends BroadcastChecker<ReliableBroadcastState, Re
   }
 
   /**
-   * Checks the messages that a restarted node's disk records as lost. The node may have crashed before it
-   * reported them in the trace.
+   * Checks that the messages that a restarted node's disk marks as lost really were lost. The disk is read
+   * because the node may have crashed before reporting the loss.
    */
   #checkMissedOnDisk(node: NodeId, disk: DiskContents): Violation | null {
     for (const entry of parsePersistedState(disk, this.#options.uniform).entries) {

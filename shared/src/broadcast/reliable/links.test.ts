@@ -23,7 +23,7 @@ function frames(
 }
 
 describe('sending missing messages to a peer', () => {
-  test('sends at most 64 messages and 128 KiB per frame', () => {
+  test('sends at most 64 broadcasts and 128 KiB in one network message', () => {
     for (const [bytes, expected] of [
       [1, [64, 6]],
       [16_384, [8, 8, 8, 8, 8, 8, 8, 8, 6]],
@@ -95,7 +95,7 @@ describe('sending missing messages to a peer', () => {
     ]);
   });
 
-  test('makes a voter relay a non-voter’s messages when periodic digests are off', () => {
+  test('relays the broadcasts of non-voting nodes through a voter when periodic anti-entropy is off', () => {
     const relays = (syncEveryMs: number, origin: string, voters: readonly string[]): string[] => {
       const a = createTestServer({ syncEveryMs }, voters);
       a.start(origin, 'other');
@@ -131,10 +131,10 @@ describe('messages that another node is expected to send', () => {
   });
 });
 
-describe('the messages that a peer reports having', () => {
+describe("a peer's report of the messages that it has", () => {
   const heldBy = (a: TestServer, node: string): unknown => a.state.peers[node]?.has;
 
-  test('are ignored if their sequence numbers are ahead by more than the maximum window size', () => {
+  test('is ignored for sequence numbers that are more than the maximum window size ahead', () => {
     const a = createStartedServer();
     a.deliver('b', makeAcknowledgement('b', 2, [5, 1_026, 1_027]));
     expect(heldBy(a, 'b')).toEqual({ b: { upTo: 2, ahead: [5, 1_026] } });
@@ -142,7 +142,7 @@ describe('the messages that a peer reports having', () => {
     expect(heldBy(a, 'b')).toMatchObject({ c: { upTo: 0, ahead: [1_024] } });
   });
 
-  test('are remembered only for the last 4096 senders that the peer listed', () => {
+  test('is remembered only for the last 4096 senders that it lists', () => {
     const a = createStartedServer();
     for (let first = 0; first < 4_352; first += 256) {
       const holdings = Array.from({ length: 256 }, (_, i) => ({
@@ -157,7 +157,7 @@ describe('the messages that a peer reports having', () => {
   });
 });
 
-test("reset the retransmission backoff when the peer's report arrives", () => {
+test('resets the retransmission backoff for that peer', () => {
   const a = createStartedServer({ retransmitMs: 100, syncEveryMs: 0 });
   a.step({ type: 'peerDown', peer: 'c' });
   for (const request of [1, 2]) a.propose(request, 'x');

@@ -24,7 +24,7 @@ export const retransmitTimerName = 'retransmit';
 /** Maximum factor by which the retransmission interval grows for a peer that does not answer. */
 export const maxBackoffFactor = 16;
 
-/** Sends a peer the messages that it lacks, until its window is full. */
+/** Sends a peer the messages that it lacks, up to the limit on unacknowledged messages. */
 export function sendMissingMessages(step: ReliableBroadcastStepContext, to: NodeId, peer: PeerState): void {
   const { state } = step;
   if (!peer.isUp || !peer.isSynced) return;
@@ -34,7 +34,7 @@ export function sendMissingMessages(step: ReliableBroadcastStepContext, to: Node
     peer.cursor += 1;
     const entry = getLogEntry(state, peer.cursor);
     if (entry.kind !== 'message' || !peerLacksMessage(peer, entry.message)) continue;
-    if (!isResponsibleForSending(state, entry.message.origin) && peer.cursor > peer.serveUpTo) continue;
+    if (!mustSendBroadcastsOfOrigin(state, entry.message.origin) && peer.cursor > peer.serveUpTo) continue;
     if (peer.unacknowledged.some(({ index }) => index === peer.cursor)) continue;
     if (!isInPeerWindow(peer, entry.message, state.options.windowMax)) {
       peer.hasSkipped = true;
@@ -47,8 +47,8 @@ export function sendMissingMessages(step: ReliableBroadcastStepContext, to: Node
 }
 
 /**
- * Returns whether the message is within the peer's receive window. The peer would ignore a message beyond it,
- * which would then block the send window.
+ * Returns whether the peer would accept this message, which it does only if the sequence number is not too
+ * far ahead. A message that it ignores would never be acknowledged.
  */
 function isInPeerWindow(peer: PeerState, { origin, sequence }: BroadcastRecord, windowMax: number): boolean {
   return sequence <= (getOwnProperty(peer.has, origin)?.upTo ?? 0) + windowMax;
@@ -63,18 +63,21 @@ export function sendMissingMessagesToAll(step: ReliableBroadcastStepContext): vo
  * Makes the next send to this peer rescan the whole log. Call it when the messages that the peer has, or the
  * senders that this node relays for, have changed.
  */
-export function resetPeerLogCursor(peer: PeerState): void {
+export function scheduleLogRescanForPeer(peer: PeerState): void {
   peer.cursor = 0;
   peer.hasSkipped = false;
 }
 
 /**
- * Returns whether this node must send an origin's messages to peers that lack them. In lazy reliable
- * broadcast (algorithm 3.2) the origin is responsible until it is suspected, and then every node is. In eager
- * broadcast (3.3) every node always is. Without periodic digests, voters also relay for non-voters, which
- * have few links in a large room.
+ * Returns whether this node must send the broadcasts of `origin` to peers that lack them. It must if any of
+ * these holds:
+ * - It is the origin.
+ * - It suspects that the origin has crashed (lazy relaying; Cachin et al., algorithm 3.2).
+ * - The `eager` option is on (algorithm 3.3).
+ * - It is a voter, the origin is not, and anti-entropy is off. Non-voters may have too few links to reach
+ *   everyone.
  */
-export function isResponsibleForSending(state: ReliableBroadcastState, origin: NodeId): boolean {
+export function mustSendBroadcastsOfOrigin(state: ReliableBroadcastState, origin: NodeId): boolean {
   const { self, voters, options } = state;
   const relaysForNonVoter = options.syncEveryMs === 0 && voters.includes(self) && !voters.includes(origin);
   return options.eager || relaysForNonVoter || origin === state.self || isSuspected(state, origin);
@@ -109,7 +112,7 @@ export function recordMessagesHeldByPeer(
     mergeSequenceNumbers(peer.has, origin, { upTo, ahead: near });
   }
   peer.tries = 0;
-  if (peer.hasSkipped) resetPeerLogCursor(peer);
+  if (peer.hasSkipped) scheduleLogRescanForPeer(peer);
   peer.unacknowledged = peer.unacknowledged.filter(({ index }) => {
     if (!isIndexInLog(state, index)) return false;
     const entry = getLogEntry(state, index);
@@ -139,8 +142,8 @@ export function scheduleAcknowledgement(peer: PeerState, origin: NodeId): void {
 }
 
 /**
- * Sends the scheduled acknowledgements for messages that are on disk. Unless `all` is true, it postpones
- * those for a sender whose messages are still being written.
+ * Sends the scheduled acknowledgements for messages that are on disk. If more messages from the same sender
+ * are still being written, the acknowledgement waits for them, unless `all` is true.
  */
 export function sendAcknowledgements(step: ReliableBroadcastStepContext, all: boolean): void {
   const { state } = step;
@@ -171,7 +174,10 @@ export function peerLacksMessage(
   return has === undefined || !hasSequenceNumber(has, sequence);
 }
 
-/** Sends this node's own messages as `broadcast` and all others as `relay`, split to fit into frames. */
+/**
+ * Sends broadcasts to a peer in batches of limited size. This node's own go in `broadcast` messages, and
+ * those of other nodes in `relay` messages.
+ */
 function transmit(
   step: ReliableBroadcastStepContext,
   to: NodeId,
@@ -213,8 +219,8 @@ function sendParts(
 }
 
 /**
- * Returns the log index up to which this node relays messages that other nodes should have sent. Those nodes
- * have had a full anti-entropy round to send these entries.
+ * Returns the last log index that is old enough for this node to relay on another sender's behalf. The
+ * original sender gets one full anti-entropy round to deliver a message first.
  */
 export function getLastRelayableIndex({
   options,

@@ -38,7 +38,7 @@ group('reliable broadcast messages', () => {
     expect(() => parseMessage(given)).toThrow();
   });
 
-  test('the display summary of a message gives its kind and the first broadcast or sender that it lists', () => {
+  test('summarises a message for display by its type and its first item', () => {
     expect(messages.map(describeMessage)).toEqual([
       { kind: 'Broadcast', epoch: 0, entries: 2, summary: { origin: 'b', sequence: 3 } },
       { kind: 'Relay', epoch: 0, entries: 1, summary: { origin: 'b', sequence: 3 } },

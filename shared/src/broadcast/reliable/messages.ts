@@ -45,7 +45,7 @@ export type DigestMessage = {
  * A notice that lists broadcasts that the receiver lacks and the sender cannot supply, because it has evicted
  * them from its full store or declared them lost.
  */
-export type DroppedNoticeMessage = {
+export type EvictedMessagesNotice = {
   readonly type: 'dropped';
   readonly holdings: readonly OriginSequenceNumbers[];
 };
@@ -54,19 +54,19 @@ export type ReliableMessage =
   | RelayMessage
   | AcknowledgeMessage
   | DigestMessage
-  | DroppedNoticeMessage;
+  | EvictedMessagesNotice;
 
 /** Maximum number of broadcasts that are sent together in one network message. */
 export const maxMessagesPerFrame = 64;
 export const maxBytesPerFrame = 128 * 1024;
 /**
- * Maximum number of peers that a node tracks, and also of active broadcast senders. Beyond this, nodes that
- * have left are evicted.
+ * Maximum number of peers that a node tracks. The same limit applies separately to broadcast senders. Beyond
+ * it, nodes that have left are evicted.
  */
 export const maxTrackedNodes = 256;
 /**
- * Maximum number of evicted origins whose received sequence numbers are still remembered, so that their
- * messages are not delivered again.
+ * Maximum number of departed senders for which a node still remembers the received sequence numbers.
+ * Remembering them prevents duplicate deliveries.
  */
 export const maxRememberedEvictedOrigins = 4_096;
 

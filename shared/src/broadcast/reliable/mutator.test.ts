@@ -34,7 +34,7 @@ function solo(options: object): ProcessHarness<ReliableBroadcastState, ReliableM
 }
 
 describe('a Byzantine node that acknowledges everything (the `vote-for-all` strategy)', () => {
-  it('causes a uniform delivery without a real majority by acknowledging falsely', () => {
+  it('causes a message to be delivered in uniform mode although no majority has it', () => {
     const a = solo({ uniform: true });
     a.propose(1, 'x');
     const onDisk = a.flush();
@@ -45,7 +45,7 @@ describe('a Byzantine node that acknowledges everything (the `vote-for-all` stra
     expect(extractDeliveredBroadcasts(a.flush())).toEqual(['a/1 x']);
   });
 
-  it("falsely acknowledges the messages listed in other nodes' acknowledgements and digests, but not those in `dropped` notices", () => {
+  it('falsely acknowledges the messages that other nodes report having', () => {
     const holdings = [{ origin: 'a', upTo: 3, ahead: [] }];
     const claimed = [{ type: 'acknowledge', holdings }];
     expect(reliableMutator.voteFor({ type: 'acknowledge', holdings }, context)).toEqual(claimed);
@@ -56,7 +56,7 @@ describe('a Byzantine node that acknowledges everything (the `vote-for-all` stra
 });
 
 describe('a Byzantine node that impersonates others', () => {
-  it('gets a forged relay delivered in place of the origin’s real message', () => {
+  it('gets a forged message delivered in place of the real one with the same id', () => {
     const a = solo({});
     const forged = reliableMutator.impersonate(broadcast('byzantine', 'forged'), 'b', context);
     if (forged === null) throw new Error('impersonation failed');

@@ -5,12 +5,12 @@ import type {
   MutationKind,
   NodeId,
 } from '../../core/index.js';
-import { increaseSequenceRandomly, mutateBroadcast } from '../common/mutate-payload.js';
+import { addRandomSequenceOffset, corruptBroadcastMessage } from '../common/mutate-payload.js';
 import type { OriginSequenceNumbers, ReliableMessage } from './messages.js';
 
 /**
- * The message mutator for reliable broadcast. The protocol tolerates only crashes: a node keeps the first
- * payload that it receives for an id, and trusts every acknowledgement.
+ * Defines how a Byzantine node alters its outgoing reliable broadcast messages. The protocol tolerates only
+ * crashes, so these attacks can succeed.
  */
 export const reliableMutator: MessageMutator<ReliableMessage> = {
   classify,
@@ -38,20 +38,22 @@ function mutate(
   { random }: MutationContext,
 ): ReliableMessage | null {
   if (message.type === 'broadcast' || message.type === 'relay') {
-    const messages = message.messages.flatMap((each) => mutateBroadcast(each, mutation, random) ?? []);
+    const messages = message.messages.flatMap(
+      (each) => corruptBroadcastMessage(each, mutation, random) ?? [],
+    );
     return messages.length === 0 ? null : { ...message, messages };
   }
   if (mutation !== 'alter-state' || message.holdings.length === 0) return null;
   const holdings = message.holdings.map((holding) => ({
     ...holding,
-    upTo: increaseSequenceRandomly(holding.upTo, random),
+    upTo: addRandomSequenceOffset(holding.upTo, random),
   }));
   return { ...message, holdings };
 }
 
 /**
- * Falsely acknowledges every message that the node receives or sees acknowledged. With uniform delivery, an
- * acknowledgement acts as a vote.
+ * Returns a Byzantine node's false acknowledgements for every broadcast that this message mentions. Uniform
+ * delivery counts them towards its majority.
  */
 function voteFor(message: ReliableMessage): readonly ReliableMessage[] {
   const holdings = claimed(message);

@@ -27,7 +27,7 @@ test.each([
   expect(() => parseOptions(given)).toThrow(message);
 });
 
-test('accepts the smallest valid options: a store that fits exactly two payloads, and a digest interval of 50 ms', () => {
+test('accepts the smallest allowed store size and digest interval', () => {
   const given = { storeBytesMax: 1_024, payloadBytesMax: 512, syncEveryMs: 50 };
   expect(parseOptions(given)).toMatchObject(given);
 });

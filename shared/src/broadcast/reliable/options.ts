@@ -2,7 +2,10 @@ import { OptionsError, parseNamedOptions } from '../../core/index.js';
 import { type DetectorOptions, parseDetectorOptions } from '../../detector/index.js';
 import { maxWindowSize, payloadBytesLimit } from '../common/schemas.js';
 
-/** Options of reliable broadcast. Durations are in milliseconds of cluster time. */
+/**
+ * Options of reliable broadcast. Durations are in milliseconds of cluster time, a clock that the user can
+ * slow down or pause.
+ */
 export type ReliableBroadcastOptions = {
   /**
    * Delivers a message only once a majority of the voters has it on disk, so that all nodes get it even if a
@@ -11,7 +14,10 @@ export type ReliableBroadcastOptions = {
   readonly uniform: boolean;
   /** Delivers the broadcasts of each origin in the order in which they were sent. */
   readonly fifo: boolean;
-  /** Relays every message immediately, instead of only the messages of suspected origins. */
+  /**
+   * If true, every node relays every message immediately. Otherwise a node relays a message only if it
+   * suspects that the sender has crashed.
+   */
   readonly eager: boolean;
   /**
    * Time after which an unacknowledged message is retransmitted. It backs off to at most 16 times this value.
@@ -28,8 +34,8 @@ export type ReliableBroadcastOptions = {
    */
   readonly windowMax: number;
   /**
-   * Maximum number of this node's broadcasts that a reachable peer has not acknowledged. Further ones are
-   * refused with `busy`.
+   * Maximum number of this node's broadcasts that may await acknowledgement from a reachable peer. Further
+   * broadcasts are refused with a `busy` error.
    */
   readonly pendingMax: number;
   /** Maximum number of log entries kept for peers that missed them. Beyond this, the oldest are dropped. */
@@ -41,9 +47,8 @@ export type ReliableBroadcastOptions = {
 };
 
 /**
- * Default options of the failure detector. Each node monitors only a few others, because monitoring needs a
- * link and suspicions are gossiped anyway. The monitored set changes rarely, because closing the link to a
- * sender makes a node relay that sender's messages as if it had crashed.
+ * Default options of the failure detector. Each node monitors at most eight peers, which limits its links. It
+ * rarely switches to other peers, because a closed link looks like a crash and causes needless relaying.
  */
 const detectorDefaults = { watchedMax: 8, rotateMs: 600_000 } as const;
 

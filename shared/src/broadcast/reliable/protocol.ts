@@ -1,6 +1,6 @@
 import { type Protocol, toSuspicionEvent } from '../../core/index.js';
 import {
-  createDetectorInstance,
+  createFailureDetectorLayer,
   type DetectorMessage,
   describeDetectorMessage,
   detectorInstanceName,
@@ -23,9 +23,9 @@ import type { ReliableBroadcastState } from './state.js';
 type Message = ReliableMessage | DetectorMessage;
 
 /**
- * The protocol definition of reliable broadcast on top of a failure detector. The detector lets nodes start
- * relaying a crashed sender's messages without waiting for its link to close, which for a frozen tab may
- * never happen.
+ * The protocol definition of reliable broadcast, which includes a failure detector. Nodes use the detector to
+ * decide when to relay a crashed sender's messages. Waiting for the link to close is not enough, because a
+ * frozen browser tab keeps it open.
  */
 export const reliableBroadcastProtocol: Protocol<
   ReliableBroadcastState,
@@ -40,7 +40,7 @@ export const reliableBroadcastProtocol: Protocol<
       process: reliableBroadcastServer,
       uses: { [detectorInstanceName]: toSuspicionEvent },
     },
-    [detectorInstanceName]: createDetectorInstance<ReliableMessage, ReliableBroadcastOptions>(
+    [detectorInstanceName]: createFailureDetectorLayer<ReliableMessage, ReliableBroadcastOptions>(
       ({ detector }) => detector,
       'all',
     ),

@@ -21,7 +21,7 @@ import {
   type OriginState,
   type ReliableBroadcastState,
 } from './state.js';
-import { evictOriginsIfFull, getOrCreateOrigin } from './step.js';
+import { evictOriginsIfFull, getOrCreateOriginState } from './step.js';
 import { applyEntryToSummary, compactedSummaryDiskKey, getEntryOrigin } from './store.js';
 
 const receivedSchema = v.strictObject({
@@ -106,7 +106,7 @@ export function recoverFromDisk(state: ReliableBroadcastState, disk: DiskContent
   state.entries.push(...entries);
   state.durableIndex = offset + entries.length;
   for (const entry of entries) if (entry.kind === 'message') state.bytes += entry.message.payload.length;
-  const own = getOrCreateOrigin(state, state.self);
+  const own = getOrCreateOriginState(state, state.self);
   assert(own !== null && own.have.ahead.length === 0, 'the node’s own broadcasts on disk have a gap');
   state.lastSequence = own.have.upTo;
 }

@@ -31,7 +31,7 @@ describe('broadcasting', () => {
     expect(extractDeliveredBroadcasts(effects)).toEqual(['a/1 x']);
   });
 
-  test('resends a broadcast with its original id after a restart, and gives later broadcasts a new incarnation number', () => {
+  test('resends a broadcast with its original id after a restart', () => {
     const a = createStartedServer();
     a.propose(1, 'x');
     a.flush();
@@ -85,7 +85,7 @@ describe('receiving a message', () => {
     expect(extractDeliveredBroadcasts([...again, ...a.flush()])).toEqual([]);
   });
 
-  test('ignores a duplicate of a message that is still being written to disk, even after an earlier write completes', () => {
+  test('ignores a duplicate of a message that is still being written to disk', () => {
     const missed: ReliableMessage = { type: 'dropped', holdings: [{ origin: 'b', upTo: 0, ahead: [3] }] };
     for (const earlier of [makeBroadcastMessage(makeBroadcastRecord('b', 1)), missed]) {
       const a = createStartedServer();
@@ -97,7 +97,7 @@ describe('receiving a message', () => {
     }
   });
 
-  test('after a restart, lists earlier deliveries as recovered from disk instead of delivering them again', () => {
+  test('after a restart, reports earlier deliveries as recovered instead of delivering them again', () => {
     const a = createStartedServer();
     a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1)));
     a.flush();
@@ -171,7 +171,7 @@ test('does not send a message that is beyond the peer’s receive window', () =>
   ]);
 });
 
-test('accepts new broadcasts again once the peer that is not acknowledging them has been silent for a long time', () => {
+test('accepts new broadcasts again once an unresponsive peer has been silent for a long time', () => {
   const a = createStartedServer({ pendingMax: 1, retransmitMs: 100, syncEveryMs: 0 });
   a.propose(1, 'x');
   a.flush();
@@ -185,7 +185,7 @@ test('accepts new broadcasts again once the peer that is not acknowledging them 
   expect(a.propose(4, 'z')).toEqual([{ type: 'refuse', request: 4, error: 'busy' }]);
 });
 
-describe('lazy relaying', () => {
+describe("relaying other nodes' broadcasts", () => {
   test("relays another node's broadcasts only after the link to that node goes down", () => {
     const a = createStartedServer();
     a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1)));
@@ -249,7 +249,7 @@ describe('uniform delivery', () => {
     expect(describeSentMessages(a.flush())).toEqual(['b', 'c', 'e'].map((node) => `acknowledge to ${node}`));
   });
 
-  test('writes only one `delivered` log entry per message, even while an earlier entry is still being written', () => {
+  test('records each delivery in the log only once, even while a disk write is in progress', () => {
     const a = createStartedServer({ uniform: true }, five);
     a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1), makeBroadcastRecord('b', 2)));
     a.flush();
@@ -337,7 +337,7 @@ test('ignores a new peer or origin when 256 are already tracked and connected', 
   expect(came).toEqual([...Array.from({ length: 255 }, () => 1), 0]);
 });
 
-describe('after more nodes have joined and left than the tables can hold', () => {
+describe('a node that has seen more peers come and go than it can track', () => {
   /**
    * Creates a test node to which 300 other nodes have each connected, sent one broadcast and disconnected.
    */
@@ -354,7 +354,7 @@ describe('after more nodes have joined and left than the tables can hold', () =>
     return a;
   }
 
-  test("still exchanges messages with a new node, and relays that node's broadcasts after it leaves", () => {
+  test('still exchanges messages with a new peer', () => {
     const a = visited({ windowMax: 1_024 });
     a.step({ type: 'peerUp', peer: 'late' });
     deliverEmptyDigests(a, 'late');
@@ -367,7 +367,7 @@ describe('after more nodes have joined and left than the tables can hold', () =>
     expect(Object.keys(a.state.origins).length).toBeLessThanOrEqual(256);
   });
 
-  test('evicts as few senders as possible, and only non-voters that have left and have no stored messages', () => {
+  test('forgets only departed non-voters that have no stored messages', () => {
     const a = createStartedServer();
     a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1)));
     a.flush();
@@ -387,7 +387,7 @@ describe('after more nodes have joined and left than the tables can hold', () =>
     );
   });
 
-  test('acknowledges but does not redeliver messages from evicted origins, even after a restart', () => {
+  test('does not redeliver a message from a sender that it has stopped tracking', () => {
     const a = visited();
     for (const again of [() => undefined, () => a.restart('b', 'c')]) {
       again();
@@ -403,7 +403,7 @@ describe('after more nodes have joined and left than the tables can hold', () =>
     }
   });
 
-  test('still counts the deliveries from evicted origins', () => {
+  test('still counts the deliveries from senders that it has stopped tracking', () => {
     expect(reliableBroadcastServer.observe(visited().state).detail).toMatchObject({
       delivered: 300,
       suspects: null,

@@ -10,10 +10,10 @@ import {
   antiEntropyTimerName,
   onAntiEntropyTimeout,
   onDigest,
-  onDroppedNotice,
+  onEvictedMessagesNotice,
   peerLacksEvictedMessages,
   sendDigest,
-  sendDroppedNotice,
+  sendEvictedMessagesNotice,
   setAntiEntropyTimer,
 } from './anti-entropy.js';
 import {
@@ -26,9 +26,9 @@ import {
 import {
   maxBackoffFactor,
   recordMessagesHeldByPeer,
-  resetPeerLogCursor,
   retransmit,
   retransmitTimerName,
+  scheduleLogRescanForPeer,
   sendAcknowledgements,
   sendMissingMessages,
   sendMissingMessagesToAll,
@@ -38,9 +38,11 @@ import { summariseStateForDisplay } from './observe.js';
 import type { ReliableBroadcastOptions } from './options.js';
 import { getRecoveredDeliveries, recoverFromDisk } from './recovery.js';
 import { createState, getOwnProperty, isSuspected, type ReliableBroadcastState } from './state.js';
-import { getOrCreatePeer, type ReliableBroadcastStepContext, recordDiskOp } from './step.js';
+import { getOrCreatePeerState, type ReliableBroadcastStepContext, recordDiskOp } from './step.js';
 
-/** The reliable broadcast process, regular or uniform, which runs on every node of the run. */
+/**
+ * The state machine for reliable broadcast, optionally with uniform delivery. Every node runs one instance.
+ */
 export const reliableBroadcastServer: Process<
   ReliableBroadcastState,
   ReliableMessage,
@@ -117,9 +119,8 @@ function onPropose(step: ReliableBroadcastStepContext, request: RequestId, paylo
 }
 
 /**
- * Counts this node's unfinished broadcasts: those not yet on disk, not yet delivered (with uniform delivery),
- * or not yet acknowledged by a reachable peer. A peer that has been silent for a long time is ignored here,
- * but still gets retransmissions.
+ * Counts this node's unfinished broadcasts. A broadcast is finished once it is on disk, delivered locally and
+ * acknowledged by every reachable peer. Peers that have been silent for a long time are ignored.
  */
 function countPendingBroadcasts(state: ReliableBroadcastState): number {
   const { self, peers, options, lastSequence, origins } = state;
@@ -135,7 +136,7 @@ function countPendingBroadcasts(state: ReliableBroadcastState): number {
 
 function onDeliver(step: ReliableBroadcastStepContext, from: NodeId, message: ReliableMessage): void {
   const { state } = step;
-  const peer = getOrCreatePeer(state, from);
+  const peer = getOrCreatePeerState(state, from);
   if (peer === null) return;
   switch (message.type) {
     case 'broadcast':
@@ -150,7 +151,7 @@ function onDeliver(step: ReliableBroadcastStepContext, from: NodeId, message: Re
       onDigest(step, from, peer, message);
       return persistUniformDeliveries(step);
     case 'dropped':
-      onDroppedNotice(step, peer, message);
+      onEvictedMessagesNotice(step, peer, message);
       return sendAcknowledgements(step, false);
   }
 }
@@ -160,14 +161,14 @@ function onDeliver(step: ReliableBroadcastStepContext, from: NodeId, message: Re
  * suspected.
  */
 function onLink(step: ReliableBroadcastStepContext, node: NodeId, isUp: boolean): void {
-  const peer = getOrCreatePeer(step.state, node);
+  const peer = getOrCreatePeerState(step.state, node);
   if (peer === null) return;
   step.state.changedAtMs = step.now;
   peer.isUp = isUp;
   peer.isSynced = false;
   peer.unacknowledged = [];
   peer.tries = 0;
-  resetPeerLogCursor(peer);
+  scheduleLogRescanForPeer(peer);
   if (isUp) sendDigest(step, node, true);
   else if (!Object.hasOwn(step.state.suspected, node)) onSuspected(step, node);
 }
@@ -188,7 +189,7 @@ function onSuspected(step: ReliableBroadcastStepContext, node: NodeId): void {
   const { state } = step;
   const messages = Object.keys(getOwnProperty(state.origins, node)?.messages ?? {}).length;
   if (messages > 0) addTraceNote(step, 'relays-for-suspected', { origin: node, messages });
-  for (const peer of Object.values(state.peers)) resetPeerLogCursor(peer);
+  for (const peer of Object.values(state.peers)) scheduleLogRescanForPeer(peer);
   sendMissingMessagesToAll(step);
 }
 
@@ -204,7 +205,7 @@ function onRetransmitTimeout(step: ReliableBroadcastStepContext): void {
     // The peer's digest may have been lost, or an acknowledgement that a uniform delivery needs.
     const isAsked = !peer.isSynced || (waits && state.voters.includes(node));
     if (peer.isUp && isAsked) sendDigest(step, node, true);
-    if (peer.isUp && peerLacksEvictedMessages(state, peer)) sendDroppedNotice(step, node, peer);
+    if (peer.isUp && peerLacksEvictedMessages(state, peer)) sendEvictedMessagesNotice(step, node, peer);
   }
 }
 
@@ -213,7 +214,10 @@ function isWaitingForMajority({ origins }: ReliableBroadcastState): boolean {
   return Object.values(origins).some((origin) => getUndeliveredSequenceNumbers(origin).length > 0);
 }
 
-/** Sets the retransmission timer if a connected peer has not answered or a uniform delivery is pending. */
+/**
+ * Sets the retransmission timer if a connected peer has not answered, or if a message is still waiting for a
+ * majority to acknowledge it.
+ */
 function setRetransmitTimer(step: ReliableBroadcastStepContext): void {
   const { state } = step;
   if (state.isTimerSet) return;

@@ -19,7 +19,7 @@ const notes = (effects: Effects): unknown[] =>
   effects.flatMap((effect) => (effect.type === 'note' ? [[effect.code, effect.data]] : []));
 
 describe('user requests', () => {
-  test('accepts payloads up to the size limit and refuses reads', () => {
+  test('accepts payloads up to the size limit, and does not support read requests', () => {
     const a = createStartedServer({ payloadBytesMax: 256 });
     expect(a.propose(1, 'x'.repeat(257))).toEqual([{ type: 'refuse', request: 1, error: 'too-large' }]);
     expect(types(a.propose(2, 'x'.repeat(256)))).toEqual(['persist']);
@@ -49,14 +49,14 @@ describe('user requests', () => {
   });
 });
 
-test('connects to the voters and reports no recovered deliveries on first start', () => {
+test('reports no recovered deliveries when the node starts for the first time', () => {
   const effects = createTestServer().start();
   expect(types(effects)).not.toContain('indicate');
   for (const peer of ['b', 'c']) expect(effects).toContainEqual({ type: 'connect', peer });
 });
 
 describe('when a sender is suspected of having crashed', () => {
-  test("logs only once that it starts relaying the sender's messages, even if the link to the sender also goes down", () => {
+  test("a node logs only once that it starts relaying that sender's messages", () => {
     const a = createStartedServer();
     a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1), makeBroadcastRecord('b', 2)));
     a.flush();
@@ -94,7 +94,7 @@ describe('the retransmission timer', () => {
     expect(isSet(a.fire('retransmit', 100))).toBe(false);
   });
 
-  test('runs while a uniform delivery is pending, and requests digests only from voters', () => {
+  test('keeps running while a message waits for a majority in uniform mode', () => {
     const a = createTestServer({ uniform: true, retransmitMs: 100, syncEveryMs: 0 }, five);
     a.start('b', 'guest');
     for (const peer of ['b', 'guest']) a.deliver(peer, { type: 'digest', holdings: [], asks: false });
@@ -115,7 +115,7 @@ describe('the retransmission timer', () => {
     expect(a.fire('retransmit', 100)).toEqual([]);
   });
 
-  test('runs while a peer lacks messages that this node has evicted, and resends the `dropped` notice', () => {
+  test('keeps running while a peer lacks messages that this node has evicted', () => {
     const a = createStartedServer({ storeMax: 4, pendingMax: 16, retransmitMs: 100, syncEveryMs: 0 });
     a.step({ type: 'peerDown', peer: 'c' });
     for (let i = 1; i <= 5; i++) {

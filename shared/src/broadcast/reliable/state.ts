@@ -5,9 +5,9 @@ import type { ReliableBroadcastOptions } from './options.js';
 
 /**
  * One entry of the log on disk:
- * - `message` stores a broadcast, and also counts as its delivery unless delivery is uniform.
- * - `delivered` records a uniform delivery.
- * - `missed` abandons a range of messages that no node has any more.
+ * - `message` stores a broadcast. In non-uniform mode it also records its delivery.
+ * - `delivered` records a delivery in uniform mode.
+ * - `missed` marks a range of messages as permanently lost.
  */
 export type LogEntry =
   | { readonly kind: 'message'; readonly message: BroadcastRecord }
@@ -15,8 +15,8 @@ export type LogEntry =
   | { readonly kind: 'missed'; readonly origin: NodeId; readonly first: number; readonly last: number };
 
 /**
- * A summary of the log entries for one origin, by sequence number. An origin's sequence numbers continue
- * across its restarts.
+ * Summarises the log entries for one sender's broadcasts, identified by sequence number. A sender's sequence
+ * numbers continue across its restarts.
  */
 export type OriginLogSummary = {
   /** The sequence numbers that this node has written to disk or declared lost. */
@@ -43,10 +43,7 @@ export type OriginState = OriginLogSummary & {
   readonly early: { [sequence: number]: BroadcastRecord };
 };
 
-/**
- * This node's knowledge of one peer. Messages that the peer has acknowledged are on its disk and survive its
- * restarts.
- */
+/** What this node knows about one peer, such as the messages that the peer has acknowledged. */
 export type PeerState = {
   isUp: boolean;
   /** True once the peer has sent a digest since the link came up. */
@@ -57,13 +54,13 @@ export type PeerState = {
   /** The log index up to which entries have been considered for sending to this peer. */
   cursor: Index;
   /**
-   * True if entries were skipped because they were beyond the peer's window. They are reconsidered after its
-   * next acknowledgement.
+   * True if some log entries were not sent because they were too far ahead for the peer to accept. They are
+   * reconsidered after its next acknowledgement.
    */
   hasSkipped: boolean;
   /**
-   * The log index up to which this node sends the peer every message that it lacks, even those that another
-   * node should send.
+   * The log index up to which this node sends the peer every message that it lacks, whoever originally
+   * broadcast it.
    */
   serveUpTo: Index;
   /** The log entries that were sent but not acknowledged, each with the time it was last sent. */
@@ -72,7 +69,7 @@ export type PeerState = {
   tries: number;
   /** The earliest time at which this peer may be asked again for messages that another node dropped. */
   nextRequestAtMs: number;
-  /** The origins for which this peer is due an acknowledgement. */
+  /** The broadcast senders whose messages this node still has to acknowledge to this peer. */
   readonly pendingAcks: { [origin: NodeId]: true };
 };
 
@@ -94,10 +91,13 @@ export type ReliableBroadcastState = {
   /** The user requests whose broadcasts are being written to disk, in log order. */
   readonly requests: { readonly request: RequestId; readonly index: Index }[];
   readonly origins: { [node: NodeId]: OriginState };
-  /** The origins that were evicted to make space for others, oldest first. */
+  /**
+   * The state of departed broadcast senders that were removed from the main table to make space, oldest
+   * first.
+   */
   readonly retiredOrigins: { [node: NodeId]: OriginState };
   readonly peers: { [node: NodeId]: PeerState };
-  /** The nodes that the failure detector suspects. The detector's member limit bounds this set. */
+  /** The nodes that the failure detector suspects of having crashed. */
   readonly suspected: { [node: NodeId]: true };
   /** The last log index that was on disk when the most recent anti-entropy round started. */
   roundIndex: Index;

@@ -23,7 +23,7 @@ export function send(step: ReliableBroadcastStepContext, to: NodeId, message: Re
   step.effects.push({ type: 'send', to, message });
 }
 
-/** Adds an operation to the single disk write that is issued for the event being handled. */
+/** Queues a disk operation. All operations queued while handling one event are written together. */
 export function recordDiskOp(step: ReliableBroadcastStepContext, op: DiskOp): void {
   const { state } = step;
   if (step.ops === null) {
@@ -61,7 +61,7 @@ export function getLogEntry({ offset, entries }: ReliableBroadcastState, index: 
  * Returns the state for an origin, creating it if necessary. Returns null if the origin table is full and no
  * origin can be evicted.
  */
-export function getOrCreateOrigin(state: ReliableBroadcastState, node: NodeId): OriginState | null {
+export function getOrCreateOriginState(state: ReliableBroadcastState, node: NodeId): OriginState | null {
   const { origins, retiredOrigins } = state;
   const origin = getOwnProperty(origins, node);
   if (origin !== undefined) return origin;
@@ -74,8 +74,8 @@ export function getOrCreateOrigin(state: ReliableBroadcastState, node: NodeId): 
 }
 
 /**
- * Evicts origins until there is space for one more. Only suspected origins with no stored messages are
- * evicted.
+ * Makes space in a full table of broadcast senders (origins). It evicts only senders that may have crashed
+ * and have no stored messages.
  */
 export function evictOriginsIfFull(state: ReliableBroadcastState): void {
   const { origins, retiredOrigins } = state;
@@ -105,7 +105,10 @@ export function isEmptyRecord(record: object): boolean {
  * Returns the state for a peer, creating it if necessary. Returns null if the peer table is full and no
  * disconnected non-voter can be evicted.
  */
-export function getOrCreatePeer({ peers, voters }: ReliableBroadcastState, node: NodeId): PeerState | null {
+export function getOrCreatePeerState(
+  { peers, voters }: ReliableBroadcastState,
+  node: NodeId,
+): PeerState | null {
   const peer = getOwnProperty(peers, node);
   if (peer !== undefined) return peer;
   if (Object.keys(peers).length >= maxTrackedNodes) {

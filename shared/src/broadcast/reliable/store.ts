@@ -23,8 +23,8 @@ import {
 
 export const compactedSummaryDiskKey = 'dropped';
 /**
- * Fraction of its capacity to which a full store is compacted. Compacting in bulk matters, because each
- * compaction rewrites the summary of all origins.
+ * The fraction of its capacity that a full message store is reduced to. Freeing a quarter at once keeps
+ * compactions rare, and each one is expensive.
  */
 const compactionTarget = 3 / 4;
 /**
@@ -46,8 +46,8 @@ export function storeMessage(
 }
 
 /**
- * Compacts a full log by dropping its oldest entries, stopping at the first undelivered message. The receive
- * window limits how many undelivered messages each sender can have.
+ * Compacts a full log by dropping its oldest entries. It stops at the first message that has not been
+ * delivered yet.
  */
 export function compactLogIfFull(step: ReliableBroadcastStepContext): void {
   const { state } = step;
@@ -75,8 +75,8 @@ function exceedsShare({ options, entries, bytes, origins }: ReliableBroadcastSta
 }
 
 /**
- * Updates an origin's summary with one log entry. Without uniform delivery, a stored message also counts as
- * delivered.
+ * Updates the summary of a sender's received and delivered messages with one log entry. Unless `isUniform` is
+ * true, a stored message also counts as delivered.
  */
 export function applyEntryToSummary(entry: LogEntry, isUniform: boolean, logged: OriginLogSummary): void {
   const { have, delivered } = logged;

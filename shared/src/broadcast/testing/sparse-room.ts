@@ -24,8 +24,8 @@ const messageMs = 2;
 const flushMs = 1;
 
 /**
- * Simulates a room that is too large for a full mesh. Two nodes have a link only while at least one of them
- * requests it.
+ * Simulates a cluster that is too large to connect every pair of nodes. Two nodes have a link only while at
+ * least one of them requests it.
  */
 export class PartiallyConnectedRoom<State, Message> {
   readonly #process: Process<State, Message, unknown>;

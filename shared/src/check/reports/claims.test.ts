@@ -11,13 +11,13 @@ const claim = (...nodes: string[]) => ({
   event: { node: nodes[0] ?? '', incarnation: 1, seq: 1, wallMs: 1 },
 });
 /**
- * Counts the stored claims (values reported by nodes) about subjects, such as log indexes, on which nodes
- * disagree.
+ * Counts the stored reports that are part of a conflict, such as two nodes reporting different entries for
+ * one log index.
  */
 const disputed = (claims: ConflictingReportStore): number =>
   claims.contested().reduce((sum, { sides }) => sum + sides.flatMap((side) => side.claims).length, 0);
 
-test("reported values that conflict count towards the store's capacity, but never take more than half of it", () => {
+test("conflicting reports never take more than half of the store's capacity", () => {
   const claims = new ConflictingReportStore();
   for (let subject = 0; subject < maxRetainedConflicts; subject++)
     for (let i = 0; i < 2 * maxReportsPerSubject; i++)
@@ -28,7 +28,7 @@ test("reported values that conflict count towards the store's capacity, but neve
   expect(disputed(claims) + others).toBe(maxStoredReports);
 });
 
-test('a log index with conflicting reported values is never evicted, and further reports about it are still stored', () => {
+test('a log index for which nodes reported conflicting values is never evicted', () => {
   const claims = new ConflictingReportStore();
   claims.add('index 1', 'x', claim('a'));
   claims.add('index 1', 'y', claim('b'));
@@ -44,7 +44,7 @@ test('a log index with conflicting reported values is never evicted, and further
   ]);
 });
 
-test('the store keeps at most two different values from one node for one log index, which leaves capacity for other nodes', () => {
+test('the store keeps at most two different values from one node for one log index', () => {
   const claims = new ConflictingReportStore();
   for (let i = 0; i < 2 * maxReportsPerSubject; i++) claims.add('index 1', `${i}`, claim('a'));
   claims.add('index 1', 'x', claim('b'));

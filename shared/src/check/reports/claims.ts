@@ -9,21 +9,17 @@ export type TraceEventRef = {
 };
 
 /**
- * The source of a claim, which is one node's report of a value, such as the entry at a log index. `nodes`
- * holds the reporting node and any node that the report is about. The claim is ignored if any of them is
- * Byzantine.
+ * Identifies where a reported value, such as the entry at a log index, came from. `nodes` holds the reporting
+ * node and any node that the report is about. The report is ignored if any of them is Byzantine.
  */
 export type ReportedValueSource = { readonly nodes: readonly NodeId[]; readonly event: TraceEventRef };
 
-/**
- * A value and all the node reports that gave it for one subject, such as a log index, an epoch or a
- * broadcast.
- */
+/** One value, such as the entry at a certain log index, together with all the reports of it from nodes. */
 export type ReportsOfSameValue = { readonly value: string; readonly claims: readonly ReportedValueSource[] };
 
 /**
- * Maximum number of reported values stored per invariant, which amounts to tens of megabytes per protocol.
- * Beyond it, the values for the oldest log indexes, epochs or broadcasts are evicted.
+ * Maximum number of values reported by nodes that are stored for checking one invariant. Beyond it, the
+ * oldest are evicted. The limit keeps memory use to tens of megabytes.
  */
 export const maxStoredReports = 32_768;
 /**
@@ -32,26 +28,26 @@ export const maxStoredReports = 32_768;
  */
 export const maxRetainedConflicts = 256;
 /**
- * Maximum number of reported values stored for one subject, such as a log index. It far exceeds the number of
- * voters, yet keeps conflicts from taking more than half of the store.
+ * Maximum number of reports stored for one log index, epoch or broadcast. Conflicting reports are not
+ * evicted, so this limit keeps them from filling more than half of the store.
  */
 export const maxReportsPerSubject = maxStoredReports / 2 / maxRetainedConflicts;
 
 type Sides = Map<string, ReportedValueSource[]>;
 
 /**
- * Stores the values that nodes report for one invariant (their claims), and detects when they report
- * different values for the same subject, such as a log index or an epoch.
+ * Stores the values that nodes report, and detects when they disagree about the same thing, such as the entry
+ * at one log index. Each invariant has its own store.
  */
 export class ConflictingReportStore {
   /**
-   * The reported values for each subject, such as a log index, on which all nodes agree so far, oldest first.
-   * A subject moves to `#contested` when a conflicting value arrives.
+   * The reported values on which all nodes agree so far, keyed by what they describe (such as a log index),
+   * oldest first. An entry moves to `#contested` when a conflicting value arrives.
    */
   readonly #subjects = new Map<string, Sides>();
   /**
-   * Iterator that yields the next subject to evict. It is reused, because a new Map iterator would have to
-   * skip the slots of all deleted entries.
+   * An iterator over `#subjects` that yields the oldest entry, which is the next to be evicted. It is reused
+   * for speed, because a new Map iterator would have to skip all deleted entries.
    */
   readonly #oldestFirst = this.#subjects.entries();
   readonly #contested = new Map<string, Sides>();
@@ -122,8 +118,10 @@ export class ConflictingReportStore {
 }
 
 /**
- * Returns whether a reported value should be stored. It is not if the subject is at its limit, or if the same
- * nodes have already reported this value or two different ones, which suffice to prove a conflict.
+ * Returns whether a reported value is worth storing. It is not in any of these cases:
+ * - The limit on reports for this log index, epoch or broadcast is reached.
+ * - The same nodes have already reported this value.
+ * - They have already reported two different values, which proves a conflict.
  */
 function addsInformation(sides: Sides, value: string, claim: ReportedValueSource): boolean {
   if (countOf(sides) >= maxReportsPerSubject) return false;

@@ -4,8 +4,8 @@ import type { TraceEvent, TraceEventBody } from '../../trace/index.js';
 import { type InvariantVerdict, TraceInvariantChecker } from './trace-checker.js';
 
 /**
- * Creates a checker for nodes whose wall clocks are offset by these milliseconds. Each report arrives after
- * 20 ms.
+ * Creates a stale-read checker for nodes whose clocks have the given offsets, in milliseconds. Each node's
+ * trace events reach the checker after 20 ms.
  */
 function createHarness(offsets: { readonly [node: string]: number }) {
   const checker = new TraceInvariantChecker(
@@ -32,7 +32,7 @@ const read = (index: number): TraceEventBody => ({
   isReport: true,
 });
 
-it('a read is reported as stale if it misses an entry that another node applied well before, regardless of clock offsets', () => {
+it('a read is reported as stale if it misses an entry that another node applied long before', () => {
   const { emit, verdict } = createHarness({ a: 3_600_000, b: -50_000 });
   emit('a', 1_000, applied(5));
   emit('b', 1_010, applied(5));
@@ -49,7 +49,7 @@ it('a read is reported as stale if it misses an entry that another node applied 
   expect(verdict('b')?.verdict).toBe('unchecked');
 });
 
-it('a node whose clock stopped while its device slept does not cause a read to be falsely reported as stale', () => {
+it('a node whose clock stopped during device sleep causes no false report of a stale read', () => {
   const offsets: { [node: string]: number } = {};
   const { emit, verdict } = createHarness(offsets);
   emit('a', 1_000, applied(5));
@@ -69,7 +69,7 @@ it('finds one stale read among many fresh ones', () => {
   expect(verdict()).toMatchObject({ verdict: 'violated', count: 1 });
 });
 
-it('a read that misses a write is not reported as stale if the two are closer in time than the allowed clock error', () => {
+it('a read is not reported as stale if it misses a write by less than the allowed clock error', () => {
   const { emit, verdict } = createHarness({});
   emit('a', 1_000, applied(5));
   emit('b', 2_000, applied(6));

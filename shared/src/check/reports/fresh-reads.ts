@@ -4,9 +4,8 @@ import type { TraceEventRef } from './claims.js';
 import type { InvariantVerdict } from './trace-checker.js';
 
 /**
- * Minimum time by which another node must have applied a later log index before a read counts as stale. The
- * margin allows for error in comparing the nodes' clocks, whose offsets are estimated from the arrival times
- * of their trace events.
+ * Tolerance for errors in comparing the nodes' clocks. A read counts as stale only if it misses an entry that
+ * was applied at least this long before.
  */
 const marginMs = 500;
 const maxOpenReads = 64;
@@ -23,19 +22,18 @@ type AppliedReport = {
 type Read = AppliedReport & { readonly client: NodeId };
 
 /**
- * Detects stale lease reads by comparing each read's index with how far other nodes had applied the log by
- * then.
+ * Detects stale reads by a leader that relies on its lease. A read is stale if it misses a log entry that
+ * another node had already applied.
  */
 export class StaleReadDetector {
   /**
-   * Offset from each node's wall clock to this page's, estimated by treating the smallest observed delay as
-   * zero. If a clock has since stopped, as during sleep, reads appear earlier than they were, which cannot
-   * cause a false violation.
+   * The estimated offset from each node's wall clock to this page's. It is the smallest difference seen
+   * between an event's arrival time and its timestamp.
    */
   readonly #offsets = new Map<NodeId, number>();
   /**
-   * The first trace event for each new highest applied log index, with its arrival time. The entry was
-   * applied no later than that time.
+   * The history of the highest log index that any node has applied. Each item has the arrival time of the
+   * first trace event that reported that index.
    */
   #decided: AppliedReport[] = [];
   /** Recent reads that may still turn out to be stale when other nodes' trace events arrive. */

@@ -6,17 +6,17 @@ import type { TraceEventRef } from './claims.js';
  * What one node has reported in its trace since it last started: its highest epoch, last applied index and
  * last deliveries.
  */
-export type IncarnationProgress = {
+export type NodeProgressSinceStart = {
   /**
-   * Whether the node's server process, as opposed to its client process, has reported any trace event. Only
-   * the server's events are checked against invariants.
+   * True if this node's server has reported any trace event. A node can also run only a client, whose events
+   * are not checked against invariants.
    */
   hasServer: boolean;
   /** Whether the server started from state that an earlier incarnation had persisted. */
   startedFromDisk: boolean;
   /**
-   * Sequence number of the last report (a trace event used to check invariants) from this node. Reports are
-   * numbered consecutively, so a gap means that some were lost.
+   * The sequence number of the last invariant-related trace event from this node. These events are numbered
+   * consecutively, so a gap means that some were lost.
    */
   report: number;
   receivedCount: number;
@@ -24,7 +24,10 @@ export type IncarnationProgress = {
   lost: number;
   /** The highest epoch reported, and the event that reported it. */
   epoch: { readonly value: number; readonly event: TraceEventRef } | null;
-  /** The last applied index, or null if it is unknown and the next one cannot be checked. */
+  /**
+   * The last log index that the node reported applying. It is null if unknown, in which case the next
+   * reported index is not checked for a gap.
+   */
   applied: { readonly value: number; readonly event: TraceEventRef } | null;
   /** The last delivered sequence number for each origin and incarnation. */
   readonly delivered: Map<string, { readonly value: number; readonly event: TraceEventRef }>;
@@ -38,14 +41,14 @@ const maxOrigins = 512;
  * Tracks what each node has reported in its trace, such as its epoch and applied index, separately for each
  * period between a start and a crash.
  */
-export class IncarnationProgressTracker {
-  readonly #tracks = new Map<string, IncarnationProgress>();
+export class NodeProgressTracker {
+  readonly #tracks = new Map<string, NodeProgressSinceStart>();
 
-  of({ node, incarnation }: Pick<TraceEvent, 'node' | 'incarnation'>): IncarnationProgress {
+  of({ node, incarnation }: Pick<TraceEvent, 'node' | 'incarnation'>): NodeProgressSinceStart {
     const key = `${node} ${incarnation}`;
     const known = this.#tracks.get(key);
     if (known !== undefined) return known;
-    const track: IncarnationProgress = {
+    const track: NodeProgressSinceStart = {
       hasServer: false,
       startedFromDisk: false,
       report: 0,
@@ -69,8 +72,8 @@ export class IncarnationProgressTracker {
   }
 
   /**
-   * Counts the reports (numbered trace events used to check invariants) that servers are known to have
-   * emitted but that have not arrived. An earlier incarnation from which nothing arrived counts as one.
+   * Counts the trace events that the invariant checks need but that never arrived. If nothing arrived from
+   * before a node's restart, that counts as one missing event.
    */
   missing(byzantineNodes: ReadonlySet<NodeId>): number {
     const serving = [...this.#tracks].filter(
@@ -94,10 +97,10 @@ function incarnationOf(key: string): number {
 }
 
 /**
- * Clears the progress recorded for a node when its server process starts. That can happen more than once
- * without a crash, because a node can leave its group and rejoin.
+ * Clears the progress recorded for a node when its server starts. This can happen without a crash, when the
+ * node leaves the cluster and rejoins.
  */
-export function resetIncarnationProgress(track: IncarnationProgress): void {
+export function resetNodeProgress(track: NodeProgressSinceStart): void {
   track.epoch = null;
   track.applied = null;
   track.delivered.clear();
@@ -105,7 +108,7 @@ export function resetIncarnationProgress(track: IncarnationProgress): void {
 
 /** Records the last delivery from an origin, and evicts the oldest origins if there are too many. */
 export function recordLastDelivery(
-  track: IncarnationProgress,
+  track: NodeProgressSinceStart,
   key: string,
   value: number,
   event: TraceEventRef,

@@ -84,7 +84,7 @@ describe('Raft', () => {
     ]);
   });
 
-  test("a leader's report that another node leads the same term is a violation only if neither node is Byzantine", () => {
+  test('two nodes that name different leaders for one term are a violation, unless one is Byzantine', () => {
     const { emit, invariant } = createHarness('raft');
     emit('a', role('leader', 3));
     emit('a', { type: 'note', code: 'second-leader', data: { from: 'b', term: 3 }, isReport: true });
@@ -101,7 +101,7 @@ describe('Raft', () => {
     expect(invariant('one-vote-per-term')).toMatchObject({ verdict: 'violated', unless: ['a'] });
   });
 
-  test('different digests for one log index violate state machine safety, even if that index is not the last in its trace event', () => {
+  test('different entries at one log index are a violation, even in the middle of an applied batch', () => {
     const { emit, invariant } = createHarness('raft');
     emit('a', {
       type: 'applied',
@@ -164,20 +164,20 @@ describe('with a Byzantine node', () => {
     return made;
   }
 
-  test('agreement is reported as violated until the node is marked as Byzantine, and holds afterwards', () => {
+  test('an agreement violation disappears once the node that caused it is marked as Byzantine', () => {
     const { invariant } = split();
     expect(invariant('agreement')).toMatchObject({ verdict: 'violated', unless: ['d'] });
     expect(invariant('agreement', new Set(['d'])).verdict).toBe('holds');
   });
 
-  test('names no single node as the possible cause of a conflict in which at least two nodes report each value', () => {
+  test('the checker blames no single node when at least two nodes support each conflicting value', () => {
     const { invariant, emit } = split();
     emit('e', applied(1, 1, 'false'));
     expect(invariant('agreement')).toMatchObject({ verdict: 'violated', unless: [] });
     expect(invariant('agreement', new Set(['d']))).toMatchObject({ verdict: 'violated', unless: ['e'] });
   });
 
-  test('names no single node as the possible cause of two violations that are caused by different nodes', () => {
+  test('the checker blames no single node when different nodes cause two violations', () => {
     const { invariant, emit } = split();
     for (const node of ['a', 'b', 'd']) emit(node, applied(2, 2, 'true'));
     emit('c', applied(2, 2, 'false'));
@@ -186,7 +186,7 @@ describe('with a Byzantine node', () => {
 });
 
 describe('a broadcast', () => {
-  test('may be delivered only once by a running node, but may be listed again as recovered after a restart', () => {
+  test('may be delivered only once, although a restarted node may report it again as recovered', () => {
     const { emit, invariant } = createHarness('reliable');
     emit('b', delivery(1));
     emit('b', delivery(1, 'd', true), 2);
@@ -221,7 +221,7 @@ test('the checker counts trace events that never arrived, except those of Byzant
   expect(checker.verdict(new Set(['b'])).missing).toBe(2);
 });
 
-test('the checker counts trace events as missing when a node recovers from disk but nothing arrived from before its restart', () => {
+test("the checker counts trace events as missing if none arrived from before a node's restart", () => {
   const { checker, emit } = createHarness('raft');
   emit('a', { type: 'started', recovered: true }, 2);
   emit('a', { type: 'started', recovered: true }, 3);
@@ -238,7 +238,7 @@ test('the checker counts no missing trace events for a node that runs only a cli
   expect(checker.verdict(noNodes).missing).toBe(999);
 });
 
-test('a full checker evicts and counts the oldest log indexes, but keeps the violations that it has detected', () => {
+test('the checker keeps its detected violations when it evicts old log indexes to save memory', () => {
   const { emit, invariant } = createHarness('raft');
   emit('a', applied(1, 1, 'x'));
   emit('b', applied(1, 1, 'y'));

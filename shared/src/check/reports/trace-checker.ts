@@ -3,10 +3,10 @@ import type { TraceEvent } from '../../trace/index.js';
 import { ConflictingReportStore, type ReportsOfSameValue, type TraceEventRef } from './claims.js';
 import { StaleReadDetector } from './fresh-reads.js';
 import {
-  type IncarnationProgress,
-  IncarnationProgressTracker,
+  type NodeProgressSinceStart,
+  NodeProgressTracker,
   recordLastDelivery,
-  resetIncarnationProgress,
+  resetNodeProgress,
 } from './incarnation-progress.js';
 
 /**
@@ -73,22 +73,21 @@ const maxViolationsShown = 4;
 type TrackedInvariant = { readonly invariant: TraceInvariant; readonly claims: ConflictingReportStore };
 
 /**
- * Checks a run's invariants by comparing the trace events of all nodes as they arrive. The events of one
- * incarnation of a node must arrive in order; otherwise any order works. At most `maxStoredReports` reported
- * values are kept per invariant.
+ * Checks invariants by comparing the trace events of all nodes as they arrive. Each node's events must arrive
+ * in order between its restarts.
  *
- * A verdict trusts every node that the caller does not name as Byzantine, so revealing a Byzantine node later
- * can change it.
+ * Every node is trusted unless the caller names it as Byzantine, so naming one later can change a verdict. At
+ * most `maxStoredReports` values are kept per invariant.
  */
 export class TraceInvariantChecker {
   readonly #invariants: readonly TrackedInvariant[];
-  readonly #tracks = new IncarnationProgressTracker();
+  readonly #tracks = new NodeProgressTracker();
   readonly #reads = new StaleReadDetector();
   readonly #recoveredNode: NodeId | null;
 
   /**
-   * Creates a checker for these invariants. If the run was started by unsafe recovery after the loss of a
-   * majority, `recoveredNode` is the node whose old log it started from.
+   * Creates a checker for these invariants. `recoveredNode` is set if the cluster lost its majority and was
+   * restarted from that one node's log.
    */
   constructor(invariants: readonly TraceInvariant[], recoveredNode: NodeId | null = null) {
     this.#recoveredNode = recoveredNode;
@@ -125,8 +124,8 @@ export class TraceInvariantChecker {
   }
 
   /**
-   * Checks the values in a node's `state` trace event against the invariants. Such events are unnumbered and
-   * may be dropped under load, so they never count as missing.
+   * Checks a node's summary of its own state (a `state` trace event) against the invariants. These summaries
+   * may be dropped under load, so a lost one does not count as missing.
    */
   #checkState(event: TraceEvent & { readonly type: 'state' }): void {
     const { slots } = event.observation;
@@ -164,7 +163,7 @@ export class TraceInvariantChecker {
 function checkEvent(
   { invariant, claims }: TrackedInvariant,
   event: TraceEvent,
-  track: IncarnationProgress,
+  track: NodeProgressSinceStart,
 ): void {
   const at = refOf(event);
   const addClaim = (subject: string, value: string, nodes: readonly NodeId[] = [event.node]): void =>
@@ -230,7 +229,7 @@ type ClaimSink = {
 function checkDelivery(
   { invariant, claims }: TrackedInvariant,
   event: TraceEvent & { readonly type: 'delivery' },
-  track: IncarnationProgress,
+  track: NodeProgressSinceStart,
   { addClaim, contradict }: ClaimSink,
 ): void {
   const name = formatBroadcastId(event);
@@ -250,9 +249,9 @@ function checkDelivery(
  * Updates what is known about a node, such as its epoch and applied index, from an event that was just
  * checked. Its later events are compared with this.
  */
-function updateProgress(track: IncarnationProgress, event: TraceEvent): void {
+function updateProgress(track: NodeProgressSinceStart, event: TraceEvent): void {
   const at = refOf(event);
-  if (event.type === 'started') resetIncarnationProgress(track);
+  if (event.type === 'started') resetNodeProgress(track);
   else if (event.type === 'applied') track.applied = { value: event.last, event: at };
   // A snapshot skips the entries before its index, and that index is applied next.
   else if (event.type === 'snapshot')

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Effect } from '../../core/index.js';
 import { decodeAnswer } from '../../store/index.js';
-import { acceptClientRequests, admitRequests, type LeaderCapacity } from './admission.js';
+import { acceptClientRequests, type LeaderCapacity, selectRequestsWithinCapacity } from './admission.js';
 import type { ClientResponses } from './messages.js';
 import type { UnansweredRequests } from './responses.js';
 
@@ -10,13 +10,13 @@ const capacity: LeaderCapacity = { maxPending: 64, writes: 64, bytes: 64, commit
 const body = new Uint8Array();
 const requestsOf = (mode: 'write' | 'read', count: number) =>
   Array.from({ length: count }, (_, request) => ({ request, mode, body }));
-const countAdmitted = (...given: Parameters<typeof admitRequests>): number =>
-  admitRequests(...given).taken.length;
+const countAdmitted = (...given: Parameters<typeof selectRequestsWithinCapacity>): number =>
+  selectRequestsWithinCapacity(...given).taken.length;
 const written = (client: string, count: number) =>
   Array.from({ length: count }, (_, index) => ({ index, client, request: 1_000 + index, bytes: 0 }));
 const read = { request: 1_000, operation: body };
 
-test('a leader lets each successive client fill half of its remaining request capacity', () => {
+test('a leader lets each new client use at most half of the remaining request capacity', () => {
   const writes = [];
   const counts: number[] = [];
   for (const client of ['a', 'b', 'c', 'd']) {
@@ -37,14 +37,14 @@ test.each<[string, UnansweredRequests]>([
     { ...none, queries: Array(20).fill({ query: 1, request: 1_000, client: 'a' }) },
   ],
 ])(
-  'a client’s pending %s reduce its own share of the leader’s capacity twice as much as another client’s share',
+  'a leader counts a client’s pending %s against that client more heavily than against others',
   (_what, open) => {
     expect(countAdmitted(open, 'a', requestsOf('read', 100), capacity)).toBe(12);
     expect(countAdmitted(open, 'b', requestsOf('read', 100), capacity)).toBe(22);
   },
 );
 
-test('a leader at its write limit admits a client’s reads only up to the first write in the batch', () => {
+test('a leader at its write limit admits only the reads that precede a batch’s first write', () => {
   const full = { ...capacity, writes: 0 };
   expect(countAdmitted(none, 'a', requestsOf('write', 1), full)).toBe(0);
   expect(countAdmitted(none, 'a', requestsOf('read', 100), full)).toBe(32);
@@ -59,14 +59,16 @@ test('a leader at its write limit admits a client’s reads only up to the first
 test('a leader skips a retry of a write that is still pending, without responding `busy`', () => {
   const open = { ...none, writes: written('a', 2).map((write) => ({ ...write, request: write.index + 1 })) };
   const numbers = (client: string) =>
-    admitRequests(open, client, requestsOf('write', 4), capacity).taken.map(({ request }) => request);
+    selectRequestsWithinCapacity(open, client, requestsOf('write', 4), capacity).taken.map(
+      ({ request }) => request,
+    );
   expect([numbers('a'), numbers('b')]).toEqual([
     [0, 3],
     [0, 1, 2, 3],
   ]);
-  expect(admitRequests(open, 'a', requestsOf('write', 3), { ...capacity, writes: 0 }).refused).toHaveLength(
-    1,
-  );
+  expect(
+    selectRequestsWithinCapacity(open, 'a', requestsOf('write', 3), { ...capacity, writes: 0 }).refused,
+  ).toHaveLength(1);
 });
 
 test('a leader limits one client’s pending and new writes to half of its byte capacity', () => {
@@ -92,7 +94,7 @@ test('a leader does not count committed writes against a client’s limit of unc
   expect([-1, 0, 2].map(count)).toEqual([0, 1, 2]);
 });
 
-/** Passes three requests from `client` to leader `s1`: one to expire a session, a write and a read. */
+/** Submits three requests from `client` to leader `s1`: a request to expire a session, a write and a read. */
 function take(client: string, limits = capacity) {
   const effects: Effect<ClientResponses>[] = [];
   const step = { state: { self: 's1', leader: 's1', appliedIndex: 0 }, effects };

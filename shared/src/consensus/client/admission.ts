@@ -30,11 +30,11 @@ export type AdmissionResult = {
 };
 
 /**
- * Returns which of a client's requests the leader accepts: it takes them in order until one does not fit.
- * Retries of pending writes are skipped, because duplicates in the log would add load. One client may use at
- * most half of the capacity that other clients leave free, so that it cannot starve them.
+ * Returns the requests of one client that fit within the leader's capacity, taken in order. A client may use
+ * at most half of the capacity that the others leave free, so that it cannot starve them. Retries of pending
+ * writes are skipped.
  */
-export function admitRequests(
+export function selectRequestsWithinCapacity(
   open: UnansweredRequests,
   client: NodeId,
   requests: readonly ClientRequest[],
@@ -70,8 +70,10 @@ const notFromLeader = encodeAnswer({
 
 /**
  * Returns the writes and reads that the leader accepts from a client, and responds `busy` to those that do
- * not fit. A request to expire an idle session is accepted only from the client on the leader's own node. A
- * former leader may have counted as idle a period in which the session could not be renewed.
+ * not fit.
+ *
+ * Only the leader's own node may ask to expire an idle session. Another node's request may date from an
+ * earlier leadership, and the session may be in use again.
  */
 export function acceptClientRequests(
   step: ServerResponseContext & { readonly state: { readonly self: NodeId } },
@@ -88,7 +90,7 @@ export function acceptClientRequests(
     client,
     foreign.map(({ request }) => ({ request, status: 'ok', result: notFromLeader })),
   );
-  const { taken, refused } = admitRequests(open, client, requests, capacity);
+  const { taken, refused } = selectRequestsWithinCapacity(open, client, requests, capacity);
   sendClientResponses(
     step,
     client,

@@ -7,14 +7,14 @@ import type {
   RequestId,
   WriteId,
 } from '../../core/index.js';
-import type { ConfigurationId } from './configuration-id.js';
+import type { ClusterConfigurationId } from './configuration-id.js';
 import type { ClientMessage } from './messages.js';
 import type { LeaderClientOptions } from './options.js';
 import type { SessionResources } from './session-resources.js';
 
 /**
- * An unanswered request of a client. It comes from the local user, or from the client itself to open a
- * session, renew it or poll for events.
+ * A request that a client has not yet had answered. Most come from the user. The client also makes its own,
+ * for example to open or renew its session.
  */
 export type PendingClientRequest = {
   /** The request's number, which increases across all incarnations of this client. */
@@ -22,7 +22,7 @@ export type PendingClientRequest = {
   readonly request: RequestId | null;
   mode: 'write' | 'read' | 'localRead' | 'openSession' | 'control';
   readonly operation: Uint8Array;
-  /** The administrator's action for a `control` request, otherwise null. */
+  /** The administrative action to perform, such as a change of leader. It is null for reads and writes. */
   readonly action: AdminAction | null;
   /** The sequence number within the session, or 0 if none has been assigned. */
   sequence: number;
@@ -30,8 +30,8 @@ export type PendingClientRequest = {
   resendAt: number;
   attempts: number;
   /**
-   * Number of attempts that timed out, which determines the retry backoff. A `retry` response during an
-   * election does not count.
+   * Number of attempts that timed out, which determines the retry backoff. Attempts that a server answered
+   * with `retry` are not counted.
    */
   timeouts: number;
   /**
@@ -41,14 +41,17 @@ export type PendingClientRequest = {
   batch: number;
 };
 
-/** The state of a client of a leader-based protocol (Raft dissertation, section 6.3). It is plain data. */
+/**
+ * The state of a client of a leader-based protocol (Raft dissertation, section 6.3). It is plain serializable
+ * data.
+ */
 export type ClientState = CounterJumpGuard & {
   readonly self: NodeId;
   /** A random number that changes on each restart of the client. */
   readonly seed: number;
   readonly options: LeaderClientOptions;
-  /** The id of the latest configuration that this client knows. `servers` lists its voters. */
-  configuration: ConfigurationId;
+  /** The id of the latest cluster membership configuration that this client knows. */
+  configuration: ClusterConfigurationId;
   servers: readonly NodeId[];
   /**
    * The servers of earlier cluster configurations, most recent first. If no current server is reachable, the

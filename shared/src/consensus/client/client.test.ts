@@ -17,7 +17,7 @@ import {
   deliver,
   electAsLeader,
   getSentMessages,
-  step,
+  handleRaftEvent,
   TestCluster,
   testNowMs,
 } from '../raft/testing/index.js';
@@ -67,7 +67,7 @@ class Client {
 }
 
 const store = createStore();
-/** A real store's response to opening a session. */
+/** The result of opening a session, produced by the real store implementation for use in fake responses. */
 const opened = store.apply(1, encodeOpenSession('client', 'z'));
 const requestsIn = (effects: readonly Effect<RaftMessage>[]) =>
   getSentMessages(effects).flatMap(({ to, message }) =>
@@ -93,7 +93,7 @@ const ready = (self = 'z', options: Partial<RaftOptions> = {}) => {
 };
 
 describe('the client of a leader-based protocol (Raft dissertation, sections 6.2 and 6.3)', () => {
-  it('sends its first request, which opens a session, only after its restart counter is on disk', () => {
+  it('sends nothing until its restart counter is on disk', () => {
     const client = new Client();
     const effects = client.propose();
     expect(effects.filter(({ type }) => type === 'send')).toEqual([
@@ -130,7 +130,7 @@ describe('the client of a leader-based protocol (Raft dissertation, sections 6.2
     expect(client.receive('s1', ok(firstIncarnationBase + 1, opened))).toEqual([]);
   });
 
-  it('sends each write with the next sequence number and with the lowest sequence number still unanswered', () => {
+  it('numbers its writes consecutively and includes the lowest unanswered number in each', () => {
     const client = ready();
     expect(sequencesIn(client.propose())).toEqual([[2, 2]]);
     expect(sequencesIn(client.propose())).toEqual([[3, 2]]);
@@ -230,7 +230,7 @@ describe('the client of a leader-based protocol (Raft dissertation, sections 6.2
     expect(sequencesIn(client.later(250))).toEqual([[2, 2]]);
   });
 
-  it('resends the oldest request that got a `busy` response as soon as another request completes', () => {
+  it('retries a request that was refused as `busy` as soon as another request completes', () => {
     const client = ready();
     for (let i = 0; i < 3; i++) client.propose();
     const busy = (n: number): ClientResponse => ({ request: firstIncarnationBase + n, status: 'busy' });
@@ -270,7 +270,7 @@ describe('the client of a leader-based protocol (Raft dissertation, sections 6.2
     expect(requestsIn(client.read())[0]?.to).not.toBe('s3');
   });
 
-  it('queues requests while too many messages are in flight, and sends them as one batch when a response arrives', () => {
+  it('batches the requests that queue up while too many messages are in flight', () => {
     const client = ready();
     const counts = Array.from({ length: 10 }, () => requestsIn(client.propose()).length);
     expect(counts).toEqual([1, 1, 1, 1, 0, 0, 0, 0, 0, 0]);
@@ -279,7 +279,7 @@ describe('the client of a leader-based protocol (Raft dissertation, sections 6.2
     expect(requestsIn(effects)).toHaveLength(6);
   });
 
-  it('fails sent commands when the session expires, and moves unsent ones to a new session', () => {
+  it('fails the commands that it has already sent when its session expires', () => {
     const client = ready();
     for (let i = 0; i < 6; i++) client.propose();
     const effects = client.receive('s1', ok(firstIncarnationBase + 3, expired));
@@ -364,7 +364,7 @@ describe('client requests at a Raft server', () => {
     const state = createServer();
     expect(getSentMessages(deliver(state, 'z', message(0)))).toEqual([retry(null)]);
     deliver(state, 'd', heartbeat);
-    expect(step(state, { type: 'peerDown', now: testNowMs, peer: 'd' })).toEqual([]);
+    expect(handleRaftEvent(state, { type: 'peerDown', now: testNowMs, peer: 'd' })).toEqual([]);
     expect(getSentMessages(deliver(state, 'z', message(0)))).toEqual([retry(null)]);
   });
 
@@ -393,7 +393,7 @@ describe('client requests at a Raft server', () => {
     expect(state.log.entries).toHaveLength(33);
   });
 
-  it('a leader responds `busy` to a write until a commit brings it below its uncommitted byte limit', () => {
+  it('a leader responds `busy` to writes while it holds too many uncommitted bytes', () => {
     const state = electAsLeader(createServer({}, { uncommittedBytesMax: 1_024 }));
     for (const from of ['b', 'c']) deliver(state, from, { ...accepted, matchIndex: 1 });
     const ask = (request: number) => {
@@ -411,7 +411,7 @@ describe('client requests at a Raft server', () => {
     expect(ask(3)).toEqual([]);
   });
 
-  it('a leader splits large responses into messages that fit in a frame, in order', () => {
+  it('a leader splits large responses across several messages, in order', () => {
     const state = electAsLeader(createServer());
     deliver(state, 'b', { ...accepted, matchIndex: 1 });
     deliver(state, 'c', { ...accepted, matchIndex: 1 });
@@ -425,7 +425,7 @@ describe('client requests at a Raft server', () => {
       index: request + 1,
       result: new Uint8Array(request === 7 ? 300 * 1024 : 16 * 1024),
     }));
-    const effects = step(state, { type: 'executed', now: testNowMs, outcomes, digest: '' });
+    const effects = handleRaftEvent(state, { type: 'executed', now: testNowMs, outcomes, digest: '' });
     const answers = getSentMessages(effects).flatMap(({ to, message: answer }) =>
       to === 'z' && answer.type === 'clientResponses' ? [answer] : [],
     );

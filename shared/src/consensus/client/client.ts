@@ -11,9 +11,9 @@ import {
   serverInstanceName,
   type WriteId,
 } from '../../core/index.js';
-import { isExpiryClaim, maxCachedAnswersPerSession } from '../../store/index.js';
+import { isSessionExpiryClaim, maxCachedAnswersPerSession } from '../../store/index.js';
 import type { ClientState, ClientStepContext, PendingClientRequest } from './client-state.js';
-import { initialConfigurationId } from './configuration-id.js';
+import { initialClusterConfigurationId } from './configuration-id.js';
 import { chooseLocalReadServer, chooseReadMode, convertToLeaderRead } from './local-reads.js';
 import {
   type ClientMessage,
@@ -51,15 +51,15 @@ import {
   openSession,
   renewSessionIfDue,
 } from './session.js';
-import { createEmptySessionResources, updateRenewalForCommand } from './session-resources.js';
+import { createEmptySessionResources, updateSessionRenewalForCommand } from './session-resources.js';
 
 const incarnationKey = 'incarnation';
 const incarnationWrite: WriteId = 1;
 /** Number of request ids reserved for each incarnation (the period between two restarts) of the client. */
 const requestsPerIncarnation = 2 ** 32;
 /**
- * Maximum number of unanswered request messages. Further requests wait and are batched, while a lone request
- * is never delayed.
+ * Maximum number of request messages that may await a response. Further requests wait and are then sent
+ * together in one message.
  */
 const maxBatchesInFlight = 4;
 
@@ -81,7 +81,7 @@ function create({ self, options, voters, seed }: ProcessInit<LeaderClientOptions
     options,
     servers: voters,
     formerServers: [],
-    configuration: initialConfigurationId,
+    configuration: initialClusterConfigurationId,
     lastWrite: 0,
     incarnation: 0,
     nextRequest: 1,
@@ -181,7 +181,7 @@ function add(
     step.effects.push({ type: 'reply', request, result: operation });
     return;
   }
-  if (mode === 'write') updateRenewalForCommand(step, operation);
+  if (mode === 'write') updateSessionRenewalForCommand(step, operation);
   const added = enqueueRequest(step, request, mode, operation);
   if (mode === 'localRead') sendLocalRead(step, added);
 }
@@ -194,15 +194,15 @@ function addControl(step: ClientStepContext, request: RequestId, action: AdminAc
 }
 
 /**
- * The kinds of request that are counted separately against the `clientRequestsMax` limit: store commands,
- * administrative requests and requests to expire a session. A backlog of commands therefore does not delay
- * the other two.
+ * A category of request that has its own limit on pending requests: store commands (`command`),
+ * administrative requests (`control`) or session expiries (`claim`). Separate limits keep a backlog of
+ * commands from delaying the other two.
  */
 type Quota = 'command' | 'control' | 'claim';
 
 function quotaOf({ action, operation }: Pick<PendingClientRequest, 'action' | 'operation'>): Quota {
   if (action !== null) return 'control';
-  return isExpiryClaim(operation) ? 'claim' : 'command';
+  return isSessionExpiryClaim(operation) ? 'claim' : 'command';
 }
 
 /**
@@ -258,9 +258,8 @@ function sendBatch(step: ClientStepContext, requests: readonly PendingClientRequ
 }
 
 /**
- * Sends the administrative (control) requests that are due, one per message. They have their own in-flight
- * limit. The longest-waiting request goes first, because otherwise retries of a stuck membership change would
- * block the request that cancels it.
+ * Sends the administrative requests that are due, one per message. The request that has waited longest goes
+ * first, so that retries of a stuck membership change cannot block the request that cancels it.
  */
 function sendControls(step: ClientStepContext): void {
   const { state } = step;
@@ -278,8 +277,8 @@ function sendControls(step: ClientStepContext): void {
 }
 
 /**
- * Sends a read that a nearby server may answer without the leader. It is sent immediately and ignores the
- * in-flight limit, because that server can answer even when the leader is unreachable.
+ * Sends a read to a nearby server, which answers it without involving the leader. The limit on messages in
+ * flight does not apply, so that these reads work even when the leader is unreachable.
  */
 function sendLocalRead(step: ClientStepContext, read: PendingClientRequest): void {
   const { state } = step;
@@ -301,7 +300,7 @@ function toMessage(step: ClientStepContext, request: PendingClientRequest, batch
   const asked = request.mode === 'read' ? 'read' : 'write';
   return {
     request: request.id,
-    mode: request.mode === 'write' && isExpiryClaim(request.operation) ? 'claim' : asked,
+    mode: request.mode === 'write' && isSessionExpiryClaim(request.operation) ? 'claim' : asked,
     body: encodeRequestBody(state, request),
   };
 }
@@ -369,9 +368,8 @@ function scheduleRetry(
 }
 
 /**
- * Moves the next retry of the oldest waiting command forward to now, because a completed request has freed
- * capacity at the leader. Otherwise a backlog would drain slowly, with a retry delay after every few
- * messages.
+ * Retries the oldest waiting command now instead of after its delay. It is called when another request
+ * completes, because the leader then has free capacity.
  */
 function expediteRetry({ state, now }: ClientStepContext): void {
   const delayed = state.requests.find(
@@ -408,16 +406,16 @@ function onRetryTimeout(step: ClientStepContext): void {
 }
 
 /**
- * Returns whether `request` opens a session that queued writes still need. Such a request is kept past its
- * deadline, because a replacement could time out in the same way, for ever.
+ * Returns whether `request` opens a session that queued writes are waiting for. Such a request is kept past
+ * its deadline, because on a slow network every new attempt could time out too.
  */
 function isSessionStillNeeded(state: ClientState, request: PendingClientRequest): boolean {
   return request.mode === 'openSession' && state.requests.some(({ mode }) => mode === 'write');
 }
 
 /**
- * Forgets the presumed leader and selects the next server in the rotation. Advancing the rotation avoids
- * repeatedly asking a server that redirects to an unreachable leader.
+ * Forgets the presumed leader and moves on to the next server in round-robin order. This avoids repeatedly
+ * asking a server that redirects to an unreachable leader.
  */
 function rotateServer(state: ClientState): void {
   const servers = getServersToTry(state);

@@ -140,7 +140,7 @@ describe('a client’s control request (an administrator’s change of voters or
     }
   });
 
-  it.each([1, 8])('does not count against the command limit of %d', (limit) => {
+  it.each([1, 8])('does not count towards the limit of %d pending commands', (limit) => {
     const client = new Client({ clientRequestsMax: limit });
     for (let request = 1; request <= limit; request += 1) client.control(action, request);
     expect(client.control(action, 98)).toEqual([{ type: 'refuse', request: 98, error: 'busy' }]);
@@ -216,7 +216,7 @@ describe('a client after a change of voters (dissertation 6.1)', () => {
     expect(new Set(to.map((each) => each.to))).toEqual(new Set(['z', 's1']));
   });
 
-  it('contacts only the local server when that is the only voter', () => {
+  it('contacts only the server on its own node when that server is the only voter', () => {
     const client = new Client();
     for (const peer of ['s1', 's2', 's3']) client.step({ type: 'peerUp', now: client.nowMs, peer });
     client.receive('s2', servers(1, 7, 'z'));
@@ -240,7 +240,7 @@ describe('a client after a change of voters (dissertation 6.1)', () => {
     );
   });
 
-  it('keeps its presumed leader only while that node is a voter', () => {
+  it('forgets its presumed leader when that node stops being a voter', () => {
     const client = new Client();
     const leaderAfter = (message: ClientMessage): string | null => {
       client.receive('s2', message);
@@ -275,20 +275,20 @@ describe('a client’s former servers (the voters of earlier configurations)', (
   const announce = (client: Client, index: number, servers: readonly string[]) =>
     client.receive('z', { type: 'clusterServers', configuration: { term: 1, index }, servers });
 
-  it('are remembered across a restart, most recent first, excluding those that are still voters', () => {
+  it('are remembered across a restart, most recent first', () => {
     const client = new Client();
     announce(client, 1, ['s1', 'a']);
     const restarted = new Client({}, diskValuesAfter(announce(client, 2, ['s1', 's2', 'b'])));
     expect(restarted.state.formerServers).toEqual(['a', 's3']);
   });
 
-  it('are remembered only up to the size of two full configurations', () => {
+  it('are limited to twice the maximum number of voters', () => {
     const client = new Client();
     for (let index = 1; index <= 30; index++) announce(client, index, [`n${index}`]);
     expect(client.state.formerServers).toHaveLength(18);
   });
 
-  it('have their responses to requests ignored, even when no current server is reachable', () => {
+  it('are not trusted to answer requests, even when no current server is reachable', () => {
     const client = new Client();
     client.step({ type: 'peerUp', now: client.nowMs, peer: 's1' });
     announce(client, 1, ['a']);

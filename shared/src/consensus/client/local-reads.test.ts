@@ -12,7 +12,10 @@ type Client = ProcessHarness<ClientState, ClientMessage>;
 const get = encodeOperation({ op: 'get', path: '/x' });
 const result = new Uint8Array();
 
-/** Creates a client with local reads enabled. Node `a` also runs a server, and node `z` does not. */
+/**
+ * Creates a client whose reads may be answered by any server, not only the leader. Pass `a` as `self` for a
+ * node that also runs a server, or `z` for one that does not.
+ */
 function client(self: string, ...linked: readonly string[]): Client {
   const harness = new ProcessHarness<ClientState, ClientMessage>(leaderBasedClientProcess, {
     self,
@@ -27,8 +30,8 @@ const read = (of: Client, operation = get): Effect<ClientMessage>[] =>
   of.step({ type: 'read', request: ++requests, operation });
 
 /**
- * Returns one string for each read that the effects send: `a 5` is a read that server `a` may answer itself
- * once it has applied index 5, and `a` is a read sent to `a` as the leader.
+ * Describes each read that the effects send. `a` means a read sent to `a` as the leader. `a 5` means that
+ * server `a` may answer the read itself once it has applied index 5.
  */
 const readTargets = (effects: readonly Effect<ClientMessage>[]): readonly string[] =>
   extractSentMessages(effects).flatMap(([to, message]) =>
@@ -43,7 +46,7 @@ function answer(of: Client, from: string, applied: number, given: Uint8Array | '
 }
 
 describe('a client with local reads (reads that any server may answer)', () => {
-  test('sends its first read to the leader, and later reads to the local server with a minimum log index', () => {
+  test('sends its first read to the leader and later reads to the server on its own node', () => {
     const a = client('a', 'b', 'c');
     expect(readTargets(read(a))).toEqual(['a']);
     answer(a, 'b', 5);
@@ -82,7 +85,7 @@ describe('a client with local reads (reads that any server may answer)', () => {
     expect(readTargets(read(a, Uint8Array.of(0xc1)))).toEqual(['a 5']);
   });
 
-  test('gives each local read its own retry time', () => {
+  test('retries each local read on its own schedule', () => {
     const a = client('a', 'b', 'c');
     read(a);
     answer(a, 'b', 5);

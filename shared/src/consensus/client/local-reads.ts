@@ -3,9 +3,9 @@ import { tryDecodeOperation } from '../../store/index.js';
 import type { ClientState, PendingClientRequest } from './client-state.js';
 
 /**
- * Returns whether a read goes to the leader or, as in ZooKeeper, to a nearby server. That server's answer may
- * be stale, but is never older than what this client has already seen. `sync` always goes to the leader. So
- * does the first read, because the client may have seen newer data before it restarted.
+ * Decides whether a read goes to the leader or, as in ZooKeeper, to a nearby server whose data may be stale.
+ * A `sync` operation always goes to the leader. So does the first read after a restart, because the client
+ * has forgotten how recent its earlier results were.
  */
 export function chooseReadMode({ options, seen }: ClientState, operation: Uint8Array): 'read' | 'localRead' {
   return options.localReads === true && seen > 0 && tryDecodeOperation(operation)?.op !== 'sync'
@@ -14,8 +14,8 @@ export function chooseReadMode({ options, seen }: ClientState, operation: Uint8A
 }
 
 /**
- * Returns the server for local reads: the one on this node, or else a reachable one chosen by the client's
- * seed to spread the load.
+ * Returns the server that should answer this client's reads without the leader. It is the server on this node
+ * if there is one. Otherwise each client picks a reachable server pseudo-randomly, which spreads the load.
  */
 export function chooseLocalReadServer({
   self,
@@ -30,7 +30,8 @@ export function chooseLocalReadServer({
 }
 
 /**
- * Converts a local read into a read at the leader, after its server was too far behind or did not respond.
+ * Redirects a read to the leader, after the nearby server that was asked first was too far behind or did not
+ * respond.
  */
 export function convertToLeaderRead(request: PendingClientRequest): void {
   request.mode = 'read';

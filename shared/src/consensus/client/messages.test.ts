@@ -1,6 +1,11 @@
 import { expect, test } from 'vitest';
 import { createMessageParser, InvalidMessageError, seedRandom } from '../../core/index.js';
-import { encodeEnvelope, encodeExpiryClaim, encodeOpenSession, encodeOperation } from '../../store/index.js';
+import {
+  encodeEnvelope,
+  encodeOpenSession,
+  encodeOperation,
+  encodeSessionExpiryClaim,
+} from '../../store/index.js';
 import { maxVoters } from './configuration-id.js';
 import {
   type ClientMessage,
@@ -91,7 +96,7 @@ test.each<[string, unknown]>([
   expect(() => parse(message)).toThrow(InvalidMessageError);
 });
 
-test('the client’s retry options are validated, and sampled across their whole range for simulations', () => {
+test('the client’s retry options are rejected if they are inconsistent with each other', () => {
   const defaults = Object.fromEntries(
     Object.entries(clientOptionSpecs).map(([name, { defaultValue }]) => [name, defaultValue]),
   ) as ClientOptions;
@@ -136,13 +141,13 @@ test.each<[string, string, number, boolean]>([
   ['a server that poses as the client', 's1', 0, false],
   ['another client that claims to forward it', 'y', 1, false],
   ['the client itself with a non-zero hop count', 'z', 1, false],
-])('decides whether a client request is authorised when it is %s', (_what, from, hops, isTaken) => {
+])('checks whether a client request is authorised when its sender is %s', (_what, from, hops, isTaken) => {
   for (const message of [requests, control])
     expect(isAuthorizedRequest(from, { ...message, hops }, voters)).toBe(isTaken);
 });
 
-test('authorises a command that expires a session in `claim` or `read` mode, but not in `write` mode', () => {
-  const operation = encodeExpiryClaim({ session: 1, lastUse: 1 });
+test('rejects a command that expires a session if it is submitted as an ordinary write', () => {
+  const operation = encodeSessionExpiryClaim({ session: 1, lastUse: 1 });
   const body = encodeEnvelope({ client: 'z', session: 1, sequence: 1, firstUnanswered: 1, operation });
   const asking = (mode: 'write' | 'read' | 'claim') =>
     isAuthorizedRequest(

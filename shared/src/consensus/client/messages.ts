@@ -8,12 +8,13 @@ import {
   ReceivedNodeIdSchema,
 } from '../../core/index.js';
 import { mayClientSubmitCommand } from '../../store/index.js';
-import { type ConfigurationId, maxVoters } from './configuration-id.js';
+import { type ClusterConfigurationId, maxVoters } from './configuration-id.js';
 
 /**
- * One request from a client. A `write` carries a command wrapped with its session id and sequence number. A
- * `read` carries a query, wrapped likewise if the session has watches. A `claim` is a write by which the
- * leader expires an idle session.
+ * One request from a client. Its `mode` is one of:
+ * - `write`: a command, with its session id and sequence number.
+ * - `read`: a query. It also names the session if the client is watching for changes.
+ * - `claim`: a command by which the leader expires an idle session.
  */
 export type ClientRequest = {
   readonly request: number;
@@ -21,43 +22,44 @@ export type ClientRequest = {
   readonly body: Uint8Array;
 };
 /**
- * A batch of requests from one client. `hops` counts the servers that have forwarded it, and `configuration`
- * is the latest that the client knows. If `seen` is set, these are local reads that any server may answer
- * once it has applied that index.
+ * A batch of requests from one client.
+ * - `hops`: the number of servers that have forwarded it.
+ * - `configuration`: the latest cluster configuration that the client knows.
+ * - `seen`: if set, the requests are reads that any server may answer once it has applied this log index.
  */
 export type ClientRequests = {
   readonly type: 'clientRequests';
   readonly client: NodeId;
   readonly hops: number;
-  readonly configuration: ConfigurationId;
+  readonly configuration: ClusterConfigurationId;
   readonly seen?: Index;
   readonly requests: readonly ClientRequest[];
 };
 /** An administrator's request to change the voters or the leader. It is answered with a `ClientResponse`. */
-export type ControlRequest = {
+export type AdminRequestMessage = {
   readonly type: 'controlRequest';
   readonly client: NodeId;
   readonly hops: number;
-  readonly configuration: ConfigurationId;
+  readonly configuration: ClusterConfigurationId;
   readonly request: number;
   readonly action: AdminAction;
 };
 /** The reasons for which a leader can refuse an administrator's request. */
-export const controlRefusalReasons = [
+export const adminRefusalReasons = [
   'change-in-progress',
   'bad-voters',
   'not-caught-up',
   'not-transferred',
 ] as const;
-export type ControlRefusalReason = (typeof controlRefusalReasons)[number];
+export type AdminRefusalReason = (typeof adminRefusalReasons)[number];
 /**
- * The response to one request. `retry` means that it was not accepted or its outcome is unknown, and that it
- * may be resent. `busy` means the same, but the client should wait first.
+ * The response to one client request. Status `retry` asks the client to resend the request, whose outcome may
+ * be unknown. Status `busy` asks it to resend after a delay.
  */
 export type ClientResponse =
   | { readonly request: number; readonly status: 'ok'; readonly result: Uint8Array }
   | { readonly request: number; readonly status: 'retry' | 'busy' }
-  | { readonly request: number; readonly status: 'refused'; readonly reason: ControlRefusalReason };
+  | { readonly request: number; readonly status: 'refused'; readonly reason: AdminRefusalReason };
 /**
  * A batch of responses to one client. `applied` is the last log index that the server has applied, and no
  * result reflects a later entry.
@@ -74,16 +76,16 @@ export type ClientResponses = {
  */
 export type ClusterServersMessage = {
   readonly type: 'clusterServers';
-  readonly configuration: ConfigurationId;
+  readonly configuration: ClusterConfigurationId;
   readonly servers: readonly NodeId[];
 };
 
 /** A message between a client and a server. All leader-based protocols share these types. */
-export type ClientMessage = ClientRequests | ControlRequest | ClientResponses | ClusterServersMessage;
+export type ClientMessage = ClientRequests | AdminRequestMessage | ClientResponses | ClusterServersMessage;
 
 /**
- * For each type of client message, which kind of node may send it, in protocols whose voters never change.
- * `isAuthorizedRequest` also checks on whose behalf a request is made.
+ * Lists which kind of node may send each type of client message. It applies to protocols with a fixed set of
+ * voters.
  */
 export const permittedClientMessageSenders: PermittedSenderTable<ClientMessage> = {
   clientRequests: 'participant',
@@ -95,8 +97,8 @@ export const permittedClientMessageSenders: PermittedSenderTable<ClientMessage> 
 /** Maximum number of requests or responses in one message. */
 export const maxRequestsPerMessage = 512;
 /**
- * Maximum bytes of commands or results in one message, unless a single one is larger. It is well below the
- * frame limit.
+ * Maximum total bytes of commands or results in one message. A single larger command or result is sent in a
+ * message of its own.
  */
 export const maxRequestBytesPerMessage = 128 * 1024;
 /**
@@ -111,7 +113,7 @@ export const maxForwardingHops = 2;
  */
 export function isAuthorizedRequest(
   from: NodeId,
-  message: ClientRequests | ControlRequest,
+  message: ClientRequests | AdminRequestMessage,
   servers: readonly NodeId[],
 ): boolean {
   const { client, hops } = message;
@@ -197,7 +199,7 @@ export const clientMessageSchemas = {
           v.strictObject({
             request: nonNegativeInt,
             status: v.literal('refused'),
-            reason: v.picklist(controlRefusalReasons),
+            reason: v.picklist(adminRefusalReasons),
           }),
         ]),
       ),

@@ -1,8 +1,8 @@
 import { nextInt, OptionsError, pickRandom, type RandomState } from '../../core/index.js';
 
 /**
- * The client's options, which each leader-based protocol includes in its own. Durations are in milliseconds
- * of cluster time.
+ * The client's options, which are part of every leader-based protocol's options. Durations are in
+ * milliseconds of cluster time, a clock that the user can slow down or pause.
  */
 export type ClientOptions = {
   readonly commandBytesMax: number;

@@ -6,8 +6,8 @@ import type { ClientState, ClientStepContext, PendingClientRequest } from './cli
 const retryTimer = 'retry';
 
 /**
- * Queues a request, to be sent at the end of the step. `request` is the user's request id, or null for the
- * client's own requests.
+ * Queues a request, which is sent once the current event has been handled. `request` is the user's id for it,
+ * or null for an internal request such as a session renewal.
  */
 export function enqueueRequest(
   step: ClientStepContext,
@@ -42,7 +42,9 @@ export function reportRequestError(step: ClientStepContext, request: RequestId, 
   step.effects.push({ type: 'refuse', request, error });
 }
 
-/** Returns a result to the user. Results of the client's own requests are dropped. */
+/**
+ * Returns a request's result to the user. It does nothing for internal requests, such as session renewals.
+ */
 export function replyToUser(
   step: ClientStepContext,
   { request }: PendingClientRequest,
@@ -74,8 +76,8 @@ export function scheduleImmediateResend(
 }
 
 /**
- * Marks a request as no longer in flight. The batch (message) in which it was sent stops counting against the
- * in-flight limit once none of its requests is in flight.
+ * Marks a request as no longer in flight. Once that is true of every request that was sent in the same
+ * message, the client may send another message.
  */
 export function removeFromInFlightBatch(state: ClientState, request: PendingClientRequest): void {
   const at = state.batches.findIndex(({ batch }) => batch === request.batch);
@@ -103,7 +105,7 @@ export function failRequest(
   else if (request.request !== null) reportRequestError(step, request.request, error);
 }
 
-/** Ensures that the retry timer fires no later than `at`. The timer's handler checks all requests. */
+/** Ensures that the retry timer fires no later than the time `at`. All requests share this one timer. */
 export function scheduleRetryTimerNoLaterThan(step: ClientStepContext, at: number): void {
   const { state, now } = step;
   if (state.wakeAt !== null && state.wakeAt <= at) return;

@@ -6,7 +6,7 @@ import {
   notifyLocalClientOfLeader,
   recordPendingWrites,
   respondToAppliedWrites,
-  respondToQuery,
+  respondWithReadResult,
   respondWithRetry,
   respondWithRetryToAllPending,
   sendClientResponses,
@@ -52,7 +52,7 @@ function formatResponses(
   });
 }
 
-test('a leader responds to a pending write when its log entry is applied, and skips entries without one', () => {
+test('a leader responds to a pending write when its log entry is applied', () => {
   const requests = open();
   const outcomes = [5, 6, 7].map((index) => ({ index, result }));
   expect(formatResponses((step) => respondToAppliedWrites(step, requests, outcomes))).toEqual([
@@ -64,8 +64,8 @@ test('a leader responds to a pending write when its log entry is applied, and sk
 
 test('a leader responds to a read exactly once, when the store returns the result', () => {
   const requests = open();
-  expect(formatResponses((step) => respondToQuery(step, requests, 2, result))).toEqual(['b: 8 ok']);
-  expect(formatResponses((step) => respondToQuery(step, requests, 2, result))).toEqual([]);
+  expect(formatResponses((step) => respondWithReadResult(step, requests, 2, result))).toEqual(['b: 8 ok']);
+  expect(formatResponses((step) => respondWithReadResult(step, requests, 2, result))).toEqual([]);
   expect(requests.queries).toEqual([{ query: 1, client: 'a', request: 7 }]);
 });
 
@@ -79,7 +79,7 @@ test('a leader that steps down asks clients to retry all pending requests', () =
   ]);
 });
 
-test('a server splits responses across messages at the count and byte limits, and sends an oversized result alone', () => {
+test('a server splits responses across messages at the count and byte limits', () => {
   const sizes = (responses: readonly number[]): readonly number[] =>
     formatResponses((step) =>
       sendClientResponses(

@@ -26,7 +26,11 @@ export type PendingRead = {
   readonly operation: Uint8Array;
 };
 /** A client's read that is waiting for the store's result. */
-export type PendingQuery = { readonly query: number; readonly client: NodeId; readonly request: number };
+export type ReadAwaitingStoreResult = {
+  readonly query: number;
+  readonly client: NodeId;
+  readonly request: number;
+};
 
 /** The client requests that a leader has not answered yet. */
 export type UnansweredRequests = {
@@ -38,10 +42,10 @@ export type UnansweredRequests = {
    */
   readonly waiting: readonly PendingRead[];
   readonly confirming: readonly PendingRead[];
-  readonly queries: PendingQuery[];
+  readonly queries: ReadAwaitingStoreResult[];
 };
 
-/** The part of a server's step context that is needed to respond to clients. */
+/** The server state and output that are needed to respond to clients while an event is being handled. */
 export type ServerResponseContext = {
   readonly state: { readonly leader: NodeId | null; readonly appliedIndex: Index };
   readonly effects: { push(effect: Effect<ClientResponses>): unknown };
@@ -49,7 +53,7 @@ export type ServerResponseContext = {
 
 export type ResponseWithRecipient = { readonly client: NodeId; readonly response: ClientResponse };
 
-/** Sends responses to a client, split across messages so that each fits in a frame. */
+/** Sends responses to a client, in several messages if they exceed the size limit for one. */
 export function sendClientResponses(
   step: ServerResponseContext,
   client: NodeId,
@@ -82,8 +86,8 @@ function sendResponses(
 }
 
 /**
- * Notifies the client on this node of the new leader, so that it need not wait for a timeout. The empty
- * response also prompts a client with watches to poll for events.
+ * Tells the client on this node who the new leader is, so that it need not wait for a timeout. The
+ * notification is a response message with no results.
  */
 export function notifyLocalClientOfLeader(
   step: ServerResponseContext & { readonly state: { readonly self: NodeId } },
@@ -143,7 +147,7 @@ export function respondToAppliedWrites(
 }
 
 /** Sends the store's result for a read to the client that requested it. */
-export function respondToQuery(
+export function respondWithReadResult(
   step: ServerResponseContext,
   { queries }: Pick<UnansweredRequests, 'queries'>,
   query: number,

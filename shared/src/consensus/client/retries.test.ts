@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { emptyDisk } from '../../core/index.js';
-import { encodeAnswer, encodeExpiryClaim, maxCachedAnswersPerSession } from '../../store/index.js';
+import { encodeAnswer, encodeSessionExpiryClaim, maxCachedAnswersPerSession } from '../../store/index.js';
 import { encodeTestPayload } from '../../testing/index.js';
 import {
   busyResponse,
@@ -15,8 +15,8 @@ import {
   TestClient,
 } from './testing/client.js';
 
-test('a client limits its requests to expire sessions separately from its commands', () => {
-  const claim = encodeExpiryClaim({ session: 7, lastUse: 9 });
+test('a client has separate limits for pending commands and for requests to expire sessions', () => {
+  const claim = encodeSessionExpiryClaim({ session: 7, lastUse: 9 });
   const z = createClientWithSession({ clientRequestsMax: 1 });
   expect(z.write(2)).toEqual(['s1 <- 3 write 2 from 2']);
   expect(z.write(3, claim)).toEqual(['s1 <- 4 write 3 from 2']);
@@ -33,7 +33,7 @@ test('a client sends an administrative request even when the maximum number of c
   expect(z.step(createLeadershipTransferEvent(7))).toEqual(['s1 <- 8 transferLeadership']);
 });
 
-test('a client sends the longest-waiting administrative request first, so that it can cancel a stuck one', () => {
+test('a client sends the administrative request that has waited longest first', () => {
   const z = createClientWithSession();
   for (const request of [3, 4, 5, 6]) z.step(createLeadershipTransferEvent(request));
   const cancel = { kind: 'reconfigure', voters: ['s1', 's2', 's3'] } as const;
@@ -46,7 +46,7 @@ test('a client sends the longest-waiting administrative request first, so that i
   ]);
 });
 
-test('a client stops sending commands before the store would discard the cached result of an unanswered one', () => {
+test("a client stops sending commands when an unanswered one is about to leave the store's deduplication cache", () => {
   const z = createClientWithSession();
   z.write(2);
   // Skip ahead, as if all but one of the commands that fit had been sent and answered.
@@ -64,7 +64,7 @@ test('a client stops sending commands before the store would discard the cached 
 });
 
 test.each([busyResponse, retryResponse])(
-  'a client reports a command that is waiting for a retry as its first unanswered command (case %#)',
+  'a client still reports a command as unanswered while it waits for a retry (case %#)',
   (response) => {
     const z = createClientWithSession();
     z.write(2);
@@ -75,7 +75,7 @@ test.each([busyResponse, retryResponse])(
   },
 );
 
-test('a client reports a pending command as its first unanswered one until it times out, ignoring earlier reads', () => {
+test('a client stops reporting a command as unanswered once it has timed out', () => {
   const z = createClientWithSession({ requestTimeoutMs: 5_000 });
   z.read(2);
   z.write(3);
@@ -119,7 +119,7 @@ test('a client ignores a response to a request that it sent before restarting', 
   expect(z.receive('s1', 's1', okResponse(1, encodeTestPayload('stale')))).toEqual([]);
 });
 
-test('a client does not switch servers over a slow administrative request while a command is in flight', () => {
+test('a client with a command in flight does not switch servers when an administrative request is slow', () => {
   const z = createClientWithSession();
   z.step(createLeadershipTransferEvent(2));
   z.nowMs += 50;
@@ -139,7 +139,7 @@ test('a client waits before retrying an administrative request that got a `busy`
   expect(z.receive('s1', 's1', busyResponse(3))).toEqual(['retry in 20 ms']);
 });
 
-test('a client that times out on the leader tries a different server, even if the leader is next in turn', () => {
+test('a client tries a different server after a request to the leader times out', () => {
   const z = createClientWithSession();
   z.receive('s1', 's2');
   z.read(2);
@@ -149,10 +149,10 @@ test('a client that times out on the leader tries a different server, even if th
 test('a client does not count the request that opens its session against its request limit', () => {
   const z = new TestClient({ clientRequestsMax: 1 });
   z.write(1);
-  expect(z.write(2, encodeExpiryClaim({ session: 7, lastUse: 9 }))).toEqual([]);
+  expect(z.write(2, encodeSessionExpiryClaim({ session: 7, lastUse: 9 }))).toEqual([]);
 });
 
-test('a client resends all requests when the local server announces a new leader, but not on an ordinary response', () => {
+test('a client resends all requests when the server on its own node announces a new leader', () => {
   const z = createClientWithSession();
   z.read(2);
   z.read(3);

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { admitCounterJump, type NodeId, ReceivedNodeIdSchema } from '../../core/index.js';
+import { mayAdoptPeerCounter, type NodeId, ReceivedNodeIdSchema } from '../../core/index.js';
 import type { ClientState, ClientStepContext } from './client-state.js';
 import { isNewerConfiguration, maxVoters } from './configuration-id.js';
 import {
@@ -11,11 +11,14 @@ import {
 
 const serversKey = 'servers';
 const formerKey = 'former';
-/** Maximum number of former servers to remember, which is two full configurations. */
+/** Maximum number of servers from earlier cluster configurations that a client remembers. */
 const maxFormerServers = 2 * maxVoters;
 const formerSchema = v.pipe(v.array(ReceivedNodeIdSchema), v.maxLength(maxFormerServers));
 
-/** Restores the known servers from disk. This is needed because all the initial voters may have left. */
+/**
+ * Restores the client's list of servers from disk. The initial list is not enough, because all of those
+ * servers may since have left the cluster.
+ */
 export function restoreKnownServers(state: ClientState, values: { readonly [key: string]: unknown }): void {
   const { [serversKey]: servers, [formerKey]: former = [] } = values;
   if (servers !== undefined) adoptServers(state, v.parse(clientMessageSchemas.clusterServers, servers));
@@ -26,7 +29,7 @@ export function restoreKnownServers(state: ClientState, values: { readonly [key:
 export function onClusterServers(step: ClientStepContext, message: ClusterServersMessage): void {
   const { state, effects } = step;
   if (!isNewerConfiguration(message.configuration, state.configuration)) return;
-  if (!admitCounterJump(state, message.configuration.term, state.configuration.term)) return;
+  if (!mayAdoptPeerCounter(state, message.configuration.term, state.configuration.term)) return;
   adoptServers(state, message);
   state.lastWrite += 1;
   const ops = [
@@ -58,9 +61,8 @@ export function isTrustedSender(state: ClientState, node: NodeId, { type }: Clie
 }
 
 /**
- * Returns the servers to try when no leader is known, including the local one. Connected servers are
- * preferred, since a lost message costs a timeout. If none is connected, it tries former servers, because the
- * voters may have changed.
+ * Returns the servers to try when no leader is known. Connected servers are preferred. If there are none, it
+ * falls back to servers of earlier configurations, which may know the current members.
  */
 export function getServersToTry({
   servers,

@@ -3,8 +3,8 @@ import { type Effect, emptyDisk } from '../../core/index.js';
 import {
   decodeLogCommand,
   encodeAnswer,
-  encodeExpiryClaim,
   encodeOperation,
+  encodeSessionExpiryClaim,
   type SessionUpdate,
   type StoreAnswer,
   sessionRenewalOperation,
@@ -22,7 +22,7 @@ const answer = (update?: SessionUpdate): StoreAnswer =>
 
 let state: ClientState;
 let nowMs: number;
-/** The requests that the client has sent, including its own renewals and polls. */
+/** The requests that the client has sent, including internal ones such as session renewals. */
 let sent: ClientRequest[];
 
 function step(event: object): readonly Effect<ClientMessage>[] {
@@ -78,7 +78,7 @@ beforeEach(() => {
   takeSent();
 });
 
-test('a client renews its session three times per timeout until the session has no watches or ephemeral entries', () => {
+test('a client renews its session three times per session timeout while it has watches or ephemeral entries', () => {
   after(999);
   expect(takeSent()).toEqual([]);
   after(1);
@@ -102,7 +102,7 @@ test('a client keeps renewing its session when no responses arrive, with at most
   }
 });
 
-test('a client keeps renewing its session when the response to an old renewal arrives after it has set a watch', () => {
+test('a client keeps renewing its session when a stale response says that it has no watches', () => {
   after(1_000);
   const [renewed] = sent;
   takeSent();
@@ -115,7 +115,7 @@ test('a client keeps renewing its session when the response to an old renewal ar
   expect(takeSent()).toEqual(['write renewal']);
 });
 
-test('a client delivers watch events once, in order, and before the result that arrived with them', () => {
+test('a client delivers watch events before the result that arrived in the same response', () => {
   step({ type: 'read', request: 2, operation: get });
   step({ type: 'read', request: 3, operation: get });
   const [first, second] = sent;
@@ -133,7 +133,7 @@ test('a client delivers watch events once, in order, and before the result that 
   ]);
 });
 
-test('a client polls for watch events when notified, and polls again if notified during that poll', () => {
+test('a client fetches watch events again if it is notified of more during a fetch', () => {
   receive();
   receive();
   receive();
@@ -156,7 +156,7 @@ test('a client with watches repeats a read whose response carries no information
   expect(takeSent()).toEqual(['read']);
 });
 
-test('a client whose session expires notifies the user, resends its reads without a session and stops renewing', () => {
+test('a client notifies the user and stops renewing when its session expires', () => {
   step({ type: 'read', request: 2, operation: get });
   const [asked] = sent;
   takeSent();
@@ -198,7 +198,7 @@ function nextRenewal(afterMs = 1_000): ClientRequest | undefined {
   return request;
 }
 
-test('a client postpones its session renewal when it sends a write, but not for a read or a response', () => {
+test('a client postpones its next session renewal when it sends a write', () => {
   nowMs += 100;
   const write = submit('propose', put);
   nowMs += 100;
@@ -217,14 +217,14 @@ test('a client asks for watch events with every read as soon as the user has req
   expect(takeSent()).toEqual(['read alone', 'write', 'read']);
 });
 
-test('a client keeps renewing a session that is reported to have no watches while a watch request is in flight', () => {
+test('a client keeps renewing its session while a request to set a watch is in flight', () => {
   const renewed = nextRenewal();
   submit('propose', watch);
   receive([renewed, encodeAnswer(answer())]);
   expect(state.ownership.sessionMs).toBe(3_000);
 });
 
-test('a client stops renewing its session only when a renewal’s own response shows that it is unnecessary', () => {
+test('a client stops renewing its session only when a renewal response reports no watches or ephemeral entries', () => {
   const nothingOwned = encodeAnswer(answer({ sessionMs: 0, events: [[1, 2, 3]] }));
   receive([submit('propose', put), nothingOwned]);
   after(999);
@@ -247,7 +247,7 @@ test('a client renews its session and polls for watch events however many other 
   expect(takeSent()).toEqual(['read renewal']);
 });
 
-test('a client delivers a watch event once if two responses carry it, and acknowledges it in the next command', () => {
+test('a client delivers a watch event only once if two responses carry it', () => {
   const withEvent = encodeAnswer(answer({ sessionMs: 3_000, events: [[1, 2, 3]] }));
   expect(receive([submit('read', get), withEvent])).toEqual(['watch 2 fired at 3', 'reply']);
   expect(receive([submit('propose', put), withEvent])).toEqual(['reply']);
@@ -263,7 +263,7 @@ test('a client polls for watch events again only after the previous poll is answ
   expect(takeSent()).toEqual([]);
 });
 
-test('a client moves unsent writes and watches to a new session, whose watch events are numbered from one', () => {
+test('a client moves unsent writes and watches to a new session when the old one expires', () => {
   const withEvent = encodeAnswer(answer({ sessionMs: 3_000, events: [[1, 2, 3]] }));
   receive([submit('propose', put), withEvent]);
   const [inFlight] = [1, 2, 3, 4].map(() => submit('propose', put));
@@ -283,8 +283,8 @@ test('a client moves unsent writes and watches to a new session, whose watch eve
   expect(receive([watched, withEvent])).toEqual(['watch 2 fired at 3', 'reply']);
 });
 
-test('a client sends a command that expires a session in `claim` mode', () => {
-  expect(submit('propose', encodeExpiryClaim({ session: 3, lastUse: 4 }))?.mode).toBe('claim');
+test('a client marks a command that expires a session with the special `claim` request mode', () => {
+  expect(submit('propose', encodeSessionExpiryClaim({ session: 3, lastUse: 4 }))?.mode).toBe('claim');
 });
 
 test('a client sets its timer for the next session renewal', () => {
@@ -299,7 +299,7 @@ test('a client reports no error to the user when a session renewal times out', (
   expect(after(60_000)).toEqual([]);
 });
 
-test('a client completes a read while it is still opening the session that a watch needs', () => {
+test('a client can complete a read while its session is still being opened', () => {
   receive([nextRenewal(), encodeAnswer({ kind: 'session-expired' })]);
   submit('propose', watch);
   const read = submit('read', get);
@@ -312,7 +312,7 @@ test('a client does not reuse the id of a reissued read for its next request', (
   expect(submit('read', get)?.request).toBeGreaterThan(repeated?.request ?? Number.POSITIVE_INFINITY);
 });
 
-test('a client ignores an old renewal response that predates its watch, even if a read completed in between', () => {
+test('a client ignores a stale renewal response even after a later read has completed', () => {
   const renewed = nextRenewal();
   receive([submit('propose', watch), owning]);
   receive([submit('read', get), owning]);

@@ -2,8 +2,8 @@ import type { Effect } from '../../core/index.js';
 import { isEncodedWatchCommand, type SessionUpdate, storeLimits } from '../../store/index.js';
 
 /**
- * A client's record of its session's watches and ephemeral entries. A session that has any expires when idle,
- * so the client renews it three times per timeout. It is plain data.
+ * A client's record of the resources tied to its session: watches and ephemeral entries, as in ZooKeeper.
+ * While there are any, the client must renew the session periodically to keep it from expiring.
  */
 export type SessionResources = {
   /** The session timeout in ms, or 0 while the session has no watches or ephemeral entries. */
@@ -34,21 +34,25 @@ type Step = {
 };
 
 /**
- * Updates the session's renewal schedule when the user submits a command, since any command renews the
- * session. If the command sets a watch, the client starts asking for watch events immediately, because the
- * watch may fire before the command's response arrives.
+ * Postpones the next session renewal when the user submits a command, because any command renews the session.
+ *
+ * If the command sets a watch, the client also starts asking for watch events now. The watch may fire before
+ * the command's response arrives.
  */
-export function updateRenewalForCommand({ state: { ownership }, now }: Step, operation: Uint8Array): void {
+export function updateSessionRenewalForCommand(
+  { state: { ownership }, now }: Step,
+  operation: Uint8Array,
+): void {
   if (ownership.sessionMs === 0 && !isEncodedWatchCommand(operation)) return;
   if (ownership.sessionMs === 0) ownership.sessionMs = storeLimits.sessionMs.defaultValue;
-  scheduleRenewal(ownership, now);
+  scheduleSessionRenewal(ownership, now);
 }
 
 /**
- * Applies the session timeout and the watch events in a response. Each event reaches the user once, in order
- * and before the result.
+ * Processes the session information in a response: it records the session timeout and passes new watch events
+ * to the user, once each and in order.
  */
-export function applySessionUpdate(
+export function applySessionInfoFromResponse(
   { state, now, effects }: Step,
   update: SessionUpdate | undefined,
   /** Sequence number of the answered command, or 0 for a read. */
@@ -61,7 +65,7 @@ export function applySessionUpdate(
     const hasChanged = sessionMs !== ownership.sessionMs;
     ownership.sessionMs = sessionMs;
     ownership.ownedSince = Math.max(ownership.ownedSince, sequence);
-    if (hasChanged) scheduleRenewal(ownership, now);
+    if (hasChanged) scheduleSessionRenewal(ownership, now);
   }
   for (const [number, watch, index] of update.events) {
     if (number <= ownership.lastEventSeen) continue;
@@ -71,11 +75,10 @@ export function applySessionUpdate(
 }
 
 /**
- * Stops renewing the session if a renewal's response shows that it has no watches or ephemeral entries left.
- * Responses to other requests never stop renewals, because they may be stale. `isWatching` is true while a
- * watch request is pending.
+ * Handles the response to a session renewal. Renewals stop if the session has no watches or ephemeral entries
+ * left, because it then no longer needs them. They continue while a watch request is pending (`isWatching`).
  */
-export function handleRenewalResponse(
+export function handleSessionRenewalResponse(
   { state: { ownership } }: Step,
   update: SessionUpdate | undefined,
   isWatching: boolean,
@@ -90,13 +93,13 @@ export function handleRenewalResponse(
  * Maximum number of unanswered renewals. One is not enough when a response takes almost as long as the
  * session timeout.
  */
-export const maxRenewalsInFlight = 2;
+export const maxSessionRenewalsInFlight = 2;
 
 /**
  * Schedules the next renewal a third of the session timeout after `now`, without waiting for the previous
  * response.
  */
-export function scheduleRenewal(ownership: SessionResources, now: number): void {
+export function scheduleSessionRenewal(ownership: SessionResources, now: number): void {
   ownership.renewAt = now + Math.floor(ownership.sessionMs / 3);
 }
 

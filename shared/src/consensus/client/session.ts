@@ -1,8 +1,8 @@
 import {
   encodeEnvelope,
   encodeOpenSession,
-  isEncodedList,
   isEncodedWatchCommand,
+  isMessagePackArray,
   isResultDiscarded,
   sessionRenewalOperation,
   tryDecodeAnswer,
@@ -19,12 +19,12 @@ import {
   scheduleRetryTimerNoLaterThan,
 } from './requests.js';
 import {
-  applySessionUpdate,
+  applySessionInfoFromResponse,
   dropSessionResources,
-  handleRenewalResponse,
-  maxRenewalsInFlight,
-  scheduleRenewal,
-  updateRenewalForCommand,
+  handleSessionRenewalResponse,
+  maxSessionRenewalsInFlight,
+  scheduleSessionRenewal,
+  updateSessionRenewalForCommand,
 } from './session-resources.js';
 
 /*
@@ -66,8 +66,8 @@ export function encodeRequestBody(
 }
 
 /**
- * Returns the lowest sequence number that is still unanswered, whether in flight or waiting for a retry. The
- * store may drop earlier answers.
+ * Returns the lowest sequence number among the client's unanswered commands. The store may discard its cached
+ * results for all earlier commands.
  */
 export function getFirstUnansweredSequence(state: ClientState): number {
   const first = state.requests.find(({ sequence }) => sequence > 0);
@@ -92,9 +92,9 @@ export function onWriteResult(
 ): void {
   const answer = tryDecodeAnswer(result);
   if (answer?.kind === 'result') {
-    applySessionUpdate(step, answer.update, request.sequence);
+    applySessionInfoFromResponse(step, answer.update, request.sequence);
     if (request.request === null)
-      handleRenewalResponse(step, answer.update, isWatching(step.state), request.sequence);
+      handleSessionRenewalResponse(step, answer.update, isWatching(step.state), request.sequence);
     return replyToUser(step, request, answer.result);
   }
   // A renewal is always valid, so a rejected one means that the session is unusable. So does a discarded
@@ -111,9 +111,8 @@ function isWatching({ requests }: ClientState): boolean {
 }
 
 /**
- * Handles the response to a read. If the session has watches or ephemeral entries and the response lacks the
- * list of watch events, the read is sent again. Otherwise the user could see a change before the watch event
- * for it.
+ * Handles the response to a read. A client must see a watch event before the change that caused it. The read
+ * is therefore repeated if the session may have watches and the response omits their events.
  */
 export function onReadResult(
   step: ClientStepContext,
@@ -121,13 +120,13 @@ export function onReadResult(
   result: Uint8Array,
 ): void {
   const { session, ownership } = step.state;
-  const answer = isEncodedList(result) ? tryDecodeAnswer(result) : null;
+  const answer = isMessagePackArray(result) ? tryDecodeAnswer(result) : null;
   if (answer?.kind === 'session-expired') return expireSession(step);
   const lacksEnvelope = answer?.kind !== 'result';
   if (lacksEnvelope && session !== null && ownership.sessionMs > 0) return reissueRead(step.state, request);
   removeRequest(step.state, request);
   if (lacksEnvelope) return replyToUser(step, request, result);
-  applySessionUpdate(step, answer.update, 0);
+  applySessionInfoFromResponse(step, answer.update, 0);
   if (request.request === null && ownership.hasPendingEvents) pollForEvents(step);
   replyToUser(step, request, answer.result);
 }
@@ -152,8 +151,9 @@ export function renewSessionIfDue(step: ClientStepContext): void {
   if (ownership.sessionMs === 0 || session === null) return;
   if (ownership.renewAt <= step.now) {
     const inFlight = requests.filter(({ request, mode }) => request === null && mode === 'write');
-    if (inFlight.length < maxRenewalsInFlight) enqueueRequest(step, null, 'write', sessionRenewalOperation);
-    scheduleRenewal(ownership, step.now);
+    if (inFlight.length < maxSessionRenewalsInFlight)
+      enqueueRequest(step, null, 'write', sessionRenewalOperation);
+    scheduleSessionRenewal(ownership, step.now);
   }
   scheduleRetryTimerNoLaterThan(step, ownership.renewAt);
 }
@@ -168,7 +168,7 @@ function expireSession(step: ClientStepContext): void {
   const hasLost = dropSessionResources(step);
   for (const request of state.requests.filter(({ sequence }) => sequence > 0).reverse())
     failRequest(step, request, 'session-expired');
-  for (const { operation } of state.requests) updateRenewalForCommand(step, operation);
+  for (const { operation } of state.requests) updateSessionRenewalForCommand(step, operation);
   if (hasLost)
     for (const read of state.requests.filter(({ mode }) => isReadMode(mode))) reissueRead(state, read);
   if (!state.opening && state.requests.some(({ mode }) => mode === 'write')) openSession(step);

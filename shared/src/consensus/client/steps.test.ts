@@ -21,7 +21,7 @@ function runCases(z: TestClient, cases: readonly Case[]): void {
   for (const [action, expectedEffects] of cases) expect(action(z)).toEqual(expectedEffects);
 }
 
-test('a client given empty operations opens one session and sends no command', () => {
+test('a client that is given only empty operations opens a session but sends no command', () => {
   runCases(new TestClient(), [
     [
       (z) => z.write(1, new Uint8Array()),
@@ -95,7 +95,7 @@ test('a client follows the first few redirects to a leader immediately, and late
   ]);
 });
 
-test('a client keeps its presumed leader until a server names another or that leader reports having none', () => {
+test('a client keeps its presumed leader until a response contradicts it', () => {
   runCases(createClientWithSession(), [
     [(z) => z.receive('s1', 'stranger', retryResponse(9)), []],
     [(z) => [String(z.state.leader)], ['s1']],
@@ -185,7 +185,7 @@ test('a client limits the bytes per message, but sends an oversized command alon
   ]);
 });
 
-test('a client holds commands until a session is open, and moves unsent ones to a new session if it expires', () => {
+test('a client holds back commands until a session is open', () => {
   runCases(new TestClient(), [
     [(z) => z.write(1), ['retry in 60000 ms', 'retry in 100 ms', 's1 <- 1 openSession']],
     [(z) => z.receive('s1', 's1', okResponse(1, encodeTestPayload('?'))), ['s1 <- 3 openSession']],
@@ -217,7 +217,7 @@ test('a client holds commands until a session is open, and moves unsent ones to 
   ]);
 });
 
-test('a client fails requests at their deadline, but keeps trying to open a session while a write needs one', () => {
+test('a client keeps trying to open a session past the deadline while a write needs one', () => {
   runCases(new TestClient({ requestTimeoutMs: 5_000, retryMinMs: 2_000, retryMaxMs: 2_000 }), [
     [(z) => z.write(1), ['retry in 5000 ms', 'retry in 2000 ms', 's1 <- 1 openSession']],
     [(z) => z.wake(2_000), ['retry in 3000 ms', 'retry in 2000 ms', 's2 <- 1 openSession']],
@@ -247,7 +247,7 @@ test('a client fails requests at their deadline, but keeps trying to open a sess
   ]);
 });
 
-test('a client recovers when its request to open a session is refused or answered with an expiry', () => {
+test('a client recovers when its request to open a session fails', () => {
   runCases(new TestClient(), [
     [(z) => z.write(1), ['retry in 60000 ms', 'retry in 100 ms', 's1 <- 1 openSession']],
     [(z) => z.write(2), []],
@@ -264,7 +264,7 @@ test('a client recovers when its request to open a session is refused or answere
   ]);
 });
 
-test('a client does not resend a request that is waiting for a leader when a link goes down', () => {
+test('a link failure does not make a client resend a request that is waiting for an election', () => {
   runCases(createClientWithSession(), [
     [(z) => z.read(2), ['s1 <- 3 read']],
     [(z) => z.receive('s1', null, retryResponse(3)), ['retry in 20 ms']],
@@ -305,7 +305,7 @@ test('a client resends only the request that timed out, and keeps waiting for th
   expect(z.read(6)).toEqual([]);
 });
 
-test('a client stops trying to open a session when no write needs one, and tries again for the next write', () => {
+test('a client stops trying to open a session when no write needs one', () => {
   runCases(new TestClient({ requestTimeoutMs: 5_000, retryMinMs: 1_250, retryMaxMs: 5_000 }), [
     [(z) => z.write(1), ['retry in 5000 ms', 'retry in 1250 ms', 's1 <- 1 openSession']],
     [(z) => z.wake(5_000), ['refuse, request 1, error timeout']],

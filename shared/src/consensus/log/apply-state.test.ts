@@ -56,7 +56,7 @@ test('a server takes a snapshot once enough entries are applied and the store ha
   expect(execute(9)).toHaveLength(1);
 });
 
-test('a server with large log entries takes a snapshot earlier, and keeps none of the entries that it covers', () => {
+test('a server with large log entries takes a snapshot after fewer entries', () => {
   const { commit, execute } = createServer(2, 8 * 1024 * 1024);
   commit(1);
   expect(execute(1)).toEqual([]);

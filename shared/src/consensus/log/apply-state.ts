@@ -67,16 +67,15 @@ export function recordAppliedEntries(
 }
 
 /**
- * Number of bytes of applied log entries after which a snapshot is due, however few the entries are. A limit
- * on the number of entries is not enough, because 4,096 of the largest commands would take a gigabyte of
- * memory. Up to `maxTrailingBytes` of the entries that a snapshot covers are retained for slow followers.
+ * Number of bytes of applied log entries that triggers a snapshot. A limit on the entry count alone is not
+ * enough, because 4,096 of the largest commands would take a gigabyte of memory.
  */
 const maxAppliedBytes = 16 * 1024 * 1024;
 const maxTrailingBytes = 4 * 1024 * 1024;
 
 /**
  * Takes a snapshot once enough entries or bytes have been applied since the last one. Up to `trailingEntries`
- * covered entries stay in the log for slow followers.
+ * older entries stay in the log, so that slow followers can catch up without the snapshot.
  */
 export function requestSnapshotIfDue<Meta, Message>(
   { state, effects }: StepContext<LogApplyProgress<Meta>, Message>,
@@ -99,8 +98,7 @@ export function requestSnapshotIfDue<Meta, Message>(
 }
 
 /**
- * Records that the pending snapshot is durable and returns its metadata. Only now may the caller compact the
- * log, because the snapshot could not be sent to followers before.
+ * Records that the pending snapshot is on disk, and returns its metadata. The caller may now compact the log.
  */
 export function completeSnapshot<Meta>(state: LogApplyProgress<Meta>): Meta {
   const { taking } = state;

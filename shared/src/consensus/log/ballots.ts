@@ -1,9 +1,9 @@
 import { type Epoch, maxCounter, type NodeId } from '../../core/index.js';
 
 /**
- * Returns the proposer that owns a ballot. No two proposers share a ballot number ("Paxos Made Simple",
- * section 2.2). A ballot is counter × number of voters + the voter's position: with five voters, the first
- * owns 1, 6, 11 and the second 2, 7, 12. Ballot 0 has no owner.
+ * Returns the proposer that owns a ballot number, or null for ballot 0. Ballots are assigned round-robin:
+ * with five voters, the first owns 1, 6, 11 and the second 2, 7, 12. No two proposers therefore share one
+ * ("Paxos Made Simple", section 2.2).
  */
 export function getBallotOwner(ballot: Epoch, voters: readonly NodeId[]): NodeId | null {
   return voters[(ballot - 1) % voters.length] ?? null;

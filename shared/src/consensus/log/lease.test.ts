@@ -27,7 +27,7 @@ import {
   recoverLeaderClockSpeed,
 } from './index.js';
 
-test('a leader’s lease is measured from the start of the latest heartbeat round that a quorum has acknowledged', () => {
+test('a leader’s lease starts when the latest heartbeat that a quorum acknowledged was sent', () => {
   const lease = createLease();
   recordHeartbeatRoundStart(lease, 1, 100);
   recordHeartbeatRoundStart(lease, 2, 150);
@@ -37,7 +37,7 @@ test('a leader’s lease is measured from the start of the latest heartbeat roun
   expect(holdsLease(lease, 230)).toBe(false);
 });
 
-test('an ended lease is renewed only by a later heartbeat round, and a disabled lease is never renewed', () => {
+test('a lease that was ended is renewed only by a heartbeat sent afterwards', () => {
   const lease = createLease();
   recordHeartbeatRoundStart(lease, 1, 100);
   endLease(lease);
@@ -68,7 +68,7 @@ test('a leader’s lease is shorter than the election timeout, to allow for cloc
   expect(computeLeaseDurationMs(options)).toBe(120);
 });
 
-test('the clock drift assumption and the `fresh-reads` invariant apply only when lease reads are on', () => {
+test('the stale-read check and the clock drift assumption apply only when lease reads are on', () => {
   expect(getLeaseClockAssumptions(options)).toEqual({ driftPercent: 25, jumps: false });
   expect(getLeaseInvariants(options)).toMatchObject([{ kind: 'fresh-reads', note: leaseReadTraceCode }]);
   expect(getLeaseClockAssumptions({ ...options, leaseReads: false })).toBeNull();
@@ -94,7 +94,7 @@ function receive(state: Server, epoch: number, speed?: ClockSpeed): DiskContents
 const quarter: ClockSpeed = { factor: 1 / 4, version: 1 };
 
 describe('a leader', () => {
-  test('serves reads locally only if lease reads are on, its lease is valid and it is not paused', () => {
+  test('serves reads locally only while it is running and holds a valid lease', () => {
     const lease = { ...createLease(), until: 100 };
     const server = createServer();
     expect([99, 100].map((now) => canReadByLease(server, lease, now))).toEqual([true, false]);
@@ -103,7 +103,7 @@ describe('a leader', () => {
     expect(canReadByLease(server, lease, 0)).toBe(false);
   });
 
-  test('announces its clock speed once that has changed, with a new version number for each change', () => {
+  test('announces each change of its clock speed with a new version number', () => {
     const server = createServer();
     const announced = [1, 1 / 4, 1 / 4, 1].map((factor) => {
       changeClockSpeed(server, 0, factor, false);
@@ -139,14 +139,14 @@ describe('a follower’s lease grant (its promise not to help elect another lead
     [1 / 2, 300],
     [1 / 4, 150],
     [1 / 8, 150],
-  ])('on a follower with clock speed %d, whose leader has clock speed 1/4, lasts %d ms', (factor, ms) => {
+  ])('at clock speed %d, with the leader at speed 1/4, lasts %d ms', (factor, ms) => {
     const server = createServer();
     changeClockSpeed(server, 0, factor, false);
     receive(server, 1, quarter);
     expect(server.grant.until).toBe(ms);
   });
 
-  test('has the same fraction of its duration left after a clock speed change, unless it has already expired', () => {
+  test('keeps the same fraction of its duration left when the clock speed changes', () => {
     const server = createServer();
     changeClockSpeed(server, 0, 1 / 4, false);
     receive(server, 1, quarter);
@@ -165,7 +165,7 @@ describe('a follower’s lease grant (its promise not to help elect another lead
     ['a newer version', 2, 6, 150],
     ['a newer epoch', 3, 0, 150],
   ])(
-    'is based on the leader’s newest clock speed when a change to full speed arrives with %s',
+    'uses the leader’s newest clock speed when a speed announcement arrives with %s',
     (_, epoch, version, ms) => {
       const server = createServer();
       receive(server, 2, { ...quarter, version: 5 });
@@ -174,7 +174,7 @@ describe('a follower’s lease grant (its promise not to help elect another lead
     },
   );
 
-  test('is assumed to be in force after a restart, for a duration based on the leader’s persisted clock speed', () => {
+  test('is assumed to still be in force after a restart', () => {
     const server = createServer();
     const waitedMs = (values: DiskContents['values']): number => {
       const restarted = createServer();
@@ -194,7 +194,7 @@ describe('a follower’s lease grant (its promise not to help elect another lead
     expect(receive(createServer(), 1)).toEqual({});
   });
 
-  test('ignores the leader’s clock speed and adds no delay after a restart when lease reads are off', () => {
+  test('does not delay elections after a restart when lease reads are off', () => {
     const server = createServer(false);
     blockElectionsForLeaseDuration(server, 0, null);
     expect(server.grant.until).toBe(0);

@@ -27,10 +27,7 @@ export function computeLeaseDurationMs({ electionTimeoutMinMs, clockDriftPercent
   return electionTimeoutMinMs / (1 + clockDriftPercent / 100);
 }
 
-/**
- * Returns the clock assumptions of lease reads, or null if they are off. A follower whose clock runs too fast
- * could help elect a new leader while the old lease is still valid.
- */
+/** Returns the limits on clock error that lease reads rely on for safety, or null if lease reads are off. */
 export function getLeaseClockAssumptions({
   leaseReads,
   clockDriftPercent,
@@ -56,8 +53,8 @@ export type Lease = {
   until: number;
   isDisabled: boolean;
   /**
-   * Heartbeat rounds that a quorum has not yet acknowledged, with the start times from which a lease is
-   * measured.
+   * The heartbeat rounds that a quorum has not yet acknowledged, each with the time at which it was sent.
+   * Once a round is acknowledged, the lease is measured from that time.
    */
   readonly rounds: { readonly round: number; readonly sentAt: number }[];
 };
@@ -100,7 +97,8 @@ export function endLease(lease: Lease): void {
 }
 
 /**
- * Disables the lease for the rest of this leadership, because another server may now be elected at any time.
+ * Disables the lease for as long as this server remains leader. Use it when another server could be elected
+ * before the lease expires.
  */
 export function disableLease(lease: Lease): void {
   endLease(lease);
@@ -108,8 +106,8 @@ export function disableLease(lease: Lease): void {
 }
 
 /**
- * The follower's side of a lease. Until `until` on its own clock, the server helps elect no node other than
- * `holder`. A null `holder` blocks every candidate.
+ * A follower's promise to help elect no node other than `holder`, which makes the leader's lease safe. It
+ * lasts until the time `until` on the follower's clock. A null `holder` blocks every candidate.
  */
 export type LeaseGrant = { readonly holder: NodeId | null; readonly until: number };
 
@@ -136,15 +134,16 @@ const leaderSpeedSchema = v.strictObject({ ...clockSpeedSchema.entries, epoch: C
 export const leaderSpeedStorageKey = 'leaderSpeed';
 
 /**
- * The lease state of a server in any role. README.md explains why it is safe across speed changes and pauses.
+ * The state that every server, leader or follower, keeps for leader leases. README.md explains why leases
+ * stay safe when the user slows or pauses a clock.
  */
 export type LeaseState = {
   grant: LeaseGrant;
   speed: ClockSpeed;
   isPaused: boolean;
   /**
-   * The newest clock speed announced by a leader. It is persisted, because a lease granted to that leader
-   * still binds this server after a restart.
+   * The latest clock speed that a leader has announced. It determines how long this server must honour the
+   * leader's lease. It is persisted, because the lease outlasts a restart.
    */
   leaderSpeed: LeaderSpeed;
 };
@@ -162,8 +161,8 @@ type Server = LeaseState & { readonly options: LeaseOptions };
 type Step<Message> = DiskWritingStepContext<Server & { readonly durability: DurabilityTracker }, Message>;
 
 /**
- * Returns whether a leader may serve a read locally. A paused leader may not: its lease expires in real time
- * while its clock is stopped.
+ * Returns whether a leader may serve a read locally under its lease. A paused leader may not, because its
+ * stopped clock cannot show that the lease has expired.
  */
 export function canReadByLease({ options, isPaused }: Server, lease: Lease, now: number): boolean {
   return options.leaseReads && !isPaused && holdsLease(lease, now);
@@ -178,16 +177,16 @@ export function getClockSpeedAnnouncement({ speed }: LeaseState): { readonly spe
 }
 
 /**
- * Returns how long a lease granted to the leader binds this server, in ms on its own clock. This is the
- * minimum election timeout, measured on the slower of the two servers' clocks.
+ * Returns how long this server must honour the leader's lease, in ms on its own clock. It is the minimum
+ * election timeout, lengthened if the leader's clock runs slower.
  */
 function grantMs({ options, speed, leaderSpeed }: Server): number {
   return options.electionTimeoutMinMs * Math.max(1, speed.factor / leaderSpeed.factor);
 }
 
 /**
- * Records a change of this server's clock speed. A lease that it has granted keeps the same fraction of its
- * duration, so that speeding up does not end the lease early.
+ * Records a change of this server's clock speed. It rescales the time left on any lease granted to a leader,
+ * so that speeding up does not end that lease early.
  */
 export function changeClockSpeed(server: Server, now: number, factor: number, isPaused: boolean): void {
   const { grant, speed } = server;
@@ -199,9 +198,10 @@ export function changeClockSpeed(server: Server, now: number, factor: number, is
 }
 
 /**
- * Persists the clock speed announced by the leader of `epoch`, unless a newer one is known. Call it before
- * `grantLease`, and send the reply with `sendWhenDurable`, which waits for the write. A new leader calls it
- * without a speed, because all earlier leases have expired by then.
+ * Persists the clock speed that a leader has announced, unless a newer one is known. A new leader calls it
+ * without a speed, which resets the speed to normal.
+ *
+ * Call it before `grantLease`, and reply with `sendWhenDurable` so that the reply waits for the write.
  */
 export function recordLeaderClockSpeed<Message>(
   step: Step<Message>,

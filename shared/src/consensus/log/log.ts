@@ -1,12 +1,10 @@
 import { assert, type DiskContents, type Epoch, type Index } from '../../core/index.js';
 
 /**
- * An in-memory log that holds the entries after `offset`. A snapshot covers the earlier ones. `epochRuns` is
- * a run-length encoding of the entries' epochs as ascending `[first index, epoch]` pairs, for fast searches
- * by epoch.
- *
- * `Position` is what servers compare to find where their logs match: Raft's term or ZAB's zxid.
- * `offsetPosition` is the position of the entry at `offset`.
+ * An in-memory log that holds the entries after index `offset`. A snapshot covers the earlier ones.
+ * - `Position` identifies an entry when servers compare logs: Raft's term or ZAB's zxid.
+ * - `offsetPosition` is the position of the entry at `offset`.
+ * - `epochRuns` lists `[first index, epoch]` for each epoch in the log, for fast searches.
  */
 export type Log<Position, Entry extends Position> = {
   offset: Index;
@@ -61,7 +59,7 @@ export function appendEntry<Entry>(
   return index;
 }
 
-/** Appends the entries on disk that follow the log's offset. Throws if they leave a gap. */
+/** Loads the log entries after the log's offset from disk into memory. Throws if their indexes have a gap. */
 export function restoreEntries(log: AnyLog, disk: DiskContents, append: (value: unknown) => Index): void {
   for (const { index, value } of disk.log) {
     if (index > log.offset) assert(append(value) === index, 'the log on disk has no gaps');
@@ -120,8 +118,8 @@ export function sumEntryBytesInRange({ offset, sizes }: AnyLog, from: Index, to:
 }
 
 /**
- * Returns the index up to which the log should be discarded after a snapshot at `index`. Of the entries that
- * the snapshot covers, at most `maxEntries` entries and `maxBytes` bytes remain.
+ * Returns the index up to which the log should be discarded after a snapshot at `index`. Some entries before
+ * the snapshot are kept for slow followers, up to `maxEntries` entries and `maxBytes` bytes.
  */
 export function findCompactionIndex(log: AnyLog, index: Index, maxEntries: number, maxBytes: number): Index {
   let from = index;

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import type { Effect } from '../../core/index.js';
-import { completeReadRound, createLeaderPendingRequests, startReadRound } from './index.js';
+import { completeReadIndexRound, createLeaderPendingRequests, startReadRound } from './index.js';
 
 const read = (request: number) => ({ client: 'z', request, operation: Uint8Array.of(request) });
 
-test('reads that arrive while a heartbeat round is confirming the leadership all wait for the next round', () => {
+test('reads that arrive during a heartbeat round wait for the next round to confirm the leadership', () => {
   const leader = createLeaderPendingRequests();
   const effects: Effect<never>[] = [];
   const step = { state: { nextQuery: 1 }, now: 0, effects };
@@ -13,10 +13,10 @@ test('reads that arrive while a heartbeat round is confirming the leadership all
   expect(startReadRound(leader, 5)).toBe(true);
   leader.waiting.push(read(2), read(3));
   expect(startReadRound(leader, 6)).toBe(false);
-  completeReadRound(step, leader);
+  completeReadIndexRound(step, leader);
   expect(startReadRound(leader, 7)).toBe(true);
   expect(leader.readRound).toBe(2);
-  completeReadRound(step, leader);
+  completeReadIndexRound(step, leader);
   const asked = effects.map((effect) => (effect.type === 'query' ? [effect.query, effect.atIndex] : []));
   expect(asked).toEqual([
     [1, 5],

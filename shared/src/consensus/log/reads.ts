@@ -2,9 +2,9 @@ import { addTraceNote, type Index, type StepContext } from '../../core/index.js'
 import type { PendingRead, UnansweredRequests } from '../client/index.js';
 
 /**
- * The client requests that a leader has not yet answered. Reads bypass the log using ReadIndex (Raft
- * dissertation, section 6.4): each waits for a heartbeat round that starts after it arrives. A quorum's
- * acknowledgement proves that no other leader had committed anything when the round started.
+ * The client requests that a leader has not yet answered. Reads do not enter the log. Each waits until a
+ * quorum acknowledges a later heartbeat, which confirms that this server is still the leader (ReadIndex; Raft
+ * dissertation, section 6.4).
  */
 export type LeaderPendingRequests = UnansweredRequests & {
   waiting: PendingRead[];
@@ -38,8 +38,11 @@ export function startReadRound(leader: LeaderPendingRequests, commitIndex: Index
 
 type Step<Message> = StepContext<{ nextQuery: number }, Message>;
 
-/** Queries the store at the read index for the reads whose round a quorum has acknowledged. */
-export function completeReadRound<Message>(step: Step<Message>, leader: LeaderPendingRequests): void {
+/**
+ * Executes the waiting reads once a quorum has acknowledged their heartbeat round, which confirms the
+ * leadership (ReadIndex).
+ */
+export function completeReadIndexRound<Message>(step: Step<Message>, leader: LeaderPendingRequests): void {
   queryStoreForReads(step, leader, leader.confirming, leader.readIndex);
   leader.confirming = [];
 }
@@ -50,7 +53,7 @@ export function completeReadRound<Message>(step: Step<Message>, leader: LeaderPe
  */
 export const leaseReadTraceCode = 'read-by-lease';
 
-/** Serves reads without a confirmation round. The caller must hold a valid lease. */
+/** Serves reads without first confirming the leadership with a quorum. The caller must hold a valid lease. */
 export function serveReadsUnderLease<Message>(
   step: Step<Message>,
   leader: LeaderPendingRequests,

@@ -23,7 +23,7 @@ function acceptor(options: object = {}): TestServer {
 }
 
 describe('an acceptor that receives Prepare (phase 1b)', () => {
-  test('sends a promise only once it is on disk, and answers a repeated Prepare without another write', () => {
+  test('sends a promise only once it is on disk', () => {
     const a = acceptor();
     const reply = 'b <- promise, ballot 2, chosenIndex 0, accepted [], isWhole true';
     expect(formatEffectLines(a.deliver('b', prepare(2)))).toEqual([
@@ -45,7 +45,7 @@ describe('an acceptor that receives Prepare (phase 1b)', () => {
     );
   });
 
-  test('reports only how many leading slots are chosen, plus the proposals it accepted in later slots', () => {
+  test('reports its accepted proposals only for slots that it does not know to be chosen', () => {
     const a = acceptor();
     a.receive('b', makeAcceptMessage(2, 1, 'x'));
     a.receive('b', makeAcceptMessage(2, 2, 'y', 1));
@@ -101,7 +101,7 @@ describe('an acceptor that receives Prepare (phase 1b)', () => {
 });
 
 describe('an acceptor that receives Accept (phase 2b)', () => {
-  test('promises the ballot of an Accept that had no Prepare, and treats its sender as the leader', () => {
+  test('treats an Accept without a preceding Prepare as a promise of that ballot', () => {
     expect(formatEffectLines(acceptor().deliver('b', makeAcceptMessage(2, 1, 'x')))).toEqual([
       'write 1: promised = 2; slot-1 = {slot 1, ballot 2, value "x"}',
       'a/client <- clientResponses, leader b, applied 0, responses []',
@@ -138,7 +138,7 @@ describe('an acceptor that receives Accept (phase 2b)', () => {
     expect(a.state.accepted).toEqual({ 1: { ballot: 3, value: encodeTestPayload('x') } });
   });
 
-  test('acknowledges a chosen slot without overwriting the later slot that shares its disk key', () => {
+  test('does not overwrite a later slot on disk when an already chosen slot is proposed again', () => {
     const a = acceptor({ window: 1 });
     a.receive('b', makeAcceptMessage(2, 1, 'x'));
     a.receive('b', makeAcceptMessage(2, 2, 'y', 1));
@@ -149,7 +149,7 @@ describe('an acceptor that receives Accept (phase 2b)', () => {
 });
 
 describe('a heartbeat received by a server', () => {
-  test('is acknowledged only if it has a round number, and only once its ballot is promised on disk', () => {
+  test('is acknowledged only after the server has persisted a promise for its ballot', () => {
     const a = acceptor();
     a.deliver('b', makeHeartbeatMessage(2));
     expect(formatEffectLines(a.deliver('b', makeHeartbeatMessage(2)))).toEqual(['election timer reset']);

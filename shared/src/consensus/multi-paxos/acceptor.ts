@@ -1,8 +1,8 @@
 import {
   addDiskOp,
   addTraceNote,
-  admitCounterJump,
   type Epoch,
+  mayAdoptPeerCounter,
   type NodeId,
   nextInt,
 } from '../../core/index.js';
@@ -37,16 +37,14 @@ import {
 } from './state.js';
 
 /**
- * Maximum total bytes of values that an acceptor holds without knowing that they are chosen. Correct servers
- * can reach this limit, because several leaders in a row can each leave `maxProposedSlotBytes` unchosen. The
- * first unchosen slot is exempt, because choosing it is the only way to free space.
+ * Maximum total bytes of accepted values that an acceptor holds before it learns that they are chosen. The
+ * first unchosen slot is exempt from the limit, because choosing it is the only way to free space.
  */
 const maxAcceptedBytes = 2 * maxProposedSlotBytes;
 
 /**
- * Handles Prepare (phase 1b) for all slots at once. The promise reports the proposals accepted in slots not
- * known to be chosen. It also carries `chosenIndex`, because the new leader must not propose in slots up to
- * that index.
+ * Handles Prepare (phase 1b) for all slots at once. The promise reports the index up to which all slots are
+ * known to be chosen, and the proposals accepted in later slots.
  */
 export function onPrepare(step: MultiPaxosStepContext, from: NodeId, { ballot, after }: Prepare): void {
   const { state } = step;
@@ -193,7 +191,7 @@ export function resetElectionTimer(step: MultiPaxosStepContext): void {
 
 /** Returns whether the sender owns the ballot and the ballot is not an implausibly large jump. */
 function isValidBallot(state: MultiPaxosState, from: NodeId, ballot: Epoch): boolean {
-  return getBallotOwner(ballot, state.voters) === from && admitCounterJump(state, ballot, state.promised);
+  return getBallotOwner(ballot, state.voters) === from && mayAdoptPeerCounter(state, ballot, state.promised);
 }
 
 /** Rejects a ballot. A rejection makes no promise, so it does not wait for a disk write. */

@@ -21,7 +21,7 @@ function fullAcceptor(slot: number): TestServer {
 }
 
 describe('an acceptor at its byte limit for unchosen values', () => {
-  test('rejects a value for a later slot', () => {
+  test('rejects a value for an additional slot', () => {
     expect(fullAcceptor(1).receive('b', accept(2, 9, 1, new Uint8Array(1)))).toEqual([]);
   });
 
@@ -57,13 +57,13 @@ describe('an acceptor at its byte limit for unchosen values', () => {
     expect(a.receive('c', accept(3, 1, 3))).toEqual([['c', makeAcceptedMessage(3, 1, 2)]]);
   });
 
-  test('accepts replacements for stored values even after the first unchosen slot has taken it over the limit', () => {
+  test('accepts replacements for stored values even when it is over the limit', () => {
     const a = fullAcceptor(2);
     expect(a.receive('c', accept(3, 1, 10))).toEqual([['c', makeAcceptedMessage(3, 1, 9)]]);
   });
 });
 
-test('a new leader recovers every slot when it and the only other acceptor are both at their byte limit', () => {
+test('a new leader recovers every slot even if all acceptors are at their byte limit', () => {
   const a = fullAcceptor(9);
   const b = new TestServer({}, ['a', 'b', 'c'], 'b');
   b.receive('c', accept(3, 1, 8));

@@ -241,8 +241,8 @@ export class MultiPaxosInvariantChecker implements InvariantChecker<MultiPaxosSt
 }
 
 /**
- * Converts a node's message to itself into a `persisted` event, because its delivery proves that the write is
- * durable.
+ * Treats a node's message to itself as a `persisted` (write completed) event. Such a message is delivered
+ * only after the node's disk write, so its arrival proves that the write is durable.
  */
 function asWriteCompletion(
   node: NodeId,
@@ -274,8 +274,8 @@ function createHistory(): NodeHistory {
 }
 
 /**
- * Resets the checker's record of a node after the node restarts. Values that must never decrease are then
- * compared only with what the node had on disk.
+ * Resets the checker's record of a node after a restart. A crash may lose unwritten state, so later checks
+ * compare only with what the node had on disk.
  */
 function resetAfterRestart(history: NodeHistory, state: MultiPaxosState): void {
   history.promised = (history.mirror.values.get(promisedBallotStorageKey) as Epoch | undefined) ?? 0;

@@ -73,7 +73,7 @@ describe('a client’s write at the leader', () => {
     expect(a.state.commitIndex).toBe(1);
   });
 
-  test('is chosen only by acceptances for its own slot', () => {
+  test('is not chosen by Accepted replies for other slots', () => {
     const a = createElectedLeader();
     a.receive('z', makeClientRequests('write', 1, 'x', 'y', 'z'));
     a.receive('b', makeAcceptedMessage(1, 2));
@@ -82,7 +82,7 @@ describe('a client’s write at the leader', () => {
     expect(a.state.commitIndex).toBe(2);
   });
 
-  test('is not chosen by an acceptance that predates its proposal or belongs to another ballot', () => {
+  test('is not chosen by stale Accepted replies, such as those for another ballot', () => {
     const a = createElectedLeader();
     a.receive('b', makeAcceptedMessage(1, 1));
     a.receive('z', makeClientRequests('write', 1, 'x'));
@@ -100,7 +100,7 @@ describe('a client’s write at the leader', () => {
     ]);
   });
 
-  test('gets the slot after those recovered in phase 1', () => {
+  test('gets the first slot after those that the leader recovered in phase 1', () => {
     const a = new TestServer();
     a.fireAndSettle('election', 300);
     a.receive('b', makePromiseMessage(1, 0, [{ slot: 2, ballot: 1, value: encodeTestPayload('old') }]));
@@ -150,15 +150,12 @@ describe('the leader’s flow control', () => {
       [1_025, 1],
       [[1], [2]],
     ],
-  ])(
-    'splits Accept messages at %s, and retransmits one message per heartbeat',
-    (_, options, sizes, messages) => {
-      const a = createElectedLeader(options);
-      const write = makeClientRequests('write', 1, ...sizes.map((size) => 'x'.repeat(size)));
-      expect(slotsSent('b', a.receive('z', write))).toEqual(messages);
-      expect(slotsSent('b', a.fireAndSettle('heartbeat', 50))).toEqual(messages.slice(0, 1));
-    },
-  );
+  ])('splits Accept messages at %s', (_, options, sizes, messages) => {
+    const a = createElectedLeader(options);
+    const write = makeClientRequests('write', 1, ...sizes.map((size) => 'x'.repeat(size)));
+    expect(slotsSent('b', a.receive('z', write))).toEqual(messages);
+    expect(slotsSent('b', a.fireAndSettle('heartbeat', 50))).toEqual(messages.slice(0, 1));
+  });
 });
 
 describe('the heartbeat timer', () => {
@@ -181,7 +178,7 @@ describe('the heartbeat timer', () => {
     expect(slotsSent('d', a.fireAndSettle('heartbeat', 49))).toEqual([]);
   });
 
-  test('deposes a leader that no majority has answered within the election timeout', () => {
+  test('makes a leader step down if no majority has answered within the election timeout', () => {
     const a = createElectedLeader();
     a.receive('z', makeClientRequests('write', 1, 'x'));
     a.fireAndSettle('heartbeat', 300);
@@ -196,7 +193,7 @@ describe('the heartbeat timer', () => {
   });
 
   test.each([heartbeatAck(0), makeAcceptedMessage(1, 1)])(
-    'does not depose a leader within an election timeout of a $type response',
+    'keeps a leader in office for an election timeout after a $type response',
     (message) => {
       const a = createElectedLeader();
       a.nowMs += 200;
@@ -214,7 +211,7 @@ describe('a read without a lease', () => {
   const queries = (effects: readonly Effect<MultiPaxosMessage>[]) =>
     formatEffectLines(effects.filter(({ type }) => type === 'query'));
 
-  test('is answered at the commit index once a majority confirms a new round', () => {
+  test('is answered once a majority acknowledges a new heartbeat', () => {
     const a = createElectedLeader(noLease);
     a.receive('z', makeClientRequests('write', 1, 'x'));
     a.receive('b', makeAcceptedMessage(1, 1));
@@ -232,7 +229,7 @@ describe('a read without a lease', () => {
     ]);
   });
 
-  test('is not confirmed by a reply for an earlier round or another ballot, by Accepted, or by the leader itself', () => {
+  test('is confirmed only by other servers’ acknowledgements of the current heartbeat', () => {
     const a = createElectedLeader(noLease);
     a.fireAndSettle('heartbeat', 50);
     a.receive('b', heartbeatAck(1_000));
@@ -242,7 +239,7 @@ describe('a read without a lease', () => {
     expect(a.deliver('a', heartbeatAck(2))).toEqual([]);
   });
 
-  test('needs confirmation from three of five servers, not counting a stale reply', () => {
+  test('needs up-to-date confirmations from three of five servers', () => {
     const a = leaderOfFive(noLease);
     a.fireAndSettle('heartbeat', 50);
     a.receive('z', makeClientRequests('read', 1, 'r'));

@@ -11,7 +11,7 @@ import {
 } from '../client/index.js';
 import {
   canReadByLease,
-  completeReadRound,
+  completeReadIndexRound,
   computeLeaseDurationMs,
   extendLease,
   getClockSpeedAnnouncement,
@@ -240,7 +240,10 @@ function recordResponse(
   lastResponses[from] = { at: now, round: Math.max(round, lastResponses[from]?.round ?? 0) };
 }
 
-/** Serves reads under the lease if possible, and otherwise queues them for the next heartbeat round. */
+/**
+ * Serves reads immediately if the leader holds a lease. Otherwise it queues them until a heartbeat round
+ * confirms the leadership.
+ */
 function takeReads(step: MultiPaxosStepContext, role: LeaderRoleState, reads: readonly PendingRead[]): void {
   const { log } = step.state;
   if (canReadByLease(step.state, role.lease, step.now) && hasRecoveredSlots(step, role))
@@ -273,6 +276,6 @@ function confirmRound(step: MultiPaxosStepContext, role: LeaderRoleState): void 
   const confirmed = rounds.toSorted((a, b) => b - a)[majority(voters.length) - 1] ?? 0;
   extendLease(role.lease, confirmed, computeLeaseDurationMs(options));
   if (role.confirming.length === 0 || confirmed < role.readRound) return;
-  completeReadRound(step, role);
+  completeReadIndexRound(step, role);
   startRound(step, role);
 }

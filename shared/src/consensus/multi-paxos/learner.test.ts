@@ -44,7 +44,7 @@ function learnerOf(texts: readonly string[], options: object = {}): TestServer {
 }
 
 describe('a server that learns chosen values from the leader', () => {
-  test('commits accepted values up to the leader’s chosen index, and no further', () => {
+  test('commits its accepted values only up to the slot that the leader reports as chosen', () => {
     const a = new TestServer();
     for (const [i, text] of ['x', 'y', 'z'].entries()) a.receive('b', makeAcceptMessage(2, i + 1, text));
     expect(formatEffectLines(a.deliver('b', makeHeartbeatMessage(2, 2)))).toEqual([
@@ -55,7 +55,7 @@ describe('a server that learns chosen values from the leader', () => {
     expect(Object.keys(a.state.accepted)).toEqual(['3']);
   });
 
-  test('requests a missing chosen value at most once per heartbeat interval, and commits nothing after the gap', () => {
+  test('requests a missing chosen value at most once per heartbeat interval', () => {
     const a = new TestServer();
     a.receive('b', makeAcceptMessage(2, 2, 'y'));
     const fetchesAfter = (ms: number) => {
@@ -68,7 +68,7 @@ describe('a server that learns chosen values from the leader', () => {
 });
 
 describe('a Learn message (a batch of chosen values)', () => {
-  test('adds only new entries to the log, overriding values that the receiver had merely accepted', () => {
+  test('overrides values that the receiver had accepted but that were not chosen', () => {
     const a = learnerOf(['x']);
     a.receive('b', makeAcceptMessage(2, 2, 'not chosen'));
     expect(formatEffectLines(a.deliver('c', learn(1, ['x', 'y'], 2, 3)))).toEqual([
@@ -78,7 +78,7 @@ describe('a Learn message (a batch of chosen values)', () => {
     expect(a.state.accepted).toEqual({});
   });
 
-  test('makes the receiver request the remaining chosen values immediately, unless it was empty', () => {
+  test('makes the receiver immediately request the remaining values after a non-empty batch', () => {
     const a = new TestServer();
     a.receive('b', makeHeartbeatMessage(2, 3));
     expect(a.receive('b', learn(1, ['x'], 3))).toEqual([['b', fetch(2)]]);
@@ -139,7 +139,7 @@ describe('a server that takes a snapshot', () => {
     expect(a.receive('c', fetch(3))).toEqual([['c', learn(3, ['z'], 3, 3)]]);
   });
 
-  test('sends the snapshot for compacted slots, one transfer per learner at a time', () => {
+  test('sends the snapshot to a learner that requests compacted slots', () => {
     const a = snapshotting();
     a.step({ type: 'snapshotTaken', index: 3 });
     const transfer = (node: string) => [
@@ -160,7 +160,7 @@ describe('a server that takes a snapshot', () => {
 describe('installing a snapshot', () => {
   const install = 'installSnapshot, index 5, meta {ballot 2, compactedIndex 5, compactedBallot 2}';
 
-  test('replaces the log, and keeps the values accepted after it', () => {
+  test('replaces the log but keeps the values accepted in later slots', () => {
     const a = learnerOf(['x']);
     for (const slot of [4, 5, 6]) a.receive('b', makeAcceptMessage(2, slot, `${slot}`));
     a.receive('b', makeHeartbeatMessage(2, 5));
@@ -177,7 +177,7 @@ describe('installing a snapshot', () => {
     ]);
   });
 
-  test('suspends learning, fetching and elections until it has failed or finished', () => {
+  test('suspends learning and elections until the installation ends', () => {
     const a = new TestServer();
     a.receive('b', makeAcceptMessage(2, 1, 'x'));
     expect(receiveSnapshot(a, 5)).toEqual([`${install}, ops []`]);
@@ -214,7 +214,7 @@ test('a server reports the correct last durable index after a restart and after 
 });
 
 describe('a restarted server', () => {
-  test('applies its log of chosen values again, and keeps only the accepted values for later slots', () => {
+  test('applies the chosen values in its log again', () => {
     const a = new TestServer({ window: 2 });
     a.receive('b', makeAcceptMessage(2, 1, 'x'));
     a.receive('b', makeAcceptMessage(2, 2, 'y', 1));

@@ -23,7 +23,7 @@ import {
 } from './messages.js';
 import { type MultiPaxosStepContext, sendMessage } from './state.js';
 
-/** Upper bound on the bytes that an entry's field names add to its value in a message. */
+/** Upper bound on the encoding overhead of one log entry in a message, in bytes. */
 const fieldsBytes = 24;
 
 /** Returns an upper bound on the size of a log entry in a message. */
@@ -50,8 +50,8 @@ export function applyChosenValues(step: MultiPaxosStepContext): void {
 }
 
 /**
- * Learns the slots up to `chosenIndex` whose values were accepted in the leader's `ballot`, since those
- * values are the chosen ones.
+ * Learns chosen values from this server's own accepted proposals. The leader has reported that all slots up
+ * to `chosenIndex` are chosen, so a value accepted there in the leader's `ballot` is the chosen one.
  */
 export function learnFromAcceptedValues(
   step: MultiPaxosStepContext,

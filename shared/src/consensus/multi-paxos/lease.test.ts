@@ -30,7 +30,10 @@ const heartbeat = (ballot: number): MultiPaxosMessage => ({
   round: 1,
 });
 
-/** Creates leader `a` of three with ballot 1, just after it has sent heartbeat round 1. */
+/**
+ * Creates server `a` as the leader of three servers, with ballot 1, just after it has sent its first
+ * heartbeat round.
+ */
 function leading(options: object = leases): TestServer {
   const a = new TestServer(options);
   a.fireAndSettle('election', 300);
@@ -86,7 +89,7 @@ describe('the leader’s lease', () => {
     expect(servesReadLocally(a, 1)).toBe(true);
   });
 
-  test('ends when the leader learns of a higher ballot, and must be acquired again in its next ballot', () => {
+  test('ends when the leader learns of a higher ballot', () => {
     const a = leading();
     a.receive('b', heartbeatAck(1));
     expect(servesReadLocally(a, 1)).toBe(true);
@@ -137,14 +140,14 @@ describe('an acceptor that has granted a lease', () => {
     expect(answerTo(a, 'c', 3)).toBe('refused');
   });
 
-  test('immediately promises a higher ballot to the lease holder', () => {
+  test('still promises a higher ballot if the lease holder itself requests it', () => {
     const a = new TestServer(leases);
     a.receive('b', heartbeat(2));
     expect(answerTo(a, 'b', 5)).toBe('promise');
     expect(answerTo(a, 'c', 6)).toBe('refused');
   });
 
-  test('grants the lease to the leader of a higher ballot instead, and rejects the previous leader', () => {
+  test('transfers the lease to a leader with a higher ballot', () => {
     const a = new TestServer(leases);
     a.receive('b', heartbeat(2));
     expect(a.receive('c', heartbeat(3))).toEqual([['c', heartbeatAck(1, 3)]]);
@@ -152,7 +155,7 @@ describe('an acceptor that has granted a lease', () => {
     expect([answerTo(a, 'b', 5), answerTo(a, 'c', 6)]).toEqual(['refused', 'promise']);
   });
 
-  test('neither promises nor starts a ballot for one lease duration after a restart or a device sleep', () => {
+  test('takes no part in elections for one lease duration after a restart or device sleep', () => {
     for (const disturb of [
       (a: TestServer) => a.restart('b', 'c'),
       (a: TestServer) => a.step({ type: 'clockJumped', byMs: 60_000 }),
@@ -174,14 +177,14 @@ describe('an acceptor that has granted a lease', () => {
     expect([answerTo(a, 'b', 5), answerTo(a, 'c', 6)]).toEqual(['refused', 'promise']);
   });
 
-  test('keeps following its leader when the link to another node fails, even without leases', () => {
+  test('keeps following its leader when the link to a different node fails', () => {
     const a = new TestServer({ leaseReads: false });
     a.receive('b', heartbeat(2));
     a.step({ type: 'peerDown', peer: 'c' });
     expect(answerTo(a, 'c', 3)).toBe('refused');
   });
 
-  test('stops honouring the lease when the link to the leader fails and lease reads are off', () => {
+  test('stops rejecting candidates when the leader’s link fails, if lease reads are off', () => {
     const a = new TestServer({ leaseReads: false });
     a.receive('b', heartbeat(2));
     a.step({ type: 'peerDown', peer: 'b' });

@@ -12,8 +12,8 @@ export function mustRejectCandidate({ state, now }: MultiPaxosStepContext, candi
 }
 
 /**
- * Forgets the leader when its link goes down. The lease grant stays in force if lease reads are on, because
- * the leader may still be serving reads.
+ * Forgets the leader when the link to it goes down. If lease reads are on, this server still honours the
+ * leader's lease, because the leader may still be serving reads.
  */
 export function onLeaderLinkDown({ state }: MultiPaxosStepContext, peer: NodeId): void {
   if (state.leader === peer) state.leader = null;

@@ -6,7 +6,7 @@ import type { MultiPaxosMessage } from './messages.js';
 import { type MultiPaxosOptions, parseOptions } from './options.js';
 import { traceInvariants } from './trace-invariants.js';
 
-/** The manifest of Multi-Paxos: the metadata that pages need without loading the implementation. */
+/** The manifest of Multi-Paxos: the metadata that the UI needs without loading the implementation. */
 export const manifest = {
   name: 'multi-paxos',
   kind: 'log',

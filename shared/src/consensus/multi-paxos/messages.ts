@@ -5,8 +5,8 @@ import { type ClockSpeed, clockSpeedSchema } from '../log/index.js';
 import { maxValuesPerMessage } from './options.js';
 
 /**
- * The value of a Multi-Paxos slot: an encoded store command with its session envelope, or null for a no-op
- * that fills a gap.
+ * The value of a Multi-Paxos slot: an encoded client command, or null for a no-op that fills a gap in the
+ * log.
  */
 export type SlotValue = Uint8Array | null;
 
@@ -59,7 +59,10 @@ export type Accepted = {
   readonly slot: Index;
   readonly count: number;
 };
-/** The leader's heartbeat, which carries its chosen index. A `round` above 0 requests an acknowledgement. */
+/**
+ * The leader's heartbeat. It reports the index up to which all slots are chosen. The receiver acknowledges it
+ * only if `round` is above 0.
+ */
 export type Heartbeat = {
   readonly type: 'heartbeat';
   readonly ballot: Epoch;
@@ -82,8 +85,8 @@ export type ChosenValuesMessage = {
   readonly chosenIndex: Index;
 };
 /**
- * Accompanies a snapshot sent in place of compacted slots. The runtime delivers it once all the snapshot's
- * data has arrived.
+ * Announces a snapshot that replaces slots that the sender has compacted. The snapshot's data travels
+ * separately, and this message is delivered once all of it has arrived.
  */
 export type SnapshotMessage = { readonly type: 'snapshot'; readonly index: Index; readonly ballot: Epoch };
 

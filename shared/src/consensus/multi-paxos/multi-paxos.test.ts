@@ -54,7 +54,7 @@ describe('a new leader', () => {
     });
   });
 
-  test('fetches missing chosen values first and does not propose in their slots', () => {
+  test('fetches values that are already chosen instead of proposing in their slots', () => {
     const a = new TestServer();
     a.fireAndSettle('election', 300);
     expect(a.receive('b', makePromiseMessage(1, 2))).toEqual([['b', { type: 'fetch', from: 1 }]]);
@@ -64,7 +64,7 @@ describe('a new leader', () => {
     expect([a.state.role.name, log(a)]).toEqual(['leading', ['x', 'y']]);
   });
 
-  test('keeps the higher chosen index when an acceptor’s promises arrive out of order', () => {
+  test('does not forget chosen slots when an acceptor’s older promise arrives late', () => {
     const a = new TestServer({}, ['a', 'b', 'c', 'd', 'e']);
     a.fireAndSettle('election', 300);
     a.receive('b', makePromiseMessage(1, 3));
@@ -72,7 +72,7 @@ describe('a new leader', () => {
     expect(a.receive('c', makePromiseMessage(1, 0))).toEqual([['b', { type: 'fetch', from: 1 }]]);
   });
 
-  test('ignores late responses to requests for chosen values that it sent before its election', () => {
+  test('ignores chosen values that arrive in answer to a request made before its election', () => {
     const a = new TestServer();
     a.fireAndSettle('election', 300);
     a.receive('b', makePromiseMessage(1));
@@ -185,7 +185,7 @@ describe('slots', () => {
     expect(log(a)).toEqual(['first']);
   });
 
-  test('are not accepted if they are more than `window` slots past the end of the log', () => {
+  test('are not accepted if they are too far beyond the end of the log', () => {
     const a = new TestServer({ window: 2 });
     expect(a.receive('b', makeAcceptMessage(2, 3, 'too far'))).toEqual([]);
     expect(a.receive('b', makeAcceptMessage(2, 2, 'second'))).toEqual([['b', makeAcceptedMessage(2, 2)]]);
@@ -239,7 +239,7 @@ describe('an acceptor', () => {
     });
   });
 
-  test('stops accepting values once it holds twice as many unchosen bytes as one leader may propose', () => {
+  test('stops accepting values when its unchosen values reach the byte limit', () => {
     const a = new TestServer();
     const values = Array.from({ length: 9 }, () => new Uint8Array(1024 * 1024));
     const replies = a.receive('b', { type: 'accept', ballot: 2, slot: 1, values, chosenIndex: 0 });
@@ -258,7 +258,7 @@ describe('an acceptor', () => {
     ]);
   });
 
-  test('requests a chosen slot’s value unless it accepted that slot in the current leader’s ballot', () => {
+  test('requests a slot’s chosen value unless it already accepted it from the current leader', () => {
     const a = new TestServer();
     a.receive('b', makeAcceptMessage(2, 1, 'x'));
     a.nowMs += 500;

@@ -6,7 +6,7 @@ import {
   type ProcessEvent,
   unreachable,
 } from '../../core/index.js';
-import { isAuthorizedRequest, respondToAppliedWrites, respondToQuery } from '../client/index.js';
+import { isAuthorizedRequest, respondToAppliedWrites, respondWithReadResult } from '../client/index.js';
 import {
   blockElectionsForLeaseDuration,
   changeClockSpeed,
@@ -40,8 +40,8 @@ import {
 } from './state.js';
 
 /**
- * The Multi-Paxos server Process. It acts as proposer, acceptor and learner, and these roles exchange
- * messages even within one node.
+ * The state machine of a Multi-Paxos server. It acts as proposer, acceptor and learner, and these roles
+ * exchange messages even within one node.
  */
 export const multiPaxosServer: Process<MultiPaxosState, MultiPaxosMessage, MultiPaxosOptions> = {
   create: createState,
@@ -79,7 +79,7 @@ function handle(step: MultiPaxosStepContext, event: ProcessEvent<MultiPaxosMessa
     case 'executed':
       return onExecuted(step, event.outcomes);
     case 'queried':
-      if (role.name === 'leading') respondToQuery(step, role, event.query, event.result);
+      if (role.name === 'leading') respondWithReadResult(step, role, event.query, event.result);
       return;
     case 'peerDown':
       return onLeaderLinkDown(step, event.peer);
@@ -108,9 +108,9 @@ function handle(step: MultiPaxosStepContext, event: ProcessEvent<MultiPaxosMessa
 }
 
 /**
- * Handles a jump of this node's clock. `byMs` is how long the device slept, or 0 if the node was resumed or
- * its clock speed changed. A leader ends its lease. With lease reads on, any other server restarts its
- * election timer.
+ * Keeps leases safe after this node's clock has jumped, which makes its lease timing unreliable. A leader
+ * ends its lease, and a follower delays elections. `byMs` is how long the device slept, or 0 after a pause or
+ * a change of clock speed.
  */
 function onClockJumped(step: MultiPaxosStepContext, byMs: number): void {
   const { state, now } = step;

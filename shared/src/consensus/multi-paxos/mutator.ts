@@ -63,8 +63,8 @@ function corruptValue(value: SlotValue, random: RandomState): SlotValue {
 }
 
 /**
- * Returns the conflicting values that an equivocating leader sends: the values in reverse order, or a no-op
- * in place of a single value. The result is deterministic, so all nodes that receive it see the same values.
+ * Returns the conflicting values that a Byzantine leader sends to some acceptors. It reverses a batch, and
+ * replaces a single value with a no-op.
  */
 function reorderValues(values: readonly SlotValue[]): readonly SlotValue[] {
   return values.length > 1 ? values.toReversed() : [null];

@@ -2,7 +2,7 @@ import {
   type LeadershipStatus,
   type LeaseStatus,
   majority,
-  maxObservedSlots,
+  maxShownSequenceNumbers,
   type Observation,
 } from '../../core/index.js';
 import { countUnansweredRequests } from '../client/index.js';
@@ -18,7 +18,7 @@ export function getLeadershipStatus({ role, promised, leader }: MultiPaxosState)
 export function summarizeMultiPaxosState(state: MultiPaxosState): Observation {
   const { log, role, accepted, voters } = state;
   // Integer keys are enumerated in ascending order.
-  const open = Object.entries(accepted).slice(0, maxObservedSlots);
+  const open = Object.entries(accepted).slice(0, maxShownSequenceNumbers);
   return {
     ...getLeadershipStatus(state),
     firstIndex: log.offset + 1,

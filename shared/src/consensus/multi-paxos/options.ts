@@ -16,7 +16,10 @@ import {
 /** Hard limit on the number of values in one message. */
 export const maxValuesPerMessage = 4_096;
 
-/** The options of Multi-Paxos. Durations are in milliseconds of cluster time. */
+/**
+ * The options of Multi-Paxos. Durations are in milliseconds of cluster time, a clock that the user can slow
+ * down or pause.
+ */
 export type MultiPaxosOptions = ClientOptions & {
   /** Lower bound of the random time that a server waits for a leader's message before it starts a ballot. */
   readonly electionTimeoutMinMs: number;

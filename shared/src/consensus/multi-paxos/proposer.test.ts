@@ -28,7 +28,8 @@ const partial = (ballot: number, ...proposals: readonly SlotProposal[]): MultiPa
 });
 
 /**
- * Creates server `a` in phase 1 of its second ballot, whose number is 4 with three voters and 6 with five.
+ * Creates server `a` as a candidate that has just started phase 1. Its ballot number is 4 with three voters,
+ * and 6 with five.
  */
 function candidate(options: object = {}, voters?: readonly string[]): TestServer {
   const a = new TestServer(options, voters);
@@ -59,7 +60,7 @@ describe('a proposer in phase 1a', () => {
     expect(a.state.leader).toBeNull();
   });
 
-  test('doubles the maximum election timeout after each failed ballot, up to a factor of 16, until there is a leader', () => {
+  test('doubles the maximum election timeout after each failed ballot, up to a factor of 16', () => {
     const timeouts = (a: TestServer, count: number): number[] =>
       Array.from({ length: count }, () => a.fire('election', 300))
         .flat()
@@ -166,7 +167,7 @@ describe('a candidate that collects promises', () => {
     ]);
   });
 
-  test('restarts its election timer for each new part of a multi-message promise, but not for a duplicate', () => {
+  test('restarts its election timer for each new part of a promise that spans several messages', () => {
     const a = candidate();
     const part = partial(4, ...[1, 2, 3].map((slot) => proposal(slot, 2, 'x')));
     expect(formatEffectLines(a.deliver('b', part))).toEqual([
@@ -176,7 +177,7 @@ describe('a candidate that collects promises', () => {
     expect(a.deliver('b', part)).toEqual([]);
   });
 
-  test('still counts a multi-message promise as complete when an earlier part arrives again', () => {
+  test('ignores a duplicate part of a promise that spans several messages', () => {
     const a = candidate({}, five);
     a.receive('b', partial(6, proposal(1, 2, 'x')));
     expect(a.receive('b', makePromiseMessage(6, 0, [proposal(2, 2, 'y')]))).toEqual([]);

@@ -1,4 +1,4 @@
-import { addTraceNote, admitCounterJump, type Index, majority, type NodeId } from '../../core/index.js';
+import { addTraceNote, type Index, majority, mayAdoptPeerCounter, type NodeId } from '../../core/index.js';
 import {
   createLeaderPendingRequests,
   createLease,
@@ -78,8 +78,8 @@ export function onPromise(
 }
 
 /**
- * Becomes leader once a majority has promised and this server has fetched every value that they know to be
- * chosen. In each later slot it must propose the value of the highest-numbered proposal that they reported.
+ * Makes this server the leader once a majority has promised and it has fetched every value that they know to
+ * be chosen. It then re-proposes the highest-ballot value reported for each later slot.
  */
 export function becomeLeaderIfMajorityPromised(step: MultiPaxosStepContext, role: PreparePhaseState): void {
   const { state } = step;
@@ -130,7 +130,7 @@ export function becomeLeaderIfMajorityPromised(step: MultiPaxosStepContext, role
 export function onRefused(step: MultiPaxosStepContext, { ballot, promised }: BallotRefusedMessage): void {
   const { role } = step.state;
   if (role.name === 'acceptor' || role.ballot !== ballot || promised <= ballot) return;
-  if (!admitCounterJump(step.state, promised, ballot)) return;
+  if (!mayAdoptPeerCounter(step.state, promised, ballot)) return;
   // A candidate waits for its timer instead, because two candidates that retry immediately would pre-empt
   // each other for ever.
   if (role.name === 'leading') startBallot(step, promised);

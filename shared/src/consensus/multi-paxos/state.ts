@@ -29,7 +29,8 @@ export type PreparePhaseState = {
   readonly name: 'preparing';
   readonly ballot: Epoch;
   /**
-   * The promise of each acceptor: its chosen index, and the proposals that it has reported for later slots.
+   * The promises received so far, by acceptor. Each holds the index up to which that acceptor knows the
+   * chosen values, and its accepted proposals for later slots.
    */
   readonly promises: {
     [node: NodeId]: Pick<PromiseMessage, 'chosenIndex' | 'isWhole'> & { readonly accepted: SlotProposal[] };
@@ -54,12 +55,14 @@ export type LeaderRoleState = LeaderPendingRequests & {
   openBytes: number;
   nextSlot: Index;
   /**
-   * The last slot recovered in phase 1. Until that slot is chosen, the leader may lack chosen values and must
-   * not serve reads.
+   * The last slot that this leader took over from earlier leaders in phase 1. It must not serve reads until
+   * that slot is chosen, because its store may be out of date.
    */
   readonly lastRecoveredSlot: Index;
   readonly lease: Lease;
-  /** The time of each acceptor's last response, and the highest round that it has acknowledged. */
+  /**
+   * For each acceptor, the time of its last response and the latest heartbeat round that it has acknowledged.
+   */
   readonly lastResponses: { [node: NodeId]: { at: number; round: number } };
 };
 
@@ -75,7 +78,7 @@ export type SnapshotMeta = {
   readonly compactedBallot: Epoch;
 };
 
-/** The state of a Multi-Paxos server. It is plain data. */
+/** The state of a Multi-Paxos server, as plain serializable data. */
 export type MultiPaxosState = CounterJumpGuard &
   LeaseState &
   LogApplyProgress<SnapshotMeta> & {

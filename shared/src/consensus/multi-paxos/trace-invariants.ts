@@ -3,7 +3,10 @@ import { type InvariantName, multiPaxosInvariants } from './invariant-definition
 
 const invariant = (name: InvariantName) => getInvariant(multiPaxosInvariants, name);
 
-/** The Multi-Paxos invariants that can be checked from the roles and digests in traces. */
+/**
+ * The Multi-Paxos invariants that can be checked from the nodes' trace events alone, without access to their
+ * internal state.
+ */
 export const traceInvariants: readonly TraceInvariant[] = [
   { ...invariant('agreement'), kind: 'applied' },
   { ...invariant('commit-monotonic'), kind: 'in-order' },

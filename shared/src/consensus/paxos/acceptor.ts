@@ -1,4 +1,4 @@
-import { addTraceNote, admitCounterJump, type NodeId } from '../../core/index.js';
+import { addTraceNote, mayAdoptPeerCounter, type NodeId } from '../../core/index.js';
 import { getBallotOwner } from '../log/index.js';
 import type { Accept, Prepare } from './messages.js';
 import { type PaxosStepContext, persistValue, sendMessage } from './step.js';
@@ -55,7 +55,7 @@ function isValidBallotRequest({ state }: PaxosStepContext, from: NodeId, ballot:
   return (
     acceptors.includes(self) &&
     getBallotOwner(ballot, voters) === from &&
-    admitCounterJump(state, ballot, acceptor.promised)
+    mayAdoptPeerCounter(state, ballot, acceptor.promised)
   );
 }
 

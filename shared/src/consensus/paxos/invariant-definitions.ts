@@ -17,7 +17,7 @@ const descriptions = {
 export type InvariantName = keyof typeof descriptions;
 
 /**
- * The invariants of Paxos: the safety requirements, P1a and P2c from sections 2.1 and 2.2 of "Paxos Made
- * Simple", and eventual learning.
+ * The invariants of Paxos: the safety properties from "Paxos Made Simple" (sections 2.1 and 2.2), and the
+ * liveness property that a chosen value is eventually learned.
  */
 export const paxosInvariants = defineInvariants(descriptions);

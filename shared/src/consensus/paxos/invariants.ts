@@ -286,8 +286,8 @@ export class PaxosInvariantChecker implements InvariantChecker<PaxosState, Paxos
 }
 
 /**
- * Returns the latest write known to be durable. A node's message to itself proves that its write is durable,
- * even before the `persisted` event.
+ * Returns the id of the node's latest disk write that is known to be complete. A message that the node sends
+ * to itself also counts as evidence, because it is delivered only after the write.
  */
 function lastDurableWrite(
   node: NodeId,

@@ -16,8 +16,8 @@ import { computeValueId, summarizeValue } from './value.js';
 export const chosenValueStorageKey = 'chosen';
 export const chosenValuePollTimerName = 'ask';
 /**
- * Factor by which a learner asks less often for the chosen value while it has not seen any acceptor accept a
- * proposal.
+ * Multiplies the interval at which a learner polls for the chosen value. It applies until the learner sees an
+ * accepted proposal, because before that there is probably nothing to learn.
  */
 const idleAskFactor = 10;
 
@@ -51,24 +51,21 @@ function learn(
   const { ballot, value } = chosen;
   persistValue(step, chosenValueStorageKey, chosen);
   addTraceNote(step, 'chosen', { ballot, ...summarizeValue(value), ...how });
-  effects.push({ type: 'indicate', output: convertValueToDelivery(value) });
+  effects.push({ type: 'indicate', output: toApplicationDelivery(value) });
   effects.push({ type: 'cancelTimer', timer: chosenValuePollTimerName });
   state.proposer.value = null;
   endBallot(step);
   replyToPendingRequests(step, value);
 }
 
-/**
- * Converts the chosen value to a `DeliveredBroadcast`, the record that is passed to the application. Only one
- * value is ever chosen, so the id of the node that submitted it identifies the delivery.
- */
-export function convertValueToDelivery({ by, payload }: PaxosValue): DeliveredBroadcast {
+/** Converts the chosen value to the record that is delivered to the application (a `DeliveredBroadcast`). */
+export function toApplicationDelivery({ by, payload }: PaxosValue): DeliveredBroadcast {
   return { type: 'delivery', origin: by, originIncarnation: 1, sequence: 1, payload };
 }
 
 /**
- * Asks a random voter for the chosen value. If an accepted value stays undecided, an idle proposer also
- * starts a ballot to finish it, because the original proposer may have crashed.
+ * Polls a random voter for the chosen value. An idle proposer that has seen a value accepted but not chosen
+ * also starts a new ballot, because the original proposer may have crashed.
  */
 export function onChosenValuePollTimeout(step: PaxosStepContext): void {
   const { learner, proposer, proposers, self, voters, peers, random } = step.state;
@@ -98,8 +95,8 @@ function hasSeenAcceptance({ state }: PaxosStepContext): boolean {
 }
 
 /**
- * Learns the chosen value from a voter. Messages from non-voters are ignored, because any tab can join as
- * one.
+ * Learns the chosen value from a voter's announcement. Announcements from non-voters are ignored, because
+ * anyone can join as a non-voter.
  */
 export function onChosen(step: PaxosStepContext, from: NodeId, { ballot, value }: ChosenValueMessage): void {
   if (step.state.voters.includes(from)) learn(step, { ballot, value }, { from });

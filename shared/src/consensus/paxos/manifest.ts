@@ -5,7 +5,7 @@ import { type PaxosOptions, parseOptions } from './options.js';
 import { assignRoles } from './roles.js';
 import { traceInvariants } from './trace-invariants.js';
 
-/** The manifest of single-decree Paxos: the metadata that pages need without loading the implementation. */
+/** The manifest of single-decree Paxos: the metadata that the UI needs without loading the implementation. */
 export const manifest = {
   name: 'paxos',
   kind: 'decision',
@@ -23,7 +23,10 @@ export const manifest = {
   invariants: { traceInvariants: () => traceInvariants, claims: extractPaxosEquivocationClaims },
 } satisfies ProtocolManifest<PaxosMessage, PaxosOptions>;
 
-/** Returns how many arbitrary crashes still leave one proposer and a majority of the acceptors. */
+/**
+ * Returns how many nodes may crash while at least one proposer and a majority of the acceptors are sure to
+ * remain.
+ */
 function crashesTolerated(voters: number, options: PaxosOptions): number {
   const names = Array.from({ length: voters }, (_, i) => `${i}`);
   const { proposers, acceptors } = assignRoles(names, options);

@@ -10,9 +10,8 @@ import { getBallotOwner } from '../log/index.js';
 import type { PaxosMessage, PaxosValue } from './messages.js';
 
 /**
- * Mutates Paxos messages for a Byzantine node. Paxos signs nothing, so one acceptor that hides an accepted
- * value or breaks a promise can cause two values to be chosen. Impersonation is impossible because the link
- * identifies the sender.
+ * Defines how a Byzantine node alters its outgoing Paxos messages. Paxos does not tolerate this: one acceptor
+ * that hides an accepted value or breaks a promise can cause two values to be chosen.
  */
 export const paxosByzantineMutator: MessageMutator<PaxosMessage> = {
   classify,
@@ -60,9 +59,8 @@ function mutate(
 }
 
 /**
- * Returns an altered copy of a value for a Byzantine node to send. To equivocate, it changes the last byte,
- * so that colluding nodes produce the same value and text stays readable. To corrupt, it changes a random
- * byte.
+ * Returns an altered copy of a value for a Byzantine node to send. Equivocation always changes the last byte,
+ * so that colluding nodes produce the same false value. Corruption changes a random byte.
  */
 function otherValue({ by, payload }: PaxosValue, mutation: MutationKind, random: RandomState): PaxosValue {
   const other = payload.slice();

@@ -23,8 +23,8 @@ export function getLeadershipStatus(state: PaxosState): LeadershipStatus {
 }
 
 /**
- * Summarises a Paxos node for display. The decision appears as a one-entry log under the last accepted
- * ballot, and is committed once the node has learned it.
+ * Summarises a Paxos node for display. The UI shows logs, so the single Paxos value is presented as a log
+ * with one entry. That entry counts as committed once the node has learned the value.
  */
 export function summarizePaxosState(state: PaxosState): Observation {
   const { acceptor, proposer, learner, acceptors } = state;
@@ -73,7 +73,10 @@ function proposalDetail(what: 'accepted' | 'chosen', proposal: Proposal | null):
   };
 }
 
-/** Returns the highest ballot that the node has promised, started or learned from. It never decreases. */
+/**
+ * Returns the highest ballot that the node has promised, has started or has seen a value chosen in. It never
+ * decreases.
+ */
 function highestBallot({ acceptor, proposer, learner }: PaxosState): number {
   return Math.max(acceptor.promised, proposer.lastBallot, learner.chosen?.ballot ?? 0);
 }

@@ -1,11 +1,20 @@
 import { nextBoolean, nextInt, parseNamedOptions, pickRandom, type RandomState } from '../../core/index.js';
 
-/** Upper limit of the `valueBytesMax` option. It is well below the maximum frame size. */
+/**
+ * Upper bound on the configurable size of a value (`valueBytesMax`). It is well below the maximum size of a
+ * network message.
+ */
 export const maxValueBytesLimit = 64 * 1024;
 
-/** The options of single-decree Paxos. Durations are in milliseconds of cluster time. */
+/**
+ * The options of single-decree Paxos. Durations are in milliseconds of cluster time, a clock that the user
+ * can slow down or pause.
+ */
 export type PaxosOptions = {
-  /** Number of voters that only propose, while the rest only accept. With 0, every voter has both roles. */
+  /**
+   * Number of nodes that act only as proposers. The other voting nodes act only as acceptors. With 0, every
+   * voting node has both roles.
+   */
   readonly proposers: number;
   /** How long a proposer waits before resending to an acceptor that has not responded. */
   readonly retryMs: number;

@@ -17,7 +17,10 @@ const five = ['a', 'b', 'c', 'd', 'e'];
 const red: PaxosValue = { by: 'b', payload: encodeTestPayload('red') };
 const blue: PaxosValue = { by: 'c', payload: encodeTestPayload('blue') };
 
-/** Creates node `a`. Its ballots are 1, 4, 7 among the default three voters, and 1, 6, 11 among five. */
+/**
+ * Creates test node `a`. With the default three voters its ballot numbers are 1, 4, 7 and so on, and with
+ * five they are 1, 6, 11.
+ */
 function createNode(voters: readonly string[] = ['a', 'b', 'c'], options: object = {}) {
   return new ProcessHarness<PaxosState, PaxosMessage>(paxosServer, {
     options: parseOptions(options),
@@ -152,7 +155,7 @@ describe('a proposer (phase 1a, 2a)', () => {
     expect(typesTo(extractSentMessages(a.step({ type: 'peerUp', peer: 'c' })), 'c')).toEqual(['prepare']);
   });
 
-  test('proposes a value that it has seen accepted, if it has no value of its own and no promise reports one', () => {
+  test('falls back to a value that it has seen accepted when it has nothing else to propose', () => {
     const a = createNode(five);
     a.start('b', 'c', 'd');
     a.deliver('b', { type: 'accepted', ballot: 2, value: red });
@@ -175,7 +178,7 @@ describe('a proposer (phase 1a, 2a)', () => {
     expect(a.deliver('b', { type: 'accept', ballot: far, value: red })).toEqual([]);
   });
 
-  test('an implausibly high ballot is promised after all once its proposer has repeated it', () => {
+  test('an implausibly high ballot is accepted as genuine once its proposer has repeated it several times', () => {
     const a = createNode();
     a.start('b', 'c');
     const ballot = 3 * maxCounterJump + 2;
@@ -303,7 +306,7 @@ test('ignores a forwarded value whose submitter is not the node that sent it', (
   ]);
 });
 
-test('never reports a lower ballot after it has learned a value from a ballot above its promise', () => {
+test('keeps displaying the chosen value’s ballot after it promises a lower one', () => {
   const a = createNode();
   a.start('b', 'c');
   a.deliver('b', { type: 'chosen', ballot: 5, value: red });

@@ -19,14 +19,14 @@ import {
   proposeValue,
   sendPhaseRequestToAcceptor,
 } from './proposer.js';
-import { onStart } from './recovery.js';
+import { restorePaxosStateFromDisk } from './recovery.js';
 import { forwardValue, onPropose, onRequestTimeout, valueForwardingTimerName } from './requests.js';
 import { createState, type PaxosState } from './state.js';
 import type { PaxosStepContext } from './step.js';
 
 /**
- * The Process for single-decree Paxos (Lamport, "Paxos Made Simple", 2001), which chooses exactly one of the
- * proposed values.
+ * The state machine for single-decree Paxos (Lamport, "Paxos Made Simple", 2001), which chooses exactly one
+ * of the proposed values.
  */
 export const paxosServer: Process<PaxosState, PaxosMessage, PaxosOptions> = {
   create: createState,
@@ -45,7 +45,7 @@ function handle(step: PaxosStepContext, event: ProcessEvent<PaxosMessage>): void
   const { state, effects } = step;
   switch (event.type) {
     case 'start':
-      return onStart(step, event.disk);
+      return restorePaxosStateFromDisk(step, event.disk);
     case 'persisted':
       state.durableWrite = event.write;
       return;
@@ -113,8 +113,8 @@ function onTimeout(step: PaxosStepContext, timer: string): void {
 }
 
 /**
- * Sends the chosen value or the current ballot's request to a newly connected peer, which may have missed all
- * earlier messages.
+ * Brings a newly connected peer up to date, because it may have missed all earlier messages. It sends the
+ * chosen value if known, and any pending Prepare or Accept.
  */
 function onPeerUp(step: PaxosStepContext, peer: NodeId): void {
   const { peers, voters, self } = step.state;

@@ -1,4 +1,11 @@
-import { addTraceNote, admitCounterJump, assert, majority, type NodeId, nextInt } from '../../core/index.js';
+import {
+  addTraceNote,
+  assert,
+  majority,
+  mayAdoptPeerCounter,
+  type NodeId,
+  nextInt,
+} from '../../core/index.js';
 import { nextBallot } from '../log/index.js';
 import type { BallotRefusedMessage, PaxosMessage, PaxosValue, PromiseMessage, Proposal } from './messages.js';
 import { type PaxosStepContext, persistValue, sendMessage } from './step.js';
@@ -66,9 +73,11 @@ function requestTo({ state }: PaxosStepContext, acceptor: NodeId): PaxosMessage 
 }
 
 /**
- * Records a promise and starts phase 2a once a majority has promised. It proposes the value of the
- * highest-numbered proposal that they report. If they report none, it proposes its user's value, or else the
- * undecided value that it has seen accepted.
+ * Records a promise, and starts phase 2a once a majority has promised. It proposes the first of these that
+ * exists:
+ * 1. the value of the highest-numbered proposal that the promises report
+ * 2. the value that its user submitted
+ * 3. a value that it has seen accepted
  */
 export function onPromise(step: PaxosStepContext, from: NodeId, { ballot, accepted }: PromiseMessage): void {
   const { proposer, learner, acceptors } = step.state;
@@ -104,7 +113,7 @@ export function onRefused(
   const { proposer, acceptors, options, random } = state;
   const current = proposer.ballot;
   if (!('ballot' in current) || current.ballot !== ballot || !acceptors.includes(from)) return;
-  if (!admitCounterJump(state, promised, ballot)) return;
+  if (!mayAdoptPeerCounter(state, promised, ballot)) return;
   proposer.highestRejection = promised;
   proposer.preempted += 1;
   addTraceNote(step, 'pre-empted', { ballot, promised, from });

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { CounterSchema, type DiskContents } from '../../core/index.js';
 import { acceptorStorageKey } from './acceptor.js';
-import { chosenValueStorageKey, convertValueToDelivery, scheduleChosenValuePoll } from './learner.js';
+import { chosenValueStorageKey, scheduleChosenValuePoll, toApplicationDelivery } from './learner.js';
 import { proposalSchema } from './messages.js';
 import { proposerStorageKey } from './proposer.js';
 import type { PaxosStepContext } from './step.js';
@@ -22,7 +22,7 @@ const diskSchema = v.object({
  * Restores the promise, the accepted proposal, the last ballot and the chosen value from disk. Throws if the
  * disk contents are invalid.
  */
-export function onStart(step: PaxosStepContext, disk: DiskContents): void {
+export function restorePaxosStateFromDisk(step: PaxosStepContext, disk: DiskContents): void {
   const { state, effects } = step;
   const { self, voters, acceptor, proposer, learner } = state;
   const stored = v.parse(diskSchema, disk.values);
@@ -35,6 +35,6 @@ export function onStart(step: PaxosStepContext, disk: DiskContents): void {
   if (stored.chosen === null) return scheduleChosenValuePoll(step);
   effects.push({
     type: 'indicate',
-    output: { type: 'recovery', deliveries: [convertValueToDelivery(stored.chosen.value)] },
+    output: { type: 'recovery', deliveries: [toApplicationDelivery(stored.chosen.value)] },
   });
 }

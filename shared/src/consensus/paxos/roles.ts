@@ -5,8 +5,8 @@ import type { PaxosOptions } from './options.js';
 export type PaxosRoles = { readonly proposers: readonly NodeId[]; readonly acceptors: readonly NodeId[] };
 
 /**
- * Assigns Paxos roles to the voters. By default each has both roles. Otherwise the first `proposers` voters
- * propose, and the rest (at least one) accept.
+ * Splits the voting nodes into proposers and acceptors. By default, every node has both roles. If the
+ * `proposers` option is set, that many nodes propose and the rest (at least one) accept.
  */
 export function assignRoles(voters: readonly NodeId[], { proposers }: PaxosOptions): PaxosRoles {
   const dedicatedProposers = Math.min(proposers, voters.length - 1);

@@ -21,8 +21,8 @@ export type Acceptor = {
 };
 
 /**
- * The state of a proposer's current ballot. `preparing` collects promises (phase 1), `accepting` has proposed
- * a value (phase 2), and `waiting` backs off after pre-emption.
+ * The phase of a proposer's current ballot. `preparing` is phase 1 and `accepting` is phase 2. `waiting` is
+ * the delay before a retry, after acceptors have promised a higher ballot.
  */
 export type BallotState =
   | { readonly phase: 'idle' }
@@ -36,8 +36,8 @@ export type BallotState =
 
 export type Proposer = {
   /**
-   * The value to propose if no earlier proposal constrains the choice. It is the local user's or a forwarded
-   * one, or null if there is none.
+   * The value to propose if no acceptor reports an accepted one, or null. It comes from this node's user or
+   * was forwarded by another node.
    */
   value: PaxosValue | null;
   ballot: BallotState;
@@ -45,7 +45,7 @@ export type Proposer = {
   lastBallot: Epoch;
   /** The promised ballot reported in the most recent rejection. */
   highestRejection: Epoch;
-  /** Number of consecutive pre-emptions, which determines the backoff. */
+  /** Number of consecutive ballots that lost to a higher ballot. The retry delay grows with it. */
   preempted: number;
 };
 
@@ -54,8 +54,8 @@ export type Learner = {
   readonly accepted: { [acceptor: NodeId]: Proposal };
   chosen: Proposal | null;
   /**
-   * True if this learner knew of an accepted value but of no chosen one when it last asked a voter for the
-   * outcome.
+   * True if, at the previous periodic check, a value had been accepted but none was known to be chosen. After
+   * two such checks in a row, an idle proposer starts a ballot to finish the decision.
    */
   wasUndecided: boolean;
 };
@@ -78,9 +78,9 @@ export type PaxosState = CounterJumpGuard &
     readonly peers: NodeId[];
     lastWrite: WriteId;
     durableWrite: WriteId;
-    /** The latest write of the acceptor's state. */
+    /** The id of the latest disk write of the acceptor's state. */
     acceptorWrite: WriteId;
-    /** The latest write of the proposer's ballot number. */
+    /** The id of the latest disk write of the proposer's ballot number. */
     proposerWrite: WriteId;
   };
 

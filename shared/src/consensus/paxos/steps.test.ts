@@ -18,7 +18,7 @@ type Case = readonly [
 const red: PaxosValue = { by: 'b', payload: encodeTestPayload('red') };
 const own: PaxosValue = { by: 'a', payload: encodeTestPayload('own') };
 /**
- * The text with which trace events describe the test value "red": its submitter, its bytes in hexadecimal and
+ * How trace events describe the test value "red": the node that submitted it, its bytes in hexadecimal, and
  * its digest.
  */
 const redSummary = 'by b, value 726564, digest b1f51a511f1da0cd';
@@ -27,7 +27,10 @@ const ownAnswer = JSON.stringify(String.fromCharCode(...encodeDecision(own)));
 const redShown = 'value {by b, payload "red"}';
 const ownShown = 'value {by a, payload "own"}';
 
-/** Creates node `a` of three voters. Its ballots are 1, 4, 7. */
+/**
+ * Creates node `a`, by default in a cluster of three. Each node uses every third ballot number, so `a` uses
+ * 1, 4, 7 and so on.
+ */
 function createNode(voters: readonly string[] = ['a', 'b', 'c'], options: object = {}): Server {
   return new ProcessHarness(paxosServer, { options: parseOptions(options), voters });
 }
@@ -137,7 +140,7 @@ test('a proposer retries unanswered requests until a value is chosen, then annou
   ]);
 });
 
-test('an acceptor persists its promises and acceptances, and starts its own ballot if an accepted value is not chosen', () => {
+test('a node starts its own ballot when a value that it accepted remains unchosen', () => {
   const [soonAgain, alone] = expectedSamples([400, 800], [400, 800]);
   const [idle, soon, first, again, second, later, third, last] = expectedSamples(
     [4_000, 8_000],
@@ -218,7 +221,7 @@ test('an acceptor persists its promises and acceptances, and starts its own ball
   ]);
 });
 
-test('a pre-empted proposer backs off exponentially up to a limit and retries above the promised ballot', () => {
+test('a proposer that loses to a higher ballot retries with exponential backoff', () => {
   const a = createNode(['a', 'b', 'c'], { backoffMs: 100 });
   a.start('b', 'c');
   a.propose(1, 'own');
@@ -258,7 +261,7 @@ test('a pre-empted proposer backs off exponentially up to a limit and retries ab
   });
 });
 
-test('a pre-empted proposer with no backoff immediately retries above the promised ballot', () => {
+test('a proposer that loses to a higher ballot retries immediately when backoff is off', () => {
   const a = createNode(['a', 'b', 'c'], { backoffMs: 0 });
   a.start('b');
   a.propose(1, 'own');
@@ -270,7 +273,7 @@ test('a pre-empted proposer with no backoff immediately retries above the promis
   ]);
 });
 
-test('a learner counts only an acceptor’s first vote in a ballot, and learns only once', () => {
+test('a learner counts each acceptor only once per ballot', () => {
   const a = createNode(['a', 'b', 'c', 'd', 'e']);
   a.start('b');
   const [, soon] = expectedSamples([4_000, 8_000], [400, 800]);
@@ -351,7 +354,7 @@ test('with separate roles, proposers do not accept and acceptors do not propose'
   expect(formatEffects(acceptor.fire('ask', 800)).filter((line) => line.startsWith('ballot'))).toEqual([]);
 });
 
-test('a non-voter forwards its user’s value to a proposer, while voters ignore its other Paxos messages', () => {
+test('a node that is neither proposer nor acceptor forwards its user’s value to a proposer', () => {
   const tab = createNode(['b', 'c', 'd']);
   tab.start('b', 'e');
   runCases(tab, [
@@ -380,7 +383,7 @@ test('a non-voter forwards its user’s value to a proposer, while voters ignore
   ]);
 });
 
-test('a node times out each proposal at its own deadline, and refuses reads and administrative requests', () => {
+test('a node times out each proposal at its own deadline', () => {
   const a = createNode(['b', 'a', 'c'], { requestTimeoutMs: 1_000, proposers: 1 });
   a.start();
   runCases(a, [

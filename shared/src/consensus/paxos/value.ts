@@ -6,7 +6,7 @@ import { maxPayloadPreviewLength } from '../../trace/index.js';
 import { decodeValue, encodeValue, formatPayloadPreview } from '../../wire/index.js';
 import type { PaxosValue } from './messages.js';
 
-/** Length of a value's digest in bytes. It matches the digests of deliveries in the trace. */
+/** Length of a value's digest in bytes. Other digests in trace events have the same length. */
 const digestBytes = 8;
 
 /** Returns a string that identifies a value by its submitter and the digest of its payload. */
@@ -25,8 +25,8 @@ function digestOf(payload: Uint8Array): string {
 export type ValueSummary = { readonly by: string; readonly value: string; readonly digest: string };
 
 /**
- * A cache of value summaries, keyed by the immutable payload. The state shown in the UI needs a summary at
- * every step, and hashing 64 kB is slow.
+ * Caches the display summary of each value, keyed by its payload. The UI needs a summary after every event,
+ * and hashing a large payload each time would be slow.
  */
 const summaryCache = new WeakMap<Uint8Array, ValueSummary>();
 

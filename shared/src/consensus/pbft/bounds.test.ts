@@ -26,8 +26,8 @@ function backup(given: ConstructorParameters<typeof TestReplicaGroup>[1] = {}): 
 }
 
 /**
- * Creates a group in which `r2` has entered view 1, whose Byzantine primary has proposed these sequence
- * numbers in its NEW-VIEW.
+ * Creates a test group in which replica `r2` has entered view 1. The view's Byzantine primary has proposed a
+ * batch at each of `sequences` in its NEW-VIEW.
  */
 const entered = (sequences: readonly number[]): TestReplicaGroup => {
   const group = new TestReplicaGroup(4, { checkpointInterval: 16, window: 64 });
@@ -45,7 +45,7 @@ const entered = (sequences: readonly number[]): TestReplicaGroup => {
   return group;
 };
 
-it('a backup replaces a silent primary in time even if a client keeps replacing its pending requests with new ones', () => {
+it('a backup replaces a silent primary on time even while a client keeps sending newer requests', () => {
   const group = new TestReplicaGroup(4, { viewTimeoutMs: 10_000 });
   group.crash('r0');
   for (let second = 0; second < 11; second++) {
@@ -92,7 +92,7 @@ describe('batching', () => {
 });
 
 describe('a missing batch referenced by a NEW-VIEW', () => {
-  it('is requested immediately, and accepted from a retransmitted pre-prepare only if the digest matches', () => {
+  it('is accepted from a retransmitted PRE-PREPARE only if the digest matches', () => {
     const group = new TestReplicaGroup();
     group.markByzantine('r1');
     const prepared = makeCertificate('r0', ['r2', 'r3'], makeProposal(0, 1, [a]));
@@ -131,7 +131,7 @@ describe('a missing batch referenced by a NEW-VIEW', () => {
 });
 
 describe('a batch that a NEW-VIEW assigns to many sequence numbers', () => {
-  it('is stored for at most sixteen sequence numbers at a time, to bound the size of one disk write', () => {
+  it('is written to disk for at most sixteen of them in one write', () => {
     const group = entered(Array.from({ length: 20 }, (_, i) => i + 1));
     const filled = (): number =>
       Object.values(group.state('r2').slots).filter(({ batch }) => batch !== null).length;
@@ -195,7 +195,7 @@ describe('a replica that receives messages from other views', () => {
     expect(sendPrepare([b])).toEqual(makePrepare('r3', makeProposal(0, 1, [b])));
   });
 
-  it('buffers the latest eight pre-prepares for the next view, one per sequence number', () => {
+  it('buffers at most eight pre-prepares that arrive early for the next view', () => {
     const group = backup({ checkpointInterval: 16, window: 64 });
     const early = () =>
       group.state('r1').early.map(
@@ -233,7 +233,7 @@ describe('a replica that receives messages from other views', () => {
 });
 
 describe('a slot (a replica’s state for one sequence number)', () => {
-  it('stores at most five accepted batches, and never evicts the batch that has a prepared certificate', () => {
+  it('keeps its prepared batch when it evicts others to stay within five stored batches', () => {
     const group = new TestReplicaGroup(4);
     for (const id of ['r0', 'r1', 'r3']) group.markByzantine(id);
     const state = group.state('r2');

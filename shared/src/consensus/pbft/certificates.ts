@@ -6,7 +6,7 @@ import type {
   StableCheckpoint,
 } from './messages.js';
 
-/** The replicas of a run, with the fault threshold and quorum size that follow from their number. */
+/** The set of PBFT replicas, with the number of faults that it tolerates and its quorum size. */
 export type ReplicaGroup = {
   readonly replicas: readonly NodeId[];
   /** The paper's f: the maximum number of Byzantine replicas tolerated. */
@@ -26,9 +26,8 @@ export function getPrimaryForView({ replicas }: ReplicaGroup, view: Epoch): Node
 }
 
 /**
- * Checks that the certificate proves that a batch prepared in a view earlier than `before`. Returns the
- * reason if it is invalid, or null. The runtime has already verified the signatures, so this function checks
- * only the signers and the contents.
+ * Validates a prepared certificate, which must come from a view earlier than `before`. Returns the reason if
+ * it is invalid, or null. Signatures are not checked here, because they were verified on receipt.
  */
 export function validatePreparedCertificate(
   group: ReplicaGroup,
@@ -51,8 +50,10 @@ export function validatePreparedCertificate(
 
 /**
  * Checks that at least `needed` distinct replicas have signed this checkpoint. Returns the reason if the
- * proof is invalid, or null. A quorum proves that the checkpoint is stable, and f + 1 replicas prove that a
- * correct replica has reached it (a weak certificate, section 4.6.2). Sequence number 0 needs no proof.
+ * proof is invalid, or null. The initial checkpoint, at sequence number 0, needs no signatures.
+ *
+ * A quorum proves that the checkpoint is stable. f + 1 signatures prove that a correct replica has reached it
+ * (section 4.6.2).
  */
 export function validateCheckpointProof(
   group: ReplicaGroup,
@@ -98,8 +99,8 @@ export function validateViewChange(
 }
 
 /**
- * Looks for `needed` CHECKPOINT statements from distinct replicas that agree on the digest at `sequence`.
- * Returns them as a proof, or null if there are too few.
+ * Looks for `needed` signed CHECKPOINT messages from distinct replicas that agree on the digest at
+ * `sequence`. Returns them as a proof, or null if there are too few.
  */
 export function findCheckpointProof(
   needed: number,

@@ -4,8 +4,8 @@ import type { PreparedCertificate, ProposalBody, SignedViewChange, StableCheckpo
 import type { NewViewRecord } from './state.js';
 
 /**
- * The replica group as the invariant checker sees it. The checker implements section 4 independently of the
- * replicas, so that it does not share their bugs.
+ * The replica ids and quorum size that the invariant checker uses. The checker has its own validation code,
+ * so that it does not share the replicas' bugs.
  */
 export type InvariantCheckerReplicaGroup = { readonly replicas: readonly NodeId[]; readonly quorum: number };
 

@@ -66,7 +66,10 @@ export function getSnapshotMetadata({ snapshot }: DiskMirror): CheckpointStateMe
   return snapshot?.meta as CheckpointStateMetadata | undefined;
 }
 
-/** Resets the recorded execution progress to that of the snapshot on disk. */
+/**
+ * Resets the checker's record of how far a replica has executed to the position of the replica's snapshot on
+ * disk.
+ */
 export function resetHistoryToSnapshot(memory: ReplicaHistory): void {
   memory.lastSubmitted = getSnapshotMetadata(memory.mirror)?.sequence ?? 0;
   memory.submittedIndex = getSnapshotMetadata(memory.mirror)?.index ?? 0;
@@ -86,8 +89,8 @@ export function recordReplicaProgress(memory: ReplicaHistory, state: PbftState):
 }
 
 /**
- * Checks the pre-prepares in a primary's own NEW-VIEW for conflicts. Signing the NEW-VIEW counts as accepting
- * all of them, even if their batches are missing.
+ * Checks that a primary's NEW-VIEW does not conflict with proposals accepted earlier. Every pre-prepare in it
+ * counts as accepted by that primary, even if the primary lacks the batch.
  */
 export function checkNewViewProposals(
   node: NodeId,
@@ -115,8 +118,8 @@ export function checkNoConflictingAccept(
 }
 
 /**
- * Checks that a VIEW-CHANGE is sent only after the view is persisted, and that its set P includes every
- * prepared certificate on disk (section 4.4). An omission could lose a committed batch.
+ * Checks an outgoing VIEW-CHANGE (section 4.4). The new view number must already be on disk. The message must
+ * include every prepared certificate on disk, because omitting one could lose a committed batch.
  */
 export function checkViewChangeSent(
   memory: ReplicaHistory,

@@ -72,7 +72,7 @@ describe('checkpoints (section 4.3)', () => {
     expect([group.state('r0').stable.sequence, group.state('r2').executed]).toEqual([4, 4]);
   });
 
-  it('a replica stores only two of a Byzantine replica’s far-future checkpoints, and keeps its watermarks', () => {
+  it('a replica stores only two of the 200 future checkpoints that a Byzantine replica announces', () => {
     const group = new TestReplicaGroup();
     group.markByzantine('r3');
     for (let i = 1; i <= 200; i++) {
@@ -99,7 +99,7 @@ describe('checkpoints (section 4.3)', () => {
   });
 });
 
-it('a replica sends no CHECKPOINT if a NEW-VIEW made the checkpoint stable before its own snapshot was written', () => {
+it('a replica does not announce a checkpoint that became stable before its own snapshot was written', () => {
   const group = new TestReplicaGroup();
   group.orderRequests(3, 'r0');
   group.sendRequest('client', 'r0');
@@ -129,7 +129,7 @@ describe('a replica that receives CHECKPOINT messages', () => {
   const known = (group: TestReplicaGroup, id = 'r3'): readonly number[] =>
     (group.state('r1').checkpoints[id] ?? []).map(({ body }) => body.sequence);
 
-  it('keeps each sender’s first CHECKPOINT per sequence number, for only as many as fit between the watermarks', () => {
+  it('stores a limited number per sender and evicts the oldest first', () => {
     const group = new TestReplicaGroup(4, { checkpointInterval: 4, window: 12 });
     for (const sequence of [12, 4, 8]) sendCheckpoints(group, checkpointFrom('r3', sequence));
     expect(known(group)).toEqual([4, 8, 12]);
@@ -162,7 +162,7 @@ describe('a replica that receives CHECKPOINT messages', () => {
     expect(known(group, 'r2')).toEqual([]);
   });
 
-  it('remembers the highest checkpoint that a quorum has signed but that it has not reached itself', () => {
+  it('remembers the highest quorum-signed checkpoint that is ahead of its own execution', () => {
     const group = new TestReplicaGroup();
     const proofOf = (sequence: number): SignedCheckpoint[] =>
       ['r0', 'r2', 'r3'].map((signer) => checkpointFrom(signer, sequence));
@@ -201,7 +201,7 @@ describe('a replica that receives CHECKPOINT messages', () => {
 describe('a replica that lags behind a stable checkpoint', () => {
   const isNoCommit = ({ to, message }: InFlightMessage): boolean => to !== 'r3' || message.type !== 'commit';
 
-  it('waits three status intervals for delayed messages before it requests a state transfer', () => {
+  it('waits three timer ticks for delayed messages before it requests a state transfer', () => {
     const group = new TestReplicaGroup();
     group.orderRequests(4, 'r0', isNoCommit);
     expect(group.state('r3')).toMatchObject({ executed: 0, ahead: { sequence: 4 } });

@@ -14,8 +14,8 @@ import {
 import { serveStateTransferRequests, startStateTransfer } from './transfer.js';
 
 /**
- * Number of status timer ticks for which a lagging replica tries to reach a stable checkpoint by itself
- * before it starts a state transfer.
+ * Number of periodic timer ticks that a replica may stay behind a stable checkpoint before it requests a
+ * state transfer.
  */
 const maxTicksBehind = 3;
 
@@ -34,8 +34,8 @@ export function onSnapshotTaken(step: PbftStepContext, snapshotDigest: string): 
 }
 
 /**
- * Creates this replica's CHECKPOINT statement and stores it with those of the other replicas. Returns null if
- * it is not above the stable checkpoint.
+ * Creates and stores this replica's own CHECKPOINT message. Returns null if its sequence number is not above
+ * the stable checkpoint.
  */
 export function recordOwnCheckpoint(state: PbftState, body: CheckpointBody): SignedCheckpoint | null {
   if (body.sequence <= state.stable.sequence) return null;
@@ -45,8 +45,8 @@ export function recordOwnCheckpoint(state: PbftState, body: CheckpointBody): Sig
 }
 
 /**
- * Handles a CHECKPOINT message, which carries either one statement or a forwarded quorum of statements
- * (section 4.3).
+ * Handles a CHECKPOINT message (section 4.3). It carries either one replica's signed checkpoint, or a quorum
+ * of them as proof that the checkpoint is stable.
  */
 export function onCheckpoint(step: PbftStepContext, { checkpoints }: CheckpointMessage): void {
   const { state } = step;
@@ -63,9 +63,9 @@ export function onCheckpoint(step: PbftStepContext, { checkpoints }: CheckpointM
 }
 
 /**
- * Accepts a quorum of signed CHECKPOINT messages that another replica has forwarded as proof of a stable
- * checkpoint. They are checked as a set, apart from those already stored. Only one is stored per signer, and
- * a Byzantine signer may have sent this replica a different digest earlier.
+ * Accepts a forwarded proof of a stable checkpoint: a quorum of signed CHECKPOINT messages. The proof is
+ * validated on its own, because a Byzantine signer may have sent this replica a conflicting CHECKPOINT
+ * earlier.
  */
 function acceptForwardedProof(step: PbftStepContext, checkpoints: readonly SignedCheckpoint[]): void {
   const { group, options } = step.state;
@@ -77,8 +77,8 @@ function acceptForwardedProof(step: PbftStepContext, checkpoints: readonly Signe
 }
 
 /**
- * Stores a CHECKPOINT statement, keeping for each replica only as many of the newest as fit between the
- * watermarks. Returns false if the statement is a duplicate or too old to keep.
+ * Stores a signed CHECKPOINT message. Only the newest few from each replica are kept. Returns false if the
+ * message is a duplicate or too old to keep.
  */
 function storeCheckpoint({ checkpoints, options }: PbftState, statement: SignedCheckpoint): boolean {
   const { signer, body } = statement;
@@ -92,8 +92,8 @@ function storeCheckpoint({ checkpoints, options }: PbftState, statement: SignedC
 }
 
 /**
- * Counts the matching CHECKPOINT statements for `sequence`. A quorum makes the checkpoint stable, and f + 1
- * allow pending state transfer requests to be served.
+ * Counts the matching CHECKPOINT messages for `sequence`. With a quorum, the checkpoint becomes stable. With
+ * f + 1, this replica can send its snapshot to replicas that are waiting for it.
  */
 export function countCheckpointVotes(step: PbftStepContext, sequence: number): void {
   const { state } = step;
@@ -147,8 +147,8 @@ export function markCheckpointStable(step: PbftStepContext, stable: StableCheckp
 }
 
 /**
- * Counts the status ticks for which this replica lags behind a stable checkpoint, and eventually starts a
- * state transfer. The other replicas may have discarded the messages that it would need to catch up.
+ * Starts a state transfer once this replica has been behind a stable checkpoint for several timer ticks. It
+ * may be unable to catch up otherwise, because other replicas discard the messages before that checkpoint.
  */
 export function startStateTransferIfBehind(step: PbftStepContext): void {
   const { state } = step;

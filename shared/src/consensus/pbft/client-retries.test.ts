@@ -51,7 +51,7 @@ describe('a client that receives no replies', () => {
     ]);
   });
 
-  it('abandons opening a session when the last waiting command times out, and opens a new one for the next command', () => {
+  it('stops trying to open a session when the last waiting command times out', () => {
     const client = new TestClient({ requestTimeoutMs: 5_000 });
     const [first] = getSentRequests(client.propose());
     expect(getRequestOutcomes(client.advanceTime(5_000))).toEqual([[1, 'timeout']]);
@@ -114,8 +114,8 @@ describe('a PBFT client whose connections change', () => {
 
 describe('a PBFT client that builds requests', () => {
   /**
-   * Answers each request in turn, and returns the operation sizes (in KiB) of the requests that follow the
-   * first.
+   * Answers each request that the client sends. Returns the operation sizes in KiB, with one list for each
+   * request after the first.
    */
   const following = (client: TestClient): readonly (readonly unknown[])[] => {
     const sizes: number[][] = [];
@@ -252,7 +252,7 @@ describe('a PBFT client with read-only requests', () => {
     );
   });
 
-  it('lets the store discard cached command results while a read-only request is pending', () => {
+  it('acknowledges earlier command results even while a read-only request is pending', () => {
     const client = reader();
     client.read();
     expect(getSessionSequenceNumbers(getSentRequests(client.propose())[0]?.request)).toEqual([[1, 2, 2]]);
@@ -307,8 +307,8 @@ describe('a PBFT client with read-only requests', () => {
   });
 });
 
-describe('a PBFT client whose request has too few replies', () => {
-  it('resends the request under a new number only once f + 1 replicas have answered all its remaining commands', () => {
+describe('a PBFT client that needs a quorum of replies but gets fewer', () => {
+  it('resends a request under a new number only after f + 1 replicas have answered it', () => {
     const client = createClientWithSession({ readOnlyOptimisation: true, retryMinMs: 100, retryMaxMs: 100 });
     for (let i = 0; i < 3; i++) client.propose();
     for (const from of ['r0', 'r1', 'r2'])
@@ -324,7 +324,7 @@ describe('a PBFT client whose request has too few replies', () => {
 
   const seven = ['r0', 'r1', 'r2', 'r3', 'r4', 'r5', 'r6'];
 
-  it('resends only the unanswered commands under a new number, keeps their replies, and repeats this after three attempts', () => {
+  it('omits completed commands when it resends a request under a new number', () => {
     const client = new TestClient(
       { readOnlyOptimisation: true, retryMinMs: 100, retryMaxMs: 100 },
       { replicaIds: seven },

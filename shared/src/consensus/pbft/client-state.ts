@@ -16,8 +16,8 @@ export type PendingOperation = {
   readonly operation: Uint8Array;
   deadlineAt: number;
   /**
-   * Sequence number within the session. It is 0 until the operation is sent, and -1 for an unsent read that
-   * must be ordered like a write.
+   * The operation's sequence number within the client's session. Before the operation is sent, it is 0, or -1
+   * for a read that must go through consensus.
    */
   sequence: number;
 };
@@ -34,7 +34,9 @@ export type ReplicaReply = { readonly result: Uint8Array; readonly tentativeIn: 
  */
 export type InFlightRequest = {
   readonly number: number;
-  /** The signed request, or null for a read-only request, which is not ordered. */
+  /**
+   * The signed request. It is null for a read-only request, which bypasses consensus and needs no signature.
+   */
   readonly request: Request | null;
   readonly read: Uint8Array | null;
   /**

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { encodeAnswer, encodeExpiryClaim } from '../../store/index.js';
+import { encodeAnswer, encodeSessionExpiryClaim } from '../../store/index.js';
 import {
   createClientWithSession,
   encodeTestResult,
@@ -13,7 +13,7 @@ import {
 } from './testing/index.js';
 
 describe('PBFT client (section 4.1)', () => {
-  it('sends its first request, which opens a session, only after its restart counter is on disk', () => {
+  it('sends no request until its restart counter is on disk', () => {
     const client = new TestClient();
     const sends = client.propose().filter((effect) => effect.type === 'send');
     expect(sends).toMatchObject([
@@ -214,7 +214,7 @@ describe('PBFT client (section 4.1)', () => {
     expect(getSessionSequenceNumbers(getSentRequests(effects)[0]?.request)).toEqual(['openSession']);
   });
 
-  it('does not count the answered commands of a partly answered request against its pending command limit', () => {
+  it('stops counting a command as pending once it is answered, even if its request is incomplete', () => {
     const client = new TestClient({ clientRequestsMax: 2 });
     client.propose();
     client.propose();
@@ -226,9 +226,9 @@ describe('PBFT client (section 4.1)', () => {
     expect(getRequestOutcomes(client.propose())).toEqual([[4, 'busy']]);
   });
 
-  it('limits its requests to expire sessions separately from its commands', () => {
+  it('applies its pending limit separately to ordinary commands and to session expiry commands', () => {
     const client = createClientWithSession({ clientRequestsMax: 1 });
-    const claim = encodeExpiryClaim({ session: 7, lastUse: 9 });
+    const claim = encodeSessionExpiryClaim({ session: 7, lastUse: 9 });
     const effects = [client.propose(), client.propose(claim), client.propose(claim), client.propose()];
     expect(getRequestOutcomes(effects.flat())).toEqual([
       [4, 'busy'],
@@ -315,7 +315,7 @@ describe('a client with the read-only optimisation (section 5.1.3)', () => {
     ).toEqual([[2, [7]]]);
   });
 
-  it('resends a write under a new number if only f + 1 replicas answered, and counts old and new replies together', () => {
+  it('resends a write under a new request number when only f + 1 replicas have answered', () => {
     const client = reader();
     client.propose();
     client.receiveReply('r0', firstRequestNumberOffset + 3, encodeTestResult(7));

@@ -13,17 +13,17 @@ import {
   encodeEnvelope,
   encodeOpenSession,
   isEncodedWatchCommand,
-  isExpiryClaim,
+  isSessionExpiryClaim,
   sessionRenewalOperation,
   tryDecodeAnswer,
 } from '../../store/index.js';
 import {
-  applySessionUpdate,
+  applySessionInfoFromResponse,
   dropSessionResources,
-  handleRenewalResponse,
-  maxRenewalsInFlight,
-  scheduleRenewal,
-  updateRenewalForCommand,
+  handleSessionRenewalResponse,
+  maxSessionRenewalsInFlight,
+  scheduleSessionRenewal,
+  updateSessionRenewalForCommand,
 } from '../client/index.js';
 import { getPrimaryForView } from './certificates.js';
 import {
@@ -50,8 +50,8 @@ import { findAgreedResult, findHighestConfirmedView } from './votes.js';
 const retryTimer = 'retry';
 const incarnationKey = 'incarnation';
 /**
- * Request numbers reserved for each period between restarts. It is small enough that all request numbers are
- * safe integers.
+ * Size of the range of request numbers that the client reserves at each restart, so that it never reuses a
+ * number.
  */
 const requestsPerIncarnation = 2 ** 32;
 /**
@@ -61,8 +61,8 @@ const requestsPerIncarnation = 2 ** 32;
 const attemptsBeforeReissue = 3;
 
 /**
- * The PBFT client, which runs on every node of the run. It signs each request and sends it to the primary,
- * retransmits to all replicas after a timeout, and accepts a result once enough replicas agree on it.
+ * The PBFT client, which runs on every node. It signs each request and sends it to the primary. After a
+ * timeout it retransmits to all replicas. It accepts a result once enough replicas agree on it.
  */
 export const pbftClient: Process<ClientState, PbftMessage, PbftOptions> = {
   create: ({ self, voters, options }) => createClient(self, voters, options),
@@ -126,7 +126,8 @@ function submitOperation(
   if (operation.length > options.commandBytesMax) return refuse(step, request, 'too-large');
   // The client's own requests are not counted. Expiry claims are counted separately, so that a backlog of commands cannot block them.
   const open = pendingOperations(state).filter(
-    (asked) => asked.request !== null && isExpiryClaim(asked.operation) === isExpiryClaim(operation),
+    (asked) =>
+      asked.request !== null && isSessionExpiryClaim(asked.operation) === isSessionExpiryClaim(operation),
   );
   if (open.length >= options.clientRequestsMax) return refuse(step, request, 'busy');
   // An empty operation only asks the client to open a session.
@@ -135,7 +136,7 @@ function submitOperation(
     step.effects.push({ type: 'reply', request, result: operation });
     return;
   }
-  updateRenewalForCommand(step, operation);
+  updateSessionRenewalForCommand(step, operation);
   // A read-only request carries no watch events, so a client with ephemeral entries or watches has its reads
   // ordered.
   const isOrdered = mode === 'read' && state.ownership.sessionMs > 0;
@@ -165,8 +166,8 @@ function enqueue(
 }
 
 /**
- * Renews the session when it is due, if the client has ephemeral entries or watches. The reply also carries
- * pending watch events.
+ * Renews the client's session when a renewal is due. Only a session with ephemeral keys or watches (as in
+ * ZooKeeper) is renewed.
  */
 function renewIfDue(step: PbftClientStepContext): void {
   const { ownership, session, options } = step.state;
@@ -179,10 +180,10 @@ function renewIfDue(step: PbftClientStepContext): void {
   const dueAt = Math.min(ownership.renewAt, nudgedAt);
   if (dueAt > step.now) return scheduleRetry(step, dueAt);
   const pendingRenewals = pendingOperations(step.state).filter(isRenewal).length;
-  if (pendingRenewals >= (ownership.renewAt <= step.now ? maxRenewalsInFlight : 1)) return;
+  if (pendingRenewals >= (ownership.renewAt <= step.now ? maxSessionRenewalsInFlight : 1)) return;
   ownership.hasPendingEvents = false;
   ownership.polledAt = step.now;
-  scheduleRenewal(ownership, step.now);
+  scheduleSessionRenewal(ownership, step.now);
   enqueue(step, null, 'write', sessionRenewalOperation);
 }
 
@@ -191,8 +192,8 @@ function isRenewal({ request, mode }: PendingOperation): boolean {
 }
 
 /**
- * Queues the command that opens a session. Other commands wait for its result. The nonce is unique to this
- * incarnation.
+ * Queues the command that opens a session. Other commands wait for its result. The command carries a nonce
+ * that changes with each restart.
  */
 function openSession(step: PbftClientStepContext): void {
   const { state } = step;
@@ -430,8 +431,9 @@ function onOpened(step: PbftClientStepContext, result: Uint8Array): void {
 function onResult(step: PbftClientStepContext, asked: PendingOperation, result: Uint8Array): void {
   const answer = tryDecodeAnswer(result);
   if (answer?.kind === 'result') {
-    applySessionUpdate(step, answer.update, asked.sequence);
-    if (isRenewal(asked)) handleRenewalResponse(step, answer.update, isWatching(step.state), asked.sequence);
+    applySessionInfoFromResponse(step, answer.update, asked.sequence);
+    if (isRenewal(asked))
+      handleSessionRenewalResponse(step, answer.update, isWatching(step.state), asked.sequence);
     return reply(step, asked, answer.result);
   }
   // A renewal is always well formed, so a rejected renewal means that the session is unusable. Retrying would
@@ -463,7 +465,7 @@ function expireSession(step: PbftClientStepContext): void {
     });
   }
   removeDone(state);
-  for (const { operation } of state.waiting) updateRenewalForCommand(step, operation);
+  for (const { operation } of state.waiting) updateSessionRenewalForCommand(step, operation);
   if (!state.isOpening && state.waiting.length > 0) openSession(step);
 }
 
@@ -488,8 +490,8 @@ function onRetryTimeout(step: PbftClientStepContext): void {
 }
 
 /**
- * Requeues a read-only request so that it is ordered like a write. This is the fallback when replies differ
- * because of a concurrent write, or too few arrive.
+ * Requeues a failed read-only request so that it goes through consensus like a write. Such a request fails
+ * when the replies differ or too few arrive.
  */
 function orderRead(step: PbftClientStepContext, sent: InFlightRequest): void {
   const { state } = step;
@@ -501,8 +503,8 @@ function orderRead(step: PbftClientStepContext, sent: InFlightRequest): void {
 }
 
 /**
- * Returns whether a request should be reissued: f + 1 replicas have executed all its remaining operations and
- * no longer wait for it, but the others have not replied despite retransmissions.
+ * Returns whether to resend a request under a new number. This is needed when, despite retries, f + 1
+ * replicas have replied but a quorum has not.
  */
 function shouldReissue({ group }: ClientState, it: InFlightRequest): boolean {
   if (it.attempts < it.reissueAfterAttempts) return false;
@@ -512,9 +514,11 @@ function shouldReissue({ group }: ClientState, it: InFlightRequest): boolean {
 }
 
 /**
- * Resends a request's unanswered operations under a new request number. This helps when a result needs a
- * quorum of replies and one replica has started a view change alone. A new request starts every replica's
- * timer, so all of them change view if it cannot be ordered. The store deduplicates the commands.
+ * Resends a request's unanswered operations under a new request number. The replicated store deduplicates
+ * them.
+ *
+ * Replicas that have executed the old request no longer run a view-change timer for it. A new request starts
+ * that timer on all of them, so they change view together if it cannot be ordered.
  */
 function reissue(state: ClientState, sent: InFlightRequest): InFlightRequest {
   const open = sent.operations.flatMap((asked, place) => (asked === null ? [] : [{ asked, place }]));
@@ -586,7 +590,7 @@ function onPeerDown(step: PbftClientStepContext, peer: NodeId): void {
   }
 }
 
-/** Ensures that the retry timer fires no later than `at`. The timer's handler checks all deadlines. */
+/** Ensures that the retry timer fires no later than the time `at`, in milliseconds. */
 function scheduleRetry(step: PbftClientStepContext, at: number): void {
   const { state, now } = step;
   if (state.wakeAt !== null && state.wakeAt <= at) return;

@@ -11,8 +11,8 @@ import type {
 } from './messages.js';
 
 /**
- * Returns the SHA-256 digest of `label` together with `value`. Callers leave signatures out of the value,
- * because messages are signed only when sent, so a replica's copy of its own message has none.
+ * Returns the SHA-256 digest of `label` and `value`. `value` must contain no signatures, because a replica's
+ * copy of its own message is unsigned and must have the same digest as the sent copy.
  */
 function digestOf(label: string, value: unknown): Digest {
   return bytesToHex(sha256(encodeCanonical([label, value])));
@@ -30,8 +30,8 @@ export function computeBatchDigest(batch: Batch): Digest {
 export const nullRequestDigest: Digest = computeBatchDigest([]);
 
 /**
- * Returns the digest that a CHECKPOINT carries. It covers the store's snapshot and the replica's own
- * metadata.
+ * Returns the digest that a CHECKPOINT message carries. It covers the snapshot of the key-value store and the
+ * metadata saved with it.
  */
 export function computeStateDigest(snapshotDigest: string, meta: CheckpointStateMetadata): Digest {
   return digestOf('state', [snapshotDigest, meta]);

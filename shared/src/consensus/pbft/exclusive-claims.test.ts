@@ -15,7 +15,7 @@ describe('equivocation detection', () => {
     });
   });
 
-  it('allows a replica one PREPARE digest per view and sequence number, which implies the primary’s PRE-PREPARE', () => {
+  it('treats a PREPARE as evidence that the primary proposed the same digest', () => {
     expect(extractPbftEquivocationClaim(makeSignedStatement('c', 'prepare', body), voters)).toEqual({
       slot: 'prepare 5/7',
       what: digest,

@@ -6,12 +6,11 @@ import type { CheckpointBody, NewViewBody, ProposalBody } from './messages.js';
 import { checkpointBodySchema, newViewBodySchema, proposalBodySchema } from './schemas.js';
 
 /**
- * Returns what a signed message commits its signer to, so that two conflicting messages can be detected as
- * equivocation. A correct replica signs one digest per view and sequence number (PRE-PREPARE, PREPARE), one
- * digest per checkpoint, and one NEW-VIEW per view, because it persists each before sending. A PREPARE also
- * implies the primary's PRE-PREPARE.
+ * Returns the claim that a signed message makes, such as "sequence number 7 in view 5 has digest d". Two
+ * conflicting claims from one signer prove equivocation.
  *
- * Returns null for a VIEW-CHANGE, which may legitimately differ after a restart, and for a client request.
+ * Returns null for a client request, and for a VIEW-CHANGE, which a correct replica may send with different
+ * contents after a restart.
  */
 export function extractPbftEquivocationClaim(
   { signer, instance, statement, body }: Signed<unknown>,

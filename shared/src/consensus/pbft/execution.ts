@@ -8,7 +8,10 @@ import type { PbftState } from './state.js';
 import { isPrimary, type PbftStepContext, sendToClient } from './step.js';
 
 type Entry = { readonly index: number; readonly epoch: number; readonly command: Uint8Array | null };
-/** Maximum number of log positions at which the view changed that a replica remembers for display. */
+/**
+ * Maximum number of past views that a replica remembers, so that the UI can show in which view each log entry
+ * was executed.
+ */
 const maxDisplayedEpochs = 64;
 
 /**
@@ -50,9 +53,8 @@ function submitToStore(state: PbftState, sequence: number, batch: Batch, entries
 }
 
 /**
- * Converts a batch to log entries, numbered from `first`. An operation becomes a no-op if its client has had
- * a newer request executed, if it uses another client's name, or if a non-replica asks to expire a session.
- * No client waits for those results.
+ * Converts a batch to log entries, one per operation, starting at index `first`. Operations become no-ops if
+ * they are outdated (a newer request of their client was executed) or if their client may not submit them.
  */
 function entriesOf(
   { view, newest, group }: Pick<PbftState, 'view' | 'newest' | 'group'>,
@@ -74,9 +76,9 @@ function entriesOf(
 }
 
 /**
- * Executes the next batch tentatively if it has prepared and all earlier batches have committed (section
- * 5.1.2). The prepared certificate is already durable and will appear in any view change, so a quorum of
- * tentative replies is as strong as a quorum of commits.
+ * Executes the next batch before it commits (tentative execution, section 5.1.2). The batch must have
+ * prepared, and all earlier batches must have committed. This is safe because the client waits for a quorum
+ * of such replies, and a batch that prepared at a quorum survives any view change.
  */
 export function executeTentatively(step: PbftStepContext): void {
   const { state } = step;
@@ -101,9 +103,8 @@ export function executeTentatively(step: PbftStepContext): void {
 }
 
 /**
- * Undoes the tentative execution when the replica leaves the view or replaces its store, because the batch
- * may never commit. The client may already have a quorum of tentative replies, however, so reads are held
- * back until that sequence number is executed.
+ * Undoes the execution of a batch that has not committed, for example on a view change. A client may already
+ * have accepted the batch's results, so reads are not served until its sequence number is executed again.
  */
 export function rollBackTentativeExecution(step: PbftStepContext): void {
   const { state } = step;
@@ -153,9 +154,9 @@ export function onExecuted(
 }
 
 /**
- * Sends an empty reply to each client whose watch has fired. The client then fetches the events with a
- * session renewal, which needs f + 1 matching replies. A client that misses the notification gets the events
- * at its next regular renewal.
+ * Notifies each client whose watch on a key has fired, by sending it an empty reply. The client then fetches
+ * the events itself, because it cannot trust a single replica. If the notification is lost, the client gets
+ * the events at its next session renewal.
  */
 function notifyWatchers(step: PbftStepContext, outcomes: readonly ApplyResult[]): void {
   const { view } = step.state;

@@ -20,8 +20,8 @@ export function createOwnStatement<Body>(
 }
 
 /**
- * Builds a statement in another node's name. Its signature is invalid, because the Byzantine node lacks that
- * node's key.
+ * Builds a signed message body in another node's name. The signature is invalid, because the Byzantine sender
+ * lacks that node's key.
  */
 export function createForgedStatement<Body>(signer: NodeId, statement: string, body: Body): Signed<Body> {
   return { signer, instance: serverInstanceName, statement, body, signature: new Uint8Array(8) };

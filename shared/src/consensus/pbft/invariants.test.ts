@@ -149,7 +149,7 @@ describe('PbftInvariantChecker', () => {
     expect(harness.accepts('r2', b, 1)).toBe('committed-survives');
   });
 
-  it('detects a later view’s conflicting batch even if it was accepted before the earlier view’s batch committed', () => {
+  it('detects a conflict between two views even if it sees the later view’s batch first', () => {
     const harness = new CheckerHarness();
     harness.commits(a, 'r0', 'r1');
     harness.accepts('r3', b, 1);
@@ -345,7 +345,7 @@ describe('PbftInvariantChecker', () => {
     expect(harness.accepts('r3', b)).toBeNull();
   });
 
-  it('detects a replica that is still behind a stable checkpoint once the simulation has settled', () => {
+  it('detects a replica that is still behind a stable checkpoint at the end of a simulation', () => {
     const harness = new CheckerHarness();
     expect(harness.checker.atQuiescence(voters)).toBeNull();
     harness.state('r0').stable = { sequence: 4, digest: 'a'.repeat(64), proof: [] };

@@ -83,7 +83,7 @@ const instanceOf = ({ type }: PbftMessage): string =>
 
 describe('PBFT messages', () => {
   it.each(messages.map((message) => [message.type, message] as const))(
-    '%s is parsed unchanged, but rejected if it has an extra field or the wrong kind of receiver',
+    'a valid %s message is parsed unchanged, and invalid variants of it are rejected',
     (_type, message) => {
       expect(parseMessage(structuredClone(message), instanceOf(message))).toEqual(message);
       const other = instanceOf(message) === clientInstanceName ? serverInstanceName : clientInstanceName;

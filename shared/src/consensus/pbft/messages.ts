@@ -48,8 +48,8 @@ export type PreparedCertificate = {
   readonly prepares: readonly SignedPrepare[];
 };
 /**
- * A stable checkpoint with the quorum of statements that proves it. The initial checkpoint, at sequence
- * number 0, has an empty proof.
+ * A stable checkpoint with its proof: a quorum of signed CHECKPOINT messages. The initial checkpoint, at
+ * sequence number 0, has an empty proof.
  */
 export type StableCheckpoint = CheckpointBody & { readonly proof: readonly SignedCheckpoint[] };
 /**
@@ -64,8 +64,8 @@ export type ViewChangeBody = {
 export type SignedViewChange = Signed<ViewChangeBody>;
 /**
  * The body of a NEW-VIEW (PBFT paper, section 4.4). `prePrepares` are the proposals carried into the new
- * view. `viewChanges` lists the VIEW-CHANGE messages that justify it, by signer and digest, because the full
- * messages would not fit into one frame. The primary sends those messages just before the NEW-VIEW.
+ * view. `viewChanges` identifies the supporting VIEW-CHANGE messages by signer and digest. Those messages are
+ * sent separately to keep this one small.
  */
 export type NewViewBody = {
   readonly view: Epoch;
@@ -79,8 +79,8 @@ export type RequestKey = { readonly client: NodeId; readonly number: number };
 
 export type RequestMessage = { readonly type: 'request'; readonly request: Request };
 /**
- * A PRE-PREPARE with its batch. The signed statement contains only the batch's digest, which keeps
- * certificates small.
+ * A PRE-PREPARE with its batch. The signature covers only the batch's digest, so that certificates need not
+ * include the batch.
  */
 export type PrePrepareMessage = {
   readonly type: 'prePrepare';
@@ -91,8 +91,8 @@ export type PrepareMessage = { readonly type: 'prepare'; readonly prepare: Signe
 /** A COMMIT. It is unsigned, because it is never forwarded and the channel authenticates its sender. */
 export type CommitMessage = { readonly type: 'commit' } & ProposalBody;
 /**
- * A REPLY with the results of some of a request's operations, each identified by its zero-based position. A
- * reply without results announces pending watch events. Like `CommitMessage`, it is unsigned.
+ * A REPLY with results for some of a request's operations. Each result is identified by the operation's
+ * zero-based position in the request. An empty reply tells the client that a key it watches has changed.
  */
 export type ReplyMessage = {
   readonly type: 'reply';
@@ -116,7 +116,9 @@ export type ReadReplyMessage = {
   readonly number: number;
   readonly result: Uint8Array;
 };
-/** Carries either one CHECKPOINT statement or the quorum of statements that proves a stable checkpoint. */
+/**
+ * Carries either one replica's signed CHECKPOINT, or a quorum of them as proof that a checkpoint is stable.
+ */
 export type CheckpointMessage = {
   readonly type: 'checkpoint';
   readonly checkpoints: readonly SignedCheckpoint[];
@@ -139,10 +141,7 @@ export type StatusMessage = {
   readonly isActive: boolean;
   readonly stable: SequenceNumber;
   readonly executed: SequenceNumber;
-  /**
-   * The first sequence number that the sender has not committed in this view. It may have executed it in an
-   * earlier view.
-   */
+  /** The lowest sequence number that has not committed at the sender in the current view. */
   readonly open: SequenceNumber;
   /**
    * The phase of each sequence number from `open` onwards: 0 unknown, 1 pre-prepared, 2 prepared, 3
@@ -166,8 +165,8 @@ export type StateTransferMessage = {
   readonly meta: CheckpointStateMetadata;
 };
 /**
- * The replicated state outside the store: the last executed sequence number, its log index, and each client's
- * latest request.
+ * The metadata that a checkpoint covers in addition to the key-value store: the last executed sequence
+ * number, its log index, and each client's latest request.
  */
 export type CheckpointStateMetadata = {
   readonly sequence: SequenceNumber;
@@ -232,7 +231,7 @@ export const maxTrackedClients = 1_024;
 /** Maximum bytes of results in one reply. A single larger result is sent alone. */
 export const maxReplyBytes = 128 * 1024;
 
-/** Returns the signed statements in a message, outermost first. */
+/** Returns all signed parts of a message, including nested ones, outermost first. */
 export function getSignedStatements(message: PbftMessage): readonly Signed<unknown>[] {
   switch (message.type) {
     case 'request':
@@ -268,9 +267,8 @@ function viewChangeParts(viewChange: SignedViewChange): readonly Signed<unknown>
 }
 
 /**
- * Returns the maximum number of signatures in one message. A VIEW-CHANGE has a quorum of them for its
- * checkpoint and for each prepared batch in the window. With a small window and few replicas, a full batch
- * can have more.
+ * Returns the maximum number of signatures that one valid message can contain. The worst case is either a
+ * VIEW-CHANGE full of certificates or a full batch of signed requests.
  */
 export function computeMaxSignaturesPerMessage(
   voters: number,

@@ -94,8 +94,8 @@ const useOutdatedCertificates: ViewChangeMutation = (body, { savedMessages }) =>
 };
 
 /**
- * In certificates from views in which this replica was primary, replaces the pre-prepare with one for the
- * null request and keeps the original prepares.
+ * Forges prepared certificates for views in which this replica was primary. It swaps the pre-prepare for one
+ * that proposes a no-op, and keeps the original prepares.
  */
 const substituteNullRequest: ViewChangeMutation = (body, context) => {
   const { self, voters } = context;
@@ -113,8 +113,8 @@ const substituteNullRequest: ViewChangeMutation = (body, context) => {
 };
 
 /**
- * Adds a certificate for a batch that another primary proposed but that never prepared, repeating this
- * replica's own PREPARE to fill the quorum.
+ * Adds a forged certificate for a batch that never prepared. It fakes the quorum by repeating this replica's
+ * own PREPARE.
  */
 const duplicateOwnPrepare: ViewChangeMutation = (body, context) => {
   const { savedMessages, voters, self, random } = context;

@@ -74,27 +74,24 @@ const mutationCases: readonly (readonly [string, MutationKind])[] = [
 ];
 
 describe('PBFT message mutator', () => {
-  it.each(mutationCases)(
-    'turns a copy of a %s into a valid message from the same sender under the %s mutation',
-    (type, mutation) => {
-      const original = of[type];
-      if (original === undefined) throw new Error(`no fixture for ${type}`);
-      const before = structuredClone(original);
-      for (let seed = 1; seed <= 20; seed++) {
-        const mutated = pbftMutator.mutate(original, mutation, context('r0', seed));
-        expect(mutated).not.toBeNull();
-        if (mutated === null) continue;
-        expect(original).toEqual(before);
-        const to =
-          mutated.type === 'reply' || mutated.type === 'readReply' ? clientInstanceName : serverInstanceName;
-        expect(parseMessage(structuredClone(mutated), to)).toEqual(mutated);
-        const [outer] = getSignedStatements(mutated);
-        expect([outer?.signer ?? 'r0', outer?.signature ?? null]).toEqual(['r0', null]);
-      }
-    },
-  );
+  it.each(mutationCases)('a %s message remains well-formed after the %s mutation', (type, mutation) => {
+    const original = of[type];
+    if (original === undefined) throw new Error(`no fixture for ${type}`);
+    const before = structuredClone(original);
+    for (let seed = 1; seed <= 20; seed++) {
+      const mutated = pbftMutator.mutate(original, mutation, context('r0', seed));
+      expect(mutated).not.toBeNull();
+      if (mutated === null) continue;
+      expect(original).toEqual(before);
+      const to =
+        mutated.type === 'reply' || mutated.type === 'readReply' ? clientInstanceName : serverInstanceName;
+      expect(parseMessage(structuredClone(mutated), to)).toEqual(mutated);
+      const [outer] = getSignedStatements(mutated);
+      expect([outer?.signer ?? 'r0', outer?.signature ?? null]).toEqual(['r0', null]);
+    }
+  });
 
-  it('sends conflicting versions of new proposals, but not of the pre-prepares in a NEW-VIEW', () => {
+  it('equivocates on new proposals, but not on proposals carried over in a NEW-VIEW', () => {
     const begins = of['newView'];
     if (begins === undefined) throw new Error('the newView fixture is missing');
     const byzantineContext = context('r0');
@@ -147,7 +144,7 @@ describe('PBFT message mutator', () => {
     expect(last).toMatchObject({ batch: [two, one] });
   });
 
-  it('never alters a message signed by another node, and can impersonate a node only with an invalid signature', () => {
+  it('cannot produce a valid signature in another node’s name', () => {
     for (const [type, mutation] of mutationCases) {
       const original = of[type];
       if (original === undefined || getSignedStatements(original).length === 0 || type === 'checkpoint')

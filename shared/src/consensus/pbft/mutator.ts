@@ -75,10 +75,7 @@ function recordProposal(message: PbftMessage, context: MutationContext<PbftMessa
     for (const { body } of message.newView.body.prePrepares) note(body, body.digest);
 }
 
-/**
- * Returns the map key under which a Byzantine replica remembers the conflicting digest for a proposal. It
- * combines the view, sequence number and digest.
- */
+/** Returns a map key that identifies a proposal by its view, sequence number and digest. */
 function orderKey({ view, sequence, digest }: ProposalBody): string {
   return `${view}/${sequence}/${digest}`;
 }
@@ -87,10 +84,8 @@ function orderKey({ view, sequence, digest }: ProposalBody): string {
 const maxRememberedProposals = 1_024;
 
 /**
- * Builds the conflicting batch that an equivocating primary sends, using only real requests signed by their
- * clients. A batch of several requests is reversed. When two consecutive batches have one request each, the
- * first request is postponed until after the second. A one-request batch that follows a larger batch has its
- * request duplicated.
+ * Builds the second, conflicting batch that an equivocating primary proposes for a sequence number. The
+ * primary cannot forge client signatures, so it reorders, postpones or duplicates real requests.
  */
 function conflictingBatch(
   message: PrePrepareMessage,
@@ -113,7 +108,8 @@ function hasWrite(batch: Batch): boolean {
 }
 
 /**
- * Returns whether an equivocating primary postpones this request: a single request at an odd sequence number.
+ * Returns whether an equivocating primary postpones this batch in order to swap it with the next one. It does
+ * so for one-request batches at odd sequence numbers.
  */
 function isHeldBack({ batch, prePrepare }: PrePrepareMessage): boolean {
   return batch.length === 1 && prePrepare.body.sequence % 2 === 1;

@@ -205,7 +205,7 @@ describe('a replica that sends or receives a NEW-VIEW', () => {
     expect(group.step('r2', { type: 'deliver', from: 'r0', message: first })).toEqual([]);
   });
 
-  it('builds the NEW-VIEW from exactly one quorum of view changes, with the primary’s own first', () => {
+  it('includes exactly a quorum of VIEW-CHANGE messages in a NEW-VIEW, starting with its own', () => {
     const group = new TestReplicaGroup(6);
     const others = ['r2', 'r3', 'r4', 'r5'];
     group.sendRequest('client', ...group.ids);
@@ -261,7 +261,7 @@ describe('a replica that sends or receives a NEW-VIEW', () => {
     expect(group.state('r2')).toMatchObject({ view: 1, isActive: true, slots: {}, nextSequence: 5 });
   });
 
-  it('forwards at most 64 pending requests to the new primary, whose sequence numbers continue after the NEW-VIEW’s', () => {
+  it('forwards at most 64 pending requests to the new primary', () => {
     const group = new TestReplicaGroup(4, { pipelineMax: 1 });
     for (let i = 0; i < 70; i++) group.sendRequest(`c${i}`, 'r2');
     group.flights.length = 0;

@@ -27,8 +27,8 @@ import {
 } from './step.js';
 
 /**
- * The contents that a valid NEW-VIEW must have (section 4.4). Every replica computes them from the set V of
- * view changes instead of trusting the primary.
+ * The contents that a valid NEW-VIEW must have (section 4.4). Every replica computes them from the
+ * VIEW-CHANGE messages instead of trusting the primary.
  */
 export type NewViewContents = {
   /** The latest stable checkpoint in any of the VIEW-CHANGE messages (min-s in the PBFT paper). */
@@ -207,8 +207,8 @@ function acceptNewViewPrePrepares(step: PbftStepContext, { body }: SignedNewView
 }
 
 /**
- * Returns the batch with this digest if the slot has it, or null. A replica always has the batch for its own
- * prepared certificate.
+ * Returns the batch with this digest from the state kept for one sequence number (`slot`), or null if it is
+ * not there.
  */
 export function findBatchInSlot(slot: SequenceSlot, digest: Digest): Batch | null {
   return digest === nullRequestDigest ? nullRequestBatch : findStoredBatch(slot, digest);

@@ -1,10 +1,10 @@
 import { type LatestExecutedRequest, maxTrackedClients, type Request } from './messages.js';
 
 /**
- * Records a request as its client's latest and returns true, or returns false if a newer request of that
- * client has been executed. The client no longer waits for a stale request (section 4.1), but a replica could
- * have it ordered again, and a replayed `openSession` would end a newer session. The result depends only on
- * executed requests, so all replicas agree.
+ * Records a request as its client's latest and returns true. Returns false instead if a newer request from
+ * that client has been executed (section 4.1).
+ *
+ * A stale request must not run. For example, a replayed `openSession` would end the client's current session.
  */
 export function recordRequestIfNotStale(
   newest: LatestExecutedRequest[],

@@ -123,7 +123,7 @@ describe('normal-case operation (section 4.2)', () => {
     expect(group.state('r2').executed).toBe(2);
   });
 
-  it('the primary batches pending requests while the maximum number of batches is in progress', () => {
+  it('the primary collects new requests into one batch while its pipeline of uncommitted batches is full', () => {
     const group = new TestReplicaGroup(4, { requestsPerBatchMax: 3, pipelineMax: 1 });
     for (const client of ['a', 'b', 'c', 'd', 'e']) group.sendRequest(client, 'r0');
     group.settle();

@@ -32,8 +32,8 @@ import {
 } from './step.js';
 
 /**
- * At the primary, assigns sequence numbers to batches of pending requests, up to the high watermark and the
- * pipeline limit (section 4.2).
+ * Makes the primary propose its pending requests in batches (section 4.2). It stops at the high watermark, or
+ * when too many batches are in progress.
  */
 export function proposeBatches(step: PbftStepContext): void {
   const { state } = step;
@@ -106,8 +106,8 @@ function isOfNextView({ view, isActive }: PbftState, of: Epoch): boolean {
 }
 
 /**
- * Buffers a pre-prepare that arrives before the NEW-VIEW of its view. If it were dropped, the replica would
- * have to wait for a retransmission. With f Byzantine replicas, every view could time out during that wait.
+ * Buffers a pre-prepare that arrives before the NEW-VIEW of its view. Dropping it would mean waiting for a
+ * retransmission, which can take long enough for the new view to time out.
  */
 function bufferEarlyPrePrepare(state: PbftState, message: PrePrepareMessage): void {
   const { view, sequence } = message.prePrepare.body;
@@ -147,15 +147,14 @@ export function acceptPrePrepare(
 }
 
 /**
- * Maximum number of batches stored for one sequence number, each accepted in a different view. A batch that
- * is still needed is evicted only if a Byzantine replica withholds its prepared certificate for this many
- * views.
+ * Maximum number of batches stored for one sequence number. Each view can add a different batch, and a later
+ * view change may need any of them.
  */
 export const maxBatchesPerSlot = 5;
 
 /**
- * Persists a batch unless the slot already has it, so that a later view that accepts it again only writes the
- * pre-prepare. The batch that prepared is never evicted.
+ * Writes a batch to disk for one sequence number, unless it is already stored. If too many are stored, an old
+ * batch is evicted, but never the one that prepared.
  */
 function storeBatch(step: PbftStepContext, slot: SequenceSlot, digest: Digest, batch: Batch): void {
   const { storedBatches, prepared, sequence } = slot;
@@ -192,8 +191,8 @@ function acceptBatch(step: PbftStepContext, slot: SequenceSlot, batch: Batch): v
 }
 
 /**
- * Maximum number of sequence numbers for which one received batch is stored while handling a single event.
- * All changes from one event go to disk in a single write of limited size.
+ * Maximum number of sequence numbers for which a received batch is stored at once. A NEW-VIEW may assign one
+ * batch to many sequence numbers, and storing all copies could exceed the size limit of a disk write.
  */
 const maxSlotsFilledPerStep = 16;
 
@@ -261,8 +260,8 @@ export function markPreparedIfQuorum(step: PbftStepContext, slot: SequenceSlot):
 }
 
 /**
- * Handles the completion of a write and all earlier ones. This replica's own PREPARE and COMMIT votes that
- * depended on them now count.
+ * Handles a completed disk write. This replica's own PREPARE and COMMIT votes count only once they are on
+ * disk, so it now counts those that were waiting.
  */
 export function onPersisted(step: PbftStepContext, write: number): void {
   const { state } = step;

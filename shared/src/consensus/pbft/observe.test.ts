@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { maxObservedSlots } from '../../core/index.js';
+import { maxShownSequenceNumbers } from '../../core/index.js';
 import { pbftClient } from './client.js';
 import type { PbftMessage } from './messages.js';
 import { getLeadershipStatus, summarizePbftState } from './observe.js';
@@ -32,7 +32,7 @@ it('a client’s state summary includes its presumed primary and its pending ope
 });
 
 describe('a replica’s state summary for the UI', () => {
-  it('counts the prepares of a slot, including the pre-prepare', () => {
+  it('counts the pre-prepare as one of the prepares for a sequence number', () => {
     const group = new TestReplicaGroup();
     group.orderRequests(1, 'r0', only('prePrepare'));
     expect(summarizePbftState(group.state('r1')).slots).toMatchObject({
@@ -44,7 +44,7 @@ describe('a replica’s state summary for the UI', () => {
     });
   });
 
-  it('counts the commits of a slot and reports when it is executed', () => {
+  it('shows the number of commits for a sequence number and whether it was executed', () => {
     const group = new TestReplicaGroup();
     group.orderRequests(1, 'r0', only('prePrepare', 'prepare'));
     expect(summarizePbftState(group.state('r1')).slots?.shown).toMatchObject([
@@ -58,7 +58,7 @@ describe('a replica’s state summary for the UI', () => {
     });
   });
 
-  it('reports a tentatively executed slot as tentative', () => {
+  it('marks a batch that was executed before committing as tentative', () => {
     const group = new TestReplicaGroup(4, { tentativeExecution: true });
     group.orderRequests(1, 'r0', only('prePrepare', 'prepare'));
     expect(summarizePbftState(group.state('r1')).slots?.shown).toMatchObject([
@@ -66,7 +66,7 @@ describe('a replica’s state summary for the UI', () => {
     ]);
   });
 
-  it('shows the prepared slots and the VIEW-CHANGE votes during a view change', () => {
+  it('shows the prepared batches and the VIEW-CHANGE votes during a view change', () => {
     const group = new TestReplicaGroup();
     group.sendRequest('client', ...all);
     group.settle(only('prePrepare', 'prepare'));
@@ -85,7 +85,7 @@ describe('a replica’s state summary for the UI', () => {
     expect(getLeadershipStatus(group.state('r1'))).toEqual({ role: 'backup', epoch: 0, leader: 'r0' });
   });
 
-  it('shows only slots above the stable checkpoint', () => {
+  it('shows only sequence numbers above the stable checkpoint', () => {
     const group = new TestReplicaGroup(4, { checkpointInterval: 2, window: 4 });
     group.orderRequests(3, 'r0');
     expect(summarizePbftState(group.state('r1')).slots).toMatchObject({
@@ -95,14 +95,14 @@ describe('a replica’s state summary for the UI', () => {
     });
   });
 
-  it('limits the number of slots shown, starting with the first unexecuted one', () => {
+  it('shows a limited range of sequence numbers that includes the first unexecuted one', () => {
     const group = new TestReplicaGroup(4, { pipelineMax: 64, window: 64, checkpointInterval: 32 });
     for (let i = 0; i < 40; i++) group.sendRequest(`client ${i}`, 'r0');
     group.settle(() => false);
     const { slots } = summarizePbftState(group.state('r0'));
     expect(slots?.last).toBe(40);
     expect(slots?.shown.map(({ sequence }) => sequence)).toEqual(
-      Array.from({ length: maxObservedSlots }, (_, i) => i + 1),
+      Array.from({ length: maxShownSequenceNumbers }, (_, i) => i + 1),
     );
   });
 });

@@ -1,12 +1,12 @@
 import {
   assert,
   type LeadershipStatus,
-  maxObservedSlots,
+  maxShownSequenceNumbers,
   type NodeId,
   type Observation,
-  type ObservedSlot,
-  type ObservedSlots,
-  type SlotPhase,
+  type SequenceNumberPhase,
+  type SequenceNumberProgress,
+  type SequenceWindowProgress,
 } from '../../core/index.js';
 import { getPrimaryForView } from './certificates.js';
 import type { ProposalBody } from './messages.js';
@@ -66,19 +66,19 @@ function describeVotes({ viewChanges, view, group }: PbftState): { readonly [nod
 }
 
 /**
- * Describes the slots in which agreement is in progress: the last few executed ones and the first unexecuted
- * ones.
+ * Describes the most recent sequence numbers for the UI: the last few executed ones and the first few
+ * unexecuted ones.
  */
-function describeSlots(state: PbftState): ObservedSlots {
+function describeSlots(state: PbftState): SequenceWindowProgress {
   const { stable, options, executed, group } = state;
-  const shown: ObservedSlot[] = [];
+  const shown: SequenceNumberProgress[] = [];
   let last = executed;
   for (const slot of getSortedSlots(state)) {
     if (slot.sequence <= executed - maxExecutedSlotsShown) continue;
     const phase = displayPhase(state, slot);
     if (phase === null) continue;
     last = Math.max(last, slot.sequence);
-    if (shown.length < maxObservedSlots) shown.push(describeSlot(state, slot, phase));
+    if (shown.length < maxShownSequenceNumbers) shown.push(describeSlot(state, slot, phase));
   }
   return {
     low: stable.sequence,
@@ -91,10 +91,14 @@ function describeSlots(state: PbftState): ObservedSlots {
 }
 
 /**
- * Describes one slot, counting the votes that match its latest pre-prepare and view. During a view change it
- * shows the certificate that the replica carries into the next view.
+ * Describes the progress of one sequence number for the UI, including its vote counts. During a view change,
+ * it describes the prepared certificate instead.
  */
-function describeSlot(state: PbftState, slot: SequenceSlot, phase: SlotPhase): ObservedSlot {
+function describeSlot(
+  state: PbftState,
+  slot: SequenceSlot,
+  phase: SequenceNumberPhase,
+): SequenceNumberProgress {
   const { accepted, prepared, sequence } = slot;
   const { view, digest } = proposalOf(state, slot);
   const isOfAccepted = accepted?.body.view === view;
@@ -142,8 +146,8 @@ function countCommits(
 }
 
 /**
- * Returns the proposal accepted in the current view, or else that of the latest prepared certificate, which
- * is all that survives a view change.
+ * Returns the proposal to display for a sequence number: the one accepted in the current view, or else the
+ * one that prepared most recently.
  */
 function proposalOf(state: PbftState, { accepted, prepared }: SequenceSlot): ProposalBody {
   const isOfView = accepted?.body.view === state.view;
@@ -152,7 +156,7 @@ function proposalOf(state: PbftState, { accepted, prepared }: SequenceSlot): Pro
   return proposal.body;
 }
 
-function displayPhase(state: PbftState, slot: SequenceSlot): SlotPhase | null {
+function displayPhase(state: PbftState, slot: SequenceSlot): SequenceNumberPhase | null {
   const { sequence } = slot;
   if (slot.accepted === null && slot.prepared === null) return null;
   if (sequence <= state.executed) return 'executed';

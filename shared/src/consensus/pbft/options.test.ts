@@ -46,7 +46,7 @@ test('option validation accepts values exactly at their limits', () => {
   expect(parseOptions(given)).toEqual({ ...defaultOptions, ...given });
 });
 
-test('randomly sampled options are valid, and cover both short and long status intervals', () => {
+test('randomly sampled options are valid and vary widely in `statusMs`', () => {
   const random = seedRandom(1, 'options');
   const sampled = Array.from({ length: 300 }, () => samplePbftOptions(random));
   for (const options of sampled) expect(parseOptions(options)).toEqual(options);

@@ -2,7 +2,7 @@ import { OptionsError, parseNamedOptions } from '../../core/index.js';
 import { type ClientOptions, checkClientOptions, clientOptionSpecs } from '../client/index.js';
 import { maxBatchRequests, maxRequestsPerClient, maxTrackedClients, maxWatermarkWindow } from './messages.js';
 
-/** PBFT's options. Durations are in milliseconds of cluster time, and each field's name includes its unit. */
+/** PBFT's options. Durations are in milliseconds on the cluster's clock, which can be slowed or paused. */
 export type PbftOptions = ClientOptions & {
   /**
    * Maximum number of requests in one batch. Batches also have a byte limit, and a single request above that
@@ -29,7 +29,10 @@ export type PbftOptions = ClientOptions & {
   readonly viewTimeoutMs: number;
   /** Upper limit for the view timeout, which doubles after each failed view. */
   readonly viewTimeoutMaxMs: number;
-  /** Interval at which a stalled replica broadcasts its status. */
+  /**
+   * Interval at which a replica that is making no progress asks the others to retransmit the messages it
+   * lacks.
+   */
   readonly statusMs: number;
   /** How long to wait for one replica's state transfer before asking the next replica. */
   readonly fetchMs: number;

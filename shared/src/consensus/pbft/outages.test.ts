@@ -116,7 +116,7 @@ describe('recovery from crashes and message loss', () => {
     expect(group.nodesThatNoted('state-sent')).toEqual([]);
   });
 
-  it('one status message makes other replicas retransmit all missed messages between the watermarks', () => {
+  it('a replica recovers all the messages it missed by reporting its progress once', () => {
     const group = new TestReplicaGroup(4, { checkpointInterval: 64, window: 128 });
     group.orderRequests(50, 'r0', without('r3'));
     expect(group.executed()).toEqual([50, 50, 50, 0]);

@@ -4,8 +4,8 @@ import type { Batch, SignedPrePrepare } from './messages.js';
 import { shortDigestLength } from './observe.js';
 
 /**
- * Extracts the accepted pre-prepares and their batches from a replica's disk writes. It skips a pre-prepare
- * whose batch is already on disk, because that batch was reported in an earlier view.
+ * Returns the batches that a replica has newly accepted, by inspecting its disk writes. A batch that is
+ * accepted again in a later view is not returned a second time.
  */
 export function extractProposalsFromDiskWrites(writes: readonly DiskOp[]): readonly AcceptedCommandBatch[] {
   const values = writes.flatMap((write) => (write.kind === 'set' ? [write] : []));

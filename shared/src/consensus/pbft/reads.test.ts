@@ -40,7 +40,7 @@ describe('read-only requests (section 5.1.3)', () => {
     expect(readers(group)).toEqual(['r1']);
   });
 
-  it('a replica ignores reads after a view change has rolled back a request that it had already answered', () => {
+  it('a replica ignores reads after a view change rolls back a write that it had already answered', () => {
     const group = new TestReplicaGroup(4, { readOnlyOptimisation: true, tentativeExecution: true });
     const asked = group.sendRequest('client', ...group.ids);
     group.settle(({ message }) => message.type !== 'commit');

@@ -4,15 +4,14 @@ import { maxReadsPerClient, type ReadMessage } from './messages.js';
 import { type PbftStepContext, sendToClient } from './step.js';
 
 /**
- * Maximum number of reads that wait for the store. Further reads are dropped, and their clients fall back to
- * ordering them.
+ * Maximum number of read-only requests that may be pending at a replica. Further ones are dropped, and their
+ * clients retry them through consensus.
  */
 const maxPendingReads = 1_024;
 
 /**
- * Answers a read-only request from this replica's store, which holds only committed requests (section 5.1.3).
- * The result is not stale, because a quorum of matching replies shares a correct replica with the quorum that
- * acknowledged any write.
+ * Answers a read-only request from this replica's committed state, without consensus (section 5.1.3). The
+ * client waits for a quorum of matching replies, which guarantees that it sees every completed write.
  */
 export function onReadOnlyRequest(
   step: PbftStepContext,

@@ -49,7 +49,7 @@ describe('a restarted replica', () => {
     expect(after.newest).toEqual([{ client: 'client', number: 4 }]);
   });
 
-  it('restores the current view, including slots whose batches were missing', () => {
+  it('restores the current view, including proposals whose batches it had not received', () => {
     const group = new TestReplicaGroup();
     // r2 never receives the first batch, which prepares at r3.
     group.sendRequest('client', 'r0');
@@ -95,7 +95,7 @@ describe('a restarted replica', () => {
     expect(Object.keys(restart(group, 'r2').slots)).toEqual(['5', '6']);
   });
 
-  it('restores all slots between the watermarks', () => {
+  it('restores its state for every sequence number between the watermarks', () => {
     const group = new TestReplicaGroup();
     group.orderRequests(8, 'r0', ({ message }) => message.type !== 'checkpoint');
     expect(Object.keys(restart(group, 'r1').slots)).toHaveLength(8);
@@ -111,7 +111,7 @@ describe('a restarted replica', () => {
     expect(durableStateOf(restart(group, 'r2'), 'r2')).toEqual(before);
   });
 
-  it('ignores slot data on disk from before the last stable checkpoint', () => {
+  it('ignores data on disk for sequence numbers before the last stable checkpoint', () => {
     const group = new TestReplicaGroup();
     group.orderRequests(9, 'r0');
     const state = restart(group, 'r1');

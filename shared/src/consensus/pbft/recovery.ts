@@ -35,9 +35,8 @@ const storedBatchSchema = v.strictObject({ sequence: nonNegativeInteger, batch: 
 const noStoredBatch = { sequence: 0, batch: [] };
 
 /**
- * Restores a restarted replica from disk: its view, any view change in progress, and its accepted and
- * prepared slots. Commits are not persisted, so execution resumes at the snapshot and other replicas
- * retransmit the rest. Throws if the disk contents are invalid.
+ * Restores a restarted replica's view and its accepted and prepared batches from disk. Throws if the disk
+ * contents are invalid. Commits are not persisted, so execution resumes from the last snapshot.
  */
 export function recoverFromDisk(state: PbftState, disk: DiskContents): void {
   const { values } = disk;
@@ -107,8 +106,8 @@ function recoverAccepted(state: PbftState, slot: SequenceSlot, prePrepare: Signe
 }
 
 /**
- * Restores, from the persisted NEW-VIEW, the pre-prepares whose batches this replica lacked before the
- * restart. Those pre-prepares have no disk record of their own.
+ * Restores pre-prepares from the NEW-VIEW message on disk. A pre-prepare whose batch had not arrived before
+ * the restart is stored nowhere else.
  */
 function recoverView(state: PbftState): void {
   for (const prePrepare of state.newViewRecord?.newView.body.prePrepares ?? []) {

@@ -50,7 +50,7 @@ import {
   updateRequestTimer,
 } from './view-change.js';
 
-/** The PBFT replica process, which runs on each voter. */
+/** The state machine of a PBFT replica. It handles events and returns the I/O to perform. */
 export const pbftReplica: Process<PbftState, PbftMessage, PbftOptions> = {
   create: createState,
   step,
@@ -115,8 +115,8 @@ function handle(step: PbftStepContext, event: ProcessEvent<PbftMessage>): void {
 }
 
 /**
- * Resumes from the recovered state: rechecks whether accepted slots have prepared, or resends VIEW-CHANGE if
- * a view change was in progress.
+ * Resumes work after the state is loaded from disk. If a view change was in progress, it resends VIEW-CHANGE.
+ * Otherwise it checks whether any accepted batch has prepared.
  */
 function afterStart(step: PbftStepContext): void {
   const { state } = step;

@@ -20,7 +20,7 @@ describe('a replica that handles client requests', () => {
     expect(group.replies).toHaveLength(8);
   });
 
-  it('orders an already executed request again, at most once per view, for a backup that has lost its cached reply', () => {
+  it('orders an executed request again when a backup has lost its cached reply', () => {
     const group = new TestReplicaGroup();
     const asked = group.sendRequest('client', 'r0');
     group.settle();
@@ -32,7 +32,7 @@ describe('a replica that handles client requests', () => {
     expect(group.replies).toHaveLength(8);
   });
 
-  it('does not order a client’s superseded request when another replica replays it', () => {
+  it('does not order a replayed request that is older than its client’s latest', () => {
     const group = new TestReplicaGroup();
     const first = group.sendRequest('client', 'r0');
     group.settle();
@@ -42,7 +42,7 @@ describe('a replica that handles client requests', () => {
     expect(group.executed()).toEqual([2, 2, 2, 2]);
   });
 
-  it('does not start a view change for a client’s superseded request, even after a restart', () => {
+  it('does not start a view change over a request that is older than its client’s latest', () => {
     const group = new TestReplicaGroup();
     const first = group.sendRequest('client', 'r0');
     group.settle();
@@ -154,7 +154,7 @@ describe('a backup that handles client requests', () => {
       group.step('r2', { type: 'deliver', from, message: { type: 'request', request: asked } }),
     );
 
-  it('forwards a request to the primary each time its client sends it, but not when a replica does', () => {
+  it('forwards a request to the primary only if it came directly from the client', () => {
     const group = new TestReplicaGroup();
     const passedOn = 'r0 <- request, request {a 1}';
     expect(effectsOf(group, 'r1', makeRequest('a', 1))).toEqual(['view in 1000 ms']);
@@ -229,7 +229,7 @@ describe('a replica that replies to clients', () => {
     expect(replica.state).toMatchObject({ appliedIndex: 3, executed: 1, waiting: [] });
   });
 
-  it('splits a large reply into messages that fit into frames', () => {
+  it('splits a reply that exceeds the message size limit', () => {
     const replica = new SingleReplica();
     const half = maxReplyBytes / 2;
     replica.ask('c', 1, 6);
@@ -305,7 +305,7 @@ describe('a replica that converts batches to log entries', () => {
         : [],
     );
 
-  it('creates one entry per operation, and a no-op for a request that its client has superseded', () => {
+  it('creates a no-op entry for a request that is older than its client’s latest', () => {
     const replica = new SingleReplica();
     expect(entriesIn(replica.ask('a', 5, 2))).toEqual([
       [1, 0, true],
@@ -335,7 +335,7 @@ describe('a replica that converts batches to log entries', () => {
     expect(answered).toEqual([1, 2, 3]);
   });
 
-  it('remembers the last 64 log positions at which the view changed', () => {
+  it('remembers the first log index of only the last 64 views', () => {
     const replica = new SingleReplica({ checkpointInterval: 256, window: 512 });
     const order = (view: number): void => {
       replica.state.view = view;

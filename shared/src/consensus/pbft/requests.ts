@@ -46,9 +46,9 @@ function newestOf({ newest }: PbftState, client: NodeId): number {
 }
 
 /**
- * Decides whether the primary orders an executed request again, and records the decision. A backup that
- * forwards such a request has lost its reply through a restart or a state transfer, and the store will return
- * the original result. This is allowed once per view, to prevent endless reordering.
+ * Returns whether the primary should order an already executed request again. This lets a backup that has
+ * lost its cached reply regain it; the command itself is deduplicated. It is allowed once per view, and this
+ * function records the use.
  */
 function shouldOrderAgain(state: PbftState, cached: CachedReply, isFromClient: boolean): boolean {
   if (isFromClient || !isPrimary(state) || !state.isActive || cached.orderedAgainIn >= state.view)
@@ -73,13 +73,12 @@ function enqueueRequest(step: PbftStepContext, request: Request): boolean {
 }
 
 /**
- * Makes room for a new request by evicting the same client's oldest pending request, which a correct client
- * no longer waits for. Returns false if the new request is itself the oldest.
+ * Makes room for a new request by evicting the same client's oldest pending request. Returns false if the new
+ * request is itself the oldest.
  *
- * Rejecting the newest instead would let a client fill its quota at the primary only, then send the backups
- * one more request and force a view change. The request that the view timer runs for is never evicted,
- * because a client that keeps sending would keep resetting the timer and a silent primary would never be
- * replaced.
+ * If new requests were rejected instead, a client could force a view change by sending one that only the
+ * backups have room for. The request that the view-change timer is waiting for is never evicted, so a client
+ * cannot keep resetting that timer.
  */
 function evictForRequest(
   waiting: PendingRequest[],
@@ -100,7 +99,10 @@ export function matchesRequest({ request }: PendingRequest, { client, number }: 
   return request.signer === client && request.body.number === number;
 }
 
-/** Sends tentative replies for a tentatively executed batch. Its requests remain pending. */
+/**
+ * Replies to the clients of a batch that was executed before committing (tentative execution). Its requests
+ * stay pending until it commits.
+ */
 export function sendTentativeReplies(
   step: PbftStepContext,
   requests: Batch,
@@ -171,8 +173,8 @@ function cacheReply(state: PbftState, client: NodeId, number: number, results: r
 }
 
 /**
- * Sends results to a client, split over as many messages as needed. A reply larger than a frame would never
- * arrive, and the client would retry forever.
+ * Sends results to a client. Large results are split over several messages to stay within the network's
+ * message size limit.
  */
 function sendReply(
   step: PbftStepContext,

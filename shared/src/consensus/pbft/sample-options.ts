@@ -4,9 +4,8 @@ import { maxWatermarkWindow } from './messages.js';
 import { type PbftOptions, parseOptions } from './options.js';
 
 /**
- * Samples random PBFT options for one simulation. Small batches, windows and checkpoint intervals are
- * favoured, so that every run includes checkpoints, full windows and view changes. Timeouts are sampled
- * relative to each other, because scaling them all would only slow the same run down.
+ * Samples random PBFT options for one simulation. It favours small limits and intervals, so that even a short
+ * simulation reaches checkpoints and the high watermark.
  */
 export function samplePbftOptions(random: RandomState): PbftOptions {
   const checkpointInterval = pickRandom(random, [1, 2, 4, 8, 16, 128, 256]);

@@ -20,7 +20,7 @@ import {
   type RequestBody,
 } from './messages.js';
 
-/** Maximum size of an operation: the largest command that the options allow, plus the store's envelope. */
+/** Maximum size of an operation: the largest allowed command plus room for its headers. */
 const maxOperationBytes = 257 * 1024;
 /** Maximum size of a signature. Real signatures have 64 bytes. */
 const maxSignatureBytes = 128;
@@ -189,8 +189,8 @@ const clientMessageTypes: readonly PbftMessage['type'][] = ['reply', 'readReply'
 const parse = createMessageParser<PbftMessage>('PBFT', schemas);
 
 /**
- * Validates a decoded message. Throws a `InvalidMessageError` with the reason if it is not a valid PBFT
- * message for its receiver `to`, which is a client or a replica.
+ * Validates a decoded PBFT message. Throws `InvalidMessageError` if it is malformed or not meant for this
+ * kind of receiver (`to`: client or replica).
  */
 export function parseMessage(given: unknown, to: InstanceName): PbftMessage {
   const message = parse(given);

@@ -60,7 +60,7 @@ describe('sessions under PBFT', () => {
     expect(group.store('r3').digest()).toBe(other.digest());
   });
 
-  it('a request that the primary orders twice opens only one session or executes its command only once', () => {
+  it('a request that the primary orders twice takes effect only once', () => {
     const group = new TestReplicaGroup();
     const open = asked('a', 1, encodeOpenSession('a', 'a'));
     const write = asked('a', 2, put('a', 1, 1, 1));

@@ -11,7 +11,10 @@ export function isBetweenWatermarks({ stable, options }: PbftState, sequence: Se
   return sequence > stable.sequence && sequence <= stable.sequence + options.window;
 }
 
-/** Returns the slot for a sequence number between the watermarks, creating it if necessary. */
+/**
+ * Returns the replica's state for one sequence number (its slot), creating it if necessary. The number must
+ * be between the watermarks.
+ */
 export function getOrCreateSlot(state: PbftState, sequence: SequenceNumber): SequenceSlot {
   const known = state.slots[sequence];
   if (known !== undefined) return known;
@@ -87,7 +90,10 @@ export function isCommitted(state: PbftState, slot: SequenceSlot): boolean {
   );
 }
 
-/** Returns the slot's phase in the current view: 0 unknown, 1 pre-prepared, 2 prepared, 3 committed. */
+/**
+ * Returns how far one sequence number has progressed in the current view: 0 unknown, 1 pre-prepared, 2
+ * prepared, 3 committed.
+ */
 export function getSlotPhase(state: PbftState, slot: SequenceSlot | undefined): 0 | 1 | 2 | 3 {
   if (slot === undefined || !hasAcceptedPrePrepare(state, slot) || slot.batch === null) return 0;
   if (!isPrepared(state, slot)) return 1;

@@ -27,8 +27,8 @@ import type {
 import type { PbftOptions } from './options.js';
 
 /**
- * A batch of requests that is stored on disk for one sequence number, with its digest. `place` distinguishes
- * its disk key from those of other batches stored for that sequence number.
+ * A batch of requests stored on disk, with its digest. One sequence number can have several stored batches,
+ * and `place` is the number that keeps their disk keys distinct.
  */
 export type StoredBatch = { readonly digest: Digest; readonly batch: Batch; readonly place: number };
 
@@ -59,9 +59,8 @@ export type SequenceSlot = {
   preparedBatch: Batch | null;
   isPreparedDurable: boolean;
   /**
-   * The batches accepted for this sequence number in any view, newest last. They are kept until the next
-   * stable checkpoint (section 4.3), because a Byzantine replica may hold the only prepared certificate for
-   * one of them and present it in a later view change.
+   * The batches accepted for this sequence number in any view, newest last. Old ones are kept because a later
+   * view change may propose one of them again (section 4.3).
    */
   storedBatches: readonly StoredBatch[];
 };
@@ -80,8 +79,8 @@ export type CachedReply = {
   readonly results: readonly Uint8Array[];
   readonly bytes: number;
   /**
-   * The last view in which the primary ordered this executed request again so that replicas could regain a
-   * lost reply, or -1 if it never did.
+   * The last view in which the primary ordered this request a second time, or -1 if it never did. It does so
+   * for replicas that have lost their cached reply.
    */
   orderedAgainIn: Epoch;
 };
@@ -143,15 +142,15 @@ export type PbftState = CounterJumpGuard & {
    * catch up.
    */
   ahead: StableCheckpoint | null;
-  /**
-   * Number of consecutive status timer ticks for which this replica has lagged behind a checkpoint that a
-   * quorum has reached.
-   */
+  /** Number of consecutive timer ticks for which this replica has been behind a stable checkpoint. */
   aheadTicks: number;
   readonly slots: { [sequence: SequenceNumber]: SequenceSlot };
   /** The next sequence number that this replica assigns as primary. */
   nextSequence: SequenceNumber;
-  /** The last sequence number passed to the store. `executed` is the last one that the store has finished. */
+  /**
+   * The last sequence number whose batch was handed to the key-value store for execution. Execution may not
+   * have finished yet.
+   */
   lastSubmitted: SequenceNumber;
   executed: SequenceNumber;
   submittedIndex: Index;
@@ -171,15 +170,15 @@ export type PbftState = CounterJumpGuard & {
   readonly replies: { [client: NodeId]: CachedReply };
   replyBytes: number;
   /**
-   * The request for which the view timer is running. It is null if the timer is stopped or is waiting for a
-   * NEW-VIEW.
+   * The request that the view-change timer is waiting for. It is null if the timer is stopped or is waiting
+   * for a NEW-VIEW instead.
    */
   timedRequest: { readonly client: NodeId; readonly number: number; readonly remindAt: number } | null;
   /** Number of consecutive views that executed nothing. The view timeout doubles with each. */
   failedViews: number;
   /**
-   * The time at which this replica first saw another replica request a later view, or null. It is tracked
-   * only with the read-only optimisation.
+   * The time at which this replica first saw another replica request a later view, or null. With the
+   * read-only optimisation on, it joins that view change after a delay.
    */
   laterViewSeenAt: number | null;
   timer: 'none' | 'request' | 'new-view';
@@ -198,8 +197,8 @@ export type PbftState = CounterJumpGuard & {
   readonly sending: NodeId[];
   readonly fetchers: { readonly node: NodeId; readonly sequence: SequenceNumber }[];
   /**
-   * Read-only requests are ignored until this sequence number has been executed again. Clients may have
-   * received replies for it before a restart or a rollback.
+   * Read-only requests are ignored until this sequence number has been executed. After a restart or rollback,
+   * an earlier read could miss a write that a client has already seen succeed.
    */
   readsFrom: SequenceNumber;
   readonly reads: { readonly query: number; readonly client: NodeId; readonly number: number }[];
@@ -217,7 +216,10 @@ export type PbftState = CounterJumpGuard & {
    * have.
    */
   lacksBatch: boolean;
-  /** A summary of this replica's progress at the previous status tick, used to detect a stall. */
+  /**
+   * A summary of this replica's progress at the previous timer tick. If it is unchanged at the next tick, the
+   * replica has stalled.
+   */
   lastProgress: string;
   /**
    * For each replica, the last status message that was answered (as JSON) and the local time of the answer.

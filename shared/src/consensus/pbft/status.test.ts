@@ -26,8 +26,8 @@ const status: StatusMessage = {
   viewChanges: [],
 };
 
-describe('a replica’s status message', () => {
-  it('reports the phase of each slot in the current view, starting at the first uncommitted one', () => {
+describe('the status message in which a replica reports its progress', () => {
+  it('lists the phase of each sequence number, starting at the first uncommitted one', () => {
     const group = new TestReplicaGroup();
     expect(createStatusMessage(group.state('r1'))).toEqual(status);
     group.orderRequests(1, 'r0');
@@ -61,7 +61,7 @@ describe('a replica’s status message', () => {
   });
 });
 
-describe('a replica with a periodic status timer', () => {
+describe('a replica that periodically reports its progress in a status message', () => {
   /** Fires the status timer `count` times, and returns how many status messages each tick sent. */
   function ticks(group: TestReplicaGroup, id: string, count: number): readonly number[] {
     return Array.from({ length: count }, () => {
@@ -170,7 +170,7 @@ describe('a replica with a periodic status timer', () => {
   });
 });
 
-describe('a replica that receives a status message', () => {
+describe('a replica that receives another replica’s progress report (status message)', () => {
   /** Delivers a status message (from `r3` by default) to a replica, and returns its effects as text. */
   function answer(
     group: TestReplicaGroup,
@@ -184,7 +184,7 @@ describe('a replica that receives a status message', () => {
     );
   }
 
-  it('answers a replica at most four times per status interval', () => {
+  it('answers the same sender at most four times per reporting interval', () => {
     const group = new TestReplicaGroup(4, { statusMs: 100 });
     group.orderRequests(1, 'r0', withoutR3);
     const answers = [0, 24, 1, 24, 1].map((ms) => {
@@ -225,7 +225,7 @@ describe('a replica that receives a status message', () => {
     for (let turn = 0; turn < 4; turn++) expect(answer(group, 'r1', {})).toEqual([]);
   });
 
-  it('always retransmits a missing PRE-PREPARE as the primary, but takes turns with the others as a backup', () => {
+  it('retransmits a missing PRE-PREPARE every time if it is the primary, and only sometimes otherwise', () => {
     const group = new TestReplicaGroup();
     group.orderRequests(1, 'r0', withoutR3);
     const countRetransmissions = (id: string): number =>
@@ -241,7 +241,7 @@ describe('a replica that receives a status message', () => {
     expect([[], [], [], [3], [3]].map(commits)).toEqual([3, 1, 1, 2, 1]);
   });
 
-  it('sends the stable checkpoint’s proof, or its own CHECKPOINT if that is not stable yet', () => {
+  it('sends proof of its latest checkpoint if that is stable, and otherwise its own CHECKPOINT', () => {
     const group = new TestReplicaGroup();
     group.orderRequests(4, 'r0', withoutR3);
     const proof = '{r1 checkpoint 4 A} {r0 checkpoint 4 A} {r2 checkpoint 4 A}';
@@ -255,7 +255,7 @@ describe('a replica that receives a status message', () => {
     expect(answer(group, 'r1', { stable: 8, open: 5, phases })).toEqual([]);
   });
 
-  it('sends those batches that the sender lacks and that it has itself', () => {
+  it('sends the sender’s missing batches if it has them', () => {
     const group = new TestReplicaGroup();
     group.orderRequests(2, 'r0', withoutR3);
     const digests = [2, 9, 1].map((number) => computeBatchDigest([makeRequest('client', number)]));
@@ -285,7 +285,7 @@ describe('a replica that receives a status message', () => {
     expect(kinds({ phases: [1, 1, 1] })).toEqual(['prepare', 'prepare', 'prepare']);
   });
 
-  it('always retransmits a missing NEW-VIEW as the primary, but takes turns with the others as a backup', () => {
+  it('retransmits a missing NEW-VIEW every time if it is the primary, and only sometimes otherwise', () => {
     const group = new TestReplicaGroup();
     group.sendRequest('client', 'r0', 'r1', 'r2');
     for (const id of ['r0', 'r1', 'r2']) group.fire(id, 'view');

@@ -15,7 +15,7 @@ import {
   statusTimerName,
 } from './step.js';
 
-/** Number of status timer ticks between two status broadcasts of an idle replica. */
+/** An idle replica broadcasts its progress only once in this many timer ticks. */
 const idleFactor = 8;
 /**
  * Maximum bytes of batches retransmitted in response to one status message, although a single batch may be
@@ -54,8 +54,8 @@ export function requestMissingBatches(step: PbftStepContext): void {
 }
 
 /**
- * Forwards the request for which the view timer is running to the primary again, before that timer expires.
- * The primary's queue may have been full the first time.
+ * Forwards the awaited request to the primary again before the view-change timer expires. The primary may
+ * have dropped the first copy because its queue was full.
  */
 function remindPrimary(step: PbftStepContext): void {
   const { timedRequest, waiting, isActive, group, view } = step.state;
@@ -197,8 +197,8 @@ function resendView(step: PbftStepContext, from: NodeId, status: StatusMessage):
 }
 
 /**
- * Returns whether this replica should retransmit the primary's messages. The primary always does, and the
- * others take turns by their local clocks in case the primary is ignoring a replica.
+ * Returns whether this replica should retransmit a message that the primary signed. The primary always does.
+ * Backups also do, one at a time in rotation, in case the primary is withholding the message.
  */
 function shouldRetransmit({ state, now }: PbftStepContext, about: number): boolean {
   const { replicas } = state.group;
@@ -226,8 +226,8 @@ function resendSlots(
 }
 
 /**
- * Retransmits the messages that a replica lacks for one slot. Besides the primary, one backup in turn
- * forwards the pre-prepare, in case the primary withheld it.
+ * Retransmits the messages that replica `from` lacks for one sequence number. Backups take turns to forward
+ * the pre-prepare too, in case the primary withheld it.
  */
 function resendSlot(step: PbftStepContext, from: NodeId, slot: SequenceSlot, phase: number): void {
   const { state } = step;

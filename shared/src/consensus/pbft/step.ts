@@ -28,7 +28,10 @@ export function getSlotStorageKey(state: PbftState, what: SlotStorageKeyPrefix, 
   return `${what}/${sequence % state.options.window}`;
 }
 
-/** Creates an unsigned statement from this replica. The runtime signs it when it is sent. */
+/**
+ * Wraps a message body with this replica as its signer. The signature itself is added later, when the message
+ * is sent.
+ */
 export function createUnsignedStatement<Body>(state: PbftState, statement: string, body: Body): Signed<Body> {
   return { signer: state.self, instance: serverInstanceName, statement, body, signature: null };
 }
@@ -62,8 +65,8 @@ export function broadcast(step: PbftStepContext, message: PbftMessage, after: Wr
 }
 
 /**
- * Persists the current or pending view and its NEW-VIEW. Returns the id of the write, which messages about
- * the view must wait for.
+ * Writes the view number and its NEW-VIEW message to disk. Returns the id of the write, so that messages can
+ * be held until it completes.
  */
 export function persistView(step: PbftStepContext): WriteId {
   const { view, isActive, newViewRecord, durability } = step.state;
@@ -73,8 +76,8 @@ export function persistView(step: PbftStepContext): WriteId {
 }
 
 /**
- * Adds a key and value to this step's disk write, replacing any earlier value for the key. Returns the id of
- * the write.
+ * Adds a key and value to the disk write for the current event, replacing any earlier value for the key.
+ * Returns the id of the write.
  */
 export function persistValue(step: PbftStepContext, key: string, value: unknown): WriteId {
   const op: DiskOp = { kind: 'set', key, value };

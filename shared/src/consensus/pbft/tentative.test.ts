@@ -98,7 +98,7 @@ describe('tentative execution (executing a request before it commits, section 5.
     expect(group.replies).toEqual([]);
   });
 
-  it('replies to the client once, and only for store results that belong to the batch being executed tentatively', () => {
+  it('ignores execution results that are duplicates or belong to another batch', () => {
     const group = new TestReplicaGroup(4, { tentativeExecution: true });
     const deliverResults = (id: string, ...indexes: readonly number[]): number => {
       const outcomes = indexes.map((index) => ({ index, result: Uint8Array.of(1) }));
@@ -120,7 +120,7 @@ describe('tentative execution (executing a request before it commits, section 5.
     expect(answersOf(group, 'r1')).toEqual([true]);
   });
 
-  it('skips a request that its client has superseded', () => {
+  it('skips a request that is older than its client’s latest', () => {
     const group = new TestReplicaGroup(4, { tentativeExecution: true });
     group.orderRequests(2, 'r0');
     group.markByzantine('r0');

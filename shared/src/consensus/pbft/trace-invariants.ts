@@ -3,10 +3,7 @@ import { pbftInvariants } from './invariant-descriptions.js';
 
 const invariant = (name: string) => getInvariant(pbftInvariants, name);
 
-/**
- * The PBFT invariants that can be checked from the roles, digests and slots in a trace. The view is checked
- * for monotonicity only within one incarnation.
- */
+/** The PBFT invariants that can be checked from the events that nodes record (their traces). */
 export const traceInvariants: readonly TraceInvariant[] = [
   { ...invariant('agreement'), kind: 'applied' },
   { ...invariant('one-prepared'), kind: 'prepared' },

@@ -18,7 +18,10 @@ const without =
     from !== id && to !== id;
 
 describe('state transfer (section 4.6.2)', () => {
-  /** Creates a group in which r3 has missed all messages up to and beyond the stable checkpoint at 4. */
+  /**
+   * Creates a test group in which replica r3 has missed all messages, while the others have passed a stable
+   * checkpoint at sequence number 4.
+   */
   const behind = (): TestReplicaGroup => {
     const group = new TestReplicaGroup();
     group.orderRequests(5, 'r0', without('r3'));
@@ -267,7 +270,7 @@ describe('a replica that installs a transferred state', () => {
     });
   });
 
-  it('does not make the checkpoint stable, or fetch again, if only f + 1 replicas have signed it', () => {
+  it('does not mark the checkpoint stable if only f + 1 replicas have signed it', () => {
     const group = new TestReplicaGroup();
     group.orderRequests(
       4,
@@ -279,7 +282,7 @@ describe('a replica that installs a transferred state', () => {
     expect(group.state('r3')).toMatchObject({ executed: 4, stable: { sequence: 0 }, fetch: null });
   });
 
-  it('makes an earlier checkpoint stable after installing a later state that is not stable yet', () => {
+  it('can still mark an older checkpoint stable after installing a newer, unstable one', () => {
     const group = new TestReplicaGroup();
     group.orderRequests(4, 'r0', without('r3'));
     const { proof } = group.state('r0').stable;

@@ -38,7 +38,8 @@ export function endStateTransfer(step: PbftStepContext): void {
 }
 
 /**
- * Handles a state transfer request. The latest snapshot is sent once enough CHECKPOINT statements prove it.
+ * Handles a state transfer request. The latest snapshot is sent once f + 1 replicas have signed its
+ * checkpoint.
  */
 export function onStateTransferRequest(
   step: PbftStepContext,
@@ -56,8 +57,8 @@ export function onStateTransferRequest(
 
 /**
  * Sends the latest snapshot to the replicas that requested it, once f + 1 replicas have signed its
- * checkpoint. Only the latest snapshot is kept, and its checkpoint need not be stable yet. Waiting for a full
- * quorum of signatures could deadlock if that quorum needs the requester.
+ * checkpoint. Waiting for a full quorum could deadlock, because the quorum may need the lagging replica's
+ * signature.
  */
 export function serveStateTransferRequests(step: PbftStepContext): void {
   const { state } = step;

@@ -65,7 +65,7 @@ describe('view change (section 4.4)', () => {
     expect(group.timers('r0')).toContain('view');
   });
 
-  it('doubles the view timeout after each failed view up to a limit, and resets it once a request is executed', () => {
+  it('doubles the view timeout after each failed view, up to a limit', () => {
     const group = new TestReplicaGroup(7, { viewTimeoutMs: 100, viewTimeoutMaxMs: 300, statusMs: 50 });
     const waits: number[] = [];
     const isNoNewView = ({ message }: InFlightMessage): boolean => message.type !== 'newView';
@@ -84,7 +84,7 @@ describe('view change (section 4.4)', () => {
     expect(group.timerRemainingMs('r6', 'view')).toBe(100);
   });
 
-  it('is joined by a replica once f + 1 others request one, at the lowest view that they request', () => {
+  it('is joined by a replica once f + 1 others have requested it', () => {
     const group = new TestReplicaGroup();
     group.markByzantine('r2');
     group.markByzantine('r3');
@@ -112,7 +112,7 @@ describe('view change (section 4.4)', () => {
     expect(group.state('r3').isActive).toBe(readOnlyOptimisation);
   });
 
-  it('is joined after the maximum view timeout even if fewer than f + 1 replicas request it, at their lowest view', () => {
+  it('is joined after a long delay even if fewer than f + 1 replicas request it', () => {
     const group = new TestReplicaGroup(7, { readOnlyOptimisation: true });
     for (const [signer, view] of [
       ['r5', 4],
@@ -141,7 +141,7 @@ describe('view change (section 4.4)', () => {
     expect(group.ids.map((id) => group.state(id).view)).toEqual([0, 0, 0, 0]);
   });
 
-  it('to a far higher view is joined once f + 1 replicas have repeated their VIEW-CHANGE', () => {
+  it('can skip many views once f + 1 replicas have repeated their request', () => {
     const group = new TestReplicaGroup();
     const view = 2 * maxCounterJump + 1;
     for (const replica of ['r2', 'r2', 'r2', 'r3', 'r3', 'r3'])
@@ -149,7 +149,7 @@ describe('view change (section 4.4)', () => {
     expect(group.state('r0').view).toBe(view);
   });
 
-  it('is persisted before VIEW-CHANGE is sent, so that a restarted replica resends it and ignores the old view', () => {
+  it('resumes after a restart, because it is persisted before VIEW-CHANGE is sent', () => {
     const group = new TestReplicaGroup();
     group.orderRequests(1, 'r0');
     group.sendRequest('client', 'r1');
@@ -319,7 +319,7 @@ describe('view change (section 4.4)', () => {
     expect(correct.every((id) => group.state(id).executed >= 1)).toBe(true);
   });
 
-  it('retransmits lost votes for a batch executed in an earlier view, so that others can commit it in the new view', () => {
+  it('retransmits votes for an already executed batch to replicas that have not committed it', () => {
     const group = new TestReplicaGroup(4, { viewTimeoutMs: 60_000, viewTimeoutMaxMs: 60_000 });
     group.sendRequest('client', 'r0');
     group.settle(({ to, message }) => !(to === 'r2' && message.type === 'commit'));
@@ -352,7 +352,7 @@ describe('view change (section 4.4)', () => {
     expect(backups.map((id) => group.state(id).executed)).toEqual([2, 2, 2]);
   });
 
-  it('lets a restarted replica enter a view whose NEW-VIEW references its VIEW-CHANGE from before the restart', () => {
+  it('accepts a NEW-VIEW that references a VIEW-CHANGE sent before the receiver restarted', () => {
     const group = new TestReplicaGroup();
     // r3 misses the other replicas' checkpoints, so its VIEW-CHANGE does not include them.
     group.orderRequests(4, 'r0', ({ to, message }) => to !== 'r3' || message.type !== 'checkpoint');

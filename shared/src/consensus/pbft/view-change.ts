@@ -1,4 +1,4 @@
-import { addTraceNote, admitCounterJump, type Epoch } from '../../core/index.js';
+import { addTraceNote, type Epoch, mayAdoptPeerCounter } from '../../core/index.js';
 import { validateViewChange } from './certificates.js';
 import { onCheckpointProven } from './checkpoints.js';
 import { computeViewChangeDigest } from './digests.js';
@@ -65,7 +65,7 @@ export function onViewChange(step: PbftStepContext, viewChange: SignedViewChange
   const { signer, body } = viewChange;
   if (body.view < state.view || (body.view === state.view && state.isActive)) return;
   if (signer === state.self && body.view !== state.view) return;
-  if (!admitCounterJump(state, body.view, state.view)) return;
+  if (!mayAdoptPeerCounter(state, body.view, state.view)) return;
   const { checkpointInterval: interval, window } = state.options;
   const fault = validateViewChange(state.group, viewChange, { interval, window });
   if (fault !== null)
@@ -127,10 +127,9 @@ function laterViews({ viewChanges, view, group, self }: PbftState): readonly Epo
 }
 
 /**
- * Joins a view change that fewer than f + 1 replicas have started, if the read-only optimisation is on.
- * Clients then need a quorum of replies (section 5.1.3), and a replica that has left the view sends none.
- * This replica first waits for the maximum view timeout, which limits how often a Byzantine replica can force
- * view changes.
+ * Joins, after a long delay, a view change that fewer than f + 1 replicas have requested. This applies only
+ * with the read-only optimisation (section 5.1.3), where clients need a quorum of replies and a replica that
+ * has left the view sends none. The delay limits how often a Byzantine replica can force a view change.
  */
 export function joinSingleReplicaViewChange(step: PbftStepContext): void {
   const { state, now } = step;
@@ -171,9 +170,9 @@ export function onViewTimeout(step: PbftStepContext): void {
 }
 
 /**
- * Returns whether a request timeout starts a view change. At a backup it always does. The primary leaves its
- * own view only if a backup has already left, because the rest may no longer form a quorum and replicas that
- * have executed the request will not time out.
+ * Returns whether this replica may start a view change when a request times out. A backup always may. The
+ * primary may only if a backup has already left the view, because the remaining replicas may then lack a
+ * quorum.
  */
 function mayStartViewChange(state: PbftState): boolean {
   return !isPrimary(state) || laterViews(state).length > 0;

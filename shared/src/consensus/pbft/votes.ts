@@ -5,12 +5,11 @@ import type { InFlightRequest } from './client-state.js';
 type Votes = InFlightRequest['votes'][number];
 
 /**
- * Returns the result that enough replicas agree on, or null. Normally f + 1 matching replies suffice, because
- * one of them is from a correct replica (section 4.1).
+ * Returns the result that enough replicas agree on, or null. Normally f + 1 matching replies suffice (section
+ * 4.1).
  *
- * Tentative replies need a quorum from the same view (section 5.1.2). With the read-only optimisation all
- * replies need a quorum, because a read could otherwise miss a write that only f + 1 replicas have executed
- * (section 5.1.3).
+ * A full quorum is needed in two cases: for replies sent before the commit (section 5.1.2), which must also
+ * share a view, and for all replies when the read-only optimisation is on (section 5.1.3).
  */
 export function findAgreedResult(group: ReplicaGroup, votes: Votes, needsQuorum: boolean): Uint8Array | null {
   const all = Object.values(votes);

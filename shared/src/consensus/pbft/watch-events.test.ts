@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { encodeAnswer, encodeOperation } from '../../store/index.js';
 import { createClientWithSession, firstRequestNumberOffset, getSentRequests } from './testing/index.js';
 
-test('a PBFT client limits how often it polls when one replica keeps announcing watch events', () => {
+test('a PBFT client limits its polling when one replica keeps announcing changes to watched keys', () => {
   const client = createClientWithSession();
   client.propose(new Uint8Array(encodeOperation({ op: 'watch', path: '/a', of: 'value' })));
   const update = { sessionMs: 60_000, events: [] };
@@ -22,7 +22,7 @@ test('a PBFT client limits how often it polls when one replica keeps announcing 
   expect(renewals).toBeLessThanOrEqual(5);
 });
 
-test('a PBFT client delivers a watch event exactly once, after f + 1 replicas report it', () => {
+test('a PBFT client reports a change to a watched key once f + 1 replicas confirm it', () => {
   const client = createClientWithSession();
   client.propose(new Uint8Array(encodeOperation({ op: 'watch', path: '/a', of: 'value' })));
   const notificationsAfterReply = (from: string, watch: number): readonly unknown[] => {

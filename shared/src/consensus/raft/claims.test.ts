@@ -17,7 +17,7 @@ const append = (term: number, ...entries: Extract<RaftMessage, { type: 'appendEn
 const claimsOf = (message: RaftMessage, self = 'a') =>
   extractRaftEquivocationClaims(message, self).map(({ slot, what }) => [slot, what()]);
 
-it('equivocation detection tracks the entries of the leader’s own term in AppendEntries, but not older entries', () => {
+it('checks AppendEntries for equivocation only in the entries of the leader’s own term', () => {
   const both = claimsOf(append(3, command(2, 1), command(3, 2)));
   expect(both.map(([slot]) => slot)).toEqual(['entry 3/6']);
   expect(claimsOf(append(3, command(3, 1), command(3, 2)))[1]).toEqual(both[0]);
@@ -25,7 +25,7 @@ it('equivocation detection tracks the entries of the leader’s own term in Appe
   expect(claimsOf(append(3, command(2, 1), { term: 3, kind: 'noop' }))).not.toEqual(both);
 });
 
-it('equivocation detection tracks a granted vote, but not a rejection or a pre-vote', () => {
+it('checks granted votes for equivocation, but not rejections or pre-votes', () => {
   expect(claimsOf({ type: 'requestVoteResponse', term: 3, voteGranted: true }, 'b')).toEqual([
     ['vote 3', 'b'],
   ]);

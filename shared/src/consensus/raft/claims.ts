@@ -9,10 +9,9 @@ import type { RaftMessage } from './messages.js';
 const digestBytes = 8;
 
 /**
- * Returns the statements in a message that are used to detect equivocation: the entry that a leader has at
- * each index in its term, and the candidate that a server votes for in a term. A correct server never
- * contradicts these (Raft paper, Figure 2). Entries from earlier terms are skipped, because the sender did
- * not create them.
+ * Returns the claims in a Raft message that a correct server never contradicts, so that receivers can detect
+ * equivocation. A leader claims one entry for each index in its term, and a voter claims one candidate for
+ * each term (Raft paper, Figure 2).
  */
 export function extractRaftEquivocationClaims(message: RaftMessage, self: NodeId): readonly LazyClaim[] {
   switch (message.type) {

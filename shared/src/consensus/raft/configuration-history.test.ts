@@ -8,11 +8,11 @@ import {
   createServerWithConfiguration,
   deliver,
   getTraceNotes,
+  handleRaftEvent,
   makeAppendEntries,
   makeConfigurationEntry,
   makeJointConfiguration,
   makeStableConfiguration,
-  step,
   testNowMs,
 } from './testing/index.js';
 
@@ -40,7 +40,7 @@ describe('the latest configuration in the log (section 6)', () => {
     });
   });
 
-  it('becomes the last remaining configuration when several later ones are truncated', () => {
+  it('reverts to an earlier one when a truncation removes several configurations', () => {
     const state = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] });
     const entries = [
       makeConfigurationEntry(1, makeStableConfiguration('a', 'b')),
@@ -59,7 +59,7 @@ describe('the latest configuration in the log (section 6)', () => {
       snapshot: null,
     };
     const state = createServer({ voters: ['a', 'b', 'c'] });
-    step(state, { type: 'start', now: testNowMs, disk });
+    handleRaftEvent(state, { type: 'start', now: testNowMs, disk });
     expect(state.configuration).toEqual(makeStableConfiguration('a', 'd'));
   });
 });
@@ -73,7 +73,7 @@ it('is kept, while configurations older than the last applied one are pruned', (
   ];
   deliver(state, 'b', makeAppendEntries(entries, { leaderCommit: 2 }));
   const outcomes = [1, 2].map((index) => ({ index, result: new Uint8Array() }));
-  step(state, { type: 'executed', now: testNowMs, outcomes, digest: '' });
+  handleRaftEvent(state, { type: 'executed', now: testNowMs, outcomes, digest: '' });
   expect(state.configurations.map(({ index }) => index)).toEqual([0, 1, 2, 3]);
   deliver(
     state,
@@ -101,7 +101,7 @@ describe('a server that takes or installs snapshots', () => {
     deliver(state, 'b', makeAppendEntries(entries, { leaderCommit: 2 }));
     completeWrite(state, 1);
     const outcomes = [1, 2].map((index) => ({ index, result: new Uint8Array() }));
-    const effects = step(state, { type: 'executed', now: testNowMs, outcomes, digest: '' });
+    const effects = handleRaftEvent(state, { type: 'executed', now: testNowMs, outcomes, digest: '' });
     expect(effects).toMatchObject([
       {
         type: 'takeSnapshot',
@@ -121,7 +121,7 @@ describe('a server that takes or installs snapshots', () => {
       snapshot: { index: 2, meta },
     };
     const state = createServer({ voters: ['a', 'b', 'c'] });
-    step(state, { type: 'start', now: testNowMs, disk });
+    handleRaftEvent(state, { type: 'start', now: testNowMs, disk });
     expect(state.configuration).toEqual(makeStableConfiguration('a', 'd'));
     deliver(
       state,
@@ -151,16 +151,16 @@ describe('a server that takes or installs snapshots', () => {
       lastIncludedTerm: 1,
       configuration,
     };
-    step(state, { type: 'deliver', now: testNowMs, from: 'b', message, snapshot: {} });
-    step(state, { type: 'snapshotInstalled', now: testNowMs, index: 2 });
+    handleRaftEvent(state, { type: 'deliver', now: testNowMs, from: 'b', message, snapshot: {} });
+    handleRaftEvent(state, { type: 'snapshotInstalled', now: testNowMs, index: 2 });
     expect(state.configuration).toEqual(makeStableConfiguration('a', 'e'));
     deliver(state, 'b', makeAppendEntries([commandEntry(2)], { term: 2, prevLogIndex: 2, prevLogTerm: 1 }));
     expect(state.configuration).toEqual(makeStableConfiguration('a', 'd'));
   });
 });
 
-describe('the configuration in a server’s state summary', () => {
-  it('lists voters and learners, and incoming voters during joint consensus', () => {
+describe('the cluster configuration that a server reports to the UI', () => {
+  it('lists the voters, the learners and, during joint consensus, the new voters', () => {
     const learning = raftServer.observe(
       createServerWithConfiguration({ voters: ['a', 'b'], incoming: null, learners: ['c'] }),
     );

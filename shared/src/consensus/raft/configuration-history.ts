@@ -1,5 +1,5 @@
 import { assert, type Epoch, type Index, type NodeId } from '../../core/index.js';
-import type { ConfigurationId } from '../client/index.js';
+import type { ClusterConfigurationId } from '../client/index.js';
 import { type Configuration, type ConfigurationEntry, getAllVoters, isVoter } from './configuration.js';
 import type { RaftState } from './state.js';
 
@@ -32,8 +32,8 @@ export function rollBackConfigurations(state: RaftState, index: Index): boolean 
 }
 
 /**
- * Resets the configuration history to that of a snapshot at `index`. Later configurations are retained if
- * `keepSuffix` is true.
+ * Replaces the known cluster configurations with the one from a snapshot at `index`. Configurations after
+ * that index are kept if `keepSuffix` is true.
  */
 export function restoreConfigurations(
   state: RaftState,
@@ -58,9 +58,9 @@ export function getLatestConfiguration({ configurations }: RaftState): Configura
 }
 
 /**
- * Returns whether this node may start an election, which requires it to be a voter in the last committed
- * configuration or a later one. A node removed by an uncommitted C_new qualifies, because it may be the only
- * one with that entry (dissertation 4.2.2).
+ * Returns whether this node may start an election. It must be a voter in the last committed configuration or
+ * a later one. A node whose removal is not yet committed therefore still may (Raft dissertation, section
+ * 4.2.2).
  */
 export function mayBeCandidate(state: RaftState): boolean {
   const committed = getConfigurationAtIndex(state, state.commitIndex).index;
@@ -69,9 +69,12 @@ export function mayBeCandidate(state: RaftState): boolean {
   );
 }
 
-/** Returns the id and the voters of the latest configuration, committed or not, for clients to contact. */
+/**
+ * Returns the servers that clients should contact: the voters of the latest configuration, committed or not.
+ * The result includes that configuration's id.
+ */
 export function getServersForClients(state: RaftState): {
-  readonly configuration: ConfigurationId;
+  readonly configuration: ClusterConfigurationId;
   readonly servers: readonly NodeId[];
 } {
   const { term, index, configuration } = getLatestConfiguration(state);

@@ -138,10 +138,7 @@ export function isSameConfiguration(a: Configuration, b: Configuration): boolean
   return sameIncoming && sameNodes(a.voters, b.voters) && sameNodes(a.learners, b.learners);
 }
 
-/**
- * Compares two node lists in any order. It runs after every step, so lists in the same order take a fast
- * path.
- */
+/** Returns whether two lists contain the same nodes, in any order. */
 function sameNodes(a: readonly NodeId[], b: readonly NodeId[]): boolean {
   if (a.length !== b.length) return false;
   return a.every((node, i) => node === b[i]) || [...a].sort().join(' ') === [...b].sort().join(' ');

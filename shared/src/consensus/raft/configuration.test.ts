@@ -11,7 +11,7 @@ const configurations = fc.record({
 });
 const valuesOf = fc.array(fc.nat(6), { minLength: nodes.length, maxLength: nodes.length });
 
-it('a server that is both an old and a new voter of a joint configuration is listed only once', () => {
+it('a joint configuration lists a server only once if it is both an old and a new voter', () => {
   const configuration = { voters: ['a', 'b', 'c'], incoming: ['b', 'c', 'd'], learners: [] };
   expect(getReplicationTargets(configuration, 'b')).toEqual(['a', 'c', 'd']);
 });
@@ -30,7 +30,7 @@ describe('configuration quorums', () => {
     );
   });
 
-  it('`computeQuorumValue` returns the largest value that a quorum has reached, ignoring learners', () => {
+  it('`computeQuorumValue` returns the highest index that a quorum of voters has reached', () => {
     fc.assert(
       fc.property(configurations, valuesOf, (configuration, values) => {
         const valueAt = (node: string): number => values[nodes.indexOf(node)] ?? 0;

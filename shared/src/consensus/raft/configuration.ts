@@ -1,5 +1,5 @@
 import { kthLargest, majority, type NodeId } from '../../core/index.js';
-import type { ConfigurationId } from '../client/index.js';
+import type { ClusterConfigurationId } from '../client/index.js';
 
 /**
  * A Raft cluster configuration. A quorum is a majority of `voters` and, in a joint configuration (C_old,new
@@ -14,7 +14,7 @@ export type Configuration = {
   readonly learners: readonly NodeId[];
 };
 
-export type ConfigurationEntry = ConfigurationId & { readonly configuration: Configuration };
+export type ConfigurationEntry = ClusterConfigurationId & { readonly configuration: Configuration };
 
 export function createConfiguration(voters: readonly NodeId[]): Configuration {
   return { voters, incoming: null, learners: [] };

@@ -1,26 +1,29 @@
 import { clientInstanceName, type NodeId } from '../../core/index.js';
 import {
-  type ConfigurationId,
-  type ControlRequest,
+  type AdminRequestMessage,
+  type ClusterConfigurationId,
   isNewerConfiguration,
   maxForwardingHops,
 } from '../client/index.js';
 import { isVoter } from './configuration.js';
 import { getLatestConfiguration, getServersForClients } from './configuration-history.js';
 import { onReconfigure } from './membership.js';
-import { respondToControlRequest } from './requests.js';
+import { respondToAdminRequest } from './requests.js';
 import type { LeaderRole, RaftState } from './state.js';
 import { type RaftStepContext, send } from './step.js';
 import { onTransferLeadership } from './transfer.js';
 
-/** Handles an administrator's request on the leader, or forwards it to the leader from another server. */
-export function onControlRequest(step: RaftStepContext, message: ControlRequest): void {
+/**
+ * Handles a request to change the cluster's voters or its leader. A server that is not the leader forwards
+ * the request to the leader.
+ */
+export function onControlRequest(step: RaftStepContext, message: AdminRequestMessage): void {
   const { role } = step.state;
   const { client, hops, request, configuration } = message;
   sendClusterServers(step, client, configuration);
   if (role.name === 'leader') return onControl(step, role, message);
   const leader = getForwardingTarget(step.state, hops);
-  if (leader === null) return respondToControlRequest(step, [{ client, request }], 'retry');
+  if (leader === null) return respondToAdminRequest(step, [{ client, request }], 'retry');
   send(step, leader, { ...message, hops: hops + 1 });
 }
 
@@ -32,7 +35,7 @@ export function getForwardingTarget({ configuration, self, leader }: RaftState, 
   return hops < maxForwardingHops && isVoter(configuration, self) ? leader : null;
 }
 
-function onControl(step: RaftStepContext, leader: LeaderRole, message: ControlRequest): void {
+function onControl(step: RaftStepContext, leader: LeaderRole, message: AdminRequestMessage): void {
   const { client, request, action, configuration } = message;
   const requester = { client, request };
   switch (action.kind) {
@@ -44,10 +47,14 @@ function onControl(step: RaftStepContext, leader: LeaderRole, message: ControlRe
 }
 
 /**
- * Sends the current servers to a client whose configuration is out of date, so that it knows whose responses
- * to accept (dissertation 6.1).
+ * Sends the current list of servers to a client whose list is out of date (Raft dissertation, section 6.1).
+ * The client accepts responses only from servers on its list.
  */
-export function sendClusterServers(step: RaftStepContext, client: NodeId, known: ConfigurationId): void {
+export function sendClusterServers(
+  step: RaftStepContext,
+  client: NodeId,
+  known: ClusterConfigurationId,
+): void {
   const { state } = step;
   if (!isNewerConfiguration(getLatestConfiguration(state), known)) return;
   const message = { type: 'clusterServers', ...getServersForClients(state) } as const;

@@ -62,9 +62,8 @@ function startPreVote(step: RaftStepContext): void {
 }
 
 /**
- * Starts an election (section 5.2): increments the term, votes for this node, resets the election timer and
- * requests votes once the new term is durable. No election starts at the maximum safe integer, a term that
- * only a Byzantine node can bring about.
+ * Starts an election (section 5.2): increments the term, votes for this node and resets the election timer.
+ * Votes are requested once the new term is on disk. Does nothing if incrementing the term would overflow.
  */
 function startElection(step: RaftStepContext, leadershipTransfer = false): void {
   const { state } = step;
@@ -168,9 +167,9 @@ export function onRequestVoteResponse(
 type VoteRejection = 'older-term' | 'already-voted' | 'leader-active' | 'log-older' | 'log-shorter';
 
 /**
- * Returns the reason to reject `candidate`, or null to grant the vote. It applies to pre-votes, votes and
- * this node's own elections. An active leader takes precedence over a higher term (dissertation 4.2.3), which
- * leases depend on, except during a leadership transfer.
+ * Returns the reason to refuse `candidate` a vote or pre-vote, or null to grant it. While a leader is active,
+ * even a candidate with a higher term is refused, except in a leadership transfer (Raft dissertation, section
+ * 4.2.3).
  */
 function voteRejectionReason(
   step: RaftStepContext,
@@ -197,9 +196,8 @@ function hasActiveLeader({ state, now }: RaftStepContext, candidate: NodeId): bo
 }
 
 /**
- * Returns whether a lease that this node has granted to the leader forbids it to start an election. The
- * election timer normally outlasts the lease, but a user can fire it by hand in a paused cluster. Without
- * leases the election proceeds and the other servers reject it.
+ * Returns whether this node must not start an election because the leader may still hold a read lease. This
+ * matters when a user fires the election timer early by hand.
  */
 function isOwnElectionBlocked(step: RaftStepContext): boolean {
   const { options, self, currentTerm: term, log } = step.state;
@@ -236,8 +234,8 @@ function noteVote(
 }
 
 /**
- * Reverts to follower after the device has slept, because the leader may have changed. With lease reads on,
- * the node also takes no part in elections for one lease duration.
+ * Forgets the leader and becomes a follower after the device has slept, because the leader may have changed
+ * meanwhile. With lease reads on, the node also stays out of elections until any lease has expired.
  */
 export function forgetLeader(step: RaftStepContext): void {
   const { state, now } = step;

@@ -6,7 +6,7 @@ import {
   deliver,
   electAsLeader,
   fireTimer,
-  getEssentialEffects,
+  getNonDiagnosticEffects,
   getSentMessages,
   getTraceNotes,
   SlowLinks,
@@ -40,7 +40,7 @@ const electionTimer = { type: 'setTimer', timer: 'election', afterMs: 150 };
 describe('terms (5.1: "if a server’s current term is smaller, it updates its current term to the larger value")', () => {
   it('a follower persists a higher term and clears its vote before it responds', () => {
     const state = createServer({ currentTerm: 1, votedFor: 'c' });
-    expect(getEssentialEffects(deliver(state, 'b', heartbeat(3)))).toEqual([
+    expect(getNonDiagnosticEffects(deliver(state, 'b', heartbeat(3)))).toEqual([
       { type: 'persist', write: 1, ops: [hardState(3, null)] },
       electionTimer,
       {
@@ -57,7 +57,9 @@ describe('terms (5.1: "if a server’s current term is smaller, it updates its c
     const state = createServer({ currentTerm: 1 }, { preVote: false });
     fireTimer(state, 'election');
     const effects = deliver(state, 'b', { type: 'requestVoteResponse', term: 7, voteGranted: false });
-    expect(getEssentialEffects(effects)).toEqual([{ type: 'persist', write: 2, ops: [hardState(7, null)] }]);
+    expect(getNonDiagnosticEffects(effects)).toEqual([
+      { type: 'persist', write: 2, ops: [hardState(7, null)] },
+    ]);
     expect(state.role).toEqual({ name: 'follower' });
   });
 
@@ -72,7 +74,7 @@ describe('terms (5.1: "if a server’s current term is smaller, it updates its c
       conflictIndex: 1,
       round: 0,
     });
-    expect(getEssentialEffects(effects)).toEqual([
+    expect(getNonDiagnosticEffects(effects)).toEqual([
       { type: 'persist', write: 3, ops: [hardState(9, null)] },
       { type: 'cancelTimer', timer: 'heartbeat' },
       electionTimer,
@@ -85,7 +87,7 @@ describe('terms (5.1: "if a server’s current term is smaller, it updates its c
 
   it('rejects a request with a stale term and includes the current term in the response', () => {
     const state = createServer({ currentTerm: 5 });
-    expect(getEssentialEffects(deliver(state, 'b', heartbeat(4)))).toEqual([
+    expect(getNonDiagnosticEffects(deliver(state, 'b', heartbeat(4)))).toEqual([
       {
         type: 'send',
         to: 'b',
@@ -137,7 +139,7 @@ describe('starting an election (5.2)', () => {
   it('a follower that times out requests pre-votes without changing its term or vote (dissertation 9.6)', () => {
     const state = createServer({ currentTerm: 2, terms: [1, 2] });
     const message = { type: 'requestPreVote', term: 2, lastLogIndex: 2, lastLogTerm: 2 };
-    expect(getEssentialEffects(fireTimer(state, 'election'))).toEqual([
+    expect(getNonDiagnosticEffects(fireTimer(state, 'election'))).toEqual([
       electionTimer,
       ...['b', 'c', 'd', 'e'].map((to) => ({ type: 'send', to, message })),
     ]);
@@ -153,14 +155,14 @@ describe('starting an election (5.2)', () => {
       lastLogTerm: 2,
       leadershipTransfer: false,
     };
-    expect(getEssentialEffects(fireTimer(state, 'election'))).toEqual([
+    expect(getNonDiagnosticEffects(fireTimer(state, 'election'))).toEqual([
       electionTimer,
       { type: 'persist', write: 1, ops: [hardState(3, 'a')] },
       ...['b', 'c', 'd', 'e'].map((to) => ({ type: 'send', to, message, after: 1 })),
     ]);
   });
 
-  it('holds RequestVote until the last log entry that it reports is durable', () => {
+  it('does not send RequestVote until the candidate’s last log entry is on disk', () => {
     const state = createServer({ currentTerm: 1 }, { preVote: false });
     deliver(state, 'b', { ...heartbeat(1), entries: [{ term: 1, kind: 'noop' }] }, 0);
     const { lastWrite } = state.durability;
@@ -209,7 +211,7 @@ describe('starting an election (5.2)', () => {
     expect(cluster.nowMs - begunAt).toBeLessThan(1_000);
   });
 
-  it('records a failed PreVote’s vote counts in the trace at the next election timeout', () => {
+  it('logs the vote counts of a failed PreVote at the next election timeout', () => {
     const state = createServer({ currentTerm: 2 });
     fireTimer(state, 'election');
     deliver(state, 'b', { type: 'requestPreVoteResponse', term: 2, requestTerm: 2, voteGranted: false });
@@ -232,7 +234,7 @@ describe('starting an election (5.2)', () => {
 describe('voting (5.2, 5.4.1)', () => {
   it('persists a vote for the first candidate before it responds', () => {
     const state = createServer({ currentTerm: 3 });
-    expect(getEssentialEffects(deliver(state, 'b', vote(3)))).toEqual([
+    expect(getNonDiagnosticEffects(deliver(state, 'b', vote(3)))).toEqual([
       { type: 'persist', write: 1, ops: [hardState(3, 'b')] },
       electionTimer,
       {
@@ -267,7 +269,7 @@ describe('voting (5.2, 5.4.1)', () => {
     const state = createServer({ currentTerm: 3 });
     deliver(state, 'b', vote(3));
     completeWrite(state, 1);
-    expect(getEssentialEffects(deliver(state, 'b', vote(3)))).toEqual([
+    expect(getNonDiagnosticEffects(deliver(state, 'b', vote(3)))).toEqual([
       electionTimer,
       { type: 'send', to: 'b', message: { type: 'requestVoteResponse', term: 3, voteGranted: true } },
     ]);
@@ -291,7 +293,7 @@ describe('voting (5.2, 5.4.1)', () => {
     const state = createServer({ currentTerm: 2 });
     for (const from of ['b', 'c']) {
       expect(
-        getEssentialEffects(
+        getNonDiagnosticEffects(
           deliver(state, from, { type: 'requestPreVote', term: 4, lastLogIndex: 0, lastLogTerm: 0 }),
         ),
       ).toEqual([
@@ -312,7 +314,7 @@ describe('voting (5.2, 5.4.1)', () => {
     expect(getSentMessages(deliver(state, 'b', ask, testNowMs + 149))[0]?.message).toMatchObject({
       voteGranted: false,
     });
-    expect(getEssentialEffects(deliver(state, 'b', vote(3, 5, 2), testNowMs + 149))).toEqual([]);
+    expect(getNonDiagnosticEffects(deliver(state, 'b', vote(3, 5, 2), testNowMs + 149))).toEqual([]);
     expect(state.currentTerm).toBe(2);
     expect(getSentMessages(deliver(state, 'b', ask, testNowMs + 150))[0]?.message).toMatchObject({
       voteGranted: true,
@@ -345,7 +347,9 @@ describe('the outcome of an election (5.2)', () => {
       round: 0,
     };
     expect(
-      getEssentialEffects(deliver(state, 'c', { type: 'requestVoteResponse', term: 2, voteGranted: true })),
+      getNonDiagnosticEffects(
+        deliver(state, 'c', { type: 'requestVoteResponse', term: 2, voteGranted: true }),
+      ),
     ).toEqual([
       { type: 'cancelTimer', timer: 'election' },
       { type: 'setTimer', timer: 'heartbeat', afterMs: 50 },

@@ -9,9 +9,9 @@ import {
   electAsLeader,
   fireTimer,
   getSentMessages,
+  handleRaftEvent,
   makeAppendEntries,
   makeAppendSuccess,
-  step,
   testNowMs,
 } from './testing/index.js';
 
@@ -84,27 +84,27 @@ const leaderOnlyEvents: readonly [string, Event][] = [
 describe('events that a Raft server ignores', () => {
   it.each(ignoredByAll)('leaders and followers ignore %s', (_what, event) => {
     for (const state of [follower(), leader()]) {
-      expect(step(state, event)).toEqual([]);
+      expect(handleRaftEvent(state, event)).toEqual([]);
       expect(state.currentTerm).toBe(1);
     }
   });
 
   it.each(leaderOnlyEvents)('a follower ignores %s', (_what, event) => {
-    expect(step(follower(), event)).toEqual([]);
+    expect(handleRaftEvent(follower(), event)).toEqual([]);
   });
 });
 
-describe('a follower’s link to the leader', () => {
-  it('makes the follower forget the leader when it goes down, until the next AppendEntries', () => {
+describe('a follower whose link to the leader goes down', () => {
+  it('forgets the leader until the next AppendEntries arrives', () => {
     const state = follower();
     for (const [type, peer] of [
       ['peerUp', 'b'],
       ['peerDown', 'c'],
     ] as const) {
-      step(state, { type, now: testNowMs, peer });
+      handleRaftEvent(state, { type, now: testNowMs, peer });
       expect(state.leader).toBe('b');
     }
-    step(state, { type: 'peerDown', now: testNowMs, peer: 'b' });
+    handleRaftEvent(state, { type: 'peerDown', now: testNowMs, peer: 'b' });
     expect(state.leader).toBeNull();
     deliver(state, 'b', makeAppendEntries([]));
     expect(state.leader).toBe('b');
@@ -127,7 +127,7 @@ describe('request forwarding (dissertation 6.2)', () => {
       }),
     ],
   ])(
-    'a follower forwards %s request to the leader, or asks for a retry at the hop limit or without a leader',
+    'a follower forwards %s request to the leader if it can, and otherwise asks for a retry',
     (_whose, ask) => {
       expect(getSentMessages(deliver(follower(), 'z', ask(0)))).toEqual([{ to: 'b', message: ask(1) }]);
       const retry = [{ to: 'z', message: { responses: [{ request: 1, status: 'retry' }] } }];
@@ -162,7 +162,7 @@ describe('requests that impersonate another client', () => {
 });
 
 it('a follower reacts to a clock jump only by resetting its election timer', () => {
-  expect(step(follower(), { type: 'clockJumped', now: testNowMs, byMs: 60_000 })).toEqual([
+  expect(handleRaftEvent(follower(), { type: 'clockJumped', now: testNowMs, byMs: 60_000 })).toEqual([
     { type: 'setTimer', timer: 'election', afterMs: 150 },
   ]);
 });
@@ -171,9 +171,9 @@ describe('a change of a node’s clock speed', () => {
   it('affects neither the leader’s role nor a follower’s timer when lease reads are off', () => {
     const speedChange = { type: 'clockJumped', now: testNowMs, byMs: 0 } as const;
     const state = leader();
-    expect(step(state, speedChange)).toEqual([]);
+    expect(handleRaftEvent(state, speedChange)).toEqual([]);
     expect(state.role.name).toBe('leader');
-    expect(step(follower(), speedChange)).toEqual([]);
+    expect(handleRaftEvent(follower(), speedChange)).toEqual([]);
     completeWrite(state, state.durability.lastWrite);
     expect(fireTimer(state, 'heartbeat')).not.toEqual([]);
   });

@@ -10,18 +10,15 @@ const isAppend = ({ message }: InFlightMessage) =>
   message.type === 'appendEntries' || message.type === 'appendEntriesResponse';
 
 /**
- * Returns a message filter that delivers vote messages only among the nodes in `voters`, and log entries only
- * among the nodes in `copies`, so that replication stops part-way.
+ * Returns a message filter that makes replication stop part-way. It delivers vote messages only among the
+ * nodes in `voters`, and log entries only among the nodes in `copies`.
  */
 const votesAndCopies =
   (voters: readonly string[], copies: readonly string[]) =>
   (flight: InFlightMessage): boolean =>
     only(...(isAppend(flight) ? copies : voters))(flight);
 
-/**
- * Makes server `id` the leader of exactly `term`, as Figure 8 of the Raft paper requires. Its elections in
- * earlier terms fail because the votes are already cast.
- */
+/** Makes server `id` run elections until it wins exactly `term`, to match Figure 8 of the Raft paper. */
 const electIn = (
   cluster: TestCluster,
   term: number,

@@ -9,9 +9,9 @@ import {
   electAsLeader,
   fireTimer,
   getSentMessages,
+  handleRaftEvent,
   makeAppendSuccess,
   SlowLinks,
-  step,
   TestCluster,
   testNowMs,
 } from './testing/index.js';
@@ -85,12 +85,12 @@ describe('leader flow control', () => {
     completeWrite(state, state.durability.lastWrite);
     deliver(state, 'b', makeAppendSuccess(3, 1));
     const outcomes = [2, 3].map((index) => ({ index, result: new Uint8Array() }));
-    step(state, { type: 'executed', now: testNowMs, outcomes, digest: '' });
+    handleRaftEvent(state, { type: 'executed', now: testNowMs, outcomes, digest: '' });
     expect(ask(6)).toEqual([]);
     expect(ask(7, 8)).toEqual([[8, 'busy']]);
   });
 
-  it('combines commit index updates into fewer messages, and sends none to an unresponsive follower', () => {
+  it('combines several commit index updates into one message', () => {
     const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, { commitNoticeMs: 5 }));
     const isNoticeSet = (effects: ReturnType<typeof deliver>) =>
       effects.some((effect) => effect.type === 'setTimer' && effect.timer === 'commit');

@@ -104,8 +104,8 @@ export function onAppendEntries(step: RaftStepContext, from: NodeId, message: Ap
 type Conflict = Pick<AppendEntriesRejected, 'conflictTerm' | 'conflictIndex'>;
 
 /**
- * Performs the consistency check (AppendEntries rule 2). Returns null if the log has `prevLogTerm` at
- * `prevLogIndex`, and otherwise the backtracking hint from the end of section 5.3.
+ * Performs the AppendEntries consistency check (section 5.3). Returns null if the entry at `prevLogIndex` has
+ * the term `prevLogTerm`. Otherwise it returns a hint that tells the leader where to retry.
  */
 function findConflict(step: RaftStepContext, { prevLogIndex, prevLogTerm }: AppendEntries): Conflict | null {
   const { log, commitIndex } = step.state;
@@ -123,9 +123,8 @@ function conflictAtLogEnd(step: RaftStepContext): Conflict {
 }
 
 /**
- * Deletes conflicting entries and appends new ones (AppendEntries rules 3 and 4). Only a conflict truncates
- * the log, because a delayed message may be shorter than the log. Returns the id of the write, or 0 if there
- * are no new entries.
+ * Deletes entries that conflict with the leader's and appends the new ones (Figure 2, AppendEntries rules 3
+ * and 4). Returns the id of the disk write, or 0 if there are no new entries.
  */
 function storeEntries(step: RaftStepContext, { prevLogIndex, entries }: AppendEntries): number {
   const { log, commitIndex } = step.state;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { emptyDisk } from '../../core/index.js';
-import { initialConfigurationId } from '../client/index.js';
+import { initialClusterConfigurationId } from '../client/index.js';
 import { createConfiguration } from './configuration.js';
 import { raftInvariants } from './invariant-definitions.js';
 import * as logs from './log.js';
@@ -115,7 +115,7 @@ describe('the Raft invariant checker', () => {
     expect(harness.lead('c', 2)).toBe('leader-completeness');
   });
 
-  it('detects a leader that lacks a committed entry, even if the checker sees the commit only after the election', () => {
+  it('detects a leader that lacks an entry whose commit is observed only after the election', () => {
     const harness = new RaftCheckerHarness();
     harness.lead('a', 1);
     harness.append('a', [commandEntry(1)]);
@@ -211,7 +211,7 @@ describe('the Raft invariant checker', () => {
     expect(harness.check('a')).toBe('index-order');
     const meta = {
       lastIncludedTerm: 1,
-      configuration: { ...initialConfigurationId, configuration: createConfiguration(harnessVoters) },
+      configuration: { ...initialClusterConfigurationId, configuration: createConfiguration(harnessVoters) },
       compactedIndex: 0,
       compactedTerm: 0,
     };

@@ -347,8 +347,8 @@ function checkTermAndVote(history: NodeHistory, state: RaftState): Finding | nul
 }
 
 /**
- * Checks the election restriction (section 5.4.1) on each vote, because a wrong vote only rarely elects an
- * incomplete leader.
+ * Checks that a server votes only for a candidate whose log is at least as up to date as its own (section
+ * 5.4.1). Checking only elected leaders would miss most such bugs.
  */
 function checkVote(
   { log }: RaftState,
@@ -429,8 +429,8 @@ function checkAppendOnly(
 }
 
 /**
- * Checks that the term, vote and entries behind each message are durable when it is sent. PreVote requests
- * are exempt.
+ * Checks that no message is sent before the term, vote or entries that it reports are on disk. PreVote
+ * requests are exempt.
  */
 function checkPromises(mirror: DiskMirror, effects: readonly Effect<RaftMessage>[]): Finding | null {
   for (const effect of effects) {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { initialConfigurationId } from '../client/index.js';
+import { initialClusterConfigurationId } from '../client/index.js';
 import { createConfiguration } from './configuration.js';
 import type { RaftMessage } from './messages.js';
 import { TestCluster } from './testing/index.js';
@@ -9,7 +9,7 @@ describe('a delayed or duplicate reconfiguration request', () => {
     type: 'controlRequest',
     client: 'z',
     hops: 0,
-    configuration: initialConfigurationId,
+    configuration: initialClusterConfigurationId,
     request: 7,
     action: { kind: 'reconfigure', voters: ['s1', 's2', 's4'] },
   };

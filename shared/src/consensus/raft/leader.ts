@@ -212,9 +212,8 @@ export function onSnapshotSent(step: RaftStepContext, leader: LeaderRole, to: No
 }
 
 /**
- * Makes the leader search again for the point where a follower's log matches its own, when their link goes up
- * or down. Messages may have been lost, and the follower may have restarted. A snapshot transfer in progress
- * is not interrupted.
+ * Resets replication to a follower whose link has gone up or down, because messages may have been lost. The
+ * leader then searches again for the point where their logs match. A snapshot transfer in progress continues.
  */
 export function onPeerConnectionChange(
   step: RaftStepContext,

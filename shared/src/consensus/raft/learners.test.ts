@@ -58,7 +58,7 @@ describe('non-voting learners during a membership change (Raft dissertation, sec
     expect(cluster.state('s4')).toMatchObject({ role: { name: 'follower' }, currentTerm: 0 });
   });
 
-  it('the leader starts another catch-up round for a learner whose last round took longer than an election timeout', () => {
+  it('the leader keeps a new server as a learner while it lags by more than an election timeout', () => {
     const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }));
     deliver(state, 'b', makeAppendSuccess(1, 1));
     deliver(state, 'z', makeReconfigureRequest(7, 'a', 'b', 'd'));
@@ -95,7 +95,7 @@ describe('non-voting learners during a membership change (Raft dissertation, sec
     expect(state.role).toMatchObject({ change: null });
   });
 
-  it('the leader does not abort an overdue change while all required voters are responsive', () => {
+  it('the leader continues a change past its deadline if all the new voters are responsive', () => {
     const state = electAsLeader(
       createServer({ currentTerm: 1, terms: [1], voters: ['a', 'b', 'c'] }, { catchUpTimeoutMs: 10 }),
     );
@@ -135,7 +135,7 @@ describe('non-voting learners during a membership change (Raft dissertation, sec
     expect(cluster.statusesOf(next)).toEqual(['ok']);
   });
 
-  it('the leader does not cancel a change for a request that was made before the learners were added', () => {
+  it('the leader does not let an outdated request cancel a change in progress', () => {
     const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }));
     deliver(state, 'b', makeAppendSuccess(1, 1));
     deliver(state, 'z', makeReconfigureRequest(7, 'a', 'b', 'd'));
@@ -186,7 +186,7 @@ describe('non-voting learners during a membership change (Raft dissertation, sec
   });
 });
 
-describe('a reconfiguration that would lose the quorum (dissertation 4.2.1)', () => {
+describe('a reconfiguration that includes slow or unreachable servers (Raft dissertation, section 4.2.1)', () => {
   it('is aborted if the new servers crash after catching up', () => {
     const cluster = new TestCluster(6, { catchUpTimeoutMs: 5_000 }, 1, 3);
     cluster.elect('s1');
@@ -243,7 +243,7 @@ describe('a reconfiguration that would lose the quorum (dissertation 4.2.1)', ()
     expect(cluster.state('s1').configuration).toEqual(makeStableConfiguration('s1', 's2', 's3'));
   });
 
-  it('is aborted at its deadline with an error that names the slow learner, unless joint consensus has begun', () => {
+  it('is aborted at its deadline with an error that names the slow learner', () => {
     const state = electAsLeader(
       createServer({ voters: ['a', 'b', 'c'] }, { catchUpTimeoutMs: 10, checkQuorum: false }),
     );

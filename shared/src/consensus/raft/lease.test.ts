@@ -11,13 +11,16 @@ import {
   fireTimer,
   getSentMessages,
   getTraceNotes,
-  step,
+  handleRaftEvent,
   testNowMs,
 } from './testing/index.js';
 import { convertDiskForUnsafeRecovery } from './unsafe-recovery.js';
 
 const leases = { leaseReads: true, clockDriftPercent: 25 };
-/** The lease duration for the 150 ms election timeout that these tests use. */
+/**
+ * The leader's lease duration in these tests: the 150 ms election timeout, shortened to allow for 25% clock
+ * drift.
+ */
 const leaseMs = 150 / 1.25;
 
 const about = { client: 'z', hops: 0, configuration: { term: 0, index: 0 } };
@@ -71,7 +74,7 @@ function servesReadLocally(state: RaftState, now: number): boolean {
 }
 
 describe('a Raft leader and its read lease (Raft dissertation, section 6.4.1)', () => {
-  it('serves reads locally for an election timeout, less the allowed clock drift, once a quorum acknowledges a heartbeat', () => {
+  it('serves reads locally for a limited time after a quorum acknowledges a heartbeat', () => {
     const state = leading();
     expect(servesReadLocally(state, testNowMs + 1)).toBe(false);
     const fresh = leading();
@@ -86,7 +89,7 @@ describe('a Raft leader and its read lease (Raft dissertation, section 6.4.1)', 
     expect(servesReadLocally(state, testNowMs + leaseMs + 5)).toBe(false);
   });
 
-  it('extends the lease from the start of the acknowledged heartbeat round, not from a later round', () => {
+  it('extends the lease from the heartbeat that was acknowledged, not from a later one', () => {
     const state = leading();
     fireTimer(state, 'heartbeat', testNowMs + 100);
     deliver(state, 'b', accepted(1, 1), testNowMs + 110);
@@ -107,7 +110,7 @@ describe('a Raft leader and its read lease (Raft dissertation, section 6.4.1)', 
     expect(rounds()).toEqual([71]);
   });
 
-  it('assumes bounded drift and no clock jumps only when lease reads are on', () => {
+  it('declares assumptions about clock drift only when lease reads are on', () => {
     expect(getLeaseClockAssumptions(createServer({}, leases).options)).toEqual({
       driftPercent: 25,
       jumps: false,
@@ -131,7 +134,7 @@ describe('a Raft leader and its read lease (Raft dissertation, section 6.4.1)', 
     expect(deliver(state, 'z', read, testNowMs + 2)).toEqual([]);
   });
 
-  it('disables the lease for the rest of the term when it sends TimeoutNow', () => {
+  it('stops using the lease for the rest of the term once it starts handing over leadership', () => {
     const state = leading();
     deliver(state, 'b', accepted(1, 1), testNowMs + 1);
     const action = { kind: 'transferLeadership' as const, to: 'b' };
@@ -150,11 +153,11 @@ describe('a Raft leader and its read lease (Raft dissertation, section 6.4.1)', 
     expect(servesReadLocally(state, testNowMs + 162)).toBe(false);
   });
 
-  it('ends the lease when its clock speed changes, and renews it only with a later heartbeat round', () => {
+  it('ends the lease when the speed of its clock changes', () => {
     const state = leading();
     deliver(state, 'b', accepted(1, 1), testNowMs + 1);
     fireTimer(state, 'heartbeat', testNowMs + 50);
-    step(state, { type: 'clockJumped', now: testNowMs + 60, byMs: 0 });
+    handleRaftEvent(state, { type: 'clockJumped', now: testNowMs + 60, byMs: 0 });
     deliver(state, 'b', accepted(1, 2), testNowMs + 61);
     expect(state.role).toMatchObject({ name: 'leader', lease: { until: 0 } });
     fireTimer(state, 'heartbeat', testNowMs + 100);
@@ -218,7 +221,7 @@ describe('a follower with an active leader (dissertation 4.2.3)', () => {
   });
 });
 
-it('does not acknowledge a heartbeat round of an old term, which a re-elected leader would mistake for a lease renewal', () => {
+it('does not acknowledge a heartbeat from an old term, which could wrongly renew a lease', () => {
   const state = createServer({ currentTerm: 3, voters: ['a', 'b', 'c'] }, leases);
   expect(getSentMessages(deliver(state, 'b', { ...heartbeat, round: 50 }))).toMatchObject([
     { to: 'b', message: { type: 'appendEntriesResponse', term: 3, round: 0 } },
@@ -230,7 +233,7 @@ describe('a node that sleeps while its clock is stopped', () => {
     const state = leading();
     deliver(state, 'b', accepted(1, 1), testNowMs + 1);
     expect(servesReadLocally(state, testNowMs + 2)).toBe(true);
-    step(state, { type: 'clockJumped', now: testNowMs + 2, byMs: 60_000 });
+    handleRaftEvent(state, { type: 'clockJumped', now: testNowMs + 2, byMs: 60_000 });
     expect(getSentMessages(deliver(state, 'z', read, testNowMs + 2))).toMatchObject([
       { to: 'z', message: { responses: [{ request: 1, status: 'retry' }] } },
     ]);
@@ -239,7 +242,7 @@ describe('a node that sleeps while its clock is stopped', () => {
   it('neither votes nor starts an election for a minimum election timeout', () => {
     const state = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] }, leases);
     deliver(state, 'b', heartbeat);
-    step(state, { type: 'clockJumped', now: testNowMs, byMs: 60_000 });
+    handleRaftEvent(state, { type: 'clockJumped', now: testNowMs, byMs: 60_000 });
     deliver(state, 'c', vote(5), testNowMs + 149);
     fireTimer(state, 'election', testNowMs + 149);
     expect(state).toMatchObject({ currentTerm: 1, role: { name: 'follower' } });
@@ -248,11 +251,11 @@ describe('a node that sleeps while its clock is stopped', () => {
   });
 });
 
-describe('waiting for an earlier leader’s lease to expire', () => {
+describe('elections while an earlier leader’s read lease may still be valid', () => {
   const voter = (options: object = leases): RaftState => {
     const state = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] }, options);
     const values = { hardState: { currentTerm: 1, votedFor: null } };
-    step(state, { type: 'start', now: testNowMs, disk: { ...emptyDisk, values } });
+    handleRaftEvent(state, { type: 'start', now: testNowMs, disk: { ...emptyDisk, values } });
     return state;
   };
 
@@ -268,10 +271,10 @@ describe('waiting for an earlier leader’s lease to expire', () => {
     expect(state.votedFor).toBe('b');
   });
 
-  it('after a forced recovery from quorum loss, a server measures the wait at the old leader’s clock speed', () => {
+  it('a server recovered after quorum loss waits longer if the old leader’s clock was slowed down', () => {
     const values = { leaderSpeed: { epoch: 1, factor: 1 / 20, version: 1 } };
     const state = createServer({ voters: ['a'] }, leases);
-    step(state, {
+    handleRaftEvent(state, {
       type: 'start',
       now: testNowMs,
       disk: convertDiskForUnsafeRecovery({ ...emptyDisk, values }, 'a').disk,
@@ -294,11 +297,11 @@ describe('waiting for an earlier leader’s lease to expire', () => {
     expect(state.votedFor).toBe('b');
   });
 
-  it('a voter restarts its wait and its election timer after its device has slept', () => {
+  it('a voter waits a full election timeout again after its device has slept', () => {
     const byMs = 60_000;
     const state = voter();
     deliver(state, 'b', heartbeat, testNowMs + 100);
-    const effects = step(state, { type: 'clockJumped', now: testNowMs + 200, byMs });
+    const effects = handleRaftEvent(state, { type: 'clockJumped', now: testNowMs + 200, byMs });
     expect(effects).toContainEqual({ type: 'setTimer', timer: 'election', afterMs: 150 });
     deliver(state, 'c', vote(5), testNowMs + 349);
     expect(state.currentTerm).toBe(1);

@@ -66,7 +66,10 @@ export function isOtherLogUpToDate(log: Log, otherLastTerm: Epoch, otherLastInde
   return otherLastTerm > ownTerm || (otherLastTerm === ownTerm && otherLastIndex >= lastIndex(log));
 }
 
-/** Upper bound on the size of a configuration entry: three lists of nine ids of up to 64 characters. */
+/**
+ * Upper bound on the size of a configuration entry in bytes. It allows for three lists (old voters, new
+ * voters and learners) of nine 64-character ids.
+ */
 const maxConfigurationBytes = 2_048;
 
 /** Returns a close upper bound on an entry's encoded size in bytes, including field names. */

@@ -58,7 +58,7 @@ describe('changing the voters (section 6, dissertation 4.3)', () => {
     expect(cluster.responses).toContainEqual({ request, status: 'ok', result: new Uint8Array() });
   });
 
-  it('during a change, the leader refuses a different change, but answers a duplicate request along with the original', () => {
+  it('during a change, the leader refuses a different change but accepts a duplicate request', () => {
     const cluster = new TestCluster(4, {}, 1, 3);
     cluster.elect('s1');
     const first = cluster.reconfigure('s1', 's1', 's2', 's4');
@@ -84,7 +84,7 @@ describe('changing the voters (section 6, dissertation 4.3)', () => {
     expect(state.configuration).toEqual(makeJointConfiguration(['a', 'b', 'c'], ['a', 'b']));
   });
 
-  it('records each step of a reconfiguration and its participants in the trace', () => {
+  it('logs each step of a reconfiguration with the servers involved', () => {
     const state = electAsLeader(createServer({ voters: ['a', 'b'] }));
     deliver(state, 'b', makeAppendSuccess(1, 1));
     const steps = [

@@ -1,5 +1,5 @@
 import { addTraceNote, type NodeId } from '../../core/index.js';
-import { type ConfigurationId, isNewerConfiguration } from '../client/index.js';
+import { type ClusterConfigurationId, isNewerConfiguration } from '../client/index.js';
 import { endLease } from '../log/index.js';
 import {
   areSameNodes,
@@ -19,41 +19,39 @@ import {
   sendHeartbeat,
   syncProgressWithConfiguration,
 } from './replication.js';
-import { addControlRequester, respondToControlRequest } from './requests.js';
+import { addAdminRequester, respondToAdminRequest } from './requests.js';
 import type { AdminRequestId, CatchUpProgress, LeaderRole, Reconfiguration } from './state.js';
 import type { RaftStepContext } from './step.js';
 import { handOverLeadership } from './transfer.js';
 
 /**
- * Starts changing the voters to `target` by joint consensus (section 6, dissertation 4.3). New servers first
- * catch up as learners. The leader then appends C_old,new and, once that is committed, C_new. A repeated
- * request joins the change in progress.
+ * Starts changing the voters to `target` by joint consensus (Raft paper, section 6). New servers first catch
+ * up as non-voting learners.
  *
  * `known` is the latest configuration that the requester has seen. If it is outdated, the requester must
- * retry, so that a delayed or duplicate request cannot undo a later change.
+ * retry, so that a delayed request cannot undo a later change.
  */
 export function onReconfigure(
   step: RaftStepContext,
   leader: LeaderRole,
   requester: AdminRequestId,
   target: readonly NodeId[],
-  known: ConfigurationId,
+  known: ClusterConfigurationId,
 ): void {
   const { state, now } = step;
   const { change } = leader;
   const pendingTarget = change?.target ?? state.configuration.incoming;
-  if (leader.transfer !== null) return respondToControlRequest(step, [requester], 'busy');
+  if (leader.transfer !== null) return respondToAdminRequest(step, [requester], 'busy');
   const isOther = pendingTarget !== null && !areSameNodes(pendingTarget, target);
   if (isOther && !canCancelChange(state.configuration, target)) {
-    return respondToControlRequest(step, [requester], 'change-in-progress');
+    return respondToAdminRequest(step, [requester], 'change-in-progress');
   }
   if (change !== null && !isOther) {
-    if (!addControlRequester(change.requesters, requester))
-      respondToControlRequest(step, [requester], 'busy');
+    if (!addAdminRequester(change.requesters, requester)) respondToAdminRequest(step, [requester], 'busy');
     return;
   }
   if (isNewerConfiguration(getLatestConfiguration(state), known))
-    return respondToControlRequest(step, [requester], 'retry');
+    return respondToAdminRequest(step, [requester], 'retry');
   if (change !== null) return abortChange(step, leader, change, [requester]);
   const deadlineAt = now + state.options.catchUpTimeoutMs;
   leader.change = { target, requesters: [requester], newcomers: null, deadlineAt };
@@ -61,17 +59,16 @@ export function onReconfigure(
 }
 
 /**
- * Returns whether a request cancels the change in progress, which it does by asking for the current voters
- * before the joint configuration is appended.
+ * Returns whether a request cancels the membership change in progress. It does if `target` equals the current
+ * voters and joint consensus has not begun.
  */
 function canCancelChange({ voters, incoming }: Configuration, target: readonly NodeId[]): boolean {
   return incoming === null && areSameNodes(voters, target);
 }
 
 /**
- * Performs the next step of a reconfiguration, if any. It waits until the previous configuration entry is
- * committed, and until the leader has committed an entry of its own term and so knows which configuration is
- * committed.
+ * Performs the next step of a membership change, if any. It does nothing until both the previous
+ * configuration and an entry of the leader's own term are committed.
  */
 export function advanceReconfiguration(step: RaftStepContext, leader: LeaderRole): void {
   const { state } = step;
@@ -91,7 +88,7 @@ function finishIfReached(step: RaftStepContext, leader: LeaderRole): void {
   const { change } = leader;
   if (change === null || learners.length > 0 || !areSameNodes(voters, change.target)) return;
   leader.change = null;
-  respondToControlRequest(step, change.requesters, 'done');
+  respondToAdminRequest(step, change.requesters, 'done');
 }
 
 /** Appends C_new after C_old,new is committed, even if an earlier leader began the change. */
@@ -118,9 +115,9 @@ function advanceTowardsTarget(step: RaftStepContext, leader: LeaderRole, change:
 }
 
 /**
- * Returns the servers that a reconfiguration is still waiting for. C_old,new cannot be undone and needs a
- * majority of C_new, so every new server must be caught up and responsive, and so must a majority of C_new.
- * The leader waits instead of refusing, because a reloading tab returns within seconds.
+ * Returns the servers that a membership change is waiting for. Every added server must be caught up and
+ * responsive, and a majority of the new voters must be responsive. Starting joint consensus without them
+ * could leave the cluster with no quorum.
  */
 function nodesBlockingChange(
   step: RaftStepContext,
@@ -139,9 +136,8 @@ function nodesBlockingChange(
 }
 
 /**
- * Appends a configuration, which takes effect immediately. Removed servers keep receiving the log until it
- * commits, so that they learn of their removal. Pending reads are rechecked, because they may already have a
- * quorum in the new configuration.
+ * Appends a cluster configuration to the leader's log, where it takes effect immediately. Removed servers
+ * keep receiving entries until it commits, so that they learn of their removal.
  */
 function appendConfiguration(step: RaftStepContext, leader: LeaderRole, configuration: Configuration): void {
   const { currentTerm: term } = step.state;
@@ -226,7 +222,7 @@ function abortChange(
   nextRequesters: AdminRequestId[],
 ): void {
   const { voters } = step.state.configuration;
-  respondToControlRequest(step, requesters, 'not-caught-up');
+  respondToAdminRequest(step, requesters, 'not-caught-up');
   leader.change = { target: voters, requesters: nextRequesters, newcomers: null, deadlineAt };
   advanceReconfiguration(step, leader);
 }

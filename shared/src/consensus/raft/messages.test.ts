@@ -112,7 +112,7 @@ describe('Raft messages', () => {
     ],
     ['an empty request list', { ...messages[9], requests: [] }],
     ['too many hops', { ...messages[9], hops: 3 }],
-  ])('rejects %s with a InvalidMessageError', (_what, body) => {
+  ])('rejects %s with an InvalidMessageError', (_what, body) => {
     expect(() => parseMessage(body)).toThrow(expect.objectContaining({ name: 'InvalidMessageError' }));
   });
 

@@ -56,8 +56,8 @@ export type RequestVoteResponse = {
 /** Instructs the target of a leadership transfer to start an election immediately (dissertation 3.10). */
 export type TimeoutNow = { readonly type: 'timeoutNow'; readonly term: Epoch };
 /**
- * The AppendEntries RPC. `round` numbers the leader's heartbeat rounds for ReadIndex. Followers echo it to
- * confirm that the sender was still leader when the round began.
+ * The AppendEntries RPC. `round` is a heartbeat counter that followers echo in their responses. The leader
+ * uses the echoes to confirm that it is still the leader before it serves reads.
  */
 export type AppendEntries = {
   readonly type: 'appendEntries';
@@ -68,8 +68,8 @@ export type AppendEntries = {
   readonly leaderCommit: Index;
   readonly round: number;
   /**
-   * The speed of the leader's clock relative to real time, or absent for normal speed. It determines how long
-   * the receiver must honour the leader's lease.
+   * The speed of the leader's clock relative to real time, or absent for normal speed. Users can slow clocks
+   * down, and a slow leader's lease lasts longer.
    */
   readonly speed?: ClockSpeed;
 };
@@ -152,9 +152,8 @@ export const logEntrySchema = v.variant('kind', [
 ]);
 
 /**
- * The validation error for a message with an entry whose term is higher than the leader's. Such an entry
- * would bypass the limit on term increases, and would make its log look the most up to date in every later
- * election.
+ * The error text for a message that contains an entry with a higher term than its sender's. Accepting that
+ * entry would make the receiver's log look the most up to date in later elections.
  */
 const futureTerm = 'an entry has a higher term than its leader';
 

@@ -12,9 +12,8 @@ import type { LogEntry } from './log.js';
 import type { AppendEntries, RaftMessage, RequestPreVote, RequestVote } from './messages.js';
 
 /**
- * Mutates Raft messages for a Byzantine node. Raft signs nothing, so one Byzantine node can violate safety,
- * and its equivocation can be detected but not proved. Impersonation is impossible because the link
- * identifies the sender. Raft has no checkpoints to falsify.
+ * Corrupts the Raft messages that a Byzantine node sends. Raft does not tolerate Byzantine faults, so one
+ * such node can violate safety.
  */
 export const raftByzantineMutator: MessageMutator<RaftMessage> = {
   classify,

@@ -1,7 +1,7 @@
 import { OptionsError, parseNamedOptions } from '../../core/index.js';
 import { type ClientOptions, checkClientOptions, clientOptionSpecs } from '../client/index.js';
 
-/** Raft's options. Durations are in milliseconds of cluster time. */
+/** Raft's options. Durations are in milliseconds on the cluster's clock, which can be slowed or paused. */
 export type RaftOptions = ClientOptions & {
   /**
    * Lower bound of the randomised election timeout (section 5.2). Equal bounds turn the randomisation off.
@@ -29,8 +29,8 @@ export type RaftOptions = ClientOptions & {
    */
   readonly clockDriftPercent: number;
   /**
-   * How long a leader waits for new entries to carry its commit index before sending it separately. 0 sends
-   * it immediately.
+   * How long the leader waits for an AppendEntries with new entries to carry its commit index to the
+   * followers. After that, it sends the index in a separate message. 0 sends it immediately.
    */
   readonly commitNoticeMs: number;
   readonly entriesPerMessageMax: number;
@@ -48,7 +48,10 @@ export type RaftOptions = ClientOptions & {
    * snapshot.
    */
   readonly snapshotTrailingEntries: number;
-  /** How long a follower may take to install a received snapshot before the leader probes it again. */
+  /**
+   * How long the leader waits for a follower to confirm that it has installed a snapshot. After that, the
+   * leader checks the follower's log position again.
+   */
   readonly snapshotInstallTimeoutMs: number;
   /** Maximum number of pending requests at the leader. Further requests get a `busy` response. */
   readonly pendingRequestsMax: number;

@@ -8,7 +8,7 @@ function progress(cluster: TestCluster, node: string): RaftFollowerProgress | un
   return role.name === 'leader' ? role.progress[node] : undefined;
 }
 
-/** Proposes `count` commands, delivering all permitted messages after each one. */
+/** Proposes `count` commands. After each one, it delivers the messages for which `reaches` returns true. */
 function write(cluster: TestCluster, count: number, reaches?: (flight: InFlightMessage) => boolean): void {
   for (let i = 0; i < count; i++) {
     cluster.propose(cluster.leader() ?? '', `${i}`);

@@ -41,8 +41,9 @@ export function isRecentlyActive({ state, now }: RaftStepContext, leader: Leader
 }
 
 /**
- * Switches a follower to probe mode, which sends one message at a time to find where the logs match. Without
- * `nextIndex`, it continues an earlier probe, or restarts after `matchIndex` if it was pipelining.
+ * Switches a follower to probe mode, in which the leader sends one message at a time to find where their logs
+ * match. `nextIndex` is where to start. By default an earlier probe continues, or a new one starts after
+ * `matchIndex`.
  */
 export function enterProbeMode(progress: RaftFollowerProgress, nextIndex?: Index): void {
   const from = nextIndex ?? (progress.mode === 'replicate' ? 0 : progress.nextIndex);

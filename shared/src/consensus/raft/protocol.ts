@@ -18,8 +18,8 @@ import type { RaftState } from './state.js';
 import { convertDiskForUnsafeRecovery } from './unsafe-recovery.js';
 
 /**
- * For each type of Raft message, which kind of node may send it. A sending server need not be in the
- * receiver's configuration, because a lagging node has to follow a leader that joined later (Raft paper,
+ * Specifies which kind of node may send each type of Raft message. Servers outside the receiver's
+ * configuration are allowed, because a lagging node may not yet know its leader as a member (Raft paper,
  * section 6).
  */
 const senders: PermittedSenderTable<RaftMessage> = {

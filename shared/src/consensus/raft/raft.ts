@@ -1,7 +1,7 @@
 import {
   type ApplyResult,
-  admitCounterJump,
   type Effect,
+  mayAdoptPeerCounter,
   type NodeId,
   type Process,
   type ProcessEvent,
@@ -11,7 +11,7 @@ import {
   type ClientRequests,
   isAuthorizedRequest,
   respondToAppliedWrites,
-  respondToQuery,
+  respondWithReadResult,
   respondWithRetry,
 } from '../client/index.js';
 import {
@@ -66,7 +66,7 @@ import {
   send,
 } from './step.js';
 
-/** The Raft server Process. It runs on every voter and on every node that may become one. */
+/** The state machine of a Raft server. It runs on every voter and on every node that may become one. */
 export const raftServer: Process<RaftState, RaftMessage, RaftOptions> = {
   create: createRaftState,
   step,
@@ -99,7 +99,7 @@ function handle(step: RaftStepContext, event: ProcessEvent<RaftMessage>): void {
     case 'executed':
       return onExecuted(step, event.outcomes);
     case 'queried':
-      if (role.name === 'leader') respondToQuery(step, role, event.query, event.result);
+      if (role.name === 'leader') respondWithReadResult(step, role, event.query, event.result);
       return;
     case 'peerUp':
     case 'peerDown':
@@ -133,10 +133,11 @@ function handle(step: RaftStepContext, event: ProcessEvent<RaftMessage>): void {
 }
 
 /**
- * Handles a jump of this node's clock. If the device slept (`byMs` > 0), the node becomes a follower with no
- * known leader. `byMs` is 0 if the node was resumed or its clock speed changed. A leader then ends its lease.
- * With lease reads on, a follower restarts its election timer, because the leader may apply the same change a
- * little later.
+ * Handles a discontinuity in this node's clock.
+ *
+ * If `byMs` is positive, the device slept, and the node becomes a follower with no known leader. If it is 0,
+ * the clock was resumed or changed speed. That makes lease timing unreliable, so a leader ends its lease and,
+ * with lease reads on, a follower restarts its election timer.
  */
 function onClockJumped(step: RaftStepContext, byMs: number): void {
   const { role, options } = step.state;
@@ -209,7 +210,7 @@ function onServerMessage(step: RaftStepContext, from: NodeId, message: ServerMes
   const { state } = step;
   // Neither a PreVote request nor a disruptive candidate may increase the term.
   if (message.type === 'requestPreVote') return onRequestPreVote(step, from, message);
-  if (!admitCounterJump(state, message.term, state.currentTerm)) return;
+  if (!mayAdoptPeerCounter(state, message.term, state.currentTerm)) return;
   if (isDisruptiveVoteRequest(step, from, message)) return;
   if (message.term > state.currentTerm) adoptTerm(step, message.term, from);
   // Nodes with lower terms also grant pre-votes, so the response is matched by `requestTerm` instead.

@@ -8,7 +8,7 @@ import {
   electAsLeader,
   fireTimer,
   getSentMessages,
-  step,
+  handleRaftEvent,
   TestCluster,
   testNowMs,
   voteGrantedResponse,
@@ -66,7 +66,7 @@ describe('a leader that serves reads with ReadIndex (Raft dissertation, section 
     expect(queries(echo(state, 'b', 1))).toEqual([]);
     expect(queries(echo(state, 'c', 1))).toHaveLength(1);
     const result = Uint8Array.of(7);
-    expect(step(state, { type: 'queried', now: testNowMs, query: 1, index: 1, result })).toEqual([
+    expect(handleRaftEvent(state, { type: 'queried', now: testNowMs, query: 1, index: 1, result })).toEqual([
       {
         type: 'send',
         to: 'z',
@@ -109,7 +109,13 @@ describe('a leader that serves reads with ReadIndex (Raft dissertation, section 
     for (const [i, round] of [1, 2].entries()) {
       echo(state, 'b', round);
       expect(queries(echo(state, 'c', round))).toMatchObject([{ query: i + 1 }]);
-      const result = step(state, { type: 'queried', now: testNowMs, query: i + 1, index: 1, result: body });
+      const result = handleRaftEvent(state, {
+        type: 'queried',
+        now: testNowMs,
+        query: i + 1,
+        index: 1,
+        result: body,
+      });
       expect(getSentMessages(result)).toMatchObject([
         { to: 'z', message: { responses: [{ request: 1, status: 'ok' }] } },
       ]);

@@ -1,7 +1,7 @@
 import type { PendingRead } from '../client/index.js';
 import {
   canReadByLease,
-  completeReadRound,
+  completeReadIndexRound,
   computeLeaseDurationMs,
   extendLease,
   recordHeartbeatRoundStart,
@@ -40,8 +40,8 @@ export function startReadIndexRound(step: RaftStepContext, leader: LeaderRole): 
 }
 
 /**
- * Finds the latest round that a quorum has acknowledged, extends the lease and serves that round's reads
- * (dissertation 6.4, steps 4–5).
+ * Serves the reads that were waiting for a quorum to confirm this node's leadership, and extends its lease
+ * (ReadIndex; Raft dissertation, section 6.4).
  */
 export function confirmReadIndexRound(step: RaftStepContext, leader: LeaderRole): void {
   const { configuration, self } = step.state;
@@ -50,7 +50,7 @@ export function confirmReadIndexRound(step: RaftStepContext, leader: LeaderRole)
   );
   extendLease(leader.lease, confirmed, computeLeaseDurationMs(step.state.options));
   if (confirmed < leader.readRound) return;
-  completeReadRound(step, leader);
+  completeReadIndexRound(step, leader);
   startReadIndexRound(step, leader);
 }
 

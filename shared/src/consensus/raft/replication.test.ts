@@ -9,11 +9,11 @@ import {
   deliver,
   electAsLeader,
   fireTimer,
-  getEssentialEffects,
+  getNonDiagnosticEffects,
   getSentMessages,
   getTraceNotes,
+  handleRaftEvent,
   SlowLinks,
-  step,
   TestCluster,
   testNowMs,
 } from './testing/index.js';
@@ -68,7 +68,7 @@ const requests = (...numbers: readonly number[]) =>
 describe('AppendEntries at a follower (5.3, Figure 2)', () => {
   it('appends new entries and acknowledges them once they are durable', () => {
     const state = createServer({ currentTerm: 1, terms: [1] });
-    expect(getEssentialEffects(deliver(state, 'b', append(1, 1, 1, [1, 1])))).toEqual([
+    expect(getNonDiagnosticEffects(deliver(state, 'b', append(1, 1, 1, [1, 1])))).toEqual([
       electionTimer,
       {
         type: 'persist',
@@ -140,7 +140,7 @@ describe('AppendEntries at a follower (5.3, Figure 2)', () => {
     expect(getTraceNotes(effects)).toEqual([{ code: 'log-truncated', data: { from: 3, to: 4, term: 2 } }]);
   });
 
-  it('advances its commit index to leaderCommit, but not beyond the entries that the message verified', () => {
+  it('advances its commit index no further than the last entry known to match the leader’s log', () => {
     const state = createServer({ currentTerm: 1, terms: [1, 1, 1] });
     const effects = deliver(state, 'b', append(1, 1, 1, [1], 9));
     expect(state.commitIndex).toBe(2);
@@ -161,7 +161,7 @@ describe('AppendEntries at a follower (5.3, Figure 2)', () => {
     const state = createServer({ currentTerm: 1, terms: [1] });
     deliver(state, 'b', append(1, 1, 1, [1, 1]));
     completeWrite(state, 1);
-    expect(getEssentialEffects(deliver(state, 'b', append(1, 1, 1, [1, 1])))).toEqual([
+    expect(getNonDiagnosticEffects(deliver(state, 'b', append(1, 1, 1, [1, 1])))).toEqual([
       electionTimer,
       { type: 'send', to: 'b', message: accepted(1, 3) },
     ]);
@@ -169,7 +169,7 @@ describe('AppendEntries at a follower (5.3, Figure 2)', () => {
 
   it('does not rewrite entries that it already has, across several terms', () => {
     const state = createServer({ currentTerm: 4, terms: [1, 2, 3, 4] });
-    expect(getEssentialEffects(deliver(state, 'b', append(4, 0, 0, [1, 2, 3, 4])))).toEqual([
+    expect(getNonDiagnosticEffects(deliver(state, 'b', append(4, 0, 0, [1, 2, 3, 4])))).toEqual([
       electionTimer,
       { type: 'send', to: 'b', message: accepted(4, 4) },
     ]);
@@ -199,7 +199,7 @@ describe('AppendEntries at a follower (5.3, Figure 2)', () => {
     expect(lastIndex(state.log)).toBe(4);
   });
 
-  it('does not treat new entries as durable when the disk write of the entries they replaced completes', () => {
+  it('does not count a replacement entry as durable when only the replaced entry’s write has completed', () => {
     const state = createServer({ currentTerm: 2, terms: [1] });
     deliver(state, 'b', append(2, 1, 1, [2, 2, 2]));
     deliver(state, 'c', append(3, 1, 1, [3]));
@@ -267,7 +267,7 @@ describe('log replication at the leader (5.3)', () => {
       leaderCommit: 2,
       round: 0,
     };
-    expect(getEssentialEffects(deliver(state, 'z', requests(1, 2, 3)))).toEqual([
+    expect(getNonDiagnosticEffects(deliver(state, 'z', requests(1, 2, 3)))).toEqual([
       {
         type: 'persist',
         write: 3,
@@ -305,7 +305,7 @@ describe('log replication at the leader (5.3)', () => {
     deliver(state, 'b', accepted(2, 3));
     deliver(state, 'c', accepted(2, 3));
     const result = Uint8Array.of(9);
-    const effects = step(state, {
+    const effects = handleRaftEvent(state, {
       type: 'executed',
       now: testNowMs,
       outcomes: [{ index: 3, result }],
@@ -343,7 +343,7 @@ describe('log replication at the leader (5.3)', () => {
     deliver(state, 'z', requests(1));
     completeWrite(state, 3);
     deliver(state, 'b', accepted(2, 3));
-    expect(getEssentialEffects(deliver(state, 'c', accepted(2, 3)))).toMatchObject([
+    expect(getNonDiagnosticEffects(deliver(state, 'c', accepted(2, 3)))).toMatchObject([
       { type: 'commit' },
       { type: 'setTimer', timer: 'commit', afterMs: 5 },
     ]);
@@ -459,7 +459,7 @@ describe('log replication at the leader (5.3)', () => {
     expect(appends(fireTimer(state, 'heartbeat', soon), 'b')).toHaveLength(1);
   });
 
-  it('keeps its leadership at the longest allowed heartbeat interval when writes cause skipped heartbeats', () => {
+  it('stays leader under intermittent writes with the longest allowed heartbeat interval', () => {
     const cluster = new TestCluster(3, { heartbeatMs: 75 });
     const links = new SlowLinks(cluster, 3);
     links.advance(5_000, () => cluster.leader() !== null);
@@ -491,9 +491,9 @@ describe('log replication at the leader (5.3)', () => {
   it('checks where a follower’s log matches as soon as the link to it is restored', () => {
     const state = leading();
     deliver(state, 'z', requests(1));
-    step(state, { type: 'peerDown', now: testNowMs, peer: 'b' });
+    handleRaftEvent(state, { type: 'peerDown', now: testNowMs, peer: 'b' });
     expect(appends(deliver(state, 'z', requests(2)), 'b')).toEqual([]);
-    const effects = step(state, { type: 'peerUp', now: testNowMs, peer: 'b' });
+    const effects = handleRaftEvent(state, { type: 'peerUp', now: testNowMs, peer: 'b' });
     expect(appends(effects, 'b')).toMatchObject([{ prevLogIndex: 2, entries: [{}, {}] }]);
   });
 

@@ -14,7 +14,7 @@ import { sendSnapshot } from './snapshots.js';
 import type { LeaderRole, RaftFollowerProgress, RaftState } from './state.js';
 import { appendToLog, type RaftStepContext, send } from './step.js';
 
-/** Appends entries to the leader's own log. Call `replicate` to send them. */
+/** Appends entries to the leader's own log. Call `replicateToAllFollowers` to send them. */
 export function appendAsLeader(
   step: RaftStepContext,
   leader: LeaderRole,
@@ -53,8 +53,8 @@ export function syncProgressWithConfiguration(
 }
 
 /**
- * Sends entries to a follower until its window is full. Messages are pipelined (dissertation 10.2.2), except
- * in probe mode, which sends one at a time.
+ * Sends entries to a follower until the limit on unacknowledged data is reached. While the leader is still
+ * searching for where their logs match, it sends only one message at a time.
  */
 export function replicateToFollower(step: RaftStepContext, leader: LeaderRole, node: NodeId): void {
   const { state } = step;
@@ -100,17 +100,16 @@ function sendEntries(
 }
 
 /**
- * Sends an empty AppendEntries. It prevents elections, carries the commit index and the round, and detects
- * lost entries.
+ * Sends an empty AppendEntries to one follower. It prevents elections and carries the commit index, and the
+ * response reveals lost entries.
  */
 export function sendHeartbeat(step: RaftStepContext, leader: LeaderRole, node: NodeId): void {
   sendAppend(step, leader, node, heartbeatPrevIndex(step.state, getFollowerProgress(leader, node)), []);
 }
 
 /**
- * Returns whether a follower needs a heartbeat (section 5.2). It needs none if it was sent a message within
- * half an interval, unless a lease must be renewed. The gap between messages is therefore at most 1.5
- * intervals.
+ * Returns whether a follower needs a heartbeat now (section 5.2). It does not if it was sent a message within
+ * half a heartbeat interval, unless the leader must renew its read lease.
  */
 export function needsHeartbeat(step: RaftStepContext, leader: LeaderRole, node: NodeId): boolean {
   const { options } = step.state;

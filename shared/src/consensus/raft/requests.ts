@@ -1,6 +1,6 @@
 import {
+  type AdminRefusalReason,
   type ClientResponse,
-  type ControlRefusalReason,
   respondWithRetryToAllPending,
   sendClientResponses,
 } from '../client/index.js';
@@ -8,8 +8,8 @@ import type { AdminRequestId, LeaderRole } from './state.js';
 import type { RaftStepContext } from './step.js';
 
 /**
- * Asks the waiting clients and administrators to retry when the leader steps down. The response to a
- * leadership transfer is deferred until the new leader is known.
+ * Asks all waiting clients to retry, because the leader is stepping down. Clients that requested a leadership
+ * transfer are answered later, once the new leader is known.
  */
 export function rejectPendingRequests(step: RaftStepContext, leader: LeaderRole): void {
   step.state.pendingTransfer = leader.transfer;
@@ -17,18 +17,15 @@ export function rejectPendingRequests(step: RaftStepContext, leader: LeaderRole)
 }
 
 /**
- * Responds to a leadership transfer request once the new leader is known. Without a definite `done`, two
- * administrators with different targets could retry for ever.
+ * Answers the requesters of a leadership transfer once the new leader is known. Success is reported
+ * explicitly, because two clients that kept retrying with different targets would move the leadership back
+ * and forth for ever.
  */
 export function respondToLeadershipTransfer(step: RaftStepContext): void {
   const { pendingTransfer, leader } = step.state;
   step.state.pendingTransfer = null;
   if (pendingTransfer !== null)
-    respondToControlRequest(
-      step,
-      pendingTransfer.requesters,
-      pendingTransfer.to === leader ? 'done' : 'retry',
-    );
+    respondToAdminRequest(step, pendingTransfer.requesters, pendingTransfer.to === leader ? 'done' : 'retry');
 }
 
 /**
@@ -41,7 +38,7 @@ const maxRequesters = 64;
  * Adds a client to those waiting for a membership change or leadership transfer that is already in progress.
  * Returns false if too many are waiting.
  */
-export function addControlRequester(requesters: AdminRequestId[], requester: AdminRequestId): boolean {
+export function addAdminRequester(requesters: AdminRequestId[], requester: AdminRequestId): boolean {
   if (requesters.some(({ client, request }) => client === requester.client && request === requester.request))
     return true;
   if (requesters.length >= maxRequesters) return false;
@@ -49,18 +46,18 @@ export function addControlRequester(requesters: AdminRequestId[], requester: Adm
   return true;
 }
 
-export type ControlRequestResult = 'done' | 'retry' | 'busy' | ControlRefusalReason;
+export type AdminRequestOutcome = 'done' | 'retry' | 'busy' | AdminRefusalReason;
 
-export function respondToControlRequest(
+export function respondToAdminRequest(
   step: RaftStepContext,
   requesters: readonly AdminRequestId[],
-  answer: ControlRequestResult,
+  answer: AdminRequestOutcome,
 ): void {
   for (const { client, request } of requesters)
     sendClientResponses(step, client, [controlResponse(request, answer)]);
 }
 
-function controlResponse(request: number, answer: ControlRequestResult): ClientResponse {
+function controlResponse(request: number, answer: AdminRequestOutcome): ClientResponse {
   switch (answer) {
     case 'done':
       return { request, status: 'ok', result: new Uint8Array() };

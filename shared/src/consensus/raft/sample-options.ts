@@ -23,11 +23,9 @@ const optionsWithExtremes = [
 ] as const;
 
 /**
- * Samples Raft options for a simulation. Most samples use small batches, windows and logs, so that rare paths
- * run often. Batches of one are included, because larger batches hide bugs with entries from old terms.
- *
- * Timeouts are capped, since longer ones give the same run more slowly. The election timeout range is never
- * empty, since split votes could then repeat for ever (section 5.2).
+ * Samples random Raft options for a simulation. It favours small size limits, so that rare code paths run
+ * often. The election timeout is always randomised, because split votes could otherwise repeat for ever
+ * (section 5.2).
  */
 export function sampleRaftOptions(random: RandomState): RaftOptions {
   const leaseReads = nextBoolean(random, 0.4);

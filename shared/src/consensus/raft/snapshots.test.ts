@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { emptyDisk } from '../../core/index.js';
-import { initialConfigurationId } from '../client/index.js';
+import { initialClusterConfigurationId } from '../client/index.js';
 import { createConfiguration } from './configuration.js';
 import { lastIndex } from './log.js';
 import type { InstallSnapshot } from './messages.js';
@@ -12,10 +12,10 @@ import {
   createServer,
   deliver,
   fireTimer,
-  getEssentialEffects,
+  getNonDiagnosticEffects,
   getSentMessages,
   getTraceNotes,
-  step,
+  handleRaftEvent,
   TestCluster,
   testNowMs,
 } from './testing/index.js';
@@ -26,15 +26,15 @@ const install = (lastIncludedIndex: number, lastIncludedTerm: number, term = 3):
   term,
   lastIncludedIndex,
   lastIncludedTerm,
-  configuration: { ...initialConfigurationId, configuration: createConfiguration(voters) },
+  configuration: { ...initialClusterConfigurationId, configuration: createConfiguration(voters) },
 });
 const arrive = (state: RaftState, message: InstallSnapshot) =>
-  step(state, { type: 'deliver', now: testNowMs, from: 'b', message, snapshot: {} });
+  handleRaftEvent(state, { type: 'deliver', now: testNowMs, from: 'b', message, snapshot: {} });
 const installed = (state: RaftState, index: number) =>
-  step(state, { type: 'snapshotInstalled', now: testNowMs, index });
+  handleRaftEvent(state, { type: 'snapshotInstalled', now: testNowMs, index });
 const metaOf = (index: number, term: number) => ({
   lastIncludedTerm: term,
-  configuration: { ...initialConfigurationId, configuration: createConfiguration(voters) },
+  configuration: { ...initialClusterConfigurationId, configuration: createConfiguration(voters) },
   compactedIndex: index,
   compactedTerm: term,
 });
@@ -52,14 +52,17 @@ describe('taking snapshots (section 7)', () => {
       round: 0,
     });
     const outcomes = [1, 2, 3, 4].map((index) => ({ index, result: new Uint8Array() }));
-    return { state, effects: step(state, { type: 'executed', now: testNowMs, outcomes, digest: '' }) };
+    return {
+      state,
+      effects: handleRaftEvent(state, { type: 'executed', now: testNowMs, outcomes, digest: '' }),
+    };
   };
 
   it('takes a snapshot after enough entries are applied, and keeps the last few of them in the log', () => {
     const { state, effects } = applied({ snapshotEveryEntries: 4, snapshotTrailingEntries: 2 });
     const meta = {
       lastIncludedTerm: 2,
-      configuration: { ...initialConfigurationId, configuration: createConfiguration(voters) },
+      configuration: { ...initialClusterConfigurationId, configuration: createConfiguration(voters) },
       compactedIndex: 2,
       compactedTerm: 1,
     };
@@ -67,7 +70,7 @@ describe('taking snapshots (section 7)', () => {
       { type: 'takeSnapshot', index: 4, meta, ops: [{ kind: 'compactTo', index: 2 }] },
     ]);
     expect(state.log.offset).toBe(0);
-    step(state, { type: 'snapshotTaken', now: testNowMs, index: 4 });
+    handleRaftEvent(state, { type: 'snapshotTaken', now: testNowMs, index: 4 });
     expect(state.log).toMatchObject({ offset: 2, offsetPosition: { term: 1 }, epochRuns: [[3, 2]] });
     expect(state.snapshot).toEqual({ index: 4, meta });
   });
@@ -76,10 +79,10 @@ describe('taking snapshots (section 7)', () => {
     const { state } = applied({ snapshotEveryEntries: 1 });
     expect(state.taking).not.toBeNull();
     const outcomes = [{ index: 4, result: new Uint8Array() }];
-    expect(step(state, { type: 'executed', now: testNowMs, outcomes, digest: '' })).toEqual([]);
-    expect(() => step(state, { type: 'executed', now: testNowMs, outcomes: [], digest: '' })).toThrow(
-      'contains at least one result',
-    );
+    expect(handleRaftEvent(state, { type: 'executed', now: testNowMs, outcomes, digest: '' })).toEqual([]);
+    expect(() =>
+      handleRaftEvent(state, { type: 'executed', now: testNowMs, outcomes: [], digest: '' }),
+    ).toThrow('contains at least one result');
   });
 
   it('takes no snapshot before the threshold is reached', () => {
@@ -98,7 +101,7 @@ describe('taking snapshots (section 7)', () => {
       round: 0,
     });
     const outcomes = [{ index: 1, result: new Uint8Array() }];
-    expect(step(state, { type: 'executed', now: testNowMs, outcomes, digest: '' })).toEqual([]);
+    expect(handleRaftEvent(state, { type: 'executed', now: testNowMs, outcomes, digest: '' })).toEqual([]);
   });
 });
 
@@ -114,7 +117,7 @@ describe('installing snapshots (Figure 13)', () => {
 
   it('replaces a shorter log and responds to the leader once the snapshot is durable', () => {
     const state = createServer({ currentTerm: 3, terms: [1, 1] });
-    expect(getEssentialEffects(arrive(state, install(9, 3)))).toEqual([
+    expect(getNonDiagnosticEffects(arrive(state, install(9, 3)))).toEqual([
       { type: 'setTimer', timer: 'election', afterMs: 150 },
       {
         type: 'installSnapshot',
@@ -124,7 +127,7 @@ describe('installing snapshots (Figure 13)', () => {
       },
     ]);
     expect(lastIndex(state.log)).toBe(2);
-    expect(getEssentialEffects(installed(state, 9))).toEqual([
+    expect(getNonDiagnosticEffects(installed(state, 9))).toEqual([
       { type: 'send', to: 'b', message: { type: 'installSnapshotResponse', term: 3, matchIndex: 9 } },
     ]);
     expect(state).toMatchObject({
@@ -172,7 +175,7 @@ describe('installing snapshots (Figure 13)', () => {
       leaderCommit: 3,
       round: 0,
     });
-    expect(getEssentialEffects(arrive(state, install(2, 2))).slice(1)).toEqual([
+    expect(getNonDiagnosticEffects(arrive(state, install(2, 2))).slice(1)).toEqual([
       { type: 'send', to: 'b', message: { type: 'installSnapshotResponse', term: 3, matchIndex: 3 } },
     ]);
     expect(state.installing).toBeNull();
@@ -198,20 +201,20 @@ describe('installing snapshots (Figure 13)', () => {
     ]);
   });
 
-  it('takes no snapshot during an installation, and sends no response if no leader is known', () => {
+  it('takes no snapshot of its own while it is installing one', () => {
     const state = createServer({ currentTerm: 3, terms: [1, 1] }, { snapshotEveryEntries: 2 });
     const message = { type: 'appendEntries', term: 3, prevLogIndex: 2, prevLogTerm: 1, entries: [] } as const;
     deliver(state, 'b', { ...message, leaderCommit: 2, round: 0 });
     arrive(state, install(9, 3));
     const outcomes = [1, 2].map((index) => ({ index, result: new Uint8Array() }));
-    expect(step(state, { type: 'executed', now: testNowMs, outcomes, digest: '' })).toEqual([]);
-    step(state, { type: 'peerDown', now: testNowMs, peer: 'b' });
+    expect(handleRaftEvent(state, { type: 'executed', now: testNowMs, outcomes, digest: '' })).toEqual([]);
+    handleRaftEvent(state, { type: 'peerDown', now: testNowMs, peer: 'b' });
     expect(installed(state, 9)).toEqual([]);
   });
 
   it('rejects a snapshot from an earlier term', () => {
     const state = createServer({ currentTerm: 4, terms: [1] });
-    expect(getEssentialEffects(arrive(state, install(9, 3)))).toEqual([
+    expect(getNonDiagnosticEffects(arrive(state, install(9, 3)))).toEqual([
       { type: 'send', to: 'b', message: { type: 'installSnapshotResponse', term: 4, matchIndex: 0 } },
     ]);
   });
@@ -228,17 +231,17 @@ describe('installing snapshots (Figure 13)', () => {
       round: 0,
     });
     const outcomes = [1, 2].map((index) => ({ index, result: new Uint8Array() }));
-    step(state, { type: 'executed', now: testNowMs, outcomes, digest: '' });
+    handleRaftEvent(state, { type: 'executed', now: testNowMs, outcomes, digest: '' });
     expect(state.taking?.index).toBe(2);
     expect(arrive(state, install(9, 3)).some(({ type }) => type === 'installSnapshot')).toBe(true);
-    step(state, { type: 'snapshotTaken', now: testNowMs, index: 2 });
+    handleRaftEvent(state, { type: 'snapshotTaken', now: testNowMs, index: 2 });
     expect(getSentMessages(installed(state, 9))).toEqual([
       { to: 'b', message: { type: 'installSnapshotResponse', term: 3, matchIndex: 9 } },
     ]);
     expect(state).toMatchObject({ taking: null, snapshot: { index: 9 }, log: { offset: 9 } });
   });
 
-  it('ignores a second snapshot during an installation, and acknowledges the first one to the new leader', () => {
+  it('ignores a second snapshot that arrives while it is installing the first', () => {
     const state = createServer({ currentTerm: 3 });
     arrive(state, install(9, 3));
     const late = {
@@ -248,7 +251,7 @@ describe('installing snapshots (Figure 13)', () => {
       message: install(12, 4, 4),
       snapshot: {},
     } as const;
-    expect(getSentMessages(step(state, late))).toEqual([]);
+    expect(getSentMessages(handleRaftEvent(state, late))).toEqual([]);
     expect(getSentMessages(installed(state, 9))).toEqual([
       { to: 'c', message: { type: 'installSnapshotResponse', term: 4, matchIndex: 9 } },
     ]);
@@ -257,7 +260,7 @@ describe('installing snapshots (Figure 13)', () => {
   it('keeps its state when a snapshot is corrupt, and accepts the next one', () => {
     const state = createServer({ currentTerm: 3, terms: [1, 1] });
     arrive(state, install(9, 3));
-    step(state, { type: 'snapshotRejected', now: testNowMs, reason: 'digest' });
+    handleRaftEvent(state, { type: 'snapshotRejected', now: testNowMs, reason: 'digest' });
     expect(state).toMatchObject({ installing: null, commitIndex: 0, log: { offset: 0 } });
     expect(arrive(state, install(9, 3)).some(({ type }) => type === 'installSnapshot')).toBe(true);
   });
@@ -275,7 +278,7 @@ describe('installing snapshots (Figure 13)', () => {
       round: 0,
     } as const;
     expect(getSentMessages(deliver(state, 'b', message))[0]?.message).toMatchObject({ success: false });
-    expect(getEssentialEffects(fireTimer(state, 'election'))).toEqual([
+    expect(getNonDiagnosticEffects(fireTimer(state, 'election'))).toEqual([
       { type: 'setTimer', timer: 'election', afterMs: 150 },
     ]);
     expect(lastIndex(state.log)).toBe(2);
@@ -348,7 +351,8 @@ describe('a follower that needs compacted entries', () => {
   it('is not sent a second snapshot when its link reconnects during the transfer', () => {
     const state = leaderSendingSnapshot(false);
     const rejection = { type: 'appendEntriesResponse', success: false, term: 3, round: 0 } as const;
-    for (const type of ['peerDown', 'peerUp'] as const) step(state, { type, now: testNowMs, peer: 'b' });
+    for (const type of ['peerDown', 'peerUp'] as const)
+      handleRaftEvent(state, { type, now: testNowMs, peer: 'b' });
     const conflict = { prevLogIndex: 5, conflictTerm: null, conflictIndex: 1 };
     expect(deliver(state, 'b', { ...rejection, ...conflict })).toEqual([]);
     expect(modeOf(state)).toBe('snapshot');
@@ -364,7 +368,7 @@ describe('a follower that needs compacted entries', () => {
     expect(modeOf(state)).toBe('replicate');
     // With no transfer in progress, the same response triggers a snapshot.
     const probing = leaderSendingSnapshot();
-    step(probing, { type: 'peerDown', now: testNowMs, peer: 'b' });
+    handleRaftEvent(probing, { type: 'peerDown', now: testNowMs, peer: 'b' });
     expect(answer(probing, 4)).toContainEqual(expect.objectContaining({ type: 'sendSnapshot', to: 'b' }));
   });
 
@@ -399,7 +403,10 @@ function leaderSendingSnapshot(isSent = true): RaftState {
       index: 5,
       meta: {
         ...metaOf(5, 1),
-        configuration: { ...initialConfigurationId, configuration: createConfiguration(['a', 'b', 'c']) },
+        configuration: {
+          ...initialClusterConfigurationId,
+          configuration: createConfiguration(['a', 'b', 'c']),
+        },
       },
     },
   };
@@ -421,7 +428,7 @@ function leaderSendingSnapshot(isSent = true): RaftState {
     code: 'snapshot-sent',
     data: { to: 'b', index: 5, nextIndex: 1 },
   });
-  if (isSent) step(state, { type: 'snapshotSent', now: testNowMs, to: 'b', ok: true });
+  if (isSent) handleRaftEvent(state, { type: 'snapshotSent', now: testNowMs, to: 'b', ok: true });
   deliver(
     state,
     'c',
@@ -496,7 +503,7 @@ describe('a restarted server (Raft paper, Figure 2: persistent state)', () => {
     const state = createServer();
     const log = [1, 2, 3].map((index) => ({ index, value: commandEntry(1) }));
     const disk = { ...emptyDisk, snapshot: { index: 2, meta: metaOf(2, 1) }, log };
-    step(state, { type: 'start', now: testNowMs, disk });
+    handleRaftEvent(state, { type: 'start', now: testNowMs, disk });
     expect(state.log).toMatchObject({ offset: 2, entries: [commandEntry(1)] });
   });
 

@@ -9,8 +9,8 @@ import {
   fireTimer,
   getSentMessages,
   getTraceNotes,
+  handleRaftEvent,
   makeAppendEntries,
-  step,
   testNowMs,
   voteGrantedResponse,
 } from './testing/index.js';
@@ -43,7 +43,7 @@ describe('stale messages and timers', () => {
     const state = createServer({ currentTerm: 1, voters });
     const configuration = { term: 0, index: 0, configuration: state.configuration };
     const message = { type: 'installSnapshot', term: 1, lastIncludedIndex: 5, lastIncludedTerm: 1 } as const;
-    step(state, {
+    handleRaftEvent(state, {
       type: 'deliver',
       now: testNowMs,
       from: 'b',
@@ -75,7 +75,7 @@ describe('stale messages and timers', () => {
   it('a candidate becomes a follower after its clock jumps', () => {
     const state = createServer({ currentTerm: 1, voters }, { preVote: false });
     fireTimer(state, 'election');
-    step(state, { type: 'clockJumped', now: testNowMs, byMs: 60_000 });
+    handleRaftEvent(state, { type: 'clockJumped', now: testNowMs, byMs: 60_000 });
     expect(state.role.name).toBe('follower');
   });
 
@@ -117,7 +117,7 @@ describe('granting and rejecting votes', () => {
   });
 });
 
-describe('election notes in the trace', () => {
+describe('the diagnostic events that a server records about elections', () => {
   it('records each vote’s candidate and term, and the reason for a rejection', () => {
     const state = createServer({ currentTerm: 1, voters });
     expect(getTraceNotes(deliver(state, 'b', vote(2)))).toEqual([
@@ -155,7 +155,7 @@ describe('election notes in the trace', () => {
   it('a leader that steps down records the reason and cancels its timers', () => {
     const state = electAsLeader(createServer({ voters }, { commitNoticeMs: 5 }));
     deliver(state, 'b', { type: 'appendEntriesResponse', success: true, term: 1, matchIndex: 1, round: 0 });
-    const effects = step(state, { type: 'clockJumped', now: testNowMs, byMs: 60_000 });
+    const effects = handleRaftEvent(state, { type: 'clockJumped', now: testNowMs, byMs: 60_000 });
     expect(getTraceNotes(effects)).toEqual([
       { code: 'stepped-down', data: { was: 'leader', reason: 'clock-jumped', term: 1, from: null } },
     ]);

@@ -9,7 +9,7 @@ import {
   seedRandom,
   type WriteId,
 } from '../../core/index.js';
-import { initialConfigurationId } from '../client/index.js';
+import { initialClusterConfigurationId } from '../client/index.js';
 import {
   createDurabilityTracker,
   createLeaseState,
@@ -54,8 +54,8 @@ export type RaftFollowerProgress = {
   /** Time at which the last AppendEntries was sent to the follower. */
   sentAt: number;
   /**
-   * In `snapshot` mode, the time at which to probe again if the follower has not confirmed the installation.
-   * Null during the transfer.
+   * The time by which the follower must confirm that it has installed the snapshot. It is null while the
+   * snapshot is still being sent.
    */
   installDeadline: number | null;
 };
@@ -98,13 +98,16 @@ export type LeadershipTransfer = {
 
 export type LeaderRole = LeaderPendingRequests & {
   readonly name: 'leader';
-  /** The replication targets: the other members, and servers whose removal is not yet committed. */
+  /**
+   * The servers to which the leader replicates its log: the other members, and servers whose removal is not
+   * yet committed.
+   */
   others: readonly NodeId[];
   readonly progress: { [node: NodeId]: RaftFollowerProgress };
   readonly lease: Lease;
   /**
-   * The commit index at the time when the leader set the timer that announces new commits to followers, or
-   * null if that timer is not running.
+   * The commit index when the leader last scheduled a commit index update for its followers, or null if none
+   * is scheduled.
    */
   noticeIndex: Index | null;
   /** Total size of the uncommitted log entries, in bytes. */
@@ -134,8 +137,8 @@ export type RaftRole =
   | LeaderRole;
 
 /**
- * The metadata stored with a snapshot. The log resumes after `compactedIndex`, which may precede the snapshot
- * because some entries are retained for slow followers.
+ * The metadata stored with a snapshot. `compactedIndex` is the last index removed from the log. It can be
+ * lower than the snapshot's index, because some entries are kept for slow followers.
  */
 export type SnapshotMeta = {
   readonly lastIncludedTerm: Epoch;
@@ -181,7 +184,7 @@ export function createRaftState(init: ProcessInit<RaftOptions>): RaftState {
     options: init.options,
     random: seedRandom(init.seed, 'raft'),
     configuration,
-    configurations: [{ ...initialConfigurationId, configuration }],
+    configurations: [{ ...initialClusterConfigurationId, configuration }],
     currentTerm: 0,
     votedFor: null,
     log: createLog({ term: 0 }),

@@ -43,8 +43,8 @@ export function persistHardState(step: RaftStepContext): WriteId {
 }
 
 /**
- * Appends entries to the in-memory log and to the disk write of the current step. Returns the write's id, or
- * 0 if there are no entries.
+ * Appends entries to the in-memory log and schedules them to be written to disk. Returns the write's id, or 0
+ * if there are no entries.
  */
 export function appendToLog(step: RaftStepContext, entries: readonly logs.LogEntry[]): WriteId {
   const { state } = step;

@@ -4,8 +4,8 @@ import { raftInvariants } from './invariant-definitions.js';
 const invariant = (name: string) => getInvariant(raftInvariants, name);
 
 /**
- * The Raft invariants that can be checked from the nodes' traces, which record roles, votes and hashes of the
- * store. A node's votes and terms are compared only between two of its restarts.
+ * The Raft invariants that can be checked from the events that nodes record (their traces). A node's votes
+ * and terms are not compared across a restart.
  */
 export const traceInvariants: readonly TraceInvariant[] = [
   { ...invariant('election-safety'), kind: 'leads', role: 'leader', rivalNote: 'second-leader' },

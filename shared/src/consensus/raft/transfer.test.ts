@@ -149,21 +149,18 @@ describe('leadership transfer (dissertation 3.10)', () => {
   it.each<[string, object]>([
     ['a transfer', { kind: 'transferLeadership', to: 'b' }],
     ['a change of voters', { kind: 'reconfigure', voters: ['a', 'b'] }],
-  ])(
-    'queues up to 64 distinct requests for %s that is in progress, and answers further ones with `busy`',
-    (_what, action) => {
-      const state = leading();
-      const ask = (request: number) =>
-        getSentMessages(deliver(state, 'z', { ...transfer(request, 'b'), action } as RaftMessage));
-      for (let request = 1; request <= 64; request++) expect(ask(request)).toEqual([]);
-      expect(ask(64)).toEqual([]);
-      const busy = (request: number) => [{ message: { responses: [{ request, status: 'busy' }] } }];
-      expect(ask(65)).toMatchObject(busy(65));
-      // The same request number from another client is a different request.
-      const other = { ...transfer(64, 'b'), client: 'y', action } as RaftMessage;
-      expect(getSentMessages(deliver(state, 'y', other))).toMatchObject(busy(64));
-    },
-  );
+  ])('answers `busy` once 64 requests are waiting for %s', (_what, action) => {
+    const state = leading();
+    const ask = (request: number) =>
+      getSentMessages(deliver(state, 'z', { ...transfer(request, 'b'), action } as RaftMessage));
+    for (let request = 1; request <= 64; request++) expect(ask(request)).toEqual([]);
+    expect(ask(64)).toEqual([]);
+    const busy = (request: number) => [{ message: { responses: [{ request, status: 'busy' }] } }];
+    expect(ask(65)).toMatchObject(busy(65));
+    // The same request number from another client is a different request.
+    const other = { ...transfer(64, 'b'), client: 'y', action } as RaftMessage;
+    expect(getSentMessages(deliver(state, 'y', other))).toMatchObject(busy(64));
+  });
 
   it('ignores TimeoutNow from an earlier term', () => {
     const state = createServer({ currentTerm: 3 });
@@ -171,7 +168,7 @@ describe('leadership transfer (dissertation 3.10)', () => {
     expect(state.role.name).toBe('follower');
   });
 
-  it('a transfer to the leader itself succeeds at once, but one to a non-voter or to a second target is refused', () => {
+  it('a transfer to the current leader succeeds immediately, and one to an invalid target is refused', () => {
     const state = leading();
     const answer = (effects: ReturnType<typeof deliver>) =>
       getSentMessages(effects).flatMap(({ message }) =>

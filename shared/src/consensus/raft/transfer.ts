@@ -4,7 +4,7 @@ import { stepDown } from './follower.js';
 import * as logs from './log.js';
 import { getFollowerProgress, isRecentlyActive } from './progress.js';
 import { replicateToFollower } from './replication.js';
-import { addControlRequester, respondToControlRequest } from './requests.js';
+import { addAdminRequester, respondToAdminRequest } from './requests.js';
 import type { AdminRequestId, LeaderRole, LeadershipTransfer } from './state.js';
 import { type RaftStepContext, send } from './step.js';
 
@@ -21,13 +21,13 @@ export function onTransferLeadership(
   const { configuration, self } = step.state;
   const { transfer } = leader;
   const { voters, incoming } = configuration;
-  if (!(incoming ?? voters).includes(to)) return respondToControlRequest(step, [requester], 'bad-voters');
+  if (!(incoming ?? voters).includes(to)) return respondToAdminRequest(step, [requester], 'bad-voters');
   if (transfer === null) {
-    if (to === self) respondToControlRequest(step, [requester], 'done');
+    if (to === self) respondToAdminRequest(step, [requester], 'done');
     else beginTransfer(step, leader, to, [requester]);
-  } else if (transfer.to !== to) respondToControlRequest(step, [requester], 'change-in-progress');
-  else if (!addControlRequester(transfer.requesters, requester))
-    respondToControlRequest(step, [requester], 'busy');
+  } else if (transfer.to !== to) respondToAdminRequest(step, [requester], 'change-in-progress');
+  else if (!addAdminRequester(transfer.requesters, requester))
+    respondToAdminRequest(step, [requester], 'busy');
 }
 
 /** Starts a leadership transfer. The leader accepts no writes while the target catches up. */
@@ -74,13 +74,12 @@ export function retryOrAbortTransfer(step: RaftStepContext, leader: LeaderRole):
   }
   leader.transfer = null;
   addTraceNote(step, 'transfer-aborted', { to: transfer.to });
-  respondToControlRequest(step, transfer.requesters, 'not-transferred');
+  respondToAdminRequest(step, transfer.requesters, 'not-transferred');
 }
 
 /**
- * Transfers leadership to the most up-to-date active voter after this leader's removal is committed
- * (dissertation 4.2.2). This saves an election timeout. If the transfer has already been tried, the leader
- * steps down.
+ * Hands leadership to the most up-to-date responsive voter, once this leader has been removed from the
+ * cluster (Raft dissertation, section 4.2.2). If it has already tried that, it steps down instead.
  */
 export function handOverLeadership(step: RaftStepContext, leader: LeaderRole): void {
   const { configuration } = step.state;

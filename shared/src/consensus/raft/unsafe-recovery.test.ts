@@ -2,7 +2,14 @@ import { describe, expect, it } from 'vitest';
 import { type DiskContents, emptyDisk } from '../../core/index.js';
 import { type Configuration, createConfiguration } from './configuration.js';
 import type { RaftState } from './state.js';
-import { commandEntry, completeWrite, createServer, fireTimer, step, testNowMs } from './testing/index.js';
+import {
+  commandEntry,
+  completeWrite,
+  createServer,
+  fireTimer,
+  handleRaftEvent,
+  testNowMs,
+} from './testing/index.js';
 import { convertDiskForUnsafeRecovery } from './unsafe-recovery.js';
 
 const others: Configuration = { voters: ['a', 'b', 'c'], incoming: ['b', 'c', 'd'], learners: [] };
@@ -29,14 +36,14 @@ const survivor: DiskContents = {
   snapshot,
 };
 
-/** Starts the only voter of a new run from `disk`. */
+/** Starts the only server of a new one-server cluster from `disk`. */
 function startSingleVoter(disk: DiskContents): RaftState {
   const state = createServer({ voters: ['a'] });
-  step(state, { type: 'start', now: testNowMs, disk });
+  handleRaftEvent(state, { type: 'start', now: testNowMs, disk });
   return state;
 }
 
-describe('unsafe recovery from a surviving log', () => {
+describe('forced recovery from one server’s log after the quorum is lost', () => {
   it('reports the last index, the last term and the highest index known to be committed', () => {
     expect(convertDiskForUnsafeRecovery(survivor, 'a')).toMatchObject({
       lastIndex: 7,

@@ -1,5 +1,5 @@
 import type { DiskContents, NodeId, UnsafeRecoveryResult } from '../../core/index.js';
-import { initialConfigurationId } from '../client/index.js';
+import { initialClusterConfigurationId } from '../client/index.js';
 import { leaderSpeedStorageKey } from '../log/index.js';
 import { createConfiguration } from './configuration.js';
 import * as logs from './log.js';
@@ -8,16 +8,17 @@ import type { SnapshotMeta } from './state.js';
 import { hardStateKey } from './step.js';
 
 /**
- * Converts a server's disk into the start of a new single-voter run after its quorum is permanently lost.
- * This is outside the paper and its guarantees. Configuration entries become no-ops, so indexes are
- * preserved. The term is kept, so that new entries do not look older, and the vote is cleared.
+ * Rewrites a server's disk so that it can restart as a one-server cluster after the quorum is permanently
+ * lost. This is unsafe: committed entries that the server lacks are lost. Throws if the disk does not contain
+ * valid Raft state.
  *
- * Other servers must join by reconfiguration. As initial voters with empty logs, they could elect a leader
- * that lacks the recovered data. Throws if the disk does not contain valid Raft state.
+ * Old configuration entries become no-ops, so that log indexes do not change. Add other servers by
+ * reconfiguration only. As initial voters with empty logs, they could elect a leader that lacks the recovered
+ * data.
  */
 export function convertDiskForUnsafeRecovery(disk: DiskContents, self: NodeId): UnsafeRecoveryResult {
   const { hardState, snapshot, log } = parsePersistentState(disk);
-  const singleVoter = { ...initialConfigurationId, configuration: createConfiguration([self]) };
+  const singleVoter = { ...initialClusterConfigurationId, configuration: createConfiguration([self]) };
   const meta: SnapshotMeta | null =
     snapshot === null ? null : { ...snapshot.meta, configuration: singleVoter };
   const currentTerm = Math.max(hardState.currentTerm, logs.lastTerm(log));

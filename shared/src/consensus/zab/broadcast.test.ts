@@ -84,7 +84,7 @@ describe('a follower in the broadcast phase', () => {
     expect(a.state.epochs).toMatchObject({ acceptedEpoch: 3, currentEpoch: 0 });
   });
 
-  test('starts an election when its leader times out or disconnects, but not because its own machine slept', () => {
+  test('starts an election only when its leader times out or disconnects', () => {
     const a = createServer();
     a.start('b', 'c');
     synchronizeWithLeader(a, 'c', 1);
@@ -160,14 +160,14 @@ describe('a leader in the broadcast phase', () => {
     expect(messageTypesSentTo(a.deliver('z', writeRequest(2)), 'b')).toEqual(['propose']);
   });
 
-  test('detects that proposals were lost even if the follower answers only a later ping', () => {
+  test('detects lost proposals from a later ping when the response to the first ping is lost', () => {
     const a = createEstablishedLeader();
     a.deliver('z', writeRequest(1));
     for (let ticks = 0; ticks < 3; ticks++) a.fire('tick', 50);
     expect(messageTypesSentTo(a.deliver('b', makeAck({ next: 1, round: 2 })), 'b')).toContain('propose');
   });
 
-  test('steps down when no majority responds, but not because its own machine slept', () => {
+  test('steps down only when a majority has stopped responding', () => {
     const a = createEstablishedLeader();
     a.nowMs += 60_000;
     a.step({ type: 'clockJumped', byMs: 60_000 });

@@ -21,9 +21,8 @@ export function onAck(
 }
 
 /**
- * Commits the transactions that a quorum of servers has stored durably. Only servers that have adopted the
- * leader's epoch count, because the next leader could be elected without the others' copies. Once the history
- * with which the epoch started is committed, the leader is established and serves clients.
+ * Commits the transactions that a quorum of servers has stored on disk. Only servers that have adopted the
+ * leader's epoch count. The leader starts serving clients once the history that it inherited is committed.
  */
 export function advanceCommit(step: ZabStepContext, role: LeadingRole): void {
   const { state } = step;
@@ -59,8 +58,8 @@ function ackedIndex({ self, durability }: ZabState, { followers }: LeadingRole, 
 }
 
 /**
- * Sends the commit index to all synchronizing followers and observers. The index is cumulative, so a missed
- * message does no harm.
+ * Sends the commit index to every follower and observer that is receiving proposals. A lost message does no
+ * harm, because the next one supersedes it.
  */
 function sendCommit(step: ZabStepContext, role: LeadingRole): void {
   const { commitIndex: index } = step.state;

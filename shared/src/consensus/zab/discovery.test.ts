@@ -127,7 +127,7 @@ describe('a leader in the discovery phase', () => {
     expect(messageTypesSentTo(a.flush(), 'b')).toContain('synchronize');
   });
 
-  test('steps down only when so many followers have newer histories that the rest are not a majority', () => {
+  test('steps down once followers with newer histories leave it without a majority', () => {
     const newer = makeAckEpoch({ last: zxid(1, 1) });
     const a = createProspectiveLeader(fiveVoters);
     for (const node of ['b', 'c', 'd']) a.deliver(node, { type: 'followerInfo', acceptedEpoch: 0 });
@@ -146,7 +146,7 @@ describe('a leader in the discovery phase', () => {
     expect(getElectionReasons(a.step({ type: 'peerDown', peer: 'c' }))).toEqual(['behind-followers']);
   });
 
-  test('proceeds if a majority has no newer history, and truncates the other followers’ uncommitted transactions', () => {
+  test('proceeds despite a follower with a newer history if a majority has none', () => {
     const a = createProspectiveLeader(fiveVoters);
     for (const node of ['b', 'c', 'd']) a.deliver(node, { type: 'followerInfo', acceptedEpoch: 0 });
     a.flush();
@@ -166,7 +166,7 @@ describe('a leader in the discovery phase', () => {
     expect(getElectionReasons(a.deliver('d', makeAckEpoch({ isPromise: false })))).toEqual(['later-epoch']);
   });
 
-  test('steps down and stores the later epoch when a follower has promised an epoch later than its own', () => {
+  test('steps down when a follower has promised a later epoch', () => {
     const a = createEstablishedLeader();
     expect(getElectionReasons(a.deliver('c', { type: 'followerInfo', acceptedEpoch: 9 }))).toEqual([
       'later-epoch',
@@ -180,7 +180,7 @@ describe('a leader in the discovery phase', () => {
     expect(getElectionReasons(a.fire('tick', 1))).toEqual(['no-quorum']);
   });
 
-  test('commits no transaction yet, even if a follower acknowledges one', () => {
+  test('commits no transaction, even if a follower acknowledges one', () => {
     const a = createServer();
     a.start('b', 'c');
     synchronizeWithLeader(a, 'c', 1);
@@ -201,7 +201,7 @@ describe('a leader in the discovery phase', () => {
     expect(a.state).toMatchObject({ role: { phase: 'discovery', epoch: 0 }, leader: null });
   });
 
-  test('keeps waiting for followers after its voters disconnect', () => {
+  test('keeps waiting for followers after the servers that elected it disconnect', () => {
     const a = createProspectiveLeader(fiveVoters);
     for (const peer of ['b', 'c', 'd']) expect(a.step({ type: 'peerDown', peer })).toEqual([]);
   });

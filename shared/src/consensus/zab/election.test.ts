@@ -25,7 +25,7 @@ import {
 const voteOf = ({ state: { role } }: TestServer): string | null | undefined =>
   role.name === 'looking' ? (role.vote?.leader ?? null) : undefined;
 
-/** Returns a notification in which `node` votes for itself. */
+/** Returns an election message in which `node` votes for itself. */
 const candidacy = (node: string, history?: EpochAndLastZxid): ElectionNotification =>
   makeNotification({ vote: makeVote(node, history), ...(history === undefined ? {} : { history }) });
 
@@ -55,7 +55,7 @@ describe('a server during leader election', () => {
     expect(voteOf(a)).toBe(null);
   });
 
-  test('votes for a peer only if that peer is a candidate, has two-way contact with it and is at least as up to date', () => {
+  test('does not vote for a candidate that is behind or that cannot receive its messages', () => {
     const a = createServer(fiveVoters);
     a.start('b', 'c', 'd', 'e');
     synchronizeWithLeader(a, 'b', 1);
@@ -136,7 +136,7 @@ describe('a server during leader election', () => {
     expect(a.state.role).toMatchObject({ name: 'looking', isSettling: true });
   });
 
-  test('becomes leader immediately if all connected voters vote for it, and after one tick if only a quorum does', () => {
+  test('waits one tick before becoming leader unless the vote is unanimous', () => {
     expect(createProspectiveLeader(fiveVoters).state.role.name).toBe('leading');
     const a = looking();
     for (const node of ['b', 'c']) a.deliver(node, makeNotification());
@@ -179,7 +179,7 @@ describe('a server during leader election', () => {
     expect(voteOf(a)).toBe('a');
   });
 
-  test('resends its vote on a timer, but does not answer a peer’s repeated notification', () => {
+  test('resends its vote on a timer, not in reply to a peer’s repeated vote', () => {
     const a = looking();
     expect(messagesSentTo(a.fire('vote', 50), 'b')).toMatchObject([{ round: 1, vote: null, acked: false }]);
     expect(messagesSentTo(a.deliver('b', makeNotification({ acked: false })), 'b')).toMatchObject([
@@ -228,7 +228,8 @@ describe('a server during leader election', () => {
 
 describe('a server that was elected but failed to lead', () => {
   /**
-   * Makes the server lose its quorum, then delivers notifications from two peers that are not ahead of it.
+   * Makes the leader lose its quorum and return to the election. It then receives election messages from two
+   * peers whose histories are no newer than its own.
    */
   const lookAgain = (a: TestServer): void => {
     expect(getElectionReasons(a.fire('tick', 801))).toEqual(['no-quorum']);
@@ -270,7 +271,7 @@ describe('a server that was elected but failed to lead', () => {
 });
 
 describe('an existing leader during an election', () => {
-  test('answers a server that is looking for a leader with that server’s round number, so that the server follows it', () => {
+  test('announces itself to a server that is looking for a leader, using that server’s round number', () => {
     const a = createEstablishedLeader();
     const answer = messagesSentTo(a.deliver('c', makeNotification({ round: 7 })), 'c');
     expect(answer).toMatchObject([{ state: 'leading', round: 7, acked: true }]);

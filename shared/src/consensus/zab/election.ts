@@ -1,8 +1,8 @@
 import {
   addTraceNote,
-  admitCounterJump,
   compareIds,
   majority,
+  mayAdoptPeerCounter,
   type NodeId,
   nextCounterValue,
   nextInt,
@@ -23,8 +23,8 @@ import {
 import { formatZxid } from './zxid.js';
 
 /**
- * Maximum number of times that the candidacy backoff doubles after a server is elected but fails to establish
- * itself.
+ * Maximum number of times that a server doubles its wait before running for leader again. It waits whenever
+ * it wins an election but then fails to lead.
  */
 const maxBackoffDoublings = 3;
 
@@ -102,8 +102,8 @@ export function onVoteTimeout(step: ZabStepContext, role: LookingForLeaderRole):
 }
 
 /**
- * Updates this server's vote, broadcasts it and counts the votes received so far. Counting here lets the only
- * voter of a cluster elect itself.
+ * Updates this server's vote, broadcasts it, and checks whether this server has won. In a one-server cluster,
+ * it wins immediately.
  */
 function castVote(step: ZabStepContext, role: LookingForLeaderRole): void {
   updateVote(step, role);
@@ -124,10 +124,7 @@ export function onVoterDown(step: ZabStepContext, role: LookingForLeaderRole, vo
   else countVotes(step, role);
 }
 
-/**
- * Ends the election and starts discovery as leader or follower. The leader is established only after a quorum
- * completes phases 1 and 2.
- */
+/** Ends the election and starts ZAB's discovery phase, as either the prospective leader or a follower. */
 export function endElection(step: ZabStepContext, role: LookingForLeaderRole, leader: NodeId): void {
   const { state, effects } = step;
   effects.push({ type: 'cancelTimer', timer: resendVoteTimerName });
@@ -140,7 +137,7 @@ export function endElection(step: ZabStepContext, role: LookingForLeaderRole, le
 export function onNotification(step: ZabStepContext, from: NodeId, message: ElectionNotification): void {
   const { state } = step;
   const { role } = state;
-  if (state.voters.includes(from) && !admitCounterJump(state, message.round, state.round)) return;
+  if (state.voters.includes(from) && !mayAdoptPeerCounter(state, message.round, state.round)) return;
   if (role.name === 'leading') {
     if (message.state !== 'looking') return;
     // An observer's round number must not affect the voters' rounds.
@@ -214,10 +211,9 @@ function isBetter(a: Vote | null, b: Vote | null): boolean {
 }
 
 /**
- * Updates this server's vote to the best candidate and returns whether it changed. A server becomes a
- * candidate once it has two-way contact with a majority whose histories are no newer than its own. Any fully
- * connected majority therefore has a candidate. Votes only improve within a round, so the election
- * terminates.
+ * Switches this server's vote to the best known candidate, and returns whether the vote changed. The server
+ * is itself a candidate once it has two-way contact with a majority whose histories are no newer than its
+ * own.
  */
 function updateVote(step: ZabStepContext, role: LookingForLeaderRole): boolean {
   const { state, now } = step;

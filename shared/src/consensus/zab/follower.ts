@@ -1,4 +1,4 @@
-import { addTraceNote, admitCounterJump, assert, type Epoch, type NodeId } from '../../core/index.js';
+import { addTraceNote, assert, type Epoch, mayAdoptPeerCounter, type NodeId } from '../../core/index.js';
 import { notifyLocalClientOfLeader } from '../client/index.js';
 import { lastIndex, resetLog, resetToSnapshot, sendWhenDurable, truncateAndPersist } from '../log/index.js';
 import { getZxidAtIndex, lastZxid, type Transaction } from './history.js';
@@ -66,14 +66,14 @@ function ackEpochOf({ state }: ZabStepContext, { epoch, to }: FollowingRole): Ac
 }
 
 /**
- * Handles LEADERINFO (NEWEPOCH in the paper). Returns false if the epoch is below the accepted one or
- * implausibly high. If this epoch was promised to another leader, the follower can still join but does not
- * count towards the quorum of promises. A repeated message restarts discovery.
+ * Handles a leader's proposal of a new epoch (LEADERINFO, or NEWEPOCH in the paper). Returns false if the
+ * epoch is below the one already promised, or implausibly high. If the same epoch was promised to another
+ * leader, the follower joins without promising it again.
  */
 export function onLeaderInfo(step: ZabStepContext, role: FollowingRole, { epoch }: LeaderInfo): boolean {
   const { state } = step;
   const { acceptedEpoch } = state.epochs;
-  if (!admitCounterJump(state, epoch, acceptedEpoch)) return false;
+  if (!mayAdoptPeerCounter(state, epoch, acceptedEpoch)) return false;
   if (epoch < acceptedEpoch) {
     addTraceNote(step, 'epoch-refused', { from: role.to, epoch, accepted: acceptedEpoch });
     sendWhenDurable(step, role.to, { type: 'followerInfo', acceptedEpoch });
@@ -90,8 +90,8 @@ export function onLeaderInfo(step: ZabStepContext, role: FollowingRole, { epoch 
 }
 
 /**
- * Handles DIFF or TRUNC (phase 2) by truncating the history to the prefix shared with the leader. It ignores
- * the message if the history has changed since ACKEPOCH.
+ * Handles DIFF or TRUNC (phase 2) by truncating the history to the prefix shared with the leader. The message
+ * is ignored if the history has changed since the follower reported it.
  */
 export function onSynchronize(step: ZabStepContext, role: FollowingRole, message: Synchronize): void {
   const { state } = step;
@@ -231,7 +231,10 @@ export function onPing(step: ZabStepContext, role: FollowingRole, { round, commi
   acknowledge(step, role);
 }
 
-/** Acknowledges the durable history. If `write` is given, the ACK waits for that write and includes it. */
+/**
+ * Tells the leader how much of the history is on disk. If `write` is given, the ACK is sent after that disk
+ * write completes and covers its transactions.
+ */
 function acknowledge(step: ZabStepContext, role: FollowingRole, write = 0): void {
   const { history, durability, epochs, installing } = step.state;
   const index = write > 0 ? lastIndex(history) : durability.durableIndex;

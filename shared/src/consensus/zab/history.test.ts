@@ -39,7 +39,7 @@ test('finds the last transaction at or before a given zxid', () => {
   );
 });
 
-test('run-length encodes the epochs of a history', () => {
+test('summarises a history as ranges of transactions with the same epoch', () => {
   expect(historyOf([3, 0, 2]).epochRuns).toEqual([
     [1, 1],
     [4, 3],

@@ -39,9 +39,8 @@ export function appendToHistory(history: TransactionHistory, transaction: Transa
 }
 
 /**
- * Returns the index of the last transaction at or before `zxid`, or null if it has been compacted. A history
- * that ends with `zxid` matches this one up to that index, because each epoch has a single leader that
- * proposes in order.
+ * Returns the index of the last transaction at or before `zxid`, or null if it has been compacted. The leader
+ * uses it to find where a follower's history diverges from its own.
  */
 export function findLastIndexUpToZxid(history: TransactionHistory, zxid: Zxid): Index | null {
   if (compareZxids(zxid, history.offsetPosition.zxid) < 0) return null;

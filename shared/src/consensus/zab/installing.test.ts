@@ -35,7 +35,7 @@ function installing(): TestServer {
 }
 
 describe('a follower that is installing a snapshot', () => {
-  test('ignores proposals, NEWLEADER, commits and other snapshots, and sends no requests', () => {
+  test('ignores further updates from its leader and sends no requests', () => {
     const a = installing();
     a.deliver('c', makePropose(3, 2, transaction(3, 1)));
     expect(lastIndex(a.state.history)).toBe(1);
@@ -89,7 +89,7 @@ describe('a follower that is installing a snapshot', () => {
   });
 });
 
-test('a follower ignores a snapshot that was sent for a different last zxid or covers only committed transactions', () => {
+test('a follower ignores a snapshot that is outdated or was chosen for a different history', () => {
   const a = createServer();
   a.start('b', 'c');
   synchronizeWithLeader(a, 'c', 3);

@@ -31,7 +31,7 @@ type NodeHistory = {
   readonly mirror: DiskMirror;
   epochs: PersistedEpochs;
   isLeader: boolean;
-  /** The epoch that the node is leading, from phase 2 onwards, or 0. */
+  /** The epoch that the node is leading, or 0 if it is not a leader or is still in the discovery phase. */
   leadingEpoch: Epoch;
   offset: Index;
   commitIndex: Index;
@@ -176,9 +176,8 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
   }
 
   /**
-   * Records how far a node's history is durable in its current epoch. The record still counts towards that
-   * epoch's commit quorum after the node moves to a later epoch, because the later leader has learned of the
-   * node's history.
+   * Records how much of a node's history is on disk in its current epoch. The record is kept after the node
+   * moves to a later epoch, because the old leader may still commit using its acknowledgement.
    */
   #recordDurableIndex(node: NodeId, { mirror }: NodeHistory): void {
     const { acceptedEpoch, currentEpoch } = epochsOn(mirror);
@@ -352,8 +351,8 @@ function checkEpochs({ epochs: before }: NodeHistory, { epochs }: ZabState): Fin
 }
 
 /**
- * Checks that a server sends no message in an epoch below its promise, and sends a promise only to the leader
- * that it has recorded.
+ * Checks a server's outgoing messages. None may carry an epoch below the one that it has promised, and a
+ * promise may go only to the leader recorded for that epoch.
  */
 function checkSentEpochs({ epochs }: ZabState, effects: readonly Effect<ZabMessage>[]): Finding | null {
   const { acceptedEpoch, acceptedFrom } = epochs;
@@ -371,9 +370,7 @@ function checkSentEpochs({ epochs }: ZabState, effects: readonly Effect<ZabMessa
   return null;
 }
 
-/**
- * Checks that the epoch and the acknowledged transactions behind each message are durable when it is sent.
- */
+/** Checks that no message is sent before the epoch or transactions that it acknowledges are on disk. */
 function checkPromises(mirror: DiskMirror, effects: readonly Effect<ZabMessage>[]): Finding | null {
   for (const effect of effects) {
     if (effect.type !== 'send') continue;

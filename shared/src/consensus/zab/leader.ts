@@ -1,8 +1,8 @@
 import {
   addTraceNote,
-  admitCounterJump,
   type Epoch,
   majority,
+  mayAdoptPeerCounter,
   type NodeId,
   nextCounterValue,
 } from '../../core/index.js';
@@ -60,9 +60,9 @@ function newFollower(acceptedEpoch: Epoch, now: number): FollowerProgress {
 }
 
 /**
- * Handles FOLLOWERINFO (CEPOCH in the paper). A repeated message means that the follower restarted or lost
- * contact, so its synchronization starts again. If a voter has promised a later epoch, the leader records it
- * and returns a reason to step down.
+ * Handles a server's request to follow this leader (FOLLOWERINFO, or CEPOCH in the paper). A repeated request
+ * restarts that follower's synchronization. Returns a reason to step down if a voter has promised a later
+ * epoch.
  */
 export function onFollowerInfo(
   step: ZabStepContext,
@@ -71,7 +71,7 @@ export function onFollowerInfo(
   acceptedEpoch: Epoch,
 ): ElectionReason | null {
   const { epochs, voters } = step.state;
-  if (voters.includes(from) && !admitCounterJump(step.state, acceptedEpoch, epochs.acceptedEpoch))
+  if (voters.includes(from) && !mayAdoptPeerCounter(step.state, acceptedEpoch, epochs.acceptedEpoch))
     return null;
   if (role.epoch > 0 && acceptedEpoch > role.epoch) {
     // An observer must not depose the leader. It finds the newer leader by itself.
@@ -125,10 +125,9 @@ export function onAckEpoch(
 }
 
 /**
- * Starts synchronization (phase 2) once a quorum has promised the new epoch and reported histories no newer
- * than the leader's. This guarantees that the leader has every committed transaction. Winning the election
- * does not, because a voter may since have followed another leader. Returns a reason to step down if no such
- * quorum is possible.
+ * Starts synchronization (phase 2) once a quorum has promised the new epoch and has no newer history than the
+ * leader. This guarantees that the leader has every committed transaction. Returns a reason to step down if
+ * no such quorum is possible.
  */
 export function tryStartSynchronization(step: ZabStepContext, role: LeadingRole): ElectionReason | null {
   const { state } = step;

@@ -16,9 +16,9 @@ import { type Zxid, zxidSchema } from './zxid.js';
 export type Vote = EpochAndLastZxid & { readonly leader: NodeId };
 
 /**
- * A leader election message with the sender's state, history and vote in this round. `vote` is null until the
- * sender knows a candidate. `acked` is true if the sender has received a notification from the recipient in
- * this round.
+ * A leader election message. It carries the sender's role, its latest epoch and zxid, and its vote (null
+ * until it knows a candidate). `acked` is true if the sender has received such a message from the recipient
+ * in this round.
  */
 export type ElectionNotification = {
   readonly type: 'notification';
@@ -48,8 +48,8 @@ export type AckEpoch = {
 };
 /**
  * The DIFF or TRUNC message, which tells a follower to keep its history up to the zxid `keep`. The field `of`
- * is the last zxid that the follower reported. The message is a DIFF if the two are equal, and otherwise a
- * TRUNC.
+ * is the follower's last zxid. If the two are equal, nothing is removed (DIFF). Otherwise the rest is
+ * truncated (TRUNC).
  */
 export type Synchronize = {
   readonly type: 'synchronize';
@@ -59,8 +59,8 @@ export type Synchronize = {
   readonly index: Index;
 };
 /**
- * The SNAP message, which accompanies a snapshot. The leader sends it when it has already compacted the
- * follower's last zxid (the field `of`). The runtime delivers it once all the snapshot data has arrived.
+ * The SNAP message, which accompanies a snapshot. The leader sends it when a follower needs transactions that
+ * have been compacted. The field `of` is that follower's last zxid.
  */
 export type Snap = {
   readonly type: 'snap';
@@ -82,8 +82,9 @@ export type Propose = {
  */
 export type NewLeader = { readonly type: 'newLeader'; readonly epoch: Epoch; readonly index: Index };
 /**
- * ACK: the follower's history is durable up to `index`. `follows` means that it has durably adopted the
- * epoch. `next` is the index that it expects next, and `round` echoes the last ping.
+ * A follower's acknowledgement that its history is on disk up to `index`. `follows` is true once it has
+ * adopted the leader's epoch. `next` is the next index that it expects. `round` is the number of the last
+ * ping that it received.
  */
 export type Ack = {
   readonly type: 'ack';

@@ -65,8 +65,8 @@ function mutate(message: ZabMessage, mutation: MutationKind, { random }: Mutatio
 }
 
 /**
- * Returns the transactions with their commands in reverse order and their zxids unchanged. If there is only
- * one, the last byte of its command is changed instead, in the same way for every recipient.
+ * Corrupts a list of transactions by reversing their commands while leaving the zxids in place. A single
+ * transaction has the last byte of its command changed instead.
  */
 function reorderCommands(transactions: readonly Transaction[]): readonly Transaction[] {
   const commands = transactions.map(({ command }) => command);

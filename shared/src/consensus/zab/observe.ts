@@ -42,9 +42,8 @@ export function summarizeZabState(state: ZabState): Observation {
 }
 
 /**
- * Returns, for display, the servers that support this server as leader. During the election these are its
- * voters. During discovery they are the servers that have promised its epoch, and later those that have
- * adopted it.
+ * Returns the servers that support this server as leader, for display. Depending on the phase, they have
+ * voted for it, promised its epoch or adopted its epoch.
  */
 function observeVotes({ role, self, voters }: ZabState): Pick<Observation, 'votes' | 'votesNeeded'> {
   const votesNeeded = majority(voters.length);

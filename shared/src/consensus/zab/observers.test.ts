@@ -29,7 +29,7 @@ function observed(): TestServer {
 
 const commits = (a: TestServer): number => a.state.commitIndex;
 
-describe('an observer', () => {
+describe('an observer (a non-voting replica)', () => {
   test('never becomes a candidate, and follows the announced leader', () => {
     const z = createServer(['b', 'c', 'd'], localReads);
     expect(messageTypesSentTo(z.start('b', 'c', 'd'), 'b')).toContain('notification');
@@ -50,7 +50,7 @@ describe('an observer', () => {
     expect(commits(a)).toBe(1);
   });
 
-  test('does not count towards the quorum that confirms reads or keeps the leader from stepping down', () => {
+  test('does not count towards the quorum with which the leader confirms its leadership', () => {
     const a = observed();
     const [ping] = messagesSentTo(a.deliver('z', readRequest(1)), 'b');
     const round = ping?.type === 'ping' ? ping.round : Number.NaN;
@@ -78,7 +78,7 @@ describe('an observer', () => {
     );
   });
 
-  test('is ignored by a leader that has the maximum number of observers, until an unresponsive one is removed', () => {
+  test('is ignored while the leader already has the maximum number of observers', () => {
     const a = createEstablishedLeader(voters, localReads);
     const looks = makeNotification();
     for (let i = 0; i < maxObservers; i++) a.deliver(`z${i}`, { type: 'followerInfo', acceptedEpoch: 0 });

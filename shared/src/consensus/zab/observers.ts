@@ -2,15 +2,14 @@ import type { NodeId } from '../../core/index.js';
 import type { FollowerProgress, LeadingRole, ZabState } from './state.js';
 
 /**
- * Maximum number of observers (non-voting replicas) that a leader keeps up to date. It exceeds the number of
- * students in a typical class. Any further tabs read from other servers.
+ * Maximum number of observers (non-voting replicas) that a leader keeps up to date. Further non-voting nodes
+ * send their reads to other servers.
  */
 export const maxObservers = 64;
 
 /**
- * Returns whether the leader accepts `node` as a follower or an observer. A non-voter is accepted as an
- * observer only if the `localReads` option is on, the leader is established and the observer limit has not
- * been reached.
+ * Returns whether the leader lets `node` replicate from it. Voters always may. A non-voter may only if the
+ * `localReads` option is on, the leader has finished synchronization, and there is room for another observer.
  */
 export function isAllowedToFollow({ voters, role, options }: ZabState, node: NodeId): boolean {
   if (voters.includes(node)) return true;

@@ -4,7 +4,10 @@ import { type ClientOptions, checkClientOptions, clientOptionSpecs } from '../cl
 /** Hard limit on the number of transactions in one message. */
 export const maxTransactionsPerMessage = 4_096;
 
-/** ZAB's options, with ZooKeeper's names where they exist. Durations are in milliseconds of cluster time. */
+/**
+ * ZAB's options, with ZooKeeper's names where they exist. Durations are in milliseconds on the cluster's
+ * clock, which can be slowed or paused.
+ */
 export type ZabOptions = ClientOptions & {
   /** The leader's ping interval, and the unit of `syncLimit` and `initLimit`. */
   readonly tickMs: number;

@@ -31,8 +31,8 @@ const senders: PermittedSenderTable<ZabMessage> = {
 };
 
 /**
- * The permitted senders of each message type when local reads are on. Any node may then be an observer, which
- * finds and follows the leader but never counts towards a quorum.
+ * Specifies who may send each message type when the `localReads` option is on. That option lets any node
+ * replicate from the leader as a non-voting observer.
  */
 const sendersWithObservers: PermittedSenderTable<ZabMessage> = {
   ...senders,

@@ -1,13 +1,13 @@
 import { type Index, majority } from '../../core/index.js';
 import { type ClientRequests, type PendingRead, respondWithRetry } from '../client/index.js';
-import { completeReadRound, queryStoreForReads, startReadRound } from '../log/index.js';
+import { completeReadIndexRound, queryStoreForReads, startReadRound } from '../log/index.js';
 import { sendPing } from './replication.js';
 import type { LeadingRole } from './state.js';
 import type { ZabStepContext } from './step.js';
 
 /**
- * Queues linearizable reads. Each waits until a quorum acknowledges a round of pings that started after it
- * arrived, like a strict version of ZooKeeper's `sync`.
+ * Queues reads until the leader has confirmed that it is still the leader, which makes them linearizable. A
+ * quorum must acknowledge a ping that was sent after the read arrived.
  */
 export function queueLinearizableReads(
   step: ZabStepContext,
@@ -19,8 +19,8 @@ export function queueLinearizableReads(
 }
 
 /**
- * Serves reads from the local store, even on a partitioned server. If the client has already seen a later
- * index, it is asked to retry at the leader.
+ * Serves reads from this server's own copy of the data, which may be stale. If the client has already seen a
+ * later log index (`seen`), it is asked to retry at the leader.
  */
 export function readLocally(step: ZabStepContext, seen: Index, { client, requests }: ClientRequests): void {
   const { state } = step;
@@ -43,6 +43,6 @@ export function confirmReadPingRound(step: ZabStepContext, role: LeadingRole): v
     ({ follows, round }) => follows && round >= role.readRound,
   );
   if (answered.length + 1 < majority(step.state.voters.length)) return;
-  completeReadRound(step, role);
+  completeReadIndexRound(step, role);
   startReadPingRound(step, role);
 }

@@ -98,7 +98,7 @@ describe('replication by a ZAB leader', () => {
     expect(summarizeSent(a.deliver('z', writeRequest(2)), 'c')).toEqual([[2, 1]]);
   });
 
-  test('records in the trace whether it synchronizes a follower by DIFF, TRUNC or SNAP', () => {
+  test('logs which method (DIFF, TRUNC or SNAP) it uses to synchronize a follower', () => {
     const notes = (effects: readonly Effect<ZabMessage>[]): readonly unknown[] =>
       effects.flatMap((effect) =>
         effect.type === 'note' && effect.code === 'synchronizes' ? [effect.data] : [],
@@ -200,7 +200,7 @@ describe('replication by a ZAB leader', () => {
     expect(getElectionReasons(a.fire('tick', 1))).toEqual(['no-quorum']);
   });
 
-  test('steps down if a majority keeps sending FOLLOWERINFO but never promises', () => {
+  test('steps down if its followers keep asking to join but never promise its epoch', () => {
     const a = createProspectiveLeader();
     a.deliver('b', { type: 'followerInfo', acceptedEpoch: 0 });
     a.flush();

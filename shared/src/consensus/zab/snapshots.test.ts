@@ -65,7 +65,7 @@ describe('ZAB snapshots', () => {
     expect(applied(a, 11)).toMatchObject([{ type: 'takeSnapshot', index: 11 }]);
   });
 
-  test('throws if an `executed` event from the store contains no results', () => {
+  test('throws if the state machine reports an execution with no results', () => {
     const a = follower(1, options);
     expect(() => a.step({ type: 'executed', digest: '', outcomes: [] })).toThrow(
       'contains at least one result',

@@ -8,7 +8,7 @@ import {
   type RandomState,
   seedRandom,
 } from '../../core/index.js';
-import type { PendingQuery } from '../client/index.js';
+import type { ReadAwaitingStoreResult } from '../client/index.js';
 import {
   createDurabilityTracker,
   createLog,
@@ -67,7 +67,7 @@ export type FollowingRole = {
   /** The leader's epoch once this follower has accepted it, otherwise 0. */
   epoch: Epoch;
   lastMessageAt: number;
-  /** The round number of the latest ping. */
+  /** The sequence number of the latest ping (heartbeat) from the leader. */
   round: number;
 };
 
@@ -102,17 +102,14 @@ export type FollowerProgress = {
   /** The highest ping round that the follower has acknowledged. */
   round: number;
   /**
-   * An unanswered ping that is used to detect lost proposals: its round, and the leader's `next` index for
-   * this follower when it was sent. If the follower answers that ping or a later one with a lower `next`,
-   * proposals were lost.
+   * The ping with which the leader is checking for lost proposals, or null. `round` is the ping's number, and
+   * `next` is the first index that had not been sent before it. If the follower's reply expects a lower
+   * index, proposals were lost.
    */
   probe: { readonly round: number; readonly next: Index } | null;
 };
 
-/**
- * The state of a prospective or established ZAB leader. It confirms its leadership for reads with rounds of
- * pings.
- */
+/** The state of a ZAB server that has been elected leader, from the discovery phase onwards. */
 export type LeadingRole = LeaderPendingRequests & {
   readonly name: 'leading';
   phase: ZabPhase;
@@ -130,8 +127,8 @@ export type LeadingRole = LeaderPendingRequests & {
 export type ZabRole = LookingForLeaderRole | FollowingRole | LeadingRole;
 
 /**
- * The metadata stored with a snapshot. The history resumes after `compactedIndex`, which may precede the
- * snapshot because some transactions are retained for slow followers.
+ * The metadata stored with a snapshot. `compactedIndex` is the last index removed from the history. It can be
+ * lower than the snapshot's index, because some transactions are kept for slow followers.
  */
 export type SnapshotMeta = {
   readonly zxid: Zxid;
@@ -178,7 +175,7 @@ export type ZabState = CounterJumpGuard &
     readonly durability: DurabilityTracker;
     nextQuery: number;
     /** The local reads that are waiting for the store's result. */
-    readonly queries: PendingQuery[];
+    readonly queries: ReadAwaitingStoreResult[];
   };
 
 export function createZabState({ self, voters, options, seed }: ProcessInit<ZabOptions>): ZabState {

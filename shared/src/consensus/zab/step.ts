@@ -22,8 +22,8 @@ export function persistEpochs(step: ZabStepContext, epochs: PersistedEpochs): vo
 }
 
 /**
- * Appends transactions to the in-memory history and to the disk write of the current step. Returns the
- * write's id, or 0 if there are no transactions.
+ * Appends transactions to the in-memory history and schedules them to be written to disk. Returns the write's
+ * id, or 0 if there are no transactions.
  */
 export function appendTransactions(step: ZabStepContext, transactions: readonly Transaction[]): WriteId {
   let write = 0;

@@ -22,7 +22,7 @@ import {
 import { initialZxid } from './zxid.js';
 
 describe('a follower in the synchronization phase', () => {
-  test('adopts the epoch once it has the leader’s initial history, and sends an ACK only after both are on disk', () => {
+  test('acknowledges NEWLEADER only after the new epoch and the leader’s history are on disk', () => {
     const a = createServer();
     a.start('b', 'c');
     synchronizeWithLeader(a, 'c', 2);
@@ -154,7 +154,7 @@ describe('a leader in the synchronization phase', () => {
     return a;
   }
 
-  test('sends DIFF to a follower whose history ends at the last compacted index, and SNAP if it ends earlier', () => {
+  test('sends a snapshot only to a follower that lacks compacted transactions', () => {
     const diff = messagesSentTo(compacted(4, 2).deliver('c', makeAckEpoch({ last: zxid(1, 2) })), 'c');
     expect(diff).toMatchObject([
       { type: 'synchronize', keep: zxid(1, 2), index: 2 },

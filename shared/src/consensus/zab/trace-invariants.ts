@@ -3,7 +3,7 @@ import { type InvariantName, invariants } from './invariant-definitions.js';
 
 const invariant = (name: InvariantName) => getInvariant(invariants, name);
 
-/** The ZAB invariants that can be checked from the roles, promises and digests in traces. */
+/** The ZAB invariants that can be checked from the events that nodes record (their traces). */
 export const traceInvariants: readonly TraceInvariant[] = [
   { ...invariant('one-leader-per-epoch'), kind: 'leads', role: 'leading' },
   { ...invariant('one-promise-per-epoch'), kind: 'votes', note: 'epoch-promised' },

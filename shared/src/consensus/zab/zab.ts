@@ -6,7 +6,7 @@ import {
   type ProcessEvent,
   unreachable,
 } from '../../core/index.js';
-import { isAuthorizedRequest, respondToAppliedWrites, respondToQuery } from '../client/index.js';
+import { isAuthorizedRequest, respondToAppliedWrites, respondWithReadResult } from '../client/index.js';
 import { markWritesDurable, recordAppliedEntries } from '../log/index.js';
 import { advanceCommit, onAck } from './broadcast.js';
 import {
@@ -49,7 +49,10 @@ import {
 } from './state.js';
 import { betterCandidateTimerName, resendVoteTimerName, tickTimerName, type ZabStepContext } from './step.js';
 
-/** The ZAB server Process (Junqueira, Reed and Serafini, 2011), following ZooKeeper's implementation. */
+/**
+ * The state machine of a ZAB server (Junqueira, Reed and Serafini, 2011), following ZooKeeper's
+ * implementation.
+ */
 export const zabServer: Process<ZabState, ZabMessage, ZabOptions> = {
   create: createZabState,
   step,
@@ -85,8 +88,8 @@ function handle(step: ZabStepContext, event: ProcessEvent<ZabMessage>): void {
     case 'executed':
       return onExecuted(step, event.outcomes);
     case 'queried':
-      respondToQuery(step, state, event.query, event.result);
-      if (role.name === 'leading') respondToQuery(step, role, event.query, event.result);
+      respondWithReadResult(step, state, event.query, event.result);
+      if (role.name === 'leading') respondWithReadResult(step, role, event.query, event.result);
       return;
     case 'peerUp':
       return onPeerUp(step, event.peer);
@@ -125,8 +128,8 @@ function onExecuted(step: ZabStepContext, outcomes: readonly ApplyResult[]): voi
 }
 
 /**
- * Restarts the failure timeouts after this node's machine has slept, so that peers do not time out because of
- * the period in which this node was not running.
+ * Restarts the failure detection timeouts after this node's machine has slept. Otherwise the node would
+ * wrongly conclude that its peers had been silent.
  */
 function onClockJumped({ state: { role }, now }: ZabStepContext): void {
   if (role.name === 'looking') role.since = now;
@@ -142,8 +145,8 @@ function onPeerUp(step: ZabStepContext, peer: NodeId): void {
 }
 
 /**
- * Handles a lost link. Messages in transit are lost too, so the peer's vote, leadership or follower state is
- * dropped.
+ * Handles a lost link by discarding what this server knows about the peer: its vote, its leadership or its
+ * progress as a follower.
  */
 function onPeerDown(step: ZabStepContext, peer: NodeId): void {
   const { state } = step;

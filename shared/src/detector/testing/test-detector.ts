@@ -136,8 +136,8 @@ export class TestDetector {
   }
 
   /**
-   * Advances the clock by `forMs` and returns the notes, indications and PING-REQ messages, each prefixed
-   * with the elapsed milliseconds.
+   * Advances the clock by `forMs` and returns a log of what the detector did, such as probing or suspecting a
+   * node. Each line starts with the elapsed milliseconds.
    */
   timeline(forMs: number): string[] {
     return Array.from({ length: forMs }, (_, i) => {

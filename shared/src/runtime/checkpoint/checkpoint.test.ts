@@ -14,10 +14,7 @@ import { parseCheckpoint, takeCheckpoint } from './checkpoint.js';
 import { CheckpointError } from './checkpoint-codec.js';
 import { exportDisk, importDisk } from './disk-export.js';
 
-/**
- * Creates a paused harness. These tests cover the cases that the simulated runs in `sim/checkpoints.test.ts`
- * never reach.
- */
+/** Creates a test cluster and pauses it, so that checkpoints can be taken. */
 function pausedHarness(options: Partial<HarnessOptions> = {}): RuntimeHarness {
   const harness = new RuntimeHarness({ nodes: 2, ...options }).start();
   for (const { runtime } of harness.nodes) runtime.setTimeScale(1, true);
@@ -93,7 +90,7 @@ describe('runtime checkpoints', () => {
     expect(node.runtime.run(harnessRunId)?.faultCounts()).toEqual({ cut: 1 });
   });
 
-  it('preserve requests that were made during the pause, so that a caller can still get their results after a restore', () => {
+  it('preserve a pending request, so that its caller gets the result after a restore', () => {
     const harness = pausedHarness();
     const node = harness.node(1);
     const operation = encodeOperation({ op: 'put', path: '/a', value: 1 });
@@ -165,7 +162,7 @@ function expectInstalled(harness: RuntimeHarness): void {
   expect(receiver).toBe(sender);
 }
 
-describe('a snapshot transfer in progress', () => {
+describe('a snapshot transfer across a checkpoint', () => {
   it.each(Array.from({ length: 12 }, (_, i) => i))(
     'completes when both nodes are restored from checkpoints after %i ms',
     (afterMs) => {
@@ -177,7 +174,7 @@ describe('a snapshot transfer in progress', () => {
     },
   );
 
-  it('starts when a Byzantine node that withheld the snapshot is restored as a correct node', () => {
+  it('starts once a Byzantine sender that withheld the snapshot is restored as a correct node', () => {
     const harness = startSnapshotTransfer({ strategies: ['silent'], plan: 1, colluders: [] });
     harness.run(100);
     expect(harness.node(1).eventsOfType('snapshotSent')).toEqual([]);

@@ -40,10 +40,11 @@ export function parseCheckpoint(bytes: Uint8Array): RuntimeCheckpoint {
 }
 
 /**
- * Restores a checkpoint into a new runtime, which stays paused. The runtime must have the checkpoint's `self`
- * and `incarnation`, and a disk with the original's contents. A Byzantine node is restored as a correct one.
- * Results of pending requests are discarded unless callers use `Run#reattachRequest`. Throws a
- * `CheckpointError` on failure.
+ * Restores a checkpoint into a new runtime, which stays paused. Throws a `CheckpointError` on failure.
+ *
+ * The new runtime must have the same node id, incarnation number and disk contents as the original. A
+ * Byzantine node is restored as a correct one. To get the result of a pending request, call
+ * `Run#reattachRequest`.
  */
 export function restoreRuntime(
   runtime: Runtime,

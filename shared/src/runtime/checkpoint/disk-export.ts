@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { CounterSchema, type RunId } from '../../core/index.js';
 import { contentsToOps } from '../disk/disk-area.js';
-import { overwriteArea } from '../disk/fill-area.js';
+import { overwriteDiskArea } from '../disk/fill-area.js';
 import type { Disk, EncodedDiskOp } from '../ports.js';
 import { decodeCheckpoint, encodeCheckpoint } from './checkpoint-codec.js';
 
@@ -20,8 +20,8 @@ const op = v.variant('kind', [
 const AreasSchema: v.GenericSchema<unknown, Areas> = v.array(v.tuple([v.string(), v.array(op)]));
 
 /**
- * Serialises a run's disk areas. Together with a runtime checkpoint, the result describes a whole node. The
- * runtime must be paused, with no pending disk operations, until `done` is called.
+ * Serialises everything that one protocol run has stored on this node's disk. The runtime must stay paused,
+ * with no pending disk operations, until `done` is called.
  */
 export function exportDisk(
   disk: Disk,
@@ -53,7 +53,7 @@ export function importDisk(disk: Disk, exported: Uint8Array, done: (error: Error
   let left = areas.length;
   let failure: Error | null = null;
   for (const [area, ops] of areas)
-    overwriteArea(disk, area, ops, (error) => {
+    overwriteDiskArea(disk, area, ops, (error) => {
       failure ??= error;
       left -= 1;
       if (left === 0) done(failure);

@@ -13,8 +13,8 @@ import type { ClusterClockCheckpoint } from '../time/cluster-clock.js';
 import type { UserRequestsCheckpoint } from '../user-requests.js';
 
 /**
- * The checkpoint of an idle run on one node. Caches and Byzantine behaviour are omitted: a restored node is
- * correct, and sends any snapshots that it had withheld.
+ * The saved state of one protocol run on one node. Byzantine behaviour is not saved, so a restored node is
+ * always correct.
  */
 export type RunCheckpoint = Pick<RunSpec, 'run' | 'voters' | 'options'> & {
   readonly protocol: string;

@@ -1,5 +1,5 @@
 import { assert } from '../../core/index.js';
-import type { Disk, EncodedDiskOp, StoredContents } from '../ports.js';
+import type { Disk, DiskAreaContents, EncodedDiskOp } from '../ports.js';
 import { DiskError, type DiskErrorCode, type DiskStats } from './disk-error.js';
 
 /**
@@ -42,7 +42,7 @@ const snapshot = (index: number, meta: Uint8Array, data: Uint8Array): EncodedDis
   data,
 });
 
-function open(disk: Disk, area: string): Promise<StoredContents> {
+function open(disk: Disk, area: string): Promise<DiskAreaContents> {
   return new Promise((resolve, reject) => {
     disk.open(area, (error, contents) => (error === null ? resolve(contents) : reject(error)));
   });
@@ -78,8 +78,8 @@ async function errorOf(promise: Promise<unknown>): Promise<DiskErrorCode | 'none
   }
 }
 
-/** Formats an area's contents on one line, for comparisons and failure messages. */
-function formatContents({ values, log, snapshot: taken }: StoredContents): string {
+/** Formats one process's stored data on one line, for comparisons and failure messages. */
+function formatContents({ values, log, snapshot: taken }: DiskAreaContents): string {
   const keys = [...values.keys()].sort();
   return [
     ...keys.map((key) => `${key}=${values.get(key)?.join('.')}`),
@@ -100,7 +100,7 @@ async function expectArea(disk: Disk, area: string, expected: string): Promise<v
  * The conformance tests that every `Disk` implementation must pass. They use no platform APIs, so they also
  * run in browsers.
  */
-export const diskAcceptanceCases: readonly DiskTestCase[] = [
+export const diskConformanceTests: readonly DiskTestCase[] = [
   {
     name: 'opens an unwritten area as empty and does not list it',
     run: async (makeDisk) => {

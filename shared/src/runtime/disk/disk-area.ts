@@ -1,9 +1,9 @@
 import type { Index } from '../../core/index.js';
 import { maxDiskBatchBytes, maxSnapshotBytes } from '../limits.js';
-import type { EncodedDiskOp, StoredContents } from '../ports.js';
+import type { DiskAreaContents, EncodedDiskOp } from '../ports.js';
 
-/** The contents of an area that was never written. Also returned by a failed `open`. */
-export const emptyAreaContents: StoredContents = { values: new Map(), log: [], snapshot: null };
+/** The disk contents of a process that has never written anything. Also returned by a failed `open`. */
+export const emptyAreaContents: DiskAreaContents = { values: new Map(), log: [], snapshot: null };
 
 /** Approximate storage overhead per key, index or operation. Used to decide when to compact. */
 const overheadBytes = 16;
@@ -17,7 +17,7 @@ type Entry = { readonly index: Index; readonly value: Uint8Array };
 export class DiskArea {
   readonly #values = new Map<string, Uint8Array>();
   #log: Entry[] = [];
-  #snapshot: StoredContents['snapshot'] = null;
+  #snapshot: DiskAreaContents['snapshot'] = null;
   #bytes = 0;
 
   /** Approximate size of the area when serialised. */
@@ -66,7 +66,7 @@ export class DiskArea {
   }
 
   /** Returns a copy of the current contents that later operations do not change. */
-  contents(): StoredContents {
+  contents(): DiskAreaContents {
     return { values: new Map(this.#values), log: this.#log.slice(), snapshot: this.#snapshot };
   }
 
@@ -108,13 +108,13 @@ export class DiskArea {
 }
 
 /** Yields the operations that recreate the given contents in an empty area. */
-export function* contentsToOps({ values, log, snapshot }: StoredContents): Generator<EncodedDiskOp> {
+export function* contentsToOps({ values, log, snapshot }: DiskAreaContents): Generator<EncodedDiskOp> {
   for (const [key, value] of values) yield { kind: 'set', key, value };
   if (snapshot !== null) yield { kind: 'snapshot', ...snapshot };
   for (const { index, value } of log) yield { kind: 'append', index, value };
 }
 
-function snapshotBytes(snapshot: StoredContents['snapshot']): number {
+function snapshotBytes(snapshot: DiskAreaContents['snapshot']): number {
   return snapshot === null ? 0 : snapshot.meta.length + snapshot.data.length + overheadBytes;
 }
 

@@ -1,6 +1,6 @@
 import type { DiskContents, DiskOp } from '../../core/index.js';
 import { decodeValue, encodeValue } from '../../wire/index.js';
-import type { EncodedDiskOp, StoredContents } from '../ports.js';
+import type { DiskAreaContents, EncodedDiskOp } from '../ports.js';
 
 /** Encodes the values in a protocol's disk operations. */
 export function encodeDiskOps(ops: readonly DiskOp[]): EncodedDiskOp[] {
@@ -10,10 +10,11 @@ export function encodeDiskOps(ops: readonly DiskOp[]): EncodedDiskOp[] {
 }
 
 /**
- * Decodes an area's contents for a protocol's `start` event. Throws a `WireError` if the bytes are corrupt.
+ * Decodes a process's stored data, which is passed to it when it starts. Throws a `WireError` if the bytes
+ * are corrupt.
  */
 export function decodeDiskContents(
-  contents: StoredContents,
+  contents: DiskAreaContents,
   digestOf?: (snapshot: Uint8Array) => string,
 ): DiskContents {
   const values: { [key: string]: unknown } = {};

@@ -1,13 +1,13 @@
 /**
  * The reason why a disk operation failed:
  *
- * - `refused`: the write was invalid (a gap in the log, or an unopened area) and nothing was written
- * - `broken`: an earlier write failed, so the disk is behind its user's state
- * - `io`: the platform could not read or write, for example because storage is full or was removed
- * - `corrupt`: the stored data is damaged beyond a torn tail
- * - `held`: another holder has the files open
+ * - `refused`: the write was invalid, for example because it left a gap in the log
+ * - `broken`: an earlier write failed, so no more are accepted
+ * - `io`: the platform could not read or write, for example because storage is full
+ * - `corrupt`: the stored data is damaged by more than an incomplete last write
+ * - `held`: the files are already open elsewhere
  * - `lost`: a disk that existed has disappeared
- * - `superseded`: a later holder of this identity has opened the disk, so this one must stop
+ * - `superseded`: a newer copy of this node has opened the disk, so this copy must stop
  * - `closed`: the disk was closed
  */
 export type DiskErrorCode =

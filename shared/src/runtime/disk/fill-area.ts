@@ -2,8 +2,8 @@ import { maxGroupCommitBytes } from '../limits.js';
 import type { Disk, EncodedDiskOp } from '../ports.js';
 import { computeBatchSizeBytes } from './disk-area.js';
 
-/** Replaces an area's contents with `ops`, discarding anything left by an interrupted earlier attempt. */
-export function overwriteArea(
+/** Replaces everything in a disk area (the storage of one process) with the data that `ops` write. */
+export function overwriteDiskArea(
   disk: Disk,
   area: string,
   ops: readonly EncodedDiskOp[],
@@ -24,7 +24,7 @@ export function overwriteArea(
   });
 }
 
-/** Splits operations into at least one batch, because a whole log may exceed the batch size limit. */
+/** Splits disk operations into batches that fit the size limit. Always returns at least one batch. */
 function splitIntoBatches(ops: readonly EncodedDiskOp[]): EncodedDiskOp[][] {
   const batches: EncodedDiskOp[][] = [[]];
   let bytes = 0;

@@ -136,7 +136,7 @@ describe('GroupCommitDisk', () => {
     expect(fixture.disk.stats()).toEqual({ writes: 2, flushes: 0, bytes: 0 });
   });
 
-  it('lists the non-empty disk areas in name order, and returns an error instead after a write has failed', () => {
+  it('lists the names of the non-empty disk areas in sorted order', () => {
     const fixture = new DiskFixture().open('b', 'empty', 'c', 'a');
     const lists: unknown[] = [];
     const list = (): void => {
@@ -247,7 +247,7 @@ describe('the full disk contents that are passed to the device with each commit'
     ]);
   });
 
-  it('have a size that includes the writes made since the last commit', () => {
+  it('have a reported size that includes the writes of the current commit', () => {
     const fixture = new DiskFixture().open('a', 'b');
     fixture.write('a', set('k', 1_000));
     fixture.write('b', set('k', 1_000));
@@ -256,7 +256,7 @@ describe('the full disk contents that are passed to the device with each commit'
     expect(fixture.state?.bytes).toBeLessThan(2_200);
   });
 
-  it('are reported as corrupt if a batch read back from storage leaves a gap in the log', () => {
+  it('are reported as corrupt if the stored log has a gap', () => {
     const areas = new Map<string, DiskArea>();
     replayStoredBatch(areas, { area: 'a', ops: [append(1)] });
     expect(() => replayStoredBatch(areas, { area: 'a', ops: [append(3)] })).toThrow(

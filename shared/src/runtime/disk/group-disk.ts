@@ -1,6 +1,6 @@
 import { assert } from '../../core/index.js';
 import { maxGroupCommitBytes } from '../limits.js';
-import type { Disk, EncodedDiskOp, StoredContents } from '../ports.js';
+import type { Disk, DiskAreaContents, EncodedDiskOp } from '../ports.js';
 import { computeBatchSizeBytes, DiskArea, emptyAreaContents } from './disk-area.js';
 import { DiskError, type DiskStats } from './disk-error.js';
 
@@ -13,8 +13,9 @@ export type FullDiskContents = { readonly bytes: number; batches(): Iterable<Dis
 /** The storage backend to which a `GroupCommitDisk` commits groups of batches. */
 export type DiskDevice = {
   /**
-   * Makes a group of batches durable. After a crash, a prefix of whole batches may be present. Calls `done`
-   * once, possibly synchronously, with the number of bytes written. Never called during another commit.
+   * Writes a group of batches durably, and calls `done` with the number of bytes written. After a crash only
+   * the first few batches may be present, but never part of one. `done` may be called synchronously. Commits
+   * never overlap.
    */
   commit(
     batches: readonly DiskBatch[],
@@ -31,7 +32,10 @@ export type GroupCommitDiskOptions = {
   readonly areas: Map<string, DiskArea>;
   /** Runs a callback in a later turn of the event loop. */
   readonly defer: (callback: () => void) => void;
-  /** Whether a commit waits until the end of the turn, so that all writes of that turn share one flush. */
+  /**
+   * Whether a commit waits until the end of the current event loop turn, so that all writes of that turn
+   * share one flush.
+   */
   readonly defersCommit: boolean;
 };
 
@@ -43,8 +47,8 @@ type Task = {
 };
 
 /**
- * Implements `Disk` with group commit. Keeps all areas in memory, validates each batch on arrival, and
- * commits together all batches that arrived during the previous commit.
+ * Implements `Disk` with group commit: all writes that arrive during one commit are made durable together by
+ * the next. It keeps a copy of the whole disk in memory.
  */
 export class GroupCommitDisk implements Disk {
   readonly #options: GroupCommitDiskOptions;
@@ -69,7 +73,7 @@ export class GroupCommitDisk implements Disk {
     return { writes: this.#writes, flushes: this.#flushes, bytes: this.#bytes };
   }
 
-  open(area: string, done: (error: Error | null, contents: StoredContents) => void): void {
+  open(area: string, done: (error: Error | null, contents: DiskAreaContents) => void): void {
     this.#opened.add(area);
     // Copy now, so that the result excludes writes made after this call.
     const contents = this.#areas.get(area)?.contents() ?? emptyAreaContents;
@@ -175,7 +179,7 @@ export class GroupCommitDisk implements Disk {
   }
 }
 
-/** Applies a batch to a disk's in-memory areas. */
+/** Applies a batch of changes to the in-memory copy of a disk. */
 export function applyBatch(areas: Map<string, DiskArea>, { area: name, ops }: DiskBatch): void {
   if (ops === null) {
     areas.delete(name);
@@ -190,8 +194,8 @@ export function applyBatch(areas: Map<string, DiskArea>, { area: name, ops }: Di
 }
 
 /**
- * Applies a batch read back from storage. Throws a `corrupt` `DiskError` if the batch could not have been
- * written there.
+ * Applies a batch read back from storage to the in-memory copy of a disk. Throws a `corrupt` `DiskError` if
+ * the batch is invalid.
  */
 export function replayStoredBatch(areas: Map<string, DiskArea>, batch: DiskBatch): void {
   const rejection = (areas.get(batch.area) ?? new DiskArea()).validate(batch.ops ?? []);
@@ -200,7 +204,7 @@ export function replayStoredBatch(areas: Map<string, DiskArea>, batch: DiskBatch
   applyBatch(areas, batch);
 }
 
-/** Target size of each batch when an area is rewritten, which bounds the size of records. */
+/** Target size of each batch when the disk's contents are rewritten in full, in bytes. */
 const rewriteBatchBytes = 1024 * 1024;
 
 function* inBatches(area: string, content: DiskArea): Generator<DiskBatch> {

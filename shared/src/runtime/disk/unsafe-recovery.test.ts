@@ -7,7 +7,7 @@ import { type HarnessNode, RuntimeHarness, toyProtocol } from '../../sim/testing
 import { decodeResult, encodeOperation } from '../../store/index.js';
 import { encodeValue } from '../../wire/index.js';
 import { maxGroupCommitBytes } from '../limits.js';
-import type { Disk, EncodedDiskOp, StoredContents } from '../ports.js';
+import type { Disk, DiskAreaContents, EncodedDiskOp } from '../ports.js';
 import type { RequestResult } from '../user-requests.js';
 import { recoverRunUnsafely, type UnsafeRecoverySummary } from './unsafe-recovery.js';
 
@@ -148,9 +148,12 @@ class RecoveryFixture {
   /** The 1-based number of the disk call that the fixture makes fail, or 0 for none. */
   failsAt = 0;
 
-  /** Writes `ops` to an area and returns its contents. */
-  area(name: string, ...ops: readonly EncodedDiskOp[]): StoredContents | undefined {
-    let found: StoredContents | undefined;
+  /**
+   * Writes `ops` to the disk area (the storage of one process) with this name, and returns the area's
+   * contents.
+   */
+  area(name: string, ...ops: readonly EncodedDiskOp[]): DiskAreaContents | undefined {
+    let found: DiskAreaContents | undefined;
     this.#disk.open(name, () => undefined);
     this.#disk.write(name, ops, () => undefined);
     this.#disk.open(name, (_error, contents) => {
@@ -191,7 +194,7 @@ class RecoveryFixture {
   }
 }
 
-const emptyContents: StoredContents = { values: new Map(), log: [], snapshot: null };
+const emptyContents: DiskAreaContents = { values: new Map(), log: [], snapshot: null };
 
 const summary = { lastIndex: 4, lastEpoch: 2, committedIndex: 3 };
 const set: EncodedDiskOp = { kind: 'set', key: 'k', value: encodeValue('old') };
@@ -204,7 +207,7 @@ const snapshot: EncodedDiskOp = {
 };
 
 describe('the disk of a recovered run', () => {
-  it('holds the state that the protocol converted from the old run, and the old store snapshot unchanged', () => {
+  it('holds the protocol state and the snapshot that were recovered from the old run', () => {
     const fixture = new RecoveryFixture();
     fixture.area('old/server', set, append, snapshot);
     const log = [{ index: 4, value: 'new four' }];
@@ -224,7 +227,7 @@ describe('the disk of a recovered run', () => {
     ['values', set],
     ['entries', append],
     ['a snapshot', snapshot],
-  ])('is created from an old disk that holds only %s, even if the converted state is empty', (_what, op) => {
+  ])('is created when the old disk holds only %s', (_what, op) => {
     const fixture = new RecoveryFixture();
     fixture.area('old/server', op);
     expect(fixture.recover(() => ({}))).toEqual([[null, summary]]);
@@ -241,7 +244,7 @@ describe('the disk of a recovered run', () => {
     expect(fixture.area('new/server')?.values).toEqual(new Map([['k', encodeValue(1)]]));
   });
 
-  it('is written in batches within the size limit, with the named values written last', () => {
+  it('is written in batches that fit the size limit', () => {
     const fixture = new RecoveryFixture();
     const [meta, entry] = [encodeValue(0), encodeValue('entry')];
     const data = new Uint8Array(maxGroupCommitBytes - meta.length - entry.length);
@@ -279,7 +282,7 @@ describe('the disk of a recovered run', () => {
 });
 
 describe('administrator requests', () => {
-  it('fail with `unsupported` if the protocol cannot change voters, and with `stopped` if the run is unknown', () => {
+  it('fail with `unsupported` if the protocol cannot change its voters', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     const answers: RequestResult[] = [];
     const action = { kind: 'transferLeadership', to: 'n1' } as const;

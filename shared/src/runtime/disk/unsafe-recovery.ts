@@ -6,9 +6,9 @@ import {
   type UnsafeRecoveryResult,
 } from '../../core/index.js';
 import { encodeValue } from '../../wire/index.js';
-import type { Disk, EncodedDiskOp, StoredContents } from '../ports.js';
+import type { Disk, DiskAreaContents, EncodedDiskOp } from '../ports.js';
 import { decodeDiskContents, encodeDiskOps } from './disk-codec.js';
-import { overwriteArea } from './fill-area.js';
+import { overwriteDiskArea } from './fill-area.js';
 
 /**
  * What to show the administrator about an unsafe recovery: where the survivor's log ends, and how much of it
@@ -17,12 +17,13 @@ import { overwriteArea } from './fill-area.js';
 export type UnsafeRecoverySummary = Omit<UnsafeRecoveryResult, 'disk'>;
 
 /**
- * Returns the writes that seed a new run, with `self` as its only voter, from the disk contents of an earlier
- * run's server. Returns null if the protocol does not support this.
+ * Returns the disk writes that turn this node's data from an earlier run into the initial state of a new run.
+ * This node (`self`) is the new run's only voter. Returns null if the protocol does not support unsafe
+ * recovery.
  */
 export function planUnsafeRecovery(
   protocol: AnyProtocol,
-  stored: StoredContents,
+  stored: DiskAreaContents,
   self: NodeId,
 ): { readonly ops: readonly EncodedDiskOp[]; readonly summary: UnsafeRecoverySummary } | null {
   if (protocol.unsafeRecovery === undefined) return null;
@@ -41,12 +42,11 @@ export function planUnsafeRecovery(
 }
 
 /**
- * UNSAFE: seeds this node's disk for run `to` with its data from run `from`. Afterwards `to` can be started
- * with this node as its only voter, and other voters can be added. Never changes `from`, or a run `to` that
- * is already prepared.
+ * UNSAFE: recovers from a lost quorum by copying this node's data from the run `from` to the new run `to`.
+ * The new run can then start with this node as its only voter. The old run is not changed.
  *
- * `summary` is null if `to` was already prepared, the protocol does not support recovery, or there is no data
- * from `from`. `error` is set if the disk fails or holds data that the protocol did not write.
+ * `summary` is null if nothing was copied: `to` is already set up, `from` has none, or the protocol does not
+ * support recovery. `error` is set if the disk fails or holds invalid data.
  */
 export function recoverRunUnsafely(
   options: {
@@ -81,7 +81,7 @@ function prepare(
     }
     if (plan === null) return done(null, null);
     const { ops, summary } = plan;
-    overwriteArea(disk, `${to}/${serverInstanceName}`, ops, (failed) =>
+    overwriteDiskArea(disk, `${to}/${serverInstanceName}`, ops, (failed) =>
       done(failed, failed === null ? summary : null),
     );
   });

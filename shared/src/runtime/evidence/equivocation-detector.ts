@@ -19,8 +19,8 @@ export type EquivocationDetectorDependencies = {
   readonly colluders: () => readonly NodeId[];
   readonly trace: (body: TraceEventBody) => void;
   /**
-   * Returns the artificial transit delay at the current speed, in cluster ms. It is 0 at normal speed and
-   * approaches `fullMs` as the cluster slows down.
+   * Returns the artificial delay that makes a message visible in slow motion, in ms of cluster time. It is 0
+   * at normal speed and approaches `fullMs` as the cluster slows down.
    */
   readonly transitMs: (fullMs: number) => number;
 };
@@ -36,8 +36,8 @@ export type EquivocationDetectorCheckpoint = {
 };
 
 /**
- * Detects equivocation in the messages that this node's server receives. Two conflicting signed statements
- * are kept as proof. For unsigned messages, the received values are written to the trace, where they can be
+ * Detects equivocation in the protocol messages that this node receives. Two conflicting signed messages are
+ * kept as proof. Values from unsigned messages are written to the node's event trace, so that they can be
  * compared with what other nodes received.
  */
 export class EquivocationDetector {
@@ -106,7 +106,7 @@ export class EquivocationDetector {
     });
   }
 
-  /** Inspects a message that was delivered to the server. */
+  /** Checks a delivered protocol message for equivocation. */
   observe(from: NodeId, message: unknown): void {
     const { runtime, spec } = this.#context;
     this.#evidence?.observe(from, message);
@@ -149,7 +149,10 @@ export class EquivocationDetector {
     runtime.onEvidence(spec.run, contradiction);
   }
 
-  /** Sends a frame subject to injected network faults, without tracing it. */
+  /**
+   * Sends a request for signed evidence, or a reply to one. Injected network faults apply to it, but it does
+   * not appear in the trace.
+   */
   #send(to: NodeId, frame: EvidenceFrame): void {
     const { runtime, links } = this.#context;
     const { copies } = links.applyOnSend(to);

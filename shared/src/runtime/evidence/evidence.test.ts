@@ -14,8 +14,8 @@ import { decodeFrame, encodeFrame, type Frame } from '../../wire/index.js';
 import { maxQueuedEvidenceFrames } from '../limits.js';
 
 /**
- * Parses the assertion in a test statement. `slot=what` asserts the value `what` for `slot`.
- * `slot=what<signer:slot` also says that it is based on another signer's assertion of the same value.
+ * Parses the text of a test statement. `x=1` asserts that the subject `x` has the value 1. `x=1<a:y` also
+ * cites node `a` as having asserted that value for `y`.
  */
 function claimOf({ statement, body }: Signed<unknown>): SignedClaim | null {
   if (statement !== 'claim') return null;
@@ -42,13 +42,13 @@ const exclusiveToys = {
 
 type Question = Extract<Frame, { kind: 'statementRequest' }>;
 
-/** A cluster of four nodes. `frames` records all runtime-to-runtime frames. */
+/** A test cluster of four nodes. `frames` records their requests for signed evidence and the replies. */
 class Cluster {
   readonly harness: RuntimeHarness;
   readonly frames: { readonly from: NodeId; readonly to: NodeId; readonly frame: Frame }[] = [];
   /** The equivocations that the runtimes have reported. */
   readonly found: string[] = [];
-  /** Nodes whose runtime-to-runtime frames are dropped. */
+  /** Nodes whose requests for signed evidence, and replies to such requests, are dropped. */
   readonly silent = new Set<NodeId>();
 
   constructor() {
@@ -125,7 +125,7 @@ describe('collecting evidence of equivocation', () => {
     expect(cluster.frames).toEqual([]);
   });
 
-  it('requests the signed original when a peer cites a statement that conflicts with the one this node received', () => {
+  it('asks peers for the signed original when a vote cites a conflicting version of a message', () => {
     const cluster = new Cluster();
     cluster.sendClaim(1, 2, 'a=x');
     cluster.sendClaim(1, 3, 'a=y');
@@ -137,7 +137,7 @@ describe('collecting evidence of equivocation', () => {
     expect(cluster.evidence(3)).toEqual([]);
   });
 
-  it('requests the cited statements even if the signer’s own message arrives last or never', () => {
+  it('asks peers for both signed versions of a message even if it received neither itself', () => {
     const last = new Cluster();
     last.sendClaim(1, 3, 'a=y');
     last.sendClaim(3, 2, 'vote=y<n1:a');
@@ -151,7 +151,7 @@ describe('collecting evidence of equivocation', () => {
     expect(never.evidence(2)).toMatchObject([{ signer: 'n1' }]);
   });
 
-  it('proves equivocation by a node that cites a real statement to one peer and an invented one to another', () => {
+  it('proves equivocation by a node that cites different versions of a message to two peers', () => {
     const cluster = new Cluster();
     for (const to of [2, 3, 4]) cluster.sendClaim(1, to, 'a=x');
     cluster.sendClaim(4, 3, 'vote=x<n1:a');
@@ -176,7 +176,7 @@ describe('collecting evidence of equivocation', () => {
     ]);
   });
 
-  it('sends no requests for statements while all nodes are correct', () => {
+  it('sends no requests for evidence while all nodes are correct', () => {
     const cluster = new Cluster();
     for (const to of [2, 3, 4]) cluster.sendClaim(1, to, 'a=x');
     for (const [from, to] of [
@@ -222,7 +222,7 @@ describe('collecting evidence of equivocation', () => {
   });
 });
 
-describe('exchanging statements between runtimes', () => {
+describe('exchanging signed messages as evidence of equivocation', () => {
   const sendStatement = (cluster: Cluster, from: NodeId, text: string, by: NodeId): void => {
     const bytes = encodeStatement('', harnessRunId, claim(from, text));
     let signature = new Uint8Array();
@@ -234,7 +234,7 @@ describe('exchanging statements between runtimes', () => {
     cluster.harness.run(20);
   };
 
-  it('accepts only statements that were requested and are validly signed', () => {
+  it('a node accepts only evidence that it requested and that is validly signed', () => {
     const cluster = new Cluster();
     cluster.sendClaim(1, 2, 'a=x');
     sendStatement(cluster, 'n1', 'a=y', 'n1');
@@ -247,7 +247,7 @@ describe('exchanging statements between runtimes', () => {
     expect(cluster.evidence(2)).toHaveLength(1);
   });
 
-  it('requests for statements are subject to slow motion, pauses and partitions', () => {
+  it('requests for evidence are subject to slow motion, pauses and partitions', () => {
     const cluster = new Cluster();
     cluster.sendClaim(1, 3, 'a=x');
     const { runtime } = cluster.harness.node(3);
@@ -267,7 +267,7 @@ describe('exchanging statements between runtimes', () => {
     expect(answersAfter(100)).toBe(1);
   });
 
-  it('a node replies to one peer while another floods it with requests, but not after the run stops', () => {
+  it('a node still replies to one peer while another floods it with requests', () => {
     const cluster = new Cluster();
     cluster.sendClaim(1, 3, 'a=x');
     const { runtime } = cluster.harness.node(3);
@@ -291,7 +291,7 @@ describe('exchanging statements between runtimes', () => {
     expect(answered()).toEqual(['n4']);
   });
 
-  it('a Byzantine node replies to requests, but withholds the statements of its colluders', () => {
+  it('a Byzantine node withholds evidence against the nodes that it colludes with', () => {
     const cluster = new Cluster();
     cluster.sendClaim(1, 2, 'a=x');
     cluster.sendClaim(1, 3, 'a=y');

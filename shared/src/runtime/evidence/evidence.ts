@@ -17,7 +17,7 @@ import {
   maxStatementBytes,
   type SignedStatement,
   StatementStore,
-  type StatementsCheckpoint,
+  type StatementStoreCheckpoint,
 } from './statements.js';
 import { PerNodeRateLimiter, type RateLimiterCheckpoint } from './token-bucket.js';
 
@@ -36,8 +36,8 @@ export type EvidenceCollectorDependencies = {
 };
 
 /**
- * Maximum number of requests for signed statements that each voter's messages can trigger per second. The
- * limit is per voter, so that a Byzantine node cannot use up the budget of the others.
+ * Maximum number of requests for evidence of equivocation that one voter's messages can trigger per second.
+ * The limit is per voter, so that a Byzantine node cannot use up the budget of the others.
  */
 const requestsPerSecond = 8;
 const repliesPerSecond = 8;
@@ -59,8 +59,8 @@ const maxRequestedSlots = 1_024;
 const requestRetryMs = 500;
 
 /**
- * A reference from one signed statement to another: the statement that node `by` signed for `slot` relies on
- * another node having signed the value `what`.
+ * A reference from one signed message to another, such as from a vote to the proposal that it supports. Node
+ * `by` made the reference in its message on the subject `slot`. `what` is the value that it cited.
  */
 type Dependency = { readonly what: string; readonly by: NodeId; readonly slot: string };
 /**
@@ -70,7 +70,7 @@ type Dependency = { readonly what: string; readonly by: NodeId; readonly slot: s
 type Slot = readonly [NodeId, string];
 
 export type EvidenceCheckpoint = {
-  readonly statements: StatementsCheckpoint;
+  readonly statements: StatementStoreCheckpoint;
   readonly dependencies: readonly (readonly [
     by: NodeId,
     slots: readonly (readonly [key: string, Dependency])[],
@@ -82,22 +82,24 @@ export type EvidenceCheckpoint = {
 };
 
 /**
- * Searches the signed messages that a run's server receives for equivocation: two conflicting statements by
- * one signer.
+ * Collects proof of equivocation: two conflicting messages signed by the same node.
  *
- * A node that sends different statements to two halves of the cluster shows both to no single node. It is
- * exposed when other nodes' statements depend on different versions, at which point this runtime requests the
- * originals from its peers. No requests are sent while all nodes are correct, and no `Process` is involved.
+ * An equivocating leader may send each version to a different half of the cluster, so that no node receives
+ * both. The other nodes' votes then cite different versions. When the collector sees this, it asks its peers
+ * for the signed originals.
  */
 export class EvidenceCollector {
   readonly #context: EvidenceCollectorDependencies;
   readonly #statements = new StatementStore();
   /**
-   * For each voter, the first reference that its statements made to each statement of another signer, keyed
-   * by the slot of the referenced statement.
+   * The signed messages that each voter has cited, such as the proposals that it voted for. Only the first
+   * citation of each is kept.
    */
   readonly #dependencies = new Map<NodeId, Map<string, Dependency>>();
-  /** The time at which this node last asked its peers for each signed statement, by signer and slot. */
+  /**
+   * The time at which this node last asked its peers for each signed statement, keyed by its signer and
+   * subject.
+   */
   readonly #requestedAtMs = new Map<string, number>();
   readonly #requestLimiter = new PerNodeRateLimiter(requestsPerSecond);
   readonly #replyLimiter = new PerNodeRateLimiter(repliesPerSecond);
@@ -145,8 +147,8 @@ export class EvidenceCollector {
   }
 
   /**
-   * Handles a statement request or reply. `colluders` is non-empty if this node is Byzantine. It then
-   * withholds its colluders' statements but otherwise replies normally, because silence would expose it.
+   * Handles a peer's request for signed evidence, or its reply. If this node is Byzantine, it withholds
+   * evidence against the nodes in `colluders`.
    */
   receive(from: NodeId, frame: EvidenceFrame, colluders: readonly NodeId[] = []): void {
     const { voters, self } = this.#context;
@@ -188,8 +190,8 @@ export class EvidenceCollector {
   }
 
   /**
-   * Records that a statement by `by` depends on another signer's statement, which may conflict with what this
-   * or a third node received.
+   * Records that node `by` has cited another node's signed statement, and checks the cited value for
+   * conflicts.
    */
   #recordDependency(by: NodeId, { slot }: SignedClaim, on: NonNullable<SignedClaim['basis']>): void {
     if (on.signer === this.#context.self) return;
@@ -210,8 +212,8 @@ export class EvidenceCollector {
   }
 
   /**
-   * Asks all other voters for the signed statements that they hold for the given slots. The request counts
-   * against the rate limit of the node `cause`, whose statement triggered it.
+   * Asks all other voters for their copies of the given signed statements. The request counts against the
+   * rate limit of the node that triggered it, `cause`.
    */
   #requestStatements(cause: NodeId, slots: readonly Slot[]): void {
     const { voters, self, run, clock, send } = this.#context;

@@ -17,7 +17,9 @@ import { EvidenceCollector, type EvidenceFrame } from './evidence.js';
 import type { EquivocationProof } from './statements.js';
 
 type TestStatement = Signed<SignedClaim & { readonly more?: string }>;
-/** A protocol whose messages are lists of statements that name their own slots. */
+/**
+ * A test protocol whose messages are lists of signed statements. Each statement names its own subject (slot).
+ */
 const protocol: AnyProtocol = {
   ...toyProtocol,
   signed: {
@@ -66,7 +68,10 @@ class CollectorFixture {
     this.evidence.observe('b', statements);
   }
 
-  /** Delivers statements from another runtime, each signed by its signer unless `by` forges it. */
+  /**
+   * Delivers a peer's reply that contains the given signed statements. If `by` is set, that node forges the
+   * signatures.
+   */
   replyFrom(from: NodeId, statements: readonly TestStatement[], by?: NodeId, room = 'room'): void {
     const encoded = statements.map((statement) => {
       const bytes = encodeStatement(room, 'run1', statement);
@@ -79,7 +84,7 @@ class CollectorFixture {
     this.evidence.receive(from, { kind: 'statements', run: 'run1', statements: encoded });
   }
 
-  /** Returns the slots of each request sent since the last call. */
+  /** Returns what each request for evidence has asked for since the last call. */
   takeRequests(): string[] {
     return this.sent.splice(0).flatMap(([to, frame]) => {
       if (to !== 'a' || frame.kind !== 'statementRequest') return [];
@@ -103,8 +108,8 @@ function fixtureWithConflict(): CollectorFixture {
   return fixture;
 }
 
-describe('requesting statements', () => {
-  it('asks all other voters for both statements when one cites a conflicting version of another', () => {
+describe('asking peers for signed evidence of equivocation', () => {
+  it('asks all other voters when one signed message cites a conflicting version of another', () => {
     const fixture = fixtureWithConflict();
     const slots = [
       ['a', 'one'],
@@ -115,7 +120,7 @@ describe('requesting statements', () => {
     );
   });
 
-  it('is not triggered by the node’s own statements, unsigned ones, those of non-voters or overlong slot names', () => {
+  it('ignores messages that are unsigned, malformed, from a non-voter or from the node itself', () => {
     const fixture = new CollectorFixture();
     fixture.deliver(
       signedClaim('a', 'v', 'x', ['me', 'one', 'x']),
@@ -155,7 +160,7 @@ describe('requesting statements', () => {
   });
 });
 
-describe('replying to statement requests', () => {
+describe('replying to requests for signed evidence', () => {
   const ask = (
     fixture: CollectorFixture,
     from: NodeId,
@@ -166,7 +171,7 @@ describe('replying to statement requests', () => {
     return fixture.sent.map(([, frame]) => (frame.kind === 'statements' ? frame.statements.length : 0));
   };
 
-  it('replies only to voters, with as many stored statements as fit in one frame', () => {
+  it('replies only to requests from voters', () => {
     const fixture = new CollectorFixture();
     const slots = Array.from({ length: maxSignedStatementsPerFrame + 1 }, (_, i) => ['a', `${i}`] as const);
     expect(ask(fixture, 'b', ...slots)).toEqual([]);
@@ -188,8 +193,8 @@ describe('replying to statement requests', () => {
   });
 });
 
-describe('statements received from another runtime', () => {
-  it('are verified only if new and requested, and accepted only with a valid signature', () => {
+describe('signed statements that a peer sends as evidence', () => {
+  it('are accepted only if they were requested and have a valid signature', () => {
     const fixture = fixtureWithConflict();
     fixture.replyFrom('c', [signedClaim('a', 'one', 'x'), signedClaim('a', 'other', 'y')]);
     fixture.replyFrom('c', [signedClaim('a', 'one', 'y')], undefined, 'another room');

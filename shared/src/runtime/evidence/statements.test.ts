@@ -10,7 +10,7 @@ const add = (statements: StatementStore, signer: string, slot: string, what: str
   statements.add(signer, { slot, what }, () => statement(`${slot}=${what}`));
 
 describe('StatementStore', () => {
-  it('reports one conflict when a node signs two different statements for the same slot', () => {
+  it('reports one conflict when a node signs two different values for the same subject', () => {
     const statements = new StatementStore();
     expect(add(statements, 'n1', 'a', 'x')).toBeNull();
     expect(add(statements, 'n1', 'a', 'x')).toBeNull();

@@ -7,8 +7,8 @@ import { maxEvidenceBytes } from '../../trace/index.js';
  */
 const maxSlotsPerSigner = 1_024;
 /**
- * Maximum size of a stored signed statement, in bytes. Larger statements need not be stored, because they are
- * made of smaller signed statements in which any conflict also shows.
+ * Maximum size of a signed statement that is kept as evidence, in bytes. Larger ones only bundle smaller
+ * signed statements, so skipping them hides no conflict.
  */
 export const maxStatementBytes = maxEvidenceBytes;
 /** Number of proven equivocations after which no more are reported for a signer. */
@@ -21,7 +21,10 @@ export type SignedStatement = {
   readonly from: NodeId;
 };
 
-/** Two conflicting statements that one node signed for the same slot. A correct node signs at most one. */
+/**
+ * Proof of equivocation: two conflicting statements that one node signed on the same subject, such as its
+ * vote in one view.
+ */
 export type EquivocationProof = {
   readonly signer: NodeId;
   readonly slot: string;
@@ -31,8 +34,8 @@ export type EquivocationProof = {
 type StoredStatement = { readonly what: string; readonly statement: SignedStatement; isProven: boolean };
 type Signer = { readonly slots: Map<string, StoredStatement>; provenCount: number };
 
-/** The stored statements of each signer, by slot. */
-export type StatementsCheckpoint = readonly {
+/** The saved state of a `StatementStore`: the signed statements that it holds, by signer and subject. */
+export type StatementStoreCheckpoint = readonly {
   readonly signer: NodeId;
   readonly provenCount: number;
   readonly slots: readonly (readonly [slot: string, StoredStatement])[];
@@ -45,7 +48,7 @@ export type StatementsCheckpoint = readonly {
 export class StatementStore {
   readonly #signers = new Map<NodeId, Signer>();
 
-  checkpoint(): StatementsCheckpoint {
+  checkpoint(): StatementStoreCheckpoint {
     return [...this.#signers].map(([signer, { provenCount, slots }]) => ({
       signer,
       provenCount,
@@ -53,12 +56,12 @@ export class StatementStore {
     }));
   }
 
-  restore(checkpoint: StatementsCheckpoint): void {
+  restore(checkpoint: StatementStoreCheckpoint): void {
     for (const { signer, provenCount, slots } of checkpoint)
       this.#signers.set(signer, { provenCount, slots: new Map(slots) });
   }
 
-  /** Returns the stored statement of a signer in a slot, if any. */
+  /** Returns the statement that `signer` signed on the subject `slot`, if one is stored. */
   get(
     signer: NodeId,
     slot: string,
@@ -67,8 +70,8 @@ export class StatementStore {
   }
 
   /**
-   * Returns whether the signer has been proven to equivocate in this slot, or in so many others that more
-   * proof is pointless.
+   * Returns whether no more proof against `signer` is needed for the subject `slot`. This is so if it is
+   * already proven to have equivocated on that subject, or on many others.
    */
   isProven(signer: NodeId, slot: string): boolean {
     const known = this.#signers.get(signer);
@@ -77,8 +80,8 @@ export class StatementStore {
   }
 
   /**
-   * Adds a statement, calling `make` only if it is new. Returns a proof if it conflicts with the stored one,
-   * at most once per slot.
+   * Stores a signed statement, which `make` builds on demand. Returns a proof of equivocation the first time
+   * that it conflicts with the signer's stored statement on the same subject.
    */
   add(signer: NodeId, { slot, what }: Claim, make: () => SignedStatement): EquivocationProof | null {
     const known = this.#signer(signer);

@@ -5,8 +5,8 @@ import { UnsignedClaimSampler } from './unsigned-claims.js';
 
 const claim = (slot: string, what = 'x') => ({ slot: slot as LazyClaim['slot'], what: () => what });
 
-describe('tracing the values that peers assert in unsigned messages', () => {
-  it('traces a sender’s value for a slot once, and again only if the value changes', () => {
+describe('recording a sample of the values that peers assert in unsigned messages', () => {
+  it('does not record a value again when the sender repeats it', () => {
     const unsignedClaims = new UnsignedClaimSampler();
     unsignedClaims.add('n1', [claim('a'), claim('b')]);
     unsignedClaims.add('n2', [claim('a', 'y')]);
@@ -26,7 +26,7 @@ describe('tracing the values that peers assert in unsigned messages', () => {
     expect(unsignedClaims.drain()).toEqual([]);
   });
 
-  it('traces the same sample of slots regardless of the order and batches in which the values arrive', () => {
+  it('records the same sample regardless of the order in which the values arrive', () => {
     const slots = Array.from({ length: 500 }, (_, i) => `entry 3/${i}`);
     const sampledSlots = (pieces: number, among = slots): string[] => {
       const unsignedClaims = new UnsignedClaimSampler();
@@ -47,7 +47,7 @@ describe('tracing the values that peers assert in unsigned messages', () => {
     expect(sampledSlots(1)).not.toEqual(slots.slice(0, maxUnsignedClaimsPerEvent).sort());
   });
 
-  it('computes a value only if its slot may be included in the sample', () => {
+  it('does not compute a value that cannot be included in the sample', () => {
     const unsignedClaims = new UnsignedClaimSampler();
     let evaluated = 0;
     const slots = Array.from({ length: 5_000 }, (_, i) => ({
@@ -61,7 +61,7 @@ describe('tracing the values that peers assert in unsigned messages', () => {
     expect(evaluated).toBeLessThan(400);
   });
 
-  it('ignores a value if it or its slot name is too long', () => {
+  it('ignores a value that is too long or whose subject name is too long', () => {
     const unsignedClaims = new UnsignedClaimSampler();
     unsignedClaims.add('n1', [claim('s'.repeat(65)), claim('a', 'x'.repeat(65))]);
     expect(unsignedClaims.drain()).toEqual([]);
@@ -82,7 +82,7 @@ describe('tracing the values that peers assert in unsigned messages', () => {
     expect(unsignedClaims.drain().map(({ from }) => from)).toEqual(['n0']);
   });
 
-  it('traces a value again once it has been evicted from the cache of traced values', () => {
+  it('records a repeated value again once it has been evicted from the cache', () => {
     const unsignedClaims = new UnsignedClaimSampler();
     const report = (slot: string): number => {
       unsignedClaims.add('n1', [claim(slot)]);

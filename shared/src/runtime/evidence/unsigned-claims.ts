@@ -7,9 +7,9 @@ const maxSenders = 32;
 
 type ClaimsBySlot = Map<string, { readonly rank: number; readonly what: string }>;
 /**
- * The values from one sender that are waiting to be traced. Only the slots with the lowest hash (rank) are
- * kept. `last` is the kept slot with the highest rank, which is evicted next, or null until the buffer is
- * full.
+ * A bounded sample of one sender's asserted values, waiting to be written to the trace. It keeps the values
+ * whose subject names have the lowest hashes. `last` is the next one to be evicted, or null until the sample
+ * is full.
  */
 type PendingClaims = {
   readonly claimsBySlot: ClaimsBySlot;
@@ -23,10 +23,9 @@ export type UnsignedClaimsCheckpoint = readonly (readonly [
 ])[];
 
 /**
- * Buffers the values that peers assert in unsigned messages (claims), such as a vote in one term, and writes
- * a sample of them to the trace. Comparing the traces of two nodes can then reveal equivocation. Every node
- * samples the same subjects (slots), chosen by a hash of their names, because only values that both nodes
- * traced can be compared.
+ * Records a sample of the values that peers assert in unsigned messages, such as a vote in one term.
+ * Comparing two nodes' samples can reveal equivocation. All nodes sample the same subjects, so that their
+ * samples overlap.
  */
 export class UnsignedClaimSampler {
   readonly #waiting = new Map<NodeId, PendingClaims>();
@@ -45,8 +44,8 @@ export class UnsignedClaimSampler {
   }
 
   /**
-   * Buffers the values that a sender asserted in an unsigned message. A value is computed only if its slot
-   * may be included in the sample that is traced.
+   * Adds the values that a sender asserted in an unsigned message to the sample. Values that cannot be
+   * included are never computed.
    */
   add(from: NodeId, claims: readonly LazyClaim[]): void {
     if (claims.length === 0) return;
@@ -95,7 +94,8 @@ export class UnsignedClaimSampler {
 }
 
 /**
- * Hashes a slot name (FNV-1a), which gives the slots a pseudo-random order that is the same on every node.
+ * Hashes the name of a subject (slot) with FNV-1a. Sampling by this hash makes every node choose the same
+ * subjects.
  */
 function rankOf(slot: string): number {
   let hash = 0x811c9dc5;

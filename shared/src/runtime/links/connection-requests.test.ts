@@ -18,7 +18,7 @@ const failed = (node: HarnessNode, instance = 'server'): NodeId[] =>
   node.eventsOfType('connectFailed', instance).map(({ peer }) => peer);
 
 describe('connection requests', () => {
-  it('sends the `connectFailed` event asynchronously, and only to the process that requested the link', () => {
+  it('sends the `connectFailed` event only to the process that requested the link', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
     harness.node(2).crash();
     harness.node(1).performEffects([connect('n2')]);
@@ -55,7 +55,7 @@ describe('connection requests', () => {
     expect(failed(harness.node(1))).toEqual([]);
   });
 
-  it('reports one failure for repeated pending requests, and another for a later request', () => {
+  it('reports only one failure when a pending request is repeated', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     harness.node(1).performEffects([connect('p'), connect('p')]);
     harness.run(10);
@@ -64,7 +64,7 @@ describe('connection requests', () => {
     expect(failed(harness.node(1))).toEqual(['p', 'p']);
   });
 
-  it('tracks requests per instance, so that one can release a link that another still needs', () => {
+  it('keeps a link that one process releases while another process still needs it', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     const node = harness.node(1);
     node.performEffects([connect('p')]);

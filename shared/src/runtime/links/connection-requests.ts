@@ -2,10 +2,7 @@ import { assert, type NodeId } from '../../core/index.js';
 import { maxRequestedLinks } from '../limits.js';
 import type { Network } from '../ports.js';
 
-/**
- * The links that one instance has requested. They are released when the instance stops, without affecting
- * other instances' requests.
- */
+/** The links to peers that one protocol process has requested. They are released when the process stops. */
 export class ConnectionRequests {
   readonly #network: Network;
   readonly #owner: string;

@@ -14,8 +14,8 @@ export type SendOutcome = {
 export type AppliedFault = { readonly by: MessageFaultKind; readonly fault: string };
 
 /**
- * Applies injected network faults at one node: drops and duplicates on sending, delays on receiving, and cuts
- * on both.
+ * Applies injected network faults at one node. Messages are dropped or duplicated when sent, and delayed when
+ * received. A cut link blocks them at both ends.
  */
 export class FaultyLinks {
   readonly #self: NodeId;

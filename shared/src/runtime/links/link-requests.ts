@@ -2,10 +2,7 @@ import type { NodeId } from '../../core/index.js';
 
 type Done = (up: boolean) => void;
 
-/**
- * Holds the callbacks of pending `Network.connect` calls, one per peer and owner. A helper for `Network`
- * implementations.
- */
+/** Holds the callbacks of pending `Network.connect` calls, at most one for each peer and caller (`owner`). */
 export class LinkRequests {
   readonly #waiting = new Map<NodeId, Map<string, Done>>();
 

@@ -50,7 +50,7 @@ describe('a message that only servers may send', () => {
   });
 });
 
-test('clients cannot use up the capacity for incoming snapshots that a newly added server needs', () => {
+test('snapshots from clients cannot crowd out a snapshot from a newly added server', () => {
   const harness = start(true, { current: all });
   const chunk = {
     kind: 'snapshotChunk',

@@ -22,8 +22,8 @@ const frameSenders: { readonly [Kind in Frame['kind']]: PermittedSender } = {
 };
 
 /**
- * Decides which nodes may send what to one run. Every decision rests on the node id that the link has
- * authenticated and on the run's membership, never on what a frame says about its sender.
+ * Decides whether a node is allowed to send a given message in a protocol run. It trusts only the node id
+ * that the link has authenticated, never the sender that a message names.
  */
 export class SenderAuthorisation {
   readonly #spec: RunSpec;

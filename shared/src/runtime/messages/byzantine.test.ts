@@ -129,7 +129,7 @@ describe('a Byzantine node', () => {
     ]);
   });
 
-  it('can inject messages in response to those its server receives', () => {
+  it('can send extra messages in response to those that it receives', () => {
     const harness = harnessWith('vote-for-all');
     harness
       .node(2)
@@ -144,14 +144,14 @@ describe('a Byzantine node', () => {
     expect(harness.node(2).texts()).toHaveLength(1);
   });
 
-  it('does not alter the messages of the client process on the same node', () => {
+  it('does not alter the messages that it sends as a client', () => {
     const harness = harnessWith('silent');
     claimTo(harness, 'client');
     harness.run(20);
     expect(harness.node(2).eventsOfType('deliver', 'client')).toHaveLength(1);
   });
 
-  it('can be made correct again, and can use only protocol-independent strategies if the protocol has no mutator', () => {
+  it('behaves correctly again once its Byzantine behaviour is cleared', () => {
     const harness = harnessWith('silent');
     harness.node(1).runtime.setByzantine(harnessRunId, null);
     claimTo(harness);
@@ -223,7 +223,7 @@ describe('snapshot digests', () => {
     expect(harness.node(1).eventsOfType('start').at(-1)?.disk.snapshot?.digest).toBe(taken?.digest);
   });
 
-  it('are omitted for other protocols, and differ between snapshots', () => {
+  it('are omitted if the protocol does not ask for them', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     harness.node(1).performEffects([
       { type: 'commit', entries: [{ index: 1, epoch: 1, command: null }] },

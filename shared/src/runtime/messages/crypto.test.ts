@@ -112,7 +112,7 @@ describe('signed statements', () => {
       'containing a forged statement',
       sign(claim('n2', 'x', { ...claim('n3', 'z'), signature: Uint8Array.of(1) })),
     ],
-  ])('drops a statement %s and traces it as forged', (_what, forged) => {
+  ])('drops a statement %s and records it as forged', (_what, forged) => {
     const harness = new RuntimeHarness({ nodes: 3 }).start();
     harness.node(1).injectMessage('n2', message(forged));
     harness.node(1).injectMessage('n2', message(sign(claim('n2', 'honest'))));
@@ -129,7 +129,7 @@ describe('signed statements', () => {
     expect(harness.node(1).texts()).toEqual(['as n3 said']);
   });
 
-  it('signs a statement in the name of the local client process even when the server process sends it', () => {
+  it('signs a statement of the node’s client process even when its server process sends it', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
     const asked: Signed<ToySignedStatement> = { ...claim('n1', 'asked'), instance: 'client' };
     harness.node(1).performEffects([{ type: 'send', to: 'n2', message: message(asked) }]);

@@ -2,9 +2,8 @@ import type { NodeId, WriteId } from '../../core/index.js';
 import { maxMessagesAwaitingDiskWrite } from '../limits.js';
 
 /**
- * Holds outgoing messages until the disk write that they depend on is durable. The messages to one receiver
- * may occupy no more space than is still free, so a peer that floods a node with requests loses only its own
- * replies.
+ * Holds outgoing messages until the disk write that they depend on is durable. Each receiver can fill at most
+ * half of the queue, so a peer that floods this node with requests loses only its own replies.
  */
 export class SendAfterWriteQueue<Send extends { readonly to: NodeId; readonly after?: WriteId | undefined }> {
   readonly #held = new Map<WriteId, Send[]>();

@@ -36,8 +36,8 @@ export type InboundPipelineDependencies = {
     reason: MessageLossReason,
   ) => void;
   /**
-   * Returns the artificial transit delay at the current speed, in cluster ms. It is 0 at normal speed and
-   * approaches `fullMs` as the cluster slows down.
+   * Returns the artificial delay that makes a message visible in slow motion, in ms of cluster time. It is 0
+   * at normal speed and approaches `fullMs` as the cluster slows down.
    */
   readonly transitMs: (fullMs: number) => number;
   readonly deliver: (name: InstanceName, from: NodeId, arrived: InboundItem) => void;
@@ -145,7 +145,10 @@ export class InboundPipeline {
     return this.#inboxes.get(name)?.add(from, arrived, 0, afterMs, signing.check(message)) ?? false;
   }
 
-  /** Returns the id of each sender's next message in each inbox. */
+  /**
+   * Returns the ids of the messages that can be delivered next: the oldest from each sender to each local
+   * process.
+   */
   nextMessageIds(): readonly string[] {
     return [...this.#inboxes.values()].flatMap((inbox) => inbox.next().flatMap(({ id }) => id ?? []));
   }
@@ -185,7 +188,10 @@ export class InboundPipeline {
     if (arrived.id !== null) lost(name, arrived.id, from, runtime.self, 'unauthorised');
   }
 
-  /** Handles an item that has left the inbox. Returns true if a cut link drops it. */
+  /**
+   * Drops an item that has just left the inbox if an injected fault has cut the link from its sender. Returns
+   * whether it was dropped.
+   */
   #dropIfCut(name: InstanceName, from: NodeId, { id, snapshot }: InboundItem): boolean {
     const { runtime, links, onFaultHits, lost, onSnapshotDequeued } = this.#context;
     if (snapshot !== null) onSnapshotDequeued(name, from);

@@ -119,7 +119,7 @@ describe('messages from one peer', () => {
     expect(out).toEqual(['b 1', 'a 1', 'a 2']);
   });
 
-  it('wait for earlier signature checks only if they are signed themselves', () => {
+  it('wait for the signature checks of earlier messages only if they are also signed', () => {
     const { add, out, run } = setUp(roomy);
     const { of, end } = checks();
     add('a', 'signed', of('signed'));
@@ -134,7 +134,7 @@ describe('messages from one peer', () => {
     expect(out).toEqual(['a plain', 'a plain again', 'a signed', 'a signed too']);
   });
 
-  it('are rejected in order, before their due time, if a signature is invalid', () => {
+  it('are rejected without waiting for their delivery time if a signature is invalid', () => {
     const { add, out, run } = setUp(roomy);
     const { of, end } = checks();
     add('a', 'first', undefined, 5);
@@ -160,7 +160,7 @@ describe('messages from one peer', () => {
     expect(out).toEqual(['b 1', 'b 2', 'b 3']);
   });
 
-  it('can be delivered before their due time, in order, once their signatures are verified', () => {
+  it('can be delivered early on request, once their signatures are verified', () => {
     const { inbox, add, out, run } = setUp(roomy);
     const { of, end } = checks();
     const deliver = (wanted: string): string =>

@@ -8,9 +8,8 @@ export type InboxReceiver<Item> = {
 };
 
 /**
- * The total capacity of an inbox. One peer's messages may occupy no more space than is still free. A peer can
- * therefore fill at most half of the inbox, and there is always room for another (dynamic thresholds,
- * Choudhury and Hahne 1998).
+ * The total capacity of an inbox. One peer can fill at most half of the space that the others leave free, so
+ * it cannot crowd them out (dynamic thresholds, Choudhury and Hahne 1998).
  */
 export type InboxLimits = { readonly messages: number; readonly bytes: number };
 
@@ -45,14 +44,12 @@ type Queue<Item> = {
 };
 
 /**
- * A serialised inbox item: the frame it arrived in or, for a complete snapshot, its announcement and data.
+ * A serialised inbox item. `frame` is the encoded message, and `snapshot` is the data of the snapshot that
+ * came with it, if any.
  */
 export type SerializedInboxItem = { readonly frame: Uint8Array; readonly snapshot: Uint8Array | null };
 
-/**
- * The checkpoint of an inbox: each peer's signed and then unsigned messages in order, and the position of its
- * wake-up timer.
- */
+/** The saved state of an inbox: each peer's waiting messages, and the timer for the next delivery. */
 export type InboxCheckpoint = readonly {
   readonly from: NodeId;
   readonly dueMs: number;
@@ -69,9 +66,8 @@ export type InboxCheckpoint = readonly {
 }[];
 
 /**
- * Queues the incoming messages of one instance until they are due in cluster time. Each peer's messages stay
- * in order regardless of injected delays. The exception is that unsigned messages may overtake signed ones
- * that are still being verified.
+ * Queues the incoming messages of one protocol process until their delivery time. Each peer's messages stay
+ * in order, except that unsigned messages may overtake signed ones that are still being verified.
  */
 export class Inbox<Item> {
   readonly #clock: ClusterClock;
@@ -261,7 +257,8 @@ export class Inbox<Item> {
 }
 
 /**
- * Returns the earliest item, or the earliest unsigned item if the first signed one is still being verified.
+ * Returns a peer's next message to deliver. This is its oldest, except that unsigned messages overtake a
+ * signed one that is still being verified.
  */
 function nextOf<Item>({ signed: [signed], plain: [plain] }: Queue<Item>): Waiting<Item> | undefined {
   if (signed === undefined || signed.state === 'checking') return plain;

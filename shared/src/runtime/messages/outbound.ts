@@ -84,8 +84,8 @@ export class OutboundPipeline {
   }
 
   /**
-   * Returns the snapshot announcement to send and its delay, or null if a Byzantine node withholds the
-   * snapshot.
+   * Applies this node's Byzantine behaviour, if any, to the message that accompanies an outgoing snapshot.
+   * Returns the message and its delay, or null to withhold the snapshot.
    */
   mutateAnnouncement(name: InstanceName, to: NodeId, announcement: unknown): DelayedMessage | null {
     return this.#adversary === null
@@ -93,10 +93,7 @@ export class OutboundPipeline {
       : this.#adversary.interceptSnapshot(to, name, announcement);
   }
 
-  /**
-   * Passes a message that the server has received to this node's Byzantine adversary, if it has one. The
-   * adversary may send extra messages in response.
-   */
+  /** Lets this node, if it is Byzantine, react to a received message by sending extra messages. */
   observe(message: unknown): void {
     for (const injected of this.#adversary?.onReceive(message) ?? [])
       this.#sendMutated(serverInstanceName, injected.to, serverInstanceName, injected);

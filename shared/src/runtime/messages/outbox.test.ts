@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { Outbox } from './outbox.js';
 
 /**
- * Creates an outbox, a way to complete the signing of messages by their text, and a list of sent messages.
+ * Creates an outbox for testing. Also returns the list of sent messages, and a function that finishes signing
+ * the message with a given text.
  */
 function setUp(max = 100) {
   const outbox = new Outbox(max);
@@ -33,7 +34,7 @@ describe('Outbox', () => {
     expect(sent).toHaveLength(4);
   });
 
-  it('lets one peer’s messages occupy no more space than is still free, until they are sent', () => {
+  it('lets the messages to one peer fill at most half of the available space', () => {
     const { add, signed } = setUp(8);
     const taken = (to: string): number =>
       Array.from({ length: 8 }, (_, i) => add(to, `${to}${i}`)).filter((isTaken) => isTaken).length;

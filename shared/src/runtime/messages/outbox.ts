@@ -4,7 +4,7 @@ type PendingMessage = { ready: boolean; message: unknown; readonly send: (messag
 
 /**
  * Keeps outgoing messages in order per peer while they are signed asynchronously. The messages to one peer
- * may occupy no more space than is still free, so they can fill at most half of the outbox.
+ * can fill at most half of the outbox.
  */
 export class Outbox {
   readonly #max: number;

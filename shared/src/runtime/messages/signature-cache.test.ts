@@ -20,7 +20,7 @@ describe('SignatureCache', () => {
     expect([4_096, 4_097].map((size) => cache.has(statement(size), signature(size)))).toEqual([true, false]);
   });
 
-  it('evicts the oldest statements once their total size, not counting duplicates, exceeds 4 MiB', () => {
+  it('evicts the oldest entries once the cache exceeds 4 MiB', () => {
     const cache = new SignatureCache();
     const size = 4_096 - signature(0).length;
     const add = (number: number): void => cache.add(statement(size), signature(number));

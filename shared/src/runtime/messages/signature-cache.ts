@@ -1,9 +1,6 @@
 import { equalBytes } from '../../core/index.js';
 
-/**
- * Maximum total size of the cached statements and their signatures, in bytes. At about 400 bytes per
- * statement, it holds a few of PBFT's windows of sequence numbers.
- */
+/** Maximum total size of the signature cache, in bytes. It holds about 10,000 typical signed statements. */
 const maxBytes = 4 * 1024 * 1024;
 /**
  * Maximum size of a cached statement, in bytes. A larger one would evict many small ones that are likely to
@@ -12,8 +9,8 @@ const maxBytes = 4 * 1024 * 1024;
 const maxStatementBytes = 4 * 1024;
 
 /**
- * Caches recently verified statements. Certificates repeat earlier messages, and batches repeat client
- * requests, so these need no second verification. A hit requires identical bytes and signature.
+ * Remembers recently verified signatures, so that they need not be verified again. This helps because PBFT's
+ * messages often embed earlier signed messages. A hit requires identical bytes and signature.
  */
 export class SignatureCache {
   /**

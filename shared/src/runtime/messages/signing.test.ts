@@ -99,7 +99,7 @@ describe('signing an outgoing message', () => {
     expect(signed).toEqual([done, others, { ...own, signature: expect.any(Uint8Array) }]);
   });
 
-  it('copies a message and signs each statement only once, however often they are sent', () => {
+  it('signs a message only once, however often it is sent', () => {
     const waiting: (() => void)[] = [];
     const realCrypto = createFakeCrypto('me');
     const crypto: Crypto = { ...realCrypto, sign: (...args) => waiting.push(() => realCrypto.sign(...args)) };

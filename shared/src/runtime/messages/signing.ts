@@ -23,12 +23,15 @@ const maxConcurrentChecks = 16;
 type Part = Signed<unknown>;
 type SignatureDone = (signature: Uint8Array) => void;
 
-/** Signs this node's statements in outgoing messages, and verifies all statements in incoming messages. */
+/**
+ * Signs this node's parts (statements) of outgoing messages, and verifies all signatures in incoming
+ * messages.
+ */
 export class MessageSigner {
   readonly #options: MessageSignerOptions;
   /**
-   * Signatures by statement object, so that a statement sent to many peers is signed once. An array holds the
-   * callbacks waiting for a signature.
+   * Caches the signature of each statement, so that one sent to many peers is signed once. While signing is
+   * in progress, the value is the list of waiting callbacks.
    */
   readonly #signatures = new WeakMap<Part, Uint8Array | SignatureDone[]>();
   /** Signed copies by message object, so that a message sent to many peers is copied once. */
@@ -87,8 +90,8 @@ export class MessageSigner {
   }
 
   /**
-   * Verifies `count` statements starting at `at`, then the remaining ones in groups. Stops after a group with
-   * an invalid signature.
+   * Verifies the signatures of `parts` in batches, starting at position `at` with a batch of `count`. Stops
+   * after a batch that contains an invalid signature.
    */
   #checkFrom(parts: readonly Part[], at: number, count: number, done: (valid: boolean) => void): void {
     const group = parts.slice(at, at + count);

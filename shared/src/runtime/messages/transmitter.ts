@@ -31,7 +31,7 @@ export class Transmitter {
     this.#context = context;
   }
 
-  /** Sends a message from the local instance `name` to the instance `target` on node `to`. */
+  /** Sends a message from the local process `name` to the process `target` on node `to`. */
   transmit(name: InstanceName, to: NodeId, target: InstanceName, message: unknown): void {
     const { runtime, spec, links, trace, onFaultHits, lost } = this.#context;
     const { self, recorder } = runtime;
@@ -59,7 +59,7 @@ export class Transmitter {
     }
   }
 
-  /** Traces the loss of a message that overflowed an outgoing queue before it was given an id. */
+  /** Records in the trace that an outgoing message was dropped because a queue was full. */
   traceOverflow(name: InstanceName, to: NodeId): void {
     const { self, incarnation, recorder } = this.#context.runtime;
     const id = formatMessageId(self, { incarnation, message: recorder.nextMessageNumber() });

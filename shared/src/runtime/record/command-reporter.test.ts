@@ -13,7 +13,7 @@ const put = (value: string, client = 'n2'): Uint8Array =>
   });
 
 describe('CommandReporter', () => {
-  it('traces a log entry once, and traces the same index again only if its epoch has changed', () => {
+  it('traces a log entry only once, unless an entry of another epoch replaces it', () => {
     const reporter = new CommandReporter();
     const tea = { index: 4, epoch: 2, command: put('tea') };
     reporter.add([tea]);
@@ -27,7 +27,7 @@ describe('CommandReporter', () => {
     expect(reporter.takeEvent()?.entries).toHaveLength(1);
   });
 
-  it('traces only the newest of many log entries, and skips those that have no text to display', () => {
+  it('traces only the newest log entries when many arrive at once', () => {
     const reporter = new CommandReporter();
     reporter.add([{ index: 1, epoch: 1, command: encodeOpenSession('n2', 'a') }]);
     const watch = encodeOperation({ op: 'watch', path: '/lunch', of: 'value' });

@@ -80,7 +80,7 @@ describe('input recording', () => {
     expect(state()).not.toEqual(then);
   });
 
-  it('keeps the most recent events, and at least half as many as the limit allows', () => {
+  it('keeps at least half as many recent events as its limit allows', () => {
     const recorder = new InputRecorder({ maxEvents: 10, maxBytes }, noFrames);
     for (let now = 1; now <= 104; now++) recorder.record({ now }, { type: 'timeout', timer: 't', now }, null);
     const { state, events, end } = recorder.recording({ now: 105 }) ?? fail();
@@ -91,7 +91,7 @@ describe('input recording', () => {
     expect(end).toEqual({ now: 105 });
   });
 
-  it('keeps its size between half of the byte limit and one event more than the limit', () => {
+  it('exceeds its byte limit by at most one event', () => {
     const recorder = new InputRecorder({ maxEvents: 1_000, maxBytes: 10_000 }, (frame) => frame[0]);
     const frame = new Uint8Array(700);
     const operation = new Uint8Array(400);
@@ -140,7 +140,7 @@ describe('input recording', () => {
     expect(harness.node(1).runtime.inputs(harnessRunId, 'server')).toBeNull();
   });
 
-  it('is available only for running instances', () => {
+  it('is available only for running processes', () => {
     const { harness } = recordingHarness(10);
     expect(harness.node(1).runtime.inputs(harnessRunId, 'client')?.events[0]?.type).toBe('start');
     expect(harness.node(1).runtime.inputs(harnessRunId, 'detector')).toBeNull();

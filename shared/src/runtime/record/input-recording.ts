@@ -11,12 +11,15 @@ export type InputRecording = {
   readonly end: unknown;
 };
 
-/** Limits for an instance's input recording. The byte limit may be exceeded by one event. */
+/**
+ * Limits on how many of a process's inputs are recorded for replay. The byte limit may be exceeded by one
+ * event.
+ */
 export type InputRecordingLimits = { readonly maxEvents: number; readonly maxBytes: number };
 
 /**
- * A message recorded as its frame and decoded on demand. Frames need no copying, cannot be mutated by a
- * `Process`, and have a known size.
+ * A received message that is recorded in its encoded form and decoded on demand. This avoids having to copy
+ * the decoded message.
  */
 type FramedInput = {
   readonly type: 'frame';
@@ -31,9 +34,8 @@ type Segment = {
 };
 
 /**
- * Records the most recent inputs of one `Process` in two segments, each starting with a copy of the state.
- * When the newer segment is full the older one is discarded, so at least half of the limit is always
- * available.
+ * Records the most recent inputs of one process, so that they can be replayed. It keeps two segments, each
+ * starting with a copy of the process's state. When the newer segment is full, the older one is discarded.
  */
 export class InputRecorder {
   readonly #limits: InputRecordingLimits;

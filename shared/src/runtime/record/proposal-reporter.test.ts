@@ -30,7 +30,7 @@ test('reports each accepted proposal once and in order, including empty ones', (
   expect(reporter.takeEvents()).toEqual([]);
 });
 
-test('traces only the first commands of the newest proposals, and skips proposals with no text to display', () => {
+test('traces only a limited number of proposals and of commands per proposal', () => {
   const reporter = new ProposalReporter();
   reporter.add([proposal(1, encodeOpenSession('n2', 'a'))]);
   expect(reporter.takeEvents()).toEqual([]);

@@ -23,8 +23,8 @@ export class ProposalReporter {
   }
 
   /**
-   * Returns `proposed` events for the pending proposals. Skips proposals that contain only commands without
-   * text, such as opening a session, but reports empty ones.
+   * Returns a `proposed` trace event for each proposal accepted since the last call. It skips proposals that
+   * consist only of internal commands, such as opening a session.
    */
   takeEvents(): readonly Extract<TraceEventBody, { type: 'proposed' }>[] {
     const waiting = this.#waiting;

@@ -33,7 +33,7 @@ describe('runtime tracing', () => {
     expect(delivered?.clock).toBeGreaterThan(sent?.clock ?? Number.POSITIVE_INFINITY);
   });
 
-  it('never reuses a message id across instances, runs or incarnations', () => {
+  it('never reuses a message id across processes, runs or restarts', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
     const node = harness.node(1);
     const send = { type: 'send', to: 'n2', message: { type: 'say', text: 'x' } } as const;
@@ -54,7 +54,7 @@ describe('runtime tracing', () => {
     expect(new Set(ids).size).toBe(4);
   });
 
-  it('traces when an instance starts, whether it recovered, and when it stops', () => {
+  it('traces when a process starts, whether it recovered state from disk, and when it stops', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     const node = harness.node(1);
     node.performEffects([{ type: 'persist', write: 1, ops: [{ kind: 'set', key: 'k', value: 1 }] }]);
@@ -77,7 +77,7 @@ describe('runtime tracing', () => {
     expect(node.traced('role')).toMatchObject([{ role: 'leader', epoch: 1, leader: null, atMs }]);
   });
 
-  it("ends each batch with every instance's current state and timers", () => {
+  it('ends each batch of trace events with every process’s current state and timers', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     const node = harness.node(1);
     const setAtMs = harness.scheduler.nowMs;
@@ -135,7 +135,7 @@ describe('runtime tracing', () => {
     expect(node.traced('delivered')).toHaveLength(10);
   });
 
-  it('never drops a note that the protocol marks as proof of a violation', () => {
+  it('never drops a diagnostic event that the protocol marks as proof of an invariant violation', () => {
     const harness = new RuntimeHarness({ nodes: 1, runtime: { traceLimits: tenAtOnce } }).start();
     const node = harness.node(1);
     for (let i = 0; i < 40; i++) {
@@ -152,7 +152,7 @@ describe('runtime tracing', () => {
     expect(node.traced('note').length).toBeLessThan(80);
   });
 
-  it('keeps sending batches while the node is idle if events did not fit into the previous batch', () => {
+  it('sends leftover trace events in later batches even while the node is idle', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     const node = harness.node(1);
     for (let i = 0; i < 3_000; i++) node.performEffects([{ type: 'note', code: 'a-vote', data: { i } }]);
@@ -183,7 +183,7 @@ describe('runtime tracing', () => {
     expect(harness.node(1).trace).toEqual([]);
   });
 
-  it('traces the notes, writes and timers of a process', () => {
+  it('traces a process’s diagnostic notes, disk writes and timers', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     harness.node(1).performEffects([
       { type: 'note', code: 'a-note', data: { why: 1 } },

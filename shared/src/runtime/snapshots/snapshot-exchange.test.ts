@@ -111,7 +111,7 @@ describe('sending snapshots', () => {
     expect(harness.node(1).traced('snapshot').at(-1)?.phase).toBe('sending');
   });
 
-  it('does not start a transfer until its accompanying message is signed and the cluster is unpaused, or after a stop', () => {
+  it('does not start a transfer while the cluster is paused or after the run has stopped', () => {
     const crypto: HarnessOptions['crypto'] = (node, scheduler) => {
       const realCrypto = createFakeCrypto(node);
       return {
@@ -183,7 +183,7 @@ describe('receiving snapshots', () => {
     expect(frames).toEqual([]);
   });
 
-  it('frees the capacity of a received snapshot that is dropped because of a cut link or a forged signature', () => {
+  it('frees the buffer space of a received snapshot that is dropped before delivery', () => {
     const { harness, frames } = harnessWith();
     const node = harness.node(2);
     const acknowledged = () =>
@@ -203,7 +203,7 @@ describe('receiving snapshots', () => {
     expect([arrived(node), node.traced('lost'), node.failures]).toEqual([['n1'], [], []]);
   });
 
-  it('delivers the message that accompanies a snapshot in the form that the protocol’s parser returns', () => {
+  it('parses the protocol message that accompanies a snapshot before delivering it', () => {
     const parseMessage = (body: unknown): ToyMessage => {
       const message = toyProtocol.parseMessage(body, 'server');
       return message.type === 'say' ? { ...message, text: message.text.toUpperCase() } : message;
@@ -224,7 +224,7 @@ describe('receiving snapshots', () => {
     expect(frames).toHaveLength(maxQueuedSnapshotFrames / 2);
   });
 
-  it('ignores chunks for an instance that has not started', () => {
+  it('ignores chunks for a process that has not started', () => {
     const { harness, frames } = harnessWith();
     harness.startRun(harness.node(2));
     harness.node(2).receive('n3', encodeFrame(chunk));

@@ -14,7 +14,7 @@ import type { RuntimeContext } from '../context.js';
 import type { Instance } from '../instance.js';
 import type { LocalSnapshot } from '../instance-context.js';
 import {
-  maxBulkBytes,
+  maxQueuedSnapshotBytes,
   maxQueuedSnapshotFrames,
   minConcurrentIncomingSnapshots,
   slowMotionBulkTransitMs,
@@ -27,10 +27,10 @@ import type { MessageSigner } from '../messages/signing.js';
 import type { RunSpec } from '../run-spec.js';
 import type { CancelCallback } from '../time/cluster-clock.js';
 import {
-  type ReceiverCheckpoint,
-  type SenderCheckpoint,
   SnapshotReceiver,
+  type SnapshotReceiverCheckpoint,
   SnapshotSender,
+  type SnapshotSenderCheckpoint,
 } from './snapshot-transfer.js';
 
 /** A chunk or acknowledgement of a snapshot transfer. */
@@ -52,11 +52,11 @@ export type ArrivedSnapshot = { readonly message: unknown; readonly data: Uint8A
 
 export type SnapshotExchangeCheckpoint = {
   readonly inbox: InboxCheckpoint;
-  readonly receivers: readonly (readonly [name: InstanceName, receiver: ReceiverCheckpoint])[];
+  readonly receivers: readonly (readonly [name: InstanceName, receiver: SnapshotReceiverCheckpoint])[];
   readonly transfers: readonly (readonly [
     transfer: number,
     outgoingSnapshot: OutgoingSnapshot,
-    sending: SenderCheckpoint,
+    sending: SnapshotSenderCheckpoint,
   ])[];
   readonly unfinished: readonly (readonly [key: string, unfinished: UnfinishedTransfer])[];
   /** Transfers that start when the cluster resumes. */
@@ -74,25 +74,24 @@ export type SnapshotExchangeDependencies = {
   readonly instance: (name: InstanceName) => Instance | undefined;
   readonly trace: (name: InstanceName, body: TraceEventBody) => void;
   /**
-   * Returns the artificial transit delay at the current speed, in cluster ms. It is 0 at normal speed and
-   * approaches `fullMs` as the cluster slows down.
+   * Returns the artificial delay that makes a message visible in slow motion, in ms of cluster time. It is 0
+   * at normal speed and approaches `fullMs` as the cluster slows down.
    */
   readonly transitMs: (fullMs: number) => number;
   /** Queues a complete snapshot behind its sender's messages. Returns false if the inbox is full. */
   readonly onArrive: (name: InstanceName, from: NodeId, snapshot: ArrivedSnapshot) => boolean;
 };
 
-/** Sends and receives the snapshots of one run's instances in chunks, separately from protocol messages. */
+/**
+ * Sends and receives snapshots in chunks for one protocol run, separately from ordinary protocol messages.
+ */
 export class SnapshotExchange {
   readonly #context: SnapshotExchangeDependencies;
-  /**
-   * The queue of incoming snapshot chunks and acknowledgements. The protocol message that accompanies a
-   * snapshot has already been parsed.
-   */
+  /** The queue of incoming snapshot chunks and acknowledgements. */
   readonly #inbox: Inbox<SnapshotTransferFrame>;
   readonly #receivers = new Map<InstanceName, SnapshotReceiver>();
   readonly #transfers = new Map<number, Outgoing>();
-  /** The last unfinished transfer, by instance and receiver. */
+  /** The last unfinished transfer from each local process to each receiving node. */
   readonly #unfinished = new Map<string, UnfinishedTransfer>();
   /**
    * The number of the next outgoing transfer. It starts at a different value after each restart, so that a
@@ -111,7 +110,7 @@ export class SnapshotExchange {
     this.#nextTransfer = nextUint32(random);
     this.#inbox = new Inbox(
       runtime.clock,
-      { messages: maxQueuedSnapshotFrames, bytes: maxBulkBytes },
+      { messages: maxQueuedSnapshotFrames, bytes: maxQueuedSnapshotBytes },
       {
         deliver: (from, frame) => this.#deliver(from, frame),
         // Only the announcement is signed, and it is verified when the snapshot is complete.
@@ -120,7 +119,7 @@ export class SnapshotExchange {
     );
   }
 
-  /** Starts sending a snapshot, replacing any transfer in progress to the same instance on that node. */
+  /** Starts sending a snapshot, replacing any transfer in progress to the same process on that node. */
   send(name: InstanceName, to: NodeId, message: unknown, snapshot: LocalSnapshot): void {
     const { runtime, signing } = this.#context;
     signing.sign(message, (announcement) => {
@@ -178,9 +177,9 @@ export class SnapshotExchange {
   }
 
   /**
-   * Queues a received frame. Propagates errors from the protocol's `parseMessage`. Pause, slow motion and
-   * delay faults apply as for messages, but the injected delay is capped at the retry interval. Otherwise a
-   * delay longer than all retries would block snapshots permanently.
+   * Queues a received snapshot chunk or acknowledgement. An injected delay is capped at the retry interval,
+   * because a longer one could make every transfer time out. Propagates errors from the protocol's
+   * `parseMessage`.
    */
   receive(from: NodeId, frame: SnapshotTransferFrame, bytes: number): void {
     const { links, transitMs } = this.#context;
@@ -229,9 +228,8 @@ export class SnapshotExchange {
   }
 
   /**
-   * Starts a transfer and cancels any older one to the same receiver, which keeps only one per sender.
-   * Resending the same snapshot reuses the transfer number, so the receiver answers the first chunk with the
-   * offset to resume from.
+   * Starts a transfer and cancels any older one to the same receiver. If the same snapshot is sent again, the
+   * transfer keeps its number, so that the receiver can resume it.
    */
   #begin(outgoingSnapshot: OutgoingSnapshot): void {
     const { name, to, snapshot } = outgoingSnapshot;
@@ -259,7 +257,7 @@ export class SnapshotExchange {
   #startSender(
     transfer: number,
     outgoingSnapshot: OutgoingSnapshot,
-    checkpoint: SenderCheckpoint | null = null,
+    checkpoint: SnapshotSenderCheckpoint | null = null,
   ): void {
     const { runtime, spec } = this.#context;
     const { name, to, announcement, snapshot } = outgoingSnapshot;
@@ -338,7 +336,10 @@ export class SnapshotExchange {
     return receiver;
   }
 
-  /** Sends a frame subject to injected faults. These frames are too numerous to trace. */
+  /**
+   * Sends a snapshot chunk or acknowledgement, subject to injected faults. It is not traced, because there
+   * are too many.
+   */
   #transmit(to: NodeId, frame: SnapshotTransferFrame): void {
     const { runtime, links } = this.#context;
     const { copies } = links.applyOnSend(to);

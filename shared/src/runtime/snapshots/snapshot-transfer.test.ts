@@ -70,7 +70,7 @@ describe('SnapshotSender', () => {
     expect([ends, offsets()]).toEqual([[false], [0]]);
   });
 
-  it('retries an unacknowledged chunk a limited number of times, and resets the count when a chunk is acknowledged', () => {
+  it('gives up on an unacknowledged chunk after a limited number of retries', () => {
     const { ends, acknowledge, run, offsets } = sending();
     run(snapshotRetryMs - 1);
     expect(offsets()).toEqual([0]);
@@ -156,7 +156,7 @@ describe('SnapshotReceiver', () => {
     expect(received(receiver, 'v1', chunk(snapshotChunkBytes))).toBeNull();
   });
 
-  it('discards a transfer without progress after a timeout, which is longer if its link is down', () => {
+  it('discards a stalled transfer after a timeout', () => {
     const at = (nowMs: number, ...isDisconnected: readonly true[]): number | null => {
       const receiver = new SnapshotReceiver(1, voters);
       receiver.handleChunk('v1', chunk(0), 1_000);
@@ -188,7 +188,7 @@ describe('SnapshotReceiver', () => {
     expect(receiver.removeAbandoned(snapshotAbandonTimeoutMs)).toBe(false);
   });
 
-  it('reserves capacity for a transfer only on its first chunk, and never evicts a complete snapshot', () => {
+  it('never evicts a complete snapshot to make room for a new transfer', () => {
     const receiver = new SnapshotReceiver(1, voters);
     expect(received(receiver, 'v1', chunk(snapshotChunkBytes))).toBe(0);
     expect(received(receiver, 'v2', small(1))).toBe(1);
@@ -196,7 +196,7 @@ describe('SnapshotReceiver', () => {
     expect(received(receiver, 'v1', small(1))).toBeNull();
   });
 
-  it('when full, evicts a transfer whose link is down first, and otherwise a non-voter’s transfer to admit a voter’s', () => {
+  it('when full, evicts a disconnected sender’s transfer before any other', () => {
     const begun = ['v1', 'x1', 'v2'];
     const survives = (node: string, newcomer: string, cutOff: readonly string[]): boolean => {
       const receiver = new SnapshotReceiver(begun.length, voters);
@@ -205,7 +205,10 @@ describe('SnapshotReceiver', () => {
       receiver.handleChunk(newcomer, chunk(0), 0);
       return received(receiver, node, chunk(snapshotChunkBytes)) === 2 * snapshotChunkBytes;
     };
-    /** Returns which of the three started transfers can continue after another one starts. */
+    /**
+     * Fills a receiver with three transfers and then starts one from `newcomer`. Returns the senders whose
+     * transfers were not evicted.
+     */
     const survivors = (newcomer: string, ...cutOff: readonly string[]): string[] =>
       begun.filter((node) => survives(node, newcomer, cutOff));
     expect([survivors('v3'), survivors('v3', 'v2'), survivors('x2'), survivors('x2', 'v1')]).toEqual([

@@ -15,7 +15,7 @@ type ChunkFrame = Extract<Frame, { kind: 'snapshotChunk' }>;
 type AckFrame = Extract<Frame, { kind: 'snapshotAck' }>;
 
 /** The progress of a `SnapshotSender`. `retryTimer` is the queue position of its retry timer. */
-export type SenderCheckpoint = {
+export type SnapshotSenderCheckpoint = {
   readonly offset: number;
   readonly retries: number;
   readonly restarts: number;
@@ -45,7 +45,7 @@ export class SnapshotSender {
   #cancel: CancelCallback | null = null;
 
   /** Starts the transfer, or resumes it from a checkpoint. */
-  constructor(options: SnapshotSenderOptions, checkpoint: SenderCheckpoint | null = null) {
+  constructor(options: SnapshotSenderOptions, checkpoint: SnapshotSenderCheckpoint | null = null) {
     this.#options = options;
     if (checkpoint === null) this.#sendChunk();
     else {
@@ -56,7 +56,7 @@ export class SnapshotSender {
     }
   }
 
-  checkpoint(): SenderCheckpoint {
+  checkpoint(): SnapshotSenderCheckpoint {
     const retryTimer = this.#options.clock.positionOf(this.#cancel);
     assert(retryTimer !== null, 'an active transfer has a retry timer');
     return { offset: this.#offset, retries: this.#retries, restarts: this.#restarts, retryTimer };
@@ -114,7 +114,7 @@ export class SnapshotSender {
   }
 }
 
-export type ReceiverCheckpoint = readonly (readonly [from: NodeId, IncomingTransfer])[];
+export type SnapshotReceiverCheckpoint = readonly (readonly [from: NodeId, IncomingTransfer])[];
 
 type IncomingTransfer = {
   readonly transfer: number;
@@ -159,18 +159,17 @@ export class SnapshotReceiver {
     this.#isVoter = isVoter;
   }
 
-  checkpoint(): ReceiverCheckpoint {
+  checkpoint(): SnapshotReceiverCheckpoint {
     return [...this.#from];
   }
 
-  restore(checkpoint: ReceiverCheckpoint): void {
+  restore(checkpoint: SnapshotReceiverCheckpoint): void {
     for (const [from, receiving] of checkpoint) this.#from.set(from, receiving);
   }
 
   /**
-   * Handles a chunk. Returns the acknowledgement to send and, if the chunk completed it, the snapshot. Call
-   * `delivered` once that snapshot has left the inbox. An out-of-order chunk is acknowledged with the offset
-   * to continue from.
+   * Handles a received chunk. Returns the acknowledgement to send, and the whole snapshot if it is now
+   * complete. Call `delivered` once that snapshot has been delivered or dropped.
    */
   handleChunk(from: NodeId, frame: ChunkFrame, nowMs: number): ReceiveChunkResult {
     this.removeAbandoned(nowMs);
@@ -234,9 +233,9 @@ export class SnapshotReceiver {
   }
 
   /**
-   * Returns whether `from` may start a transfer, evicting another if all slots are taken: first one whose
-   * link is down, then, if `from` is a voter, one from a non-voter. Otherwise former voters could block the
-   * leader's snapshot.
+   * Reserves capacity for a transfer from `from`, and returns whether it succeeded. If the receiver is full,
+   * it evicts a transfer whose link is down. Failing that, a voter may evict a non-voter's transfer, so that
+   * non-voters cannot block the leader's snapshot.
    */
   #reserveSlot(from: NodeId): boolean {
     const others = [...this.#from].filter(

@@ -340,7 +340,7 @@ describe('a snapshot transfer', () => {
     expect(arrived(harness.node(2))).toBe(1);
   });
 
-  it('is discarded if the receiver does not install it on delivery, which frees its slot', () => {
+  it('is discarded if the receiving process does not install the snapshot on delivery', () => {
     const { harness } = transferHarness();
     const count = 2 * minConcurrentIncomingSnapshots;
     for (let i = 0; i < count; i++) {
@@ -437,7 +437,7 @@ describe('unfinished snapshot transfers', () => {
     expect(taken).toEqual([...strangers, ...others.slice(0, minConcurrentIncomingSnapshots)]);
   });
 
-  it('leave room for one more even if every Byzantine node has started one', () => {
+  it('from Byzantine nodes cannot use up all of the receiver’s capacity', () => {
     const { harness, answers } = ackHarness({
       ...toyProtocol,
       faultModel: { ...toyProtocol.faultModel, maxByzantineNodes: () => minConcurrentIncomingSnapshots },

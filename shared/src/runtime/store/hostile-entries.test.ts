@@ -13,7 +13,7 @@ const operations = [
 ];
 
 /**
- * A hostile client's commands: valid ones, fuzzed envelopes and fuzzed operations, with repeated sequence
+ * Log commands from a hostile client: a mix of valid and randomly corrupted ones, some with repeated sequence
  * numbers.
  */
 const hostile = Array.from({ length: 3_000 }, (_, at) => {
@@ -32,7 +32,7 @@ const entries = [
 ];
 
 describe('malformed log entries from a client', () => {
-  it('crash no node, and leave every node with the same store contents, whether tracing is on or off', () => {
+  it('crash no node and leave all nodes with the same store contents', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     const untraced = new RuntimeHarness({ nodes: 1, runtime: { onTrace: null } }).start();
     for (const { nodes } of [harness, untraced]) {

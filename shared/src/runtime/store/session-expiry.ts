@@ -1,5 +1,5 @@
 import type { LeadershipStatus, NodeId, RequestId, TimerPosition } from '../../core/index.js';
-import { encodeExpiryClaim, type Store, storeLimits } from '../../store/index.js';
+import { encodeSessionExpiryClaim, type Store, storeLimits } from '../../store/index.js';
 import type { CancelCallback, ClusterClock } from '../time/cluster-clock.js';
 
 /** Number of checks for idle sessions within the shortest session timeout. */
@@ -47,11 +47,12 @@ export type SessionExpiryDependencies = {
 };
 
 /**
- * Expires idle client sessions that have ephemeral entries or watches. It measures idle time on this node's
- * clock, and on a timeout submits an expiry claim: a log command stating that the session has timed out. The
- * store expires the session on applying that command, unless the session was used in between, so the store
- * never depends on a clock. A new leader gives every session its full timeout again, because clients may have
- * been unable to reach a leader.
+ * Expires idle client sessions. When a session times out on this node's clock, the node submits a log command
+ * to expire it, so the replicated store never depends on a clock. The store ignores the command if the
+ * session was used in the meantime.
+ *
+ * Only sessions with ephemeral entries or watches expire. A new leader restarts all timeouts, because clients
+ * may have been unable to reach a leader.
  */
 export class SessionExpiry {
   readonly #context: SessionExpiryDependencies;
@@ -142,7 +143,7 @@ export class SessionExpiry {
 
   #claim(session: number, idle: IdleSession): void {
     idle.isClaimed = true;
-    const claim = encodeExpiryClaim({ session, lastUse: idle.lastUse });
+    const claim = encodeSessionExpiryClaim({ session, lastUse: idle.lastUse });
     idle.request = this.#context.claim(claim, (ok) => this.#onClaimResult(idle, ok));
   }
 

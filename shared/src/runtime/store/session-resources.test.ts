@@ -8,8 +8,8 @@ import {
   type Command,
   type CommandResult,
   decodeResult,
-  encodeExpiryClaim,
   encodeOperation,
+  encodeSessionExpiryClaim,
 } from '../../store/index.js';
 import type { RequestResult } from '../user-requests.js';
 
@@ -85,7 +85,7 @@ class Cluster {
     return decodeResult(answer.result);
   }
 
-  /** Sets a watch and returns its id. */
+  /** Subscribes to changes at `path` (sets a watch) and returns the watch's id. */
   watch(node: HarnessNode, path: string, of: 'value' | 'children' = 'value'): number {
     const set = this.submit(node, { op: 'watch', path, of, sessionMs });
     return 'index' in set ? set.index : 0;
@@ -149,7 +149,7 @@ describe.each(listProtocolNames('log'))('ephemeral entries and watches under %s'
     expect(cluster.guest.notices).toHaveLength(2);
   });
 
-  it('delivers a watch event before any result that shows the change, even if the notification was lost', () => {
+  it('notifies a watching client of a change before any read shows it that change', () => {
     const cluster = new Cluster(name);
     const watch = cluster.watch(cluster.guest, '/a');
     cluster.cut.add('n5');
@@ -245,15 +245,13 @@ describe.each(listProtocolNames('log'))('ephemeral entries and watches under %s'
     const last = cluster.put(cluster.other, '/x');
     for (const node of [cluster.other, follower])
       for (let lastUse = session; lastUse <= last; lastUse += 1)
-        cluster.request(node, encodeExpiryClaim({ session, lastUse }));
+        cluster.request(node, encodeSessionExpiryClaim({ session, lastUse }));
     cluster.harness.run(500);
     expect(cluster.children()).toEqual(['/mine', '/x']);
   });
 });
 
-/**
- * PBFT is excluded: its primary stays in place, so sessions that were unreachable for that long do expire.
- */
+/** PBFT is not tested here. Its primary stays in office during the outage, so it does expire the sessions. */
 it.each(['raft', 'multi-paxos', 'zab'])(
   'under %s, does not expire a session because the cluster had no leader for a while',
   (name) => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createStore, encodeEnvelope, encodeOpenSession, encodeOperation } from '../../store/index.js';
-import { TentativeStores } from './stores.js';
+import { StoreWithTentativeCopy } from './stores.js';
 
 const put = (sequence: number, value: number): Uint8Array =>
   encodeEnvelope({
@@ -22,9 +22,9 @@ function digestAfter(
   return store.digest();
 }
 
-describe('TentativeStores', () => {
-  it('returns the same results for tentative execution as for the later commit, and changes the committed store only on commit', () => {
-    const stores = new TentativeStores();
+describe('StoreWithTentativeCopy', () => {
+  it('returns the same result when an entry is executed tentatively as when it is committed', () => {
+    const stores = new StoreWithTentativeCopy();
     stores.commit([open]);
     const { outcomes, digest } = stores.execute([one]);
     expect(digest).toBe(digestAfter(open, one));
@@ -34,7 +34,7 @@ describe('TentativeStores', () => {
   });
 
   it('executes several uncommitted entries tentatively and then commits them one by one', () => {
-    const stores = new TentativeStores();
+    const stores = new StoreWithTentativeCopy();
     const two = { index: 3, command: put(2, 2) };
     for (const entry of [open, one]) stores.execute([entry]);
     const { digest } = stores.execute([two]);
@@ -44,7 +44,7 @@ describe('TentativeStores', () => {
   });
 
   it('rolls back a tentative entry and commits another in its place', () => {
-    const stores = new TentativeStores();
+    const stores = new StoreWithTentativeCopy();
     stores.commit([open]);
     stores.execute([one]);
     stores.rollback();
@@ -56,14 +56,14 @@ describe('TentativeStores', () => {
   });
 
   it('throws if a committed entry differs from the tentative one', () => {
-    const stores = new TentativeStores();
+    const stores = new StoreWithTentativeCopy();
     stores.commit([open]);
     stores.execute([one]);
     expect(() => stores.commit([other])).toThrow('committed entries match the tentative ones');
   });
 
   it('continues tentative execution after later commits and after a snapshot', () => {
-    const stores = new TentativeStores();
+    const stores = new StoreWithTentativeCopy();
     stores.execute([open]);
     stores.commit([open, one]);
     expect(stores.execute([{ index: 3, command: put(2, 3) }]).digest).toBe(

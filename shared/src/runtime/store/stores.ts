@@ -5,7 +5,7 @@ import { createStore, type Store } from '../../store/index.js';
 export type StoreLogEntry = { readonly index: Index; readonly command: Uint8Array | null };
 
 /** Snapshots of the committed and the tentative store. Null for a store that is empty or does not exist. */
-export type TentativeStoresCheckpoint = {
+export type TentativeStoreCheckpoint = {
   readonly committed: Uint8Array | null;
   readonly tentative: Uint8Array | null;
 };
@@ -15,7 +15,7 @@ export type TentativeStoresCheckpoint = {
  * entries executed tentatively, before their commit. The second is created on first use and then kept up to
  * date. A rollback discards it.
  */
-export class TentativeStores {
+export class StoreWithTentativeCopy {
   /** Creates an empty store configured for this run. */
   readonly create: () => Store;
   #committed: Store;
@@ -30,13 +30,13 @@ export class TentativeStores {
     return this.#committed;
   }
 
-  checkpoint(): TentativeStoresCheckpoint {
+  checkpoint(): TentativeStoreCheckpoint {
     const snapshotOf = (store: Store | null): Uint8Array | null =>
       store === null || store.appliedIndex === 0 ? null : store.snapshot();
     return { committed: snapshotOf(this.#committed), tentative: snapshotOf(this.#tentative) };
   }
 
-  restore({ committed, tentative }: TentativeStoresCheckpoint): void {
+  restore({ committed, tentative }: TentativeStoreCheckpoint): void {
     if (committed !== null) this.#committed.restore(committed);
     if (tentative === null) return;
     this.#tentative = this.create();

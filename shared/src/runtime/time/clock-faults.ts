@@ -10,8 +10,8 @@ export class ClockFaults {
   readonly #self: NodeId;
   readonly #clock: ClusterClock;
   /**
-   * Ids of the clock faults already applied. A fault moves the clock only once between restarts, and removing
-   * it does not move the clock back. Null until the node receives its first list of faults after starting.
+   * Ids of the clock faults already applied, so that each makes the clock jump only once. Null until the node
+   * receives its first list of faults.
    */
   #applied: ReadonlySet<string> | null = null;
   #rate = 1;

@@ -190,7 +190,7 @@ describe('ClusterClock', () => {
     );
   });
 
-  it("reads at least a callback's due time while that callback runs, so that the callback does not reschedule itself endlessly", () => {
+  it('never reports a time earlier than a callback’s due time while that callback runs', () => {
     const { clock, run } = setUp();
     clock.setTimeScale(1 / 3);
     let waits = 0;

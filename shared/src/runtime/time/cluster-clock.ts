@@ -5,9 +5,8 @@ import type { Clock } from '../ports.js';
 export type CancelCallback = () => void;
 
 /**
- * The checkpoint of a `ClusterClock`. `realMs` refers to the parent clock, and is 0 if the parent is the
- * machine's clock, which differs between machines. `wakeTimer` is the clock's position in its parent's timer
- * queue and the local time at which it is due.
+ * The saved state of a `ClusterClock`. `realMs` is the time on the parent clock that it follows, or 0 if that
+ * is the machine's clock. `wakeTimer` is the timer that it has set on the parent clock.
  */
 export type ClusterClockCheckpoint = {
   readonly clusterMs: number;
@@ -22,10 +21,9 @@ export type ClusterClockCheckpoint = {
 const roundingMs = 1e-6;
 
 /**
- * A clock that follows a parent clock at an adjustable speed, and can be paused or made to jump. Each node's
- * runtime has one for cluster time, which follows the machine's clock and schedules messages. Each protocol
- * run on the node has a second one, a child of the first, which drives the protocol's timers and is subject
- * to injected clock faults.
+ * A clock that follows a parent clock at an adjustable speed, and can be paused or made to jump. A node uses
+ * one for the cluster's time, which follows the machine's clock. Each protocol run has another on top of it,
+ * to which injected clock faults apply.
  */
 export class ClusterClock {
   readonly #clock: Pick<Clock, 'nowMs' | 'schedule'>;

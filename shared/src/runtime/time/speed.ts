@@ -12,10 +12,10 @@ export function getClockDriftBound({ protocol, options }: RunSpec): ClockAssumpt
 }
 
 /**
- * Sends a `speedChanged` event, with the speed of cluster time and whether it is paused, to this node's
- * protocol server. Does nothing unless the protocol's safety depends on clocks, as it does with leases.
+ * Notifies this node's protocol process that the cluster's speed or pause state has changed. Does nothing
+ * unless the protocol's safety depends on clocks, as it does with leases.
  */
-export function notifyServerOfClockSpeed(
+export function notifyProtocolOfClockSpeed(
   run: ClockedRun,
   { timeScale, paused }: { readonly timeScale: number; readonly paused: boolean },
 ): void {

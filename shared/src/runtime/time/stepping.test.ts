@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Observation, ProtocolKind } from '../../core/index.js';
 import { harnessRunId, RuntimeHarness, toyProtocol } from '../../sim/testing/index.js';
 import { encodeOperation } from '../../store/index.js';
-import { MilestoneDetector, type PauseMilestone } from './stepping.js';
+import { type PauseTrigger, PauseTriggerDetector } from './stepping.js';
 
 const fire = (timer: string) => ({ kind: 'fire', instance: 'server', timer }) as const;
 
@@ -91,7 +91,7 @@ describe('stepping a paused cluster', () => {
   });
 });
 
-describe('pausing automatically at a protocol event (a milestone)', () => {
+describe('pausing automatically at a protocol event', () => {
   const observation = (change: Partial<Observation>): Observation => ({
     role: 'toy',
     leader: null,
@@ -105,16 +105,16 @@ describe('pausing automatically at a protocol event (a milestone)', () => {
     ...change,
   });
 
-  const detectorFor = (milestone: PauseMilestone, now: Observation, kind: ProtocolKind = 'log') =>
-    new MilestoneDetector({ milestone, committed: 0 }, 'a', now, { kind });
+  const detectorFor = (milestone: PauseTrigger, now: Observation, kind: ProtocolKind = 'log') =>
+    new PauseTriggerDetector({ milestone, committed: 0 }, 'a', now, { kind });
 
-  it('detects the `commit` milestone when a node first learns the chosen value', () => {
+  it('detects a commit when a node first learns the chosen value', () => {
     const watch = detectorFor('commit', observation({}), 'decision');
     expect(watch.isReached(observation({ epoch: 2, votes: { a: 'yes' } }))).toBe(false);
     expect(watch.isReached(observation({ commitIndex: 4 }))).toBe(true);
   });
 
-  it('detects the `vote` milestone on each new vote, whether granted or refused', () => {
+  it('detects each new vote, whether granted or refused', () => {
     const now = observation({ votes: { a: 'yes' } });
     const watch = detectorFor('vote', now);
     expect(watch.isReached(now)).toBe(false);
@@ -123,7 +123,7 @@ describe('pausing automatically at a protocol event (a milestone)', () => {
     expect(watch.isReached(observation({ epoch: 2, votes: { a: 'yes' } }))).toBe(true);
   });
 
-  it('detects the `vote` milestone on the deciding vote, which makes the node leader or gets its proposal chosen', () => {
+  it('detects the vote that completes a quorum', () => {
     const candidate = observation({ votes: { a: 'yes' } });
     for (const after of [observation({ leader: 'a' }), observation({ commitIndex: 4 })]) {
       const watch = detectorFor('vote', candidate);
@@ -140,14 +140,14 @@ describe('pausing automatically at a protocol event (a milestone)', () => {
     expect(watch.isReached(observation({ epoch: 3, role: 'candidate', votes: {} }))).toBe(true);
   });
 
-  it('detects the `lead` milestone once this node has become leader of a new epoch', () => {
+  it('detects that this node has become leader of a new epoch', () => {
     const watch = detectorFor('lead', observation({ leader: 'b' }));
     expect(watch.isReached(observation({ leader: 'a', epoch: 2, votesNeeded: 3 }))).toBe(false);
     expect(watch.isReached(observation({ leader: 'a', epoch: 2 }))).toBe(true);
     expect(watch.isReached(observation({ leader: 'a', epoch: 2, commitIndex: 9 }))).toBe(false);
   });
 
-  it('does not detect the `vote` milestone when the same votes are listed in another order or a round ends undecided', () => {
+  it('detects no new vote when the same votes are listed in another order', () => {
     const candidate = observation({ votes: { a: 'yes', b: 'no' } });
     const watch = detectorFor('vote', candidate);
     expect(watch.isReached(observation({ votes: { b: 'no', a: 'yes' }, leader: 'a' }))).toBe(false);
@@ -160,7 +160,7 @@ describe('pausing automatically at a protocol event (a milestone)', () => {
   // The toy protocol has no leaders or user commands, so treat it as a single-decree protocol.
   const choosing = { protocol: { ...toyProtocol, kind: 'decision' } } as const;
 
-  it('pauses the node in the step that reaches the milestone', () => {
+  it('pauses the node in the step in which the event occurs', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start(choosing);
     const { runtime } = harness.node(1);
     runtime.pauseAt(harnessRunId, { milestone: 'commit', committed: 0 }, () => undefined);
@@ -168,7 +168,7 @@ describe('pausing automatically at a protocol event (a milestone)', () => {
     expect(runtime.paused).toBe(true);
   });
 
-  it('pauses only the node that reached the milestone, and only once', () => {
+  it('pauses only the node at which the event occurred', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start(choosing);
     const [one, other] = harness.nodes.map(({ runtime }) => runtime);
     let reached = 0;

@@ -21,26 +21,26 @@ export type ManualStep =
  */
 export type ManualStepError = 'not-paused' | 'not-pending' | 'not-first';
 
-export const pauseMilestones = ['candidacy', 'vote', 'lead', 'commit'] as const;
+export const pauseTriggers = ['candidacy', 'vote', 'lead', 'commit'] as const;
 /**
  * An event at which a running cluster can pause: the next candidacy, vote, new leader or committed
  * command. In single-decree protocols, `commit` is the next server to learn the chosen value. Raft's
  * pre-votes do not count.
  */
-export type PauseMilestone = (typeof pauseMilestones)[number];
+export type PauseTrigger = (typeof pauseTriggers)[number];
 
 /**
  * The protocol event at which a running cluster should pause. `committed` is the highest index already
  * committed on any node, so that a new leader that commits it again does not trigger the pause.
  */
-export type PauseCondition = { readonly milestone: PauseMilestone; readonly committed: Index };
+export type PauseCondition = { readonly milestone: PauseTrigger; readonly committed: Index };
 
 /**
- * Detects when a server reaches the protocol event at which the user asked to pause (a milestone), such as a
- * vote or a commit.
+ * Detects when a node reaches the protocol event at which the user asked to pause, such as a vote or a
+ * commit.
  */
-export class MilestoneDetector {
-  readonly #milestone: PauseMilestone;
+export class PauseTriggerDetector {
+  readonly #milestone: PauseTrigger;
   readonly #self: NodeId;
   readonly #kind: ProtocolKind;
   readonly #committed: Index;

@@ -428,7 +428,7 @@ describe('clock faults', () => {
     { rate: 0.001, count: 128, limit: 0.001 },
     { rate: 10, count: 3, limit: 10 },
   ])(
-    'runs at rate $limit and emits valid events under $count faults of rate $rate',
+    'limit the clock’s rate to $limit when $count faults of rate $rate are combined',
     ({ rate, count, limit }) => {
       const harness = new RuntimeHarness({ nodes: 1 }).start();
       const node = harness.node(1);
@@ -443,7 +443,7 @@ describe('clock faults', () => {
     },
   );
 
-  it('omits the `clockJumped` event on resume only for a server that uses leases and whose clock is slower than the drift bound allows', () => {
+  it('suppress the `clockJumped` event on resume if the clock is too slow for leases to be safe', () => {
     const protocol = findProtocol('raft');
     if (protocol === null) throw new Error('raft is not in the registry');
     const resumesSeen = (leaseReads: boolean): number[] => {
@@ -465,7 +465,7 @@ describe('clock faults', () => {
     expect(resumesSeen(false)).toEqual([1, 1, 1]);
   });
 
-  it('make the clock jump once per fault, and the jump is not undone when the fault is removed', () => {
+  it('make the clock jump only once per fault', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     harness.node(1).performEffects([{ type: 'setTimer', timer: 't', afterMs: 100 }]);
     const setAtMs = harness.scheduler.nowMs;
@@ -486,7 +486,7 @@ describe('clock faults', () => {
     expect(timed(harness) - setAtMs).toBeCloseTo(100, 5);
   });
 
-  it('do not affect message delays, which use cluster time', () => {
+  it('do not affect message delays', () => {
     const harness = new RuntimeHarness({ nodes: 2 }).start();
     setAll(harness);
     setAll(

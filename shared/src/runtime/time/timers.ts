@@ -3,7 +3,11 @@ import type { RunningTimer } from '../../trace/index.js';
 import type { CancelCallback, ClusterClock } from './cluster-clock.js';
 
 /** Each running timer with the time at which it was set and its position in the timer queue. */
-export type TimersCheckpoint = readonly (readonly [timer: string, setAtMs: number, at: TimerPosition])[];
+export type ProcessTimersCheckpoint = readonly (readonly [
+  timer: string,
+  setAtMs: number,
+  at: TimerPosition,
+])[];
 
 /** The named one-shot timers of one protocol process. Setting a timer that is already running restarts it. */
 export class Timers {
@@ -39,14 +43,14 @@ export class Timers {
     this.#running.delete(timer);
   }
 
-  checkpoint(): TimersCheckpoint {
+  checkpoint(): ProcessTimersCheckpoint {
     return [...this.#running].flatMap(([timer, { setAtMs, cancel }]) => {
       const at = this.#clock.positionOf(cancel);
       return at === null ? [] : [[timer, setAtMs, at] as const];
     });
   }
 
-  restore(checkpoint: TimersCheckpoint): void {
+  restore(checkpoint: ProcessTimersCheckpoint): void {
     for (const [timer, setAtMs, at] of checkpoint) {
       const cancel = this.#clock.scheduleAt(at, () => this.#fire(timer));
       this.#running.set(timer, { setAtMs, dueAtMs: at[0], cancel });

@@ -22,7 +22,10 @@ export type DetectorUnderTest = {
 /** The cluster and network conditions of a measurement. */
 export type MeasurementConditions = {
   readonly nodes: number;
-  /** Mean loss probability across links. A single link ranges from zero to twice this. */
+  /**
+   * Mean probability that a message is lost. Each link has its own probability, between zero and twice this
+   * value.
+   */
   readonly lossChance: number;
   /** Maximum message delay. Each message's delay is sampled independently. */
   readonly delayMaxMs: number;
@@ -100,7 +103,10 @@ export function measureFailureDetectionTimes(
   };
 }
 
-/** Counts the suspicions in a cluster where no node fails, and the frames sent per node per second. */
+/**
+ * Simulates a cluster in which no node fails, and counts how often a node is wrongly suspected. Also measures
+ * the frames sent per node per second.
+ */
 export function measureFalseSuspicions(
   detectorUnderTest: DetectorUnderTest,
   condition: MeasurementConditions,

@@ -50,7 +50,7 @@ describe('the failure detector under faults', () => {
     expect(run()).toBe(run());
   });
 
-  it('violates completeness when a node is lost, if the detector is modified to ignore its timeouts', () => {
+  it('reports a completeness violation for a broken detector that ignores its timeouts', () => {
     const { server } = standaloneDetector.instances;
     const deaf = {
       ...server.process,
@@ -79,7 +79,7 @@ describe('detecting a failed tab', () => {
     }
   });
 
-  it('stops suspecting a frozen tab after it resumes, and the tab itself suspects no node, unlike with a fixed-timeout detector', () => {
+  it('recovers from a temporarily frozen tab without leaving any node suspected', () => {
     const { trustedMs, accusations } = measureFailureDetectionTimes(ours, faultFree, 'frozen', 1);
     expect(accusations).toBe(0);
     for (const ms of trustedMs) expect(ms).toBeLessThan(1_000);

@@ -4,16 +4,16 @@ import { sampleFaultBudget } from '../budget.js';
 import { Nemesis } from '../nemesis.js';
 import type { SeedSimulationOptions, SeedSimulationReport } from '../run-seed.js';
 import { maxFaultPhaseMs, sampleFaultSchedule } from '../schedule.js';
-import { sampleSwarmTestPlan } from '../swarm.js';
+import { sampleFaultAndLoadPlan } from '../swarm.js';
 import { createSimulatedNodeIds, SimulatedCluster } from '../world.js';
 
 /** How long the detector's output must remain correct. */
 const stableForMs = 5_000;
 
 /**
- * Returns the time after faults end within which the detector must suspect all lost nodes and no others. If
- * it monitors only some nodes at a time, this includes the time to cycle through all of them and to probe
- * wrongly suspected nodes again.
+ * Returns how long the failure detector may take to become correct after faults end, in ms. Correct means
+ * that it suspects exactly the lost nodes. The time is longer if the detector monitors only a few nodes at
+ * once.
  */
 function healingMs(options: DetectorOptions, nodes: number): number {
   const { heartbeatMs, indirectTimeoutMs, confirmAfterMs, rotateMs, watchedMax } = options;
@@ -29,13 +29,13 @@ function healingMs(options: DetectorOptions, nodes: number): number {
 type Verdict = Pick<SeedSimulationReport, 'verdict' | 'invariant' | 'reason'>;
 
 /**
- * Runs one seed of the standalone detector: faults, then healing, after which it must be complete and
- * accurate.
+ * Simulates the failure detector alone under random faults. After the faults end, it must suspect exactly the
+ * lost nodes.
  */
 export function simulateFailureDetector(options: SeedSimulationOptions): SeedSimulationReport {
   const { protocol, seed, steps, faults } = options;
   const nodes = createSimulatedNodeIds(options.nodes);
-  const { network, diskLatencyMaxMs } = sampleSwarmTestPlan(seed, faults);
+  const { network, diskLatencyMaxMs } = sampleFaultAndLoadPlan(seed, faults);
   const protocolOptions = parseDetectorOptions(
     protocol.faultModel.sampleOptions(seedRandom(seed, 'options')),
   );

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import {
   DiskError,
   type DiskUnderTest,
-  diskAcceptanceCases,
+  diskConformanceTests,
   type EncodedDiskOp,
 } from '../../runtime/index.js';
 import { createMemoryDisk, type MemoryDisk, type MemoryDiskOptions } from './memory-disk.js';
@@ -26,7 +26,7 @@ async function makeDisk(): Promise<DiskUnderTest> {
 }
 
 describe('MemoryDisk conformance', () => {
-  for (const { name, run } of diskAcceptanceCases) it(name, () => run(makeDisk));
+  for (const { name, run } of diskConformanceTests) it(name, () => run(makeDisk));
 });
 
 /** Creates a disk on a virtual clock that the test advances. */

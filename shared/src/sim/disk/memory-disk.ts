@@ -3,12 +3,12 @@ import {
   computeBatchSizeBytes,
   type Disk,
   type DiskArea,
+  type DiskAreaContents,
   type DiskBatch,
   DiskError,
   type DiskStats,
   type EncodedDiskOp,
   GroupCommitDisk,
-  type StoredContents,
 } from '../../runtime/index.js';
 
 /** The disk contents that would survive a power cut, by the name of their storage area. */
@@ -45,7 +45,7 @@ export class MemoryDisk implements Disk {
   #flushing: readonly DiskBatch[] = [];
   /** Number of writes that the next flush stores before it fails, or null if it will succeed. */
   #failsAfter: number | null = null;
-  /** Incremented on each crash, to discard the callbacks of earlier incarnations. */
+  /** Number of crashes so far. Used to discard callbacks that were scheduled before the latest crash. */
   #incarnation = 0;
 
   constructor(options: MemoryDiskOptions) {
@@ -54,7 +54,7 @@ export class MemoryDisk implements Disk {
     this.#disk = this.#start();
   }
 
-  open(area: string, done: (error: Error | null, contents: StoredContents) => void): void {
+  open(area: string, done: (error: Error | null, contents: DiskAreaContents) => void): void {
     this.#disk.open(area, done);
   }
 

@@ -8,7 +8,7 @@ import type { SimulatedScenarioDriver } from './virtual-driver.js';
  * between different nodes count.
  */
 export type CommandCost = {
-  /** Number of sequential message delays from the request to its answer. */
+  /** The latency from a request to its answer, counted in one-way message delays. */
   readonly delays: number;
   /** Number of messages sent before the client gets its answer. `bytes` is their total size. */
   readonly messages: number;
@@ -23,8 +23,8 @@ export type CommandCost = {
 };
 
 /**
- * The number of messages before the answer, according to each protocol's paper. For Paxos this covers both
- * phases, with each acceptor notifying every learner.
+ * For each protocol, the number of messages that its paper says are sent before the client gets an answer.
+ * The Paxos count covers both phases and assumes that each acceptor notifies every learner.
  */
 export const expectedMessageCounts: { readonly [protocol: string]: (nodes: number) => number } = {
   raft: (n) => 2 * (n - 1),

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { nextBoolean, nextInt, pickRandom, seedRandom } from '../../core/index.js';
 import { listProtocolNames } from '../../manifest.js';
-import { parseScript, runScenario } from '../../scenario/index.js';
+import { parseScenarioFile, runScenario } from '../../scenario/index.js';
 import { SimulatedScenarioDriver } from './virtual-driver.js';
 
 /** A network topology: the number of nodes and the directed links that are cut. */
@@ -40,7 +40,7 @@ function sampleGraph(seed: number): Graph {
 /** Runs a scenario and returns the reason why it failed, or null. */
 async function failureOf(...lines: readonly string[]): Promise<string | null> {
   const script = `${lines.join('\n')}\n`;
-  const steps = parseScript(script).map(({ step }) => step);
+  const steps = parseScenarioFile(script).map(({ step }) => step);
   const { failure } = await runScenario(steps, new SimulatedScenarioDriver());
   return failure === null ? null : `${failure.why}:\n${script}`;
 }
@@ -49,8 +49,8 @@ const cutsOf = ({ cuts }: Graph): string[] => cuts.map(([from, to]) => `cut ${fr
 const commits = ['put /x 1 at leader as write', 'run until write answered within 1s'];
 
 /**
- * Seeds of sampled topologies. The last three are regressions in which ZAB had no leader for seconds because
- * of relayed votes.
+ * Seeds for random network topologies. The last three reproduce a past bug that left ZAB without a leader for
+ * seconds.
  */
 const seeds = [1, 2, 3, 4, 5, 22, 41, 43];
 
@@ -58,7 +58,7 @@ const seeds = [1, 2, 3, 4, 5, 22, 41, 43];
 describe.each(listProtocolNames('log').filter((name) => name !== 'pbft'))(
   '%s: a network with cut links in which one quorum is still fully connected',
   (protocol) => {
-    test('elects a leader and commits in every such network of four nodes', async () => {
+    test('elects a leader and commits with four nodes, whichever links outside the quorum are cut', async () => {
       expect(graphsOfFour.length).toBeGreaterThan(20);
       for (const graph of graphsOfFour)
         expect(
@@ -67,7 +67,7 @@ describe.each(listProtocolNames('log').filter((name) => name !== 'pbft'))(
     });
 
     test.each(seeds)(
-      'elects a leader and commits soon after links are cut in one or both directions, when the logs differ in length: topology %i',
+      'elects a leader and commits in random topology %i, although the logs differ in length',
       async (seed) => {
         const graph = sampleGraph(seed);
         const failure = await failureOf(

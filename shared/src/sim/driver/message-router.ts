@@ -1,17 +1,23 @@
 import type { AnyProtocol, MessageDisplayInfo, NodeId } from '../../core/index.js';
-import { DriverError, type HeldMessage, type MessageFilter } from '../../scenario/index.js';
+import { type HeldMessage, type MessageFilter, ScenarioDriverError } from '../../scenario/index.js';
 import { decodeFrame, type Frame } from '../../wire/index.js';
 import type { Scheduler } from '../scheduler.js';
 
 /** Transit time of every message in ms. Constant, so that transcript times are easy to read. */
 const transitMs = 1;
-/** Maximum number of held messages: minutes of heartbeats in the largest cluster. */
+/**
+ * Maximum number of messages that a scenario may hold back from delivery. Enough for minutes of heartbeats in
+ * the largest cluster.
+ */
 const maxHeldMessages = 20_000;
 
 type RoutedMessage = HeldMessage & { readonly frame: Uint8Array };
 type HoldRule = { readonly holds: boolean; readonly filter: MessageFilter };
 
-/** Delivers frames between a scenario's nodes in order, and holds those that match a `hold` rule. */
+/**
+ * Delivers messages between a scenario's nodes in order, except for those that a `hold` step has told it to
+ * hold back.
+ */
 export class MessageRouter {
   readonly #scheduler: Scheduler;
   readonly #protocol: AnyProtocol;
@@ -51,7 +57,7 @@ export class MessageRouter {
     const rule = this.#rules.findLast(({ filter }) => matches(filter, message));
     if (rule?.holds !== true) return this.#carry(message);
     if (this.#held.length >= maxHeldMessages) {
-      throw new DriverError(
+      throw new ScenarioDriverError(
         `more than ${maxHeldMessages} messages are held: hold fewer kinds, or run for less time`,
       );
     }
@@ -73,12 +79,13 @@ export class MessageRouter {
 
   /**
    * Delivers, copies or drops the matching held messages, or only the oldest if `first` is set. Throws a
-   * `DriverError` if none match.
+   * `ScenarioDriverError` if none match.
    */
   handle(how: 'deliver' | 'copy' | 'drop', filter: MessageFilter, first: boolean): readonly HeldMessage[] {
     const fitting = this.#held.filter((message) => matches(filter, message));
     const messages = first ? fitting.slice(0, 1) : fitting;
-    if (messages.length === 0) throw new DriverError(`no such message is held: ${this.#describeHeld()}`);
+    if (messages.length === 0)
+      throw new ScenarioDriverError(`no such message is held: ${this.#describeHeld()}`);
     if (how !== 'copy') this.#held = this.#held.filter((message) => !messages.includes(message));
     if (how !== 'drop') for (const { from, to, frame } of messages) this.#deliver(from, to, frame);
     return messages;

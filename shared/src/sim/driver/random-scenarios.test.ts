@@ -4,14 +4,14 @@ import { describe, expect, test } from 'vitest';
 import type { AnyProtocol } from '../../core/index.js';
 import { findProtocol } from '../../registry.js';
 import {
-  formatScript,
+  type BasicScenarioStep,
+  formatScenarioFile,
   ScenarioRunner,
   type ScenarioStep,
   selectMessages,
   selectNodes,
-  type UnwrappedScenarioStep,
 } from '../../scenario/index.js';
-import { withModifiedProcess } from '../testing/index.js';
+import { withPatchedProtocolRole } from '../testing/index.js';
 import { SimulatedScenarioDriver } from './virtual-driver.js';
 
 const runs = process.env['QUORATE_FULL'] === '1' ? 3_000 : 40;
@@ -42,7 +42,7 @@ const selection = fc
 const type = <T extends string>(...types: T[]) => fc.constantFrom(...types);
 
 /** A random step that a user with the cluster's controls could take. */
-const move: fc.Arbitrary<UnwrappedScenarioStep> = fc.oneof(
+const move: fc.Arbitrary<BasicScenarioStep> = fc.oneof(
   {
     weight: 8,
     arbitrary: fc.record({
@@ -82,9 +82,9 @@ const move: fc.Arbitrary<UnwrappedScenarioStep> = fc.oneof(
   },
 );
 
-const lead: UnwrappedScenarioStep = { type: 'run', forMs: 300, while: null };
+const lead: BasicScenarioStep = { type: 'run', forMs: 300, while: null };
 /** Steps that end all faults, including a pending write failure, and wait until all stores are equal. */
-const healing: readonly UnwrappedScenarioStep[] = [
+const healing: readonly BasicScenarioStep[] = [
   { type: 'heal' },
   { type: 'release', messages: selectMessages() },
   { type: 'restart', nodes: selectNodes('down') },
@@ -112,7 +112,7 @@ async function findViolation(steps: readonly ScenarioStep[], protocol: AnyProtoc
     const { why } = await runner.runStep(step, at);
     if (why === null || driver.violation !== null || step.type === 'runUntil') done.push(step);
     if (driver.violation !== null || (why !== null && step.type === 'runUntil'))
-      return `${why}\n${formatScript(done)}`;
+      return `${why}\n${formatScenarioFile(done)}`;
   }
   return null;
 }
@@ -131,8 +131,8 @@ describe('random scenarios', () => {
     await fc.assert(property, { numRuns: runs, seed: 20 });
   });
 
-  test('expose a deliberately injected protocol bug, and the failure includes a scenario that reproduces it', async () => {
-    const protocol = withModifiedProcess(known(), 'server', (server) => ({
+  test('find a deliberately injected protocol bug and print a scenario that reproduces it', async () => {
+    const protocol = withPatchedProtocolRole(known(), 'server', (server) => ({
       // Terms and votes never reach the disk.
       step: (state, event) =>
         server.step(state, event).map((effect) => {

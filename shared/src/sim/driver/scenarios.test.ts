@@ -4,19 +4,19 @@ import process from 'node:process';
 import { describe, expect, test } from 'vitest';
 import {
   describeTranscriptDifference,
-  formatStep,
-  parseScript,
-  parseStep,
-  rewriteScript,
+  formatScenarioStep,
+  parseScenarioFile,
+  parseScenarioStep,
   runScenario,
   ScenarioError,
+  updateExpectedOutput,
 } from '../../scenario/index.js';
 import { SimulatedScenarioDriver } from './virtual-driver.js';
 
 const root = path.join(import.meta.dirname, '../..');
 /**
- * `QUORATE_REWRITE=1` updates the transcripts in the files. Failing scenarios are left unchanged and still
- * fail.
+ * Whether to overwrite the expected output in each scenario file with the actual output. Files whose scenario
+ * fails are not changed.
  */
 const rewrites = process.env['QUORATE_REWRITE'] === '1';
 
@@ -30,7 +30,7 @@ const files = readdirSync(root, { recursive: true, encoding: 'utf8' })
 const repeated = process.env['QUORATE_FULL'] === '1' ? files : files.filter((_, at) => at % 8 === 0);
 
 async function runSource(source: string) {
-  const script = parseScript(source);
+  const script = parseScenarioFile(source);
   const steps = script.map(({ step }) => step);
   return { script, result: await runScenario(steps, new SimulatedScenarioDriver()) };
 }
@@ -40,7 +40,7 @@ describe('scenario files', () => {
     const source = readFileSync(path.join(root, file), 'utf8');
     const { script, result } = await runSource(source);
     if (rewrites && result.failure === null) {
-      writeFileSync(path.join(root, file), rewriteScript(source, result));
+      writeFileSync(path.join(root, file), updateExpectedOutput(source, result));
     } else {
       expect(describeTranscriptDifference(script, result) ?? 'as it is written').toBe('as it is written');
     }
@@ -49,7 +49,7 @@ describe('scenario files', () => {
   test.each(repeated)('%s gives an identical transcript when run twice', async (file) => {
     const source = readFileSync(path.join(root, file), 'utf8');
     const [first, second] = [await runSource(source), await runSource(source)];
-    expect(rewriteScript(source, second.result)).toBe(rewriteScript(source, first.result));
+    expect(updateExpectedOutput(source, second.result)).toBe(updateExpectedOutput(source, first.result));
   });
 
   test('the search of the source tree finds scenario files', () => {
@@ -69,7 +69,7 @@ describe('docs/scenarios.md', () => {
   });
 
   test.each(examples)('has an example command that parses: %s', (example) => {
-    expect(formatStep(parseStep(example))).toBeTypeOf('string');
+    expect(formatScenarioStep(parseScenarioStep(example))).toBeTypeOf('string');
   });
 
   test('has a table row for every scenario command', () => {
@@ -84,7 +84,7 @@ describe('docs/scenarios.md', () => {
 
 function errorOf(command: string): string {
   try {
-    parseStep(command);
+    parseScenarioStep(command);
   } catch (error) {
     if (error instanceof ScenarioError) return error.why;
     throw error;

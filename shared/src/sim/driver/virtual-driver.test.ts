@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { type AnyProtocol, AssertionFailed, type Effect } from '../../core/index.js';
 import { findProtocol } from '../../registry.js';
-import { parseScript, runScenario, type ScenarioResult } from '../../scenario/index.js';
-import { withModifiedProcess } from '../testing/index.js';
+import { parseScenarioFile, runScenario, type ScenarioResult } from '../../scenario/index.js';
+import { withPatchedProtocolRole } from '../testing/index.js';
 import { SimulatedScenarioDriver } from './virtual-driver.js';
 
 const raft = findProtocol('raft');
@@ -11,7 +11,7 @@ const known: AnyProtocol = raft;
 
 /** Runs commands, one per line. */
 function runCommands(commands: string, protocol: AnyProtocol = known): Promise<ScenarioResult> {
-  const steps = parseScript(commands).map(({ step }) => step);
+  const steps = parseScenarioFile(commands).map(({ step }) => step);
   return runScenario(
     steps,
     new SimulatedScenarioDriver((name) => (name === protocol.name ? protocol : null)),
@@ -31,9 +31,11 @@ async function lastTranscript(commands: string): Promise<readonly string[]> {
   return transcripts.at(-1) ?? [];
 }
 
-/** Returns Raft with its server's effects modified. */
+/**
+ * Returns a faulty version of Raft in which `change` rewrites the actions (effects) that a server requests.
+ */
 function broken(change: (effects: readonly Effect<unknown>[]) => Effect<unknown>[]): AnyProtocol {
-  return withModifiedProcess(known, 'server', (server) => ({
+  return withPatchedProtocolRole(known, 'server', (server) => ({
     step: (state, event) => change(server.step(state, event)),
   }));
 }
@@ -62,7 +64,7 @@ describe('scenario failures', () => {
   });
 
   test('reports stores that differ after applying the same entries', async () => {
-    const forgetting = withModifiedProcess(known, 'server', (server) => ({
+    const forgetting = withPatchedProtocolRole(known, 'server', (server) => ({
       create: (init) => ({ ...Object(server.create(init)), me: init.self }),
       step: (state, event) =>
         server.step(state, event).map((effect) => {
@@ -95,7 +97,7 @@ describe('scenario failures', () => {
     ['expect not same log', 'n1 holds no entries beyond 0; n2 holds'],
     ['run until 1 is leader within 20ms', 'waited 20ms for 1 is leader, but n1 is follower'],
     ['run 1s while not leader', 'expected not leader throughout, but at 234ms n2 leads'],
-  ])('describes the actual state when "%s" fails', async (step, why) => {
+  ])('describes the actual state when the scenario step "%s" fails', async (step, why) => {
     expect(await failureOf(`cluster 3 raft\nquietly run 10ms\n${step}`)).toContain(why);
   });
 
@@ -114,26 +116,26 @@ describe('scenario failures', () => {
     ['cluster 3 raft', 'there is a cluster already: one for each scenario'],
     ['expect 1 has luck 3', 'nodes of this protocol have no luck: write epoch, leader, firstIndex'],
     ['expect write answered', 'no request is called write: write as write after one'],
-  ])('explains why "%s" cannot be performed', async (step, why) => {
+  ])('explains why the scenario step "%s" cannot be performed', async (step, why) => {
     expect(await failureOf(`cluster 3 raft\nquietly run 10ms\n${step}`)).toContain(`step 3: ${why}`);
   });
 
   test.each([
     ['cluster 3 raffle', 'there is no protocol raffle: write paxos or multi-paxos or raft'],
     ['cluster 3 raft {"prevote": true}', 'Raft has no option "prevote": use'],
-  ])('rejects the cluster "%s"', async (cluster, why) => {
+  ])('rejects the invalid cluster definition "%s"', async (cluster, why) => {
     expect(await failureOf(cluster)).toContain(why);
   });
 
   test.each(['/x is absent', 'same log', 'same store'])(
-    'fails "%s" when no node is up',
+    'fails the scenario step "expect %s" when no node is up',
     async (condition) => {
       const why = await failureOf(`cluster 3 raft\ncrash all\nexpect ${condition}`);
       expect(why).toBe(`step 3: expected ${condition}, but no node is up`);
     },
   );
 
-  test('fails a step that runs before a cluster exists, but accepts a scenario with no steps', async () => {
+  test('fails a step that runs before a cluster has been created', async () => {
     const driver = new SimulatedScenarioDriver();
     expect((await runScenario([{ type: 'settle' }], driver)).failure?.why).toContain(
       'there is no cluster yet',
@@ -154,7 +156,7 @@ describe('scenario failures', () => {
     expect(await failureOf(twice)).toBe('step 4: a request is called write already: choose another name');
   });
 
-  test('fails a `settle` step if messages or writes are still pending after a minute', async () => {
+  test('fails a `settle` step, which waits for an idle cluster, if the cluster is still busy after a minute', async () => {
     const slow = 'cluster 3 raft\nslow disk at 1 to 100s\nfire election at 1\nrun 200ms\nsettle';
     expect(await failureOf(slow)).toContain('messages or writes were still pending after 60000ms');
   });
@@ -191,7 +193,7 @@ describe('SimulatedScenarioDriver', () => {
     ]);
   });
 
-  test('keeps holding back a message after delivering a duplicate of it', async () => {
+  test('delivers a copy of a held-back message and keeps holding the original', async () => {
     const held = 'cluster 3 raft\nhold RequestPreVote\nfire election at 1\nsettle\ncopy messages to 2\n';
     expect(await lastTranscript(`${held}deliver messages to 2`)).toEqual([
       '1ms n1 -> n2: RequestPreVote, delivered',
@@ -258,7 +260,7 @@ describe('SimulatedScenarioDriver', () => {
     ]);
   });
 
-  test('lists an answer after the event that caused it', async () => {
+  test("lists a request's answer in the transcript after the event that caused it", async () => {
     const lines = await lastTranscript(
       'cluster 3 raft\nfire election at 1\nrun 200ms\nput /x 1 at 1\nrun 50ms',
     );

@@ -13,12 +13,12 @@ import { findProtocol } from '../../registry.js';
 import type { RequestResult } from '../../runtime/index.js';
 import {
   type ChosenValue,
-  type DriverAction,
-  DriverError,
   type HeldMessage,
   type ObservableNodeState,
   type ScenarioClusterSpec,
   type ScenarioDriver,
+  type ScenarioDriverAction,
+  ScenarioDriverError,
   type ScenarioRequestAnswer,
   type ScenarioViolation,
   type TimedTraceEvent,
@@ -63,7 +63,7 @@ export class SimulatedScenarioDriver implements ScenarioDriver {
   readonly #protocolOf: (name: string) => AnyProtocol | null;
   readonly #scheduler = new Scheduler();
   readonly #writeMs = new Map<NodeId, number>();
-  #cuts: Extract<DriverAction, { type: 'setCuts' }>['cuts'] = [];
+  #cuts: Extract<ScenarioDriverAction, { type: 'setCuts' }>['cuts'] = [];
   #events: TimedTraceEvent[] = [];
   #cluster: OpenCluster | null = null;
 
@@ -80,15 +80,17 @@ export class SimulatedScenarioDriver implements ScenarioDriver {
   }
 
   async open(spec: ScenarioClusterSpec): Promise<readonly NodeId[]> {
-    if (this.#cluster !== null) throw new DriverError('this driver already has a cluster');
+    if (this.#cluster !== null) throw new ScenarioDriverError('this driver already has a cluster');
     const protocol = this.#protocolOf(spec.protocol);
     if (protocol === null) {
-      throw new DriverError(
+      throw new ScenarioDriverError(
         `there is no protocol ${spec.protocol}: write ${listProtocolNames().join(' or ')}`,
       );
     }
     if (spec.nodes < protocol.voters.min || spec.nodes > protocol.voters.max) {
-      throw new DriverError(`${protocol.name} needs ${protocol.voters.min} to ${protocol.voters.max} nodes`);
+      throw new ScenarioDriverError(
+        `${protocol.name} needs ${protocol.voters.min} to ${protocol.voters.max} nodes`,
+      );
     }
     const cluster = this.#build(spec, protocol, parseOptions(protocol, spec.options));
     this.#cluster = cluster;
@@ -96,7 +98,7 @@ export class SimulatedScenarioDriver implements ScenarioDriver {
     return [...cluster.nodes.keys()];
   }
 
-  async act(action: DriverAction): Promise<readonly HeldMessage[]> {
+  async act(action: ScenarioDriverAction): Promise<readonly HeldMessage[]> {
     const { nodes, router } = this.#opened();
     switch (action.type) {
       case 'crash':
@@ -104,7 +106,7 @@ export class SimulatedScenarioDriver implements ScenarioDriver {
         return [];
       case 'restart': {
         const node = this.#node(action.node);
-        if (node.up) throw new DriverError(`${node.id} is up: only a crashed node can be restarted`);
+        if (node.up) throw new ScenarioDriverError(`${node.id} is up: only a crashed node can be restarted`);
         this.#start(node);
         return [];
       }
@@ -128,7 +130,7 @@ export class SimulatedScenarioDriver implements ScenarioDriver {
       case 'slowClock': {
         const { clock } = this.#node(action.node);
         if (clock === undefined)
-          throw new DriverError(`${action.node} is down: restart it before slowing its clock`);
+          throw new ScenarioDriverError(`${action.node} is down: restart it before slowing its clock`);
         clock.setTimeScale(action.percent / 100);
         return [];
       }
@@ -145,9 +147,10 @@ export class SimulatedScenarioDriver implements ScenarioDriver {
 
   request(id: NodeId, command: Command, done: (answer: ScenarioRequestAnswer) => void): void {
     const node = this.#node(id);
-    if (!node.up) throw new DriverError(`${id} is down: ask another node`);
+    if (!node.up) throw new ScenarioDriverError(`${id} is down: ask another node`);
     const { kind: what } = this.#opened();
-    if (what !== 'log') throw new DriverError(`this protocol has no store: ${supportedRequest[what]}`);
+    if (what !== 'log')
+      throw new ScenarioDriverError(`this protocol has no store: ${supportedRequest[what]}`);
     const kind = isReadCommand(command) ? 'read' : 'propose';
     node.request(kind, encodeOperation(command), scenarioRun, (answer) => done(decodeAnswer(answer)));
   }
@@ -159,10 +162,10 @@ export class SimulatedScenarioDriver implements ScenarioDriver {
     done: (answer: ScenarioRequestAnswer) => void,
   ): void {
     const node = this.#node(id);
-    if (!node.up) throw new DriverError(`${id} is down: ask another node`);
+    if (!node.up) throw new ScenarioDriverError(`${id} is down: ask another node`);
     const { kind } = this.#opened();
     if (kind !== (what === 'propose' ? 'decision' : 'broadcast'))
-      throw new DriverError(`this protocol does not support ${what}: ${supportedRequest[kind]}`);
+      throw new ScenarioDriverError(`this protocol does not support ${what}: ${supportedRequest[kind]}`);
     node.request('propose', encodeValue(value), scenarioRun, (answer) => {
       if (!answer.ok) return done(answer);
       done({ ok: true, result: what === 'propose' ? choiceOf(answer.result) : null });
@@ -175,7 +178,7 @@ export class SimulatedScenarioDriver implements ScenarioDriver {
     for (let events = 0; this.violation === null; events++) {
       if (done()) return true;
       if (events >= maxEvents)
-        throw new DriverError(`more than ${maxEvents} events in one step: run for less time`);
+        throw new ScenarioDriverError(`more than ${maxEvents} events in one step: run for less time`);
       if (!this.#scheduler.runNext(untilMs)) return false;
     }
     return false;
@@ -221,13 +224,13 @@ export class SimulatedScenarioDriver implements ScenarioDriver {
   }
 
   #opened(): OpenCluster {
-    if (this.#cluster === null) throw new DriverError('there is no cluster yet');
+    if (this.#cluster === null) throw new ScenarioDriverError('there is no cluster yet');
     return this.#cluster;
   }
 
   #node(id: NodeId): VirtualNode {
     const node = this.#opened().nodes.get(id);
-    if (node === undefined) throw new DriverError(`there is no node ${id}`);
+    if (node === undefined) throw new ScenarioDriverError(`there is no node ${id}`);
     return node;
   }
 
@@ -260,7 +263,7 @@ export class SimulatedScenarioDriver implements ScenarioDriver {
         // A disk failure is an expected crash. Any other failure is a bug.
         onDiskFailure: () => monitor.afterCrash(id),
         onFailure: (_node, why, cause) => {
-          if (cause instanceof DriverError) throw cause;
+          if (cause instanceof ScenarioDriverError) throw cause;
           monitor.reportViolation({
             invariant: 'node-assertion',
             node: id,
@@ -281,10 +284,10 @@ export class SimulatedScenarioDriver implements ScenarioDriver {
   }
 
   #crash(node: VirtualNode, survivingWrites: number): void {
-    if (!node.up) throw new DriverError(`${node.id} is down already`);
+    if (!node.up) throw new ScenarioDriverError(`${node.id} is down already`);
     const { pendingWrites } = node.disk;
     if (survivingWrites > pendingWrites) {
-      throw new DriverError(
+      throw new ScenarioDriverError(
         `${node.id} has ${pendingWrites} pending writes: it can't keep ${survivingWrites}`,
       );
     }
@@ -301,7 +304,7 @@ export class SimulatedScenarioDriver implements ScenarioDriver {
   }
 
   #failWrite(node: VirtualNode): void {
-    if (!node.up) throw new DriverError(`${node.id} is down: it writes nothing`);
+    if (!node.up) throw new ScenarioDriverError(`${node.id} is down: it writes nothing`);
     node.disk.failNext();
   }
 
@@ -309,7 +312,9 @@ export class SimulatedScenarioDriver implements ScenarioDriver {
     const instance = node.runtime?.run(scenarioRun)?.instance(serverInstanceName);
     if (instance?.fireTimer(timer) === true) return;
     const running = Object.keys(instance?.timers() ?? {});
-    throw new DriverError(`${node.id} has no timer ${timer} now: there is ${running.join(', ') || 'none'}`);
+    throw new ScenarioDriverError(
+      `${node.id} has no timer ${timer} now: there is ${running.join(', ') || 'none'}`,
+    );
   }
 
   #recordEvents(events: readonly TraceEvent[]): void {
@@ -322,7 +327,7 @@ function parseOptions(protocol: AnyProtocol, options: unknown): unknown {
   try {
     return protocol.parseOptions(options);
   } catch (error) {
-    if (error instanceof OptionsError) throw new DriverError(error.message);
+    if (error instanceof OptionsError) throw new ScenarioDriverError(error.message);
     throw error;
   }
 }

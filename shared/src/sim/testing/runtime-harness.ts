@@ -156,7 +156,9 @@ export class HarnessNode {
     this.#runtime?.receive(from, frame);
   }
 
-  /** Makes the node's `Process` return these effects, by sending it a `do` message. */
+  /**
+   * Makes the test protocol on this node request the given effects (sends, writes, timers) from the runtime.
+   */
   performEffects(effects: readonly ToyEffect[], instance = 'server'): void {
     this.injectMessage('puppeteer', { type: 'do', effects }, instance);
   }
@@ -177,7 +179,7 @@ export class HarnessNode {
     return answers;
   }
 
-  /** Returns the events of one type that the `Process` has received, oldest first. */
+  /** Returns the events of one type that the node's protocol process has received, oldest first. */
   eventsOfType<Type extends ProcessEvent<ToyMessage>['type']>(
     type: Type,
     instance = 'server',
@@ -205,7 +207,7 @@ export class HarnessNode {
 
 let outsiderMessages = 0;
 
-/** Encodes a message frame from outside the harness, with a unique message number. */
+/** Encodes a message frame for a test to inject. Each frame gets a unique message number. */
 export function encodeTestMessageFrame(body: unknown, to = 'server', run = harnessRunId): Uint8Array {
   outsiderMessages += 1;
   return encodeFrame({
@@ -221,8 +223,8 @@ export function encodeTestMessageFrame(body: unknown, to = 'server', run = harne
 }
 
 /**
- * A test harness that runs several runtimes in virtual time over ordered links, by default with the toy
- * protocol.
+ * A test harness that runs several nodes' runtimes in virtual time over ordered links. By default they run
+ * `toyProtocol`, a stub that tests control.
  */
 export class RuntimeHarness {
   readonly scheduler = new Scheduler();

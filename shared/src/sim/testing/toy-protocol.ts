@@ -38,7 +38,10 @@ export type ToyOptions = {
   readonly on?: { readonly [event: string]: readonly ToyEffect[] };
 };
 
-/** The state of a toy process. It records enough that different histories rarely give the same state. */
+/**
+ * The state of a process of the test protocol. It records what has happened to the process, so that tests can
+ * detect different histories by comparing states.
+ */
 export type ToyState = {
   readonly self: string;
   readonly on: { readonly [event: string]: readonly ToyEffect[] };

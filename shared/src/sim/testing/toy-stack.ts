@@ -3,7 +3,7 @@ import {
   type NodeId,
   type Observation,
   type Process,
-  toIndicatedEvent,
+  toLowerLayerOutputEvent,
   toSuspicionEvent,
 } from '../../core/index.js';
 import { type ToyEffect, type ToyMessage, type ToyOptions, toyProcess, toyProtocol } from './toy-protocol.js';
@@ -25,8 +25,8 @@ const shown: Observation = {
 const suspicion = (type: string, node: NodeId): ToyEffect => ({ type: 'indicate', output: { type, node } });
 
 /**
- * A test failure detector that suspects every node until its link is up. When it receives a text message, it
- * uses that text as the type of its next output, so that a test can make it produce invalid output.
+ * A failure detector for tests that suspects a node whenever the link to it is down. A test can force any
+ * output, even an invalid one, by sending it the output's type as a text message.
  */
 const toyDetector: Process<DetectorState, ToyMessage, ToyOptions> = {
   create: ({ self, voters }) => ({ others: voters.filter((node) => node !== self) }),
@@ -57,7 +57,10 @@ const toyBroadcast: Process<object, ToyMessage, ToyOptions> = {
   observe: () => shown,
 };
 
-/** The toy protocol in layers: its server uses a detector, and both server and client use a broadcast. */
+/**
+ * A test protocol built from stacked components. Its server uses a failure detector, and its server and
+ * client both use a broadcast component.
+ */
 export const layeredToyProtocol: AnyProtocol = {
   ...toyProtocol,
   parseMessage: (body, to) => {
@@ -70,8 +73,8 @@ export const layeredToyProtocol: AnyProtocol = {
     broadcast: { process: toyBroadcast, runsAt: 'all' },
     server: {
       ...toyProtocol.instances.server,
-      uses: { detector: toSuspicionEvent, broadcast: toIndicatedEvent },
+      uses: { detector: toSuspicionEvent, broadcast: toLowerLayerOutputEvent },
     },
-    client: { process: toyProcess, runsAt: 'all', uses: { broadcast: toIndicatedEvent } },
+    client: { process: toyProcess, runsAt: 'all', uses: { broadcast: toLowerLayerOutputEvent } },
   },
 };

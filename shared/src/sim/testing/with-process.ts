@@ -3,9 +3,10 @@ import type { AnyProtocol, Process } from '../../core/index.js';
 type AnyProcess = Process<unknown, unknown, unknown>;
 
 /**
- * Returns a copy of the protocol with one process modified, so that a test can inject a bug or observe it.
+ * Returns a copy of the protocol in which some functions of its server or client are replaced. Tests use it
+ * to inject a bug or to observe the protocol.
  */
-export function withModifiedProcess(
+export function withPatchedProtocolRole(
   protocol: AnyProtocol,
   name: 'server' | 'client',
   change: (process: AnyProcess) => Partial<AnyProcess>,

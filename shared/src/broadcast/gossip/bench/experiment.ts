@@ -23,8 +23,8 @@ export type BroadcastMetrics = {
 };
 
 /**
- * Metrics for one network before and after some of its nodes fail, for both Plumtree and flooding on the same
- * overlay.
+ * The result of one benchmark run: metrics for Plumtree and for flooding, measured before and after some of
+ * the nodes fail.
  */
 export type OverlayExperimentResult = {
   readonly stable: BroadcastMetrics;
@@ -38,8 +38,8 @@ export type OverlayExperimentResult = {
 };
 
 /**
- * Metrics for fan-out gossip with full membership: before any failures, with undetected failures, and among
- * the survivors.
+ * The benchmark result for fan-out gossip, in which each node forwards to random peers. It is measured before
+ * any node fails (`stable`), before the failures are detected (`atOnce`) and afterwards (`healed`).
  */
 export type FanOutExperimentResult = {
   readonly stable: BroadcastMetrics;
@@ -54,7 +54,10 @@ export type OverlayTopologyMetrics = {
   readonly spanned: number;
   /** The number of neighbour relations that exist in only one direction. */
   readonly asymmetric: number;
-  /** The number of eager links divided by (nodes - 1). It is 1 for a spanning tree. */
+  /**
+   * The number of links in Plumtree's broadcast tree (eager links), divided by (nodes - 1). It is 1 for a
+   * perfect spanning tree.
+   */
   readonly treeLinks: number;
   readonly neighboursMean: number;
 };
@@ -90,8 +93,8 @@ export const benchSchedule = {
 export const benchNetworkConditions = { latencyMinMs: 10, latencyMaxMs: 50, detectionMs: 1_000 } as const;
 
 /**
- * The gossip options for the benchmark. Anti-entropy is off, because its repairs would hide what the tree
- * missed. Failures are detected by links closing, not by keepalives.
+ * The gossip options for the benchmark. Anti-entropy is off, because it would repair the missed deliveries
+ * that the benchmark measures. Keepalives are infrequent, because the simulated links report failures.
  */
 export const benchOptions: GossipOptions = parseOptions({ antiEntropyMs: 0, keepaliveMs: 5_000 });
 
@@ -134,7 +137,10 @@ function networkOptions(
   return { nodes, seed, options, ...benchNetworkConditions, joinEveryMs: joinEveryMs(nodes), isOpen };
 }
 
-/** Returns the interval between joins, which is shorter for overlays of more than a thousand nodes. */
+/**
+ * Returns the delay between one node joining the overlay and the next. It is shorter when there are more than
+ * a thousand nodes.
+ */
 function joinEveryMs(nodes: number): number {
   return nodes > 1_000 ? 5 : 20;
 }

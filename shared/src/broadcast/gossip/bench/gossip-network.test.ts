@@ -31,20 +31,17 @@ function neighboursOf({ state }: SimulatedGossipNode): readonly string[] {
 }
 
 describe('a stable overlay', () => {
-  it.each([10, 100])(
-    'with %i nodes is connected and symmetric, and delivers every broadcast to all nodes over a tree',
-    (nodes) => {
-      const { shape, stable, stableFlooding } = runOverlayExperiment({ nodes, seed: 1, failing: 0.3 });
-      expect(shape).toMatchObject({ connected: 1, spanned: 1, asymmetric: 0 });
-      // A spanning tree has one link fewer than it has nodes. Allow a few extra links.
-      expect(shape.treeLinks).toBeGreaterThanOrEqual(1);
-      expect(shape.treeLinks).toBeLessThan(1.05);
-      expect(stable.reliabilityMin).toBe(1);
-      expect(stable.redundancy).toBeLessThan(0.1);
-      expect(stableFlooding.reliabilityMin).toBe(1);
-      expect(stableFlooding.redundancy).toBeGreaterThan(1);
-    },
-  );
+  it.each([10, 100])('with %i nodes delivers every broadcast to all nodes over a spanning tree', (nodes) => {
+    const { shape, stable, stableFlooding } = runOverlayExperiment({ nodes, seed: 1, failing: 0.3 });
+    expect(shape).toMatchObject({ connected: 1, spanned: 1, asymmetric: 0 });
+    // A spanning tree has one link fewer than it has nodes. Allow a few extra links.
+    expect(shape.treeLinks).toBeGreaterThanOrEqual(1);
+    expect(shape.treeLinks).toBeLessThan(1.05);
+    expect(stable.reliabilityMin).toBe(1);
+    expect(stable.redundancy).toBeLessThan(0.1);
+    expect(stableFlooding.reliabilityMin).toBe(1);
+    expect(stableFlooding.redundancy).toBeGreaterThan(1);
+  });
 
   it('gives identical results for the same seed and different results for another', () => {
     const run = (seed: number): string =>
@@ -98,7 +95,7 @@ describe('a one-way link failure', () => {
 });
 
 describe('a network partition', () => {
-  it('heals into one overlay even though the active views on both sides are full, and missed broadcasts are delivered', () => {
+  it('heals into one overlay even when no node has room for another neighbour', () => {
     const network = overlay(24, 5);
     const side = ({ id }: SimulatedGossipNode): boolean => Number(id.slice(1)) % 2 === 0;
     for (const from of network.nodes) {
@@ -123,7 +120,7 @@ describe('a network partition', () => {
 });
 
 describe('the benchmark table', () => {
-  it('has one row for each algorithm and phase, including fan-out gossip', () => {
+  it('has one row for each combination of algorithm and benchmark phase', () => {
     const rows = toBenchmarkRows([runBenchmarkCase(10, 0.3, [1], () => undefined)]);
     expect(rows.map(({ when, how }) => `${when}: ${how}`)).toEqual([
       'stable: plumtree',

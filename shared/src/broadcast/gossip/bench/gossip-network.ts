@@ -16,7 +16,10 @@ import type { GossipState } from '../state.js';
 import { CalendarQueue } from './calendar-queue.js';
 
 type GossipEvent = ProcessEvent<GossipMessage>;
-/** A process event without its timestamp, which the network adds. */
+/**
+ * An input event for a gossip node, without the timestamp. The simulated network adds the timestamp when it
+ * delivers the event.
+ */
 type EventBody = GossipEvent extends infer E ? (E extends GossipEvent ? Omit<E, 'now'> : never) : never;
 
 export type GossipNetworkOptions = {
@@ -36,8 +39,8 @@ export type GossipNetworkOptions = {
   /** If true, every node knows all others and can send to them without a link, as fan-out gossip assumes. */
   readonly isOpen: boolean;
   /**
-   * If true, each node starts with all nodes as contacts, like the voters of a run. Otherwise it knows one
-   * node that joined earlier.
+   * If true, each node starts out knowing the ids of all nodes. Otherwise it knows only one node that joined
+   * earlier.
    */
   readonly knowsAll?: boolean;
 };
@@ -50,7 +53,10 @@ export type SimulatedGossipNode = {
   /** The peers that this node is currently connected to. */
   readonly links: Set<NodeId>;
   readonly wants: Set<NodeId>;
-  /** The latest version of each timer. Callbacks from earlier versions are ignored. */
+  /**
+   * For each timer name, a counter that changes whenever the timer is set again. A callback that was
+   * scheduled with an older count is ignored.
+   */
   readonly timerVersions: Map<string, number>;
 };
 
@@ -67,8 +73,8 @@ export type MessageCounts = {
 };
 
 /**
- * A lightweight, deterministic simulator that runs thousands of gossip processes in virtual time without
- * runtimes. Links have latency, open on request and lose no messages. Many nodes can be failed at once.
+ * A lightweight, deterministic network simulator for benchmarking gossip with thousands of nodes. Links open
+ * on request, add latency and lose no messages.
  */
 export class SimulatedGossipNetwork {
   readonly nodes: readonly SimulatedGossipNode[];
@@ -303,7 +309,10 @@ export class SimulatedGossipNetwork {
     });
   }
 
-  /** Closes a link that neither end wants, after the messages in flight have arrived. */
+  /**
+   * Releases the link from `node` to `peer`. Unless `peer` still needs the link, it closes once the messages
+   * in flight have arrived.
+   */
   #disconnect(node: SimulatedGossipNode, peer: SimulatedGossipNode): void {
     node.wants.delete(peer.id);
     this.#later(this.#latencyMs(node, peer), () => {

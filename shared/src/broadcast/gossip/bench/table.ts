@@ -22,8 +22,8 @@ export type BenchmarkCaseResult = {
 export type BenchmarkRow = BroadcastMetrics & {
   readonly nodes: number;
   /**
-   * The phase: `stable`, or the fraction of failed nodes, either before (`at once`) or after (`healed`) the
-   * overlay was repaired.
+   * The label of the benchmark phase. It is `stable` before any node fails. Later labels give the fraction of
+   * failed nodes, with `at once` (before the overlay is repaired) or `healed` (afterwards).
    */
   readonly when: string;
   readonly how: 'plumtree' | 'flooding' | 'fan-out';
@@ -46,8 +46,8 @@ export function runBenchmarkCase(
 }
 
 /**
- * Returns the table rows for one overlay size: the stable overlay once, followed by each fraction of failing
- * nodes.
+ * Returns the benchmark table's rows for one network size. The rows without failures come first, followed by
+ * those for each fraction of failed nodes.
  */
 export function toBenchmarkRows(cells: readonly BenchmarkCaseResult[]): readonly BenchmarkRow[] {
   const [first] = cells;

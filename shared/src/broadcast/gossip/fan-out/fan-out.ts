@@ -25,8 +25,8 @@ export function onFanOutPeerChange({ state }: FanOutStepContext, peer: NodeId, u
 }
 
 /**
- * Picks ln N + c distinct peers, where N includes this node. A broadcast then reaches all nodes with
- * probability e^(-e^(-c)).
+ * Picks ln N + c distinct random peers, where N is the number of nodes and c is the `fanOutExtra` option.
+ * With this fan-out, a broadcast reaches all nodes with probability e^(-e^(-c)).
  */
 function samplePeers(state: FanOutNodeState): readonly NodeId[] {
   const { self, options, contacts, linked, down, random } = state;

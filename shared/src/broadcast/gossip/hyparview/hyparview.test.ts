@@ -93,7 +93,7 @@ describe('JOIN', () => {
     ]);
   });
 
-  it('forwards FORWARDJOIN, and adds the new node to the passive view when the time to live equals the passive walk length', () => {
+  it("adds the joining node to the passive view when FORWARDJOIN's time to live equals the passive walk length", () => {
     const node = GossipTestNode.withNeighbours(['b', 'c', 'd']);
     for (const timeToLive of [6, 3]) {
       const [next] = getSentGossipMessages(
@@ -122,14 +122,14 @@ describe('NEIGHBOR', () => {
     expect(node.active).toHaveLength(5);
   });
 
-  it('replies with DISCONNECT to an acceptance for which no request is outstanding', () => {
+  it('replies with DISCONNECT when a peer accepts a request that is no longer pending', () => {
     const node = GossipTestNode.withNeighbours(['b']);
     expect(getSentGossipMessages(node.deliver('g', { type: 'neighborReply', accepted: true }))).toEqual([
       { to: 'g', message: { type: 'disconnect' } },
     ]);
   });
 
-  it('replaces a failed neighbour from the passive view, with high priority only if no neighbour is left', () => {
+  it('replaces a failed neighbour with a peer from the passive view', () => {
     const node = GossipTestNode.withNeighbours(['b', 'c']);
     node.peer('p', true);
     expect(getRecipients(node.peer('b', false), 'neighbor')).toEqual(['p']);
@@ -165,7 +165,7 @@ describe('NEIGHBOR', () => {
     expect(node.active).toEqual(['c', 'q']);
   });
 
-  it('sends a high-priority request to a previously unreachable peer once it connects, even with a full active view', () => {
+  it('asks a previously unreachable peer to become a neighbour as soon as it connects', () => {
     const neighbours = ['b', 'c', 'd', 'e', 'f'];
     const node = GossipTestNode.withNeighbours(neighbours);
     node.step({ type: 'connectFailed', now: node.now, peer: 'p' });
@@ -260,7 +260,7 @@ describe('DISCONNECT and keepalives', () => {
     ]);
   });
 
-  it('treats a keepalive from a peer as accepting the request that is outstanding to that peer', () => {
+  it('treats a keepalive from a peer as acceptance of the pending NEIGHBOR request to it', () => {
     const node = GossipTestNode.withNeighbours(['b']);
     node.peer('p', true);
     node.timeout('repair');
@@ -320,7 +320,7 @@ describe('SHUFFLE', () => {
     expect(node.state.membership.passive).toEqual([]);
   });
 
-  it('replaces the passive view entries that it sent with those in the reply, and ignores a second reply', () => {
+  it('replaces the passive view entries that it sent with those in the shuffle reply', () => {
     const node = GossipTestNode.withNeighbours(['b'], { passiveViewMax: 4 });
     for (const peer of ['p', 'q', 'r', 's']) node.peer(peer, true);
     node.state.membership.requests.length = 0;
@@ -413,7 +413,7 @@ describe('arbitrary event sequences', () => {
     },
   );
 
-  it('keeps the active and passive views disjoint and bounded, and every active neighbour either eager or lazy', () => {
+  it('keeps the active and passive views disjoint and within their size limits', () => {
     fc.assert(
       fc.property(
         fc.array(event, { maxLength: 80 }),
@@ -459,7 +459,7 @@ describe('arbitrary event sequences', () => {
     );
   });
 
-  it('starts at incarnation 1 on an empty disk, and throws on an invalid stored incarnation', () => {
+  it('starts with incarnation number 1 when the disk is empty', () => {
     const tested = new GossipTestNode();
     expect(tested.state.origin.incarnation).toBe(1);
     expect(() =>

@@ -17,8 +17,8 @@ import { addToPassiveView } from './views.js';
 import { onForwardJoin, onShuffle, onShuffleReply, onShuffleTimeout, setShuffleTimer } from './walks.js';
 
 /**
- * Starts the membership protocol. The node looks for a contact at the first repair timeout or when its first
- * link opens.
+ * Starts the HyParView membership protocol. The node tries to join the overlay when its first link opens or
+ * its periodic repair timer first fires.
  */
 export function startMembership(step: OverlayStepContext): void {
   const { membership, options } = step.state;

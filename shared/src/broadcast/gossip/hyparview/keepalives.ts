@@ -16,8 +16,8 @@ export function markNeighbourAlive({ state }: OverlayStepContext, from: NodeId):
  * Sends a keepalive to each neighbour and removes those that have been silent too long. Returns whether any
  * was removed.
  *
- * Silence is counted in this node's own rounds instead of milliseconds. A paused node therefore misses only
- * one round and suspects no neighbour, while a node with consistently late timers still detects failures.
+ * Silence is measured in keepalive rounds rather than elapsed time, so that a node that was itself paused
+ * does not suspect all its neighbours when it resumes.
  */
 export function onKeepaliveTimeout(step: OverlayStepContext): boolean {
   const { membership, options } = step.state;

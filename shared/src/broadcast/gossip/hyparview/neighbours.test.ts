@@ -39,7 +39,7 @@ describe('sending NEIGHBOR requests', () => {
     expect(node.state.membership.requests).toHaveLength(maxNeighbourRequests);
   });
 
-  it('restarts the request timeout once the link opens, so that the reply gets the full timeout too', () => {
+  it("restarts a request's timeout when the link to the peer opens", () => {
     const node = nodeWith('b', [], { neighborTimeoutMs: 2_000 });
     node.deliver('b', lastHop('n'));
     const failed = { type: 'note', code: 'candidate-failed', data: { node: 'n' } };
@@ -54,7 +54,7 @@ describe('sending NEIGHBOR requests', () => {
     expect(node.state.membership.lost).toEqual(['n']);
   });
 
-  it('releases the link and logs the failure when a request fails, without affecting other requests', () => {
+  it('releases the link to a peer when the request to that peer fails', () => {
     const node = nodeWith('b', []);
     for (const peer of ['o', 'n', 'm']) node.deliver('b', lastHop(peer));
     const effects = node.step({ type: 'connectFailed', now: node.now, peer: 'm' });
@@ -68,7 +68,7 @@ describe('sending NEIGHBOR requests', () => {
     expect(node.active).toEqual(['b', 'n']);
   });
 
-  it('treats DISCONNECT as a refusal only after the request has been sent', () => {
+  it('treats DISCONNECT as a refusal only if the NEIGHBOR request has already been sent', () => {
     const node = nodeWith('b', []);
     for (const peer of ['m', 'n']) node.deliver('b', lastHop(peer));
     node.peer('m', true);
@@ -131,7 +131,7 @@ describe('losing a neighbour', () => {
     expect(getRecipients(node.deliver('b', disconnect), 'neighbor')).toEqual(['p']);
   });
 
-  it('asks for a replacement only in the keepalive round that removes the silent neighbour', () => {
+  it('does not ask for a replacement until a silent neighbour has been removed', () => {
     const node = nodeWith('bcd', ['p'], { keepaliveMs: 700 });
     for (let round = 1; round <= 4; round++) {
       const effects = node.timeout('keepalive');
@@ -173,7 +173,7 @@ describe('link changes', () => {
     expect(node.state.membership.linked).toEqual(['b']);
   });
 
-  it('retries a failed peer promptly, ahead of other failed peers, when its link comes back', () => {
+  it('retries a failed peer first when the link to it comes back', () => {
     const node = nodeWith('bcdef', []);
     for (const peer of ['b', 'c', 'd']) node.peer(peer, false);
     for (let i = 0; i < 12; i++) {

@@ -6,11 +6,11 @@ import { type OverlayStepContext, removeFirstOccurrence, send } from '../step.js
 import {
   addToActiveView,
   addToPassiveView,
-  findOutstandingRequest,
-  releaseLink,
+  findPendingNeighbourRequest,
+  releaseLinkToPeer,
   rememberFailedPeer,
   removeFromActiveView,
-  requestLink,
+  requestLinkToPeer,
 } from './views.js';
 
 /**
@@ -23,12 +23,12 @@ export function requestNeighbour(
   ask: NeighbourRequest['ask'],
 ): boolean {
   const { membership, options } = step.state;
-  if (isInActiveView(membership, peer) || findOutstandingRequest(step, peer) !== undefined) return false;
+  if (isInActiveView(membership, peer) || findPendingNeighbourRequest(step, peer) !== undefined) return false;
   if (membership.requests.length >= maxNeighbourRequests) return false;
   const deadlineAt = step.now + options.neighborTimeoutMs;
   const request: NeighbourRequest = { peer, ask, sent: false, deadlineAt };
   membership.requests.push(request);
-  requestLink(step, peer);
+  requestLinkToPeer(step, peer);
   if (membership.linked.includes(peer)) sendRequest(step, request);
   return true;
 }
@@ -41,8 +41,8 @@ function sendRequest(step: OverlayStepContext, request: NeighbourRequest): void 
 }
 
 /**
- * Handles JOIN (Algorithm 1): adds the new node even if the active view is full, and sends FORWARDJOIN to
- * every other neighbour.
+ * Handles JOIN (HyParView paper, Algorithm 1). It adds the new node to the active view, even if that is full,
+ * and sends FORWARDJOIN to every other neighbour.
  */
 export function onJoin(step: OverlayStepContext, from: NodeId): void {
   const { membership, options } = step.state;
@@ -90,7 +90,7 @@ function accept(step: OverlayStepContext, from: NodeId): void {
  * view.
  */
 export function onNeighborReply(step: OverlayStepContext, from: NodeId, accepted: boolean): boolean {
-  const request = findOutstandingRequest(step, from);
+  const request = findPendingNeighbourRequest(step, from);
   if (request === undefined) {
     // The request has already been abandoned, so the peer must remove this node from its view.
     if (accepted && !isInActiveView(step.state.membership, from)) send(step, from, { type: 'disconnect' });
@@ -120,7 +120,10 @@ function onRequestRefused(step: OverlayStepContext, request: NeighbourRequest): 
   markRefused(step, request.peer);
 }
 
-/** Excludes a peer from the current attempt to fill the active view. */
+/**
+ * Records that a peer has refused to become a neighbour, so that the current attempt to fill the active view
+ * does not ask it again.
+ */
 function markRefused(step: OverlayStepContext, peer: NodeId): void {
   const { refused } = step.state.membership;
   if (refused.length < maxNeighbourRefusals) refused.push(peer);
@@ -129,7 +132,7 @@ function markRefused(step: OverlayStepContext, peer: NodeId): void {
 /** Removes a finished or failed request and releases its link. */
 function removeRequest(step: OverlayStepContext, request: NeighbourRequest): void {
   removeFirstOccurrence(step.state.membership.requests, request);
-  releaseLink(step, request.peer);
+  releaseLinkToPeer(step, request.peer);
 }
 
 /**
@@ -149,7 +152,7 @@ export function onDisconnect(step: OverlayStepContext, from: NodeId): boolean {
     markRefused(step, from);
     return true;
   }
-  const request = findOutstandingRequest(step, from);
+  const request = findPendingNeighbourRequest(step, from);
   // A DISCONNECT cannot be the answer to a request that has not been sent yet.
   if (request?.sent !== true) return false;
   onRequestRefused(step, request);
@@ -157,12 +160,12 @@ export function onDisconnect(step: OverlayStepContext, from: NodeId): boolean {
 }
 
 /**
- * Handles a keepalive. If the sender is not a neighbour and has no outstanding request, replies with
- * DISCONNECT to keep the views symmetric.
+ * Handles a keepalive. If this node neither has nor wants the sender as a neighbour, it replies with
+ * DISCONNECT, so that the sender drops it too.
  */
 export function onKeepalive(step: OverlayStepContext, from: NodeId): void {
   if (isInActiveView(step.state.membership, from)) return;
-  const request = findOutstandingRequest(step, from);
+  const request = findPendingNeighbourRequest(step, from);
   if (request?.sent === true) onRequestAccepted(step, request);
   else send(step, from, { type: 'disconnect' });
 }
@@ -173,7 +176,7 @@ export function onLinkUp(step: OverlayStepContext, peer: NodeId): void {
   if (!membership.linked.includes(peer)) membership.linked.push(peer);
   // An earlier attempt that failed for lack of a link no longer counts.
   removeFirstOccurrence(membership.tried, peer);
-  const request = findOutstandingRequest(step, peer);
+  const request = findPendingNeighbourRequest(step, peer);
   if (request?.sent === false) sendRequest(step, request);
   if (!membership.lost.includes(peer)) return;
   // Probe this lost peer next, and soon.
@@ -184,9 +187,8 @@ export function onLinkUp(step: OverlayStepContext, peer: NodeId): void {
 }
 
 /**
- * Handles a failed connection attempt. The runtime also reports this for running peers that this node never
- * tried to reach. Such a peer may be in a separate overlay, so it is retried periodically, like a peer behind
- * a partition.
+ * Handles a peer that cannot be reached, and remembers it for periodic retries. The peer may be behind a
+ * partition that will heal. The runtime also reports unreachable peers that this node never tried to contact.
  */
 export function onConnectFailed(step: OverlayStepContext, peer: NodeId): void {
   onLinkDown(step, peer);
@@ -197,7 +199,7 @@ export function onConnectFailed(step: OverlayStepContext, peer: NodeId): void {
 export function onLinkDown(step: OverlayStepContext, peer: NodeId): void {
   const { membership } = step.state;
   removeFirstOccurrence(membership.linked, peer);
-  const request = findOutstandingRequest(step, peer);
+  const request = findPendingNeighbourRequest(step, peer);
   if (isInActiveView(membership, peer)) removeFromActiveView(step, peer, 'failed');
   else if (request !== undefined) failNeighbourRequest(step, request);
 }

@@ -30,7 +30,7 @@ describe('active view repair', () => {
     expect(Math.abs(afterMs - 2_000)).toBeLessThanOrEqual(500);
   });
 
-  it('sends one NEIGHBOR request per free slot in the active view, minus the requests already outstanding', () => {
+  it('sends only as many NEIGHBOR requests as are needed to fill the active view', () => {
     const node = nodeWith('bcd', peers(9));
     expect(getRecipients(node.timeout('repair'), 'neighbor')).toHaveLength(2);
     expect(getRecipients(node.timeout('repair'), 'neighbor')).toEqual([]);
@@ -58,7 +58,7 @@ describe('active view repair', () => {
 });
 
 describe('a node that has never had a neighbour', () => {
-  it('sends JOIN to one contact, and NEIGHBOR to others while that contact is silent', () => {
+  it('sends NEIGHBOR requests to other peers while its JOIN goes unanswered', () => {
     const node = new GossipTestNode({}, ['a', 'b', 'c', 'd']);
     for (const peer of ['c', 'd']) node.peer(peer, true);
     const { requests } = node.state.membership;

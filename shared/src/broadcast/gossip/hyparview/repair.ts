@@ -3,7 +3,7 @@ import { maxBackoffFactor, maxJoinAttempts, maxNeighbourRefusals } from '../limi
 import type { HyParViewState } from '../state.js';
 import { addJitter, gossipTimerNames, type OverlayStepContext, pickRandomOrNull, setTimer } from '../step.js';
 import { failNeighbourRequest, requestNeighbour } from './neighbours.js';
-import { findOutstandingRequest } from './views.js';
+import { findPendingNeighbourRequest } from './views.js';
 
 /** Sends NEIGHBOR requests to candidates from the passive view, one for each free slot in the active view. */
 export function fillActiveView(step: OverlayStepContext): void {
@@ -16,7 +16,7 @@ export function fillActiveView(step: OverlayStepContext): void {
     const candidate = pickRandomOrNull(
       membership.random,
       membership.passive.filter(
-        (node) => !membership.refused.includes(node) && findOutstandingRequest(step, node) === undefined,
+        (node) => !membership.refused.includes(node) && findPendingNeighbourRequest(step, node) === undefined,
       ),
     );
     if (candidate === null) break;
@@ -67,14 +67,15 @@ export function onRepairTimeout(step: OverlayStepContext): void {
 }
 
 /**
- * Sends a high-priority NEIGHBOR request to one previously failed peer. This is not in the HyParView paper.
- * After a partition heals, both sides have full active views and nothing else would merge them.
+ * Asks one previously failed peer to become a neighbour, with high priority. This extension to HyParView
+ * merges the two sides after a partition heals. Without it they would stay apart, because every active view
+ * is already full.
  */
 function probeLost(step: OverlayStepContext): void {
   const { membership } = step.state;
   membership.probeIn -= 1;
   if (membership.probeIn > 0) return;
-  const peer = membership.lost.find((node) => findOutstandingRequest(step, node) === undefined);
+  const peer = membership.lost.find((node) => findPendingNeighbourRequest(step, node) === undefined);
   if (peer === undefined) return;
   membership.probeIn = membership.probeEvery;
   membership.probeEvery = Math.min(maxBackoffFactor, membership.probeEvery * 2);

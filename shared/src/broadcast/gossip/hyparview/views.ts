@@ -7,7 +7,7 @@ import { type OverlayStepContext, pickRandomOrNull, removeFirstOccurrence, send 
 export type NeighbourRemovalReason = 'failed' | 'disconnected' | 'dropped';
 
 /** Asks the runtime for a link to the peer, unless one has already been requested. */
-export function requestLink(step: OverlayStepContext, peer: NodeId): void {
+export function requestLinkToPeer(step: OverlayStepContext, peer: NodeId): void {
   const { wanted } = step.state.membership;
   if (wanted.includes(peer)) return;
   wanted.push(peer);
@@ -15,13 +15,13 @@ export function requestLink(step: OverlayStepContext, peer: NodeId): void {
 }
 
 /** Releases the link to a peer that is no longer a neighbour and has no outstanding request. */
-export function releaseLink(step: OverlayStepContext, peer: NodeId): void {
+export function releaseLinkToPeer(step: OverlayStepContext, peer: NodeId): void {
   if (removeFirstOccurrence(step.state.membership.wanted, peer))
     step.effects.push({ type: 'disconnect', peer });
 }
 
 /** Returns the outstanding request to this peer, if there is one. */
-export function findOutstandingRequest(
+export function findPendingNeighbourRequest(
   { state }: OverlayStepContext,
   peer: NodeId,
 ): NeighbourRequest | undefined {
@@ -40,12 +40,12 @@ export function addToActiveView(step: OverlayStepContext, node: NodeId): void {
   removeFirstOccurrence(membership.passive, node);
   // A lost peer has returned, so others may have returned too.
   if (removeFirstOccurrence(membership.lost, node)) membership.probeEvery = 1;
-  const request = findOutstandingRequest(step, node);
+  const request = findPendingNeighbourRequest(step, node);
   if (request !== undefined) removeFirstOccurrence(membership.requests, request);
   membership.active.push({ node, silentRounds: 0 });
   membership.fillEvery = 1;
   membership.hasJoined = true;
-  requestLink(step, node);
+  requestLinkToPeer(step, node);
   step.changes.push({ node, up: true });
 }
 
@@ -81,7 +81,7 @@ export function removeFromActiveView(
     addToPassiveView(step, node);
   }
   addTraceNote(step, 'neighbour-down', { node, why });
-  releaseLink(step, node);
+  releaseLinkToPeer(step, node);
 }
 
 /**

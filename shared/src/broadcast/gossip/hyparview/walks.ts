@@ -12,7 +12,10 @@ import {
 import { requestNeighbour } from './neighbours.js';
 import { addToPassiveView } from './views.js';
 
-/** Handles FORWARDJOIN (Algorithm 1). */
+/**
+ * Handles FORWARDJOIN, which announces a new node along a random walk (HyParView paper, Algorithm 1). The
+ * last node of the walk asks the new node to become its neighbour.
+ */
 export function onForwardJoin(step: OverlayStepContext, from: NodeId, message: ForwardJoinMessage): void {
   const { self, options } = step.state;
   const { newNode } = message;
@@ -40,7 +43,10 @@ export function setShuffleTimer(step: OverlayStepContext): void {
   setTimer(step, gossipTimerNames.shuffle, addJitter(membership.random, options.shuffleMs));
 }
 
-/** Starts a shuffle, which sends this node and samples of both its views on a random walk. */
+/**
+ * Starts a HyParView shuffle, which refreshes passive views. It sends this node's id and a sample of the
+ * peers that it knows on a random walk.
+ */
 export function onShuffleTimeout(step: OverlayStepContext): void {
   const { self, membership, options } = step.state;
   setShuffleTimer(step);

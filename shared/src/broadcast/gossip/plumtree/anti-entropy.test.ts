@@ -14,8 +14,8 @@ import {
   getDeliveries,
   getRecipients,
   getSentGossipMessages,
-  makeBroadcast,
   makeGossipMessage,
+  makeTestBroadcastMessage,
 } from '../testing/node.js';
 
 const empty: AntiEntropyDigest = { type: 'digest', after: null, upTo: null, streams: [], isReply: false };
@@ -25,10 +25,11 @@ const digestOf = (ranges: readonly (readonly [number, number])[], isReply = fals
   isReply,
 });
 
-/** Creates a node that has received x's broadcasts with these sequence numbers. */
+/** Creates a test node that has received the broadcasts with these sequence numbers from sender `x`. */
 function holding(sequencesHeld: readonly number[]): GossipTestNode {
   const node = GossipTestNode.withNeighbours(['b', 'c'], { antiEntropyMs: 1_000 });
-  for (const sequence of sequencesHeld) node.deliver('b', makeGossipMessage(makeBroadcast('x', sequence)));
+  for (const sequence of sequencesHeld)
+    node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', sequence)));
   return node;
 }
 
@@ -47,7 +48,7 @@ describe('anti-entropy', () => {
     );
   });
 
-  it('replies to a digest with the messages that the peer lacks, and adds no digest of its own if it lacks nothing', () => {
+  it('replies to a digest with the messages that the peer lacks', () => {
     const node = holding([1, 2, 3, 4]);
     const [only, ...others] = getSentGossipMessages(node.deliver('c', digestOf([[2, 3]])));
     expect(others).toEqual([]);
@@ -64,17 +65,17 @@ describe('anti-entropy', () => {
     expect(getSentGossipMessages(node.deliver('c', digestOf([[1, 4]], true)))).toEqual([]);
   });
 
-  it('delivers a recovered message once and forwards it to its eager peers with the `isRepair` flag', () => {
+  it('delivers a recovered message once and forwards it along the broadcast tree', () => {
     const node = holding([]);
     const repair = {
       type: 'repair',
-      messages: [{ message: makeBroadcast('x', 1), round: 3 }],
+      messages: [{ message: makeTestBroadcastMessage('x', 1), round: 3 }],
       more: false,
     } as const;
     const effects = node.deliver('b', repair);
     expect(getDeliveries(effects)).toHaveLength(1);
     expect(getSentGossipMessages(effects)).toEqual([
-      { to: 'c', message: makeGossipMessage(makeBroadcast('x', 1), 4, true) },
+      { to: 'c', message: makeGossipMessage(makeTestBroadcastMessage('x', 1), 4, true) },
     ]);
     expect(node.deliver('c', repair)).toEqual([]);
   });
@@ -95,7 +96,7 @@ describe('anti-entropy', () => {
     );
   });
 
-  it('of two new neighbours, only the one with the lower node id sends a digest immediately', () => {
+  it('when two nodes become neighbours, only the one with the lower id sends a digest immediately', () => {
     const node = holding([1]);
     node.peer('z', true);
     expect(getRecipients(node.deliver('z', { type: 'join' }), 'digest')).toEqual(['z']);
@@ -104,7 +105,7 @@ describe('anti-entropy', () => {
     expect(getRecipients(other.deliver('a', { type: 'join' }), 'digest')).toEqual([]);
   });
 
-  it("discards the messages of a sender's oldest incarnation, instead of sending them, when a digest lists enough newer incarnations", () => {
+  it("discards a sender's oldest messages when a digest shows that it has since restarted too often", () => {
     const incarnationStreams = (from: number, to: number): AntiEntropyDigest['streams'] =>
       Array.from({ length: to - from + 1 }, (_, i) => ({
         origin: 'x',
@@ -113,8 +114,8 @@ describe('anti-entropy', () => {
       }));
     const node = GossipTestNode.withNeighbours(['b']);
     for (let sequence = 1; sequence <= maxBroadcastsPerRepair; sequence++)
-      node.deliver('b', makeGossipMessage(makeBroadcast('x', sequence, 1)));
-    node.deliver('b', makeGossipMessage(makeBroadcast('y', 1)));
+      node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', sequence, 1)));
+    node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('y', 1)));
     const [only, ...others] = getSentGossipMessages(
       node.deliver('b', { ...empty, streams: incarnationStreams(2, maxIncarnationsPerOrigin + 1) }),
     );
@@ -131,12 +132,12 @@ describe('anti-entropy', () => {
   it('neither sends nor redelivers messages that were evicted from the store', () => {
     const node = GossipTestNode.withNeighbours(['b'], { storedMessagesMax: 16 });
     for (let sequence = 1; sequence <= 18; sequence++)
-      node.deliver('b', makeGossipMessage(makeBroadcast('x', sequence)));
+      node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', sequence)));
     const [only] = getSentGossipMessages(node.deliver('b', empty));
     expect(
       only?.message.type === 'repair' && only.message.messages.map(({ message }) => message.sequence),
     ).toEqual(Array.from({ length: 16 }, (_, i) => i + 3));
-    expect(getDeliveries(node.deliver('b', makeGossipMessage(makeBroadcast('x', 1))))).toEqual([]);
+    expect(getDeliveries(node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', 1))))).toEqual([]);
   });
 
   it('runs periodically with jitter unless it is disabled', () => {
@@ -161,7 +162,7 @@ describe('anti-entropy', () => {
 
   it('accepts recovered messages from a node that is no longer a neighbour', () => {
     const node = holding([]);
-    const message = makeBroadcast('x', 1);
+    const message = makeTestBroadcastMessage('x', 1);
     const effects = node.deliver('stranger', {
       type: 'repair',
       messages: [{ message, round: 1 }],
@@ -170,7 +171,7 @@ describe('anti-entropy', () => {
     expect(getDeliveries(effects)).toHaveLength(1);
   });
 
-  it('requests messages from a sender that it has never seen, but not from an incarnation that is too old to be tracked', () => {
+  it("requests messages from a previously unknown sender that a peer's digest lists", () => {
     const node = holding([1]);
     const stream = (origin: string, originIncarnation: number): AntiEntropyDigest['streams'][number] => ({
       origin,
@@ -181,7 +182,7 @@ describe('anti-entropy', () => {
       getRecipients(node.deliver('c', { ...empty, streams }), 'digest').length;
     expect(asked([stream('x', 1), stream('y', 1)])).toBe(1);
     for (let incarnation = 2; incarnation <= maxIncarnationsPerOrigin + 1; incarnation++)
-      node.deliver('b', makeGossipMessage(makeBroadcast('x', 1, incarnation)));
+      node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', 1, incarnation)));
     expect(asked([stream('x', 1), stream('x', 2)])).toBe(0);
   });
 
@@ -190,7 +191,7 @@ describe('anti-entropy', () => {
     for (let sequence = 1; sequence <= 3; sequence++)
       node.deliver(
         'b',
-        makeGossipMessage({ ...makeBroadcast('x', sequence), payload: new Uint8Array(65_536) }),
+        makeGossipMessage({ ...makeTestBroadcastMessage('x', sequence), payload: new Uint8Array(65_536) }),
       );
     const [only] = getSentGossipMessages(node.deliver('b', empty));
     expect(only?.message).toMatchObject({ type: 'repair', more: true });
@@ -208,7 +209,7 @@ describe('anti-entropy', () => {
     it('covers the next range of senders in each digest, and starts over after the last', () => {
       const node = holding([]);
       for (let i = maxStreamsPerDigest + 9; i >= 0; i--)
-        node.deliver('b', makeGossipMessage(makeBroadcast(name(i), 1)));
+        node.deliver('b', makeGossipMessage(makeTestBroadcastMessage(name(i), 1)));
       const [first, second, third] = [1, 2, 3].map(() => nextDigest(node.timeout('anti-entropy')));
       expect(first).toMatchObject({ after: null, upTo: `${name(maxStreamsPerDigest - 1)} 1` });
       expect(originsOf(first)).toBe(maxStreamsPerDigest);
@@ -218,7 +219,7 @@ describe('anti-entropy', () => {
       expect(third).toEqual(first);
       const rest = {
         type: 'repair',
-        messages: [{ message: makeBroadcast('new', 1), round: 1 }],
+        messages: [{ message: makeTestBroadcastMessage('new', 1), round: 1 }],
         more: true,
       } as const;
       expect(nextDigest(node.deliver('b', rest))).toMatchObject({ after: null });
@@ -243,7 +244,7 @@ describe('anti-entropy', () => {
     it('replies to a partial digest only with messages from the senders that it covers', () => {
       const node = holding([]);
       for (const origin of ['m', 'n', 'o', 'p'])
-        node.deliver('b', makeGossipMessage(makeBroadcast(origin, 1)));
+        node.deliver('b', makeGossipMessage(makeTestBroadcastMessage(origin, 1)));
       const part: AntiEntropyDigest = { ...empty, after: 'm 1', upTo: 'o 1' };
       const [repair] = getSentGossipMessages(node.deliver('c', part));
       expect(repair?.message).toMatchObject({

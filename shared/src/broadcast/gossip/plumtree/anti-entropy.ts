@@ -14,7 +14,7 @@ import {
   type MissedMessage,
   type StreamDigest,
 } from '../messages.js';
-import { lacksAnyNumberFrom, rangesContain } from '../receipt/ranges.js';
+import { isMissingIntegersOfOtherSet, rangesContain } from '../receipt/ranges.js';
 import { findStream, getSortedStreams, isIncarnationTooOld, trackIncarnation } from '../receipt/streams.js';
 import type { MessageStore } from '../state.js';
 import {
@@ -45,8 +45,8 @@ export function onAntiEntropyTimeout(step: OverlayStepContext): void {
 }
 
 /**
- * Sends a peer a digest of the received messages. If not all streams (one per incarnation of a sender) fit,
- * it by default continues where the previous digest ended.
+ * Sends a peer a digest of the received messages. If there are too many senders for one digest, each call
+ * covers the next group of senders.
  */
 export function sendDigest(
   step: OverlayStepContext,
@@ -60,8 +60,8 @@ export function sendDigest(
 }
 
 /**
- * Builds a digest of the received messages for the streams (one per incarnation of a sender) in the given key
- * range. It covers fewer streams if they do not all fit, but always at least one.
+ * Builds a digest of the messages received from the senders in the given key range. If they do not all fit,
+ * it covers only the first senders, and always at least one.
  */
 function digestWithin(
   store: MessageStore,
@@ -118,7 +118,7 @@ function isWithin(key: string, { after, upTo }: DigestKeyRange): boolean {
 function isMissingAnyOf({ state }: OverlayStepContext, { streams }: AntiEntropyDigest): boolean {
   return streams.some((stream) => {
     if (isIncarnationTooOld(state.store, stream)) return false;
-    return lacksAnyNumberFrom(findStream(state.store, stream)?.ranges ?? [], stream.ranges);
+    return isMissingIntegersOfOtherSet(findStream(state.store, stream)?.ranges ?? [], stream.ranges);
   });
 }
 

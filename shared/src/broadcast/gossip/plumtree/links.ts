@@ -2,7 +2,10 @@ import { assert, type NodeId } from '../../../core/index.js';
 import type { PlumtreeState } from '../state.js';
 import { type OverlayStepContext, removeFirstOccurrence } from '../step.js';
 
-/** Adds a new neighbour as an eager peer (NeighborUp in Algorithm 3). */
+/**
+ * Adds a new neighbour to the broadcast tree, so that it is sent full messages (NeighborUp in Plumtree's
+ * Algorithm 3).
+ */
 export function onNeighbourUp({ state }: OverlayStepContext, node: NodeId): void {
   const { tree } = state;
   assert(!isNeighbour(tree, node), 'the node is already a neighbour');
@@ -21,12 +24,18 @@ export function isNeighbour({ eager, lazy }: PlumtreeState, node: NodeId): boole
   return eager.includes(node) || lazy.includes(node);
 }
 
-/** Makes a lazy link eager, so that it is part of the tree. Does nothing for a non-neighbour. */
+/**
+ * Adds the link to a neighbour to the broadcast tree, so that it carries full messages (an eager link). Does
+ * nothing for a non-neighbour.
+ */
 export function makeLinkEager({ eager, lazy }: PlumtreeState, node: NodeId): void {
   if (removeFirstOccurrence(lazy, node)) eager.push(node);
 }
 
-/** Makes an eager link lazy, so that it carries only announcements. */
+/**
+ * Removes the link to a neighbour from the broadcast tree, so that it carries only IHAVE announcements (a
+ * lazy link).
+ */
 export function makeLinkLazy({ eager, lazy }: PlumtreeState, node: NodeId): void {
   if (removeFirstOccurrence(eager, node)) lazy.push(node);
 }

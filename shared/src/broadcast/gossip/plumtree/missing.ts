@@ -72,8 +72,8 @@ export function stopTrackingMissingMessage(tree: PlumtreeState, id: MessageId): 
 }
 
 /**
- * Requests each announced message that has not arrived in time, by sending GRAFT to the next peer that
- * announced it. This makes that link eager (Timer in Plumtree's Algorithm 2).
+ * Requests each announced message that has not arrived in time (Timer in Plumtree's Algorithm 2). It sends
+ * GRAFT to the next peer that announced the message, which adds that link to the broadcast tree.
  */
 export function onMissingMessageTimeout(step: OverlayStepContext): void {
   const { tree, options } = step.state;

@@ -11,11 +11,11 @@ import {
   getDeliveries,
   getRecipients,
   getSentGossipMessages,
-  makeBroadcast,
   makeGossipMessage,
+  makeTestBroadcastMessage,
 } from '../testing/node.js';
 
-const first = makeBroadcast('x', 1);
+const first = makeTestBroadcastMessage('x', 1);
 const ihave = (sequence: number, round = 1) =>
   ({ type: 'ihave', announcements: [{ origin: 'x', originIncarnation: 1, sequence, round }] }) as const;
 
@@ -46,7 +46,9 @@ describe('eager push', () => {
       { to: 'c', message: { type: 'prune' } },
     ]);
     expect(node.state.tree).toMatchObject({ eager: ['b'], lazy: ['c'] });
-    expect(getRecipients(node.deliver('b', makeGossipMessage(makeBroadcast('x', 2))), 'gossip')).toEqual([]);
+    expect(
+      getRecipients(node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', 2))), 'gossip'),
+    ).toEqual([]);
     expect(getSentGossipMessages(node.timeout('lazy-push'))).toEqual([{ to: 'c', message: ihave(2) }]);
   });
 
@@ -83,9 +85,9 @@ describe('lazy push', () => {
   it('batches announcements into one IHAVE and does not announce a message to its sender', () => {
     const node = GossipTestNode.withNeighbours(['b', 'c', 'd']);
     for (const from of ['c', 'd']) node.deliver(from, { type: 'prune' });
-    node.deliver('b', makeGossipMessage(makeBroadcast('x', 1)));
+    node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', 1)));
     // A message from a lazy neighbour makes its link eager, and its PRUNE makes the link lazy again.
-    node.deliver('c', makeGossipMessage(makeBroadcast('x', 2)));
+    node.deliver('c', makeGossipMessage(makeTestBroadcastMessage('x', 2)));
     node.deliver('c', { type: 'prune' });
     const [toD, toC] = getSentGossipMessages(node.timeout('lazy-push'));
     expect(toD).toMatchObject({ to: 'd', message: { announcements: [{ sequence: 1 }, { sequence: 2 }] } });
@@ -149,7 +151,7 @@ describe('lazy push', () => {
     expect(node.state.tree.eager).toEqual(['b', 'c']);
   });
 
-  it('replaces the eager link with a lazy one that saves the threshold number of hops (Algorithm 4)', () => {
+  it('moves a tree link to a neighbour whose path is shorter by the threshold number of hops', () => {
     const node = GossipTestNode.withNeighbours(['b', 'c', 'd']);
     for (const from of ['c', 'd']) node.deliver(from, { type: 'prune' });
     node.deliver('d', ihave(1, 8));
@@ -183,7 +185,7 @@ describe('missing messages', () => {
     ]);
   });
 
-  it('uses one timer for the earliest missing message, and none when nothing is missing', () => {
+  it('sets a single timer, for the missing message with the earliest deadline', () => {
     const node = GossipTestNode.withNeighbours(['b', 'c']);
     node.deliver('b', makeGossipMessage(first));
     expect(node.deliver('c', ihave(1))).toEqual([]);
@@ -196,7 +198,7 @@ describe('missing messages', () => {
       {
         to: 'c',
         type: 'send',
-        message: { type: 'graft', message: toMessageId(makeBroadcast('x', 2)), round: 1 },
+        message: { type: 'graft', message: toMessageId(makeTestBroadcastMessage('x', 2)), round: 1 },
       },
       { type: 'setTimer', timer: 'missing', afterMs: 100 },
     ]);
@@ -216,7 +218,7 @@ describe('missing messages', () => {
 });
 
 describe('messages that leave the tree unchanged', () => {
-  it('sends to lazy neighbours too when flooding, and ignores PRUNE and GRAFT', () => {
+  it('ignores PRUNE and GRAFT in flooding mode', () => {
     const node = GossipTestNode.withNeighbours(['b', 'c', 'd']);
     for (const from of ['c', 'd']) node.deliver(from, { type: 'prune' });
     node.state.tree.floods = true;
@@ -240,7 +242,7 @@ describe('messages that leave the tree unchanged', () => {
     node.deliver('b', makeGossipMessage(first));
     expect(node.deliver('stranger', { type: 'graft', message: toMessageId(first), round: 1 })).toEqual([]);
     expect(
-      node.deliver('b', { type: 'graft', message: toMessageId(makeBroadcast('x', 2)), round: 1 }),
+      node.deliver('b', { type: 'graft', message: toMessageId(makeTestBroadcastMessage('x', 2)), round: 1 }),
     ).toEqual([]);
   });
 });
@@ -271,7 +273,7 @@ describe('tree optimisation', () => {
     return getRecipients(effects, 'prune').length > 0;
   };
 
-  it("replaces the eager link only if a different neighbour's path is shorter by at least the threshold number of hops", () => {
+  it('keeps a tree link unless another neighbour offers a sufficiently shorter path', () => {
     expect(optimised('c', { optimizationThreshold: 3 })).toBe(true);
     expect(optimised('c', { optimizationThreshold: 4 })).toBe(false);
     expect(optimised('c', { optimizationThreshold: 0 })).toBe(false);

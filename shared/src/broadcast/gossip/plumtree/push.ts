@@ -20,7 +20,10 @@ export function broadcast(step: OverlayStepContext, message: BroadcastMessage): 
   push(step, { type: 'gossip', message, round: 0, isRepair: false }, null);
 }
 
-/** Handles GOSSIP (Algorithm 1). */
+/**
+ * Handles Plumtree's GOSSIP message (Algorithm 1). A new broadcast is delivered and forwarded, and a
+ * duplicate is answered with PRUNE.
+ */
 export function onGossip(step: OverlayStepContext, from: NodeId, gossip: PlumtreeGossipMessage): void {
   const { tree, store } = step.state;
   const { message, round, isRepair } = gossip;
@@ -56,8 +59,8 @@ export function deliverAndForward(
 }
 
 /**
- * Replaces the eager link with a lazy one whose announcement took sufficiently fewer hops (Optimization in
- * Algorithm 4).
+ * Shortens the broadcast tree (Optimization in Plumtree's Algorithm 4). If another neighbour announced this
+ * message in sufficiently fewer hops, its link replaces the link to `from`.
  */
 function optimize(step: OverlayStepContext, from: NodeId, message: BroadcastMessage, round: number): void {
   const { tree, options } = step.state;
@@ -94,8 +97,8 @@ function push(step: OverlayStepContext, gossip: PlumtreeGossipMessage, from: Nod
 }
 
 /**
- * Sends each peer its queued announcements in one IHAVE (dispatch in Algorithm 1). This includes peers that
- * have become eager since the push, because they did not receive the payload.
+ * Sends each peer its queued announcements in one IHAVE message (dispatch in Plumtree's Algorithm 1). A peer
+ * that has since joined the tree still gets them, because it was never sent those payloads.
  */
 export function sendQueuedAnnouncements(step: OverlayStepContext): void {
   const { tree } = step.state;

@@ -3,8 +3,8 @@ import { rateLimitWindowMs } from '../limits.js';
 import type { OverlayStepContext } from '../step.js';
 
 /**
- * Counts one answer to a neighbour and returns whether it is within the rate limit. The limit stops small
- * requests from triggering unbounded large answers.
+ * Returns whether this node may send another reply to a neighbour under the rate limit, and counts the reply
+ * if so. The limit stops a peer from triggering many large replies with small requests.
  */
 export function tryConsumeReplyQuota(
   { state, now }: OverlayStepContext,

@@ -8,8 +8,8 @@ import type { GossipStepContext } from '../step.js';
 const incarnationWrite: WriteId = 1;
 
 /**
- * Persists the next incarnation number. Nothing is broadcast until it is durable, because a crash could
- * otherwise reuse it.
+ * Writes the node's next incarnation number (restart count) to disk. Broadcast ids contain this number, so
+ * nothing is broadcast until it is durable.
  */
 export function persistNextIncarnation(step: GossipStepContext, disk: DiskContents): void {
   const { origin } = step.state;

@@ -24,7 +24,7 @@ export function addToRanges(ranges: IntegerRangeSet, value: number): void {
 }
 
 /** Adds all numbers from 1 to `last` to the set. */
-export function addRangeUpTo(ranges: IntegerRangeSet, last: number): void {
+export function addIntegersFromOneTo(ranges: IntegerRangeSet, last: number): void {
   if (last < 1) return;
   let end = last;
   let covered = 0;
@@ -37,7 +37,7 @@ export function addRangeUpTo(ranges: IntegerRangeSet, last: number): void {
 }
 
 /** Returns whether `others` contains a number that `ranges` does not. */
-export function lacksAnyNumberFrom(
+export function isMissingIntegersOfOtherSet(
   ranges: ReadonlyIntegerRangeSet,
   others: ReadonlyIntegerRangeSet,
 ): boolean {

@@ -13,15 +13,15 @@ import {
   GossipTestNode,
   getDeliveredSequenceNumbers,
   getDeliveries,
-  makeBroadcast,
   makeGossipMessage,
+  makeTestBroadcastMessage,
 } from '../testing/node.js';
 import {
-  addRangeUpTo,
+  addIntegersFromOneTo,
   addToRanges,
   areValidRanges,
   type IntegerRangeSet,
-  lacksAnyNumberFrom,
+  isMissingIntegersOfOtherSet,
   rangesContain,
 } from './ranges.js';
 import { hasReceived, markReceived, skipOldestSequenceGap } from './streams.js';
@@ -42,8 +42,10 @@ describe('an integer set stored as ranges', () => {
         const held = new Set(values);
         for (let value = 0; value <= 31; value++) expect(rangesContain(ranges, value)).toBe(held.has(value));
         expect(areValidRanges(ranges)).toBe(true);
-        expect(lacksAnyNumberFrom(ranges, rangesOf(others))).toBe(others.some((value) => !held.has(value)));
-        addRangeUpTo(ranges, upTo);
+        expect(isMissingIntegersOfOtherSet(ranges, rangesOf(others))).toBe(
+          others.some((value) => !held.has(value)),
+        );
+        addIntegersFromOneTo(ranges, upTo);
         for (let value = 1; value <= 31; value++)
           expect(rangesContain(ranges, value)).toBe(held.has(value) || value <= upTo);
         expect(areValidRanges(ranges)).toBe(true);
@@ -72,12 +74,16 @@ describe('an integer set stored as ranges', () => {
 });
 
 describe('tracking received messages', () => {
-  it('forgets an origin’s oldest incarnation when there are too many, and ignores its messages', () => {
+  it('forgets a sender’s oldest incarnation when too many are tracked', () => {
     const node = GossipTestNode.withNeighbours(['b']);
     for (let incarnation = 1; incarnation <= maxIncarnationsPerOrigin + 1; incarnation++)
-      node.deliver('b', makeGossipMessage(makeBroadcast('x', 1, incarnation)));
-    expect(getDeliveries(node.deliver('b', makeGossipMessage(makeBroadcast('x', 2, 1))))).toEqual([]);
-    expect(getDeliveries(node.deliver('b', makeGossipMessage(makeBroadcast('x', 2, 2))))).toHaveLength(1);
+      node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', 1, incarnation)));
+    expect(getDeliveries(node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', 2, 1))))).toEqual(
+      [],
+    );
+    expect(
+      getDeliveries(node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', 2, 2)))),
+    ).toHaveLength(1);
     expect(Object.keys(node.state.store.streams)).toHaveLength(maxIncarnationsPerOrigin);
   });
 
@@ -98,32 +104,45 @@ describe('tracking received messages', () => {
     const node = GossipTestNode.withNeighbours(['b']);
     const numbersOf = (first: number): number[] => Array.from({ length: 300 }, (_, i) => first + 2 * i);
     const came = [...numbersOf(2), ...numbersOf(1)].flatMap((sequence) =>
-      getDeliveredSequenceNumbers(node.deliver('b', makeGossipMessage(makeBroadcast('x', sequence)))),
+      getDeliveredSequenceNumbers(
+        node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', sequence))),
+      ),
     );
     expect(came).toHaveLength(600);
   });
 
-  it("gives up on a sender's oldest missing messages, and logs that, when its sequence numbers have too many gaps", () => {
+  it("gives up on a sender's oldest missing messages when there are too many gaps", () => {
     const node = GossipTestNode.withNeighbours(['b']);
     for (let i = 1; i <= maxRangesPerStream; i++)
       markReceived(node.state.store, { origin: 'x', originIncarnation: 1, sequence: 2 * i });
-    const effects = node.deliver('b', makeGossipMessage(makeBroadcast('x', 2 * maxRangesPerStream + 2)));
+    const effects = node.deliver(
+      'b',
+      makeGossipMessage(makeTestBroadcastMessage('x', 2 * maxRangesPerStream + 2)),
+    );
     expect(effects).toContainEqual({
       type: 'note',
       code: 'gap-abandoned',
       data: { origin: 'x', originIncarnation: 1, from: 1, to: 1 },
     });
-    expect(getDeliveries(node.deliver('b', makeGossipMessage(makeBroadcast('x', 1))))).toEqual([]);
+    expect(getDeliveries(node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', 1))))).toEqual([]);
     // Abandoning the gap before the first range merged no ranges, so a second gap was abandoned too.
-    expect(getDeliveries(node.deliver('b', makeGossipMessage(makeBroadcast('x', 3))))).toEqual([]);
-    expect(getDeliveries(node.deliver('b', makeGossipMessage(makeBroadcast('x', 5))))).toHaveLength(1);
+    expect(getDeliveries(node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', 3))))).toEqual([]);
+    expect(
+      getDeliveries(node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', 5)))),
+    ).toHaveLength(1);
   });
 
   it('distinguishes messages from different incarnations of an origin', () => {
     const node = GossipTestNode.withNeighbours(['b']);
-    expect(getDeliveries(node.deliver('b', makeGossipMessage(makeBroadcast('x', 1, 2))))).toHaveLength(1);
-    expect(getDeliveries(node.deliver('b', makeGossipMessage(makeBroadcast('x', 1, 1))))).toHaveLength(1);
-    expect(getDeliveries(node.deliver('b', makeGossipMessage(makeBroadcast('x', 1, 2))))).toEqual([]);
+    expect(
+      getDeliveries(node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', 1, 2)))),
+    ).toHaveLength(1);
+    expect(
+      getDeliveries(node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', 1, 1)))),
+    ).toHaveLength(1);
+    expect(getDeliveries(node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', 1, 2))))).toEqual(
+      [],
+    );
   });
 });
 
@@ -140,8 +159,8 @@ describe('tracking incarnations and origins', () => {
   it('tracks the newest incarnations regardless of arrival order', () => {
     const node = GossipTestNode.withNeighbours(['b']);
     for (let incarnation = maxIncarnationsPerOrigin; incarnation >= 1; incarnation--)
-      node.deliver('b', makeGossipMessage(makeBroadcast('x', 1, incarnation)));
-    node.deliver('b', makeGossipMessage(makeBroadcast('x', 1, maxIncarnationsPerOrigin + 1)));
+      node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', 1, incarnation)));
+    node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', 1, maxIncarnationsPerOrigin + 1)));
     expect(streams(node)).not.toContain('x 1');
     expect(streams(node)).toContain('x 2');
     node.deliver('b', digest('x', 1));
@@ -151,21 +170,21 @@ describe('tracking incarnations and origins', () => {
     expect(streams(node)).not.toContain('x 2');
   });
 
-  it('does not start tracking an incarnation listed in a digest if no message from that sender is known', () => {
+  it('does not start tracking an unknown sender merely because a digest lists it', () => {
     const node = GossipTestNode.withNeighbours(['b']);
     node.deliver('b', digest('x', 1));
     expect(streams(node)).toEqual([]);
   });
 
-  it('logs and does not forward a message from a new sender when the table of tracked senders is full', () => {
+  it('does not forward a message from a new sender when too many senders are tracked', () => {
     const node = GossipTestNode.withNeighbours(['b', 'c']);
     node.state.store.originCount = maxTrackedOrigins;
-    expect(node.deliver('b', makeGossipMessage(makeBroadcast('x', 1)))).toEqual([
+    expect(node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', 1)))).toEqual([
       { type: 'note', code: 'origin-refused', data: { origin: 'x' } },
     ]);
   });
 
-  it('gives up on the oldest gap in the sequence numbers, whether it lies before or after the first received range', () => {
+  it('gives up on the oldest gap in the received sequence numbers first', () => {
     const stream = (ranges: IntegerRangeSet): StreamReceiveState => ({
       origin: 'x',
       originIncarnation: 1,
@@ -196,7 +215,10 @@ describe('tracking incarnations and origins', () => {
 describe('the message store', () => {
   const kept = (node: GossipTestNode): readonly string[] => node.state.store.order;
   const give = (node: GossipTestNode, sequence: number, size: number): unknown =>
-    node.deliver('b', makeGossipMessage({ ...makeBroadcast('x', sequence), payload: new Uint8Array(size) }));
+    node.deliver(
+      'b',
+      makeGossipMessage({ ...makeTestBroadcastMessage('x', sequence), payload: new Uint8Array(size) }),
+    );
 
   it('evicts the oldest messages only when the byte limit is exceeded', () => {
     const node = GossipTestNode.withNeighbours(['b'], { storedBytesMax: 16_384, payloadBytesMax: 16_384 });
@@ -213,7 +235,9 @@ describe('the message store', () => {
 
 describe('with the fifo option', () => {
   const deliver = (node: GossipTestNode, sequence: number): readonly number[] =>
-    getDeliveredSequenceNumbers(node.deliver('b', makeGossipMessage(makeBroadcast('x', sequence))));
+    getDeliveredSequenceNumbers(
+      node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', sequence))),
+    );
 
   it('holds a message back until earlier ones have been delivered', () => {
     const node = GossipTestNode.withNeighbours(['b'], { fifo: true });
@@ -239,11 +263,17 @@ describe('with the fifo option', () => {
   it('times out missing messages separately for each sender, and logs each skipped gap', () => {
     const node = GossipTestNode.withNeighbours(['b'], { fifo: true, fifoGapMs: 1_000 });
     const gapsTimer = (afterMs: number) => ({ type: 'setTimer', timer: 'gaps', afterMs });
-    expect(node.deliver('b', makeGossipMessage(makeBroadcast('x', 1)))).not.toContainEqual(gapsTimer(1_000));
-    expect(node.deliver('b', makeGossipMessage(makeBroadcast('x', 9)))).toContainEqual(gapsTimer(1_000));
-    expect(node.deliver('b', makeGossipMessage(makeBroadcast('x', 6)))).not.toContainEqual(gapsTimer(1_000));
+    expect(node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', 1)))).not.toContainEqual(
+      gapsTimer(1_000),
+    );
+    expect(node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', 9)))).toContainEqual(
+      gapsTimer(1_000),
+    );
+    expect(node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', 6)))).not.toContainEqual(
+      gapsTimer(1_000),
+    );
     node.now += 100;
-    node.deliver('b', makeGossipMessage(makeBroadcast('y', 2)));
+    node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('y', 2)));
     node.now += 900;
     const effects = node.timeout('gaps');
     const gap = (origin: string, from: number, to: number) => ({
@@ -259,29 +289,32 @@ describe('with the fifo option', () => {
       type: 'indicate',
       output: { origin: 'y', sequence: 2 },
     });
-    expect(node.deliver('b', makeGossipMessage(makeBroadcast('x', 12)))).toContainEqual(gapsTimer(1_000));
+    expect(node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', 12)))).toContainEqual(
+      gapsTimer(1_000),
+    );
   });
 
   it('skips the oldest missing messages when too many out-of-order messages are buffered', () => {
     const node = GossipTestNode.withNeighbours(['b'], { fifo: true });
     // Stream w has no gap, and stream y was seen before x but has waited less long.
-    for (const origin of ['w', 'y']) node.deliver('b', makeGossipMessage(makeBroadcast(origin, 1)));
+    for (const origin of ['w', 'y'])
+      node.deliver('b', makeGossipMessage(makeTestBroadcastMessage(origin, 1)));
     for (const origin of ['x', 'y', 'z']) {
-      node.deliver('b', makeGossipMessage(makeBroadcast(origin, 3)));
+      node.deliver('b', makeGossipMessage(makeTestBroadcastMessage(origin, 3)));
       node.now += 10;
     }
     node.state.store.heldCount = maxOutOfOrderMessages - 1;
     expect(deliver(node, 5)).toEqual([]);
-    expect(getDeliveries(node.deliver('b', makeGossipMessage(makeBroadcast('y', 5))))).toMatchObject([
-      { origin: 'x', sequence: 3 },
-    ]);
+    expect(
+      getDeliveries(node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('y', 5)))),
+    ).toMatchObject([{ origin: 'x', sequence: 3 }]);
     expect(node.state.store.heldCount).toBe(maxOutOfOrderMessages);
   });
 
   it('discards the buffered messages of an incarnation that is no longer tracked, and keeps all others', () => {
     const node = GossipTestNode.withNeighbours(['b'], { fifo: true });
     for (let incarnation = 1; incarnation <= 2 * maxIncarnationsPerOrigin; incarnation++)
-      node.deliver('b', makeGossipMessage(makeBroadcast('y', 2, incarnation)));
+      node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('y', 2, incarnation)));
     expect(node.state.store.heldCount).toBe(maxIncarnationsPerOrigin);
     expect(Object.keys(node.state.store.held)).toHaveLength(maxIncarnationsPerOrigin);
     expect(deliver(node, 2)).toEqual([]);

@@ -3,7 +3,7 @@ import { maxOutOfOrderMessages, maxRangesPerStream } from '../limits.js';
 import { type BroadcastMessage, getMessageKey, isInStream } from '../messages.js';
 import type { MessageStore, OutOfOrderMessage, StreamReceiveState } from '../state.js';
 import { type GossipStepContext, gossipTimerNames, setTimer } from '../step.js';
-import { addRangeUpTo } from './ranges.js';
+import { addIntegersFromOneTo } from './ranges.js';
 import { storeMessage } from './store.js';
 import { hasReceived, markReceived, skipOldestSequenceGap } from './streams.js';
 
@@ -77,14 +77,14 @@ function firstHeld({ held }: MessageStore, stream: StreamReceiveState): OutOfOrd
 }
 
 /**
- * Gives up on the missing messages that block FIFO delivery from one sender. They count as received from now
- * on.
+ * Stops waiting for the missing messages that block in-order delivery from one sender. They are marked as
+ * received, so they will never be delivered.
  */
 function skipGap(step: GossipStepContext, stream: StreamReceiveState): void {
   const { nextDelivery } = stream;
   const to = firstHeld(step.state.store, stream)?.message.sequence ?? nextDelivery;
   noteGap(step, stream, { from: nextDelivery, to: to - 1 });
-  addRangeUpTo(stream.ranges, to - 1);
+  addIntegersFromOneTo(stream.ranges, to - 1);
   stream.nextDelivery = to;
   deliverInOrder(step, stream);
 }

@@ -2,7 +2,7 @@ import { assert, compareIds, type NodeId } from '../../../core/index.js';
 import { maxIncarnationsPerOrigin, maxTrackedOrigins } from '../limits.js';
 import { getStreamKey, isInStream, type MessageId, type SenderStreamId } from '../messages.js';
 import type { MessageStore, StreamReceiveState } from '../state.js';
-import { addRangeUpTo, addToRanges, rangesContain } from './ranges.js';
+import { addIntegersFromOneTo, addToRanges, rangesContain } from './ranges.js';
 import { dropStreamMessages } from './store.js';
 
 /**
@@ -33,8 +33,8 @@ export function findStream({ streams }: MessageStore, streamId: SenderStreamId):
 }
 
 /**
- * Marks a message as received, and returns the receive state for its sender's incarnation. Returns null if
- * the sender is new and the table of tracked senders is full.
+ * Marks a message as received, and returns the record of what has been received from its sender. Returns null
+ * if the sender is new and too many senders are already tracked.
  */
 export function markReceived(store: MessageStore, id: MessageId): StreamReceiveState | null {
   const stream = findStream(store, id) ?? openStream(store, id);
@@ -44,9 +44,9 @@ export function markReceived(store: MessageStore, id: MessageId): StreamReceiveS
 }
 
 /**
- * Starts tracking a sender's incarnation that appears in a peer's digest. This makes all nodes keep the same
- * newest incarnations, so that anti-entropy does not keep resending messages that a node has already
- * discarded.
+ * Records an incarnation of a sender that a peer's digest mentions. Nodes keep only each sender's newest
+ * incarnations, and this makes them agree on which those are. Otherwise peers would keep resending messages
+ * that this node discards.
  */
 export function trackIncarnation(store: MessageStore, streamId: SenderStreamId): void {
   const isOfUse = incarnationsOf(store, streamId.origin) !== null && !isIncarnationTooOld(store, streamId);
@@ -54,8 +54,8 @@ export function trackIncarnation(store: MessageStore, streamId: SenderStreamId):
 }
 
 /**
- * Gives up on the oldest gap in a sender's sequence numbers if the received numbers form more than `max`
- * ranges. Marks that gap as received and returns it, or returns null if there are few enough ranges.
+ * Stops waiting for a sender's oldest missing messages if its received sequence numbers form more than `max`
+ * ranges. Returns the skipped range, which now counts as received, or null if nothing was skipped.
  */
 export function skipOldestSequenceGap(
   { ranges }: StreamReceiveState,
@@ -64,7 +64,7 @@ export function skipOldestSequenceGap(
   const [first, second] = ranges;
   if (ranges.length <= max || first === undefined || second === undefined) return null;
   const gap = first[0] > 1 ? { from: 1, to: first[0] - 1 } : { from: first[1] + 1, to: second[0] - 1 };
-  addRangeUpTo(ranges, gap.to);
+  addIntegersFromOneTo(ranges, gap.to);
   return gap;
 }
 
@@ -104,8 +104,9 @@ function openStream(
 }
 
 /**
- * Discards the receive state of one incarnation of a sender, with its stored and buffered messages. Left in
- * the store, they would use up capacity and be resent forever to neighbours that have also discarded them.
+ * Discards everything that is kept for one incarnation of a sender, including its stored and buffered
+ * messages. Otherwise anti-entropy would resend those messages for ever to neighbours that no longer accept
+ * them.
  */
 function forgetStream(store: MessageStore, streamId: SenderStreamId): void {
   const stream = findStream(store, streamId);

@@ -20,8 +20,8 @@ export type SentMessage = { readonly to: NodeId; readonly message: GossipMessage
 export const testStartTimeMs = 10_000;
 
 /**
- * A test harness for a single gossip node, by default `a`. It checks the invariants after every step and
- * throws on a violation.
+ * A test harness for a single gossip node, whose id is `a` by default. It checks the invariants after every
+ * event and throws on a violation.
  */
 export class GossipTestNode<State extends GossipState = OverlayNodeState> {
   readonly state: State;
@@ -40,7 +40,10 @@ export class GossipTestNode<State extends GossipState = OverlayNodeState> {
     this.step({ type: 'persisted', now: this.now, write: 1 });
   }
 
-  /** Creates a node with the given neighbours, all of them connected, joined and eager. */
+  /**
+   * Creates a test node that has joined the overlay with the given neighbours. All their links are up and
+   * part of the broadcast tree.
+   */
   static withNeighbours(neighbours: readonly NodeId[], options: Partial<GossipOptions> = {}): GossipTestNode {
     const node = new GossipTestNode(options);
     for (const peer of neighbours) {
@@ -59,7 +62,8 @@ export class GossipTestNode<State extends GossipState = OverlayNodeState> {
   }
 
   /**
-   * Registers other nodes' broadcasts with the checker, so that delivering them does not violate integrity.
+   * Tells the invariant checker that the broadcasts in this message were really sent. Otherwise it would
+   * report their delivery as an integrity violation.
    */
   #registerRemoteBroadcasts(message: GossipMessage): void {
     const carried = message.type === 'repair' ? message.messages : message.type === 'gossip' ? [message] : [];
@@ -97,7 +101,11 @@ export function textToBytes(text: string): Uint8Array {
 }
 
 /** Builds a test broadcast with the given origin and sequence number. */
-export function makeBroadcast(origin: NodeId, sequence: number, originIncarnation = 1): BroadcastMessage {
+export function makeTestBroadcastMessage(
+  origin: NodeId,
+  sequence: number,
+  originIncarnation = 1,
+): BroadcastMessage {
   return { origin, originIncarnation, sequence, payload: textToBytes(`${origin}${sequence}`) };
 }
 

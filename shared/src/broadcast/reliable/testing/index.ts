@@ -11,7 +11,10 @@ export function createTestServer(options: object = {}, voters?: readonly string[
   return new ProcessHarness<ReliableBroadcastState, ReliableMessage>(reliableBroadcastServer, init);
 }
 
-/** Delivers an empty digest from each node, after which the server starts sending it messages. */
+/**
+ * Tells the server that each of these nodes has no messages yet, by delivering an empty digest. The server
+ * sends nothing to a peer before its digest arrives.
+ */
 export function deliverEmptyDigests(server: TestServer, ...nodes: readonly string[]): void {
   for (const node of nodes) server.deliver(node, { type: 'digest', holdings: [], asks: false });
 }

@@ -16,8 +16,8 @@ export const encodeTextResult = (text: string): Uint8Array =>
 export const sessionExpiredResult = encodeAnswer({ kind: 'session-expired' });
 
 /**
- * A test harness that feeds events to a client on node `z` and returns its effects as lines of text. Request
- * ids are shown counting from 1, without the offset that each restart adds.
+ * A test harness that feeds events to a client and returns the client's output as lines of text. Request ids
+ * in that text are renumbered to start at 1.
  */
 export class TestClient {
   readonly state: ClientState;

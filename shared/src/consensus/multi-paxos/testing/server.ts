@@ -14,9 +14,8 @@ import type { MultiPaxosState } from '../state.js';
 export type SentMessages = readonly (readonly [to: string, message: MultiPaxosMessage])[];
 
 /**
- * A test harness for one Multi-Paxos server. By default it is `a`, the first of three voters, and owns
- * ballots 1, 4, 7 and so on. A message that it sends to itself is delivered once the disk write that it waits
- * for has completed.
+ * A test harness for one Multi-Paxos server. By default the server is `a`, the first of three voters, and
+ * uses ballots 1, 4, 7 and so on.
  */
 export class TestServer extends ProcessHarness<MultiPaxosState, MultiPaxosMessage> {
   constructor(options: object = {}, voters: readonly string[] = ['a', 'b', 'c'], self = 'a') {
@@ -97,7 +96,7 @@ export function makeClientRequests(
   };
 }
 
-/** Returns server `a` of three as the leader of ballot 1. */
+/** Returns a test server `a` that has been elected leader of three servers with ballot 1. */
 export function createElectedLeader(options: object = {}): TestServer {
   const a = new TestServer(options);
   a.fireAndSettle('election', 300);
@@ -105,7 +104,10 @@ export function createElectedLeader(options: object = {}): TestServer {
   return a;
 }
 
-/** Formats effects one per line, without the random length of the election timeout. */
+/**
+ * Formats a server's effects as text, one per line. The election timeout's duration is omitted, because it is
+ * random.
+ */
 export function formatEffectLines(effects: readonly Effect<MultiPaxosMessage>[]): readonly string[] {
   return formatEffects(effects).map((line) => line.replace(/^election in \d+ ms$/, 'election timer reset'));
 }

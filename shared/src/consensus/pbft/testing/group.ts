@@ -66,10 +66,9 @@ export class InvariantViolatedError extends Error {
 }
 
 /**
- * A test harness for a group of PBFT replicas, with `r0` as the primary of view 0. Messages stay in `flights`
- * until the test delivers or drops them, writes stay pending until flushed, and timers fire on request or as
- * the clock advances. Every step of a correct replica is checked against the invariants. The test itself
- * plays the Byzantine replicas.
+ * A test harness for a group of PBFT replicas, with `r0` as the first primary. The test decides when messages
+ * arrive, disk writes complete and timers fire. Invariants are checked after every event at a correct
+ * replica.
  */
 export class TestReplicaGroup {
   readonly ids: readonly NodeId[];

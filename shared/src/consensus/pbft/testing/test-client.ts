@@ -6,7 +6,7 @@ import type { PbftMessage, Request } from '../messages.js';
 import { type PbftOptions, parseOptions } from '../options.js';
 
 export const testReplicaIds = ['r0', 'r1', 'r2', 'r3'];
-/** The offset of a client's request numbers before its first restart. They start just above this value. */
+/** The number just below a new client's first request number. */
 export const firstRequestNumberOffset = 2 ** 32;
 const operation: Uint8Array = Uint8Array.of(1, 2, 3);
 export const sessionOpenedResult = createStore().apply(1, encodeOpenSession('client', 'z'));

@@ -30,8 +30,8 @@ const leaderRole: LeaderRole = {
 };
 
 /**
- * Feeds hand-made steps to a `RaftInvariantChecker`, so that tests can violate one invariant at a time. It
- * starts with three voters and the non-voter `d`.
+ * Feeds hand-made state changes to a `RaftInvariantChecker`, so that tests can violate one invariant at a
+ * time. The cluster has voters `a`, `b` and `c`, and the non-voter `d`.
  */
 export class RaftCheckerHarness {
   readonly checker = new RaftInvariantChecker(harnessVoters);

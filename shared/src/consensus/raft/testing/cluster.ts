@@ -12,7 +12,7 @@ import {
   seedRandom,
   type Violation,
 } from '../../../core/index.js';
-import { type ClientResponse, initialConfigurationId } from '../../client/index.js';
+import { type ClientResponse, initialClusterConfigurationId } from '../../client/index.js';
 import { noLeaseGrant } from '../../log/index.js';
 import { getServersForClients } from '../configuration-history.js';
 import { RaftInvariantChecker } from '../invariants.js';
@@ -77,10 +77,7 @@ export class TestCluster {
   /** All responses sent to clients. */
   readonly responses: ClientResponse[] = [];
   readonly replies: { readonly client: NodeId; readonly message: RaftMessage }[] = [];
-  /**
-   * Computes the result that a node's simulated store returns for a log entry. After a restart, the node
-   * applies its entries again from index 1.
-   */
+  /** Computes the result of applying a log entry on a node. It stands in for the replicated state machine. */
   execute: (node: NodeId, index: Index, command: Uint8Array | null) => Uint8Array = (
     _node,
     _index,
@@ -216,7 +213,7 @@ export class TestCluster {
       type: 'clientRequests',
       client: 'client',
       hops: 0,
-      configuration: initialConfigurationId,
+      configuration: initialClusterConfigurationId,
       requests,
     };
     this.step(id, { type: 'deliver', from: 'client', message });
@@ -234,7 +231,7 @@ export class TestCluster {
         type: 'clientRequests',
         client: 'client',
         hops: 0,
-        configuration: initialConfigurationId,
+        configuration: initialClusterConfigurationId,
         requests,
       },
     });

@@ -58,20 +58,20 @@ export function createServer(
 }
 
 /** Feeds one event to a Raft server and returns its effects. */
-export function step(state: RaftState, event: RaftEvent): RaftEffect[] {
+export function handleRaftEvent(state: RaftState, event: RaftEvent): RaftEffect[] {
   return raftServer.step(state, event);
 }
 
 export function deliver(state: RaftState, from: string, message: RaftMessage, now = testNowMs): RaftEffect[] {
-  return step(state, { type: 'deliver', now, from, message });
+  return handleRaftEvent(state, { type: 'deliver', now, from, message });
 }
 
 export function fireTimer(state: RaftState, timer: string, now = testNowMs): RaftEffect[] {
-  return step(state, { type: 'timeout', now, timer });
+  return handleRaftEvent(state, { type: 'timeout', now, timer });
 }
 
 export function completeWrite(state: RaftState, write: number, now = testNowMs): RaftEffect[] {
-  return step(state, { type: 'persisted', now, write });
+  return handleRaftEvent(state, { type: 'persisted', now, write });
 }
 
 /**
@@ -92,8 +92,11 @@ export function electAsLeader(state: RaftState): RaftState {
   return state;
 }
 
-/** Returns the effects other than trace notes and leader notifications to the local client. */
-export function getEssentialEffects(effects: readonly RaftEffect[]): RaftEffect[] {
+/**
+ * Filters out the effects that most tests ignore: diagnostic events, and notifications that tell the local
+ * client who the leader is.
+ */
+export function getNonDiagnosticEffects(effects: readonly RaftEffect[]): RaftEffect[] {
   return effects.filter((effect) => effect.type !== 'note' && !isLeaderNotification(effect));
 }
 
@@ -116,7 +119,7 @@ export function getTraceNotes(
 export function getSentMessages(
   effects: readonly RaftEffect[],
 ): { readonly to: string; readonly message: RaftMessage }[] {
-  return getEssentialEffects(effects).flatMap((effect) =>
+  return getNonDiagnosticEffects(effects).flatMap((effect) =>
     effect.type === 'send' ? [{ to: effect.to, message: effect.message }] : [],
   );
 }

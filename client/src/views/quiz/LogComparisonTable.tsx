@@ -7,8 +7,8 @@ import { quizNodeName } from './quiz-text.js';
 const maxColumns = 5;
 
 /**
- * A quiz table that aligns the log of the student's node, index by index, with the part of the sender's log
- * that the incoming message describes.
+ * A table for a Raft quiz question that compares two logs, index by index. One is the log of the student's
+ * node. The other is the sender's log, as far as the incoming message reveals it.
  */
 export function LogComparisonTable({ stop: { known, asked } }: { readonly stop: RaftQuestion }) {
   const { you, raft: text } = runStrings.value.quiz;

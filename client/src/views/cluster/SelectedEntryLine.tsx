@@ -4,7 +4,7 @@ import { getLogCell } from '../model/log-strip.js';
 import { getProtocolStrings, useProtocolTerms } from '../parts/protocol-terms.js';
 import { redact } from '../redaction/redact.js';
 import { useScreen } from '../screen.js';
-import { DivergenceSummary } from './Divergence.js';
+import { DivergenceSummary } from './DivergenceSummary.js';
 
 /** The index above a column of the logs. Clicking it selects or deselects that entry. */
 export function LogIndexButton(props: { readonly index: number }) {

@@ -1,7 +1,7 @@
 import type { Observation } from '@quorate/shared/core';
 import { runStrings } from '../../strings/index.js';
-import { OwnPaxosState } from '../cluster/Ballots.js';
-import { DeliveriesPanel } from '../cluster/Deliveries.js';
+import { OwnPaxosState } from '../cluster/BallotsPanel.js';
+import { DeliveriesPanel } from '../cluster/DeliveriesPanel.js';
 import { PendingEventsList } from '../cluster/PendingEvents.js';
 import { PlaybackIndicator } from '../cluster/PlaybackIndicator.js';
 import { OwnPbftSequences } from '../cluster/Sequences.js';
@@ -11,7 +11,7 @@ import { Button } from '../parts/Button.js';
 import { CoordinationPanel } from '../parts/CoordinationPanel.js';
 import { KeepScreenOnHint } from '../parts/KeepScreenOnHint.js';
 import { CommittedMessageCounts, MessageStatusPanel, PresetButtons } from '../parts/MessageControls.js';
-import { NodeFaultControls } from '../parts/NodeFaults.js';
+import { NodeFaultControls } from '../parts/NodeFaultControls.js';
 import { OwnPhaseIndicator } from '../parts/PhaseIndicator.js';
 import { ProtocolInput } from '../parts/ProtocolInput.js';
 import { useProtocolTerms } from '../parts/protocol-terms.js';
@@ -67,8 +67,8 @@ function OwnFaults(props: { readonly member: ClusterMember }) {
 }
 
 /**
- * Draws the voters from the status summaries that all nodes send to every tab, so that a non-voting phone
- * does not have to download their traces.
+ * Draws the voters on a non-voting student's phone. It uses the short status that every node broadcasts, so
+ * the phone does not have to download traces.
  */
 function Voters() {
   const screen = useScreen();

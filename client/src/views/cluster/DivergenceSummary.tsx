@@ -1,4 +1,4 @@
-import { markName, runStrings } from '../../strings/index.js';
+import { markUpNodeName, runStrings } from '../../strings/index.js';
 import type { ClusterMember } from '../members.js';
 import {
   findDivergentNodes,
@@ -79,7 +79,7 @@ export function DivergenceSummary(props: {
   const first = findFirstDivergence(screen.store.panels.value[props.of], ids(props.members));
   if (first === null) return props.otherwise;
   const isViolated = props.of === 'batches' && findAgreementViolation(screen) !== null;
-  const who = first.nodes.map((id) => markName(screen.nameOf(id)));
+  const who = first.nodes.map((id) => markUpNodeName(screen.nameOf(id)));
   return (
     <p class="entry-line divergence-line" role="status">
       <span class="divergence-mark">≠</span>{' '}

@@ -20,8 +20,8 @@ import { getEpochColourCssVar } from '../theme.js';
 import { NodeRowHeader } from './NodeRowHeader.js';
 
 /**
- * Shows the chosen Paxos value and the progress towards it. Outside the projector view, it also shows what
- * each voter has promised and accepted.
+ * Shows the progress of single-decree Paxos: the chosen value and, except on a projector, what each acceptor
+ * has promised and accepted.
  */
 export function BallotsPanel() {
   const screen = useScreen();

@@ -12,8 +12,8 @@ const minSpanMs = 1_200;
 const passedShare = 0.6;
 
 /**
- * Charts the leases that each node holds and has granted, on a common true clock regardless of the nodes' own
- * clocks.
+ * Charts the leases that each node holds and has granted. The time axis shows true time, not the nodes'
+ * possibly skewed clocks.
  */
 export function LeasesPanel({ maxSpanMs = Infinity }: { readonly maxSpanMs?: number }) {
   const screen = useScreen();

@@ -5,11 +5,11 @@ import { CopyField } from '../parts/CopyField.js';
 import { copyText } from '../parts/copy-text.js';
 import { HostKey } from '../parts/HostKey.js';
 import { formatRoomCode, mayShowCertificateWarning, useInvite } from '../parts/invite.js';
-import { QrCode } from '../parts/Qr.js';
+import { QrCode } from '../parts/QrCode.js';
 import { SignalingButton } from '../parts/SignalingButton.js';
 import { useTransientText } from '../parts/useTransientText.js';
 import { useScreen } from '../screen.js';
-import { ServerStatusLine } from './ServerLine.js';
+import { ServerStatusLine } from './ServerStatusLine.js';
 
 const tabsToOpen = ['Ada', 'Jun', 'Minji', 'Tomás', 'Lea'] as const;
 

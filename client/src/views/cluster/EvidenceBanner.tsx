@@ -4,7 +4,7 @@ import { eventToLocalTime } from '../model/clock.js';
 import { getAccusedNodes } from '../model/evidence.js';
 import { Button } from '../parts/Button.js';
 import { type Screen, useScreen } from '../screen.js';
-import { getSimulationLagMs } from './displayed-safety.js';
+import { getSimulationLagBehindPageMs } from './displayed-safety.js';
 
 /**
  * Returns the nodes that the evidence accuses of equivocation in the displayed run, as of the displayed time.
@@ -14,7 +14,8 @@ export function getAccusedNodesAtDisplayedTime(screen: Screen): ReturnType<typeo
   const past = screen.store.past.shown.value;
   const isThen = (each: EvidencePiece): boolean =>
     past === null ||
-    eventToLocalTime(past.view.clock, finderOf(each), each.atMs + getSimulationLagMs(screen)) <= past.localMs;
+    eventToLocalTime(past.view.clock, finderOf(each), each.atMs + getSimulationLagBehindPageMs(screen)) <=
+      past.localMs;
   return getAccusedNodes(screen.app.evidence.value.filter((each) => each.run === run && isThen(each)));
 }
 
@@ -27,8 +28,8 @@ function finderOf(evidence: EvidencePiece): string {
 }
 
 /**
- * Describes in a sentence the nodes that are accused of equivocation. It names them only once their identity
- * is no longer secret, which the result's `isRevealed` indicates.
+ * Returns a sentence about the nodes that are accused of equivocation. It omits their names while their
+ * identity is secret.
  */
 export function describeAccusedNodes(screen: Screen): {
   readonly description: string;
@@ -44,8 +45,8 @@ export function describeAccusedNodes(screen: Screen): {
 }
 
 /**
- * Announces that a node has equivocated, if there is evidence. So that the class can work out which node it
- * was, the name stays hidden until it is made public or a user opens the evidence.
+ * A banner that announces that a node has equivocated. It hides the node's name at first, so that the class
+ * can work out which node it was.
  */
 export function EvidenceBanner() {
   const screen = useScreen();

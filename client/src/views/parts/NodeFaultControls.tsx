@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import { runStrings } from '../../strings/index.js';
 import type { ClusterMember } from '../members.js';
-import { isIsolated, isUp } from '../model/node-appearance.js';
+import { isNodeIsolated, isNodeShownAsRunning } from '../model/node-appearance.js';
 import {
   type ClockFaultPreset,
   createBidirectionalFaults,
@@ -30,7 +30,7 @@ export function NodeFaultControls(props: Props) {
   const hostOnly = screen.controlsDisabledReason();
   const gone = goneReason(member);
   const mayCrash = screen.historyDisabledReason() ?? crashRefusal(screen, member);
-  const isCut = isIsolated(member.id, screen.nodes.value, screen.app.faults.value);
+  const isCut = isNodeIsolated(member.id, screen.nodes.value, screen.app.faults.value);
   const cutOff = gone ?? (isCut ? text.alreadyCut : null);
   // One Byzantine student could ruin a lesson on a protocol that assumes correct nodes, so there only the
   // host can start Byzantine behaviour.
@@ -86,7 +86,7 @@ function CrashRestartButton(props: { readonly member: ClusterMember; readonly ma
   const text = runStrings.value.faults;
   const { member, mayCrash } = props;
   const { quorate } = screen.app;
-  if (isUp(member.look) || mayCrash !== null) {
+  if (isNodeShownAsRunning(member.look) || mayCrash !== null) {
     const disabledReason = mayCrash ?? goneReason(member);
     return (
       <Button
@@ -128,8 +128,8 @@ function LinkChoice(props: { readonly member: ClusterMember; readonly disabledRe
 const clockPresets: readonly ClockFaultPreset[] = ['slow', 'fast', 'back', 'ahead'];
 
 /**
- * The buttons that inject clock faults. A changed clock rate lasts until its button is pressed again, whereas
- * a clock jump is permanent.
+ * The buttons that inject clock faults into a node. A changed clock rate can be switched off again, but a
+ * clock jump cannot be undone.
  */
 function ClockChoice(props: { readonly node: string; readonly disabledReason: string | null }) {
   const screen = useScreen();

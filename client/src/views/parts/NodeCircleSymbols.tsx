@@ -13,8 +13,8 @@ type Props = { readonly member: ClusterMember; readonly disc: number };
 const maxFontToRadiusRatio = 1.6;
 
 /**
- * Draws the symbols on a node's disc of radius `disc`: its number and the leader's crown, or a mark if the
- * node is down.
+ * Draws a node's number on its circle, with a crown if it is the leader or a mark if it is down. `disc` is
+ * the circle's radius.
  */
 export function NodeCircleSymbols({ member, disc }: Props) {
   const { look, number, tint } = member;

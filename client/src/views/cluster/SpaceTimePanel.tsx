@@ -1,6 +1,6 @@
 import { useMemo, useRef, useState } from 'preact/hooks';
 import { type ProtocolText, runStrings } from '../../strings/index.js';
-import { CompletedLinesCache, computeLineThinning } from '../draw/lines.js';
+import { computeMessageLineSampling, MessageLineCache } from '../draw/lines.js';
 import { computeVisibleWindowMs, paintSpaceTimeDiagram } from '../draw/space-time-diagram.js';
 import type { TrackedMessage } from '../model/state.js';
 import { Canvas } from '../parts/Canvas.js';
@@ -20,12 +20,12 @@ export function SpaceTimePanel() {
   const text = runStrings.value;
   const { ref, size } = useSize<HTMLDivElement>();
   const pointer = useRef<{ x: number; y: number } | null>(null);
-  const completedLines = useMemo(() => new CompletedLinesCache(), []);
+  const completedLines = useMemo(() => new MessageLineCache(), []);
   const [lines, setLines] = useState(0);
   const { clock } = screen.store.panels.value;
   const nodes = screen.nodes.value;
   const terms = getProtocolTerms(screen.profile);
-  const { step } = computeLineThinning(lines);
+  const { step } = computeMessageLineSampling(lines);
   const nameOf = (id: string): string => screen.nameOf(id);
   const paint = (context: CanvasRenderingContext2D, frame: RenderFrame): void => {
     const jump = screen.jumpedTo.peek();

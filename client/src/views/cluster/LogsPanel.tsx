@@ -9,14 +9,14 @@ import { useSize } from '../parts/useSize.js';
 import { redact } from '../redaction/redact.js';
 import { useScreen } from '../screen.js';
 import { getEpochColourCssVar } from '../theme.js';
-import { type DivergenceByColumn, findDivergentStoresByIndex } from './Divergence.js';
-import { LogIndexButton, SelectedEntryLine } from './EntryLine.js';
+import { type DivergenceByColumn, findDivergentStoresByIndex } from './DivergenceSummary.js';
 import { NodeRowHeader } from './NodeRowHeader.js';
+import { LogIndexButton, SelectedEntryLine } from './SelectedEntryLine.js';
 
 /** The width of one log entry's column, in em. */
 const columnEm = 2.25;
 const namesEm = 9;
-/** Row height in em below which the logs use the compact style, which omits the markers between rows. */
+/** If a log's row is shorter than this many em, the table switches to a compact style. */
 const compactRowEm = 3.1;
 
 /** Shows every node's log in its own row, aligned by index. */

@@ -1,7 +1,7 @@
 import { useEffect } from 'preact/hooks';
-import { formatTimeOfDay, markName, runStrings } from '../../strings/index.js';
+import { formatTimeOfDay, markUpNodeName, runStrings } from '../../strings/index.js';
 import { useScreen } from '../screen.js';
-import { useRejectedRoomUpdates } from './Refused.js';
+import { useRejectedRoomUpdates } from './RejectedUpdatesBadge.js';
 import { Sentence } from './Sentence.js';
 
 /** Lists the rejected updates to the room's shared settings, newest first. */
@@ -19,7 +19,7 @@ export function RejectedUpdatesList() {
       <p class="muted">{runStrings.value.control.refusedText}</p>
       <ul class="refused-list">
         {[...entries].reverse().map((entry) => {
-          const sentence = text.refusedKinds[entry.kind]?.(markName(screen.nameOf(entry.from)));
+          const sentence = text.refusedKinds[entry.kind]?.(markUpNodeName(screen.nameOf(entry.from)));
           return (
             <li key={`${entry.kind} ${entry.from} ${entry.message}`} title={entry.message}>
               <span class="mono muted">{formatTimeOfDay(entry.atMs)}</span>

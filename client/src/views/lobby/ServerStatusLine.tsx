@@ -2,7 +2,7 @@ import { usesRelay } from '../../api/link-path.js';
 import { strings } from '../../strings/index.js';
 import { useScreen } from '../screen.js';
 
-/** Describes in one sentence the signaling server's status and whether the room still depends on it. */
+/** Shows in one sentence whether the signaling server is reachable and whether the room still needs it. */
 export function ServerStatusLine() {
   const room = useScreen().app.room.value;
   const text = strings.value.lobby;

@@ -8,9 +8,9 @@ import {
 import { networkCheckStrings, strings } from '../../strings/index.js';
 import { Button } from '../parts/Button.js';
 import { formatRoomCode, mayShowCertificateWarning } from '../parts/invite.js';
-import { QrCode } from '../parts/Qr.js';
+import { QrCode } from '../parts/QrCode.js';
 import { formatAddress } from './check-text.js';
-import { PhoneResultsTable } from './PhoneTable.js';
+import { PhoneResultsTable } from './PhoneResultsTable.js';
 import { PrintableReport } from './PrintableReport.js';
 import { CheckSummary, TextWithCode } from './parts.js';
 

@@ -1,10 +1,10 @@
 import { findManifest } from '@quorate/shared/manifest';
 import type { GroupInfo } from '../../api/types.js';
 import { getPaxosNodeStates } from '../../narration/index.js';
-import { markName, runStrings } from '../../strings/index.js';
+import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { type ClusterMember, getGroupMembers } from '../members.js';
 import { findFirstDivergence } from '../model/digests.js';
-import { isUp } from '../model/node-appearance.js';
+import { isNodeShownAsRunning } from '../model/node-appearance.js';
 import { Button } from '../parts/Button.js';
 import { BoltIcon, CrownIcon, PauseIcon, PlayIcon } from '../parts/icons.js';
 import { PaxosOutcome } from '../parts/PaxosOutcome.js';
@@ -107,7 +107,7 @@ function GroupState({ group, members }: Props) {
         ) : (
           <>
             <CrownIcon epoch={epoch} />{' '}
-            <Sentence text={text.leads(markName(screen.nameOf(leader)), labels.epoch(epoch))} />
+            <Sentence text={text.leads(markUpNodeName(screen.nameOf(leader)), labels.epoch(epoch))} />
           </>
         )}
       </p>
@@ -119,7 +119,9 @@ function GroupState({ group, members }: Props) {
   );
 }
 
-/** Lists the latest committed commands, newest first, because there may be room for only one. */
+/**
+ * Lists the latest committed commands. The newest comes first, because the card may have space for only one.
+ */
 function RecentCommits({ group }: Pick<Props, 'group'>) {
   if (group.decided.length === 0) return null;
   return <p class="group-commits">{group.decided.toReversed().map(redact).join(' · ')}</p>;
@@ -136,7 +138,7 @@ function GroupDivergence({ group }: Pick<Props, 'group'>) {
   );
   const first = findFirstDivergence(new Map(stores), group.voters);
   if (first === null) return null;
-  const who = first.nodes.map((id) => markName(screen.nameOf(id)));
+  const who = first.nodes.map((id) => markUpNodeName(screen.nameOf(id)));
   return (
     <p class="divergent">
       ≠ <Sentence text={runStrings.value.divergence.entry(first.position, who)} />
@@ -147,8 +149,8 @@ function GroupDivergence({ group }: Pick<Props, 'group'>) {
 type State = Pick<GroupInfo, 'leader' | 'epoch' | 'lastIndex' | 'commitIndex'>;
 
 /**
- * Returns the group's state as its running leader reports it or, without a leader, the highest values known
- * for any node.
+ * Returns a group's state as its leader reports it. Without a running leader, it uses the highest value that
+ * any node has reported for each field.
  */
 function stateOf(group: GroupInfo, members: readonly ClusterMember[]): State {
   const leading = members.find((member) => member.look === 'leader');
@@ -167,7 +169,7 @@ function stateOf(group: GroupInfo, members: readonly ClusterMember[]): State {
 /** Shows the number of active faults and of crashed nodes. */
 function GroupFaults({ group, members }: Props) {
   const text = runStrings.value.groups;
-  const gone = members.filter((member) => !isUp(member.look)).length;
+  const gone = members.filter((member) => !isNodeShownAsRunning(member.look)).length;
   const problems = [
     group.faults.length > 0 ? text.faults(group.faults.length) : '',
     gone > 0 ? text.offline(gone) : '',

@@ -1,7 +1,7 @@
 import { runStrings } from '../../strings/index.js';
 import { type ClusterMember, useClusterMembers } from '../members.js';
 import {
-  chooseReferenceOrder,
+  chooseReferenceDeliveryOrder,
   compareDeliveryOrders,
   type DeliveredMessage,
   type DeliveryOrderComparison,
@@ -17,8 +17,8 @@ import { useScreen } from '../screen.js';
 import { getEpochColourCssVar } from '../theme.js';
 
 /**
- * Maximum number of table columns (one per node) that are all rendered. With more, off-screen columns are
- * skipped, because rendering them would take too long.
+ * Maximum number of table columns (one per node) to render up front. In a wider table, off-screen columns are
+ * skipped to save time.
  */
 const maxEagerColumns = 12;
 
@@ -33,7 +33,7 @@ export function DeliveriesPanel() {
   const members = useClusterMembers();
   const all = screen.store.panels.value.deliveries;
   const columns = members.map((member) => ({ member, ...(all.get(member.id) ?? { before: 0, shown: [] }) }));
-  const reference = chooseReferenceOrder(columns.map(({ shown }) => shown));
+  const reference = chooseReferenceDeliveryOrder(columns.map(({ shown }) => shown));
   const compared = columns.map(({ shown }) => compareDeliveryOrders(shown, reference));
   const movedCount = compared.reduce((count, { moved }) => count + moved.size, 0);
   const missingCount = compared.reduce((count, { missing }) => count + missing.length, 0);

@@ -1,13 +1,13 @@
 import { runStrings } from '../../strings/index.js';
 import { type ClusterMember, describeMemberState, useClusterMembers } from '../members.js';
-import { NodeFaultControls } from '../parts/NodeFaults.js';
+import { NodeFaultControls } from '../parts/NodeFaultControls.js';
 import { formatBrowserName } from '../parts/tab-text.js';
 import { useScreen } from '../screen.js';
 import { getEpochColourCssVar } from '../theme.js';
 import { ActiveFaults } from './ActiveFaults.js';
 import { NodeStateFields } from './NodeStateFields.js';
 import { PendingEventsSection } from './PendingEvents.js';
-import { SingleStepHint } from './StepPanel.js';
+import { SingleStepHint } from './SingleStepHint.js';
 
 /**
  * The panel for the selected node: its controls, its pending messages and timers, and its full state.

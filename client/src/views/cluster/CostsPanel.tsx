@@ -8,8 +8,8 @@ import { useScreen } from '../screen.js';
 import { type MeasurementFailure, measureCommandCostInRoom, measuredCommandCount } from './measure-cost.js';
 
 /**
- * Compares the cost of one command under each protocol measured in this room, with the simulator's figures
- * below each.
+ * A table that compares protocols by the cost of one command, such as its number of messages. It shows this
+ * room's measurements together with the simulator's.
  */
 export function CostsPanel() {
   const screen = useScreen();
