@@ -87,7 +87,7 @@ test('student permissions are enforced both in the UI and by the tab that receiv
   const adaId = await ada.id();
 
   await ada.page.getByRole('button', { name: 'Room', exact: true }).click();
-  await ada.page.getByRole('radio', { name: 'not control any node' }).click();
+  await ada.page.getByRole('radio', { name: 'only submit commands' }).click();
   await expect.poll(async () => (await eve.tab.room()).studentPermissions).toBe('nothing');
   expect(await eve.tab.errorCodeOf('quorate.crash()')).toBe('not-allowed');
   await eve.page.getByRole('button', { name: 'My node' }).click();

@@ -101,7 +101,7 @@ test('a cluster shrinks from five voters to one and grows back while serving eve
   await waitForStoresToAgree(tabs);
 });
 
-test('after a majority is lost for good, unsafe recovery restarts the cluster from the longest surviving log @full', async ({
+test('after a majority is permanently lost, unsafe recovery restarts the cluster from the longest surviving log @full', async ({
   context,
   server,
 }) => {

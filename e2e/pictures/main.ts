@@ -10,11 +10,11 @@ import { repositoryRoot } from '../support/root.js';
 import { openSimulatedRoom, serveSimulatedRoom } from '../support/simulated-room.js';
 import { screenshotDemoCases } from './cases.js';
 
-const help = `npm run pictures [-- --cases [NAME …]]
+const help = `npm run pictures [-- --fixtures [NAME …]]
 
 Takes the screenshots for the README and the documentation from a simulated room. Run it after changing the screens.
 
-  --cases  instead, take screenshots of all demo cases, or of the named ones, in all sizes, themes and languages;
+  --fixtures  instead, take screenshots of all demo cases, or of the named ones, in all sizes, themes and languages;
            they are written to test-results/cases, with an index.html that shows them side by side
 `;
 
@@ -29,7 +29,7 @@ const [laptop, projector, phone] = [
  */
 const film = { size: { width: 1280, height: 720 }, everyMs: 250, frames: 60, colours: 32 };
 
-const options = { cases: { type: 'boolean' }, help: { type: 'boolean', short: 'h' } } as const;
+const options = { fixtures: { type: 'boolean' }, help: { type: 'boolean', short: 'h' } } as const;
 const { values, positionals } = parseArgs({ options, allowPositionals: true });
 if (values.help === true) {
   process.stdout.write(help);
@@ -149,7 +149,7 @@ function save(name: string, png: Uint8Array): Promise<void> {
 }
 
 try {
-  if (values.cases === true) {
+  if (values.fixtures === true) {
     const context = await browser.newContext({ colorScheme: 'light', locale: 'en-US' });
     const folder = path.join(repositoryRoot, 'test-results', 'cases');
     await screenshotDemoCases(server, context, folder, positionals);

@@ -14,7 +14,7 @@ declare global {
   }
 }
 
-/** Version of the link framing format. This and the following constants mirror client/src/mesh/framing.ts. */
+/** Version of the link framing format. This and the following constants mirror client/src/framing/framing.ts. */
 const framingVersion = 1;
 const maxSegmentBytes = 16_000;
 const lanes = { control: 1, protocol: 2, bulk: 3 } as const;

@@ -110,6 +110,8 @@ export class LiveApp extends ReactiveRoomState implements App {
   readonly #isPacketRefused = signal(false);
   /** Whether the latest room state has not been saved, because the save failed or is slow. */
   readonly #isUnsaved = signal(false);
+  /** Whether the stored room was unreadable and no new room state has been saved since. */
+  readonly #isRoomDiscarded = signal(false);
   readonly #isChunkMissing = signal(false);
   /** Whether the server has rejected this page's version of the signaling protocol. */
   readonly #isIncompatible = signal(false);
@@ -119,6 +121,7 @@ export class LiveApp extends ReactiveRoomState implements App {
       return 'load-failed';
     if (typeof RTCPeerConnection === 'undefined' && !this.#signaling.hasRelay) return 'no-links';
     if (this.#isUnsaved.value) return 'not-persisted';
+    if (this.#isRoomDiscarded.value) return 'room-discarded';
     if (this.isMixed.value) return 'mixed-versions';
     return this.#isPacketRefused.value ? 'packet-too-large' : null;
   });
@@ -327,6 +330,7 @@ export class LiveApp extends ReactiveRoomState implements App {
   async #load({ code, nodeId }: LocalMember, hostKey: string | null): Promise<StoredRoom> {
     const kept = await this.#storage.load(code, nodeId);
     const { version } = kept;
+    this.#isRoomDiscarded.value = kept.wasDiscarded;
     // The stored room has a different host than the link names, so it is another room with the same code.
     if (hostKey !== null && !(version?.document.host.startsWith(hostKey) ?? false)) return emptyStoredRoom;
     return kept;
@@ -412,6 +416,7 @@ export class LiveApp extends ReactiveRoomState implements App {
         const settle: typeof done = (error) => {
           clearTimeout(slowTimer);
           this.#isUnsaved.value = error !== null;
+          this.#isRoomDiscarded.value = false;
           done(error);
         };
         this.#storage.save({ ...toKeep, node: self, byLink: hostKey !== null }).then(

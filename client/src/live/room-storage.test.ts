@@ -54,7 +54,7 @@ beforeEach(() => {
 
 test('discards a room stored in an older format, so that the tab joins as a newcomer', async () => {
   const loaded = await new RoomStorage().load(testRoomCode, host.node);
-  expect(loaded).toEqual({ ...emptyStoredRoom, byLink: true, savedAtMs: 1_000 });
+  expect(loaded).toEqual({ ...emptyStoredRoom, byLink: true, savedAtMs: 1_000, wasDiscarded: true });
 });
 
 test('overwrites a room stored in an older format, even if its version number is higher', async () => {

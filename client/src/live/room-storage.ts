@@ -42,6 +42,8 @@ export type StoredRoom = Omit<PersistedRoomState, 'version'> & {
   readonly version: RoomDocumentVersion | null;
   readonly byLink: boolean;
   readonly savedAtMs: number | null;
+  /** Whether settings were stored but could not be decoded, as when an older version of Quorate wrote them. */
+  readonly wasDiscarded: boolean;
 };
 
 export const emptyStoredRoom: StoredRoom = {
@@ -51,6 +53,7 @@ export const emptyStoredRoom: StoredRoom = {
   answers: emptyStoredAnswers,
   byLink: false,
   savedAtMs: null,
+  wasDiscarded: false,
 };
 
 export type RoomToStore = PersistedRoomState & Pick<StoredRoom, 'byLink'> & { readonly node: NodeId };
@@ -75,17 +78,18 @@ export class RoomStorage {
     if (stored === undefined) return emptyStoredRoom;
     const version = parseStoredVersion(stored, room);
     const tabs = v.safeParse(v.array(TabRecordSchema), stored.tabs);
-    const lies = v.safeParse(ByzantineRecordsSchema, stored.byzantine);
+    const byzantine = v.safeParse(ByzantineRecordsSchema, stored.byzantine);
     const answers = v.safeParse(StoredPollAnswersSchema, stored.answers);
     return {
       version: version !== null && (await isSigned(version)) ? version : null,
       tabs: tabs.success ? tabs.output : [],
       // If the Byzantine settings are unreadable, the node starts as a correct node and the host can set them
       // again.
-      byzantine: lies.success ? lies.output : emptyByzantineRecords,
+      byzantine: byzantine.success ? byzantine.output : emptyByzantineRecords,
       answers: answers.success ? answers.output : emptyStoredAnswers,
       byLink: stored.byLink,
       savedAtMs: stored.savedAtMs,
+      wasDiscarded: version === null,
     };
   }
 

@@ -4,12 +4,9 @@ const digitsWithRieul = new Set(['1', '7', '8']);
 /** Index of ㄹ among the 28 possible final consonants of a Hangul syllable (0 means none). */
 const rieul = 8;
 
-/**
- * Returns the last character of a word, ignoring Unicode bidirectional isolate characters, closing brackets,
- * closing quotes and spaces.
- */
-function lastCharacter(word: string): string {
-  return [...word.replace(/[\u2068\u2069)”\s]/g, '')].at(-1) ?? '';
+/** Removes spaces, closing brackets, closing quotes and Unicode bidirectional isolates, which are not read aloud. */
+function stripSilentCharacters(word: string): string {
+  return word.replace(/[\u2068\u2069)”\s]/g, '');
 }
 
 /** Returns the index of a Hangul syllable's final consonant: 0 if it has none, null if it is not Hangul. */
@@ -18,13 +15,14 @@ function finalConsonantIndex(letter: string): number | null {
   return code >= 0xac00 && code <= 0xd7a3 ? (code - 0xac00) % 28 : null;
 }
 
-/**
- * Returns true if the character ends in a consonant when read in Korean. Among Latin letters, l, m and n are
- * assumed to do so.
- */
-function hasFinal(last: string): boolean {
+/** Latin endings that are usually read with a final consonant in Korean, as in Jun, Jung, Jack and kimbap. */
+const latinFinal = /([lmn]|ng|ck|[aeiou][kp])$/i;
+
+/** Returns true if the word ends in a consonant when read in Korean. */
+function hasFinal(word: string): boolean {
+  const last = word.slice(-1);
   const ending = finalConsonantIndex(last);
-  return ending === null ? digitsWithFinal.has(last) || /[lmn]/i.test(last) : ending !== 0;
+  return ending === null ? digitsWithFinal.has(last) || latinFinal.test(word) : ending !== 0;
 }
 
 /** Returns true if the character ends in ㄹ, which takes the particle 로 just as a vowel does. */
@@ -42,7 +40,7 @@ export function appendKoreanParticle(
   pair: '은/는' | '이/가' | '을/를' | '과/와' | '으로/로',
 ): string {
   const [withFinal = '', without = ''] = pair.split('/');
-  const last = lastCharacter(word);
-  const isOpen = !hasFinal(last) || (pair === '으로/로' && hasRieul(last));
+  const spoken = stripSilentCharacters(word);
+  const isOpen = !hasFinal(spoken) || (pair === '으로/로' && hasRieul(spoken.slice(-1)));
   return word + (isOpen ? without : withFinal);
 }

@@ -49,8 +49,8 @@ export const quizEn = {
     task: 'You are one of five Raft nodes. Answer each message as Raft would.',
     asksForVote: (who: string, term: number) => `Candidate ${who} sends RequestVote for term ${term}.`,
     leads: (who: string, term: number) => `${who} sends AppendEntries as the leader of term ${term}.`,
-    sends: (who: string, term: number, glossaryTitle: string) =>
-      `${who} sends AppendEntries with ${glossaryTitle}, as the leader of term ${term}.`,
+    sends: (who: string, term: number, entries: string) =>
+      `${who} sends AppendEntries with ${entries}, as the leader of term ${term}.`,
     voted: (term: number, who: string) => `You are in term ${term} and have voted for ${who}.`,
     notVoted: (term: number) => `You are in term ${term} and have not voted yet.`,
     youLead: (term: number) => `You are the leader of term ${term}.`,

@@ -5,7 +5,7 @@
 export const roomSettingsEn = {
   studentsMay: 'Students may',
   students: {
-    nothing: 'not control any node',
+    nothing: 'only submit commands',
     'own-node': 'crash their own node, or make it Byzantine in PBFT',
     everything: 'do everything',
   },

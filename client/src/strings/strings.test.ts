@@ -103,5 +103,11 @@ describe('UI strings', () => {
       '3으로',
     ]);
     expect(appendKoreanParticle('와플', '이/가')).toBe('와플이');
+    expect(['Jung', 'Jack', 'kimbap', 'Mark'].map((word) => appendKoreanParticle(word, '이/가'))).toEqual([
+      'Jung이',
+      'Jack이',
+      'kimbap이',
+      'Mark가',
+    ]);
   });
 });

@@ -47,6 +47,7 @@ export type AppNotice =
   | 'load-failed'
   | 'no-links'
   | 'not-persisted'
+  | 'room-discarded'
   | 'mixed-versions'
   | 'packet-too-large';
 

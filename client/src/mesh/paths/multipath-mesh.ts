@@ -56,7 +56,7 @@ export class MultipathMesh implements Mesh {
   readonly #peers = new Map<string, Peer>();
   readonly #listeners = new Set<MeshListener>();
   readonly #events: Required<MeshListener>;
-  #isSayingGoodbye = false;
+  #isLeaving = false;
   #isClosed = false;
 
   constructor(options: MultipathMeshOptions) {
@@ -116,10 +116,10 @@ export class MultipathMesh implements Mesh {
 
   goodbye(kind: 'crash' | 'leave'): void {
     // Closing one path must not trigger a request for the other.
-    this.#isSayingGoodbye = true;
+    this.#isLeaving = true;
     for (const mesh of this.#meshes.values()) mesh.goodbye(kind);
     for (const { handover } of this.#peers.values()) handover.end('released');
-    this.#isSayingGoodbye = false;
+    this.#isLeaving = false;
     if (kind === 'leave') this.#forgetPeers();
   }
 
@@ -200,7 +200,7 @@ export class MultipathMesh implements Mesh {
    */
   #updatePaths(id: string): void {
     const peer = this.#peers.get(id);
-    if (peer === undefined || this.#isSayingGoodbye) return;
+    if (peer === undefined || this.#isLeaving) return;
     const { webrtc, hasRelay, scheduler } = this.#options;
     const { handover, owners } = peer;
     handover.choosePath();

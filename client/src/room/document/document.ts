@@ -160,7 +160,7 @@ export const RoomDocumentSchema = v.object({
   /** The speed at which future runs start. */
   pace: RunSpeedSchema,
   runs: v.pipe(v.array(RunEntrySchema), v.maxLength(maxRunsInDocument)),
-  /** False if all tabs must run without the signaling server. Documents from older versions omit it. */
+  /** False if all tabs must run without the signaling server. */
   signalingEnabled: v.optional(v.boolean(), true),
   /** The current poll, or null if there is none. */
   poll: v.optional(v.nullable(PollSchema), null),

@@ -16,7 +16,7 @@ import { useClusterMembers } from '../members.js';
 import { Button } from '../parts/Button.js';
 import { getProtocolStrings, getProtocolTerms } from '../parts/protocol-terms.js';
 import { Sentence } from '../parts/Sentence.js';
-import { usePeriodicRerender } from '../parts/useTick.js';
+import { usePeriodicRerender } from '../parts/usePeriodicRerender.js';
 import { PollControls } from '../polls/PollControls.js';
 import { isPollPending } from '../polls/pending.js';
 import { explainPollResult, getPollText } from '../polls/poll-text.js';

@@ -2,7 +2,7 @@ import { runStrings } from '../../strings/index.js';
 import { useClusterMembers } from '../members.js';
 import { findLeaseOverlaps, noLeases, type TimeSpan } from '../model/lease-spans.js';
 import { findCurrentLeader } from '../model/node-appearance.js';
-import { usePeriodicRerender } from '../parts/useTick.js';
+import { usePeriodicRerender } from '../parts/usePeriodicRerender.js';
 import { useScreen } from '../screen.js';
 import { getEpochColourCssVar } from '../theme.js';
 import { NodeRowHeader } from './NodeRowHeader.js';

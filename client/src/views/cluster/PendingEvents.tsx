@@ -7,7 +7,7 @@ import type { TrackedMessage } from '../model/state.js';
 import { Button } from '../parts/Button.js';
 import { MessageMarker } from '../parts/MessageMarker.js';
 import { useProtocolTerms } from '../parts/protocol-terms.js';
-import { usePeriodicRerender } from '../parts/useTick.js';
+import { usePeriodicRerender } from '../parts/usePeriodicRerender.js';
 import { useScreen } from '../screen.js';
 
 /** The number of digits of a digest to show, the same as in the table of PBFT sequence numbers. */

@@ -8,7 +8,7 @@ import { isTabRunning } from '../model/waiting.js';
 import { findOwnPartition } from '../parts/own-partition.js';
 import { getProtocolStrings, getProtocolTerms } from '../parts/protocol-terms.js';
 import { Sentence } from '../parts/Sentence.js';
-import { usePeriodicRerender } from '../parts/useTick.js';
+import { usePeriodicRerender } from '../parts/usePeriodicRerender.js';
 import { type Screen, useScreen } from '../screen.js';
 import { OwnNodeCircle } from './OwnNodeCircle.js';
 

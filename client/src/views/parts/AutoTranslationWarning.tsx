@@ -1,5 +1,5 @@
 import { runStrings } from '../../strings/index.js';
-import { usePeriodicRerender } from './useTick.js';
+import { usePeriodicRerender } from './usePeriodicRerender.js';
 
 const checkIntervalMs = 2_000;
 

@@ -1,7 +1,7 @@
 import { suggestPolls } from '../../narration/index.js';
 import { parseSentenceMarkup, runStrings } from '../../strings/index.js';
 import { Button } from '../parts/Button.js';
-import { usePeriodicRerender } from '../parts/useTick.js';
+import { usePeriodicRerender } from '../parts/usePeriodicRerender.js';
 import { useScreen } from '../screen.js';
 import { getPollContext } from './poll-context.js';
 import { getPollText } from './poll-text.js';

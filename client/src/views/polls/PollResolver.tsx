@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'preact/hooks';
 import { findCorrectPollChoice } from '../../narration/index.js';
-import { usePeriodicRerender } from '../parts/useTick.js';
+import { usePeriodicRerender } from '../parts/usePeriodicRerender.js';
 import { type Screen, useScreen } from '../screen.js';
 import { getPollContext } from './poll-context.js';
 import { isPollVoid } from './poll-validity.js';

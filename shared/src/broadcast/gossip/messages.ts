@@ -12,7 +12,7 @@ export type SenderStreamId = Pick<MessageId, 'origin' | 'originIncarnation'>;
 
 /**
  * HyParView's JOIN message, with which a new node asks a known peer to add it to the overlay. The peer
- * answers with a `neighborReply`.
+ * responds with a `neighborReply`.
  */
 export type JoinMessage = { readonly type: 'join' };
 /** HyParView's FORWARDJOIN, which takes a random walk through the active views on behalf of a new node. */

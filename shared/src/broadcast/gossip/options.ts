@@ -68,7 +68,7 @@ export type GossipOptions = {
   readonly payloadBytesMax: number;
   /**
    * With the `fifo` option, how long an out-of-order message waits for the missing earlier ones before they
-   * are skipped for good.
+   * are skipped permanently.
    */
   readonly fifoGapMs: number;
 };

@@ -20,7 +20,7 @@ describe('anti-entropy', () => {
     asks: false,
   });
 
-  test('relays to a reconnected peer all the messages that it lacks, whoever broadcast them', () => {
+  test('relays to a reconnected peer all the messages that it lacks, from any origin', () => {
     const a = createStartedServer();
     a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1), makeBroadcastRecord('b', 2)));
     a.flush();

@@ -193,7 +193,7 @@ describe('a proposer (phase 1a, 2a)', () => {
     expect(a.propose(1, 'mine')).toContainEqual({
       type: 'note',
       code: 'no-ballot-left',
-      data: { highestRejection: 0 },
+      data: { highest: 0 },
     });
     expect(a.state.proposer.ballot.phase).toBe('idle');
   });

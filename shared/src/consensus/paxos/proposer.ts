@@ -37,7 +37,7 @@ export function startBallot(step: PaxosStepContext): void {
   );
   if (ballot === null) {
     // Only a Byzantine node can exhaust the ballot numbers.
-    addTraceNote(step, 'no-ballot-left', { highestRejection: proposer.highestRejection });
+    addTraceNote(step, 'no-ballot-left', { highest: proposer.highestRejection });
     return endBallot(step);
   }
   proposer.lastBallot = ballot;
